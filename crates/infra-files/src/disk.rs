@@ -148,14 +148,15 @@ pub(crate) fn entries(
 
 /// The bytes that a user without privileges may still write to the disk of a folder.
 #[cfg(unix)]
-pub(crate) fn free_bytes(folder: &Path) -> Option<u64> {
+pub fn free_bytes(folder: &Path) -> Option<u64> {
     // A system that does not say is the answer `None`.
     let disk = rustix::fs::statvfs(folder).ok()?;
     Some(disk.f_bavail.saturating_mul(disk.f_frsize))
 }
 
+/// The bytes that the user may still write to the disk of a folder.
 #[cfg(windows)]
-pub(crate) fn free_bytes(folder: &Path) -> Option<u64> {
+pub fn free_bytes(folder: &Path) -> Option<u64> {
     // A system that does not say is the answer `None`.
     fs4::available_space(folder).ok()
 }

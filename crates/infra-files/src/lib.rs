@@ -16,6 +16,7 @@ mod staging;
 mod user_file;
 mod whole;
 
+pub use disk::free_bytes;
 pub use folder::Folder;
 pub use layout::FOLDERS;
 pub use opened::mark_as_download;

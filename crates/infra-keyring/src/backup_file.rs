@@ -31,17 +31,19 @@ mod pieces;
 
 use std::io::{self, Read, Write};
 
-use kukuri_ports::{BackupContents, BackupKey, VaultError};
+use kukuri_ports::{BackupContents, BackupKey, KeyParams, VaultError};
 use thiserror::Error;
 
 use crate::{
     kdf::{KdfCost, NONCE_BYTES, PassphraseKey, SALT_BYTES, TAG_BYTES, random},
     passphrase::{Passphrase, PassphraseSource},
 };
-use key::{from_backup_key, to_backup_key};
+use key::{from_backup_key, params_of, to_backup_key};
 use pieces::{Pieces, Section, sealed_bytes};
 
-pub use key::{derive_backup_key, new_key_params, open_file, seal_file, sealed_file_name};
+pub use key::{
+    derive_backup_key, new_key_params, open_file, seal_file, sealed_file_bytes, sealed_file_name,
+};
 
 const MAGIC: [u8; 8] = *b"kukbakup";
 /// The newest version. Only a backup with files needs it.
@@ -264,6 +266,11 @@ impl<R: Read> SealedBackup<R> {
         self.rest.file_bytes
     }
 
+    /// How its key derives from the passphrase.
+    pub fn key_params(&self) -> KeyParams {
+        params_of(self.cost, self.salt)
+    }
+
     /// Whether it holds any file.
     pub fn has_files(&self) -> bool {
         self.bound[MAGIC.len()] != VERSION_WITHOUT_FILES
@@ -320,6 +327,11 @@ pub struct OpenBackup<R> {
 }
 
 impl<R: Read> OpenBackup<R> {
+    /// Length of the whole backup.
+    pub fn file_bytes(&self) -> u64 {
+        self.rest.file_bytes
+    }
+
     /// How large the database and the files are together.
     pub fn data_bytes(&self) -> u64 {
         self.database.bytes() + self.files.bytes()

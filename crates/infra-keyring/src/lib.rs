@@ -17,7 +17,7 @@ mod passphrase;
 
 pub use backup_file::{
     BackupError, OpenBackup, SealedBackup, derive_backup_key, new_key_params, open_file, seal_file,
-    sealed_file_name, write_backup, write_backup_with_key,
+    sealed_file_bytes, sealed_file_name, write_backup, write_backup_with_key,
 };
 pub use file_vault::FileVault;
 pub use identity::{InvalidSecret, LocalIdentity, public_key_of};

@@ -281,7 +281,7 @@ impl PassphraseSource {
     ///
     /// # Errors
     /// Those of [`for_opening`](Self::for_opening) and of `open`.
-    pub(crate) fn unlock<T>(
+    pub fn unlock<T>(
         &self,
         open: impl Fn(&Passphrase) -> Result<T, VaultError>,
     ) -> Result<T, VaultError> {

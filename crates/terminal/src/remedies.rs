@@ -119,6 +119,7 @@ fn backup(remedy: &BackupRemedy) -> Spelling {
         ),
         RestoreIntoNewProfile => run("--profile NAME restore FILE"),
         SwitchOnAgain => run("backup --auto FOLDER"),
+        NameOneBackup | MakeRoomForBackups => Plain,
         MountDisk | NameFolderElsewhere | NameFileOrPipe | MakeRoomForCopy | UseAnotherDisk
         | UseAnotherCopy | CopyAgain | MakeRoomAndRestore => Plain,
     }

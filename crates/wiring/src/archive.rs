@@ -1,6 +1,7 @@
 //! The archive port over files, pipes and devices, in the format of `kukuri-infra-keyring`.
 
 mod folder;
+mod listing;
 mod reader;
 mod writer;
 

@@ -1,6 +1,6 @@
 //! Files that a user names: links are followed, and pipes and devices are written into.
 //!
-//! Must never replace a link, a pipe or a device, and never leave an incomplete new file behind.
+//! Must never replace a link, a pipe or a device that the user named, and never leave an incomplete new file behind.
 
 use std::{
     fs::{self, File},
@@ -200,17 +200,41 @@ pub(crate) fn is_same_file(one: &Path, other: &Path) -> bool {
     matches!((one.canonicalize(), other.canonicalize()), (Ok(one), Ok(other)) if one == other)
 }
 
+/// Whether two existing paths are on one disk.
+#[cfg(unix)]
+pub(crate) fn is_same_disk(one: &Path, other: &Path) -> bool {
+    use std::os::unix::fs::MetadataExt as _;
+    let disk = |path: &Path| path.metadata().map(|found| found.dev());
+    matches!((disk(one), disk(other)), (Ok(one), Ok(other)) if one == other)
+}
+
+/// Whether two existing paths are on one drive.
+#[cfg(not(unix))]
+pub(crate) fn is_same_disk(one: &Path, other: &Path) -> bool {
+    matches!(
+        (one.canonicalize(), other.canonicalize()),
+        (Ok(one), Ok(other)) if one.components().next() == other.components().next()
+    )
+}
+
 /// A temporary file beside its destination. Dropping it removes it.
 pub(crate) struct StagedFile {
     part: NamedTempFile,
-    /// With all links followed.
     destination: PathBuf,
 }
 
 impl StagedFile {
+    /// Begins the file to which `path` leads.
     pub(crate) fn create(path: &Path) -> io::Result<Self> {
-        let destination = follow_links(path)?;
-        if destination.is_dir() {
+        Self::create_in_place(follow_links(path)?)
+    }
+
+    /// Begins a file that will replace whatever has its name, also a link or a pipe.
+    pub(crate) fn create_in_place(destination: PathBuf) -> io::Result<Self> {
+        if destination
+            .symlink_metadata()
+            .is_ok_and(|found| found.is_dir())
+        {
             return Err(io::ErrorKind::IsADirectory.into());
         }
         let folder = destination.parent().unwrap_or(Path::new("."));

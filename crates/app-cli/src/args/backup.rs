@@ -46,7 +46,7 @@ pub(super) const RESTORE_EXAMPLES: AfterHelp = AfterHelp(&[
          ターミナルで実行すると kukuri が尋ねます。その後は kukuri device list のチェックリストに従ってください。",
     ),
     Examples(&[
-        "kukuri restore /media/usb/kukuri.backup",
+        "kukuri restore /media/usb/",
         "kukuri restore /media/usb/kukuri.backup --lost all",
         "kukuri backup kukuri.backup --passphrase-file ~/.export-passphrase",
         "kukuri --profile laptop restore kukuri.backup --passphrase-file ~/.export-passphrase",
@@ -114,7 +114,10 @@ pub struct BackupArgs {
 /// What `kukuri restore` takes.
 #[derive(Debug, Args)]
 pub struct RestoreArgs {
-    #[arg(help = pick("The backup; - is standard input", "バックアップのファイル。- は標準入力"))]
+    #[arg(help = pick(
+        "The backup, or a folder from which kukuri takes the newest that opens; - is standard input",
+        "バックアップのファイル。フォルダーなら、その中で開ける最新のものを使う。- は標準入力",
+    ))]
     pub file: PathBuf,
     #[arg(help = pick(
         "Remove this lost device from your private topics for ever: its name, at least 8 digits of \

@@ -172,6 +172,13 @@ pub async fn restore(args: &ProfileArgs, options: &RestoreArgs) -> Result<(), Fa
         }
     };
     let restored = restore.finish(&lost, loss).await?;
+    if file.is_dir() {
+        console.remark(&say!(
+            "the newest backup that opens is {file}",
+            "開ける最新のバックアップは {file} でした",
+            file = text::one_line(&restored.file)
+        ));
+    }
     console.answer(&restored, |restored| {
         console.render(restored.author.pubkey).restored(restored)
     })?;

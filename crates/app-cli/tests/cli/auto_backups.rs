@@ -79,11 +79,8 @@ fn attach(home: &Home, name: &str, bytes: &[u8]) {
 
 /// Restores the newest backup in a folder.
 fn restore(folder: &Path) -> (Home, Value) {
-    let paths = fs::read_dir(folder).expect("listed");
-    let paths = paths.map(|entry| entry.expect("listed").path());
-    let newest = paths.filter(|path| text(path).ends_with(".backup")).max();
-    let (home, newest) = (Home::new(), newest.expect("there is one"));
-    let said = sealed(&home, &["restore", text(&newest), "--json"]);
+    let home = Home::new();
+    let said = sealed(&home, &["restore", text(folder), "--json"]);
     said.check(0, &[]);
     (home, serde_json::from_str(&said.out).expect("one document"))
 }
@@ -162,4 +159,85 @@ fn a_folder_that_is_gone_is_reported_and_never_made_again() {
         assert!(said.out.contains("automatic backups are off"));
     }
     assert_eq!(state(&mika), Value::Null);
+}
+
+fn archives_in(folder: &Path) -> Vec<PathBuf> {
+    let paths = fs::read_dir(folder).expect("listed");
+    let paths = paths.map(|entry| entry.expect("listed").path());
+    let mut archives = Vec::from_iter(paths.filter(|path| text(path).ends_with(".backup")));
+    archives.sort();
+    archives
+}
+
+/// A profile without a node that has a private topic with one file, and the folder of its backups.
+fn backed_up() -> (Home, PathBuf) {
+    let home = Home::new();
+    create(&home, "family");
+    attach(&home, "film.bin", &noise(300_000));
+    let folder = path_of(&switch_on(&home)["auto"]["folder"]);
+    (home, folder)
+}
+
+#[cfg(unix)]
+#[test]
+fn a_backup_harms_nothing_that_others_have_put_into_its_folder() {
+    let (home, folder) = backed_up();
+    let today = archives_in(&folder).remove(0);
+    let sealed_file = files_in(&folder).into_keys().next().expect("one file");
+    // A copy keeps the folder's key in use while today's name is a link.
+    fs::copy(&today, folder.join("mine.backup")).expect("copied");
+    let victim = home.beside("thesis.txt");
+    fs::write(&victim, "my thesis").expect("written");
+    for path in [&today, &sealed_file, &folder.join(".kukuri.lock")] {
+        fs::remove_file(path).expect("removed");
+        std::os::unix::fs::symlink(&victim, path).expect("linked");
+    }
+    for day in 1..=8 {
+        for year in [2001, 2099] {
+            fs::write(folder.join(format!("{year}-01-0{day}.backup")), "").expect("written");
+        }
+    }
+    let answer = switch_on(&home);
+    assert_eq!(path_of(&answer["auto"]["folder"]), folder);
+    assert_eq!(fs::read(&victim).expect("read"), b"my thesis");
+    assert_eq!(archives_in(&folder).len(), 18);
+    assert_eq!(restore(&folder).1["files"]["included"]["count"], 1);
+}
+
+#[test]
+fn switching_on_again_keeps_the_key_and_mends_a_file_that_was_cut() {
+    let (home, folder) = backed_up();
+    let before = Vec::from_iter(files_in(&folder).into_keys());
+    fs::write(&before[0], "").expect("cut");
+    ok(&home, &["backup", "--auto", "off"]);
+    let disk = home.beside("disk");
+    let said = sealed(&home, &["backup", "--auto", text(&disk)]);
+    said.check(0, &["is on the same disk as your profile"]);
+    assert_eq!(Vec::from_iter(files_in(&folder).into_keys()), before);
+    assert_eq!(restore(&disk).1["files"]["included"]["count"], 1);
+}
+
+#[test]
+fn a_restore_takes_the_newest_backup_of_a_folder_that_opens() {
+    let (home, folder) = backed_up();
+    let disk = home.beside("disk");
+    let older = folder.join("z.backup");
+    fs::copy(&archives_in(&folder)[0], &older).expect("copied");
+    create(&home, "club");
+    let newer = path_of(&switch_on(&home)["backup"]["file"]);
+    assert_eq!(restore(&disk).1["topics"], json!(["club", "family"]));
+
+    let mut bytes = fs::read(&newer).expect("read");
+    *bytes.last_mut().expect("it is not empty") ^= 1;
+    fs::write(&newer, bytes).expect("damaged");
+    let (restored, answer) = restore(&disk);
+    assert_eq!(path_of(&answer["file"]), older);
+
+    sealed(&restored, &["backup", "--auto", text(&disk)]).check(0, &[]);
+    let refused = sealed(&Home::new(), &["restore", text(&disk)]);
+    assert!(refused.err.contains("several devices"), "{}", refused.err);
+    let empty = home.beside("empty");
+    fs::create_dir(&empty).expect("made");
+    let refused = sealed(&Home::new(), &["restore", text(&empty)]);
+    assert!(refused.err.contains("no backup in"), "{}", refused.err);
 }

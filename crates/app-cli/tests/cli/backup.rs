@@ -253,7 +253,7 @@ fn a_backup_says_what_is_wrong_and_leaves_everything_as_it_is() {
     restore(&new, &new.beside("missing"), &[]).check(8, &["missing", "do: name a file"]);
     let folder = new.beside("folder");
     fs::create_dir(&folder).expect("made");
-    restore(&new, &folder, &[]).check(7, &["not a backup made by kukuri", "newest .backup file"]);
+    restore(&new, &folder, &[]).check(8, &["there is no backup in"]);
     let rubbish = new.beside("rubbish");
     fs::write(&rubbish, "rubbish").expect("written");
     restore(&new, &rubbish, &[]).check(7, &["not a backup made by kukuri"]);

@@ -15,7 +15,10 @@ use crate::{
         JoinedTopic, SecretBytes, SecretName,
     },
     use_cases::{
-        backup::{ArchiveReader, ArchiveWriter, Archives, AutoSettings, AutoState, BackupFolders},
+        backup::{
+            ArchiveReader, ArchiveWriter, Archives, AutoSettings, AutoState, BackupFolders,
+            FileLedger, ListedArchive,
+        },
         erase,
         keys::{import_identity, load_identity},
         operations::Progress,
@@ -217,9 +220,9 @@ pub fn check_archives(
     assert_eq!(refused.err().map(code), Some(Code::WrongPassphrase));
     assert!(read.is_empty() && read_files.is_empty());
     let archive = archives.open(file, PASSPHRASE).expect("it is there");
-    assert_eq!(archive.file_bytes(), bytes);
     let extracted = archive.extract(&mut read, &mut read_files, &progress);
-    assert_eq!(extracted.map(|it| it.contents), Ok(contents));
+    let extracted = extracted.map(|it| (it.contents, it.file_bytes));
+    assert_eq!(extracted, Ok((contents, bytes)));
     assert!(read_files == files, "the files come back as they were");
     assert!(read == database, "the database comes back as it was");
 
@@ -249,18 +252,25 @@ pub fn check_backup_folders(
     let absent = format!("{parent}/absent");
     let refused = folders.open(&absent, &key).err();
     assert_eq!(refused.map(code), Some(Code::NotFound));
-    assert_eq!(folders.create(&absent).map_err(code), Err(Code::NotFound));
+    assert_eq!(
+        folders.create(&absent, 1).map_err(code),
+        Err(Code::NotFound)
+    );
     let settings = AutoSettings {
-        folder: folders.create(parent).expect("made"),
+        folder: folders.create(parent, 1).expect("made"),
         since: UnixMs(1),
         params: key.params,
         key_hash: "00".to_owned(),
+        is_on_profile_disk: false,
+        earlier_folder: None,
     };
-    assert_eq!(folders.create(parent).as_ref(), Ok(&settings.folder));
+    assert_eq!(folders.create(parent, 1).as_ref(), Ok(&settings.folder));
     let state = AutoState {
         made_at: Some(UnixMs(2)),
         ..AutoState::default()
     };
+    let ledger = FileLedger::from([(id_of(FILE), Some(UnixMs(3)))]);
+    folders.record_ledger(&ledger);
     for settings in [Some(&settings), None] {
         folders.record_state(&state);
         assert_eq!(folders.recorded_state(), state);
@@ -269,9 +279,13 @@ pub fn check_backup_folders(
         assert_eq!(folders.recorded_state(), AutoState::default());
     }
 
-    let folder = folders.open(&settings.folder, &key).expect("it opens");
-    let second = folders.open(&settings.folder, &key).err();
-    assert_eq!(second.map(code), Some(Code::Busy));
+    assert_eq!(folders.recorded_ledger(), ledger);
+    assert_eq!(folders.list_key_params(&settings.folder), Ok(Vec::new()));
+
+    let mut folder = folders.open(&settings.folder, &key).expect("it opens");
+    folder.lock().expect("nobody has it");
+    let mut second = folders.open(&settings.folder, &key).expect("it opens");
+    assert_eq!(second.lock().map_err(code), Err(Code::Busy));
     let (file, other, bytes) = (id_of(FILE), id_of(b"another"), FILE.len() as u64);
     let write = |file, bytes| {
         let mut packed = Cursor::new(FILE);
@@ -279,7 +293,8 @@ pub fn check_backup_folders(
     };
     write(file, bytes).expect("written");
     write(other, bytes + 1).expect_err("it ends too early");
-    assert_eq!(folder.files(), Ok([folder.name_of(file)].into()));
+    assert!(folder.has_file(file, bytes) && !folder.has_file(file, bytes + 1));
+    assert!(!folder.has_file(other, bytes + 1));
     let contents = BackupContents {
         made_at: UnixMs(2),
         device: DeviceId([3; 32]),
@@ -290,21 +305,37 @@ pub fn check_backup_folders(
     archive.begin().expect("begun");
     let (mut database, mut none) = (Cursor::new(FILE), std::io::empty());
     let written = archive.write(&contents, (&mut database, bytes), (&mut none, 0), &progress);
-    written.expect("written");
+    let listed = ListedArchive {
+        name: NAME.to_owned(),
+        made_at: contents.made_at,
+        bytes: written.expect("written"),
+    };
     archive.publish().expect("published");
-    assert!(folder.archives().expect("listed").contains(NAME));
+    assert_eq!(folder.archives(), Ok(vec![listed.clone()]));
+    assert_eq!(
+        folders.list_key_params(&settings.folder),
+        Ok(vec![key.params])
+    );
+    let wrong = folders.derive_key(b"another", Some(key.params));
+    let wrong = folders.open(&settings.folder, &wrong.expect("derived"));
+    assert_eq!(wrong.expect("it opens").archives(), Ok(Vec::new()));
+    assert_ne!(folders.create(parent, 2).expect("made"), settings.folder);
 
     let archive = open(&format!("{}/{NAME}", settings.folder), PASSPHRASE).expect("it is there");
     let extracted = archive.extract(&mut Vec::<u8>::new(), &mut Vec::<u8>::new(), &progress);
-    let beside = extracted.expect("the passphrase opens it").beside;
+    let extracted = extracted.expect("the passphrase opens it");
+    assert_eq!(extracted.file_bytes, listed.bytes);
+    let beside = extracted.beside;
     let (beside, mut read) = (beside.expect("it has files"), Vec::<u8>::new());
     for (file, is_there) in [(file, true), (other, false)] {
         assert_eq!(beside.read(file, &mut read, &mut |_| Ok(())), Ok(is_there));
     }
     assert_eq!(read, FILE);
 
-    folder.remove_file(&folder.name_of(file)).expect("removed");
+    for file in [file, other] {
+        folder.remove_file(file).expect("it is gone");
+    }
     folder.remove_archive(NAME).expect("removed");
-    assert!(folder.files().expect("listed").is_empty());
-    assert!(!folder.archives().expect("listed").contains(NAME));
+    assert!(!folder.has_file(file, bytes));
+    assert_eq!(folder.archives(), Ok(Vec::new()));
 }

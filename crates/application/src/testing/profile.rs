@@ -657,6 +657,12 @@ struct Sealed {
     _copy: Option<Arc<Database>>,
 }
 
+impl Sealed {
+    fn bytes(&self) -> u64 {
+        (self.database.len() + self.files.len()) as u64
+    }
+}
+
 struct Archive {
     archives: FakeArchives,
     file: String,
@@ -760,6 +766,9 @@ impl ArchiveWriter for Archive {
         self.archives.profile.pass(Fault::Write)?;
         report(progress, Step::Writing)?;
         let bytes = database.1 + files.1;
+        if self.archives.beside.is_some() {
+            self.archives.profile.check_backup_room(bytes)?;
+        }
         let (database, files) = (read_section(database)?, read_section(files)?);
         self.sealed = Some(Sealed {
             passphrase: self.passphrase.clone(),
@@ -796,15 +805,6 @@ impl ArchiveWriter for Archive {
 }
 
 impl ArchiveReader for Archive {
-    fn name(&self) -> String {
-        self.file.clone()
-    }
-
-    fn file_bytes(&self) -> u64 {
-        let sealed = self.sealed.as_ref();
-        sealed.map_or(0, |one| (one.database.len() + one.files.len()) as u64)
-    }
-
     fn extract(
         self: Box<Self>,
         database: &mut dyn Write,
@@ -825,7 +825,12 @@ impl ArchiveReader for Archive {
             Box::new(FilesBeside { files, passphrase }) as Box<dyn SealedFiles>
         });
         let contents = sealed.contents.clone();
-        Ok(Extracted { contents, beside })
+        Ok(Extracted {
+            file_bytes: sealed.bytes(),
+            file: self.file,
+            contents,
+            beside,
+        })
     }
 }
 

@@ -6,6 +6,7 @@
 
 mod archive;
 mod automatic;
+mod daily_archives;
 mod files;
 mod folder;
 mod packing;
@@ -34,7 +35,10 @@ pub use archive::{ArchiveReader, ArchiveWriter, Archives, Extracted};
 pub(crate) use automatic::Schedule;
 pub use automatic::{AutoBackups, Unlocked};
 use files::Inventory;
-pub use folder::{AutoSettings, AutoState, BackupFolder, BackupFolders, OnBytes, SealedFiles};
+pub use folder::{
+    AutoSettings, AutoState, BackupFolder, BackupFolders, FileLedger, ListedArchive, OnBytes,
+    SealedFiles,
+};
 use packing::{Packer, Unpacker};
 pub use restore::{Replace, Restore, check_restorable};
 

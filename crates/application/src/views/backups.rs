@@ -45,6 +45,14 @@ pub struct AutoBackupView {
     pub overdue_days: Option<u64>,
     /// Why the last attempt failed.
     pub failure: Option<Words>,
+    /// Whether the folder is on the profile's own disk, and is lost with it. Absent if not.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
+    pub is_on_profile_disk: bool,
+    /// The folder beside it that holds this device's backups under another passphrase. kukuri leaves it alone.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub earlier_folder: Option<String>,
 }
 
 impl AutoBackupView {
@@ -155,6 +163,9 @@ pub struct EarlierDeviceView {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct OpenedBackupView {
+    /// The backup. For a folder it is the newest one there that opens.
+    #[serde(default)]
+    pub file: String,
     /// Whose profile it is.
     pub author: AuthorView,
     /// When the backup was made.
@@ -180,6 +191,9 @@ pub struct OpenedBackupView {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct RestoredView {
+    /// The backup. For a folder it is the newest one there that opens.
+    #[serde(default)]
+    pub file: String,
     /// Whose profile it is.
     pub author: AuthorView,
     /// When the backup was made.

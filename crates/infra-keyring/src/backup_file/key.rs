@@ -11,7 +11,7 @@ use zeroize::Zeroizing;
 
 use super::{
     BackupError, Rest, Step,
-    pieces::{Pieces, Section},
+    pieces::{Pieces, Section, sealed_bytes},
 };
 use crate::{
     kdf::{KdfCost, PassphraseKey, SALT_BYTES, random, salt},
@@ -56,6 +56,11 @@ pub fn derive_backup_key(
 pub fn sealed_file_name(key: &BackupKey, file: FileId) -> String {
     let name_key = Zeroizing::new(blake3::derive_key(NAME_KEY, key.secret.expose()));
     blake3::keyed_hash(&name_key, &id_bytes(file)).to_hex()[..NAME_DIGITS].to_owned()
+}
+
+/// The length of the sealed file for a stream of `bytes`.
+pub fn sealed_file_bytes(bytes: u64) -> u64 {
+    SEED_BYTES as u64 + sealed_bytes(bytes)
 }
 
 /// Seals a stream that has exactly `bytes`, and at least one.
@@ -111,7 +116,7 @@ pub(super) fn from_backup_key(key: &BackupKey) -> PassphraseKey {
     PassphraseKey::known(cost, salt, key.secret.expose())
 }
 
-fn params_of(cost: KdfCost, salt: [u8; SALT_BYTES]) -> KeyParams {
+pub(super) fn params_of(cost: KdfCost, salt: [u8; SALT_BYTES]) -> KeyParams {
     KeyParams {
         memory_kib: cost.memory_kib,
         passes: cost.passes,

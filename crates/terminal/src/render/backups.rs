@@ -53,7 +53,27 @@ pub fn auto_backups(view: &AutoBackupView, now: UnixMs) -> String {
     }
 }
 
-/// The same, if their settings cannot be read.
+/// What a user who has just switched automatic backups on should know of their folder.
+pub fn backup_folder_remarks(view: &AutoBackupView) -> Vec<String> {
+    let mut remarks = Vec::new();
+    if view.is_on_profile_disk {
+        remarks.push(say!(
+            "warning: {folder} is on the same disk as your profile, and is lost with it. If you meant another disk, mount that and run this again.",
+            "警告: {folder} はプロファイルと同じディスクにあり、そのディスクと一緒に失われます。別のディスクのつもりなら、マウントしてからもう一度実行してください。",
+            folder = text::one_line(&view.folder)
+        ));
+    }
+    if let Some(earlier) = &view.earlier_folder {
+        remarks.push(say!(
+            "The backups in {folder} have another passphrase, and stay as they are. Keep them and that passphrase: files that this device no longer holds may be only there.",
+            "{folder} のバックアップは別のパスフレーズのものなので、そのまま残します。この端末にもうないファイルはそこにしかないことがあります。そのパスフレーズと一緒に保管してください。",
+            folder = text::one_line(earlier)
+        ));
+    }
+    remarks
+}
+
+/// The line of `kukuri status` if the settings of automatic backups cannot be read.
 pub fn auto_backups_unknown(failure: &Failure) -> String {
     warning_line(failure.heading())
 }

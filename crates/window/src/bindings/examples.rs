@@ -201,6 +201,7 @@ fn opened_backup() -> OpenedBackupView {
         topics: vec!["lobby".parse().expect("a name")],
     };
     OpenedBackupView {
+        file: "/media/usb/kukuri.backup".to_owned(),
         author: author(Some("Mika")),
         made_at: AT,
         topics: 7,

@@ -1,10 +1,10 @@
 //! The folder of automatic backups on a disk of the user, and its settings in the profile.
 //!
 //! Must never create the folder of the device while it writes: where a disk is not mounted, that would
-//! fill another one. Must never delete a file whose name kukuri has not chosen.
+//! fill another one. Must never delete a file whose name kukuri has not chosen, nor open a link or a pipe
+//! that has such a name.
 
 use std::{
-    collections::BTreeSet,
     fs::{self, DirBuilder, File},
     io::{self, BufReader, BufWriter, Read, Write},
     path::{Path, PathBuf},
@@ -13,8 +13,8 @@ use std::{
 
 use kukuri_application::{
     backup::{
-        ArchiveWriter, AutoBackups, AutoSettings, AutoState, BackupFolder, BackupFolders, OnBytes,
-        SealedFiles,
+        ArchiveWriter, AutoBackups, AutoSettings, AutoState, BackupFolder, BackupFolders,
+        FileLedger, ListedArchive, OnBytes, SealedFiles,
     },
     catalogue::problems::{BackupProblem, KeyProblem, OperationProblem, UserFileProblem},
     ports::{BackupKey, KeyParams, VaultError},
@@ -22,15 +22,20 @@ use kukuri_application::{
 use kukuri_domain::FileId;
 use kukuri_infra_keyring::{
     BackupError, KdfCost, Passphrase, derive_backup_key, new_key_params, open_file, seal_file,
-    sealed_file_name,
+    sealed_file_bytes, sealed_file_name,
 };
 use kukuri_node::{
     Failure, Home,
     home::{self, in_home_folder},
     platform::SystemClock,
 };
+use serde_json::{Value, json};
 
-use super::{BackupOutput, not_opened};
+use super::{
+    BackupOutput,
+    listing::{FOLDER_PREFIX, is_regular_file, list_archives, names_in, read_header},
+    not_opened,
+};
 use crate::{
     Place, keys,
     profile::not_restored,
@@ -40,6 +45,7 @@ use crate::{
 /// In the profile's folder.
 const SETTINGS: &str = "auto_backup.json";
 const STATE: &str = "auto_backup_state.json";
+const LEDGER: &str = "auto_backup_files.json";
 
 /// In the folder of the device.
 const FILES: &str = "files";
@@ -47,7 +53,6 @@ const LOCK: &str = ".kukuri.lock";
 
 /// The first digits of a sealed file's name are its folder, because FAT holds few names in one.
 const FOLDER_DIGITS: usize = 2;
-const NAME_DIGITS: usize = 32;
 
 /// The automatic backups of a profile.
 pub fn auto_backups(place: &Place) -> AutoBackups {
@@ -58,10 +63,10 @@ pub fn auto_backups(place: &Place) -> AutoBackups {
     }
 }
 
-/// Removes the settings and the state, which switches automatic backups off.
+/// Removes all that the profile remembers of automatic backups, which switches them off.
 pub(crate) fn remove_auto_settings(home: &Home) -> Result<(), Failure> {
-    remove_note(&home.folder().join(SETTINGS))?;
-    remove_note(&home.folder().join(STATE))
+    let mut notes = [SETTINGS, STATE, LEDGER].into_iter();
+    notes.try_for_each(|name| remove_note(&home.folder().join(name)))
 }
 
 fn remove_note(path: &Path) -> Result<(), Failure> {
@@ -79,6 +84,17 @@ struct Folders(Place);
 impl Folders {
     fn path(&self, name: &str) -> PathBuf {
         self.0.home.folder().join(name)
+    }
+
+    /// It is absent before the first backup, and a damaged one is worth no more.
+    fn read_note(&self, name: &str) -> Vec<u8> {
+        fs::read(self.path(name)).unwrap_or_default()
+    }
+
+    fn write_note(&self, name: &str, note: &Value) {
+        if let Err(error) = home::replace_private(&self.path(name), note.to_string().as_bytes()) {
+            tracing::warn!(%error, "failed to record the state of automatic backups");
+        }
     }
 }
 
@@ -98,24 +114,28 @@ impl BackupFolders for Folders {
 
     fn set_settings(&self, settings: Option<&AutoSettings>) -> Result<(), Failure> {
         let Some(settings) = settings else {
-            return remove_auto_settings(&self.0.home);
+            remove_note(&self.path(SETTINGS))?;
+            return remove_note(&self.path(STATE));
         };
         remove_note(&self.path(STATE))?;
-        let (path, json) = (self.path(SETTINGS), serde_json::json!(settings).to_string());
+        let (path, json) = (self.path(SETTINGS), json!(settings).to_string());
         home::replace_private(&path, json.as_bytes()).map_err(|error| not_written(&path, &error))
     }
 
     fn recorded_state(&self) -> AutoState {
-        // It is absent before the first backup, and a damaged one is worth no more.
-        let json = fs::read(self.path(STATE)).unwrap_or_default();
-        serde_json::from_slice(&json).unwrap_or_default()
+        serde_json::from_slice(&self.read_note(STATE)).unwrap_or_default()
     }
 
     fn record_state(&self, state: &AutoState) {
-        let json = serde_json::json!(state).to_string();
-        if let Err(error) = home::replace_private(&self.path(STATE), json.as_bytes()) {
-            tracing::warn!(%error, "failed to record the state of automatic backups");
-        }
+        self.write_note(STATE, &json!(state));
+    }
+
+    fn recorded_ledger(&self) -> FileLedger {
+        serde_json::from_slice(&self.read_note(LEDGER)).unwrap_or_default()
+    }
+
+    fn record_ledger(&self, ledger: &FileLedger) {
+        self.write_note(LEDGER, &json!(ledger));
     }
 
     fn derive_key(
@@ -130,7 +150,7 @@ impl BackupFolders for Folders {
         key.map_err(|error: VaultError| Failure::from(&error))
     }
 
-    fn create(&self, parent: &str) -> Result<String, Failure> {
+    fn create(&self, parent: &str, number: u32) -> Result<String, Failure> {
         let parent = in_home_folder(parent.as_ref());
         check_folder(&parent)?;
         // A node deletes what it does not know among its files.
@@ -142,10 +162,14 @@ impl BackupFolders for Folders {
         }
         let keys = keys::recorded(&self.0)?.and_then(|file| file.keys);
         let keys = keys.ok_or_else(|| keys::no_keys(&self.0))?;
-        let folder = parent.join(format!("kukuri-{}", keys.peer_id.short()));
+        let device = keys.peer_id.short();
+        let folder = parent.join(match number {
+            1 => format!("{FOLDER_PREFIX}{device}"),
+            _ => format!("{FOLDER_PREFIX}{device}-{number}"),
+        });
         let failed = |error: io::Error| not_written(&folder, &error);
         make_folder(&folder).map_err(failed)?;
-        StagedFile::create(&folder.join(LOCK)).map_err(failed)?;
+        StagedFile::create_in_place(folder.join(LOCK)).map_err(failed)?;
         let whole = std::path::absolute(&folder).map_err(failed)?;
         whole.into_os_string().into_string().map_err(|file| {
             let file = file.display().to_string();
@@ -153,31 +177,28 @@ impl BackupFolders for Folders {
         })
     }
 
+    fn is_on_profile_disk(&self, folder: &str) -> bool {
+        user_file::is_same_disk(folder.as_ref(), self.0.home.folder())
+    }
+
+    fn list_key_params(&self, folder: &str) -> Result<Vec<KeyParams>, Failure> {
+        let folder = Path::new(folder);
+        let paths = list_archives(folder).map_err(|error| not_written(folder, &error))?;
+        let whole = paths.iter().rev().filter_map(|path| read_header(path).ok());
+        Ok(whole.map(|sealed| sealed.key_params()).collect())
+    }
+
     fn open(&self, folder: &str, key: &BackupKey) -> Result<Box<dyn BackupFolder>, Failure> {
         let path = PathBuf::from(folder);
         check_folder(&path)?;
-        let failed = |error: io::Error| not_written(&path, &error);
-        let mut options = File::options();
-        let options = options.write(true).create(true).truncate(false);
-        let lock = options.open(path.join(LOCK)).map_err(failed)?;
-        // Some network file systems cannot lock.
-        if matches!(lock.try_lock(), Err(fs::TryLockError::WouldBlock)) {
-            return Err(OperationProblem::BackupRuns.into());
-        }
-        let files = FilesBeside {
-            path: path.join(FILES),
-            key: key.clone(),
-        };
-        let mut folders = files.folders().map_err(failed)?;
-        folders.push(path.clone());
-        for folder in folders {
-            user_file::remove_staged_files(&folder).map_err(failed)?;
-        }
         Ok(Box::new(OpenFolder {
             home: self.0.home.clone(),
+            files: FilesBeside {
+                path: path.join(FILES),
+                key: key.clone(),
+            },
             path,
-            files,
-            _lock: lock,
+            lock: None,
         }))
     }
 }
@@ -186,19 +207,75 @@ struct OpenFolder {
     home: Home,
     path: PathBuf,
     files: FilesBeside,
-    _lock: File,
+    lock: Option<File>,
+}
+
+impl OpenFolder {
+    fn open_lock(&self) -> io::Result<File> {
+        let path = self.path.join(LOCK);
+        if is_regular_file(&path) {
+            return File::options().write(true).open(path);
+        }
+        remove_if_there(&path)?;
+        File::create_new(path)
+    }
+}
+
+impl SealedFiles for OpenFolder {
+    fn read(
+        &self,
+        file: FileId,
+        packed: &mut dyn Write,
+        on_bytes: OnBytes<'_>,
+    ) -> Result<bool, Failure> {
+        self.files.read(file, packed, on_bytes)
+    }
 }
 
 impl BackupFolder for OpenFolder {
+    fn lock(&mut self) -> Result<(), Failure> {
+        let failed = |error: io::Error| match error.kind() {
+            // Another backup has just made the lock.
+            io::ErrorKind::AlreadyExists => OperationProblem::BackupRuns.into(),
+            _ => not_written(&self.path, &error),
+        };
+        let lock = self.open_lock().map_err(failed)?;
+        // Some network file systems cannot lock.
+        if matches!(lock.try_lock(), Err(fs::TryLockError::WouldBlock)) {
+            return Err(OperationProblem::BackupRuns.into());
+        }
+        let mut folders = self.files.folders().map_err(failed)?;
+        folders.push(self.path.clone());
+        for folder in folders {
+            user_file::remove_staged_files(&folder).map_err(failed)?;
+        }
+        self.lock = Some(lock);
+        Ok(())
+    }
+
+    fn free_bytes(&self) -> Option<u64> {
+        kukuri_infra_files::free_bytes(&self.path)
+    }
+
     fn archive(&self, name: &str) -> Box<dyn ArchiveWriter> {
         let (path, key) = (self.path.join(name), self.files.key.clone());
         Box::new(BackupOutput::with_key(&self.home, path, key))
     }
 
-    fn archives(&self) -> Result<BTreeSet<String>, Failure> {
-        let mut names = names_in(&self.path).map_err(|error| not_written(&self.path, &error))?;
-        names.retain(|name| self.path.join(name).is_file());
-        Ok(names)
+    fn archives(&self) -> Result<Vec<ListedArchive>, Failure> {
+        let paths = list_archives(&self.path).map_err(|error| not_written(&self.path, &error))?;
+        let open = |path: &PathBuf| {
+            // What does not open is not ours.
+            let sealed = read_header(path).ok()?;
+            let bytes = sealed.file_bytes();
+            let open = sealed.unlock_with_key(&self.files.key).ok()?;
+            Some(ListedArchive {
+                name: path.file_name()?.to_str()?.to_owned(),
+                made_at: open.contents.made_at,
+                bytes,
+            })
+        };
+        Ok(paths.iter().filter_map(open).collect())
     }
 
     fn remove_archive(&self, name: &str) -> Result<(), Failure> {
@@ -206,13 +283,9 @@ impl BackupFolder for OpenFolder {
         fs::remove_file(&path).map_err(|error| not_written(&path, &error))
     }
 
-    fn name_of(&self, file: FileId) -> String {
-        sealed_file_name(&self.files.key, file)
-    }
-
-    fn files(&self) -> Result<BTreeSet<String>, Failure> {
-        let names = self.files.names();
-        names.map_err(|error| not_written(&self.files.path, &error))
+    fn has_file(&self, file: FileId, packed_bytes: u64) -> bool {
+        let found = self.files.path_of(file).symlink_metadata();
+        found.is_ok_and(|found| found.is_file() && found.len() == sealed_file_bytes(packed_bytes))
     }
 
     fn write_file(
@@ -221,11 +294,11 @@ impl BackupFolder for OpenFolder {
         (mut packed, bytes): (&mut dyn Read, u64),
         on_bytes: OnBytes<'_>,
     ) -> Result<(), Failure> {
-        let path = self.files.path_of(&self.name_of(file));
+        let path = self.files.path_of(file);
         let mut write = || -> Result<(), BackupError> {
             make_folder(&self.files.path)?;
             path.parent().map_or(Ok(()), make_folder)?;
-            let staged = StagedFile::create(&path)?;
+            let staged = StagedFile::create_in_place(path.clone())?;
             let (mut out, key) = (BufWriter::new(staged.file()), &self.files.key);
             seal_file(&mut out, key, file, (&mut packed, bytes), &mut *on_bytes)?;
             out.flush()?;
@@ -239,9 +312,9 @@ impl BackupFolder for OpenFolder {
         })
     }
 
-    fn remove_file(&self, name: &str) -> Result<(), Failure> {
-        let path = self.files.path_of(name);
-        fs::remove_file(&path).map_err(|error| not_written(&path, &error))
+    fn remove_file(&self, file: FileId) -> Result<(), Failure> {
+        let path = self.files.path_of(file);
+        remove_if_there(&path).map_err(|error| not_written(&path, &error))
     }
 }
 
@@ -259,8 +332,9 @@ impl FilesBeside {
         path.is_dir().then_some(Self { path, key })
     }
 
-    fn path_of(&self, name: &str) -> PathBuf {
-        self.path.join(&name[..FOLDER_DIGITS]).join(name)
+    fn path_of(&self, file: FileId) -> PathBuf {
+        let name = sealed_file_name(&self.key, file);
+        self.path.join(&name[..FOLDER_DIGITS]).join(&name)
     }
 
     fn folders(&self) -> io::Result<Vec<PathBuf>> {
@@ -269,18 +343,8 @@ impl FilesBeside {
         }
         let names = names_in(&self.path)?.into_iter();
         let names = names.filter(|name| is_hex(name, FOLDER_DIGITS));
-        Ok(names.map(|name| self.path.join(name)).collect())
-    }
-
-    fn names(&self) -> io::Result<BTreeSet<String>> {
-        let mut all = BTreeSet::new();
-        for folder in self.folders()? {
-            let is_ours = |name: &String| {
-                is_hex(name, NAME_DIGITS) && self.path_of(name).starts_with(&folder)
-            };
-            all.extend(names_in(&folder)?.into_iter().filter(is_ours));
-        }
-        Ok(all)
+        let paths = names.map(|name| self.path.join(name));
+        Ok(paths.filter(|path| path.is_dir()).collect())
     }
 }
 
@@ -291,7 +355,7 @@ impl SealedFiles for FilesBeside {
         mut packed: &mut dyn Write,
         on_bytes: OnBytes<'_>,
     ) -> Result<bool, Failure> {
-        let path = self.path_of(&sealed_file_name(&self.key, file));
+        let path = self.path_of(file);
         if !path.is_file() {
             return Ok(false);
         }
@@ -333,13 +397,11 @@ fn make_folder(path: &Path) -> io::Result<()> {
     user_file::if_supported(home::sync_folder(path))
 }
 
-/// The names in a folder that are text.
-fn names_in(folder: &Path) -> io::Result<BTreeSet<String>> {
-    let mut names = BTreeSet::new();
-    for entry in fs::read_dir(folder)? {
-        names.extend(entry?.file_name().into_string());
+fn remove_if_there(path: &Path) -> io::Result<()> {
+    match fs::remove_file(path) {
+        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(()),
+        removed => removed,
     }
-    Ok(names)
 }
 
 fn is_hex(name: &str, digits: usize) -> bool {

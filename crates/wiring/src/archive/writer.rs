@@ -72,7 +72,7 @@ impl BackupOutput {
         }
     }
 
-    /// Names the file of an automatic backup, which replaces an earlier one.
+    /// Names the file of an automatic backup, which replaces whatever has its name. No link is followed.
     pub(super) fn with_key(home: &Home, path: PathBuf, key: BackupKey) -> Self {
         Self {
             key: Some(key),
@@ -117,9 +117,12 @@ impl ArchiveWriter for BackupOutput {
         };
         let secret =
             secret.map_err(|error| keys::of_passphrase(&error, "the backup needs a passphrase"))?;
-        let output = match user_file::is_stream(&self.path) {
-            true => user_file::open_stream(&self.path).map(Output::Stream),
-            false => StagedFile::create(&self.path).map(Output::File),
+        let output = if self.key.is_some() {
+            StagedFile::create_in_place(self.path.clone()).map(Output::File)
+        } else if user_file::is_stream(&self.path) {
+            user_file::open_stream(&self.path).map(Output::Stream)
+        } else {
+            StagedFile::create(&self.path).map(Output::File)
         };
         let output = output.map_err(|error| self.failure(&error))?;
         if matches!(&output, Output::Stream(stream) if stream.is_terminal()) {

@@ -34,6 +34,9 @@ pub(super) async fn switch_on(
     let (backups, guard) = (auto_backups(place), StopGuard::watch()?);
     let switching = async |_: &Progress| backups.switch_on(parent, passphrase).await;
     let unlocked = watched(console, &guard, switching).await?;
+    for remark in render::backup_folder_remarks(&backups.view_after(&unlocked)) {
+        console.remark(&remark);
+    }
     let node = tell_node(place).await;
     let making = watched(console, &guard, async |progress| {
         backups.make(&unlocked, progress).await

@@ -55,6 +55,14 @@ problems! {
             "{folder} is in the profile's own folder",
             "{folder} はプロファイル自身のフォルダーの中にあります",
             remedy = BackupRemedy::NameFolderElsewhere;
+        TooManyBackupFolders { folder: String } => Usage,
+            "{folder} holds too many backups of this device under other passphrases",
+            "{folder} には、ほかのパスフレーズで作ったこの端末のバックアップが多すぎます",
+            remedy = BackupRemedy::NameFolderElsewhere;
+        BackupDiskFull { count: usize, size: String } => DiskFull,
+            "the disk of the backups is full. They have your keys and posts, and lack files: {count} ({size})",
+            "バックアップのディスクがいっぱいです。鍵と投稿は入っていますが、入らなかったファイルがあります: {count} 件（{size}）",
+            remedy = BackupRemedy::MakeRoomForBackups;
         BackupKeyMissing => Refused,
             "the key of automatic backups is gone; switch them on again",
             "自動バックアップの鍵がなくなっています。もう一度オンにしてください";
@@ -67,6 +75,14 @@ problems! {
             "failed to read {file}: {cause}",
             "{file} が見つかりません: {cause}",
             remedy = BackupRemedy::NameBackup;
+        NoBackupInFolder { folder: String } => NotFound,
+            "there is no backup in {folder}",
+            "{folder} にバックアップがありません",
+            remedy = BackupRemedy::NameBackup;
+        BackupsOfSeveralDevices { folder: String, newest: String } => Ambiguous,
+            "{folder} holds backups of several devices. The newest of each: {newest}",
+            "{folder} には複数の端末のバックアップがあります。それぞれの最新のもの: {newest}",
+            remedy = BackupRemedy::NameOneBackup;
         BackupUnreadable { file: String, cause: String } => Database,
             "failed to read {file}: {cause}",
             "{file} を読み込めません: {cause}";
@@ -141,6 +157,10 @@ remedies! {
         NameFolderElsewhere => "name a folder on another disk", "別のディスクのフォルダーを指定してください";
         SwitchOnAgain => "switch automatic backups on again", "自動バックアップをもう一度オンにしてください";
         NameBackup => "name a backup of kukuri", "kukuri のバックアップのファイルを指定してください";
+        NameOneBackup => "name one of them", "どれか一つを指定してください";
+        MakeRoomForBackups =>
+            "make room on that disk, or choose a larger one",
+            "そのディスクに空きを作るか、もっと大きいディスクを選んでください";
         UseAnotherCopy =>
             "use another copy of the backup, or an older one",
             "バックアップの別のコピーか、以前のバックアップを使ってください";

@@ -16,7 +16,7 @@ pub trait Archives: Send + Sync {
     /// If the name is that of no regular file, or the passphrase is empty.
     fn create(&self, file: &str, passphrase: &str) -> Result<Box<dyn ArchiveWriter>, Failure>;
 
-    /// Opens a file and checks its header.
+    /// Opens a file and checks its header, or opens a folder with backups.
     ///
     /// # Errors
     /// If it is missing or no backup.
@@ -78,14 +78,8 @@ pub trait ArchiveWriter: Send {
     fn publish(self: Box<Self>) -> Result<(), Failure>;
 }
 
-/// An archive whose header is valid.
+/// An archive whose header is valid, or the newest one of a folder that opens.
 pub trait ArchiveReader: Send {
-    /// Its name in messages.
-    fn name(&self) -> String;
-
-    /// Its size.
-    fn file_bytes(&self) -> u64;
-
     /// Unlocks it, authenticates all of it, and writes its database and its packed files.
     ///
     /// # Errors
@@ -100,6 +94,10 @@ pub trait ArchiveReader: Send {
 
 /// What an unlocked archive gives beside its database and its packed files.
 pub struct Extracted {
+    /// Its name in messages.
+    pub file: String,
+    /// Its size.
+    pub file_bytes: u64,
     /// Its secrets.
     pub contents: BackupContents,
     /// The sealed files beside it, as an automatic backup has them.

@@ -9,17 +9,22 @@ mod tests;
 
 use std::{collections::BTreeSet, sync::Arc};
 
-use chrono::{DateTime, NaiveDate};
 use kukuri_domain::{AuthorId, UnixMs};
 use zeroize::Zeroizing;
 
 use super::{
-    AutoSettings, AutoState, BackupFolder, BackupFolders, Packed, Plan, missing_keys, sealed_files,
+    AutoSettings, AutoState, BackupFolder, BackupFolders, Packed, Plan,
+    daily_archives::{self, archive_name},
+    missing_keys,
+    sealed_files::{self, Pass},
     write,
 };
 use crate::{
     Code,
-    catalogue::{failure::Failure, problems::BackupProblem},
+    catalogue::{
+        failure::Failure,
+        problems::{BackupProblem, Problem, UserFileProblem},
+    },
     ports::{BackupKey, Clock, GroupSecretName, SecretBytes, SecretName, SecretVault, TopicBook},
     use_cases::{
         keys::{ProfileKeys, load_keys, of_vault},
@@ -33,13 +38,14 @@ pub(crate) use schedule::Schedule;
 
 const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
 
-/// The archives that stay.
-const ARCHIVES_KEPT: usize = 7;
-
 /// The days without a backup from which the user is warned.
 const OVERDUE_DAYS: u64 = 7;
 
-const ARCHIVE_ENDING: &str = ".backup";
+/// The most folders of one device on a disk. Each passphrase has its own.
+const FOLDERS_MAX: u32 = 100;
+
+/// The keys of one folder that a passphrase is tried on. Each try takes a second.
+const KEYS_TRIED_MAX: usize = 8;
 
 /// Context for BLAKE3 `derive_key` of [`AutoSettings::key_hash`].
 const KEY_HASH: &str = "kukuri v1 backup key hash";
@@ -88,12 +94,14 @@ impl AutoBackups {
             return Err(BackupProblem::NothingToBackUp { profile }.into());
         }
         let keys = load_keys(vault.as_ref()).await?;
-        let (folders, parent) = (self.folders.clone(), parent.to_owned());
+        let folders = self.folders.clone();
+        let parent = parent.to_owned();
+        let since = self.clock.now().unix;
         let preparing = tokio::task::spawn_blocking(move || {
-            let folder = folders.create(&parent)?;
-            Ok::<_, Failure>((folder, derive_key(folders.as_ref(), &passphrase()?)?))
+            folders.create(&parent, 1)?;
+            choose_folder(folders.as_ref(), &parent, &passphrase()?, since)
         });
-        let (folder, key) = preparing.await.map_err(Failure::unexpected)??;
+        let (settings, key) = preparing.await.map_err(Failure::unexpected)??;
         let (name, secret) = (SecretName::Backup, key.secret.clone());
         let failed = |error| of_vault(vault.kind(), &error);
         match vault.load(name).await.map_err(failed)? {
@@ -104,12 +112,6 @@ impl AutoBackups {
             }
             None => vault.create(name, secret).await.map_err(failed)?,
         }
-        let settings = AutoSettings {
-            folder,
-            since: self.clock.now().unix,
-            params: key.params,
-            key_hash: key_hash(&key.secret),
-        };
         self.folders.set_settings(Some(&settings))?;
         Ok(Unlocked {
             settings,
@@ -166,6 +168,8 @@ impl AutoBackups {
             is_complete: state.fingerprint.is_some(),
             overdue_days: (days >= OVERDUE_DAYS).then_some(days),
             failure: state.failure,
+            is_on_profile_disk: settings.is_on_profile_disk,
+            earlier_folder: settings.earlier_folder,
         }
     }
 
@@ -175,7 +179,10 @@ impl AutoBackups {
         progress: &Progress,
     ) -> Result<BackupView, Failure> {
         let (folders, opened) = (self.folders.clone(), unlocked.clone());
-        let opening = move |_: &Progress| folders.open(&opened.settings.folder, &opened.key);
+        let opening = move |_: &Progress| {
+            let mut folder = folders.open(&opened.settings.folder, &opened.key)?;
+            folder.lock().map(|()| folder)
+        };
         let folder: Arc<dyn BackupFolder> = progress.blocking(opening).await?.into();
         // Before the copy, so that a key which comes meanwhile makes this backup outdated.
         let book = self.profile.read_book(None).await?;
@@ -204,21 +211,26 @@ impl AutoBackups {
         state.fingerprint = None;
         self.record_state(&state);
 
-        let census = Arc::new(self.profile.file_census(author).await?);
-        let (open, counted) = (folder.clone(), census.clone());
-        let removing = progress.blocking(move |_| {
-            sealed_files::remove_unneeded(open.as_ref(), &counted, &mut state, made_at)?;
-            Ok(state)
-        });
-        let mut state = removing.await?;
-        self.record_state(&state);
-        let (profile, counted) = (self.profile.clone(), census.clone());
+        let census = self.profile.file_census(author).await?;
+        let pass = Pass {
+            now: made_at,
+            earlier_made_at: state.earlier_made_at,
+            archive_bytes: made.file_bytes,
+            reads_all: !state.has_checked_files,
+        };
+        let backups = self.clone();
         let writing = progress.blocking(move |progress| {
-            sealed_files::write_missing(folder.as_ref(), profile.as_ref(), &counted, progress)
+            let folder = folder.as_ref();
+            sealed_files::remove_unneeded(backups.folders.as_ref(), folder, &census, &pass)?;
+            let profile = backups.profile.as_ref();
+            let sealed = sealed_files::write_missing(folder, profile, &census, &pass, progress)?;
+            Ok(sealed_files::summary(&census, &sealed))
         });
-        made.files = sealed_files::summary(&census, &writing.await?);
+        made.files = writing.await?;
         self.profile.record_backup(&made);
-        (state.fingerprint, state.failure) = (Some(fingerprint), None);
+        state.fingerprint = Some(fingerprint);
+        state.failure = None;
+        state.has_checked_files = true;
         self.record_state(&state);
         tracing::info!(made.file_bytes, "an automatic backup was made");
         Ok(made)
@@ -269,15 +281,55 @@ impl Unlocked {
     }
 }
 
-/// The same passphrase keeps its key, so that no file is written again. Another gets a new salt.
-fn derive_key(folders: &dyn BackupFolders, passphrase: &[u8]) -> Result<BackupKey, Failure> {
-    if let Ok(Some(earlier)) = folders.settings()
-        && let Ok(key) = folders.derive_key(passphrase, Some(earlier.params))
-        && key_hash(&key.secret) == earlier.key_hash
-    {
-        return Ok(key);
+/// Chooses the folder in `parent` and the key for a passphrase.
+///
+/// A folder whose archives the passphrase opens keeps its key, so that its files go on counting. Another
+/// passphrase gets a folder of its own: the earlier one may hold the only copy of a file.
+fn choose_folder(
+    folders: &dyn BackupFolders,
+    parent: &str,
+    passphrase: &[u8],
+    since: UnixMs,
+) -> Result<(AutoSettings, BackupKey), Failure> {
+    let mut earlier_folder = None;
+    for number in 1..=FOLDERS_MAX {
+        let folder = folders.create(parent, number)?;
+        let Some(key) = find_key(folders, &folder, passphrase)? else {
+            earlier_folder = Some(folder);
+            continue;
+        };
+        let settings = AutoSettings {
+            is_on_profile_disk: folders.is_on_profile_disk(&folder),
+            folder,
+            since,
+            params: key.params,
+            key_hash: key_hash(&key.secret),
+            earlier_folder,
+        };
+        return Ok((settings, key));
     }
-    folders.derive_key(passphrase, None)
+    let folder = parent.to_owned();
+    Err(BackupProblem::TooManyBackupFolders { folder }.into())
+}
+
+/// The key of a folder's archives, or a new one if it has none. `None` if the passphrase opens none of them.
+fn find_key(
+    folders: &dyn BackupFolders,
+    folder: &str,
+    passphrase: &[u8],
+) -> Result<Option<BackupKey>, Failure> {
+    let mut used = folders.list_key_params(folder)?;
+    if used.is_empty() {
+        return folders.derive_key(passphrase, None).map(Some);
+    }
+    used.dedup();
+    for params in used.into_iter().take(KEYS_TRIED_MAX) {
+        let key = folders.derive_key(passphrase, Some(params))?;
+        if !folders.open(folder, &key)?.archives()?.is_empty() {
+            return Ok(Some(key));
+        }
+    }
+    Ok(None)
 }
 
 fn key_hash(key: &SecretBytes) -> String {
@@ -316,7 +368,7 @@ async fn fingerprint(settings: &AutoSettings, book: &dyn TopicBook) -> Result<St
     Ok(hasher.finalize().to_hex().to_string())
 }
 
-/// Writes the archive of this day, and then removes the oldest ones.
+/// Writes the archive of this day, and then removes the oldest ones. On a full disk they go first.
 fn write_archive(
     profile: &dyn ProfileFiles,
     keys: &ProfileKeys,
@@ -324,35 +376,32 @@ fn write_archive(
     made_at: UnixMs,
     progress: &Progress,
 ) -> Result<BackupView, Failure> {
-    let name = archive_name(made_at);
-    let mut archive = folder.archive(&name);
-    archive.begin()?;
     let plan = Plan {
         made_at,
         packed: Packed::Nothing,
         required: BTreeSet::new(),
     };
-    let made = write(profile, keys, archive, &plan, progress)?;
-    // One of the two clocks was wrong if an archive is of a later day. It stays, and does not count.
-    let mut others = folder.archives()?;
-    others.retain(|other| *other < name && is_archive_name(other));
-    for old in others.iter().rev().skip(ARCHIVES_KEPT - 1) {
-        folder.remove_archive(old)?;
-    }
-    Ok(made)
-}
-
-/// `2026-11-21.backup`, by UTC.
-fn archive_name(at: UnixMs) -> String {
-    let at = i64::try_from(at.0).ok();
-    let at = at.and_then(DateTime::from_timestamp_millis);
-    format!("{}{ARCHIVE_ENDING}", at.unwrap_or_default().date_naive())
-}
-
-fn is_archive_name(name: &str) -> bool {
-    let is_date = |text: &str| {
-        let date = text.parse::<NaiveDate>();
-        date.is_ok_and(|date| date.to_string() == text)
+    let try_to_write = || {
+        let mut archive = folder.archive(&archive_name(made_at));
+        archive.begin()?;
+        write(profile, keys, archive, &plan, progress)
     };
-    name.strip_suffix(ARCHIVE_ENDING).is_some_and(is_date)
+    loop {
+        match try_to_write() {
+            Ok(made) => return daily_archives::remove_old(folder, made_at).map(|()| made),
+            Err(failure) => {
+                if !is_folder_full(&failure) || !daily_archives::remove_oldest(folder, made_at)? {
+                    return Err(failure);
+                }
+            }
+        }
+    }
+}
+
+/// Whether the disk of the backups is full, and not that of the profile.
+fn is_folder_full(failure: &Failure) -> bool {
+    matches!(
+        failure.problem.as_deref(),
+        Some(Problem::UserFile(UserFileProblem::NoRoomForFile { .. }))
+    )
 }

@@ -4,7 +4,7 @@
 //! methods block.
 
 use std::{
-    collections::{BTreeMap, BTreeSet},
+    collections::BTreeMap,
     io::{self, Read, Write},
 };
 
@@ -31,9 +31,15 @@ pub struct AutoSettings {
     pub params: KeyParams,
     /// A hash of that key. A backup under any other key would not open with the passphrase.
     pub key_hash: String,
+    /// Whether the folder was on the profile's own disk when they were switched on.
+    #[serde(default)]
+    pub is_on_profile_disk: bool,
+    /// The folder beside it that holds this device's backups under another passphrase.
+    #[serde(default)]
+    pub earlier_folder: Option<String>,
 }
 
-/// What the backups so far have left. Losing it only repeats a backup, and delays removals.
+/// What the backups so far have left. Losing it only repeats a backup.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AutoState {
     /// When the newest backup was made.
@@ -45,8 +51,24 @@ pub struct AutoState {
     pub fingerprint: Option<String>,
     /// Why the last attempt failed.
     pub failure: Option<Words>,
-    /// Since when each sealed file has not been needed, by its name.
-    pub unneeded_since: BTreeMap<String, UnixMs>,
+    /// Whether every sealed file was read back since backups were switched on.
+    #[serde(default)]
+    pub has_checked_files: bool,
+}
+
+/// The files that backups may have sealed, each with the time since which no event names it. Only these are
+/// ever deleted, so losing it loses no file.
+pub type FileLedger = BTreeMap<FileId, Option<UnixMs>>;
+
+/// An archive that the key of its folder opens.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct ListedArchive {
+    /// Its name in the folder.
+    pub name: String,
+    /// When it was made, by its sealed contents.
+    pub made_at: UnixMs,
+    /// Its size.
+    pub bytes: u64,
 }
 
 /// The automatic backups of one profile.
@@ -69,6 +91,12 @@ pub trait BackupFolders: Send + Sync {
     /// Records the state. A failure is only logged.
     fn record_state(&self, state: &AutoState);
 
+    /// The ledger that was recorded last. It outlasts the settings.
+    fn recorded_ledger(&self) -> FileLedger;
+
+    /// Records the ledger. A failure is only logged.
+    fn record_ledger(&self, ledger: &FileLedger);
+
     /// Derives a key with these parameters, or with a new salt.
     ///
     /// # Errors
@@ -79,30 +107,50 @@ pub trait BackupFolders: Send + Sync {
         params: Option<KeyParams>,
     ) -> Result<BackupKey, Failure>;
 
-    /// Makes the folder of this device in `parent` unless it exists, and returns its whole name.
+    /// Makes a folder of this device in `parent` unless it exists, and returns its whole name. The first has the
+    /// `number` 1.
     ///
     /// # Errors
     /// [`Code::NotFound`](crate::Code::NotFound) if `parent` is no folder; if it cannot be written.
-    fn create(&self, parent: &str) -> Result<String, Failure>;
+    fn create(&self, parent: &str, number: u32) -> Result<String, Failure>;
 
-    /// Opens the folder of this device for one backup, and removes what a crash has left there.
-    ///
-    /// # Errors
-    /// [`Code::NotFound`](crate::Code::NotFound) if it is absent, which it then stays;
-    /// [`Code::Busy`](crate::Code::Busy) while it is open.
-    fn open(&self, folder: &str, key: &BackupKey) -> Result<Box<dyn BackupFolder>, Failure>;
-}
+    /// Whether a folder is on the same disk as the profile.
+    fn is_on_profile_disk(&self, folder: &str) -> bool;
 
-/// The open folder of a device: archives, and sealed files.
-pub trait BackupFolder: Send + Sync {
-    /// Prepares to write or replace an archive.
-    fn archive(&self, name: &str) -> Box<dyn ArchiveWriter>;
-
-    /// The names of the archives. Other files of the user may be among them.
+    /// The parameters of the key of each whole archive in a folder, the last name first.
     ///
     /// # Errors
     /// If the disk fails.
-    fn archives(&self) -> Result<BTreeSet<String>, Failure>;
+    fn list_key_params(&self, folder: &str) -> Result<Vec<KeyParams>, Failure>;
+
+    /// Opens a folder of this device.
+    ///
+    /// # Errors
+    /// [`Code::NotFound`](crate::Code::NotFound) if it is absent, which it then stays.
+    fn open(&self, folder: &str, key: &BackupKey) -> Result<Box<dyn BackupFolder>, Failure>;
+}
+
+/// The open folder of a device, as one key sees it: archives, and sealed files.
+///
+/// Anybody may have put anything there. Writing replaces a link, and never follows it.
+pub trait BackupFolder: SealedFiles + Sync {
+    /// Takes the folder for one backup until it is dropped, and removes what a crash has left there.
+    ///
+    /// # Errors
+    /// [`Code::Busy`](crate::Code::Busy) while another backup has it.
+    fn lock(&mut self) -> Result<(), Failure>;
+
+    /// The free bytes of its disk; `None` if the system does not say.
+    fn free_bytes(&self) -> Option<u64>;
+
+    /// Prepares to write or replace an archive.
+    fn archive(&self, name: &str) -> Box<dyn ArchiveWriter>;
+
+    /// The whole archives that the key opens, by name.
+    ///
+    /// # Errors
+    /// If the disk fails.
+    fn archives(&self) -> Result<Vec<ListedArchive>, Failure>;
 
     /// Deletes an archive.
     ///
@@ -110,14 +158,8 @@ pub trait BackupFolder: Send + Sync {
     /// If the disk fails.
     fn remove_archive(&self, name: &str) -> Result<(), Failure>;
 
-    /// The name under which a file is sealed with the folder's key.
-    fn name_of(&self, file: FileId) -> String;
-
-    /// The names of the sealed files, under any key.
-    ///
-    /// # Errors
-    /// If the disk fails.
-    fn files(&self) -> Result<BTreeSet<String>, Failure>;
+    /// Whether a file is sealed here, with the length that `packed_bytes` give. It reads none of them.
+    fn has_file(&self, file: FileId, packed_bytes: u64) -> bool;
 
     /// Seals a packed file, given with its length. It gets its name only when it is on the disk.
     ///
@@ -130,11 +172,11 @@ pub trait BackupFolder: Send + Sync {
         on_bytes: OnBytes<'_>,
     ) -> Result<(), Failure>;
 
-    /// Deletes a sealed file.
+    /// Deletes a sealed file, if it is there.
     ///
     /// # Errors
     /// If the disk fails.
-    fn remove_file(&self, name: &str) -> Result<(), Failure>;
+    fn remove_file(&self, file: FileId) -> Result<(), Failure>;
 }
 
 /// The sealed files beside an archive that was unlocked.

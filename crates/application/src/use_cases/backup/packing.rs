@@ -25,6 +25,11 @@ const HEADER_BYTES: usize = 32 + 8;
 const DAMAGED: u8 = 0;
 const INTACT: u8 = 1;
 
+/// The length of one file in the stream.
+pub(super) fn packed_bytes(file: FileId) -> u64 {
+    HEADER_BYTES as u64 + file.size() + 1
+}
+
 /// Reads the files of a profile, one after the other.
 pub(super) struct Packer<'a> {
     profile: &'a dyn ProfileFiles,
@@ -114,8 +119,7 @@ impl<'a> Packer<'a> {
 
     /// The length of the stream, as long as nothing was read.
     pub(super) fn bytes(&self) -> u64 {
-        let packed = |file: &FileId| HEADER_BYTES as u64 + file.size() + 1;
-        self.waiting.iter().map(packed).sum()
+        self.waiting.iter().copied().map(packed_bytes).sum()
     }
 
     /// The files that were read whole and had their hash.

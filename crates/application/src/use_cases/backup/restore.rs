@@ -98,17 +98,24 @@ impl Restore {
         progress: &Progress,
     ) -> Result<Self, Failure> {
         check_restorable(profile.as_ref(), replace).await?;
-        let (file, file_bytes) = (archive.name(), archive.file_bytes());
         let mut database = profile.stage_database();
-        let damaged = BackupProblem::BackupDamaged { file: file.clone() };
         let extracting = progress.blocking(move |progress| {
             let mut unpacker = Unpacker::staging(database.files().into());
             let extracted = archive.extract(&mut database, &mut unpacker, progress)?;
-            let included = unpacker.finish().ok_or(damaged)?;
+            let file = extracted.file.clone();
+            let included = unpacker
+                .finish()
+                .ok_or(BackupProblem::BackupDamaged { file })?;
             database.finish_snapshot()?;
             Ok((extracted, included, database))
         });
-        let (Extracted { contents, beside }, included, mut database) = extracting.await?;
+        let (extracted, included, mut database) = extracting.await?;
+        let Extracted {
+            file,
+            file_bytes,
+            contents,
+            beside,
+        } = extracted;
         let author = AuthorId(profile.public_key(&contents.identity)?);
         // An interrupted restore leaves keys behind. Only a backup of the same author continues it.
         let is_other = profile.state()?.author.is_some_and(|known| known != author);
@@ -163,6 +170,7 @@ impl Restore {
     /// [`Failure`] when the database cannot be read.
     pub async fn view(&self) -> Result<OpenedBackupView, Failure> {
         let mut view = OpenedBackupView {
+            file: self.backup.file.clone(),
             author: self.author_view().await?,
             made_at: self.contents.made_at,
             topics: 0,
@@ -244,6 +252,7 @@ impl Restore {
         let me = self.profile.record_keys(&keys)?;
         self.database.unlock(&keys.database_key);
         let mut restored = RestoredView {
+            file: self.backup.file.clone(),
             author: self.author_view().await?,
             made_at: self.contents.made_at,
             topics: Vec::new(),

@@ -1,7 +1,8 @@
 //! The files beside automatic backups: which are written, which are removed, and which come back.
 //!
 //! A file is written once, and stays while an event names it, also if this device has evicted it. Must
-//! never restore a file that the restored database does not name, nor for a topic that never had it.
+//! never delete a file that it cannot name. Must never restore a file that the restored database does not name,
+//! nor for a topic that never had it.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -11,12 +12,12 @@ use std::{
 use kukuri_domain::{FileId, UnixMs};
 
 use super::{
-    AutoState, BackupFolder, SealedFiles,
+    BackupFolder, BackupFolders, OnBytes, SealedFiles, daily_archives,
     files::{Inventory, changes_after_restore},
-    packing::{Packer, Unpacker},
+    packing::{Packer, Unpacker, packed_bytes},
 };
 use crate::{
-    catalogue::failure::Failure,
+    catalogue::{failure::Failure, problems::BackupProblem, size::size_text},
     ports::{FileChange, FileKey, FileRecord, FileStatus},
     use_cases::{
         last_copies::files_where,
@@ -29,62 +30,165 @@ use crate::{
 /// How long a file stays after it was deleted, overwritten or forgotten.
 const UNNEEDED_STAYS_MS: u64 = 30 * 24 * 60 * 60 * 1_000;
 
-/// Removes the files that have not been needed for long enough, and notes the others that are not needed.
+/// The room that files leave for the next archive, as a multiple of the last one. Without it a full disk would
+/// take no new key.
+const ARCHIVE_RESERVE_FACTOR: u64 = 2;
+
+/// One backup's pass over the sealed files.
+pub(super) struct Pass {
+    pub(super) now: UnixMs,
+    /// When the last backup of another day was made.
+    pub(super) earlier_made_at: Option<UnixMs>,
+    /// The size of today's archive.
+    pub(super) archive_bytes: u64,
+    /// Whether to read the files that are sealed already. Otherwise only their lengths are compared.
+    pub(super) reads_all: bool,
+}
+
+/// Updates the ledger, and removes the files that no event has named for long enough.
 pub(super) fn remove_unneeded(
+    folders: &dyn BackupFolders,
     folder: &dyn BackupFolder,
     census: &FileCensus,
-    state: &mut AutoState,
-    now: UnixMs,
+    pass: &Pass,
 ) -> Result<(), Failure> {
     // A long gap since the last backup may be a clock that is ahead. It counts from the next day on.
-    let is_long_ago = |at: &UnixMs| now.0.saturating_sub(at.0) >= UNNEEDED_STAYS_MS;
-    let aged_until = state.earlier_made_at.filter(is_long_ago).unwrap_or(now);
-    let unneeded_since = &mut state.unneeded_since;
-    let mut unneeded = folder.files()?;
+    let is_long_ago = |at: &UnixMs| pass.now.0.saturating_sub(at.0) >= UNNEEDED_STAYS_MS;
+    let aged_until = pass.earlier_made_at.filter(is_long_ago).unwrap_or(pass.now);
+    let before = folders.recorded_ledger();
+    let mut ledger = before.clone();
+    let recorded = files_where(&census.records, |_| true);
     for file in &census.named {
-        unneeded.remove(&folder.name_of(*file));
-    }
-    unneeded_since.retain(|name, _| unneeded.contains(name));
-    for name in unneeded {
-        let since = *unneeded_since.entry(name.clone()).or_insert(now);
-        if aged_until.0.saturating_sub(since.0) >= UNNEEDED_STAYS_MS {
-            folder.remove_file(&name)?;
-            unneeded_since.remove(&name);
+        if recorded.contains(file) || before.contains_key(file) {
+            ledger.insert(*file, None);
         }
+    }
+    for (file, since) in &before {
+        if census.named.contains(file) {
+            continue;
+        }
+        let since = since.unwrap_or(pass.now);
+        if aged_until.0.saturating_sub(since.0) >= UNNEEDED_STAYS_MS {
+            folder.remove_file(*file)?;
+            ledger.remove(file);
+        } else {
+            ledger.insert(*file, Some(since));
+        }
+    }
+    if ledger != before {
+        folders.record_ledger(&ledger);
     }
     Ok(())
 }
 
 /// Writes the own and kept files, and those of private topics, that the folder lacks. Returns all named
 /// files that it has then.
+///
+/// # Errors
+/// [`BackupProblem::BackupDiskFull`] only after it has written the files that fit.
 pub(super) fn write_missing(
     folder: &dyn BackupFolder,
     profile: &dyn ProfileFiles,
     census: &FileCensus,
+    pass: &Pass,
     progress: &Progress,
 ) -> Result<BTreeSet<FileId>, Failure> {
-    let (names, mut sealed) = (folder.files()?, census.named.clone());
-    sealed.retain(|file| names.contains(&folder.name_of(*file)));
+    let mut sealed = census.named.clone();
+    sealed.retain(|file| folder.has_file(*file, packed_bytes(*file)));
+    if pass.reads_all {
+        sealed = for_each_file(sealed, Step::Checking, progress, |file, on_bytes| {
+            is_intact(folder, file, on_bytes)
+        })?;
+    }
     let private = files_where(&census.records, |record| {
         record.is_whole() && census.private.contains(&record.key.topic)
     });
     let wanted = &inventory(census).to_back_up(false) | &(&private & &census.named);
-    let missing = &wanted - &sealed;
-    let (total, mut before) = (FileTotal::of(&missing).bytes, 0);
-    for file in missing {
-        let mut packer = Packer::of_one(profile, file);
-        let bytes = Packer::bytes(&packer);
-        let mut report =
-            |done: u64| progress.report(Step::Writing, total.min(before + done), total);
-        match folder.write_file(file, (&mut packer, bytes), &mut report) {
-            Ok(()) => sealed.extend([file]),
-            // The summary counts it, and the next backup tries again.
-            Err(_) if packer.has_failed() => {}
-            Err(failure) => return Err(failure),
+    let reserve = pass.archive_bytes * ARCHIVE_RESERVE_FACTOR;
+    let mut without_room = Vec::new();
+    let written = for_each_file(
+        &wanted - &sealed,
+        Step::Writing,
+        progress,
+        |file, on_bytes| {
+            if daily_archives::make_room(folder, packed_bytes(file) + reserve, pass.now)? {
+                return seal(folder, profile, file, on_bytes);
+            }
+            without_room.push(file);
+            Ok(false)
+        },
+    )?;
+    sealed.extend(written);
+    match FileTotal::of(&without_room) {
+        FileTotal { count: 0, .. } => Ok(sealed),
+        FileTotal { count, bytes } => {
+            let size = size_text(bytes);
+            Err(BackupProblem::BackupDiskFull { count, size }.into())
         }
+    }
+}
+
+/// Seals a file of the profile, and reads it back. Returns `false` if the profile's copy is damaged or gone.
+pub(super) fn seal(
+    folder: &dyn BackupFolder,
+    profile: &dyn ProfileFiles,
+    file: FileId,
+    on_bytes: OnBytes<'_>,
+) -> Result<bool, Failure> {
+    let mut packer = Packer::of_one(profile, file);
+    match folder.write_file(file, (&mut packer, packed_bytes(file)), on_bytes) {
+        // The summary counts it, and the next backup tries again.
+        Err(_) if packer.has_failed() => return Ok(false),
+        written => written?,
+    }
+    if !is_intact(folder, file, &mut |_| Ok(()))? {
+        // Its length would pass for that of a good one.
+        folder.remove_file(file)?;
+        let file = file.hash().short();
+        return Err(BackupProblem::BackupNotKept { file }.into());
+    }
+    Ok(true)
+}
+
+/// Reads a sealed file, and checks it against its hash.
+pub(super) fn is_intact(
+    folder: &dyn BackupFolder,
+    file: FileId,
+    on_bytes: OnBytes<'_>,
+) -> Result<bool, Failure> {
+    unpack(folder, file, Unpacker::checking(), on_bytes)
+}
+
+/// Writes a sealed file into `unpacker`. Returns whether all of it came, with its hash.
+pub(super) fn unpack(
+    sealed: &dyn SealedFiles,
+    file: FileId,
+    mut unpacker: Unpacker,
+    on_bytes: OnBytes<'_>,
+) -> Result<bool, Failure> {
+    let is_read = sealed.read(file, &mut unpacker, on_bytes)?;
+    Ok(is_read && unpacker.finish().is_some_and(|all| all.contains(&file)))
+}
+
+/// Runs `work` on each file, and reports the bytes as one step. Returns the files for which it gave `true`.
+fn for_each_file(
+    files: BTreeSet<FileId>,
+    step: Step,
+    progress: &Progress,
+    mut work: impl FnMut(FileId, OnBytes<'_>) -> Result<bool, Failure>,
+) -> Result<BTreeSet<FileId>, Failure> {
+    let total = FileTotal::of(&files).bytes;
+    let mut before = 0;
+    let mut done = BTreeSet::new();
+    for file in files {
+        let mut report = |bytes: u64| progress.report(step, total.min(before + bytes), total);
+        let is_done = work(file, &mut report)?;
+        // A read that was cancelled looks like a damaged file.
+        report(file.size()).map_err(Failure::unexpected)?;
+        done.extend(is_done.then_some(file));
         before += file.size();
     }
-    Ok(sealed)
+    Ok(done)
 }
 
 /// Stages the sealed files that the database of a backup names. Returns those that were intact.
@@ -95,22 +199,14 @@ pub(super) fn stage(
     progress: &Progress,
 ) -> Result<BTreeSet<FileId>, Failure> {
     let wanted = BTreeSet::from_iter(restorable(census).iter().map(|record| record.key.file));
-    let (total, mut before, mut staged) = (FileTotal::of(&wanted).bytes, 0, BTreeSet::new());
-    for file in wanted {
-        let mut unpacker = Unpacker::staging(into.clone());
-        let mut report =
-            |done: u64| progress.report(Step::Restoring, total.min(before + done), total);
-        let is_read = sealed.read(file, &mut unpacker, &mut report)?;
-        report(file.size()).map_err(Failure::unexpected)?;
-        if unpacker.finish().is_some_and(|all| all.contains(&file)) && is_read {
-            staged.insert(file);
-        } else {
+    for_each_file(wanted, Step::Restoring, progress, |file, on_bytes| {
+        let is_staged = unpack(sealed, file, Unpacker::staging(into.clone()), on_bytes)?;
+        if !is_staged {
             // Most were never begun. A node deletes what has no record.
             let _ = into.remove(file);
         }
-        before += file.size();
-    }
-    Ok(staged)
+        Ok(is_staged)
+    })
 }
 
 /// The changes after which only the `staged` files are whole, and nobody fetches a file that was let go.

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use kukuri_domain::{FileId, TopicName};
+use rstest::rstest;
 use tokio::time::sleep;
 
 use super::*;
@@ -17,7 +18,7 @@ use crate::{
         profile::{BACKUP_DISK, BACKUP_PASSPHRASE, FakeNode, FakeProfile, Fault},
     },
     use_cases::{
-        backup::{Archives as _, Replace, Restore},
+        backup::{Archives as _, Replace, Restore, daily_archives::ARCHIVES_KEPT},
         erase::erase,
     },
     views::{Loss, PostView},
@@ -88,6 +89,13 @@ async fn restored(profile: &FakeProfile) -> (FakeProfile, Vec<TopicName>) {
     (new, finished.expect("restored").topics)
 }
 
+async fn evict(profile: &FakeProfile, file: FileId) {
+    let records = profile.store().all_file_records(None).await.expect("read");
+    let evict = vec![(records[0].key, FileChange::Evict)];
+    profile.store().change_files(evict).await.expect("written");
+    profile.files().remove(file).await.expect("removed");
+}
+
 fn view(profile: &FakeProfile) -> AutoBackupView {
     let view = profile.auto_backups().view().expect("read");
     view.expect("they are on")
@@ -101,15 +109,6 @@ fn the_fake_keeps_the_contract() {
         profile.disk_archives(&profile).open(archive, passphrase)
     };
     check_backup_folders(&profile, BACKUP_DISK, open);
-}
-
-#[test]
-fn only_a_whole_date_names_an_archive() {
-    assert_eq!(archive_name(UnixMs(31 * DAY_MS)), "1970-02-01.backup");
-    assert!(is_archive_name("2026-02-01.backup"));
-    for other in ["2026-2-1.backup", "2026-02-01", "kukuri.backup", "files"] {
-        assert!(!is_archive_name(other), "{other}");
-    }
 }
 
 #[tokio::test(start_paused = true)]
@@ -237,10 +236,7 @@ async fn an_evicted_file_stays_and_comes_back() {
     let (_, file) = post_file(&profile, &node, "heron").await;
     back_up_again(&profile, &node).await;
     node.stop().await;
-    let records = profile.store().all_file_records(None).await.expect("read");
-    let evict = vec![(records[0].key, FileChange::Evict)];
-    profile.store().change_files(evict).await.expect("written");
-    profile.files().remove(file).await.expect("removed");
+    evict(&profile, file).await;
     run_after(&profile, 1).await;
     run_after(&profile, 31).await;
 
@@ -323,4 +319,83 @@ async fn switching_off_or_erasing_removes_the_key_and_keeps_the_backups() {
     erase(&profile).await.expect("erased");
     assert!(profile.vault.is_empty());
     assert_eq!(restored(&profile).await.1.len(), 2);
+}
+
+#[rstest]
+#[case::the_same_passphrase(BACKUP_PASSPHRASE, None)]
+#[case::another_passphrase("a new passphrase", Some("/media/usb/kukuri-1"))]
+#[tokio::test(start_paused = true)]
+async fn switching_off_and_on_loses_no_evicted_file(
+    #[case] passphrase: &str,
+    #[case] earlier_folder: Option<&str>,
+) {
+    let (profile, node) = laptop().await;
+    let (_, file) = post_file(&profile, &node, "heron").await;
+    back_up_again(&profile, &node).await;
+    evict(&profile, file).await;
+    node.client.stop_auto_backups().await.expect("off");
+    let on = node
+        .client
+        .start_auto_backups(BACKUP_DISK, passphrase)
+        .await;
+    assert_eq!(on.expect("on").earlier_folder.as_deref(), earlier_folder);
+    node.stop().await;
+    for days in [1, 1, 1, 1, 1, 1, 1, 1, 25, 1] {
+        run_after(&profile, days).await;
+    }
+    assert_eq!(view(&profile).warning(), None);
+    assert!(restored(&profile).await.0.open_file(file).is_some());
+    assert_eq!(profile.sealed_file_counts(), (1, 1));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_damaged_sealed_file_is_written_again() {
+    let (profile, node) = laptop().await;
+    let (_, file) = post_file(&profile, &node, "heron").await;
+    back_up_again(&profile, &node).await;
+    profile.damage_sealed_files(Vec::clear);
+    sleep(HOUR * 24).await;
+    assert!(restored(&profile).await.0.open_file(file).is_some());
+
+    // Only switching on reads a file whose length is right.
+    profile.damage_sealed_files(|packed| packed[41] ^= 1);
+    back_up_again(&profile, &node).await;
+    assert!(restored(&profile).await.0.open_file(file).is_some());
+    assert_eq!(profile.sealed_file_counts(), (1, 3));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_full_disk_gives_up_its_oldest_archive_and_never_its_last() {
+    let (profile, node) = laptop().await;
+    node.stop().await;
+    profile.fill_backup_disk(Some(0));
+    let first = profile.auto_backup_names();
+    run_after(&profile, 1).await;
+    assert_eq!(profile.auto_backup_names(), first);
+    assert!(view(&profile).failure.is_some());
+
+    profile.fill_backup_disk(None);
+    run_after(&profile, 1).await;
+    run_after(&profile, 1).await;
+    profile.fill_backup_disk(Some(0));
+    let mut expected = profile.auto_backup_names();
+    run_after(&profile, 1).await;
+    expected.pop_first();
+    expected.insert(archive_name(profile.clock.now().unix));
+    assert_eq!(profile.auto_backup_names(), expected);
+    assert_eq!(view(&profile).warning(), None);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_file_that_cannot_fit_costs_no_archive_and_holds_up_no_other_file() {
+    let (profile, node) = laptop().await;
+    sleep(HOUR * 48).await;
+    let (_, large) = post_file(&profile, &node, &"a".repeat(200)).await;
+    let (_, small) = post_file(&profile, &node, "heron").await;
+    profile.fill_backup_disk(Some(100));
+    back_up_again(&profile, &node).await;
+    assert!(profile.has_sealed_file(small) && !profile.has_sealed_file(large));
+    assert_eq!(profile.auto_backup_names().len(), 3);
+    let failure = view(&profile).failure.expect("a file is missing");
+    assert!(failure.en.contains("lack files: 1"), "{}", failure.en);
 }
