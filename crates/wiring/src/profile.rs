@@ -22,7 +22,7 @@ use kukuri_application::{
         BackupGroup, Clock as _, EventStore, FileIndex as _, FileRecord, SecretBytes, SecretName,
         SecretVault, StoreError, TopicBook, VaultError,
     },
-    profile::{FileCensus, ProfileFiles, ProfileState, Snapshot, StagedDatabase},
+    profile::{FileCensus, ProfileFiles, ProfileState, SavedKeys, Snapshot, StagedDatabase},
     protocol::membership::Me,
     views::{BackupView, Step},
 };
@@ -100,6 +100,15 @@ impl ProfileFiles for Place {
 
     fn last_backup(&self) -> Option<BackupView> {
         self.home.last_backup()
+    }
+
+    fn record_saved_keys(&self, saved: &SavedKeys) -> Result<(), Failure> {
+        let noted = self.home.note_saved_keys(saved);
+        noted.map_err(|error| crate::user_file::not_written(self.home.folder(), &error))
+    }
+
+    fn saved_keys(&self) -> Option<SavedKeys> {
+        self.home.saved_keys()
     }
 
     fn snapshot(

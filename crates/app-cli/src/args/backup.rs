@@ -75,7 +75,7 @@ pub struct BackupArgs {
         "The file to write, which only you can read; - is standard output",
         "書き出すファイル。自分だけが読める。- は標準出力",
     ))]
-    #[arg(required_unless_present = "auto")]
+    #[arg(required_unless_present_any = ["auto", "no_reminders"])]
     pub file: Option<PathBuf>,
     #[arg(help = pick(
         "Make a backup into this folder now, and every day while your node runs; 'off' ends that",
@@ -84,6 +84,12 @@ pub struct BackupArgs {
     #[arg(long, value_name = "FOLDER|off")]
     #[arg(conflicts_with_all = ["file", "yes", "all_files", "allow_fewer_files"])]
     pub auto: Option<PathBuf>,
+    #[arg(help = pick(
+        "Make no backup, and stop warning that there is none, until you make one",
+        "バックアップは作らず、次に作るまで、バックアップがないという警告をやめる",
+    ))]
+    #[arg(long, conflicts_with_all = ["file", "auto", "yes", "all_files", "allow_fewer_files"])]
+    pub no_reminders: bool,
     #[arg(help = pick(
         "Replace the file if it exists, without a question",
         "ファイルがあれば、尋ねずに置き換える",

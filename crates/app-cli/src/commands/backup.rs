@@ -24,7 +24,7 @@ use kukuri_terminal::{
 };
 use kukuri_wiring::{
     Reason,
-    archive::{BackupInput, BackupOutput},
+    archive::{BackupInput, BackupOutput, auto_backups},
     user_file,
 };
 use serde_json::json;
@@ -41,6 +41,15 @@ pub async fn backup(args: &ProfileArgs, options: &BackupArgs) -> Result<(), Fail
     let place = place_of(args)?;
     log_beside(args, &place)?;
     let console = Console::of_process(args.json);
+    if options.no_reminders {
+        auto_backups(&place).decline()?;
+        return console.answer(&json!({ "reminders": false }), |_| {
+            say!(
+                "kukuri no longer warns of a missing backup. Without one, the keys on this device are lost with it",
+                "バックアップがなくても警告しないようにしました。バックアップがないと、この端末をなくしたときに鍵も失われます"
+            )
+        });
+    }
     let file = match (&options.auto, &options.file) {
         (Some(off), _) if off.as_os_str() == "off" => {
             return automatic::switch_off(&place, console).await;
@@ -55,7 +64,9 @@ pub async fn backup(args: &ProfileArgs, options: &BackupArgs) -> Result<(), Fail
             ))
             .await;
         }
-        (None, file) => file.as_deref().expect("the arguments have one of the two"),
+        (None, file) => file
+            .as_deref()
+            .expect("the arguments have one of the three"),
     };
     let file = in_home_folder(user_file::dash_as_output(file));
     let (is_stream, is_output) = (

@@ -40,10 +40,14 @@ pub async fn show_status(
     let sent = client.sent_requests().await.unwrap_or_default();
     let files = client.file_usage().await.ok();
     let key_requests = client.key_requests().await.unwrap_or_default();
-    let backups = auto_backups(&place_of(args)?).view();
+    let automatic = auto_backups(&place_of(args)?);
+    let backups = automatic.view();
+    // The database of an earlier release cannot be read before its node has stopped.
+    let unsaved = automatic.list_unsaved().await.unwrap_or_default();
     if console.is_json {
         let mut form = json!(status);
         form["auto_backup"] = json!(backups.ok().flatten());
+        form["not_backed_up"] = json!(unsaved);
         form["files"] = json!(files);
         form["key_requests"] = json!(key_requests);
         form["heard"] = json!(unheard.as_ref().map(Vec::is_empty));
@@ -72,11 +76,15 @@ pub async fn show_status(
             .map(|view| render::auto_backups(view, client.now())),
         Err(failure) => Some(render::auto_backups_unknown(failure)),
     });
+    lines.extend(render::backup_missing(&unsaved));
     // Only a running node knows the devices.
     if let Ok(own) = client.own_devices().await {
         lines.extend(render::checklist_warning(&own));
         lines.extend(own.checklist.still_in.iter().map(render::still_in));
-        if let (Ok(None), Ok(last)) = (&backups, client.last_backup().await) {
+        if let (Ok(None), Ok(last)) = (&backups, client.last_backup().await)
+            && unsaved.is_empty()
+            && !automatic.is_declined()
+        {
             lines.extend(render::backup_after_pairing(&own, last.as_ref()));
         }
     }

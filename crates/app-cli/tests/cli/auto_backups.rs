@@ -241,3 +241,21 @@ fn a_restore_takes_the_newest_backup_of_a_folder_that_opens() {
     let refused = sealed(&Home::new(), &["restore", text(&empty)]);
     assert!(refused.err.contains("no backup in"), "{}", refused.err);
 }
+
+#[test]
+fn status_and_doctor_warn_of_a_missing_backup_until_the_user_wants_none() {
+    let (_earlier, folder) = backed_up();
+    let (home, _) = restore(&folder);
+    let warnings = || {
+        let status = says(&home, &["status"]).out;
+        let doctor = says(&home, &["doctor"]).out;
+        [status, doctor].map(|out| out.contains("has made no backup of"))
+    };
+    assert_eq!(warnings(), [true, true]);
+    assert_eq!(
+        json_of(&home, &["status"])["not_backed_up"],
+        json!(["family"])
+    );
+    ok(&home, &["backup", "--no-reminders"]);
+    assert_eq!(warnings(), [false, false]);
+}

@@ -58,6 +58,11 @@ pub enum Finding {
         #[cfg_attr(feature = "typescript", ts(type = "number | null"))]
         days: Option<u64>,
     },
+    /// The keys of private topics are on this device only.
+    BackupMissing {
+        /// Of how many topics.
+        topics: usize,
+    },
     /// No automatic backup was tried for a week or more.
     BackupOverdue {
         /// For how many days.

@@ -29,6 +29,9 @@ impl Running {
         let mut view = self.devices.list().await?;
         Box::pin(self.add_replacements(&mut view.checklist)).await?;
         let list = &mut view.checklist;
+        if let Some(schedule) = self.backups.as_ref().filter(|_| !list.removed.is_empty()) {
+            list.is_backed_up = schedule.backups.has_all_keys().await?;
+        }
         let lines = list.lines.iter_mut();
         let hearers = lines.flat_map(|line| line.heard.iter_mut().chain(&mut line.unheard));
         let owners = list.still_in.iter_mut().map(|device| &mut device.person);

@@ -1,5 +1,6 @@
 //! The requests that start and follow long operations, and those about automatic backups.
 
+use kukuri_domain::TopicName;
 use zeroize::Zeroizing;
 
 use super::{Client, Local, Way, pairing};
@@ -60,6 +61,17 @@ impl Local {
             Some(schedule) => schedule.backups.view(),
             None => Ok(None),
         }
+    }
+
+    pub(super) async fn unsaved_topics(&self) -> Result<Vec<TopicName>, Failure> {
+        match &self.node()?.backups {
+            Some(schedule) => schedule.backups.list_unsaved().await,
+            None => Ok(Vec::new()),
+        }
+    }
+
+    pub(super) async fn decline_backups(&self) -> Result<(), Failure> {
+        self.schedule()?.backups.decline()
     }
 
     pub(super) async fn start_auto_backups(

@@ -1225,6 +1225,21 @@ requests! {
     "backup.lacks" [Window] BackupLacks { since: UnixMs } -> BackupLacks,
     pub fn backup_lacks(client) = backup_lacks::lacks(client, since);
 
+    /// The private topics whose keys are on this device only, and in no backup that it has made. Empty while
+    /// automatic backups are on, and after `backup.decline`.
+    ///
+    /// # Errors
+    /// [`Code::NoNode`], [`Code::Database`].
+    "backup.unsaved" [Window] BackupUnsaved -> Vec<TopicName>,
+    pub fn unsaved_topics = local.unsaved_topics();
+
+    /// Ends the warnings of a missing backup, until the user makes one.
+    ///
+    /// # Errors
+    /// [`Code::NoNode`], [`Code::ReadOnly`].
+    "backup.decline" [Window] BackupDecline -> (),
+    pub fn decline_backups = local.decline_backups();
+
     /// The state of automatic backups; `None` while they are off.
     ///
     /// # Errors

@@ -10,6 +10,7 @@ use std::{
 };
 
 use async_trait::async_trait;
+use kukuri_domain::TopicName;
 use tokio::time::sleep;
 
 use crate::{
@@ -48,6 +49,8 @@ pub struct FakeProbe {
     pub files: Result<Option<FileRoom>, Failure>,
     /// The answer of [`Probe::auto_backups`].
     pub auto_backups: Option<AutoBackupView>,
+    /// The answer of [`Probe::unsaved_topics`].
+    pub unsaved_topics: Vec<TopicName>,
     /// The answer of [`Probe::vault`].
     pub vault: Result<VaultState, Failure>,
     /// The answer of [`Probe::is_clock_synchronised`].
@@ -81,6 +84,7 @@ impl Default for FakeProbe {
             integrity: Ok(()),
             files: Ok(None),
             auto_backups: None,
+            unsaved_topics: Vec::new(),
             vault: Ok(VaultState::NoSealedFile),
             is_clock_synchronised: None,
             usual_address: None,
@@ -156,6 +160,10 @@ impl Probe for FakeProbe {
 
     fn auto_backups(&self) -> Result<Option<AutoBackupView>, Failure> {
         Ok(self.auto_backups.clone())
+    }
+
+    async fn unsaved_topics(&self) -> Result<Vec<TopicName>, Failure> {
+        Ok(self.unsaved_topics.clone())
     }
 
     async fn vault(&self) -> Result<VaultState, Failure> {

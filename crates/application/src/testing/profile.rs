@@ -45,7 +45,10 @@ use crate::{
         files::{FileServices, FileSettings},
         keys::{ProfileKeys, open_or_create_keys},
         operations::Progress,
-        profile::{FileCensus, ProfileFiles, ProfileState, Snapshot, StagedDatabase, StagedFiles},
+        profile::{
+            FileCensus, ProfileFiles, ProfileState, SavedKeys, Snapshot, StagedDatabase,
+            StagedFiles,
+        },
     },
     views::{BackupView, Step},
 };
@@ -108,6 +111,7 @@ struct Folder {
     me: Option<Me>,
     files: Arc<MemoryFiles>,
     last_backup: Option<BackupView>,
+    saved_keys: Option<SavedKeys>,
     fault: Option<Fault>,
 }
 
@@ -208,6 +212,7 @@ impl FakeProfile {
             me: folder.me,
             files: Arc::new(folder.files.fork()),
             last_backup: folder.last_backup.clone(),
+            saved_keys: folder.saved_keys.clone(),
             fault: None,
         };
         Self {
@@ -451,6 +456,15 @@ impl ProfileFiles for FakeProfile {
 
     fn record_backup(&self, backup: &BackupView) {
         lock(&self.folder).last_backup = Some(backup.clone());
+    }
+
+    fn record_saved_keys(&self, saved: &SavedKeys) -> Result<(), Failure> {
+        lock(&self.folder).saved_keys = Some(saved.clone());
+        Ok(())
+    }
+
+    fn saved_keys(&self) -> Option<SavedKeys> {
+        lock(&self.folder).saved_keys.clone()
     }
 
     fn last_backup(&self) -> Option<BackupView> {

@@ -9,6 +9,7 @@ mod automatic;
 mod daily_archives;
 mod files;
 mod folder;
+mod missing;
 mod packing;
 mod restore;
 mod sealed_files;
@@ -26,7 +27,7 @@ use crate::{
         devices,
         keys::{ProfileKeys, load_keys},
         operations::Progress,
-        profile::ProfileFiles,
+        profile::{ProfileFiles, SavedKeys},
     },
     views::{BackupView, FileTotal, MissingKeyView},
 };
@@ -197,6 +198,10 @@ fn write(
         return Err(BackupProblem::BackupNotKept { file }.into());
     }
     archive.publish()?;
+    if let Err(failure) = profile.record_saved_keys(&SavedKeys::of(&contents)) {
+        // The backup exists anyway.
+        tracing::warn!(why = %failure.in_one_line(), "failed to note the keys of a backup");
+    }
     Ok(BackupView {
         file,
         file_bytes,

@@ -109,7 +109,7 @@ impl Doctor {
         {
             run.check(CheckName::Files, async { outcome }).await?;
         }
-        if let Some(outcome) = profile::backups(&*self.probe) {
+        if let Some(outcome) = profile::backups(&*self.probe).await {
             run.check(CheckName::Backups, async { outcome }).await?;
         }
         run.check(CheckName::Keyring, profile::vault(&*self.probe))

@@ -1,7 +1,7 @@
 //! A profile as a whole, as a backup, a restore, a pairing or an erasure needs it.
 
 use std::{
-    collections::BTreeSet,
+    collections::{BTreeMap, BTreeSet},
     io::{self, Read, Write},
     sync::Arc,
 };
@@ -9,6 +9,7 @@ use std::{
 use async_trait::async_trait;
 use kukuri_domain::{AuthorId, DeviceId, FileId, TopicId};
 use kukuri_protocol::membership::Me;
+use serde::{Deserialize, Serialize};
 
 use crate::{
     catalogue::failure::Failure,
@@ -70,6 +71,15 @@ pub trait ProfileFiles: Send + Sync {
 
     /// The backup that was recorded last.
     fn last_backup(&self) -> Option<BackupView>;
+
+    /// Records which keys the last backup holds.
+    ///
+    /// # Errors
+    /// If the folder cannot be written.
+    fn record_saved_keys(&self, saved: &SavedKeys) -> Result<(), Failure>;
+
+    /// What was recorded last. `None` also if only an earlier release has made backups.
+    fn saved_keys(&self) -> Option<SavedKeys>;
 
     /// Copies the database as of this moment, also while a node writes to it. `author` is the user's.
     /// Blocks.
@@ -153,6 +163,15 @@ pub struct ProfileState {
     pub device: Option<DeviceId>,
     /// Whether it has the sealed file of an early version, which recorded no keys.
     pub has_old_vault: bool,
+}
+
+/// The keys of private topics that the last backup of this device holds. It has no secret.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SavedKeys {
+    /// Their names, by topic.
+    pub keys: BTreeMap<TopicId, BTreeSet<String>>,
+    /// Whether the user has said since that they want no backup.
+    pub is_declined: bool,
 }
 
 /// A copy of a database, without the secrets of its private topics.

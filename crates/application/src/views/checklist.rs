@@ -23,10 +23,14 @@ pub struct ChecklistView {
     /// Devices that other people removed in one topic, and that still have a place in another.
     #[serde(default)]
     pub still_in: Vec<StillInView>,
+    /// The last line: whether a backup of this device has its keys. Absent if the user wants none, or there is no key.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub is_backed_up: Option<bool>,
 }
 
 impl ChecklistView {
-    /// Whether something is left to do.
+    /// Whether something is left to do until the devices are shut out. A backup has a warning of its own.
     pub fn is_open(&self) -> bool {
         !self.unpaired.is_empty() || self.all_lines().any(ChecklistLine::is_open)
     }

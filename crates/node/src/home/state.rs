@@ -10,7 +10,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use kukuri_application::views::BackupView;
+use kukuri_application::{profile::SavedKeys, views::BackupView};
 use kukuri_domain::{TopicId, UnixMs};
 use serde::{Serialize, de::DeserializeOwned};
 
@@ -19,6 +19,7 @@ use super::{Home, HomeError, make_folder, not_writable};
 const LOGS: &str = "logs";
 const SHELL_HISTORY: &str = "shell_history";
 const LAST_BACKUP: &str = "backup.json";
+const SAVED_KEYS: &str = "backup_keys.json";
 const MOVED_OWNER_KEYS: &str = "owner_keys.json";
 
 impl Home {
@@ -68,6 +69,19 @@ impl Home {
     /// The last backup that was noted.
     pub fn last_backup(&self) -> Option<BackupView> {
         self.read_note(LAST_BACKUP)
+    }
+
+    /// Notes which keys the last backup holds.
+    ///
+    /// # Errors
+    /// The system's error; then the earlier note stays.
+    pub fn note_saved_keys(&self, saved: &SavedKeys) -> io::Result<()> {
+        self.write_note(SAVED_KEYS, saved)
+    }
+
+    /// The keys that were noted last.
+    pub fn saved_keys(&self) -> Option<SavedKeys> {
+        self.read_note(SAVED_KEYS)
     }
 
     /// Notes when the owner key of a topic moved to a file.

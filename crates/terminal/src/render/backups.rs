@@ -53,6 +53,29 @@ pub fn auto_backups(view: &AutoBackupView, now: UnixMs) -> String {
     }
 }
 
+/// The warning of `kukuri status` about these topics, whose keys are on this device only.
+pub fn backup_missing(topics: &[TopicName]) -> Option<String> {
+    const NAMED_MAX: usize = 3;
+    let (first, more) = topics.split_at(topics.len().min(NAMED_MAX));
+    let topics = match more.len() {
+        _ if first.is_empty() => return None,
+        0 => named(first),
+        n => say!(
+            "{topics} and {n} more",
+            "{topics} ほか {n} 件",
+            topics = named(first),
+            n = n
+        ),
+    };
+    Some(say!(
+        "warning: this device has made no backup of the keys of {topics}. Switch backups on: kukuri backup --auto FOLDER\n\
+         If you want none: kukuri backup --no-reminders",
+        "警告: この端末には {topics} の鍵のバックアップがありません。オンにするには: kukuri backup --auto FOLDER\n\
+         不要なら: kukuri backup --no-reminders",
+        topics = topics
+    ))
+}
+
 /// What a user who has just switched automatic backups on should know of their folder.
 pub fn backup_folder_remarks(view: &AutoBackupView) -> Vec<String> {
     let mut remarks = Vec::new();

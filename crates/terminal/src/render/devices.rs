@@ -230,6 +230,7 @@ fn checklist(own: &OwnDevicesView) -> Option<String> {
             "非公開トピックに残っている作業はありません。"
         ));
     }
+    lines.extend(list.is_backed_up.map(backup_line));
     if !list.open_requests.is_empty() {
         let senders = Vec::from_iter(list.open_requests.iter().map(|sender| sender.short()));
         lines.push(say!(
@@ -246,6 +247,19 @@ fn checklist(own: &OwnDevicesView) -> Option<String> {
         lines.push(after_theft());
     }
     Some(lines.join("\n"))
+}
+
+fn backup_line(is_backed_up: bool) -> String {
+    if is_backed_up {
+        return say!(
+            "[x] a backup has your keys",
+            "[x] 鍵はバックアップに入っています"
+        );
+    }
+    say!(
+        "[ ] back up your keys, after a theft with a new passphrase: kukuri backup --auto FOLDER",
+        "[ ] 鍵をバックアップしてください（盗難の後は新しいパスフレーズで）: kukuri backup --auto FOLDER"
+    )
 }
 
 /// What a theft costs outside the private topics.

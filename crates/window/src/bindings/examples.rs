@@ -266,6 +266,7 @@ fn devices() -> OwnDevicesView {
                 peer_id: PeerId([7; 32]),
                 removed_in: "family".parse().expect("a name"),
             }],
+            is_backed_up: Some(false),
         },
     }
 }

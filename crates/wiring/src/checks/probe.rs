@@ -19,7 +19,7 @@ use kukuri_application::{
     },
     views::{AutoBackupView, HostObservation},
 };
-use kukuri_domain::AuthorId;
+use kukuri_domain::{AuthorId, TopicName};
 use kukuri_infra_db::{Database, check_room};
 use kukuri_infra_iroh::probe::{self, RelayFailure};
 use kukuri_infra_keyring::OsVault;
@@ -124,6 +124,10 @@ impl Probe for SystemProbe {
 
     fn auto_backups(&self) -> Result<Option<AutoBackupView>, Failure> {
         archive::auto_backups(&self.0).view()
+    }
+
+    async fn unsaved_topics(&self) -> Result<Vec<TopicName>, Failure> {
+        archive::auto_backups(&self.0).list_unsaved().await
     }
 
     async fn vault(&self) -> Result<VaultState, Failure> {

@@ -126,6 +126,9 @@ fn delete_notes(home: &Home, state: &Path) -> Result<(), Failure> {
     if home.last_backup().is_some() {
         remove_file(&state.join("backup.json"))?;
     }
+    if home.saved_keys().is_some() {
+        remove_file(&state.join("backup_keys.json"))?;
+    }
     if !home.moved_owner_keys().is_empty() {
         remove_file(&state.join("owner_keys.json"))?;
     }

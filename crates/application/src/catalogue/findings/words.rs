@@ -60,6 +60,10 @@ impl Finding {
                     format!("{}。{}", lead.ja, why.ja),
                 )
             }
+            Finding::BackupMissing { topics } => words!(
+                "this device has made no backup of its keys (private topics: {topics}). Switch automatic backups on, or say that you want none",
+                "この端末の鍵のバックアップがありません（非公開トピック {topics} 件）。自動バックアップをオンにするか、バックアップは不要と設定してください"
+            ),
             Finding::BackupOverdue { days } => words!(
                 "no automatic backup for {days} days; only a running node makes them",
                 "自動バックアップが {days} 日間できていません。ノードが動いている間だけ作られます"

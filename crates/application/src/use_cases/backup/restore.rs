@@ -29,7 +29,7 @@ use crate::{
         devices::{device_names, record_lost},
         keys::{import_identity, of_setup, random_secret},
         operations::Progress,
-        profile::{FileCensus, ProfileFiles, StagedDatabase},
+        profile::{FileCensus, ProfileFiles, SavedKeys, StagedDatabase},
     },
     views::{AuthorView, BackupView, EarlierDeviceView, Loss, OpenedBackupView, RestoredView},
 };
@@ -298,6 +298,7 @@ impl Restore {
         restored.topics.sort();
         restored.closed.sort();
         self.store.close().await?;
+        self.profile.record_saved_keys(&SavedKeys::default())?;
         self.database.publish()?;
         self.profile.record_backup(&self.backup);
         Ok(restored)

@@ -61,6 +61,12 @@ pub trait Probe: Send + Sync {
     /// If their settings cannot be read.
     fn auto_backups(&self) -> Result<Option<AutoBackupView>, Failure>;
 
+    /// The private topics whose keys are on this device only.
+    ///
+    /// # Errors
+    /// Those of [`database`](Self::database).
+    async fn unsaved_topics(&self) -> Result<Vec<TopicName>, Failure>;
+
     /// Tests the vault that has the keys, or that a new profile would use.
     ///
     /// # Errors

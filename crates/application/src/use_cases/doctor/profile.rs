@@ -4,7 +4,7 @@ use std::{sync::Arc, time::Duration};
 
 use tokio::time::{Instant, sleep, timeout};
 
-use super::{Node, Outcome, judge, millis};
+use super::{CHECK_MAX, Node, Outcome, judge, millis};
 use crate::{
     catalogue::{
         causes::Cause,
@@ -110,9 +110,15 @@ fn largest_topic(topics: Vec<TopicUsage>) -> Option<TopicRoom> {
     })
 }
 
-/// `None` while automatic backups are off.
-pub(super) fn backups(probe: &dyn Probe) -> Option<Outcome> {
-    Some(match probe.auto_backups().transpose()? {
+/// `None` while automatic backups are off, and no key needs one.
+pub(super) async fn backups(probe: &dyn Probe) -> Option<Outcome> {
+    let Some(automatic) = probe.auto_backups().transpose() else {
+        // The check of the database reports one that fails or hangs.
+        let unsaved = timeout(CHECK_MAX, probe.unsaved_topics()).await;
+        let topics = unsaved.ok()?.ok()?.len();
+        return (topics > 0).then(|| Outcome::warn(Finding::BackupMissing { topics }));
+    };
+    Some(match automatic {
         Ok(view) => match view.warning() {
             Some(warning) => Outcome::warn(warning),
             None => Outcome::ok(Finding::BackupsOn {

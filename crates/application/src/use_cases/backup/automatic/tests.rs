@@ -399,3 +399,27 @@ async fn a_file_that_cannot_fit_costs_no_archive_and_holds_up_no_other_file() {
     let failure = view(&profile).failure.expect("a file is missing");
     assert!(failure.en.contains("lack files: 1"), "{}", failure.en);
 }
+
+#[tokio::test(start_paused = true)]
+async fn keys_that_no_backup_has_are_warned_of_until_the_user_declines() {
+    let (profile, node) = laptop().await;
+    let client = &node.client;
+    client.stop_auto_backups().await.expect("off");
+    assert_eq!(client.unsaved_topics().await, Ok(Vec::new()));
+    client.create_private(name("club")).await.expect("founded");
+    assert_eq!(client.unsaved_topics().await, Ok(vec![name("club")]));
+
+    // A restored device has made no backup.
+    let (new, _) = restored(&profile).await;
+    assert_eq!(
+        new.auto_backups().list_unsaved().await,
+        Ok(vec![name("family")])
+    );
+    assert_eq!(new.auto_backups().has_all_keys().await, Ok(Some(false)));
+
+    client.decline_backups().await.expect("noted");
+    assert_eq!(client.unsaved_topics().await, Ok(Vec::new()));
+    assert_eq!(profile.auto_backups().has_all_keys().await, Ok(None));
+    back_up_again(&profile, &node).await;
+    assert_eq!(profile.auto_backups().has_all_keys().await, Ok(Some(true)));
+}
