@@ -346,6 +346,7 @@ impl Client {
                     book.clone(),
                     clock.clone(),
                     files,
+                    None,
                 ))
             }),
             store,

@@ -97,6 +97,10 @@ safeguards! {
     KeepNamesPrivate,
     /// No own or kept file is evicted.
     KeepOwnFiles,
+    /// Private files whose author has no device left are evicted last.
+    KeepLastCopies,
+    /// A private file is in the automatic backup before it is evicted.
+    BackUpBeforeEviction,
     /// The files of a private topic are fetched unasked.
     FetchMembersFiles,
     /// A member's claim to have a file holds for ten minutes.

@@ -137,6 +137,15 @@ pub enum Finding {
         #[serde(default)]
         private: String,
     },
+    /// Files that may be on no other device will soon be evicted.
+    LastCopiesAtRisk {
+        /// What all files take.
+        size: String,
+        /// Their ceiling.
+        most: String,
+        /// What those of people without a device in their topic take.
+        last: String,
+    },
     /// The disk has too little room to fetch files.
     FilesDiskLow {
         /// What files take.

@@ -96,12 +96,18 @@ impl Running {
                 .run()
                 .instrument(error_span!("confirmations")),
         );
+        let backups = services.auto_backups.clone().map(|(backups, vault)| {
+            let schedule = Schedule::new(backups, vault, engine.clone(), ports.book.clone());
+            tasks.spawn(schedule.clone().run().instrument(error_span!("backups")));
+            schedule
+        });
         let library = services.files.clone().map(|files| {
             Library::new(
                 ports.store.clone(),
                 ports.book.clone(),
                 ports.clock.clone(),
                 files,
+                backups.as_ref().map(|schedule| schedule.files.clone()),
             )
         });
         let library = library.map(Arc::new);
@@ -124,11 +130,6 @@ impl Running {
                 tasks.spawn(files.clone().run().instrument(error_span!("files")));
                 files
             });
-        let backups = services.auto_backups.clone().map(|(backups, vault)| {
-            let schedule = Schedule::new(backups, vault, engine.clone(), ports.book.clone());
-            tasks.spawn(schedule.clone().run().instrument(error_span!("backups")));
-            schedule
-        });
         let browsers = services.browsers.clone();
         let browsers = browsers.map(|it| Arc::new(Browsers::new(it, ports.clock.clone())));
         Self {

@@ -33,8 +33,8 @@ use crate::{
 };
 
 pub use archive::{ArchiveReader, ArchiveWriter, Archives, Extracted};
-pub(crate) use automatic::Schedule;
 pub use automatic::{AutoBackups, Unlocked};
+pub(crate) use automatic::{BackedUpFiles, Schedule};
 use files::Inventory;
 pub use folder::{
     AutoSettings, AutoState, BackupFolder, BackupFolders, FileLedger, ListedArchive, OnBytes,

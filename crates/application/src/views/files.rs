@@ -258,6 +258,13 @@ pub struct FileUsage {
     /// Whether own, kept and private files take 80 % of the ceiling, or leave no room for one that is missing.
     #[serde(default)]
     pub is_nearly_full: bool,
+    /// Of `private_bytes`, the files whose author has no device left in the topic. They are evicted last.
+    #[serde(default)]
+    #[cfg_attr(feature = "typescript", ts(type = "number"))]
+    pub last_copy_bytes: u64,
+    /// Whether those come near half of a ceiling that is nearly full. Beyond that half they are evicted too.
+    #[serde(default)]
+    pub has_last_copies_at_risk: bool,
 }
 
 /// The files of a topic that have not moved.
@@ -349,9 +356,15 @@ pub struct TopicPhoto {
 impl FileUsage {
     /// The warning for files that are near their ceiling; `None` while they have room.
     pub fn warning(&self) -> Option<Finding> {
+        let most = size_text(self.ceiling_bytes.filter(|_| self.is_nearly_full)?);
+        let size = size_text(self.bytes);
+        if self.has_last_copies_at_risk {
+            let last = size_text(self.last_copy_bytes);
+            return Some(Finding::LastCopiesAtRisk { size, most, last });
+        }
         Some(Finding::FilesAtCeiling {
-            most: size_text(self.ceiling_bytes.filter(|_| self.is_nearly_full)?),
-            size: size_text(self.bytes),
+            most,
+            size,
             own: size_text(self.own_bytes),
             kept: size_text(self.kept_bytes),
             private: size_text(self.private_bytes),

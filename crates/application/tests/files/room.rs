@@ -1,7 +1,10 @@
 //! Ceilings, full disks and forgetting.
 
+use std::ops::Range;
+
 use kukuri_application::{
     Code,
+    catalogue::findings::Finding,
     files::{Fetch, FileSettings},
     testing::store::StoreFault,
     views::{FileState, Reach, TopicEvent},
@@ -337,4 +340,83 @@ async fn a_start_removes_stray_bytes_and_erasing_a_topic_its_files() {
         .await
         .expect("erased");
     assert_eq!(profile.files().stored_bytes(), 0);
+}
+
+/// Posts files of 1 MiB at home, one after the other.
+async fn post_files(author: &Device, seeds: Range<u8>) -> Vec<FileId> {
+    let mut files = Vec::new();
+    for seed in seeds {
+        files.push(author.post(home(), &bytes(seed, MIB)).await.files[0].id);
+        settle().await;
+    }
+    files
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_files_of_a_removed_member_stay_up_to_half_of_the_ceiling_while_fetching_goes_on() {
+    let world = World::default();
+    let [mika, ken, oma] = world.family(with_ceiling(8)).await;
+    let hers = post_files(&oma, 1..7).await;
+    let person = oma.client.author();
+    oma.stop().await;
+    mika.client
+        .remove_member(home(), person, None)
+        .await
+        .expect("removed");
+    let first = post_files(&mika, 10..11).await;
+    let usage = ken.client.file_usage().await.expect("counted");
+    assert_eq!(usage.last_copy_bytes, 6 * MIB as u64);
+    assert!(matches!(
+        usage.warning(),
+        Some(Finding::LastCopiesAtRisk { .. })
+    ));
+
+    let later = post_files(&mika, 11..15).await;
+    assert!(hers.iter().all(|file| ken.has(*file)));
+    assert!(!ken.has(first[0]) && ken.has(later[3]));
+
+    let film = mika.post(home(), &bytes(20, 4 * MIB)).await.files[0].id;
+    let too_large = mika.post(home(), &bytes(21, 5 * MIB)).await.files[0].id;
+    settle().await;
+    assert!(ken.has(film) && !ken.has(too_large));
+    let kept = Vec::from_iter(hers.iter().map(|file| ken.has(*file)));
+    assert_eq!(kept, [false, false, true, true, true, true]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_evicted_file_is_in_the_backup_and_comes_back_from_it_for_its_own_topic_only() {
+    let world = World::default();
+    let [mika, ken] = world.family(with_ceiling(3)).await;
+    ken.profile.switch_on_backups(&ken.client).await;
+    settle().await;
+    let files = post_files(&mika, 1..6).await;
+    assert!(!ken.has(files[0]) && !ken.has(files[1]));
+    assert!(
+        files
+            .iter()
+            .all(|file| ken.has(*file) || ken.profile.has_sealed_file(*file))
+    );
+    mika.stop().await;
+
+    ken.client
+        .fetch_file(home(), files[0])
+        .await
+        .expect("wanted");
+    settle().await;
+    assert_eq!(ken.state(home(), files[0]).await, FileState::Here);
+
+    let mut profile = ken.stop().await;
+    profile.file_settings.fetch = Fetch::Asked;
+    let ken = world.start(profile).await;
+    let stranger = world.person(asked(), &[&ken]).await;
+    settle().await;
+    stranger.post(lobby(), &bytes(2, MIB)).await;
+    settle().await;
+    stranger.stop().await;
+    ken.client
+        .fetch_file(lobby(), files[1])
+        .await
+        .expect("wanted");
+    settle().await;
+    assert!(!ken.has(files[1]));
 }

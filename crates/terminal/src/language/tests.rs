@@ -32,7 +32,7 @@ fn every<T: DeserializeOwned + Debug>() -> Vec<T> {
         "version": "1.2.3", "holder": "42", "topic": "lobby", "is_wrong": false,
         "cause": "dht", "standing": "out", "code": "disk_full", "text": "EIO",
         "url": "https://home.example", "date": "2026-01-31", "folder": "/mnt", "days": 8,
-        "files": 34, "posts": 3,
+        "files": 34, "posts": 3, "last": "2 GiB",
     });
     let example = |kind: &str| {
         fields["kind"] = json!(kind);

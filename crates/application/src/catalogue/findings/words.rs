@@ -130,6 +130,10 @@ impl Finding {
                 "{size}, and the limit is {most}: {own} are yours, {kept} kept, {private} from others in private topics. At the limit, files of others are removed or not fetched; yours and kept ones stay. Raise storage.files_bytes_max, or keep fewer files",
                 "{size}（上限 {most}）。自分のファイルが {own}、残すファイルが {kept}、非公開トピックのほかの人のファイルが {private} です。上限に達すると、ほかの人のファイルは削除されるか、取得されなくなります。自分のファイルと残すファイルは消えません。storage.files_bytes_max を増やすか、残すファイルを減らしてください"
             ),
+            Finding::LastCopiesAtRisk { size, most, last } => words!(
+                "{size}, and the limit is {most}. {last} are from people who are no longer in their topic, and may be the last copies. What passes half of the limit is removed to make room: raise storage.files_bytes_max, or switch automatic backups on",
+                "{size}（上限 {most}）。そのうち {last} はもうトピックにいない人のファイルで、ほかに残っていないかもしれません。上限の半分を超える分は、空きを作るために削除されます。storage.files_bytes_max を増やすか、自動バックアップをオンにしてください"
+            ),
             Finding::FilesDiskLow { size, free, least } => words!(
                 "{size}; fetching waits, as the disk has {free} free and {least} must stay free: make room, or lower storage.disk_free_min",
                 "{size}。ディスクの空きが {free} で、{least} は残す設定のため、取得を止めています。空きを作るか、storage.disk_free_min を減らしてください"

@@ -205,12 +205,20 @@ impl Roster {
         self.state.places_of(person).count() < self.state.places.len()
     }
 
-    /// The people who have a place, apart from `person`.
-    pub fn others(&self, person: AuthorId) -> BTreeSet<AuthorId> {
+    /// The people who have a place.
+    pub fn people(&self) -> BTreeSet<AuthorId> {
         let places = self.state.places.iter();
         let members = places.filter_map(|place| self.state.members.get(&place.member));
-        let people = members.flat_map(|member| member.people.iter().copied());
-        people.filter(|one| *one != person).collect()
+        members
+            .flat_map(|member| member.people.iter().copied())
+            .collect()
+    }
+
+    /// The people who have a place, apart from `person`.
+    pub fn others(&self, person: AuthorId) -> BTreeSet<AuthorId> {
+        let mut people = self.people();
+        people.remove(&person);
+        people
     }
 
     fn with_keys(mut self, names: impl Iterator<Item = GroupSecretName>) -> Self {

@@ -4,6 +4,7 @@
 //! except when the user switches backups on: on an unmounted disk it would fill the wrong one.
 
 mod schedule;
+mod single_files;
 #[cfg(test)]
 mod tests;
 
@@ -35,6 +36,7 @@ use crate::{
 };
 
 pub(crate) use schedule::Schedule;
+pub(crate) use single_files::BackedUpFiles;
 
 const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
 

@@ -128,8 +128,26 @@ pub(super) fn write_missing(
     }
 }
 
+/// Seals one file between two backups. It too leaves room for the next archive.
+pub(super) fn save_one(
+    folder: &dyn BackupFolder,
+    profile: &dyn ProfileFiles,
+    file: FileId,
+    now: UnixMs,
+) -> Result<(), Failure> {
+    let archive_bytes = profile.last_backup().map_or(0, |backup| backup.file_bytes);
+    let needed = packed_bytes(file) + archive_bytes * ARCHIVE_RESERVE_FACTOR;
+    if !daily_archives::make_room(folder, needed, now)? {
+        let size = size_text(file.size());
+        return Err(BackupProblem::BackupDiskFull { count: 1, size }.into());
+    }
+    // A backup that begins meanwhile takes the unfinished file for the remains of a crash.
+    let try_to_seal = || seal(folder, profile, file, &mut |_| Ok(()));
+    try_to_seal().or_else(|_| try_to_seal()).map(drop)
+}
+
 /// Seals a file of the profile, and reads it back. Returns `false` if the profile's copy is damaged or gone.
-pub(super) fn seal(
+fn seal(
     folder: &dyn BackupFolder,
     profile: &dyn ProfileFiles,
     file: FileId,

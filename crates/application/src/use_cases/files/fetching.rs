@@ -109,6 +109,10 @@ impl Files {
         let Some(named) = uses.first() else {
             return Ok(Outcome::Over);
         };
+        // A look for each new file would keep the backup's disk awake.
+        if turn.priority != Priority::Background && self.library.restore_file(&record).await? {
+            return Ok(Outcome::Over);
+        }
         let Some(topic) = self.engine.topic(&key.topic) else {
             // A node that has just started comes to its topics one by one.
             return Ok(match self.is_left(key.topic).await? {

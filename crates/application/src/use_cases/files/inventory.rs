@@ -1,16 +1,18 @@
 //! What takes the room of files, and in which order it may go.
 //!
-//! Must never offer a kept file or an own one for eviction, except an own value that was overwritten.
+//! Must never offer a kept file or an own one for eviction, except an own value that was overwritten. Nor
+//! last copies, while they take no more than half of the ceiling.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use kukuri_domain::{FileId, TopicId, UnixMs};
+use kukuri_domain::{AuthorId, FileId, TopicId, UnixMs};
 use kukuri_protocol::safeguard::Safeguard;
 
 use super::{FileServices, policy::DAY_MS};
 use crate::{
     Failure,
-    ports::{EventStore, FileKey, FileRecord, FileStatus, FileUseQuery, TopicBook},
+    engine::{Roster, Stopped},
+    ports::{EventStore, FileKey, FileRecord, FileStatus, FileUse, FileUseQuery, TopicBook},
     use_cases::doctor::FileRoom,
     views::FileUsage,
 };
@@ -18,12 +20,17 @@ use crate::{
 /// The share of the ceiling, in percent, from which the user is warned.
 const NEARLY_FULL_PERCENT: u64 = 80;
 
+/// Last copies stay while they take no more than the ceiling divided by this. The rest is for new files.
+const LAST_COPIES_DIVISOR: u64 = 2;
+
 /// The records of all files, with what decides their rank.
 pub(super) struct Inventory {
     pub(super) records: Vec<FileRecord>,
     private: BTreeSet<TopicId>,
     /// The files that only overwritten values name.
     overwritten: BTreeSet<FileKey>,
+    /// The private files that no author can give again.
+    last_copies: BTreeSet<FileKey>,
     pub(super) preview_bytes: u64,
 }
 
@@ -36,6 +43,8 @@ pub(super) enum Rank {
     /// An overwritten value of a private topic.
     Overwritten,
     Private,
+    /// Of a private topic in which its author has no device left. The other members may evict theirs too.
+    LastCopy,
     Kept,
     Own,
 }
@@ -80,6 +89,49 @@ pub(super) async fn private_topics(book: &dyn TopicBook) -> Result<BTreeSet<Topi
     Ok(names.into_iter().map(|(topic, _)| topic).collect())
 }
 
+/// The files of private topics whose authors have no place there, or that this device can no longer ask.
+async fn find_last_copies(
+    book: &dyn TopicBook,
+    private: &BTreeSet<TopicId>,
+    uses: &[FileUse],
+) -> Result<BTreeSet<FileKey>, Failure> {
+    let mut present = BTreeMap::new();
+    let topics = BTreeSet::from_iter(uses.iter().map(|named| named.key.topic));
+    for topic in topics
+        .intersection(private)
+        .filter(|_| Safeguard::KeepLastCopies.is_on())
+    {
+        present.extend(
+            people_within_reach(book, *topic)
+                .await?
+                .map(|people| (*topic, people)),
+        );
+    }
+    let is_gone = |named: &&FileUse| {
+        let people = present.get(&named.key.topic);
+        people.is_some_and(|people| !people.contains(&named.author))
+    };
+    let mut files = BTreeSet::from_iter(uses.iter().filter(is_gone).map(|named| named.key));
+    for named in uses.iter().filter(|named| !is_gone(named)) {
+        files.remove(&named.key);
+    }
+    Ok(files)
+}
+
+/// The people who have a device in a private topic: nobody if it has stopped here. `None` without a log.
+async fn people_within_reach(
+    book: &dyn TopicBook,
+    topic: TopicId,
+) -> Result<Option<BTreeSet<AuthorId>>, Failure> {
+    let Some(group) = book.group(topic).await? else {
+        return Ok(None);
+    };
+    if Stopped::of(&group.records).is_some_and(|why| why != Stopped::Left) {
+        return Ok(Some(BTreeSet::new()));
+    }
+    Ok(Roster::stored(group, UnixMs::default()).map(|roster| roster.people()))
+}
+
 impl Inventory {
     pub(super) async fn read(
         index: &dyn EventStore,
@@ -93,9 +145,11 @@ impl Inventory {
         for named in uses.iter().filter(|named| !named.is_overwritten) {
             overwritten.remove(&named.key);
         }
+        let private = private_topics(book).await?;
         Ok(Self {
             records,
-            private: private_topics(book).await?,
+            last_copies: find_last_copies(book, &private, &uses).await?,
+            private,
             overwritten,
             preview_bytes,
         })
@@ -123,6 +177,10 @@ impl Inventory {
                 Rank::Own => usage.own_bytes += item.bytes(),
                 Rank::Kept => usage.kept_bytes += item.bytes(),
                 Rank::Private => usage.private_bytes += item.bytes(),
+                Rank::LastCopy => {
+                    usage.private_bytes += item.bytes();
+                    usage.last_copy_bytes += item.bytes();
+                }
                 Rank::Unseen | Rank::Public => usage.public_bytes += item.bytes(),
                 Rank::Overwritten => {}
             }
@@ -140,12 +198,22 @@ impl Inventory {
         usage.is_nearly_full = ceiling_bytes.is_some_and(|ceiling| {
             lasting >= ceiling / 100 * NEARLY_FULL_PERCENT || lasting + largest > ceiling
         });
+        usage.has_last_copies_at_risk = usage.is_nearly_full
+            && ceiling_bytes.is_some_and(|ceiling| {
+                usage.last_copy_bytes >= ceiling / LAST_COPIES_DIVISOR / 100 * NEARLY_FULL_PERCENT
+            });
         usage
     }
 
     /// What may be evicted, in order: by rank, and of equal ones first what was looked at longest ago. It leaves out
-    /// the `busy` files, and parts that were asked for within a day.
-    pub(super) fn victims(&self, busy: &BTreeSet<FileKey>, now: UnixMs) -> Vec<Item<'_>> {
+    /// the `busy` files, parts that were asked for within a day, and the last copies that fit into their share of
+    /// the `ceiling`.
+    pub(super) fn victims(
+        &self,
+        busy: &BTreeSet<FileKey>,
+        ceiling: u64,
+        now: UnixMs,
+    ) -> Vec<Item<'_>> {
         let is_in_use = |record: &&FileRecord| {
             busy.contains(&record.key)
                 || record.status == FileStatus::Wanted && now.0 < record.used_at.0 + DAY_MS
@@ -155,6 +223,16 @@ impl Inventory {
         items.retain(|item| may_go(item) && !item.records.iter().any(is_in_use));
         items
             .sort_by_cached_key(|item| (item.rank, item.records.iter().map(|it| it.used_at).max()));
+        let mut share = ceiling / LAST_COPIES_DIVISOR;
+        items.reverse();
+        items.retain(|item| {
+            let stays = item.rank == Rank::LastCopy && item.bytes() <= share;
+            if stays {
+                share -= item.bytes();
+            }
+            !stays
+        });
+        items.reverse();
         items
     }
 
@@ -178,6 +256,7 @@ impl Inventory {
             _ if record.is_own && !is_overwritten => Rank::Own,
             _ if record.is_kept => Rank::Kept,
             true if is_overwritten => Rank::Overwritten,
+            true if record.is_whole() && self.last_copies.contains(&record.key) => Rank::LastCopy,
             true => Rank::Private,
             false if is_overwritten || record.is_hidden => Rank::Unseen,
             false => Rank::Public,

@@ -21,6 +21,7 @@ use tokio::sync::{Mutex, OnceCell, RwLock, Semaphore};
 use super::{
     FileServices, FileSettings,
     inventory::{self, Inventory},
+    lock,
     photos::NO_TOPIC,
     room::{Need, Room},
 };
@@ -33,6 +34,7 @@ use crate::{
         FileUseQuery, ForgottenFile, NoPicture, Pictures, PreviewSize, RecordChanges, StagedFile,
         TopicBook,
     },
+    use_cases::backup::BackedUpFiles,
     views::{Availability, FileState, FileUsage},
 };
 
@@ -50,6 +52,10 @@ pub(crate) struct Library {
     pub(super) clock: Arc<dyn Clock>,
     pub(super) settings: FileSettings,
     pub(super) room: Room,
+    /// The automatic backups of a running node.
+    pub(super) backup: Option<BackedUpFiles>,
+    /// The evicted files that the user has asked for since the start. Their records no longer tell.
+    pub(super) wanted_again: std::sync::Mutex<BTreeSet<FileKey>>,
     pub(super) disk_reserve: DiskReserve,
     /// Held for reading while bytes and their record are added, and for writing while they are removed.
     pub(super) gate: RwLock<()>,
@@ -72,6 +78,7 @@ impl Library {
         book: Arc<dyn TopicBook>,
         clock: Arc<dyn Clock>,
         services: FileServices,
+        backup: Option<BackedUpFiles>,
     ) -> Self {
         let disk_reserve = services.reserve();
         let FileServices {
@@ -87,6 +94,8 @@ impl Library {
             clock,
             settings,
             room: Room::default(),
+            backup,
+            wanted_again: Default::default(),
             disk_reserve,
             gate: RwLock::default(),
             decoding: Semaphore::new(DECODES_MAX),
@@ -145,6 +154,10 @@ impl Library {
         let _adding = self.gate.read().await;
         if !self.forgotten_among(&[key]).await?.is_empty() {
             return Err(AttachmentProblem::FileForgotten.into());
+        }
+        let record = self.record(key).await?;
+        if record.is_some_and(|record| record.status == FileStatus::Evicted) {
+            lock(&self.wanted_again).insert(key);
         }
         let changes = [
             Some(FileChange::Want(self.now())),

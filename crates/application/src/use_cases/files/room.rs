@@ -194,7 +194,7 @@ impl Library {
             .records
             .retain(|record| record.is_whole() || !busy.contains(&record.key));
         let mut used = inventory.usage(None).bytes + reserved;
-        let mut victims = inventory.victims(&busy, self.now());
+        let mut victims = inventory.victims(&busy, ceiling, self.now());
         if !inventory.is_private(need.topic) {
             victims.retain(|item| item.rank <= Rank::Public);
         }
@@ -207,14 +207,23 @@ impl Library {
             self.store.clear_previews().await?;
             used -= inventory.preview_bytes;
             let mut evicted = Vec::new();
+            let mut private = Vec::new();
             for item in victims {
-                if used <= ceiling - ceiling / SLACK_DIVISOR || !fits && item.rank == Rank::Private
-                {
+                // No last copy goes for the slack.
+                let goal = match item.rank {
+                    Rank::LastCopy => ceiling,
+                    _ => ceiling - ceiling / SLACK_DIVISOR,
+                };
+                if used <= goal || !fits && item.rank >= Rank::Private {
                     break;
+                }
+                if item.rank >= Rank::Private && item.records[0].is_whole() {
+                    private.push(item.records[0].key.file);
                 }
                 used -= item.bytes();
                 evicted.extend(item.records.iter().map(|record| record.key));
             }
+            self.back_up(private).await;
             self.discard(&evicted, FileChange::Evict).await?;
         }
         let mut state = lock(&self.room.state);

@@ -10,7 +10,7 @@ use tokio::{
     time::{Instant, sleep},
 };
 
-use super::{AutoBackups, DAY_MS, Unlocked, fingerprint};
+use super::{AutoBackups, BackedUpFiles, DAY_MS, fingerprint};
 use crate::{
     Code, Failure,
     engine::Engine,
@@ -35,8 +35,7 @@ const BUSY_RETRY: Duration = Duration::from_secs(30);
 #[derive(Clone)]
 pub(crate) struct Schedule {
     pub(crate) backups: AutoBackups,
-    /// The vault as the start of the node has opened it, so that nobody has to type a passphrase.
-    vault: Arc<dyn SecretVault>,
+    pub(crate) files: BackedUpFiles,
     engine: Engine,
     book: Arc<dyn TopicBook>,
     switched: Arc<Notify>,
@@ -47,8 +46,6 @@ pub(crate) struct Schedule {
 struct Run {
     /// Wakes when keys may have changed.
     changed: Arc<Notify>,
-    /// Read once, because a keyring may be locked later.
-    unlocked: Option<Unlocked>,
     /// The fingerprint of an attempt that failed, and when to repeat it.
     retry: Option<(String, Instant)>,
 }
@@ -70,8 +67,8 @@ impl Schedule {
         book: Arc<dyn TopicBook>,
     ) -> Self {
         Self {
+            files: BackedUpFiles::new(backups.clone(), vault),
             backups,
-            vault,
             engine,
             book,
             switched: Arc::default(),
@@ -88,6 +85,7 @@ impl Schedule {
         loop {
             if self.settings().is_some() {
                 Box::pin(self.run_while_on()).await;
+                self.files.forget_key().await;
             }
             self.switched.notified().await;
         }
@@ -151,16 +149,10 @@ impl Schedule {
         &self,
         settings: AutoSettings,
         fingerprint: &str,
-        run: &mut Run,
+        run: &Run,
     ) -> Result<(), Failure> {
-        let unlocked = match run.unlocked.take_if(|it| it.settings == settings) {
-            Some(unlocked) => unlocked,
-            None => {
-                let unlocked = Unlocked::from_vault(self.vault.as_ref(), settings).await;
-                unlocked.inspect_err(|failure| self.backups.record_failure(failure))?
-            }
-        };
-        let unlocked = &*run.unlocked.insert(unlocked);
+        let unlocked = self.files.unlock(settings).await;
+        let unlocked = &unlocked.inspect_err(|failure| self.backups.record_failure(failure))?;
         let progress = CancelOnDrop(Progress::default());
         let mut making = pin!(self.backups.make(unlocked, &progress.0));
         let made = tokio::select! {

@@ -1,0 +1,91 @@
+//! Private files go into the automatic backup before they are evicted, and come back from there.
+//!
+//! Must never take a file out of the backup for a topic that only names its hash: it would be served there.
+
+use std::mem;
+
+use kukuri_domain::{
+    FileId,
+    file::{FileHasher, PieceSet},
+};
+use kukuri_protocol::safeguard::Safeguard;
+
+use super::{Library, lock, room::Need};
+use crate::{Code, Failure, ports::FileRecord};
+
+impl Library {
+    /// Saves files that are about to be evicted. If the backup's disk fails they go all the same, so that fetching
+    /// goes on. The daily backup warns of that disk.
+    pub(super) async fn back_up(&self, files: Vec<FileId>) {
+        let backup = self.backup.as_ref();
+        let Some(backup) = backup.filter(|_| Safeguard::BackUpBeforeEviction.is_on()) else {
+            return;
+        };
+        for file in files {
+            if let Err(failure) = backup.save(file).await {
+                tracing::warn!(why = %failure.in_one_line(), "evicting a file that the backup lacks");
+                // A smaller one may fit.
+                if failure.code != Code::DiskFull {
+                    return;
+                }
+            }
+        }
+    }
+
+    /// Takes a wanted file out of the backup. Returns whether it is here then.
+    pub(super) async fn restore_file(&self, record: &FileRecord) -> Result<bool, Failure> {
+        let key = record.key;
+        let Some(backup) = &self.backup else {
+            return Ok(false);
+        };
+        let found = backup.read(key.file).await.unwrap_or_else(|failure| {
+            tracing::debug!(why = %failure.in_one_line(), "failed to look into the backup");
+            None
+        });
+        let Some(mut chunks) = found else {
+            return Ok(false);
+        };
+        if !self.may_restore(record).await? {
+            return Ok(false);
+        }
+        self.check_room(record).await?;
+        let need = Need::of(key, key.file.size(), record.is_own);
+        let _reservation = self.reserve(need).await?;
+        let mut hasher = FileHasher::default();
+        let mut piece = Vec::new();
+        for index in 0..key.file.pieces() {
+            let length = key.file.piece_len(index);
+            while piece.len() < length {
+                let Some(chunk) = chunks.next().await else {
+                    return Ok(false);
+                };
+                piece.extend(chunk);
+            }
+            let rest = piece.split_off(length);
+            hasher.update(&piece);
+            let whole = mem::replace(&mut piece, rest);
+            self.store.write_piece(key, index, whole).await?;
+        }
+        match hasher
+            .finish()
+            .filter(|digest| digest.outline.file() == key.file)
+        {
+            Some(digest) => {
+                let none = PieceSet::empty(key.file);
+                self.complete(key, &digest.outline, &none, &[]).await
+            }
+            None => Ok(false),
+        }
+    }
+
+    /// Whether the file came for this topic: it was evicted here, the user posted it here, or no other topic
+    /// has a record of it, and this one is private.
+    async fn may_restore(&self, record: &FileRecord) -> Result<bool, Failure> {
+        let key = record.key;
+        let records = self.index.all_file_records(Some(key.file.hash())).await?;
+        let is_elsewhere = records.iter().any(|other| other.key.topic != key.topic);
+        let is_private = self.private_topics().await?.contains(&key.topic);
+        let was_evicted = lock(&self.wanted_again).contains(&key);
+        Ok(was_evicted || record.is_own || is_private && !is_elsewhere)
+    }
+}
