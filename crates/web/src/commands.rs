@@ -99,11 +99,12 @@ impl Command {
 
 pub(crate) async fn call(
     State(site): State<Arc<Site>>,
-    Session(browser): Session,
+    _: Session,
     headers: HeaderMap,
     body: Body,
 ) -> Result<Response, Refusal> {
     let call: Call = read_json(body, LINE_BYTES_MAX).await?;
+    let Session(browser) = Session::of(&site, &headers).await?;
     let shared = site.clone();
     let answer = site.finish(async move { dispatch(&shared, &browser, call).await });
     Ok(reply(

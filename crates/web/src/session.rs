@@ -58,20 +58,27 @@ impl FromRequestParts<Arc<Site>> for Session {
     type Rejection = Refusal;
 
     async fn from_request_parts(parts: &mut Parts, site: &Arc<Site>) -> Result<Self, Refusal> {
+        Self::of(site, &parts.headers).await
+    }
+}
+
+impl Session {
+    /// Finds the browser by a request's headers. A request with a body calls it again when that has ended, because
+    /// the user may have removed the browser meanwhile.
+    pub(crate) async fn of(site: &Site, headers: &HeaderMap) -> Result<Self, Refusal> {
         // The page of an earlier release may still be open.
-        let bearer = || header_text(&parts.headers, header::AUTHORIZATION)?.strip_prefix("Bearer ");
-        let token = header_text(&parts.headers, TOKEN_HEADER).or_else(bearer);
+        let bearer = || header_text(headers, header::AUTHORIZATION)?.strip_prefix("Bearer ");
+        let token = header_text(headers, TOKEN_HEADER).or_else(bearer);
         let token = token.unwrap_or_default();
         // The tokens of earlier releases do not name their node.
         let (node, secret) = token.split_once('.').unwrap_or(("", token));
-        let mut refusal = match by_cookie(site, &parts.headers, Some(secret)).await {
+        let mut refusal = match by_cookie(site, headers, Some(secret)).await {
             Ok((browser, _)) => return Ok(Self(browser)),
             Err(refusal) => refusal,
         };
         refusal.session_ended = match node {
             "" => {
-                !cookies(site, &parts.headers).is_empty()
-                    && by_cookie(site, &parts.headers, None).await.is_err()
+                !cookies(site, headers).is_empty() && by_cookie(site, headers, None).await.is_err()
             }
             node => node == site.client.peer_id().short(),
         };

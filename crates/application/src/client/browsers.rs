@@ -1,6 +1,6 @@
 //! The requests by which the user signs browsers in and out.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use kukuri_domain::{EventId, TopicId, TopicRef};
 use kukuri_protocol::membership::Command;
@@ -42,7 +42,9 @@ impl Local {
         for browser in &mut list.browsers {
             self.fill_invites(browser).await?;
         }
-        let has_traces = |it: &BrowserView| it.open_invites > 0 || !it.newcomers.is_empty();
+        let has_traces = |it: &BrowserView| {
+            it.open_invites > 0 || !it.newcomers.is_empty() || !it.open_in_left.is_empty()
+        };
         list.browsers
             .retain(|it| !it.is_signed_out || has_traces(it));
         Ok(list)
@@ -90,6 +92,7 @@ impl Local {
             // Before it closes an invite, the node asks the members who has used it.
             let mut after = BrowserView {
                 newcomers: Vec::new(),
+                open_in_left: Vec::new(),
                 ..view.clone()
             };
             if !self.fill_invites(&mut after).await?.is_empty() {
@@ -97,7 +100,9 @@ impl Local {
             }
             view.newcomers = after.newcomers;
         }
-        if (closes || view.open_invites == 0) && view.newcomers.len() <= known {
+        // An invite that this device cannot close keeps the browser listed, until the user removes it again.
+        let is_told = view.open_in_left.is_empty() || view.is_signed_out;
+        if (closes || view.open_invites == 0) && view.newcomers.len() <= known && is_told {
             browsers.forget(&view.id).await?;
         }
         Ok(view)
@@ -110,31 +115,35 @@ impl Local {
         }
     }
 
-    /// Fills in what became of the invites that a browser has made, and returns the open ones.
+    /// Fills in what became of the invites that a browser has made, and returns the open ones that this device
+    /// can close.
     async fn fill_invites(
         &self,
         view: &mut BrowserView,
     ) -> Result<Vec<(TopicId, EventId)>, Failure> {
         let (stored, mut open) = (self.stored(), Vec::new());
         let made = BTreeSet::from_iter(stored.browsers()?.invites(&view.id).await?);
-        // In a topic that was left, this device can close nothing.
-        for topic in stored.list_joined().await? {
-            if made.iter().all(|(id, _)| *id != topic.id) {
-                continue;
-            }
-            let Some(roster) = self.roster(topic.id).await? else {
+        // The latest name of each topic comes last.
+        let names = BTreeMap::from_iter(stored.book.private_names().await?);
+        for topic in BTreeSet::from_iter(made.iter().map(|(topic, _)| *topic)) {
+            // Nothing is known of a topic that the user has erased.
+            let (Some(name), Some(roster)) = (names.get(&topic), self.roster(topic).await?) else {
                 continue;
             };
+            let is_in = roster.is_in && stored.book.joined_topic(topic).await?.is_some();
             let mut invites = members::invites(&roster);
-            invites.retain(|invite| made.contains(&(topic.id, invite.id)));
+            invites.retain(|invite| made.contains(&(topic, invite.id)));
+            if !is_in && invites.iter().any(|invite| !invite.is_closed) {
+                view.open_in_left.push(name.clone());
+            }
             for invite in invites {
-                if !invite.is_closed {
-                    open.push((topic.id, invite.id));
+                if is_in && !invite.is_closed {
+                    open.push((topic, invite.id));
                 }
                 for newcomer in invite.used_by {
                     view.newcomers.push(NewcomerView {
                         author: stored.profile_of(newcomer.pubkey).await?.author,
-                        topic: topic.name.clone(),
+                        topic: name.clone(),
                     });
                 }
             }

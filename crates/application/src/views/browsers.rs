@@ -111,8 +111,12 @@ pub struct BrowserView {
     /// What became of the last of them.
     #[serde(default)]
     pub last_push: Option<PushOutcome>,
-    /// How many of the invites that it made are open.
+    /// How many of the invites that it made are open, and can be closed here.
     pub open_invites: usize,
+    /// The topics that this device is no longer in, and in which such an invite was open then. Absent if there is none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<TopicName>>", optional))]
+    pub open_in_left: Vec<TopicName>,
     /// Who has joined by its invites.
     #[serde(default)]
     pub newcomers: Vec<NewcomerView>,

@@ -164,6 +164,7 @@ pub fn browsers(list: &BrowsersView, now: UnixMs) -> String {
             ));
         }
         lines.extend(newcomers(browser));
+        lines.extend(open_in_left(browser));
     }
     lines.push(port);
     lines.join("\n")
@@ -186,6 +187,18 @@ fn newcomers(browser: &BrowserView) -> impl Iterator<Item = String> {
             who = name.map_or(key.clone(), |name| format!("{name} {key}")),
             topic = newcomer.topic,
             name = text::one_line(&browser.name)
+        )
+    })
+}
+
+/// A line for each topic in which this device cannot close an invite of this browser.
+fn open_in_left(browser: &BrowserView) -> impl Iterator<Item = String> {
+    browser.open_in_left.iter().map(move |topic| {
+        say!(
+            "warning: \"{name}\" made an invite to #{topic}, which you are no longer in. This device cannot close it, or see who has used it since. Tell an admin there",
+            "警告: 「{name}」で #{topic} への招待が作られましたが、あなたはもうそのトピックにいません。この端末では取り消すことも、その後だれが使ったかを知ることもできません。管理者に伝えてください",
+            name = text::one_line(&browser.name),
+            topic = topic
         )
     })
 }
@@ -228,6 +241,7 @@ pub fn browsers_removed(
             "外すまではメンバーのままです。外すには: kukuri topic remove NAME KEY"
         ));
     }
+    lines.extend(removed.iter().flat_map(open_in_left));
     if codes > 0 {
         lines.push(say!(
             "unused codes that have ended now: {count}",

@@ -106,6 +106,7 @@ pub(crate) async fn upload(
         (None, None, None) => {
             let drafts = site.uploads.of(&browser);
             let source = receive(&site.client, drafts.folder(), &name, body).await?;
+            Session::of(&site, &headers).await?;
             let added = complete(&site, &browser, purpose, source).await;
             added.map(|(_, file)| file)
         }

@@ -19,6 +19,29 @@ async fn status(request: RequestBuilder) -> u16 {
     request.send().await.expect("an answer").status().as_u16()
 }
 
+/// Sends a request without its body, which will have `length` bytes.
+async fn send_head(request: RequestBuilder, length: usize) -> TcpStream {
+    let request = request.build().expect("a request");
+    let url = request.url();
+    let address = url.authority();
+    let query = url.query().map(|query| format!("?{query}"));
+    let target = [url.path(), &query.unwrap_or_default()].concat();
+    let mut head = format!("{} {target} HTTP/1.1\r\n", request.method());
+    for (name, value) in request.headers() {
+        head += &[name.as_str(), ": ", value.to_str().expect("text"), "\r\n"].concat();
+    }
+    let head = format!("{head}host: {address}\r\ncontent-length: {length}\r\n\r\n");
+    let mut stream = TcpStream::connect(address).await.expect("connected");
+    stream.write_all(head.as_bytes()).await.expect("sent");
+    stream
+}
+
+async fn read_status(stream: &mut TcpStream) -> String {
+    let mut status = [0; 12];
+    stream.read_exact(&mut status).await.expect("an answer");
+    String::from_utf8_lossy(&status).into_owned()
+}
+
 /// Parameters that the parser takes for a row.
 fn params(row: &Row) -> Value {
     let Params::Fields(fields) = row.params else {
@@ -266,31 +289,38 @@ async fn an_upload_leaves_the_disks_reserve() {
 
     // Somebody else fills the disk after the upload has begun.
     set_room(2 * MIB);
-    let request = upload().build().expect("a request");
-    let url = request.url();
-    let address = format!(
-        "{}:{}",
-        url.host_str().expect("a host"),
-        url.port().expect("a port")
-    );
-    let mut head = format!(
-        "PUT {}?{} HTTP/1.1\r\n",
-        url.path(),
-        url.query().expect("a query")
-    );
-    for (name, value) in request.headers() {
-        head += &[name.as_str(), ": ", value.to_str().expect("text"), "\r\n"].concat();
-    }
-    let head = format!(
-        "{head}host: {address}\r\ncontent-length: {}\r\n\r\n",
-        MIB + 1
-    );
-    let mut stream = TcpStream::connect(&address).await.expect("connected");
-    stream.write_all(head.as_bytes()).await.expect("sent");
+    let mut stream = send_head(upload(), MIB + 1).await;
     eventually("the upload begins", async || folder.exists().then_some(())).await;
     set_room(0);
     stream.write_all(&vec![b'x'; MIB + 1]).await.expect("sent");
-    let mut status = [0; 12];
-    stream.read_exact(&mut status).await.expect("an answer");
-    assert_eq!(&status, b"HTTP/1.1 507");
+    assert_eq!(read_status(&mut stream).await, "HTTP/1.1 507");
+}
+
+#[tokio::test]
+async fn a_request_whose_body_ends_after_the_removal_of_its_browser_does_not_run() {
+    let site = Site::start().await;
+    let browser = site.sign_in().await;
+    let call = json!({ "method": "topic.leave", "params": { "topic": "family" } }).to_string();
+    let mut streams = Vec::new();
+    for (method, path) in [
+        (Method::POST, "/api"),
+        (Method::PUT, "/api/files?name=a&purpose=post"),
+    ] {
+        let request = site.request(method, path, &browser);
+        let request = request.header(header::EXPECT, "100-continue");
+        let mut stream = send_head(request, call.len()).await;
+        // The server has let the request in, and waits for its body.
+        let mut go_on = [0; 25];
+        stream.read_exact(&mut go_on).await.expect("an answer");
+        assert_eq!(&go_on, b"HTTP/1.1 100 Continue\r\n\r\n");
+        streams.push(stream);
+    }
+
+    let removed = site.client.remove_browser("Firefox", true).await;
+    removed.expect("signed out");
+    for mut stream in streams {
+        stream.write_all(call.as_bytes()).await.expect("sent");
+        assert_eq!(read_status(&mut stream).await, "HTTP/1.1 401");
+    }
+    site.client.topic(family()).await.expect("still joined");
 }

@@ -97,6 +97,7 @@ impl State {
             has_push: record.push.is_some(),
             last_push: record.last_push.clone(),
             open_invites: record.invites.len(),
+            open_in_left: Vec::new(),
             newcomers: Vec::new(),
             is_signed_out: !record.is_signed_in(),
             is_anywhere: record.reach == WebReach::Anywhere,

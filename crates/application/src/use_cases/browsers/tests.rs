@@ -374,6 +374,39 @@ async fn signing_out_names_who_joined_while_the_node_was_off() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn signing_out_names_the_invite_and_its_guest_in_a_topic_that_the_browser_has_left() {
+    let home = Home::start().await;
+    let client = &home.client;
+    let (phone, _) = home.sign_in().await;
+    let _ken = home.with_ken().await;
+    let made = home.call(&phone, "1", invite()).await.expect("invited");
+    home.call(&phone, "2", invite()).await.expect("invited");
+    let finder = FakeProfile::default();
+    let finder = finder.start(&home.hub, &FakeLink::default()).await;
+    let ticket = made["ticket"].as_str().expect("a ticket");
+    finder.client.accept(ticket).await.expect("accepted");
+    eventually("the finder is a member", async || {
+        let browser = client.browser(&phone.0).await.expect("found");
+        browser.newcomers.first().map(|_| ())
+    })
+    .await;
+    let leave = Request::TopicLeave {
+        topic: family().into(),
+    };
+    home.call(&phone, "3", leave).await.expect("left");
+
+    let removed = client.remove_browser(&phone.0, true).await.expect("out");
+    let came = Vec::from_iter(removed.newcomers.iter().map(|it| it.author.pubkey));
+    assert_eq!(came, [finder.client.author()]);
+    assert_eq!(removed.open_in_left, [family()]);
+    assert_eq!(removed.open_invites, 0, "none that it has closed");
+    let listed = async || client.browsers().await.expect("listed").browsers.len();
+    assert_eq!(listed().await, 1, "the window shows it there");
+    client.remove_browser(&phone.0, true).await.expect("gone");
+    assert_eq!(listed().await, 0);
+}
+
+#[tokio::test(start_paused = true)]
 async fn an_invite_that_cannot_be_recorded_is_closed() {
     let home = Home::start().await;
     let (phone, _) = home.sign_in().await;
