@@ -36,6 +36,9 @@ use crate::{
     person::passphrase_from,
 };
 
+/// How often the user is asked which devices are lost.
+const ATTEMPTS_MAX: usize = 5;
+
 /// `kukuri backup`
 pub async fn backup(args: &ProfileArgs, options: &BackupArgs) -> Result<(), Failure> {
     let place = place_of(args)?;
@@ -222,10 +225,10 @@ async fn lost(
         return Ok(Vec::new());
     }
     console.remark(&render::earlier_devices(devices));
-    loop {
+    for _ in 0..ATTEMPTS_MAX {
         let question = say!(
-            "Which of them are lost? They are removed for ever. Type their digits, 'all', or nothing for none: ",
-            "なくしたのはどれですか? 永久に外されます。桁か all を入力。なければそのまま Enter: "
+            "Which of them are lost? They are removed for ever. Type their names or digits, 'all' or 'none': ",
+            "なくしたのはどれですか? 永久に外されます。名前か桁、all、なければ none を入力: "
         );
         let answer = ask(question).await?;
         let words: Vec<String> = answer
@@ -233,11 +236,20 @@ async fn lost(
             .filter(|word| !word.is_empty())
             .map(str::to_owned)
             .collect();
+        // A hasty Enter would leave a stolen device in.
+        if words.is_empty() {
+            continue;
+        }
         match chosen(&words, devices) {
             Ok(lost) => return Ok(lost),
             Err(failure) => console.remark(&failure.message),
         }
     }
+    let failure = Failure::new(Code::NotConfirmed, "nothing was restored");
+    Err(failure.hint(
+        "name the lost devices with --lost, or add --lost none",
+        "なくした端末を --lost で指定するか、--lost none を付けてください",
+    ))
 }
 
 /// The devices that somebody names, by name or by digits of either key.
