@@ -55,7 +55,8 @@ pub use browsers::{
     PushForm, PushObservation, PushOutcome, WebObservation, WebReach,
 };
 pub use checklist::{
-    ChecklistLine, ChecklistView, Cure, LineState, PairedLinesView, RemovedDeviceView, StillInView,
+    ChecklistLine, ChecklistView, Cure, LineState, OpenInvites, PairedLinesView, RemovedDeviceView,
+    StillInView,
 };
 pub use checks::{CheckName, CheckResult, CheckView, ChecksView};
 pub use community::{

@@ -83,6 +83,10 @@ safeguards! {
     GiveFilesToMembersOnly,
     /// A line of the checklist is ticked only when another person has compared logs after the removal.
     TickOnEvidence,
+    /// After a theft a line stays open while an earlier invite is, and who joins by one is no witness.
+    CountOpenInvites,
+    /// Notes and posts are never copied to where a stolen device has keys.
+    AvoidStolenTopics,
     /// A device shows the open lines of its paired devices.
     ShareOpenLines,
     /// A member warns of a device that was removed in one topic and has a place in another.

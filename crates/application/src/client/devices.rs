@@ -33,7 +33,14 @@ impl Running {
             list.is_backed_up = schedule.backups.has_all_keys().await?;
         }
         let lines = list.lines.iter_mut();
-        let hearers = lines.flat_map(|line| line.heard.iter_mut().chain(&mut line.unheard));
+        let hearers = lines.flat_map(|line| {
+            let admins = line
+                .open_invites
+                .iter_mut()
+                .flat_map(|open| &mut open.admins);
+            let members = line.heard.iter_mut().chain(&mut line.unheard);
+            members.chain(&mut line.newcomers).chain(admins)
+        });
         let owners = list.still_in.iter_mut().map(|device| &mut device.person);
         let people = Vec::from_iter(hearers.chain(owners));
         let mut names = NameCache::of(&self.stored);

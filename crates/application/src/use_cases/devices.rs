@@ -16,6 +16,7 @@ mod merge;
 mod names;
 mod new_keys;
 mod old_keys;
+mod open_doors;
 mod overview;
 mod own_keys;
 mod places;

@@ -112,6 +112,27 @@ pub struct ChecklistLine {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub replacement: Option<Replacement>,
+    /// The invites that the thief may have read, if they are the last thing left. The cure is then `keep_running`,
+    /// which earlier clients know.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub open_invites: Option<OpenInvites>,
+    /// The members who have joined since the theft by such an invite. They are no witnesses.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<AuthorView>>", optional))]
+    pub newcomers: Vec<AuthorView>,
+}
+
+/// The open invites of a topic that were made before a theft.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct OpenInvites {
+    /// How many.
+    pub count: usize,
+    /// Whether this device can revoke them.
+    pub can_revoke: bool,
+    /// The other people who can. If there is none, it takes a full device of this person.
+    pub admins: Vec<AuthorView>,
 }
 
 impl ChecklistLine {
@@ -125,13 +146,17 @@ impl ChecklistLine {
             unheard: Vec::new(),
             is_quiet: false,
             replacement: None,
+            open_invites: None,
+            newcomers: Vec::new(),
         }
     }
 
     /// How far the line is.
     pub fn state(&self) -> LineState {
         match self.cure {
-            Cure::ShutOut if self.unheard.is_empty() => LineState::Done,
+            Cure::ShutOut if self.unheard.is_empty() && self.newcomers.is_empty() => {
+                LineState::Done
+            }
             Cure::ShutOut => LineState::Partly,
             _ => LineState::Open,
         }
@@ -148,7 +173,7 @@ impl ChecklistLine {
 pub enum LineState {
     /// `[ ]`: a step is left, or nobody has heard.
     Open,
-    /// `[~]`: some members have heard, and others have not.
+    /// `[~]`: some members have heard and others have not, or somebody has joined who may be the thief.
     Partly,
     /// `[x]`: the removed devices are shut out.
     Done,

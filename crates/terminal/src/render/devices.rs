@@ -1,8 +1,8 @@
 //! The devices of the person whose profile this is.
 
 use kukuri_application::views::{
-    AuthorView, ChecklistLine, Cure, DeviceKind, DeviceRemovedView, LineState, OwnDeviceView,
-    OwnDevicesView, StillInView,
+    AuthorView, ChecklistLine, Cure, DeviceKind, DeviceRemovedView, LineState, OpenInvites,
+    OwnDeviceView, OwnDevicesView, StillInView,
 };
 use kukuri_domain::{PeerId, UnixMs};
 
@@ -277,6 +277,9 @@ fn cure(line: &ChecklistLine) -> String {
         return step;
     }
     let topic = argument(&line.topic);
+    if let Some(open) = &line.open_invites {
+        return open_invites(open, &topic);
+    }
     match line.cure {
         Cure::TalkAnew { with } => say!(
             "the device had a key of this talk. When all else is done, leave it and start again: kukuri topic leave {topic}, then kukuri talk {person}",
@@ -324,7 +327,45 @@ fn checklist_line(line: &ChecklistLine) -> String {
         LineState::Partly => '~',
         LineState::Done => 'x',
     };
-    format!("[{mark}] #{}: {}", line.topic, cure(line))
+    let step = format!("[{mark}] #{}: {}", line.topic, cure(line));
+    if line.newcomers.is_empty() {
+        return step;
+    }
+    let with_key = |person: &AuthorView| match &person.name {
+        Some(name) => format!("{} ({})", text::one_line(name), person.pubkey.short()),
+        None => person.pubkey.short(),
+    };
+    say!(
+        "{step}\n    Joined since the theft by an earlier invite, and may be the thief: {people}. Ask them by voice, or have them removed",
+        "{step}\n    盗難の後に以前の招待で参加した人がいます。盗んだ人かもしれません: {people}。本人の声で確かめるか、外してもらってください",
+        step = step,
+        people = Vec::from_iter(line.newcomers.iter().map(with_key)).join(", ")
+    )
+}
+
+fn open_invites(open: &OpenInvites, topic: &str) -> String {
+    let step = if open.can_revoke {
+        say!("Revoke them", "取り消してください")
+    } else if open.admins.is_empty() {
+        say!(
+            "Revoke them on a full device",
+            "全機能の端末で取り消してください"
+        )
+    } else {
+        let names = Vec::from_iter(open.admins.iter().map(person_name));
+        say!(
+            "Ask {people} to revoke them",
+            "{people} さんに取り消してもらってください",
+            people = names.join(&say!(" or ", " さんか "))
+        )
+    };
+    say!(
+        "the thief may have read invites that are still open ({count}). {step}: kukuri topic invites revoke {topic} all",
+        "盗んだ人が読んだかもしれない招待が {count} 件、まだ有効です。{step}: kukuri topic invites revoke {topic} all",
+        count = open.count,
+        step = step,
+        topic = topic
+    )
 }
 
 fn shut_out(line: &ChecklistLine) -> String {

@@ -249,6 +249,12 @@ fn devices() -> OwnDevicesView {
                 heard: vec![author(None)],
                 unheard: vec![author(None)],
                 is_quiet: false,
+                open_invites: Some(kukuri_application::views::OpenInvites {
+                    count: 1,
+                    can_revoke: false,
+                    admins: vec![author(None)],
+                }),
+                newcomers: vec![author(None)],
                 replacement: Some(kukuri_application::views::Replacement::Phone {
                     people: vec![author(None)],
                     words: "able acorn actor adobe agent".to_owned(),

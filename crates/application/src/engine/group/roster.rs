@@ -37,6 +37,8 @@ pub struct Roster {
     pub key_request: Option<KeyRequest>,
     /// Whether another person has heard of all removals, invites and leaves of this device.
     pub is_heard: bool,
+    /// Those of these statements that nobody has heard of.
+    pub unheard: BTreeSet<EventId>,
     /// Who has heard of this person's lost devices.
     pub witnessed: Witnessed,
     /// Whether something is not heard, and somebody is left who could hear it.
@@ -77,6 +79,7 @@ impl Default for Roster {
             is_returning: false,
             key_request: None,
             is_heard: true,
+            unheard: BTreeSet::new(),
             witnessed: Witnessed::default(),
             is_pending: false,
             heard_by_own_device: None,
@@ -185,6 +188,7 @@ impl Roster {
         if let Some(unheard) = membership.unheard() {
             (roster.is_heard, roster.is_pending) = (false, unheard.is_pending);
             roster.heard_by_own_device = unheard.own_devices.first().copied();
+            roster.unheard = unheard.statements.into_iter().collect();
         }
         // An owner who returns has yet to write the removals.
         if membership.is_returning() {

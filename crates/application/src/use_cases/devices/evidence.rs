@@ -1,6 +1,7 @@
 //! Who has heard of a removal, and what that makes of a line of the checklist.
 //!
-//! Must never tick a line by this device's log alone: it may be older than every other member's.
+//! Must never tick a line by this device's log alone: it may be older than every other member's. Must never tick one
+//! while an invite is open that a thief may have read.
 
 use std::collections::BTreeSet;
 
@@ -13,12 +14,12 @@ use kukuri_protocol::{
     safeguard::Safeguard,
 };
 
-use super::{PrivateTopic, checklist::is_from_before, places::try_command};
+use super::{PrivateTopic, checklist::is_from_before, open_doors::OpenDoors, places::try_command};
 use crate::{
     Failure,
     engine::{Roster, members},
     use_cases::device_record::{Record, Removal},
-    views::{AuthorView, ChecklistLine, Cure, LogWhat},
+    views::{AuthorView, ChecklistLine, Cure, LogWhat, OpenInvites, Role},
 };
 
 /// Makes each topic find out who has heard of the removed devices.
@@ -60,18 +61,27 @@ fn is_powerless(record: &Record, device: DeviceId, removal: &Removal) -> bool {
     record.is_limited(device) && !removal.loss.is_some_and(|loss| loss.had_owner_keys)
 }
 
-/// Adds who has heard to a line with no step left. The line stays open while nobody has.
+/// Adds who has heard to a line with no step left. The line stays open while nobody has, or an earlier invite is.
 pub(super) fn add_evidence(
     line: &mut ChecklistLine,
     record: &Record,
-    roster: &Roster,
+    topic: &PrivateTopic,
     me: AuthorId,
 ) {
+    let roster = &topic.roster;
+    let doors = OpenDoors::find(record, roster, &topic.own, me);
+    line.newcomers = doors
+        .newcomers
+        .iter()
+        .copied()
+        .map(AuthorView::from)
+        .collect();
     if line.cure != Cure::ShutOut || !Safeguard::TickOnEvidence.is_on() {
         return;
     }
     let removed_at = last_removal(record.removed.values());
-    let (witnessed, others) = (&roster.witnessed, roster.others(me));
+    let witnessed = &roster.witnessed;
+    let others = &roster.others(me) - &doors.newcomers;
     let mut heard: BTreeSet<AuthorId> = BTreeSet::new();
     if record
         .removed
@@ -91,11 +101,32 @@ pub(super) fn add_evidence(
     if heard.is_empty() {
         (line.cure, line.is_quiet) = (Cure::KeepRunning, is_old);
     }
+    // A revocation puts out each newcomer whom it does not know, so it waits for the log of another member.
+    let has_compared = !heard.is_empty() || others.is_empty() && !roster.is_unanswered;
+    if roster.is_in && has_compared && !doors.invites.is_empty() {
+        line.cure = Cure::KeepRunning;
+        line.is_quiet = false;
+        line.open_invites = Some(open_invites(roster, doors.invites.len(), me));
+    } else if doors.has_unheard_revocation {
+        line.cure = Cure::KeepRunning;
+        heard.clear();
+    }
     if !is_old {
         let unheard = others.difference(&heard).copied();
         line.unheard = unheard.map(AuthorView::from).collect();
     }
     line.heard = heard.into_iter().map(AuthorView::from).collect();
+}
+
+fn open_invites(roster: &Roster, count: usize, me: AuthorId) -> OpenInvites {
+    let members = members::members(roster).members.into_iter();
+    let admins = members.filter(|member| member.role != Role::Member);
+    let (own, others): (Vec<_>, Vec<_>) = admins.partition(|admin| admin.author.pubkey == me);
+    OpenInvites {
+        count,
+        can_revoke: !own.is_empty() && roster.has_member_key,
+        admins: others.into_iter().map(|admin| admin.author).collect(),
+    }
 }
 
 /// The time of the latest of these removals.

@@ -162,12 +162,7 @@ impl Devices {
             if line.cure == Cure::ShutOut && facts.talk_with == Some(self.ports.identity.author()) {
                 continue;
             }
-            add_evidence(
-                &mut line,
-                record,
-                &topic.roster,
-                self.ports.identity.author(),
-            );
+            add_evidence(&mut line, record, topic, self.ports.identity.author());
             // A device that is out removes nobody and gets no answers. Its person was removed before the
             // loss, and may have joined again on the lost device.
             if !topic.is_in() {

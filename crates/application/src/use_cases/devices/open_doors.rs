@@ -1,0 +1,149 @@
+//! The invites by which a thief can come back, and who has come by them.
+//!
+//! An invite may stand in a post or a note that the stolen device has read. Pure. Must never count an invite as
+//! closed while no other member has heard of that.
+
+use std::collections::{BTreeSet, HashMap};
+
+use kukuri_domain::{
+    AuthorId, DeviceId, EventId, UnixMs,
+    roster::{Act, Log, Statement},
+};
+use kukuri_protocol::{
+    membership::{end_of, is_open_invite},
+    safeguard::Safeguard,
+};
+
+use super::own_keys::OwnKeys;
+use crate::{
+    engine::{Roster, members},
+    use_cases::device_record::Record,
+};
+
+/// The ways back into one topic.
+#[derive(Debug, Default)]
+pub(super) struct OpenDoors {
+    /// The open invites from before a theft.
+    pub(super) invites: BTreeSet<EventId>,
+    /// Whether this device has revoked such an invite, and nobody has heard of that.
+    pub(super) has_unheard_revocation: bool,
+    /// The members who have joined by such an invite since the theft. Any of them may be the thief.
+    pub(super) newcomers: BTreeSet<AuthorId>,
+}
+
+/// The report of one theft, as a log has it.
+struct Theft<'a> {
+    roster: &'a Roster,
+    log: &'a Log,
+    at: UnixMs,
+    /// The statements that put the device out. There is none where it never had a place.
+    removals: Vec<EventId>,
+}
+
+impl OpenDoors {
+    pub(super) fn find(record: &Record, roster: &Roster, own: &OwnKeys, me: AuthorId) -> Self {
+        let mut doors = Self::default();
+        let log = roster.log.as_ref();
+        let Some(log) = log.filter(|_| Safeguard::CountOpenInvites.is_on()) else {
+            return doors;
+        };
+        for (device, removal) in record.removed.iter().filter(|(_, it)| !it.is_wiped()) {
+            let theft = Theft {
+                roster,
+                log,
+                at: removal.at,
+                removals: removals_of(own, *device),
+            };
+            doors.add_invites(&theft);
+            doors.newcomers.extend(theft.newcomers(me));
+        }
+        doors
+    }
+
+    fn add_invites(&mut self, theft: &Theft<'_>) {
+        let Theft { roster, log, .. } = *theft;
+        let used = members::invites(roster).into_iter();
+        let used = used.filter(|invite| invite.once && !invite.used_by.is_empty());
+        let used = BTreeSet::from_iter(used.map(|invite| invite.id));
+        for statement in log.statements() {
+            let id = statement.id();
+            let Act::Invite { until, .. } = statement.act() else {
+                continue;
+            };
+            let has_ended = end_of(*until).is_some_and(|end| end <= roster.at);
+            if has_ended || used.contains(&id) || !theft.may_have_read(id) {
+                continue;
+            }
+            if is_open_invite(statement, &roster.state, roster.at) {
+                self.invites.insert(id);
+            } else if !roster.unheard.is_empty() {
+                let revocations = log.statements().filter(|it| revokes(log, it, id));
+                let revocations = BTreeSet::from_iter(revocations.map(Statement::id));
+                self.has_unheard_revocation |=
+                    !revocations.is_empty() && revocations.is_subset(&roster.unheard);
+            }
+        }
+    }
+}
+
+impl Theft<'_> {
+    /// Whether the thief may have read this invite: its author did not know of the removal yet.
+    fn may_have_read(&self, invite: EventId) -> bool {
+        if self.removals.is_empty() {
+            return self.written_at(invite).secs() < self.at.secs();
+        }
+        let known = self.log.history(invite);
+        !self.removals.iter().any(|removal| known.contains(removal))
+    }
+
+    /// The members who first joined after the report, by an invite from before it.
+    fn newcomers(&self, me: AuthorId) -> BTreeSet<AuthorId> {
+        let known = self.removals.iter().flat_map(|id| self.log.history(*id));
+        let known = BTreeSet::from_iter(known);
+        let mut invites = HashMap::new();
+        let mut seen = BTreeSet::from([me]);
+        let mut newcomers = BTreeSet::new();
+        for statement in self.log.statements() {
+            let id = statement.id();
+            match statement.act() {
+                Act::Invite { key, .. } => {
+                    invites.entry(*key).or_insert(id);
+                }
+                Act::Join(join) if seen.insert(join.claim.person) => {
+                    // A device from a backup does not know all who joined before.
+                    let is_late = self.written_at(id).secs() >= self.at.secs();
+                    let invite = invites.get(&join.claim.invite);
+                    if is_late
+                        && !known.contains(&id)
+                        && invite.is_some_and(|it| self.may_have_read(*it))
+                    {
+                        newcomers.insert(join.claim.person);
+                    }
+                }
+                _ => {}
+            }
+        }
+        &newcomers & &self.roster.people()
+    }
+
+    fn written_at(&self, id: EventId) -> UnixMs {
+        self.roster.written_at.get(&id).copied().unwrap_or_default()
+    }
+}
+
+fn removals_of(own: &OwnKeys, device: DeviceId) -> Vec<EventId> {
+    let removals = own.keys.values().flat_map(|key| &key.device_removals);
+    removals
+        .filter(|it| it.device == device)
+        .map(|it| it.id)
+        .collect()
+}
+
+/// Whether a statement withdraws this invite.
+fn revokes(log: &Log, statement: &Statement, invite: EventId) -> bool {
+    match statement.act() {
+        Act::Revoke(Some(revoked)) => *revoked == invite,
+        Act::Revoke(None) => log.history(statement.id()).contains(&invite),
+        _ => false,
+    }
+}
