@@ -88,6 +88,7 @@ pub use standing::{
     other_copy, status, storage, topic, topic_intro, topics, up_intro,
 };
 pub use sync::synced;
+pub use talks::talk_lost;
 pub use talks::{hold, invited};
 pub use words::state;
 

@@ -11,7 +11,13 @@ use kukuri_application::{
 };
 use kukuri_domain::{EntryKey, EventId, FileId, TopicRef};
 use kukuri_node::{Client, Failure, TopicEvents};
-use kukuri_terminal::{console::Console, delivery::Delivery, files, language::say, render};
+use kukuri_terminal::{
+    console::{Console, aside},
+    delivery::Delivery,
+    files,
+    language::say,
+    render,
+};
 use kukuri_wiring::Access;
 use tokio::time::{Instant, timeout_at};
 
@@ -87,6 +93,9 @@ impl<'a> Sending<'a> {
         let client = access.client();
         let events = client.subscribe(topic).await?;
         let view = client.topic(topic).await?;
+        if let Some(talk) = view.talk.as_ref().filter(|talk| talk.has_lost_device) {
+            aside(&render::talk_lost(&talk.with));
+        }
         let with = view.talk.as_ref().map(|talk| talk.with.pubkey);
         let notes = (with == Some(client.author())).then(|| view.named());
         let has_receiver = notes.is_none() || client.own_devices().await?.devices.len() > 1;

@@ -34,8 +34,19 @@ pub async fn talk(args: &ProfileArgs, who: &str, is_agreed: bool) -> Result<(), 
         if !is_agreed {
             confirm_new_talk(client, console, &person).await?;
         }
+        let before = client.topics().await?;
         let mut events = client.subscribe_all().await?;
         let talk = client.talk(person.pubkey).await?;
+        let is_lost = |old: &TopicView| {
+            let its = old.talk.as_ref();
+            its.is_some_and(|it| it.with.pubkey == person.pubkey && it.has_lost_device)
+        };
+        if before.iter().any(is_lost) {
+            console.remark(&say!(
+                "They have lost the device that was in your talk, and have not got what you wrote since. kukuri begins a new talk.",
+                "相手は会話に入っていた端末をなくしたため、その後に書いたものは届いていません。新しい会話を始めます。"
+            ));
+        }
         show(access, console, talk, &mut events).await
     })
     .await

@@ -3,6 +3,8 @@
 #[cfg(test)]
 mod tests;
 
+use std::collections::BTreeSet;
+
 use kukuri_domain::{TopicId, TopicName, TopicRef, topic::Visibility};
 use kukuri_protocol::membership::Refused;
 
@@ -10,7 +12,7 @@ use super::{Local, Running, Stored, apart, names::check_name};
 use crate::{
     Code, Failure,
     catalogue::problems::{MemberProblem, TopicProblem},
-    engine::{GroupError, PrivateError, Roster, record_leave},
+    engine::{GroupError, PrivateError, Roster, invitations::all_talks, record_leave},
     ports::{
         StoredGroup,
         circles::{Founders, erase_with_circles, plain_record},
@@ -104,7 +106,12 @@ impl Local {
         let joined = stored.list_joined().await?.into_iter();
         let joined = joined.filter(|it| it.visibility == Visibility::Private);
         let joined = joined.map(|it| (it.id, it.name));
+        let talks = all_talks(stored.store.as_ref()).await?;
+        let person_in = |id: TopicId| Some(talks.iter().find(|talk| talk.topic == id)?.person);
+        let partners = BTreeSet::from_iter(joined.clone().filter_map(|(id, _)| person_in(id)));
+        // Nobody needs to hear the end of a talk that was begun anew, and its other device may be lost.
         let left = stored.left_topics().await?.into_iter();
+        let left = left.filter(|it| person_in(it.id).is_none_or(|one| !partners.contains(&one)));
         let topics: Vec<_> = joined.chain(left.map(|it| (it.id, it.name))).collect();
         let mut views = Vec::new();
         for (id, name) in topics {

@@ -255,7 +255,7 @@ pub(super) fn group_of(topic: &TopicHandle) -> Result<&GroupHandle, Failure> {
 /// The name on this profile for a topic that its founder calls `name`.
 pub(super) fn naming(name: &TopicName, local_name: Option<TopicName>) -> Result<Naming, Failure> {
     local_name.iter().chain([name]).try_for_each(check_name)?;
-    Ok(Naming::chosen_or(local_name, name))
+    Naming::of_group(local_name, name)
 }
 
 /// A cache of authors' names.

@@ -124,6 +124,9 @@ impl Running {
         if topic.group().is_none() {
             return Err(Failure::not_private(&topic.name()));
         }
+        if self.view(&topic).await?.talk.is_none() {
+            topic_names::check_group_name(&name)?;
+        }
         self.devices.rename(&topic, name).await?;
         // A nickname would hide the new name.
         self.set_name(Named::Topic(topic.keys().id), None).await?;

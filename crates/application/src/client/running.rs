@@ -8,7 +8,7 @@ use kukuri_domain::{EventId, TopicId, TopicRef};
 use tokio::task::JoinSet;
 use tracing::{Instrument as _, error_span};
 
-use super::{Profile, Scope, Stored, delivery::Deliveries};
+use super::{Profile, Scope, Stored, apart, delivery::Deliveries};
 use crate::{
     Failure,
     engine::{Engine, Ports, Posted, TopicHandle},
@@ -22,7 +22,7 @@ use crate::{
         files::{FileForm, FileServices, Files, Library},
         operations::Operations,
         profile::ProfileFiles,
-        talks::Talks,
+        talks::{Talks, notes_name},
     },
     views::{
         DiscoveryView, ExplainView, PeerView, PostView, ProcessView, SentView, StatusView,
@@ -112,7 +112,8 @@ impl Running {
         });
         let library = library.map(Arc::new);
         let talks = Talks::new(engine.clone(), ports.clone(), library.clone());
-        tasks.spawn(talks.clone().run().instrument(error_span!("talks")));
+        let resolving = talks.clone().run(devices.clone());
+        tasks.spawn(resolving.instrument(error_span!("talks")));
         tasks.spawn(talks.clone().follow_sent().instrument(error_span!("talks")));
         let first_messages = talks.clone().follow_first_messages(devices.clone());
         tasks.spawn(first_messages.instrument(error_span!("talks")));
@@ -187,6 +188,11 @@ impl Running {
         files: Vec<FileForm>,
         key: Option<&RequestKey>,
     ) -> Result<PostView, Failure> {
+        if *topic == TopicRef::Name(notes_name(self.stored.profile.author)) {
+            let talks = self.talks.clone();
+            let devices = self.devices.clone();
+            apart(async move { talks.secure_notes(&devices).await }).await?;
+        }
         let handle = &self.handle(topic).await?;
         let is_plain = reply_to.is_none() && files.is_empty();
         if let Some(line) = Box::pin(self.write_line(handle, text, is_plain, key)).await? {

@@ -100,6 +100,7 @@ impl Running {
             if let Some((talk, joined)) = topic.talk.as_mut().zip(joined) {
                 talk.has_come = Some(joined.has_other());
                 talk.is_over = joined.is_over();
+                talk.has_lost_device = joined.has_lost_device();
                 talk.hold = Box::pin(self.talks.hold_of(joined, &self.devices)).await?;
                 if let Some((group, invite)) = joined.unanswered_invite() {
                     talk.words = Some(self.stored.safety_words.get(group, invite).await?);
@@ -121,6 +122,7 @@ impl Stored {
                     with: self.profile_of(talk.person).await?.author,
                     has_come: None,
                     is_over: false,
+                    has_lost_device: false,
                     words: None,
                     message: first_messages::find(&messages, talk.person, talk.topic)
                         .and_then(first_messages::Noted::message)

@@ -9,8 +9,10 @@ mod notes;
 mod sent;
 pub(crate) mod waiting_lines;
 
+use std::collections::BTreeSet;
+
 use kukuri_domain::{
-    AuthorId, EventId, TopicId, TopicName, UnixMs,
+    AuthorId, EventId, PeerId, TopicId, TopicName, UnixMs,
     limits::{INVITATION_MS, INVITATIONS_MAX, INVITATIONS_OF_ONE_MAX, STRANGERS_PER_DAY_MAX},
     roster::InviteKey,
     topic::GroupId,
@@ -125,6 +127,9 @@ pub struct Talk {
     /// The topic from which own posts are to be brought here: both had asked at the same time.
     #[serde(default)]
     pub moved_from: Option<TopicId>,
+    /// The devices of the other person that they have removed in another topic, and not here.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub lost: BTreeSet<PeerId>,
 }
 
 /// What is done with an invite that came.
@@ -275,6 +280,7 @@ mod tests {
             person: by,
             asked_at: None,
             moved_from: None,
+            lost: BTreeSet::new(),
         }];
         assert_eq!(newest(&[], NOW), Some(&received[1]));
         assert_eq!(newest(&earlier, NOW), Some(&received[0]));

@@ -190,6 +190,11 @@ pub fn members(roster: &Roster) -> MembersView {
     }
 }
 
+/// The person who founded the topic, also if they are no longer in.
+pub(crate) fn founder(roster: &Roster) -> Option<AuthorId> {
+    Keys::of(roster).founder
+}
+
 /// The endpoints that each person has or had in the topic.
 pub(crate) fn endpoints(roster: &Roster) -> BTreeMap<AuthorId, BTreeSet<PeerId>> {
     let mut endpoints: BTreeMap<AuthorId, BTreeSet<PeerId>> = BTreeMap::new();

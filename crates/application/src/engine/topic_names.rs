@@ -15,6 +15,8 @@ use kukuri_domain::{
 use thiserror::Error;
 
 use crate::{
+    Failure,
+    catalogue::problems::TopicProblem,
     ports::{GroupSecretName, JoinedTopic, StoreError, TopicBook, founded_name},
     views::LeftTopicView,
 };
@@ -35,6 +37,42 @@ impl Naming {
     pub fn chosen_or(chosen: Option<TopicName>, default: &TopicName) -> Self {
         chosen.map_or_else(|| Self::Like(default.clone()), Self::Exact)
     }
+
+    /// The same for a topic that is no talk. A `default` loses its `@`, so that no invite takes the posts that are
+    /// meant for a person or for the notes.
+    ///
+    /// # Errors
+    /// If the `chosen` name begins with `@`.
+    pub fn of_group(chosen: Option<TopicName>, default: &TopicName) -> Result<Self, Failure> {
+        chosen.iter().try_for_each(check_group_name)?;
+        let current = default.current();
+        let rest = current
+            .as_str()
+            .trim_start_matches(|c: char| c == '@' || c.is_whitespace());
+        let default = if is_talk_name(default) {
+            let name = TopicName::kept(rest).or_else(|_| TopicName::kept("topic"));
+            name.expect("a word is a name")
+        } else {
+            default.clone()
+        };
+        Ok(Self::chosen_or(chosen, &default))
+    }
+}
+
+/// Whether a name has the form that talks have on a profile.
+pub fn is_talk_name(name: &TopicName) -> bool {
+    name.current().as_str().starts_with('@')
+}
+
+/// Refuses the name of a talk for any other topic.
+///
+/// # Errors
+/// If it begins with `@`.
+pub fn check_group_name(name: &TopicName) -> Result<(), Failure> {
+    if is_talk_name(name) {
+        return Err(TopicProblem::NameOfTalk { name: name.clone() }.into());
+    }
+    Ok(())
 }
 
 /// Another private topic has the name that the user chose.

@@ -29,6 +29,7 @@ mod still_in;
 mod stored;
 #[cfg(test)]
 mod tests;
+mod thefts;
 mod topics;
 
 use std::{collections::BTreeSet, sync::Arc, time::Duration};
@@ -61,6 +62,7 @@ pub(crate) use stored::{
     change_devices_topic, check_devices_topic, device_names, missing_keys, record_lost,
     removed_endpoints,
 };
+pub(crate) use thefts::Thefts;
 
 const WRITES_PER_BATCH: usize = 256;
 

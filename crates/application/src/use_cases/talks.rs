@@ -2,7 +2,7 @@
 //!
 //! Ensures that two people have one talk, even if both send a request at the same time. Must never reveal
 //! that a request was declined, never repeat a request within a day, and never give up by itself a talk
-//! that the other person has joined.
+//! that the other person has joined, unless a thief has its keys.
 
 mod answering;
 mod carriers;
@@ -10,6 +10,8 @@ mod first_messages;
 mod holds;
 mod inviting;
 mod joined;
+mod losses;
+mod names;
 mod resending;
 mod resolving;
 #[cfg(test)]
@@ -39,6 +41,7 @@ use crate::{
 };
 use carriers::Carriers;
 use joined::{JoinedTalk, Phase, Reaction};
+pub(crate) use to_self::notes_name;
 
 const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
 
@@ -76,10 +79,12 @@ impl Talks {
         let _one_at_a_time = self.opening.lock().await;
         self.engine.all_topics().await;
         Box::pin(self.resume_talks_with(person)).await?;
-        let joined = self.joined_with(person).await?;
         if person == self.me() {
-            return Box::pin(self.open_notes(&joined)).await;
+            let thefts = Box::pin(devices.find_thefts()).await?;
+            return Box::pin(self.open_notes(&thefts)).await;
         }
+        Box::pin(self.note_lost_devices(devices)).await?;
+        let joined = self.joined_with(person).await?;
         let store = self.ports.store.as_ref();
         let (received, talks) = (all_received(store).await?, all_talks(store).await?);
         // A first request is accepted even if it was declined earlier.
@@ -117,7 +122,7 @@ impl Talks {
             return Box::pin(self.join_talk(&request, local_name)).await;
         }
         let ticket = self.ticket_in(&request).await?;
-        let naming = Naming::chosen_or(local_name, &ticket.name);
+        let naming = Naming::of_group(local_name, &ticket.name)?;
         let topic = Box::pin(self.engine.accept_as(ticket, naming)).await?;
         self.notes().answer(&request, Answer::Accepted).await?;
         Ok(topic)
@@ -228,6 +233,7 @@ impl Talks {
             person,
             asked_at: None,
             moved_from: None,
+            lost: Default::default(),
         };
         let sending = async {
             self.notes().note_talk(&talk).await?;
@@ -263,6 +269,7 @@ impl Talks {
                 person,
                 asked_at: None,
                 moved_from: unread.map(|other| other.talk.topic),
+                lost: Default::default(),
             };
             self.notes().note_talk(&talk).await?;
         }
@@ -319,7 +326,7 @@ impl Talks {
         let stored = self.ports.store.profile(person).await?;
         let name = stored.as_ref().and_then(|stored| stored.profile.name());
         let joined = self.ports.book.list_joined().await?;
-        let notes = to_self::notes_name(self.me());
+        let notes = notes_name(self.me());
         let is_free =
             |name: &TopicName| *name != notes && joined.iter().all(|topic| topic.name != *name);
         Ok(TopicName::of_talk_with(person, name, is_free))

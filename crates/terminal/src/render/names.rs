@@ -15,8 +15,15 @@ pub fn renamed(old: &TopicName, topic: &TopicView) -> String {
     )
 }
 
-/// A new private topic got a number behind the name that another one has.
+/// A new private topic got a number behind the name that another one has, or has lost its `@`.
 pub fn numbered(taken: &TopicName, name: &TopicName) -> String {
+    if kukuri_application::engine::topic_names::is_talk_name(taken) {
+        return say!(
+            "only talks have names that begin with @, so this topic is #{name} for you",
+            "@ で始まる名前は会話にしか使えないので、このトピックは #{name} と呼びます",
+            name = name
+        );
+    }
     say!(
         "you have another #{taken}, so this one is #{name} for you; change that: kukuri topic rename",
         "#{taken} はすでにあるので、こちらは #{name} と呼びます。変えるには: kukuri topic rename",

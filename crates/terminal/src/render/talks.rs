@@ -87,6 +87,7 @@ impl<Tz: TimeZone> Render<Tz> {
                 "these are your notes to yourself; write one: kukuri note TEXT",
                 "自分用のメモです。書くには: kukuri note TEXT"
             ),
+            _ if talk.has_lost_device => talk_lost(&talk.with),
             (Some(Standing::Waiting), _) => say!(
                 "{who} lets you in as soon as both of your nodes run; keep yours running: kukuri up\n\
                  You can start writing: kukuri join {argument}",
@@ -322,6 +323,16 @@ pub(super) fn talk_state(topic: &TopicView) -> Option<String> {
     (talk.has_come == Some(false)).then(|| say!("waits for {who}", "{who} さん待ち", who = who))
 }
 
+/// The warning in a talk whose other person has lost their devices.
+pub fn talk_lost(with: &AuthorView) -> String {
+    say!(
+        "{who} has lost the device that was in this talk. What you write there does not reach them, and a thief may read it. Begin anew: kukuri talk {key}",
+        "{who} さんは、この会話に入っていた端末をなくしました。ここに書いても届かず、盗んだ人に読まれるおそれがあります。始め直すには: kukuri talk {key}",
+        who = super::devices::person_name(with),
+        key = with.pubkey.short()
+    )
+}
+
 #[cfg(test)]
 mod tests {
     use kukuri_application::views::TalkView;
@@ -370,6 +381,7 @@ mod tests {
                 with: ken(),
                 has_come: Some(false),
                 is_over,
+                has_lost_device: false,
                 words: None,
                 message: None,
                 lines: Vec::new(),

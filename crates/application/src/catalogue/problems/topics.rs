@@ -72,6 +72,10 @@ problems! {
             "kukuri itself uses the name #{name}",
             "#{name} という名前は kukuri 自身が使っています",
             remedy = TopicRemedy::ChooseAnotherName;
+        NameOfTalk { name: TopicName } => Refused,
+            "{name} begins with @, as only the names of talks do",
+            "{name} は @ で始まっています。@ で始まる名前は会話にしか使えません",
+            remedy = TopicRemedy::ChooseAnotherName;
         NameTaken { name: TopicName } => Refused,
             "you have another private topic #{name}",
             "#{name} という非公開トピックがすでにあります",

@@ -67,6 +67,7 @@ impl Devices {
                 person,
                 asked_at: None,
                 moved_from: None,
+                lost: Default::default(),
             };
             self.engine.notes().note_talk(&talk).await?;
         }

@@ -122,7 +122,7 @@ impl Carriers {
     }
 
     /// The private topics that the person shares, which exclude all others as carriers.
-    fn private(&self, person: AuthorId) -> Vec<&Carrier> {
+    pub(super) fn private(&self, person: AuthorId) -> Vec<&Carrier> {
         let shared = self.topics.iter().filter(|one| one.has_member(person));
         match Safeguard::PrivateRequests.is_on() {
             true => shared.collect(),

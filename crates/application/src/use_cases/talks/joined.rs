@@ -22,7 +22,8 @@ use crate::{
 /// Where a talk stands, from the least to the most useful.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Phase {
-    /// Either person has left it, somebody else has used its ticket, or this device was not let in.
+    /// Either person has left it, somebody else has used its ticket, this device was not let in, or the other
+    /// person has lost every device that is in.
     Over,
     /// This person founded it, and the other has not joined.
     Unanswered,
@@ -86,6 +87,12 @@ pub(super) fn reaction(joined: &[JoinedTalk], request: &ReceivedRequest, me: Aut
     }
 }
 
+/// Whether the other person is in, and has removed each of their devices there in another topic.
+fn has_only_lost_devices(talk: &Talk, roster: &Roster) -> bool {
+    let mut places = roster.state.places_of(talk.person).peekable();
+    places.peek().is_some() && places.all(|place| talk.lost.contains(&place.endpoint))
+}
+
 impl JoinedTalk {
     /// Reads the talk's log. Returns `None` if its topic has just stopped.
     pub(super) async fn read(
@@ -101,6 +108,7 @@ impl JoinedTalk {
         let has_ticket = |one: &ReceivedRequest| one.topic() == talk.topic && one.until > roster.at;
         let phase = match group.standing() {
             Standing::In if state.authors.iter().any(is_third) => Phase::Over,
+            Standing::In if has_only_lost_devices(&talk, &roster) => Phase::Over,
             Standing::In if state.places_of(talk.person).next().is_some() => Phase::Live,
             Standing::In if !state.authors.contains(&talk.person) => Phase::Unanswered,
             Standing::Waiting if roster.log.is_some() || received.iter().any(has_ticket) => {
@@ -155,6 +163,11 @@ impl JoinedTalk {
 
     pub(crate) fn is_over(&self) -> bool {
         self.phase == Phase::Over
+    }
+
+    /// Whether it is over because the other person has lost their devices.
+    pub(crate) fn has_lost_device(&self) -> bool {
+        has_only_lost_devices(&self.talk, &self.roster)
     }
 
     /// The invite of the request that the other person has yet to accept.

@@ -2,10 +2,10 @@
 //!
 //! Must never accept a request to begin anew, because a thief of the other's device can send one too.
 
-use std::{collections::BTreeSet, sync::Arc};
+use std::{collections::BTreeSet, sync::Arc, time::Duration};
 
 use kukuri_domain::{AuthorId, TopicId, TopicName};
-use tokio::sync::Notify;
+use tokio::{sync::Notify, time::sleep};
 
 use super::{
     Talks,
@@ -18,28 +18,54 @@ use crate::{
         invitations::{Answer, ReceivedRequest, Talk, all_received, all_talks, newest_request},
     },
     ports::{FileKey, Page},
+    use_cases::devices::{Devices, Thefts},
     views::{Standing, TopicEvent},
 };
 
 /// Own posts that are read at once when two talks merge.
 const MOVED_POSTS_PER_PAGE: u32 = 1_000;
 
+/// How often a stolen talk looks for a safe way to the other person. No event says that a member has heard.
+const STOLEN_TALK_RETRY: Duration = Duration::from_secs(30);
+
+/// The least time between two passes, each of which reads all logs.
+const PAUSE: Duration = Duration::from_millis(100);
+
 impl Talks {
     /// Resolves incoming requests as they arrive, until the future is dropped.
-    pub(crate) async fn run(self) {
+    pub(crate) async fn run(self, devices: Devices) {
         let changed = Arc::new(Notify::new());
         self.engine.notify_on(triggers_resolving, &changed);
+        self.engine.notify_on_log_change(&changed);
         loop {
-            if let Err(failure) = self.resolve_requests().await {
+            let is_waiting = self.resolve_requests(&devices).await.unwrap_or_else(|failure| {
                 tracing::info!(why = %failure.in_one_line(), "failed to resolve the requests for talks");
+                false
+            });
+            sleep(PAUSE).await;
+            tokio::select! {
+                biased;
+                () = changed.notified() => {}
+                () = sleep(STOLEN_TALK_RETRY), if is_waiting => {}
             }
-            changed.notified().await;
         }
     }
 
-    async fn resolve_requests(&self) -> Result<(), Failure> {
+    /// Makes sure that `@me` means the notes, and that no thief reads them. A node that has just started may not
+    /// have come to that.
+    pub(crate) async fn secure_notes(&self, devices: &Devices) -> Result<(), Failure> {
+        let _one_at_a_time = self.opening.lock().await;
+        Box::pin(self.free_talk_names()).await?;
+        let thefts = Box::pin(devices.find_thefts()).await?;
+        Box::pin(self.merge_notes(&thefts)).await
+    }
+
+    /// Returns whether a stolen talk waits to be begun anew.
+    async fn resolve_requests(&self, devices: &Devices) -> Result<bool, Failure> {
         let _one_at_a_time = self.opening.lock().await;
         self.engine.all_topics().await;
+        Box::pin(self.free_talk_names()).await?;
+        Box::pin(self.note_lost_devices(devices)).await?;
         let (store, now) = (self.ports.store.as_ref(), self.now());
         let (received, talks) = (all_received(store).await?, all_talks(store).await?);
         let senders: BTreeSet<AuthorId> = received.iter().map(|one| one.by).collect();
@@ -49,9 +75,14 @@ impl Talks {
                 Box::pin(self.resolve(request)).await?;
             }
         }
-        Box::pin(self.move_posts()).await?;
-        Box::pin(self.merge_notes()).await?;
-        Box::pin(self.post_waiting_lines()).await
+        if all_talks(store).await?.is_empty() {
+            return Ok(false);
+        }
+        let thefts = Box::pin(devices.find_thefts()).await?;
+        Box::pin(self.move_posts(&thefts)).await?;
+        Box::pin(self.merge_notes(&thefts)).await?;
+        Box::pin(self.post_waiting_lines()).await?;
+        Box::pin(self.restart_stolen_talks(devices, &thefts)).await
     }
 
     async fn resolve(&self, request: &ReceivedRequest) -> Result<(), Failure> {
@@ -74,13 +105,15 @@ impl Talks {
     }
 
     /// Copies this person's posts from a talk that the other never joined into the one that replaced it.
-    async fn move_posts(&self) -> Result<(), Failure> {
+    async fn move_posts(&self, thefts: &Thefts) -> Result<(), Failure> {
         for talk in all_talks(self.ports.store.as_ref()).await? {
             let Some(old) = talk.moved_from else { continue };
             let Some(topic) = self.engine.topic(&talk.topic) else {
                 continue;
             };
-            if topic.group().map(GroupHandle::standing) != Some(Standing::In) {
+            if topic.group().map(GroupHandle::standing) != Some(Standing::In)
+                || thefts.readable.contains(&talk.topic)
+            {
                 continue;
             }
             self.copy_own_posts(old, &topic).await?;

@@ -689,6 +689,7 @@ async fn requests_under_a_clock_that_was_ahead_do_not_count_for_today() {
             person: FakeIdentity::from_seed(9).author(),
             asked_at: Some(UnixMs(ann.client.now().0 + YEAR_MS)),
             moved_from: None,
+            lost: Default::default(),
         };
         notes.note_talk(&talk).await.expect("noted");
     }

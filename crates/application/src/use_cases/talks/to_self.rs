@@ -1,7 +1,7 @@
 //! Notes to oneself: a talk whose other person is the user (ADR 0083).
 //!
 //! Device sync and backups carry it like any talk. Must never lose a note when two devices have each
-//! founded one.
+//! founded one, and never put a note where a stolen device has keys.
 
 use std::cmp::Reverse;
 
@@ -18,10 +18,11 @@ use crate::{
         invitations::{Talk, all_talks},
         topic_names::Naming,
     },
+    use_cases::devices::Thefts,
 };
 
 /// What the notes are called on a profile: `@me`. No other talk gets this name.
-pub(super) fn notes_name(me: AuthorId) -> TopicName {
+pub(crate) fn notes_name(me: AuthorId) -> TopicName {
     TopicName::of_talk_with(me, Some("me"), |_| true)
 }
 
@@ -32,9 +33,13 @@ fn current(joined: &[JoinedTalk]) -> Option<&JoinedTalk> {
 }
 
 impl Talks {
-    /// Returns the notes among the `joined` talks with oneself, or else founds them.
-    pub(super) async fn open_notes(&self, joined: &[JoinedTalk]) -> Result<TopicHandle, Failure> {
-        if let Some(current) = current(joined) {
+    /// Returns the notes in use, or else founds them. Leaves those whose keys a thief has.
+    pub(super) async fn open_notes(&self, thefts: &Thefts) -> Result<TopicHandle, Failure> {
+        let mut joined = self.joined_with(self.me()).await?;
+        let stolen = joined.extract_if(.., |one| thefts.with_keys.contains(&one.talk.topic));
+        let stolen = Vec::from_iter(stolen.map(|one| one.talk.topic));
+        self.leave_all(stolen).await?;
+        if let Some(current) = current(&joined) {
             return Ok(current.topic.clone());
         }
         let over = joined.iter().map(|old| old.talk.topic).collect();
@@ -47,6 +52,7 @@ impl Talks {
             person: me,
             asked_at: None,
             moved_from: None,
+            lost: Default::default(),
         };
         self.notes().note_talk(&talk).await?;
         Ok(topic)
@@ -56,10 +62,18 @@ impl Talks {
     ///
     /// The device that founded a younger one leaves it, and device sync makes the others follow. Each
     /// device then copies what it has of a topic that it has left. The copies of one note have one id.
-    pub(super) async fn merge_notes(&self) -> Result<(), Failure> {
+    pub(super) async fn merge_notes(&self, thefts: &Thefts) -> Result<(), Failure> {
         let me = self.me();
-        let joined = self.joined_with(me).await?;
-        let Some(current) = current(&joined).filter(|one| one.phase == Phase::Live) else {
+        let mut joined = self.joined_with(me).await?;
+        let is_stolen = |one: &JoinedTalk| thefts.with_keys.contains(&one.talk.topic);
+        if joined.iter().any(is_stolen) && !thefts.is_clock_behind {
+            Box::pin(self.open_notes(thefts)).await?;
+            joined = self.joined_with(me).await?;
+        }
+        let is_safe = |one: &&JoinedTalk| {
+            one.phase == Phase::Live && !thefts.readable.contains(&one.talk.topic)
+        };
+        let Some(current) = current(&joined).filter(is_safe) else {
             return Ok(());
         };
         let younger: Vec<_> = joined

@@ -1,0 +1,77 @@
+//! What the other use cases need to know of stolen devices: where a thief can read.
+
+use std::collections::BTreeSet;
+
+use kukuri_domain::{TopicId, UnixMs};
+use kukuri_protocol::safeguard::Safeguard;
+
+use super::{
+    Devices,
+    checklist::{had_key, had_owner_key, is_exposed},
+    own_keys::OwnKeys,
+    still_in::still_in,
+};
+use crate::{Failure, engine::Roster, views::StillInView};
+
+/// The running private topics that a thief of one of this person's devices can read.
+#[derive(Debug, Default)]
+pub(crate) struct Thefts {
+    /// Those of which he has a member key.
+    pub(crate) with_keys: BTreeSet<TopicId>,
+    /// Those, and the ones in which the device still has its place.
+    pub(crate) readable: BTreeSet<TopicId>,
+    /// Whether the user reported a theft on this device.
+    pub(crate) is_reported_here: bool,
+    /// Whether the clock is behind a theft, so that a new key would count as stolen too.
+    pub(crate) is_clock_behind: bool,
+}
+
+impl Devices {
+    /// Finds where thieves can read, also by the thefts that only a paired device has reported.
+    pub(crate) async fn find_thefts(&self) -> Result<Thefts, Failure> {
+        let mut record = self.list_old_keys().await?;
+        let shared = self.shared().await?;
+        if record.removed.is_empty() && shared.is_none() || !Safeguard::AvoidStolenTopics.is_on() {
+            return Ok(Thefts::default());
+        }
+        let topics = self.private_topics().await;
+        if let Some(shared) = &shared {
+            record = self.with_reported(&record, shared, &self.entries(shared).await?, &topics);
+        }
+        let now = self.ports.clock.now().unix;
+        let mut thefts = Thefts::default();
+        for (device, removal) in record.removed.iter().filter(|(_, it)| !it.is_wiped()) {
+            thefts.is_reported_here |= record.reported.contains(device);
+            thefts.is_clock_behind |=
+                now.secs() < record.new_keys_since(self.me(), *device, removal).secs();
+            let with_place = topics.iter().filter(|topic| topic.own.has_place(*device));
+            thefts.readable.extend(with_place.map(|topic| topic.id()));
+        }
+        for topic in &topics {
+            let mut keys = topic.own.keys.values();
+            if keys.any(|key| key.is_in && is_exposed(&record, key)) {
+                thefts.with_keys.insert(topic.id());
+                thefts.readable.insert(topic.id());
+            }
+        }
+        Ok(thefts)
+    }
+
+    /// When the user last reported a theft that gave away a key of this topic, if it has not been replaced.
+    pub(crate) async fn last_theft_in(&self, roster: &Roster) -> Result<Option<UnixMs>, Failure> {
+        let record = self.record().await?;
+        let own = OwnKeys::of(roster, self.ports.identity.author());
+        let thefts = record.removed.iter().filter(|(device, removal)| {
+            let mut keys = own.keys.values();
+            !removal.is_wiped()
+                && (had_owner_key(&record, **device, removal, &own, roster.has_owner_key)
+                    || keys.any(|key| key.is_in && had_key(&record, **device, removal, key)))
+        });
+        Ok(thefts.map(|(_, removal)| removal.at).max())
+    }
+
+    /// The devices that other people have removed in one topic, and that still have a place in another.
+    pub(crate) async fn list_still_in(&self) -> Vec<StillInView> {
+        still_in(&self.private_topics().await, self.ports.identity.author())
+    }
+}

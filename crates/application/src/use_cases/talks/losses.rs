@@ -1,0 +1,88 @@
+//! Talks after the loss of a device: this person's, which are begun anew, and the other's, which are over.
+//!
+//! Must never send a new request through a topic in which a thief may still read: he could open it.
+
+use std::collections::BTreeSet;
+
+use kukuri_domain::AuthorId;
+
+use super::{Talks, joined::Phase};
+use crate::{
+    Failure,
+    engine::invitations::{Talk, all_talks},
+    use_cases::devices::{Devices, Thefts},
+    views::{Changed, ChecklistView, Cure, LineState, NodeEvent},
+};
+
+impl Talks {
+    /// Notes in each talk the devices that the other person has removed elsewhere. The note outlasts that topic.
+    pub(super) async fn note_lost_devices(&self, devices: &Devices) -> Result<(), Failure> {
+        let talks = all_talks(self.ports.store.as_ref()).await?;
+        if talks.iter().all(|talk| talk.person == self.me()) {
+            return Ok(());
+        }
+        let still_in = devices.list_still_in().await;
+        for talk in talks {
+            let theirs = still_in.iter().filter(|it| it.topic_id == talk.topic);
+            let lost = &BTreeSet::from_iter(theirs.map(|it| it.peer_id)) | &talk.lost;
+            if lost != talk.lost {
+                self.notes().note_talk(&Talk { lost, ..talk }).await?;
+                self.engine.broadcast(NodeEvent::changed(Changed::Names));
+            }
+        }
+        Ok(())
+    }
+
+    /// Begins those talks anew whose keys a thief has, and that no new key can save. Returns whether one of them
+    /// still waits for a safe way to the other person.
+    pub(super) async fn restart_stolen_talks(
+        &self,
+        devices: &Devices,
+        thefts: &Thefts,
+    ) -> Result<bool, Failure> {
+        if !thefts.is_reported_here || thefts.with_keys.is_empty() {
+            return Ok(false);
+        }
+        let checklist = Box::pin(devices.list()).await?.checklist;
+        let replaceable = devices.exposed_topics().await?;
+        let mut is_waiting = false;
+        for line in &checklist.lines {
+            let Cure::TalkAnew { with } = line.cure else {
+                continue;
+            };
+            let is_replaceable = replaceable
+                .iter()
+                .any(|it| it.topic.topic.keys().id == line.topic_id);
+            let joined = self.joined_with(with).await?;
+            // A talk that is over stays so, and nobody is asked again who has not come.
+            let is_wanted = joined.first().is_some_and(|current| {
+                current.talk.topic == line.topic_id && current.phase == Phase::Live
+            });
+            if with == self.me() || is_replaceable || !is_wanted {
+                continue;
+            }
+            if !thefts.is_clock_behind && self.has_safe_way_to(with, &checklist).await? {
+                Box::pin(self.found_talk(with, &joined, devices)).await?;
+            } else {
+                is_waiting = true;
+            }
+        }
+        Ok(is_waiting)
+    }
+
+    /// Whether the two share a private topic, and the thief is shut out of each that could carry a request.
+    async fn has_safe_way_to(
+        &self,
+        person: AuthorId,
+        checklist: &ChecklistView,
+    ) -> Result<bool, Failure> {
+        let carriers = self.carriers().await?;
+        let shared = carriers.private(person);
+        let mut lines = checklist.lines.iter();
+        let is_unsafe = lines.any(|line| {
+            line.state() != LineState::Done
+                && shared.iter().any(|it| it.topic.keys().id == line.topic_id)
+        });
+        Ok(checklist.unpaired.is_empty() && !shared.is_empty() && !is_unsafe)
+    }
+}

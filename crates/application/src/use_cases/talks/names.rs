@@ -1,0 +1,47 @@
+//! Keeps the names that begin with `@` for talks.
+//!
+//! Earlier releases let an invite choose such a name, also `@me`. Must never rename a topic that the user has
+//! named or founded: their scripts may use that name.
+
+use super::Talks;
+use crate::{
+    Failure,
+    engine::{
+        PrivateError,
+        invitations::all_talks,
+        members,
+        topic_names::{self, Naming, is_talk_name},
+    },
+    ports::founded_name,
+};
+
+impl Talks {
+    /// Renames each private topic that is no talk, and to which its founder, another person, has given such a name.
+    pub(super) async fn free_talk_names(&self) -> Result<(), Failure> {
+        let talks = all_talks(self.ports.store.as_ref()).await?;
+        let book = self.ports.book.as_ref();
+        for topic in self.engine.all_topics().await {
+            let id = topic.keys().id;
+            let name = topic.name();
+            if !is_talk_name(&name) || talks.iter().any(|talk| talk.topic == id) {
+                continue;
+            }
+            let founded = book.group(id).await?.as_ref().and_then(founded_name);
+            let founder = self
+                .engine
+                .roster(id)
+                .await?
+                .as_ref()
+                .and_then(members::founder);
+            if founded.as_ref() != Some(&name) || founder == Some(self.me()) {
+                continue;
+            }
+            let naming = Naming::of_group(None, &name)?;
+            let free = topic_names::choose(&book.list_joined().await?, id, naming);
+            self.engine
+                .rename(&topic, free.map_err(PrivateError::Name)?)
+                .await?;
+        }
+        Ok(())
+    }
+}
