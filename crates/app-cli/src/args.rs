@@ -1079,8 +1079,8 @@ pub use messages::{ForwardArgs, NoteArgs, PinArgs};
 pub use quotes::QuoteArgs;
 pub use shell::{ShellCommand, ShellLine};
 pub use topics::{
-    AcceptArgs, AdminCommand, ConfirmArgs, InviteArgs, InvitesCommand, OwnerArgs, RemakeArgs,
-    RemoveArgs, TopicCommand,
+    AcceptArgs, AdminCommand, ConfirmArgs, InviteArgs, InvitesCommand, MoveArgs, OwnerArgs,
+    RemakeArgs, RemoveArgs, TopicCommand,
 };
 pub use web::{WebArgs, WebCommand};
 

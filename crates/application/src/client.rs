@@ -29,6 +29,7 @@ mod leaving;
 mod links;
 mod local;
 mod members;
+mod moves;
 mod names;
 mod new_keys;
 mod operations;

@@ -28,6 +28,7 @@ mod resending;
 pub(crate) mod reserve;
 mod sources;
 mod stopped;
+pub(crate) mod successions;
 mod task_set;
 mod tasks;
 #[cfg(test)]

@@ -12,6 +12,7 @@ pub mod erase;
 pub mod files;
 pub mod keys;
 pub(crate) mod last_copies;
+pub(crate) mod moves;
 pub mod notices;
 pub mod operations;
 pub mod pairing;

@@ -21,6 +21,7 @@ mod inbox;
 mod json;
 mod machines;
 mod members;
+mod moves;
 mod new_keys;
 mod operations;
 mod people;
@@ -87,7 +88,8 @@ pub use members::{
     MemberView, MemberWarning, MembersView, OwnedTopicView, RemovalView, Role, TicketPreview,
     TicketView,
 };
-pub use new_keys::{KeyRequestView, RemadeView, Replacement};
+pub use moves::{MoveOfferView, MoveState, ReplacedView, ReplacesView};
+pub use new_keys::{JoinedView, KeyRequestView, RemadeView, Replacement};
 pub use operations::{
     OperationKind, OperationResult, OperationView, PairingOffer, ProgressView, Step,
 };
@@ -383,6 +385,10 @@ pub struct PostView {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub hidden_by: Option<AuthorView>,
+    /// The topic in which it was written, if the user has moved here from that one. It can only be read.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub earlier_topic_id: Option<TopicId>,
 }
 
 /// What a reply shows of the post that it replies to.
@@ -495,6 +501,7 @@ impl PostView {
             delivery: None,
             role: None,
             hidden_by: None,
+            earlier_topic_id: None,
         }
     }
 
@@ -782,6 +789,14 @@ pub struct TopicView {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub talk: Option<TalkView>,
+    /// The warning that its owner has recreated it; absent if there is none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub replaced: Option<Box<ReplacedView>>,
+    /// The topic whose place it takes; absent if there is none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub replaces: Option<Box<ReplacesView>>,
     /// The founder whom the user follows in a public topic.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]

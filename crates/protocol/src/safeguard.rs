@@ -87,6 +87,8 @@ safeguards! {
     CountOpenInvites,
     /// Notes and posts are never copied to where a stolen device has keys.
     AvoidStolenTopics,
+    /// Nothing is written into a topic that its owner has recreated, until the user moves or stays.
+    WarnInReplacedTopics,
     /// A device shows the open lines of its paired devices.
     ShareOpenLines,
     /// A member warns of a device that was removed in one topic and has a place in another.

@@ -1,4 +1,4 @@
-//! What a private topic still lacks after a loss: an answer, or a member who knows this device.
+//! What a private topic still lacks after a loss: an answer, a member who knows this device, or a move.
 
 use kukuri_application::views::{MemberWarning, Standing, TopicView};
 use kukuri_node::Client;
@@ -14,7 +14,7 @@ pub async fn warnings(client: &Client, topic: &TopicView) -> Vec<MemberWarning> 
     members.map(|view| view.loss_warnings).unwrap_or_default()
 }
 
-/// The lines of `status` and of the chat for the [`warnings`].
+/// The lines of `status` and of the chat for the [`warnings`], and for a topic that is replaced or a talk that is lost.
 pub async fn lines(client: &Client, topic: &TopicView) -> Vec<String> {
     let warnings = warnings(client, topic).await;
     let lines = warnings.iter().filter_map(|warning| match warning {
@@ -24,7 +24,10 @@ pub async fn lines(client: &Client, topic: &TopicView) -> Vec<String> {
         _ => None,
     });
     let name = &topic.name;
-    lines.map(|line| format!("#{name}: {line}")).collect()
+    let lost = topic.talk.as_ref().filter(|talk| talk.has_lost_device);
+    let lines = lines.chain(lost.map(|talk| render::talk_lost(&talk.with)));
+    let lines = lines.map(|line| format!("#{name}: {line}"));
+    lines.chain(render::replaced(topic)).collect()
 }
 
 /// Why a return is not finished, and how an owner who was alone finishes it.

@@ -5,8 +5,8 @@ use kukuri_application::{
         Remedy, Words,
         problems::{
             AttachmentRemedy, BackupRemedy, BrowserRemedy, CommunityRemedy, FileRemedy, KeyRemedy,
-            MemberRemedy, NodeRemedy, PairingRemedy, PostRemedy, Secret, TalkRemedy, TopicRemedy,
-            UserFileRemedy,
+            MemberRemedy, MoveRemedy, NodeRemedy, PairingRemedy, PostRemedy, Secret, TalkRemedy,
+            TopicRemedy, UserFileRemedy,
         },
     },
     ports::KeyStore,
@@ -67,6 +67,7 @@ fn spelling(remedy: &Remedy) -> Spelling {
     match remedy {
         Remedy::Attachment(remedy) => attachment(remedy),
         Remedy::Backup(remedy) => backup(remedy),
+        Remedy::Move(remedy) => moves(remedy),
         Remedy::Browser(remedy) => browser(remedy),
         Remedy::Community(remedy) => community(remedy),
         Remedy::File(remedy) => file(remedy),
@@ -340,6 +341,17 @@ fn talk(remedy: &TalkRemedy) -> Spelling {
             "自分の別の端末で実行してください",
         ),
         AskTomorrow | AskToBeInvited => Plain,
+    }
+}
+
+fn moves(remedy: &MoveRemedy) -> Spelling {
+    use MoveRemedy::*;
+    match remedy {
+        Move { topic } => Run(format!("topic move {}", argument(topic))),
+        AskOwnerOrStay { topic } => Run(format!("topic move {} --stay", argument(topic))),
+        MoveBack { topic } => Run(format!("topic move {} --undo", argument(topic))),
+        AcceptInviteFirst => run("topic accept"),
+        NameNewTopic => run("topic move NEW"),
     }
 }
 

@@ -168,6 +168,7 @@ impl Types {
         types.visit::<LogView>();
         types.visit::<Loss>();
         types.visit::<MembersView>();
+        types.visit::<kukuri_application::views::MoveOfferView>();
         types.visit::<NewsBatch>();
         types.visit::<OfferState>();
         types.visit::<OperationResult>();

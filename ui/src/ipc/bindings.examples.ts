@@ -824,6 +824,7 @@ export const deviceRemovedView: DeviceRemovedView = {
 };
 
 export const openedBackupView: OpenedBackupView = {
+  "file": "/media/usb/kukuri.backup",
   "author": {
     "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
     "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
@@ -1787,6 +1788,7 @@ export const foundView: FoundView[] = [
       "people": null,
       "files_unconfirmed_since": null
     },
+    "earlier_topic_id": "0404040404040404040404040404040404040404040404040404040404040404",
     "matches": [
       [
         0,
@@ -1981,7 +1983,8 @@ export const inboxItemView: InboxItemView[] = [
         "confirmed": null,
         "people": null,
         "files_unconfirmed_since": null
-      }
+      },
+      "earlier_topic_id": "0404040404040404040404040404040404040404040404040404040404040404"
     },
     "id": "0a0a0a0a0a0a0a0a",
     "is_new": true
@@ -2166,7 +2169,8 @@ export const inboxItemView: InboxItemView[] = [
         "confirmed": null,
         "people": null,
         "files_unconfirmed_since": null
-      }
+      },
+      "earlier_topic_id": "0404040404040404040404040404040404040404040404040404040404040404"
     },
     "id": "0a0a0a0a0a0a0a0a",
     "is_new": true
@@ -2351,7 +2355,8 @@ export const inboxItemView: InboxItemView[] = [
         "confirmed": null,
         "people": null,
         "files_unconfirmed_since": null
-      }
+      },
+      "earlier_topic_id": "0404040404040404040404040404040404040404040404040404040404040404"
     },
     "id": "0a0a0a0a0a0a0a0a",
     "is_new": true
@@ -2536,7 +2541,8 @@ export const inboxItemView: InboxItemView[] = [
         "confirmed": null,
         "people": null,
         "files_unconfirmed_since": null
-      }
+      },
+      "earlier_topic_id": "0404040404040404040404040404040404040404040404040404040404040404"
     },
     "id": "0a0a0a0a0a0a0a0a",
     "is_new": true
@@ -2722,7 +2728,8 @@ export const inboxItemView: InboxItemView[] = [
         "confirmed": null,
         "people": null,
         "files_unconfirmed_since": null
-      }
+      },
+      "earlier_topic_id": "0404040404040404040404040404040404040404040404040404040404040404"
     },
     "id": "0a0a0a0a0a0a0a0a",
     "is_new": true
@@ -2911,7 +2918,8 @@ export const bookmarkView: BookmarkView[] = [
         "confirmed": null,
         "people": null,
         "files_unconfirmed_since": null
-      }
+      },
+      "earlier_topic_id": "0404040404040404040404040404040404040404040404040404040404040404"
     }
   }
 ];
@@ -3234,6 +3242,7 @@ export const newsBatch: NewsBatch = {
         "people": null,
         "reach": "somebody"
       },
+      "earlier_topic_id": "0404040404040404040404040404040404040404040404040404040404040404",
       "edited": null,
       "event": {
         "content": "",
@@ -3349,6 +3358,7 @@ export const newsBatch: NewsBatch = {
         "people": null,
         "reach": "somebody"
       },
+      "earlier_topic_id": "0404040404040404040404040404040404040404040404040404040404040404",
       "edited": null,
       "event": {
         "content": "",
@@ -3464,6 +3474,7 @@ export const newsBatch: NewsBatch = {
         "people": null,
         "reach": "somebody"
       },
+      "earlier_topic_id": "0404040404040404040404040404040404040404040404040404040404040404",
       "edited": null,
       "event": {
         "content": "",
@@ -3974,7 +3985,25 @@ export const ownDevicesView: OwnDevicesView = {
             }
           ],
           "words": "able acorn actor adobe agent"
-        }
+        },
+        "open_invites": {
+          "count": 1,
+          "can_revoke": false,
+          "admins": [
+            {
+              "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+              "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+              "name": null
+            }
+          ]
+        },
+        "newcomers": [
+          {
+            "pubkey": "0101010101010101010101010101010101010101010101010101010101010101",
+            "npub": "npub1qyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqszqgpqyqs8j9gdm",
+            "name": null
+          }
+        ]
       }
     ],
     "open_requests": [
@@ -3998,7 +4027,8 @@ export const ownDevicesView: OwnDevicesView = {
         "peer_id": "0707070707070707070707070707070707070707070707070707070707070707",
         "removed_in": "family"
       }
-    ]
+    ],
+    "is_backed_up": false
   }
 };
 
@@ -4467,7 +4497,8 @@ export const posts: Posts = {
         "confirmed": null,
         "people": null,
         "files_unconfirmed_since": null
-      }
+      },
+      "earlier_topic_id": "0404040404040404040404040404040404040404040404040404040404040404"
     }
   ]
 };

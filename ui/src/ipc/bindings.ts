@@ -111,6 +111,10 @@ export type AutoBackupView = {
   overdue_days: number | null;
   /** Why the last attempt failed. */
   failure: Words | null;
+  /** Whether the folder is on the profile's own disk, and is lost with it. Absent if not. */
+  is_on_profile_disk?: boolean;
+  /** The folder beside it that holds this device's backups under another passphrase. kukuri leaves it alone. */
+  earlier_folder?: string;
 };
 
 /** The files of a profile, as a backup treats them. A file counts once, whichever topics have it. */
@@ -247,8 +251,10 @@ export type BrowserView = {
   has_push: boolean;
   /** What became of the last of them. */
   last_push: PushOutcome | null;
-  /** How many of the invites that it made are open. */
+  /** How many of the invites that it made are open, and can be closed here. */
   open_invites: number;
+  /** The topics that this device is no longer in, and in which such an invite was open then. Absent if there is none. */
+  open_in_left?: Array<TopicName>;
   /** Who has joined by its invites. */
   newcomers: Array<NewcomerView>;
   /** Whether its session has ended. It is listed while it has open invites or newcomers. */
@@ -324,6 +330,13 @@ export type ChecklistLine = {
   is_quiet: boolean;
   /** How this device replaces the stolen key. Without it, only the cure helps. */
   replacement?: Replacement;
+  /**
+   * The invites that the thief may have read, if they are the last thing left. The cure is then `keep_running`,
+   * which earlier clients know.
+   */
+  open_invites?: OpenInvites;
+  /** The members who have joined since the theft by such an invite. They are no witnesses. */
+  newcomers?: Array<AuthorView>;
 };
 
 /** The steps until no removed device can read or return. It knows only the topics of this device. */
@@ -340,6 +353,8 @@ export type ChecklistView = {
   elsewhere: Array<PairedLinesView>;
   /** Devices that other people removed in one topic, and that still have a place in another. */
   still_in: Array<StillInView>;
+  /** The last line: whether a backup of this device has its keys. Absent if the user wants none, or there is no key. */
+  is_backed_up?: boolean;
 };
 
 /** What a node needs, looked at. */
@@ -877,6 +892,10 @@ export type FileUsage = {
   only_here: number;
   /** Whether own, kept and private files take 80 % of the ceiling, or leave no room for one that is missing. */
   is_nearly_full: boolean;
+  /** Of `private_bytes`, the files whose author has no device left in the topic. They are evicted last. */
+  last_copy_bytes: number;
+  /** Whether those come near half of a ceiling that is nearly full. Beyond that half they are evicted too. */
+  has_last_copies_at_risk: boolean;
 };
 
 /** A file of a post or of an entry. */
@@ -987,6 +1006,11 @@ export type Finding =
     days: number | null;
   }
   | {
+    "kind": "backup_missing";
+    /** Of how many topics. */
+    topics: number;
+  }
+  | {
     "kind": "backup_overdue";
     /** For how many days. */
     days: number;
@@ -1055,6 +1079,15 @@ export type Finding =
     kept: string;
     /** What the others of private topics take. */
     private: string;
+  }
+  | {
+    "kind": "last_copies_at_risk";
+    /** What all files take. */
+    size: string;
+    /** Their ceiling. */
+    most: string;
+    /** What those of people without a device in their topic take. */
+    last: string;
   }
   | {
     "kind": "files_disk_low";
@@ -1412,6 +1445,8 @@ export type FoundView = {
   role?: CircleRole;
   /** The host who hid it, or its author. */
   hidden_by?: AuthorView;
+  /** The topic in which it was written, if the user has moved here from that one. It can only be read. */
+  earlier_topic_id?: TopicId;
 };
 
 /** Whether the latest removal, invite or leave of this device has reached anybody. */
@@ -1525,6 +1560,14 @@ export type InvitedView = {
   author: AuthorView;
   /** Whether they were connected. Others get the invite when they are back. */
   is_here: boolean;
+};
+
+/** A member who has joined the new topic. */
+export type JoinedView = {
+  /** Who. */
+  person: AuthorView;
+  /** The safety words of their invite. */
+  words: string;
 };
 
 /** A key of a private topic. */
@@ -1763,6 +1806,28 @@ export type MissingKeyView = {
   key: KeyKind;
 };
 
+/** The question before a move. */
+export type MoveOfferView = {
+  /** The new topic. */
+  topic: TopicName;
+  /** Its id. */
+  topic_id: TopicId;
+  /** The old topic. */
+  old_topic: TopicName;
+  /** Its id. */
+  old_topic_id: TopicId;
+  /** The owner of both. */
+  by: AuthorView;
+  /**
+   * The safety words of the invite by which this person joined, to be compared with the owner by voice. `None` for
+   * the owner herself.
+   */
+  words: string | null;
+};
+
+/** The user's answer to the offer of a move. */
+export type MoveState = "offered" | "declined" | "moved";
+
 /** Why a name alone may mislead the user. */
 export type NameMark = "plain" | "namesake" | "stranger" | "stranger_with_namesake" | "lookalike";
 
@@ -1848,6 +1913,8 @@ export type NodeEvent = {
     role?: CircleRole;
     /** The host who hid it, or its author. */
     hidden_by?: AuthorView;
+    /** The topic in which it was written, if the user has moved here from that one. It can only be read. */
+    earlier_topic_id?: TopicId;
   }
   | {
     "type": "post_changed";
@@ -2016,8 +2083,20 @@ export type OfferState =
     "state": "ended"
   };
 
+/** The open invites of a topic that were made before a theft. */
+export type OpenInvites = {
+  /** How many. */
+  count: number;
+  /** Whether this device can revoke them. */
+  can_revoke: boolean;
+  /** The other people who can. If there is none, it takes a full device of this person. */
+  admins: Array<AuthorView>;
+};
+
 /** What an opened backup holds. */
 export type OpenedBackupView = {
+  /** The backup. For a folder it is the newest one there that opens. */
+  file: string;
   /** Whose profile it is. */
   author: AuthorView;
   /** When the backup was made. */
@@ -2321,6 +2400,8 @@ export type PostView = {
   role?: CircleRole;
   /** The host who hid it, or its author. */
   hidden_by?: AuthorView;
+  /** The topic in which it was written, if the user has moved here from that one. It can only be read. */
+  earlier_topic_id?: TopicId;
 };
 
 /** Posts of a topic, newest first. */
@@ -2683,6 +2764,16 @@ export type RemadeView = {
   topic_id: TopicId;
   /** The members of the old topic who have not come, and were not skipped. */
   missing: Array<AuthorView>;
+  /** The id of the old topic; `None` from a node of an earlier release. */
+  old_topic_id: TopicId | null;
+  /** Whether the old topic has stopped on this device, so that nothing is left to do. */
+  is_finished: boolean;
+  /** Those of the missing who joined the old topic after the theft. The thief may have invited them. */
+  newcomers: Array<AuthorView>;
+  /** Only from `topic.remake`: those who have come, each with the words that they compare before they move. */
+  joined: Array<JoinedView>;
+  /** Only from `topic.remake`: up to 100 entries whose last change may be the thief's, and was not carried over. */
+  doubtful_entries: Array<string>;
 };
 
 /** A device that was removed. */
@@ -2695,6 +2786,18 @@ export type RemovedDeviceView = {
   is_wiped: boolean;
   /** Whether it is a limited device that has always said that it holds no owner key. */
   has_no_owner_keys: boolean;
+};
+
+/** The warning in a topic whose owner has recreated it. Nothing can be written there until the user moves or stays. */
+export type ReplacedView = {
+  /** The owner. Her thief can write in her name too. */
+  by: AuthorView;
+  /** The new topic; `None` until this person has joined it. */
+  new_topic: TopicName | null;
+  /** Its id. */
+  new_topic_id: TopicId | null;
+  /** Whether the user has moved. The founder's node runs the old topic until everybody has come. */
+  has_moved: boolean;
 };
 
 /** How this device replaces a stolen key in one topic. It spares the user the steps of the line's cure. */
@@ -2719,6 +2822,16 @@ export type Replacement =
     /** The five safety words of the request. */
     words: string;
   };
+
+/** The topic whose place a new one takes. */
+export type ReplacesView = {
+  /** The old topic. */
+  topic: TopicName;
+  /** Its id. */
+  topic_id: TopicId;
+  /** What the user has chosen. */
+  state: MoveState;
+};
 
 /** The answers in a thread, without deleted ones and those of muted authors. */
 export type RepliesView = {
@@ -3073,6 +3186,8 @@ export type TalkView = {
   has_come: boolean | null;
   /** Whether either has left it, or somebody else has used its ticket. `talk` then founds a new one. */
   is_over: boolean;
+  /** Whether it is over because they have lost every device that was in it. A thief may still read it. */
+  has_lost_device?: boolean;
   /** The safety words of the request, until the other has come. They see them if the two had a talk. */
   words: string | null;
   /** The newest that they wrote, until the posts of the talk have arrived. */
@@ -3191,6 +3306,10 @@ export type TopicView = {
   standing?: Standing;
   /** With whom, if it is a private topic of two. */
   talk?: TalkView;
+  /** The warning that its owner has recreated it; absent if there is none. */
+  replaced?: ReplacedView;
+  /** The topic whose place it takes; absent if there is none. */
+  replaces?: ReplacesView;
   /** The founder whom the user follows in a public topic. */
   founder?: AuthorView;
   /** The id of that founder's circle topic. */
@@ -3455,6 +3574,8 @@ export type Requests = {
    * later. The passphrase has at least 12 characters.
    */
   "backup.auto_on": { args: { folder: string; passphrase: string }; result: AutoBackupView };
+  /** Ends the warnings of a missing backup, until the user makes one. */
+  "backup.decline": { args: Record<string, never>; result: null };
   /** What a backup that was made at this time lacks. */
   "backup.lacks": { args: { since: UnixMs }; result: BackupLacks };
   /**
@@ -3462,6 +3583,11 @@ export type Requests = {
    * With `all_files` it holds everybody's files, not only the own and the kept ones.
    */
   "backup.start": { args: { file: string; passphrase: string; all_files: boolean }; result: OperationView };
+  /**
+   * The private topics whose keys are on this device only, and in no backup that it has made. Empty while
+   * automatic backups are on, and after `backup.decline`.
+   */
+  "backup.unsaved": { args: Record<string, never>; result: Array<TopicName> };
   /** Keeps a post for the reader. Returns whether it was not kept before. */
   "bookmark.add": { args: { topic: TopicRef; id: EventId }; result: boolean };
   /** The posts that the reader keeps, in all topics, the newest bookmark first. */
@@ -3742,13 +3868,22 @@ export type Requests = {
   "topic.log": { args: { topic: TopicRef }; result: LogView };
   /** The members of a private topic. */
   "topic.members": { args: { topic: TopicRef }; result: MembersView };
+  /**
+   * Moves to a topic that replaces another, on all devices, and returns the new one. It gets the name, the nickname
+   * and the settings, and shows the earlier posts. The old one is renamed and stopped, and not left.
+   */
+  "topic.move": { args: { topic: TopicRef }; result: TopicView };
+  /** The question before a move. `topic` is the old or the new one. */
+  "topic.move_offer": { args: { topic: TopicRef }; result: MoveOfferView };
   /** The preferences of each topic for which this person has ever chosen any. */
   "topic.preferences": { args: Record<string, never>; result: Array<TopicPreferences> };
   /**
    * Founds a private topic in place of `topic`, and says which of its members have not come. It invites
-   * nobody. Doing it again founds nothing.
+   * nobody. If this person founded `topic`, the new one gets its entries and its photo, the old one gets a notice
+   * in the `language`, and this person moves. With a `name`, both keep their names. Doing it again, by either
+   * name, founds nothing.
    */
-  "topic.remake": { args: { topic: TopicRef; name: TopicName | null }; result: RemadeView };
+  "topic.remake": { args: { topic: TopicRef; name: TopicName | null; language: Language | null }; result: RemadeView };
   /**
    * Removes somebody from a private topic and closes all its invites. The others get a new secret.
    * With `since`, what they did as an admin after that statement is void.
@@ -3772,6 +3907,10 @@ export type Requests = {
   "topic.set_preferences": { args: { topic: TopicRef; is_muted: boolean | null; notify: NotifyLevel | null }; result: null };
   /** Stops waiting for a member of `topic` to come to the one that took its place. */
   "topic.skip": { args: { topic: TopicRef; person: AuthorId }; result: RemadeView };
+  /** Dismisses the warning that a topic was recreated, on all devices, so that it can be written to. Returns it. */
+  "topic.stay": { args: { topic: TopicRef }; result: TopicView };
+  /** Undoes a move on all devices, and returns the old topic. The new one stays joined. */
+  "topic.undo_move": { args: { topic: TopicRef }; result: TopicView };
   /** The private topics, joined or left, in which other members have yet to hear of such a change. */
   "topic.unheard": { args: Record<string, never>; result: Array<HeardView> };
   /** How many people have posted in a topic in the last seven days, without muted ones. */
@@ -3812,8 +3951,10 @@ export const METHODS: readonly string[] = [
   "backup.auto",
   "backup.auto_off",
   "backup.auto_on",
+  "backup.decline",
   "backup.lacks",
   "backup.start",
+  "backup.unsaved",
   "bookmark.add",
   "bookmark.list",
   "bookmark.remove",
@@ -3918,6 +4059,8 @@ export const METHODS: readonly string[] = [
   "topic.list",
   "topic.log",
   "topic.members",
+  "topic.move",
+  "topic.move_offer",
   "topic.preferences",
   "topic.remake",
   "topic.remove",
@@ -3927,6 +4070,8 @@ export const METHODS: readonly string[] = [
   "topic.set_nickname",
   "topic.set_preferences",
   "topic.skip",
+  "topic.stay",
+  "topic.undo_move",
   "topic.unheard",
   "topic.writers",
   "typing",
@@ -4065,11 +4210,15 @@ export const BROWSER_METHODS: readonly string[] = [
   "topic.list",
   "topic.log",
   "topic.members",
+  "topic.move",
+  "topic.move_offer",
   "topic.preferences",
   "topic.remove",
   "topic.revoke",
   "topic.set_nickname",
   "topic.set_preferences",
+  "topic.stay",
+  "topic.undo_move",
   "topic.unheard",
   "topic.writers",
   "typing",

@@ -249,6 +249,12 @@ pub enum TopicCommand {
     #[command(after_help = REMAKE_EXAMPLES)]
     Remake(RemakeArgs),
     #[command(about = pick(
+        "Move to a private topic that its owner has recreated",
+        "所有者が作り直した非公開トピックへ移動する",
+    ))]
+    #[command(after_help = MOVE_EXAMPLES)]
+    Move(MoveArgs),
+    #[command(about = pick(
         "Decide who may invite and remove people in a private topic",
         "非公開トピックで人を招待し外せる人を決める",
     ))]
@@ -451,14 +457,36 @@ pub struct ConfirmArgs {
     pub words: Vec<String>,
 }
 
+/// What `kukuri topic move` takes.
+#[derive(Debug, Args)]
+pub struct MoveArgs {
+    #[arg(help = pick("The old topic or the new one", "元のトピック、または新しいトピック"))]
+    pub topic: String,
+    #[arg(help = pick(
+        "Move without a question; you have compared the safety words",
+        "尋ねずに移動する。照合ワードは確認済み",
+    ))]
+    #[arg(long)]
+    pub yes: bool,
+    #[arg(help = pick("Go back to the old topic", "元のトピックに戻る"))]
+    #[arg(long, conflicts_with = "yes")]
+    pub undo: bool,
+    #[arg(help = pick(
+        "Do not move, and go on writing in the old topic",
+        "移動せず、元のトピックに書き続ける",
+    ))]
+    #[arg(long, conflicts_with_all = ["yes", "undo"])]
+    pub stay: bool,
+}
+
 /// What `kukuri topic remake` takes.
 #[derive(Debug, Args)]
 pub struct RemakeArgs {
     #[arg(help = shared::topic())]
     pub topic: String,
     #[arg(help = pick(
-        "Name of the new topic; by default the old name, with a number",
-        "新しいトピックの名前。既定は元の名前に番号を付けたもの",
+        "Name of the new topic; by default it takes the old one's",
+        "新しいトピックの名前。既定では元の名前を引き継ぐ",
     ))]
     pub name: Option<String>,
     #[arg(help = pick(
@@ -650,14 +678,29 @@ const CONFIRM_EXAMPLES: AfterHelp = AfterHelp(&[
     ]),
 ]);
 
+const MOVE_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "The new topic gets the name, the nickname and the settings on all your devices, and shows the earlier posts.\n\
+         A thief can offer a move in the owner's name, so compare the safety words with the owner by voice.",
+        "新しいトピックが、あなたのすべての端末で名前、呼び名、設定を引き継ぎ、以前の投稿も表示します。\n\
+         盗んだ人も所有者の名前で移動を持ちかけられます。照合ワードを所有者本人の声で確かめてください。",
+    ),
+    Examples(&[
+        "kukuri topic create family --private",
+        "kukuri topic remake family",
+        "kukuri topic move family --undo",
+        "kukuri topic move family --yes",
+    ]),
+]);
+
 const REMAKE_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
         "Send the invites outside kukuri, because a thief who has your identity can open what you send in it.\n\
-         Run it again for new invites for those who have not come. The posts stay in the old topic; leave it\n\
-         when everybody has moved.",
+         Run it again for new invites for those who have not come. The new topic gets the entries and the\n\
+         photo, and shows the earlier posts. The old one gets a notice, and stops when everybody has come.",
         "招待は kukuri 以外の方法で送ってください。あなたの身元を持つ人は、kukuri で送ったものを開けます。\n\
-         もう一度実行すると、まだ参加していない人の招待を新しく作ります。投稿は元のトピックに残ります。\n\
-         全員が移ったら、元のトピックから退出してください。",
+         もう一度実行すると、まだ参加していない人の招待を新しく作ります。新しいトピックはエントリーと写真を\n\
+         引き継ぎ、以前の投稿も表示します。元のトピックにはお知らせが残り、全員がそろうと止まります。",
     ),
     Examples(&[
         "kukuri topic create family --private",

@@ -3,6 +3,7 @@
 //! Must never print a ticket anywhere but where it was asked for.
 
 pub(super) mod invites;
+pub(super) mod moves;
 pub(super) mod new_keys;
 pub(super) mod secrets;
 
@@ -132,9 +133,6 @@ pub(super) async fn accept(
         let is_new = known.is_err_and(|failure| failure.code == Code::NotJoined);
         let asked = local_name.clone().unwrap_or_else(|| ticket.name.clone());
         let topic = client.accept_as(&text, local_name).await?;
-        if is_new {
-            remark_on_number(console, &asked, &topic);
-        }
         if was_in && topic.standing == Some(Standing::In) {
             return console.answer(&topic, |topic| {
                 say!(
@@ -145,7 +143,12 @@ pub(super) async fn accept(
             });
         }
         let wait = Duration::from_secs(options.wait);
-        let view = wait_to_be_let_in(client, &id, console, wait).await?;
+        let view = wait_to_be_let_in(client, &id, console, wait).await;
+        // The question whether to move says more about the name.
+        if is_new && !view.as_ref().is_ok_and(|view| view.replaces.is_some()) {
+            remark_on_number(console, &asked, &topic);
+        }
+        let view = view?;
         if let Some(refusal) = view.standing.and_then(Failure::of_standing) {
             // A topic that the profile had before keeps its posts and keys.
             if is_new {
@@ -155,7 +158,12 @@ pub(super) async fn accept(
         }
         let members = client.members(&id).await?.members;
         let own = console.render(client.author());
-        console.answer(&view, |view| own.entered(view, &members))
+        match moves::offer_move(client, console, &view, !options.yes).await? {
+            Some(moved) => console.answer(&moved, |moved| {
+                format!("{}\n{}", own.entered(moved, &members), render::moved(moved))
+            }),
+            None => console.answer(&view, |view| own.entered(view, &members)),
+        }
     })
     .await
 }

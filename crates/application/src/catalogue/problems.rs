@@ -36,6 +36,7 @@ mod files;
 mod front_ends;
 mod keys;
 mod membership;
+mod moves;
 mod node;
 mod operations;
 mod pairing;
@@ -56,6 +57,7 @@ pub use files::{FileProblem, FileRemedy};
 pub use front_ends::FrontEndProblem;
 pub use keys::{KeyProblem, KeyRemedy};
 pub use membership::{MemberProblem, MemberRemedy};
+pub use moves::{MoveProblem, MoveRemedy};
 pub use node::{NodeProblem, NodeRemedy};
 pub use operations::OperationProblem;
 pub use pairing::{PairingProblem, PairingRemedy};
@@ -74,6 +76,7 @@ problem_areas! {
     FrontEnd(FrontEndProblem),
     Key(KeyProblem),
     Member(MemberProblem),
+    Move(MoveProblem),
     Node(NodeProblem),
     Operation(OperationProblem),
     Pairing(PairingProblem),
@@ -91,6 +94,7 @@ remedy_areas! {
     File(FileRemedy),
     Key(KeyRemedy),
     Member(MemberRemedy),
+    Move(MoveRemedy),
     Node(NodeRemedy),
     Pairing(PairingRemedy),
     Post(PostRemedy),

@@ -64,6 +64,7 @@ impl Community {
 
     pub(super) fn source(&self, scope: Scope) -> Source {
         Source {
+            earlier: Vec::new(),
             topic: self.topic.id,
             circle: Some(self.circle.clone()),
             scope,

@@ -13,7 +13,8 @@ use crate::{
     Failure,
     catalogue::problems::{FrontEndProblem, PostProblem},
     engine::{
-        Condition, EntryWrite, Posted, TopicHandle, pins::pinned_by, topic_names::SPELLING_KEY,
+        Condition, EntryWrite, Posted, TopicHandle, pins::pinned_by,
+        successions::is_succession_key, topic_names::SPELLING_KEY,
     },
     ports::{EntryPage, StoredEntry},
     use_cases::preferences,
@@ -167,7 +168,7 @@ impl Running {
         let writes = writes.into_iter().map(EntryWrite::try_from);
         let writes: Vec<EntryWrite> = writes.collect::<Result<_, _>>()?;
         check_count(writes.len())?;
-        let handle = self.handle(topic).await?;
+        let handle = self.writable(topic).await?;
         // Other entries there make devices join, leave and share keys. Released windows write preferences.
         let is_preference =
             |write: &EntryWrite| preferences::changed_by(write.key.as_str()).is_some();
@@ -190,7 +191,7 @@ impl Running {
         ttl_ms: Option<u64>,
         only_if: Option<Condition>,
     ) -> Result<EntryView, Failure> {
-        let handle = &self.handle(topic).await?;
+        let handle = &self.writable(topic).await?;
         if handle.keys().is_of_devices() {
             return Err(FrontEndProblem::DevicesTopic.into());
         }
@@ -289,7 +290,9 @@ impl Stored {
         let topic = self.find_readable(&query.topic).await?.id;
         let limit = query.limit.clamp(1, PAGE_ENTRIES_MAX);
         let (mut stored, mut after, now) = (Vec::new(), query.after.clone(), self.now());
-        let is_own = |key: &EntryKey| key.as_str() == SPELLING_KEY || pinned_by(key).is_some();
+        let is_own = |key: &EntryKey| {
+            key.as_str() == SPELLING_KEY || pinned_by(key).is_some() || is_succession_key(key)
+        };
         while stored.len() < limit as usize {
             let page = EntryPage {
                 prefix: query.prefix.clone(),

@@ -3,14 +3,15 @@
 //! What only changes records works without a node; the next one takes it up.
 
 use std::{
+    cmp::Reverse,
     collections::{BTreeMap, BTreeSet},
     ops::ControlFlow,
     path::PathBuf,
 };
 
-use kukuri_domain::{AuthorId, EventId, FileId, TopicId, TopicRef, topic::Visibility};
+use kukuri_domain::{AuthorId, EventId, EventOrder, FileId, TopicId, TopicRef, topic::Visibility};
 
-use super::{Client, Local, PAGE_POSTS_MAX, Running, Scope, Stored};
+use super::{Client, Local, PAGE_POSTS_MAX, Running, Scope, Stored, scope::Source};
 #[cfg(doc)]
 use crate::Code;
 use crate::{
@@ -76,33 +77,24 @@ impl Local {
     ) -> Result<Vec<PostView>, Failure> {
         let stored = self.stored();
         let (_, source) = stored.source(topic, scope).await?;
-        let (id, limit) = (source.shown(), limit.clamp(1, PAGE_POSTS_MAX));
-        let mut before = match before {
+        let limit = limit.clamp(1, PAGE_POSTS_MAX);
+        let before = match before {
             Some(event) => Some(stored.order_in(&source, event).await?),
             None => None,
         };
-        let (muted, mut ids) = (stored.store.muted().await?, Vec::new());
-        while ids.len() < limit as usize {
-            let uses = stored
-                .store
-                .file_uses(FileUseQuery::Posts {
-                    topic: id,
-                    before,
-                    limit,
-                })
-                .await?;
-            let Some(last) = uses.last() else { break };
-            before = Some(last.event);
-            ids.extend(
-                uses.iter()
-                    .filter(|it| !muted.contains(&it.author) && !source.hides(it.event.id))
-                    .map(|named| named.event.id),
+        let mut events = Vec::new();
+        for topic in source.all_shown() {
+            events.extend(
+                stored
+                    .events_with_files(&source, topic, before, limit)
+                    .await?,
             );
-            ids.dedup();
         }
-        ids.truncate(limit as usize);
-        let mut posts = stored.posts(id, ids).await?;
-        posts.sort_by_key(|post| std::cmp::Reverse(post.event.order()));
+        events.sort_by_key(|event| Reverse(*event));
+        events.truncate(limit as usize);
+        let ids = events.iter().map(|event| event.id).collect();
+        let mut posts = stored.shown_posts(&source, ids).await?;
+        posts.sort_by_key(|post| Reverse(post.event.order()));
         self.completed(&source, posts).await
     }
 
@@ -157,19 +149,10 @@ impl Local {
     ) -> Result<Vec<FileProgress>, Failure> {
         let (stored, mut keys) = (self.stored(), Vec::new());
         let topic = stored.find_readable(topic).await?.id;
-        for key in files
-            .into_iter()
-            .take(LOOKED_AT_MAX)
-            .map(|file| FileKey { topic, file })
-        {
-            if !stored
-                .store
-                .file_uses(FileUseQuery::Of(key))
-                .await?
-                .is_empty()
-            {
-                keys.push(key);
-            }
+        let earlier = stored.earlier_topics(topic).await?;
+        for file in files.into_iter().take(LOOKED_AT_MAX) {
+            let named = stored.find_use(topic, &earlier, file).await?;
+            keys.extend(named.map(|named| named.key));
         }
         if let Some(files) = self.files()
             && let Err(failure) = Box::pin(files.look_at(&keys)).await
@@ -195,7 +178,7 @@ impl Local {
     ) -> Result<FileProgress, Failure> {
         let node = self.node()?;
         let topic = node.handle(topic).await?.keys().id;
-        let key = self.stored().first_use(FileKey { topic, file }).await?.key;
+        let key = self.stored().first_use(topic, file).await?.key;
         self.stored().library()?.want(key, false).await?;
         node.files()?.fetch(key).await;
         self.progress(key).await
@@ -351,7 +334,13 @@ impl Local {
         file: FileId,
         size: PreviewSize,
     ) -> Result<String, Failure> {
-        let key = FileKey { topic, file };
+        let earlier = self.stored().earlier_topics(topic).await?;
+        let mut key = FileKey { topic, file };
+        if !earlier.is_empty()
+            && let Some(named) = self.stored().find_use(topic, &earlier, file).await?
+        {
+            key = named.key;
+        }
         let records = self.stored().store.file_records(vec![key]).await?;
         if records.iter().any(|record| record.is_hidden) {
             return Err(AttachmentProblem::PictureHidden.into());
@@ -523,20 +512,66 @@ impl Stored {
         topic: &TopicRef,
         file: FileId,
     ) -> Result<(FileKey, FileView), Failure> {
-        let key = FileKey {
-            topic: self.find_readable(topic).await?.id,
-            file,
-        };
-        let view = self.view_of(&self.first_use(key).await?).await?;
-        Ok((key, view.ok_or(AttachmentProblem::NoSuchFile)?))
+        let named = self
+            .first_use(self.find_readable(topic).await?.id, file)
+            .await?;
+        let view = self.view_of(&named).await?;
+        Ok((named.key, view.ok_or(AttachmentProblem::NoSuchFile)?))
     }
 
-    async fn first_use(&self, key: FileKey) -> Result<FileUse, Failure> {
-        let uses = self.store.file_uses(FileUseQuery::Of(key)).await?;
-        Ok(uses
-            .into_iter()
-            .next()
-            .ok_or(AttachmentProblem::NoSuchFile)?)
+    async fn first_use(&self, topic: TopicId, file: FileId) -> Result<FileUse, Failure> {
+        let earlier = self.earlier_topics(topic).await?;
+        let named = self.find_use(topic, &earlier, file).await?;
+        Ok(named.ok_or(AttachmentProblem::NoSuchFile)?)
+    }
+
+    /// The first event that names a file in a topic, or else in one of the `earlier` ones.
+    async fn find_use(
+        &self,
+        topic: TopicId,
+        earlier: &[TopicId],
+        file: FileId,
+    ) -> Result<Option<FileUse>, Failure> {
+        for &topic in [topic].iter().chain(earlier) {
+            let uses = self
+                .store
+                .file_uses(FileUseQuery::Of(FileKey { topic, file }))
+                .await?;
+            if let Some(first) = uses.into_iter().next() {
+                return Ok(Some(first));
+            }
+        }
+        Ok(None)
+    }
+
+    /// At least `limit` posts of one topic of the store that have files and are shown, if it has so many. Newest first.
+    async fn events_with_files(
+        &self,
+        source: &Source,
+        topic: TopicId,
+        mut before: Option<EventOrder>,
+        limit: u32,
+    ) -> Result<Vec<EventOrder>, Failure> {
+        let muted = self.store.muted().await?;
+        let mut events = Vec::new();
+        while events.len() < limit as usize {
+            let uses = self
+                .store
+                .file_uses(FileUseQuery::Posts {
+                    topic,
+                    before,
+                    limit,
+                })
+                .await?;
+            let Some(last) = uses.last() else { break };
+            before = Some(last.event);
+            let shown = uses
+                .iter()
+                .filter(|it| !muted.contains(&it.author) && !source.hides(it.event.id));
+            events.extend(shown.map(|named| named.event));
+            events.dedup();
+        }
+        Ok(events)
     }
 
     async fn view_of(&self, named: &FileUse) -> Result<Option<FileView>, Failure> {

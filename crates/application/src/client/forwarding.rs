@@ -23,7 +23,7 @@ impl Running {
         with_location: bool,
     ) -> Result<PostView, Failure> {
         let from = self.stored.find_readable(topic).await?;
-        let target = &self.handle(into).await?;
+        let target = &self.writable(into).await?;
         let holder = self.stored.holder(&from, id).await?;
         let post = self.stored.posts(holder, vec![id]).await?.pop();
         let mut post = post.ok_or_else(|| Failure::no_post(&from.name, id.into()))?;
@@ -53,6 +53,12 @@ impl Running {
             let (topic, into) = (from.name, target.name());
             return Err(PostProblem::ForwardToPublic { topic, into }.into());
         }
+        // The files of a post from before a move belong to the earlier topic.
+        let source = if from.visibility == Visibility::Private {
+            holder
+        } else {
+            from.id
+        };
         let (text, to) = (&lines.join("\n"), target.keys().id);
         let publish = |files: Vec<Attachment>| async move {
             let event = target.sign_post(text, None, &files).await?;
@@ -62,7 +68,7 @@ impl Running {
             Box::pin(publish(files)).await?
         } else {
             let copies = self.files()?;
-            Box::pin(copies.attach_copies(from.id, to, files, with_location, publish)).await?
+            Box::pin(copies.attach_copies(source, to, files, with_location, publish)).await?
         };
         let author = target.own_author();
         let copy = PostView::bare(posted.event, self.stored.now(), posted.state);

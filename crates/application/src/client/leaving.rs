@@ -12,7 +12,7 @@ use super::{Local, Running, Stored, apart, names::check_name};
 use crate::{
     Code, Failure,
     catalogue::problems::{MemberProblem, TopicProblem},
-    engine::{GroupError, PrivateError, Roster, invitations::all_talks, record_leave},
+    engine::{GroupError, PrivateError, Roster, Stopped, invitations::all_talks, record_leave},
     ports::{
         StoredGroup,
         circles::{Founders, erase_with_circles, plain_record},
@@ -116,7 +116,9 @@ impl Local {
         let mut views = Vec::new();
         for (id, name) in topics {
             // All that is not heard has a record, and reading a log is slow.
-            if name.is_of_devices() || stored.book.group_records(id).await?.is_empty() {
+            let records = stored.book.group_records(id).await?;
+            let is_replaced = Stopped::of(&records) == Some(Stopped::Replaced);
+            if name.is_of_devices() || records.is_empty() || is_replaced {
                 continue;
             }
             if let Some(roster) = self.roster(id).await?.filter(|roster| roster.is_pending) {

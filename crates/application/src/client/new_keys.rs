@@ -4,25 +4,19 @@
 //! member says them.
 
 use kukuri_domain::{
-    AuthorId, SignedEvent, TopicName, TopicRef,
+    AuthorId, SignedEvent, TopicRef,
     roster::{KeyRequest, TypedWords},
     topic::{GroupId, Visibility},
 };
 use kukuri_protocol::{membership::Command, safeguard::Safeguard};
 
-use super::{Local, Running, Stored, apart, members::group_of, names::check_name};
+use super::{Local, Running, Stored, members::group_of};
 use crate::{
     Failure,
-    catalogue::problems::{MemberProblem, TalkProblem},
-    engine::{
-        Roster,
-        invitations::{all_talks, key_requests},
-        members::members,
-    },
-    use_cases::devices::{Case, Exposed, Remade},
-    views::{
-        AuthorView, ChecklistLine, ChecklistView, Cure, KeyRequestView, RemadeView, Replacement,
-    },
+    catalogue::problems::MemberProblem,
+    engine::{Roster, invitations::key_requests, members::members},
+    use_cases::devices::{Case, Exposed},
+    views::{AuthorView, ChecklistLine, ChecklistView, Cure, KeyRequestView, Replacement},
 };
 
 impl Local {
@@ -93,39 +87,6 @@ impl Running {
         }))
     }
 
-    pub(super) async fn remake(
-        &self,
-        topic: &TopicRef,
-        name: Option<TopicName>,
-    ) -> Result<RemadeView, Failure> {
-        let old = self.stored.find_readable(topic).await?;
-        if old.visibility == Visibility::Public {
-            return Err(Failure::not_private(&old.name));
-        }
-        let talks = all_talks(self.stored.store.as_ref()).await?;
-        if talks.iter().any(|talk| talk.topic == old.id) {
-            return Err(TalkProblem::InviteToTalk { talk: old.name }.into());
-        }
-        let name = name.unwrap_or_else(|| old.name.clone());
-        [&old.name, &name].into_iter().try_for_each(check_name)?;
-        let devices = self.devices.clone();
-        let remade = apart(async move { devices.remake(old.id, old.name, name).await }).await?;
-        self.stored.remade_view(&remade).await
-    }
-
-    pub(super) async fn skip_member(
-        &self,
-        topic: &TopicRef,
-        person: AuthorId,
-    ) -> Result<RemadeView, Failure> {
-        let old = self.stored.find_readable(topic).await?;
-        self.devices.skip(old.id, person).await?;
-        match self.devices.remade(old.id).await? {
-            Some(remade) => self.stored.remade_view(&remade).await,
-            None => Err(MemberProblem::NotRemade { topic: old.name }.into()),
-        }
-    }
-
     /// Adds to each line how its key is replaced. A topic that was made anew keeps a line while somebody is
     /// missing, also after it was left.
     pub(super) async fn add_replacements(&self, list: &mut ChecklistView) -> Result<(), Failure> {
@@ -139,7 +100,7 @@ impl Running {
             }
         }
         for remade in self.devices.all_remade().await? {
-            let view = Some(self.stored.remade_view(&remade).await?);
+            let view = Some(self.remade_view(&remade).await?);
             let mut lines = list.lines.iter();
             let at = lines.position(|line| line.topic_id == remade.old_id);
             let line = ChecklistLine {
@@ -178,15 +139,7 @@ impl Running {
 }
 
 impl Stored {
-    async fn remade_view(&self, remade: &Remade) -> Result<RemadeView, Failure> {
-        Ok(RemadeView {
-            topic: remade.new.name(),
-            topic_id: remade.new.keys().id,
-            missing: self.named(&remade.missing).await?,
-        })
-    }
-
-    async fn named(&self, people: &[AuthorId]) -> Result<Vec<AuthorView>, Failure> {
+    pub(super) async fn named(&self, people: &[AuthorId]) -> Result<Vec<AuthorView>, Failure> {
         let mut views = Vec::new();
         for person in people {
             views.push(self.profile_of(*person).await?.author);

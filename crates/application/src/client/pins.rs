@@ -6,7 +6,7 @@ use std::cmp::Reverse;
 
 use kukuri_domain::{EventId, TopicRef, topic::Visibility};
 
-use super::{Local, PAGE_ENTRIES_MAX, Running, Scope, community::Community, scope::Source};
+use super::{Local, PAGE_ENTRIES_MAX, Running, Scope, community::Community};
 use crate::{
     Failure,
     catalogue::problems::PostProblem,
@@ -35,10 +35,10 @@ impl Local {
             .filter_map(|one| pinned_by(&one.event.entry()?.key))
             .collect();
         let muted = stored.store.muted().await?;
-        let mut posts = stored.posts(topic.id, ids).await?;
+        let mut posts = stored.shown_posts(&source, ids).await?;
         posts.retain(|post| post.deleted_at.is_none() && !muted.contains(&post.author.pubkey));
         posts.sort_by_key(|post| Reverse(post.event.order()));
-        self.completed(&Source::single(topic.id), posts).await
+        self.completed(&source, posts).await
     }
 }
 
@@ -54,7 +54,8 @@ impl Running {
             return Box::pin(self.pin_on_page(topic, id, is_pinned)).await;
         }
         if is_pinned {
-            let post = self.stored.posts(handle.keys().id, vec![id]).await?.pop();
+            let (_, source) = self.stored.source(topic, Scope::Plain).await?;
+            let post = self.stored.shown_posts(&source, vec![id]).await?.pop();
             let post = post.ok_or_else(|| Failure::no_post(&handle.name(), id.into()))?;
             if post.deleted_at.is_some() {
                 return Err(PostProblem::PostDeleted { id }.into());

@@ -13,8 +13,8 @@ use crate::{
     Failure,
     ports::Page,
     views::{
-        BookmarkView, FoundView, InboxItemView, ParentState, ParentView, PostView, ReceiptsView,
-        TopicView,
+        BookmarkView, FileView, FoundView, InboxItemView, ParentState, ParentView, PostView,
+        ReceiptsView, TopicView,
     },
 };
 
@@ -189,19 +189,24 @@ impl Local {
         let (stored, topic) = (self.stored(), source.topic);
         stored.add_roles(source, &mut posts).await?;
         stored.add_parents(source, &mut posts).await?;
-        let files = posts.iter_mut().flat_map(|post| {
+        let mut files: BTreeMap<TopicId, Vec<&mut FileView>> = BTreeMap::new();
+        for post in &mut posts {
+            let of_topic = files
+                .entry(post.earlier_topic_id.unwrap_or(topic))
+                .or_default();
+            of_topic.extend(&mut post.files);
             let quoted = post
                 .quote
                 .as_mut()
                 .and_then(|quote| quote.post.as_deref_mut());
-            post.files
-                .iter_mut()
-                .chain(quoted.into_iter().flat_map(|quoted| &mut quoted.files))
-        });
-        let files = Vec::from_iter(files);
-        stored
-            .add_availability(self.running(), topic, files)
-            .await?;
+            of_topic.extend(quoted.into_iter().flat_map(|quoted| &mut quoted.files));
+        }
+        for (topic, files) in files {
+            stored
+                .add_availability(self.running(), topic, files)
+                .await?;
+        }
+        posts.retain(|post| post.earlier_topic_id.is_none());
         let me = stored.profile.author;
         let own = posts.iter().filter(|post| post.author.pubkey == me);
         let own = Vec::from_iter(own.map(|post| post.event.clone()));

@@ -16,7 +16,8 @@ impl Running {
         into: Option<&TopicRef>,
     ) -> Result<PostView, Failure> {
         let from = self.stored.find_readable(topic).await?;
-        let target = self.handle(into.unwrap_or(topic)).await?;
+        let target = self.writable(into.unwrap_or(topic)).await?;
+        Box::pin(self.stored.refuse_earlier(&target, id)).await?;
         let mut is_foreign = target.keys().id != from.id;
         if is_foreign && from.visibility == Visibility::Private {
             return Err(PostProblem::PrivateQuote { topic: from.name }.into());

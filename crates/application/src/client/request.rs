@@ -28,7 +28,10 @@ use super::{
 #[cfg(doc)]
 use crate::Code;
 use crate::{
-    catalogue::causes::{Cause, Conclusion},
+    catalogue::{
+        Language,
+        causes::{Cause, Conclusion},
+    },
     engine::Condition,
     ports::{Crop, PreviewSize},
     views::{
@@ -38,11 +41,11 @@ use crate::{
         FileDetails, FileProgress, FileTotal, FileUsage, ForgottenView, FoundView, FoundedView,
         HeardView, HiddenView, InboxItemView, InspectedFile, InviteView, InvitedView, KeptFiles,
         KeyRequestView, LeavePreview, LeftTopicView, LinkPreview, LogView, Loss, MembersView,
-        NameMark, NotificationView, NotifyLevel, OfferState, OperationResult, OperationView,
-        OwnDevicesView, OwnedTopicView, PairingOffer, PeerView, PersonView, PhotosView,
-        PlayableFile, PostView, PresenceView, ProfileView, PushObservation, ReceiptsView,
-        RemadeView, RemovalView, RequestView, SentRequestView, SentView, StatusView, SyncView,
-        TicketPreview, TicketView, TopicPreferences, TopicView, UnreadView, WaitingView,
+        MoveOfferView, NameMark, NotificationView, NotifyLevel, OfferState, OperationResult,
+        OperationView, OwnDevicesView, OwnedTopicView, PairingOffer, PeerView, PersonView,
+        PhotosView, PlayableFile, PostView, PresenceView, ProfileView, PushObservation,
+        ReceiptsView, RemadeView, RemovalView, RequestView, SentRequestView, SentView, StatusView,
+        SyncView, TicketPreview, TicketView, TopicPreferences, TopicView, UnreadView, WaitingView,
         WebObservation, WebReach,
     },
 };
@@ -330,12 +333,48 @@ requests! {
     pub fn confirm_key = local.node()?.confirm_key(&topic, person, &words);
 
     /// Founds a private topic in place of `topic`, and says which of its members have not come. It invites
-    /// nobody. Doing it again founds nothing.
+    /// nobody. If this person founded `topic`, the new one gets its entries and its photo, the old one gets a notice
+    /// in the `language`, and this person moves. With a `name`, both keep their names. Doing it again, by either
+    /// name, founds nothing.
     ///
     /// # Errors
     /// [`Code::Refused`] for a talk; [`Code::NotPrivate`], [`Code::NotJoined`], [`Code::NoNode`].
-    "topic.remake" [Window] TopicRemake { topic: TopicRef, #[serde(default)] name: Option<TopicName> } -> RemadeView,
-    pub fn remake = local.node()?.remake(&topic, name);
+    "topic.remake" [Window] TopicRemake {
+        topic: TopicRef,
+        #[serde(default)] name: Option<TopicName>,
+        #[serde(default)] language: Option<Language>,
+    } -> RemadeView,
+    pub fn remake = local.node()?.remake(&topic, name, language);
+
+    /// The question before a move. `topic` is the old or the new one.
+    ///
+    /// # Errors
+    /// [`Code::NotFound`] without an offer; [`Code::Ambiguous`] for an old topic with several; [`Code::NotJoined`],
+    /// [`Code::NoNode`].
+    "topic.move_offer" [Window, Browser] TopicMoveOffer { topic: TopicRef } -> MoveOfferView,
+    pub fn move_offer = local.node()?.move_offer(&topic);
+
+    /// Moves to a topic that replaces another, on all devices, and returns the new one. It gets the name, the nickname
+    /// and the settings, and shows the earlier posts. The old one is renamed and stopped, and not left.
+    ///
+    /// # Errors
+    /// Those of [`move_offer`](Self::move_offer); [`Code::DiskFull`] and its kin.
+    "topic.move" [Window, Browser] TopicMove { topic: TopicRef } -> TopicView,
+    pub fn move_topic = local.node()?.move_topic(&topic);
+
+    /// Undoes a move on all devices, and returns the old topic. The new one stays joined.
+    ///
+    /// # Errors
+    /// [`Code::NotFound`] without a move; [`Code::Refused`] if this device is not in the old topic; [`Code::NoNode`].
+    "topic.undo_move" [Window, Browser] TopicUndoMove { topic: TopicRef } -> TopicView,
+    pub fn undo_move = local.node()?.undo_move(&topic);
+
+    /// Dismisses the warning that a topic was recreated, on all devices, so that it can be written to. Returns it.
+    ///
+    /// # Errors
+    /// [`Code::NotJoined`], [`Code::NoNode`], [`Code::DiskFull`] and its kin.
+    "topic.stay" [Window, Browser] TopicStay { topic: TopicRef } -> TopicView,
+    pub fn stay = local.node()?.stay(&topic);
 
     /// Stops waiting for a member of `topic` to come to the one that took its place.
     ///

@@ -20,6 +20,7 @@ use crate::{
         devices::Devices,
         doctor::Doctor,
         files::{FileForm, FileServices, Files, Library},
+        moves::Moves,
         operations::Operations,
         profile::ProfileFiles,
         talks::{Talks, notes_name},
@@ -69,6 +70,7 @@ pub(crate) struct Running {
     pub(crate) started_mono_ms: u64,
     pub(crate) devices: Devices,
     pub(crate) talks: Talks,
+    pub(crate) moves: Moves,
     pub(crate) confirmations: Confirmations,
     pub(crate) operations: Operations,
     pub(crate) backups: Option<Schedule>,
@@ -131,6 +133,13 @@ impl Running {
                 tasks.spawn(files.clone().run().instrument(error_span!("files")));
                 files
             });
+        let moves = Moves::new(
+            engine.clone(),
+            ports.clone(),
+            devices.clone(),
+            files.clone(),
+        );
+        tasks.spawn(moves.clone().run().instrument(error_span!("moves")));
         let browsers = services.browsers.clone();
         let browsers = browsers.map(|it| Arc::new(Browsers::new(it, ports.clock.clone())));
         Self {
@@ -154,6 +163,7 @@ impl Running {
             started_mono_ms: ports.clock.now().mono_ms,
             devices,
             talks,
+            moves,
             confirmations,
             services,
         }
@@ -193,7 +203,10 @@ impl Running {
             let devices = self.devices.clone();
             apart(async move { talks.secure_notes(&devices).await }).await?;
         }
-        let handle = &self.handle(topic).await?;
+        let handle = &self.writable(topic).await?;
+        if let Some(id) = reply_to {
+            Box::pin(self.stored.refuse_earlier(handle, id)).await?;
+        }
         let is_plain = reply_to.is_none() && files.is_empty();
         if let Some(line) = Box::pin(self.write_line(handle, text, is_plain, key)).await? {
             return Ok(line);
@@ -249,7 +262,8 @@ impl Running {
         id: EventId,
         text: &str,
     ) -> Result<SentView, Failure> {
-        let topic = self.handle(topic).await?;
+        let topic = self.writable(topic).await?;
+        Box::pin(self.stored.refuse_earlier(&topic, id)).await?;
         if let Some(sent) = Box::pin(self.change_line(&topic, id, Some(text))).await? {
             return Ok(sent);
         }
@@ -264,12 +278,15 @@ impl Running {
         to: EventId,
         content: &str,
     ) -> Result<SentView, Failure> {
-        let Posted { id, state, .. } = self.handle(topic).await?.react(to, content).await?;
+        let topic = self.handle(topic).await?;
+        Box::pin(self.stored.refuse_earlier(&topic, to)).await?;
+        let Posted { id, state, .. } = topic.react(to, content).await?;
         Ok(SentView { id, state })
     }
 
     pub(super) async fn delete(&self, topic: &TopicRef, id: EventId) -> Result<SentView, Failure> {
         let topic = self.handle(topic).await?;
+        Box::pin(self.stored.refuse_earlier(&topic, id)).await?;
         if let Some(sent) = Box::pin(self.change_line(&topic, id, None)).await? {
             return Ok(sent);
         }

@@ -1,7 +1,7 @@
-//! Which of its two topics answers for a public topic with a founder.
+//! Which topics of the store answer for a topic: one of two where it has a founder, and after a move the earlier ones too.
 //!
 //! Views and events always carry the plain topic's id. Must never change an answer about a topic without a
-//! founder, and must never hide a post of the plain topic in the plain scope, which scripts use.
+//! founder or a move, and must never hide a post of the plain topic in the plain scope, which scripts use.
 
 use std::{
     cmp::Reverse,
@@ -15,11 +15,11 @@ use kukuri_domain::{
 };
 use serde::{Deserialize, Serialize};
 
-use super::Stored;
+use super::{PAGE_POSTS_MAX, Stored};
 use crate::{
     Failure,
     ports::{
-        JoinedTopic, Page, TopicSummary,
+        JoinedTopic, Page, StoredPost, TopicSummary,
         circles::{Founders, read_circle},
     },
     views::{AuthorView, PostView, TopicView},
@@ -43,6 +43,8 @@ pub(super) struct Source {
     pub(super) topic: TopicId,
     pub(super) circle: Option<Arc<Circle>>,
     pub(super) scope: Scope,
+    /// The private topics from which the user has moved to it.
+    pub(super) earlier: Vec<TopicId>,
 }
 
 impl Source {
@@ -52,6 +54,7 @@ impl Source {
             topic,
             circle: None,
             scope: Scope::Plain,
+            earlier: Vec::new(),
         }
     }
 
@@ -90,7 +93,30 @@ impl Source {
 
     /// The topics of the store, the shown one first.
     pub(super) fn topics(&self) -> Vec<TopicId> {
-        [self.shown()].into_iter().chain(self.other()).collect()
+        let mut topics = self.all_shown();
+        topics.extend(self.other());
+        topics
+    }
+
+    /// The [`shown`](Self::shown) topic, and the earlier ones.
+    pub(super) fn all_shown(&self) -> Vec<TopicId> {
+        [&[self.shown()], &self.earlier[..]].concat()
+    }
+
+    /// The view of a post that the store has under `holder`.
+    pub(super) fn view_of(&self, holder: TopicId, post: StoredPost) -> PostView {
+        PostView {
+            earlier_topic_id: self.earlier.contains(&holder).then_some(holder),
+            ..post.into()
+        }
+    }
+
+    /// The same for several.
+    pub(super) fn views_of(&self, holder: TopicId, posts: Vec<StoredPost>) -> Vec<PostView> {
+        posts
+            .into_iter()
+            .map(|post| self.view_of(holder, post))
+            .collect()
     }
 
     /// The id of the circle topic selects that one in any scope.
@@ -174,6 +200,7 @@ impl Stored {
             topic,
             circle,
             scope,
+            earlier: self.earlier_topics(topic).await?,
         })
     }
 
@@ -309,7 +336,14 @@ impl Stored {
         source: &Source,
         mut ids: Vec<EventId>,
     ) -> Result<Vec<PostView>, Failure> {
-        let mut posts = self.posts(source.shown(), ids.clone()).await?;
+        ids.truncate(PAGE_POSTS_MAX as usize);
+        let mut posts = Vec::new();
+        for topic in source.all_shown() {
+            let found = self
+                .store
+                .posts_by_id(topic, ids.clone(), self.profile.author);
+            posts.extend(source.views_of(topic, found.await?));
+        }
         if let Some(other) = source.other() {
             ids.retain(|id| posts.iter().all(|post| post.event.id() != *id));
             let more = self.posts(other, ids).await?.into_iter();

@@ -188,9 +188,11 @@ impl Stored {
             author: query.author,
             roots: query.roots,
         };
-        let posts = self.store.posts(source.shown(), page, self.profile.author);
-        let posts = posts.await?.into_iter().map(PostView::from).collect();
-        let mut posts = merged(posts, self.own_outside(source, page).await?);
+        let mut posts = self.own_outside(source, page).await?;
+        for topic in source.all_shown() {
+            let more = self.store.posts(topic, page, self.profile.author).await?;
+            posts = merged(source.views_of(topic, more), posts);
+        }
         posts.truncate(page.limit as usize);
         Ok(posts)
     }
@@ -203,8 +205,11 @@ impl Stored {
     ) -> Result<Vec<PostView>, Failure> {
         let from = self.order_in(source, id).await?;
         let (limit, reader) = (limit.min(PAGE_POSTS_MAX), self.profile.author);
-        let posts = self.store.posts_from(source.shown(), from, limit, reader);
-        let posts = posts.await?.into_iter().map(PostView::from).collect();
+        let mut posts = Vec::new();
+        for topic in source.all_shown() {
+            let more = self.store.posts_from(topic, from, limit, reader).await?;
+            posts.extend(source.views_of(topic, more));
+        }
         let mut own = self
             .own_outside(source, Page::newest(PAGE_POSTS_MAX))
             .await?;
@@ -219,8 +224,13 @@ impl Stored {
         root: EventId,
     ) -> Result<Vec<PostView>, Failure> {
         let (limit, reader) = (PAGE_POSTS_MAX, self.profile.author);
-        let posts = self.store.thread(source.shown(), root, limit, reader);
-        let mut posts = Vec::from_iter(posts.await?.into_iter().map(PostView::from));
+        let mut posts = Vec::new();
+        // A thread lies in one topic.
+        for topic in source.all_shown() {
+            posts.extend(
+                source.views_of(topic, self.store.thread(topic, root, limit, reader).await?),
+            );
+        }
         let mut own = self.own_outside(source, Page::newest(limit)).await?;
         own.retain(|post| post.event.id() == root || post.reply.is_some_and(|it| it.root == root));
         if !own.is_empty() {
@@ -254,14 +264,14 @@ impl Stored {
                 let within = self
                     .store
                     .posts_within(topic, post.ids(), MATCHES_MAX, reader);
-                matches = within.await?;
+                matches = source.views_of(topic, within.await?);
             }
         }
         if matches.len() > 1 {
             let ids: Vec<EventId> = matches.iter().map(|post| post.event.id()).collect();
             return Err(Failure::ambiguous_post(post, &ids));
         }
-        let matches = matches.into_iter().next().map(PostView::from);
+        let matches = matches.into_iter().next();
         matches.ok_or_else(|| Failure::no_post(&joined.name, post))
     }
 
@@ -295,7 +305,9 @@ impl Stored {
         query: &FindQuery,
     ) -> Result<Vec<FoundView>, Failure> {
         let before = query.before.map(EventOrder::before);
-        let ids = shown_ids(topics, sources);
+        let mut ids = Vec::from_iter(sources.values().flat_map(Source::all_shown));
+        ids.sort();
+        ids.dedup();
         let limit = query.limit.min(PAGE_POSTS_MAX);
         let reader = self.profile.author;
         let found = self.store.search(ids, words, limit, before, reader).await?;
@@ -304,7 +316,7 @@ impl Stored {
             Some(FoundView {
                 topic: topic.name.clone(),
                 topic_id: topic.id,
-                post: found.stored.into(),
+                post: sources.get(&topic.id)?.view_of(found.topic, found.stored),
                 matches: found.matches,
             })
         };
@@ -442,6 +454,8 @@ impl Stored {
             standing: None,
             talk: None,
             founder: None,
+            replaced: None,
+            replaces: None,
             circle_id: None,
             title: None,
             original_title: None,
@@ -479,7 +493,12 @@ fn showing<'a>(
     holder: TopicId,
     post: EventId,
 ) -> Option<&'a JoinedTopic> {
-    let source = sources.values().find(|source| source.shown() == holder)?;
+    let own = sources.values().find(|source| source.shown() == holder);
+    let source = own.or_else(|| {
+        sources
+            .values()
+            .find(|source| source.earlier.contains(&holder))
+    })?;
     let topic = topics.iter().find(|topic| topic.id == source.topic)?;
     (!source.hides(post)).then_some(topic)
 }

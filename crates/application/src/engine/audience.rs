@@ -13,7 +13,7 @@ use kukuri_domain::{AuthorId, PeerId, TopicId, TopicKeys, TopicName};
 use tokio::sync::{Notify, OwnedMutexGuard, broadcast};
 
 use crate::{
-    engine::{pins::pinned_by, topic_names::SPELLING_KEY},
+    engine::{pins::pinned_by, successions::is_succession_key, topic_names::SPELLING_KEY},
     views::{AuthorView, Changed, NamedTopic, NodeEvent, TopicEvent},
 };
 
@@ -189,7 +189,8 @@ impl Audience {
     /// What is shown of something that happened, with the names of those who did it; nothing of
     /// muted authors.
     pub(super) fn shown(&self, mut event: TopicEvent) -> Option<TopicEvent> {
-        if matches!(&event, TopicEvent::Entry { entry } if entry.key.as_str() == SPELLING_KEY) {
+        if matches!(&event, TopicEvent::Entry { entry } if entry.key.as_str() == SPELLING_KEY || is_succession_key(&entry.key))
+        {
             self.broadcast(NodeEvent::changed(Changed::Names));
             return None;
         }

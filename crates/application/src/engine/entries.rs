@@ -8,7 +8,7 @@
 
 use futures_util::future::try_join_all;
 use kukuri_domain::{
-    Attachment, EntryKey, EntryValue, EventId, EventRef, Hlc, UnixMs, event::Draft,
+    Attachment, EntryKey, EntryValue, EventId, EventRef, Hlc, SignedEvent, UnixMs, event::Draft,
     limits::EVENT_FUTURE_MS_MAX,
 };
 use serde::{Deserialize, Serialize};
@@ -126,6 +126,20 @@ impl TopicHandle {
             );
         }
         try_join_all(drafts.into_iter().map(|draft| self.publish(draft))).await
+    }
+
+    /// Repeats writes of another topic here, as this author's and with their own clocks. So a copy loses against
+    /// whatever was written here since.
+    pub(crate) async fn copy_entries(&self, writes: &[SignedEvent]) -> Result<(), PostError> {
+        let _one_at_a_time = self.entry_writing.lock().await;
+        let copy = |write: &SignedEvent| {
+            let entry = write.entry()?;
+            let value = entry.value.as_ref();
+            let clock = entry.rank.clock;
+            let draft = Draft::entry(self.keys.tag(), &entry.key, value, clock, entry.expires_at);
+            Some(self.publish(draft.holding(write.files().first())))
+        };
+        try_join_all(writes.iter().filter_map(copy)).await.map(drop)
     }
 
     /// Writes own entries anew that were written while this machine's clock was ahead. Members

@@ -77,7 +77,7 @@ impl Engine {
         Ok(true)
     }
 
-    /// Stops a private topic on this device only. It writes no statement, so the device keeps its place.
+    /// Stops a private topic that another has replaced. It writes no statement, so the device keeps its place.
     ///
     /// # Errors
     /// [`StoreError`]; then it is still joined.
@@ -87,7 +87,7 @@ impl Engine {
         if book.joined_topic(id).await?.is_some()
             && let Some(stored) = book.group(id).await?
         {
-            let change = stopped::stop(stored.group, Some(Stopped::Out));
+            let change = stopped::stop(stored.group, Some(Stopped::Replaced));
             book.change_group(change).await?;
             self.end_topic(id).await;
         }

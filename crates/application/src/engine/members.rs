@@ -195,6 +195,21 @@ pub(crate) fn founder(roster: &Roster) -> Option<AuthorId> {
     Keys::of(roster).founder
 }
 
+/// When each person first joined, by their own clock, and by which invite.
+pub(crate) fn first_joins(roster: &Roster) -> BTreeMap<AuthorId, (UnixMs, InviteKey)> {
+    let keys = Keys::of(roster);
+    let mut joins = BTreeMap::new();
+    for statement in keys.statements() {
+        if let Act::Join(join) = statement.act()
+            && keys.admitted.contains(&statement.by())
+        {
+            let joined = (keys.written_at(statement.id()), join.claim.invite);
+            joins.entry(join.claim.person).or_insert(joined);
+        }
+    }
+    joins
+}
+
 /// The endpoints that each person has or had in the topic.
 pub(crate) fn endpoints(roster: &Roster) -> BTreeMap<AuthorId, BTreeSet<PeerId>> {
     let mut endpoints: BTreeMap<AuthorId, BTreeSet<PeerId>> = BTreeMap::new();

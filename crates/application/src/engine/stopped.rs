@@ -22,22 +22,23 @@ pub enum Stopped {
     Left,
     /// It stopped on this device only.
     Out,
+    /// The user has moved to a topic that replaces it. This device keeps its place, so that they can move back.
+    Replaced,
 }
 
 impl Stopped {
     /// What the records of a topic that is not joined say. `None` if an earlier release left it.
     pub fn of(records: &Records) -> Option<Self> {
         let value = records.get(STOPPED)?;
-        Some(match value.as_slice() == Self::Left.value() {
-            true => Self::Left,
-            false => Self::Out,
-        })
+        let mut known = [Self::Left, Self::Replaced].into_iter();
+        Some(known.find(|why| why.value() == value).unwrap_or(Self::Out))
     }
 
     fn value(self) -> &'static [u8] {
         match self {
             Self::Left => b"left",
             Self::Out => b"out",
+            Self::Replaced => b"replaced",
         }
     }
 }

@@ -691,6 +691,8 @@ impl TopicHandle {
             standing: self.group.as_ref().map(GroupHandle::standing),
             talk: None,
             founder: None,
+            replaced: None,
+            replaces: None,
             circle_id: None,
             title: None,
             original_title: None,

@@ -59,6 +59,9 @@ pub(crate) struct Remake {
     pub(crate) people: BTreeSet<AuthorId>,
     /// Those for whom the user does not wait.
     pub(crate) skipped: BTreeSet<AuthorId>,
+    /// When the user reported the theft that it answers.
+    #[serde(default)]
+    pub(crate) stolen_at: Option<UnixMs>,
 }
 
 /// The state of one devices' topic.

@@ -51,6 +51,7 @@ use crate::{
     Failure,
     engine::{Engine, EventFilter, Ports, TopicHandle, reserve::DiskReserve},
     ports::{FileKey, FileNetwork, FileStore, Metering, Pictures},
+    use_cases::preferences::Reader,
     views::{Availability, FileProgress, Standing, TopicEvent},
 };
 use holders::Holders;
@@ -142,6 +143,10 @@ impl Files {
         }
     }
 
+    pub(crate) fn library(&self) -> &Library {
+        &self.library
+    }
+
     /// Fetches, serves and tidies until the future is dropped.
     pub(crate) async fn run(self: Arc<Self>) {
         let streams = self.network.accept_files();
@@ -196,8 +201,40 @@ impl Files {
                 id: key.file,
                 availability,
             };
-            self.emit(key.topic, TopicEvent::File { file });
+            self.emit(
+                self.showing_topic(key.topic).await,
+                TopicEvent::File { file },
+            );
         }
+    }
+
+    /// The topic among whose posts those of `topic` are shown: itself, unless the user has moved from it.
+    async fn showing_topic(&self, topic: TopicId) -> TopicId {
+        if self.engine.topic(&topic).is_some() {
+            return topic;
+        }
+        let Ports {
+            store,
+            book,
+            identity,
+            ..
+        } = &self.ports;
+        let moves = async {
+            let now = self.library.now();
+            Reader::open(store.as_ref(), book.as_ref(), identity.author(), now)
+                .await?
+                .moves()
+                .await
+        };
+        // Without them a screen only learns of the file later.
+        let moves = moves.await.unwrap_or_default();
+        let mut running = moves
+            .0
+            .keys()
+            .filter(|new| self.engine.topic(new).is_some());
+        running
+            .find(|new| moves.list_earlier(**new).contains(&topic))
+            .map_or(topic, |new| *new)
     }
 
     /// Ends the transfers of files whose records were stopped or removed, and tells the listeners.

@@ -1,4 +1,5 @@
-//! Drafts, the preferences of topics, nicknames, whose pictures are shown, the labels of invites, and the read marks of the inbox.
+//! Drafts, the preferences of topics, nicknames, whose pictures are shown, the labels of invites, moves to new
+//! topics, and the read marks of the inbox.
 //!
 //! They are entries in the devices' topic, in the forms that released windows read. While this device cannot
 //! write there, a change waits among the profile's notes and overrides the shared entry. What concerns only
@@ -8,6 +9,7 @@ mod drafts;
 mod founders;
 mod inbox;
 mod labels;
+mod moves;
 mod names;
 mod shown;
 mod topics;
@@ -30,6 +32,7 @@ use crate::{
 pub use inbox::INBOX_MARKS_MAX;
 pub(crate) use inbox::NEWS_ID_PREFIX;
 pub(crate) use labels::InviteLabel;
+pub(crate) use moves::{Move, MoveList, TopicNames};
 pub(crate) use names::{Named, Nickname};
 pub(crate) use writes::{json, write};
 
@@ -37,12 +40,14 @@ pub(crate) use writes::{json, write};
 const PENDING: &str = "pending/";
 
 /// The prefixes of the shared entries that outlast their devices' topic.
-const COPIED: [&str; 5] = [
+const COPIED: [&str; 7] = [
     "topic-draft/",
     topics::MUTED,
     "invite-label/",
     names::PREFIX,
     shown::PREFIX,
+    moves::MOVE,
+    moves::STAY,
 ];
 
 /// Entries that are read at once.
@@ -76,7 +81,10 @@ pub(crate) fn changed_by(key: &str) -> Option<Changed> {
         Some(Changed::Inbox)
     } else if key.starts_with(topics::MUTED) || key.starts_with(shown::PREFIX) {
         Some(Changed::Preferences)
-    } else if key.starts_with(names::PREFIX) {
+    } else if [names::PREFIX, moves::MOVE, moves::STAY]
+        .iter()
+        .any(|prefix| key.starts_with(prefix))
+    {
         Some(Changed::Names)
     } else {
         drafts::is_draft(key).then_some(Changed::Drafts)
@@ -212,7 +220,7 @@ impl Writer {
         Ok(())
     }
 
-    async fn reader(&self) -> Result<Reader<'_>, Failure> {
+    pub(crate) async fn reader(&self) -> Result<Reader<'_>, Failure> {
         let Ports { store, book, .. } = &self.ports;
         let now = self.ports.clock.now().unix;
         Reader::open(

@@ -81,7 +81,10 @@ impl Talks {
         Box::pin(self.resume_talks_with(person)).await?;
         if person == self.me() {
             let thefts = Box::pin(devices.find_thefts()).await?;
-            return Box::pin(self.open_notes(&thefts)).await;
+            let notes = Box::pin(self.open_notes(&thefts)).await?;
+            // A command's own node may stop before it has come to that by itself.
+            Box::pin(self.merge_notes(&thefts)).await?;
+            return Ok(notes);
         }
         Box::pin(self.note_lost_devices(devices)).await?;
         let joined = self.joined_with(person).await?;
@@ -333,7 +336,7 @@ impl Talks {
     }
 
     async fn carriers(&self) -> Result<Carriers, Failure> {
-        Carriers::read(&self.engine, self.ports.store.clone()).await
+        Carriers::read(&self.engine, &self.ports).await
     }
 
     fn notes(&self) -> &Notes {

@@ -1,6 +1,6 @@
 //! How the member keys that a thief has are replaced.
 
-use kukuri_domain::{TopicId, TopicName};
+use kukuri_domain::{EntryKey, TopicId, TopicName};
 use serde::{Deserialize, Serialize};
 
 use super::AuthorView;
@@ -10,7 +10,7 @@ use super::AuthorView;
 #[serde(tag = "what", rename_all = "snake_case")]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub enum Replacement {
-    /// The thief has the owner key. Make the topic anew, send each person a ticket, and leave the old one.
+    /// The thief has the owner key. Make the topic anew, and send each person a ticket.
     Remake {
         /// The new topic; `None` until it is made.
         remade: Option<RemadeView>,
@@ -41,6 +41,32 @@ pub struct RemadeView {
     pub topic_id: TopicId,
     /// The members of the old topic who have not come, and were not skipped.
     pub missing: Vec<AuthorView>,
+    /// The id of the old topic; `None` from a node of an earlier release.
+    #[serde(default)]
+    pub old_topic_id: Option<TopicId>,
+    /// Whether the old topic has stopped on this device, so that nothing is left to do.
+    #[serde(default)]
+    pub is_finished: bool,
+    /// Those of the missing who joined the old topic after the theft. The thief may have invited them.
+    #[serde(default)]
+    pub newcomers: Vec<AuthorView>,
+    /// Only from `topic.remake`: those who have come, each with the words that they compare before they move.
+    #[serde(default)]
+    pub joined: Vec<JoinedView>,
+    /// Only from `topic.remake`: up to 100 entries whose last change may be the thief's, and was not carried over.
+    #[serde(default)]
+    #[cfg_attr(feature = "typescript", ts(type = "Array<string>"))]
+    pub doubtful_entries: Vec<EntryKey>,
+}
+
+/// A member who has joined the new topic.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct JoinedView {
+    /// Who.
+    pub person: AuthorView,
+    /// The safety words of their invite.
+    pub words: String,
 }
 
 /// A member who asks for a new key. It never has the words: an admin must hear them from the member.

@@ -38,6 +38,8 @@ pub(super) const OF_KEYS: &str = "
     CROSS JOIN events e ON e.id = n.id
     LEFT JOIN own_events o ON o.topic = n.topic AND o.id = n.id";
 
+const KEYS: &str = "SELECT key FROM entries WHERE topic = ?1 ORDER BY key";
+
 pub(super) const WRITES: &str = "
     SELECT e.*, o.sent_to, o.held_by
     FROM entry_writes w
@@ -68,6 +70,15 @@ impl EntryStore for Database {
         keys: Vec<EntryKey>,
     ) -> Result<Vec<StoredEntry>, StoreError> {
         self.read(move |conn| of_keys(conn, topic, &keys)).await
+    }
+
+    async fn entry_keys(&self, topic: TopicId) -> Result<Vec<EntryKey>, StoreError> {
+        let read =
+            move |conn: &Connection| sql::rows(conn, KEYS, params![topic.0], |row| row.get(0));
+        let keys: Vec<Vec<u8>> = self.read(read).await?;
+        // Only valid keys are stored.
+        let parse = |key: Vec<u8>| EntryKey::new(String::from_utf8(key).ok()?).ok();
+        Ok(keys.into_iter().filter_map(parse).collect())
     }
 
     async fn entry_writes(

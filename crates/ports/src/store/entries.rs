@@ -31,6 +31,12 @@ pub trait EntryStore: Send + Sync {
         keys: Vec<EntryKey>,
     ) -> Result<Vec<StoredEntry>, StoreError>;
 
+    /// Every key that was written, also the deleted and expired ones, sorted by their bytes.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn entry_keys(&self, topic: TopicId) -> Result<Vec<EntryKey>, StoreError>;
+
     /// Up to `limit` writes to a key, by rank: the winning write first.
     ///
     /// # Errors

@@ -21,21 +21,28 @@ pub fn key_request(request: &KeyRequestView) -> String {
 
 /// Who has yet to come to the topic that takes the place of `old`, and what to do next.
 pub fn remade(old: &TopicName, remade: &RemadeView) -> String {
-    match remade.missing.is_empty() {
-        true => say!(
-            "recreated as #{new}, which waits for nobody. Tell the members to stop using the old topic, and leave it: kukuri topic leave {topic}",
-            "#{new} として作り直し、待っている人はもういません。元のトピックを使わないようメンバーに伝えてから、退出してください: kukuri topic leave {topic}",
-            new = remade.topic,
-            topic = argument(old)
-        ),
-        false => say!(
-            "recreated as #{new}, which waits for {people}. New invites: kukuri topic remake {topic} (add --skip PERSON to go on without somebody)",
-            "#{new} として作り直しました。{people} さんの参加を待っています。招待を作り直すには: kukuri topic remake {topic}（待たない人には --skip 相手 を付けます）",
-            new = remade.topic,
-            people = names(&remade.missing, ", "),
-            topic = argument(old)
-        ),
+    if remade.is_finished {
+        return say!(
+            "recreated as #{new}, which waits for nobody. The old topic has stopped",
+            "#{new} として作り直し、待っている人はもういません。元のトピックは止めました",
+            new = remade.topic
+        );
     }
+    if remade.missing.is_empty() {
+        return say!(
+            "recreated as #{new}, which waits for nobody that this device knows. Tell the members to stop using the old topic, and leave it: kukuri topic leave {topic}",
+            "#{new} として作り直しました。この端末の知るかぎり、待っている人はいません。元のトピックを使わないようメンバーに伝えてから、退出してください: kukuri topic leave {topic}",
+            new = remade.topic,
+            topic = argument(old)
+        );
+    }
+    say!(
+        "recreated as #{new}, which waits for {people}. New invites: kukuri topic remake {topic} (add --skip PERSON to go on without somebody)",
+        "#{new} として作り直しました。{people} さんの参加を待っています。招待を作り直すには: kukuri topic remake {topic}（待たない人には --skip 相手 を付けます）",
+        new = remade.topic,
+        people = names(&remade.missing, ", "),
+        topic = argument(old)
+    )
 }
 
 /// The step of a line whose key this device replaces.

@@ -422,6 +422,8 @@ pub(crate) fn topic() -> TopicView {
         standing: None,
         talk: None,
         founder: None,
+        replaced: None,
+        replaces: None,
         circle_id: None,
         title: None,
         original_title: None,

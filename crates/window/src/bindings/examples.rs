@@ -398,6 +398,8 @@ fn topic(state: Option<ConnectionState>) -> TopicView {
         standing: None,
         talk: None,
         founder: None,
+        replaced: None,
+        replaces: None,
         circle_id: None,
         title: is_known.then(|| "Hall".to_owned()),
         original_title: is_known.then(|| "Lobby".to_owned()),
@@ -578,6 +580,7 @@ fn full_post() -> PostView {
         delivery: Some(DeliveryView::public(true)),
         files: vec![files::picture()],
         external_files: vec!["a url".to_owned()],
+        earlier_topic_id: Some(TopicId([4; 32])),
         ..bare_post()
     }
 }

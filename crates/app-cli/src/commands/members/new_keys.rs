@@ -2,13 +2,17 @@
 //!
 //! Must never print the words of a request, and a ticket only as the answer.
 
-use kukuri_application::views::{AuthorView, RemadeView, TicketView};
-use kukuri_domain::{TopicName, TopicRef, UnixMs, limits::INVITATION_MS};
+use kukuri_application::{
+    catalogue::Language,
+    views::{AuthorView, JoinedView, RemadeView, TicketView},
+};
+use kukuri_domain::{EntryKey, TopicName, TopicRef, UnixMs, limits::INVITATION_MS};
 use kukuri_node::{Client, Code, Failure};
 use kukuri_terminal::{
     asking::{ask, has_terminal},
-    language::say,
-    render,
+    language::{is_japanese, say},
+    quoting::argument,
+    render, text,
 };
 use serde_json::json;
 
@@ -66,9 +70,14 @@ pub async fn remake(args: &ProfileArgs, options: &RemakeArgs) -> Result<(), Fail
     let name: Option<TopicName> = options.name.as_deref().map(str::parse).transpose()?;
     with_topic(args, &options.topic, async |access, console, old| {
         let client = access.client();
-        let old_name = client.readable_topic(old).await?.name;
-        let mut remade = client.remake(old, name).await?;
+        // A device from a backup has yet to learn of later members and entries.
+        waiting::until_synced(access, console, old).await;
+        let language = if is_japanese() { Language::Japanese } else { Language::English };
+        let mut remade = client.remake(old, name, Some(language)).await?;
         let new = TopicRef::IdPrefix(remade.topic_id.to_string());
+        // The name may mean the new topic by now.
+        let old = &remade.old_topic_id.map_or(old.clone(), |id| TopicRef::IdPrefix(id.to_string()));
+        let old_name = client.readable_topic(old).await?.name;
         for who in &options.skip {
             let person = member_of(client, old, &remade, who).await?;
             remade = client.skip_member(old, person.pubkey).await?;
@@ -79,6 +88,9 @@ pub async fn remake(args: &ProfileArgs, options: &RemakeArgs) -> Result<(), Fail
             let label = person.pubkey.short();
             let made = client.invite_labelled(&new, true, until, Some(&label));
             tickets.push((person, made.await?));
+        }
+        if !remade.doubtful_entries.is_empty() {
+            console.remark(&doubtful_entries(&old_name, &remade.doubtful_entries));
         }
         waiting::until_own_device_has(access, console, new).await;
         if !tickets.is_empty() {
@@ -93,7 +105,8 @@ pub async fn remake(args: &ProfileArgs, options: &RemakeArgs) -> Result<(), Fail
         form["tickets"] = listed.collect();
         console.answer(&form, |_| {
             let tickets = tickets.iter();
-            let mut parts = Vec::from_iter(tickets.map(|(person, it)| ticket_for(person, it)));
+            let mut parts = Vec::from_iter(remade.joined.iter().map(joined));
+            parts.extend(tickets.map(|(person, it)| ticket_for(person, it, &remade)));
             parts.push(format!("#{old_name}: {}", render::remade(&old_name, &remade)));
             parts.join("\n\n")
         })
@@ -117,13 +130,40 @@ async fn member_of(
     person_among(client, people.into_iter(), old, who)
 }
 
-fn ticket_for(person: &AuthorView, ticket: &TicketView) -> String {
-    say!(
+fn ticket_for(person: &AuthorView, ticket: &TicketView, remade: &RemadeView) -> String {
+    let text = say!(
         "for {who} ({key}), with the safety words: {words}\n{ticket}",
         "{who} さん（{key}）宛て。照合ワード: {words}\n{ticket}",
         who = shown(person),
         key = person.pubkey.short(),
         words = render::safety_words(&ticket.words),
         ticket = ticket.ticket
+    );
+    if !remade.newcomers.contains(person) {
+        return text;
+    }
+    say!(
+        "warning: the next person joined after the theft, and may be the thief\n{text}",
+        "警告: 次の人は盗難の後に参加しました。盗んだ人かもしれません\n{text}",
+        text = text
+    )
+}
+
+fn joined(member: &JoinedView) -> String {
+    say!(
+        "{who} has joined, with the safety words: {words}",
+        "{who} さんは参加済みです。照合ワード: {words}",
+        who = shown(&member.person),
+        words = render::safety_words(&member.words)
+    )
+}
+
+fn doubtful_entries(old: &TopicName, keys: &[EntryKey]) -> String {
+    let keys = Vec::from_iter(keys.iter().map(|key| text::one_line(key.as_str())));
+    say!(
+        "These entries were changed later, perhaps by the thief, and that change is not in the new topic: {keys}\nTo see it: kukuri kv history {old} KEY",
+        "次のエントリーは後から変更されています。盗んだ人の変更かもしれないため、新しいトピックには引き継いでいません: {keys}\n確かめるには: kukuri kv history {old} KEY",
+        keys = keys.join(", "),
+        old = argument(old)
     )
 }

@@ -22,6 +22,8 @@ pub(crate) fn alone() -> ExplainView {
         standing: None,
         talk: None,
         founder: None,
+        replaced: None,
+        replaces: None,
         circle_id: None,
         title: None,
         original_title: None,

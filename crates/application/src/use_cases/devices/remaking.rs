@@ -4,12 +4,12 @@
 
 use std::collections::BTreeSet;
 
-use kukuri_domain::{AuthorId, TopicId, TopicName};
+use kukuri_domain::{AuthorId, TopicId, TopicName, UnixMs};
 
 use super::Devices;
 use crate::{
     Failure,
-    engine::{Roster, TopicHandle, members::members, topic_names::Naming},
+    engine::{TopicHandle, members::first_joins, topic_names::Naming},
     use_cases::device_record::Remake,
 };
 
@@ -20,6 +20,12 @@ pub(crate) struct Remade {
     pub(crate) new: TopicHandle,
     /// The members of the old topic who have not come, and were not skipped.
     pub(crate) missing: Vec<AuthorId>,
+    /// Whether nobody is missing, as far as this device can know. One from a backup may know no member yet.
+    pub(crate) is_complete: bool,
+    /// When the user reported the theft that it answers.
+    pub(crate) stolen_at: Option<UnixMs>,
+    /// The people who joined the old topic after that. The thief may have invited them.
+    pub(crate) newcomers: BTreeSet<AuthorId>,
 }
 
 impl Devices {
@@ -34,7 +40,9 @@ impl Devices {
         if let Some(remade) = self.remade(old_id).await? {
             return Ok(remade);
         }
-        let people = self.others_in(self.engine.roster(old_id).await?);
+        let roster = self.engine.roster(old_id).await?.unwrap_or_default();
+        let people = roster.others(self.ports.identity.author());
+        let stolen_at = self.last_theft_in(&roster).await?;
         let naming = Naming::Like(name.clone());
         let new = Box::pin(self.engine.found_as(&name, naming)).await?;
         let new = new.keys().id;
@@ -50,6 +58,7 @@ impl Devices {
                 new,
                 people,
                 skipped: BTreeSet::new(),
+                stolen_at,
             };
             record.remakes.insert(old_id, remake);
         });
@@ -89,21 +98,30 @@ impl Devices {
         let roster = self.engine.running_roster(remake.new).await;
         let came = roster.map(|it| it.state.authors).unwrap_or_default();
         // The log may have been stale when the topic was made anew, and the thief may remove people since.
-        let mut people = self.others_in(self.engine.roster(old_id).await?);
+        let old = self.engine.roster(old_id).await?.unwrap_or_default();
+        let mut people = old.others(self.ports.identity.author());
         people.extend(remake.people);
+        let knows_members = !people.is_empty() || came.len() > 1 || !old.is_unanswered;
         people.retain(|person| !came.contains(person) && !remake.skipped.contains(person));
+        let is_late = |at: UnixMs| {
+            remake
+                .stolen_at
+                .is_some_and(|stolen| at.secs() > stolen.secs())
+        };
+        let joins = first_joins(&old).into_iter();
+        let mut names = self.ports.book.private_names().await?.into_iter();
+        let latest = names.rfind(|(id, _)| *id == old_id);
         Ok(Some(Remade {
             old_id,
-            old_name: remake.old_name,
+            old_name: latest.map_or(remake.old_name, |(_, name)| name),
             new,
+            is_complete: people.is_empty() && knows_members,
             missing: people.into_iter().collect(),
+            stolen_at: remake.stolen_at,
+            newcomers: joins
+                .filter(|(_, (at, _))| is_late(*at))
+                .map(|(person, _)| person)
+                .collect(),
         }))
-    }
-
-    fn others_in(&self, roster: Option<Roster>) -> BTreeSet<AuthorId> {
-        let me = self.ports.identity.author();
-        let all = roster.iter().flat_map(|roster| members(roster).members);
-        let all = all.map(|member| member.author.pubkey);
-        all.filter(|person| *person != me).collect()
     }
 }

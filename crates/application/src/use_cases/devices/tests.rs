@@ -3,8 +3,11 @@
 mod evidence;
 mod kinds;
 mod losses;
+mod moves;
 mod new_keys;
+mod open_doors;
 mod returning;
+mod talks;
 
 use std::{collections::BTreeSet, time::Duration};
 
@@ -14,6 +17,7 @@ use tokio::time::{Instant, sleep};
 
 use crate::{
     Client, Code,
+    client::ReadQuery,
     ports::{EntryStore as _, EventLog as _, Origin, PreferenceStore as _, TopicBook as _},
     testing::{
         eventually,
@@ -27,7 +31,7 @@ use crate::{
         operations::Progress,
         pairing::{accept, parse_ticket},
     },
-    views::{DeviceKind, Loss, OwnDeviceView, OwnDevicesView, Standing},
+    views::{DeviceKind, Loss, OwnDeviceView, OwnDevicesView, PostView, Standing},
 };
 
 /// Covers the longest backoff of the node. The clock is paused.
@@ -175,6 +179,21 @@ impl Device {
     fn set_connected(&self, other: &Self, is_connected: bool) {
         self.hub
             .set_connected(self.peer(), other.peer(), is_connected);
+    }
+
+    async fn post(&self, topic: &str, text: &str) -> PostView {
+        self.client.post(name(topic), text).await.expect("posted")
+    }
+
+    /// The texts of a topic's posts, oldest first.
+    async fn texts(&self, topic: &str) -> Vec<String> {
+        let page = self.client.read(ReadQuery::newest(name(topic), 100)).await;
+        let posts = page.expect("read").posts;
+        posts
+            .iter()
+            .rev()
+            .map(|post| post.text().to_owned())
+            .collect()
     }
 
     async fn state(&self) -> State {

@@ -58,7 +58,7 @@ impl Devices {
     }
 
     /// When the user last reported a theft that gave away a key of this topic, if it has not been replaced.
-    pub(crate) async fn last_theft_in(&self, roster: &Roster) -> Result<Option<UnixMs>, Failure> {
+    pub(super) async fn last_theft_in(&self, roster: &Roster) -> Result<Option<UnixMs>, Failure> {
         let record = self.record().await?;
         let own = OwnKeys::of(roster, self.ports.identity.author());
         let thefts = record.removed.iter().filter(|(device, removal)| {

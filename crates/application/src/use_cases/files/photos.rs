@@ -148,6 +148,45 @@ impl Files {
         self.publish_with(id, prepared, publish).await
     }
 
+    /// Gives a topic that has never had a photo the latest one of the topic `from` that `counts`, by its author and the
+    /// time of its arrival.
+    pub(crate) async fn copy_topic_photo(
+        &self,
+        from: TopicId,
+        to: &TopicHandle,
+        counts: &(dyn Fn(AuthorId, UnixMs) -> bool + Sync),
+    ) -> Result<(), Failure> {
+        let _one_at_a_time = self.publishing_photos.lock().await;
+        let mut events = self.ports.store.photo_events().await?;
+        events.retain(|(_, event)| event.photo_of() == Some(PhotoOf::Topic));
+        if events.iter().any(|(topic, _)| *topic == to.keys().id) {
+            return Ok(());
+        }
+        let ids = events.iter().filter(|(topic, _)| *topic == from);
+        let ids = ids.map(|(_, event)| event.id()).collect();
+        let mut earlier = self.ports.store.get(from, ids).await?;
+        earlier.retain(|stored| counts(stored.event.author(), stored.received_at));
+        let latest = earlier.iter().max_by_key(|stored| stored.event.order());
+        let Some(file) = latest.and_then(|stored| stored.event.files().pop()) else {
+            return Ok(());
+        };
+        let source = FileKey {
+            topic: from,
+            file: file.id,
+        };
+        let key = FileKey {
+            topic: to.keys().id,
+            ..source
+        };
+        let _pin = self.library.room.pin(key);
+        if self.library.share(source, key.topic).await? {
+            self.publish_photo(to, PhotoOf::Topic, Some(&file), self.library.now(), &[])
+                .await?;
+            self.hand_out(key);
+        }
+        Ok(())
+    }
+
     /// Repeats the own photo in new topics, and tells the listeners when any photo has changed.
     pub(super) async fn follow_photos(&self) {
         let filter = |_: &_, event: &TopicEvent| {

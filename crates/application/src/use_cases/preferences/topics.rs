@@ -26,7 +26,7 @@ pub(crate) struct Choices {
 }
 
 impl Choices {
-    fn is_muted(&self, topic: TopicId) -> bool {
+    pub(crate) fn is_muted(&self, topic: TopicId) -> bool {
         let text = self.muted.get(&topic.to_string());
         text.is_some_and(|text| text == "true")
     }

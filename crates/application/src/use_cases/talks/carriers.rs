@@ -10,7 +10,9 @@ use kukuri_protocol::safeguard::Safeguard;
 
 use crate::{
     Failure,
-    engine::{Engine, TopicHandle, invitations::all_talks, members},
+    engine::{
+        Engine, Ports, TopicHandle, invitations::all_talks, members, successions::Successions,
+    },
     ports::EventStore,
     views::Standing,
 };
@@ -32,6 +34,8 @@ pub(super) struct Carrier {
     pub(super) members: Option<Vec<AuthorId>>,
     /// The authors of the connected peers.
     pub(super) connected: BTreeSet<AuthorId>,
+    /// Whether its owner says that another topic replaces it. A thief may then read it.
+    pub(super) is_replaced: bool,
     /// The endpoints that have a place or are connected, each with its person.
     devices: Vec<(AuthorId, PeerId)>,
 }
@@ -54,6 +58,7 @@ impl Carrier {
             topic,
             members: members.map(|all| all.iter().map(|member| member.author.pubkey).collect()),
             connected,
+            is_replaced: false,
             devices,
         })
     }
@@ -74,7 +79,13 @@ impl Carrier {
 
 impl Carriers {
     /// Reads all topics that this device is in, except talks and the devices' topic.
-    pub(super) async fn read(engine: &Engine, store: Arc<dyn EventStore>) -> Result<Self, Failure> {
+    pub(super) async fn read(engine: &Engine, ports: &Ports) -> Result<Self, Failure> {
+        let store = ports.store.clone();
+        let successions = Successions {
+            store: store.as_ref(),
+            book: ports.book.as_ref(),
+        };
+        let offers = successions.list_offers().await?;
         let talks = all_talks(store.as_ref()).await?;
         let mut topics = Vec::new();
         for topic in engine.all_topics().await {
@@ -82,7 +93,15 @@ impl Carriers {
             let group = topic.group();
             let is_in = group.is_none_or(|group| group.standing() == Standing::In);
             if is_in && !is_talk && !topic.keys().is_of_devices() {
-                topics.push(Carrier::read(topic).await?);
+                let is_replaced = group.is_some()
+                    && !successions
+                        .claims_on(topic.keys().id, &offers)
+                        .await?
+                        .is_empty();
+                topics.push(Carrier {
+                    is_replaced,
+                    ..Carrier::read(topic).await?
+                });
             }
         }
         Ok(Self { store, topics })
@@ -121,12 +140,16 @@ impl Carriers {
         private.is_empty() || private.iter().any(|one| one.topic.keys().id == through)
     }
 
-    /// The private topics that the person shares, which exclude all others as carriers.
+    /// The private topics that the person shares, which exclude all others as carriers. A replaced one counts only
+    /// if there is no other.
     pub(super) fn private(&self, person: AuthorId) -> Vec<&Carrier> {
         let shared = self.topics.iter().filter(|one| one.has_member(person));
-        match Safeguard::PrivateRequests.is_on() {
-            true => shared.collect(),
-            false => Vec::new(),
+        let shared = shared.filter(|_| Safeguard::PrivateRequests.is_on());
+        let (replaced, current): (Vec<_>, Vec<_>) = shared.partition(|one| one.is_replaced);
+        if current.is_empty() {
+            replaced
+        } else {
+            current
         }
     }
 

@@ -33,11 +33,13 @@ impl Talks {
         if shared.iter().any(|roster| is_either_out(roster, person)) {
             return Ok(Some(Hold::Removed));
         }
-        if self.carriers().await?.private_for_talk(person).is_empty() {
+        let carriers = self.carriers().await?.private_for_talk(person);
+        if carriers.is_empty() {
             return Ok(Some(Hold::NoPrivateTopic));
         }
         let checklist = Box::pin(devices.list()).await?.checklist;
         let is_lost = checklist.warns()
+            || carriers.iter().any(|carrier| carrier.is_replaced)
             || checklist
                 .still_in
                 .iter()

@@ -83,6 +83,7 @@ impl Talks {
             line.state() != LineState::Done
                 && shared.iter().any(|it| it.topic.keys().id == line.topic_id)
         });
-        Ok(checklist.unpaired.is_empty() && !shared.is_empty() && !is_unsafe)
+        let is_current = shared.first().is_some_and(|carrier| !carrier.is_replaced);
+        Ok(checklist.unpaired.is_empty() && is_current && !is_unsafe)
     }
 }

@@ -288,7 +288,7 @@ impl Simulation {
                 return Ok(Answer::Founded(founded.topic.id, invited.collect()));
             }
             Command::Remake(old, new) => {
-                let remade = client.remake(id(old), Some(topic_name(new))).await?;
+                let remade = client.remake(id(old), Some(topic_name(new)), None).await?;
                 return Ok(Answer::Topic(remade.topic_id));
             }
             Command::Skip(topic, person) => {

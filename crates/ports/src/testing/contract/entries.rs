@@ -121,6 +121,10 @@ async fn a_write_comes_back_as_it_was(store: &impl EventStore) {
         write(1, "bytes", Some(&[0xff, 0, 0xfe]), (2, 7)),
     ];
     put(store, TOPIC, &events, Origin::Local).await;
+    let deletion = write(1, "gone", None, (1, 1));
+    put(store, TOPIC, &[deletion], Origin::Local).await;
+    let written = store.entry_keys(TOPIC).await.expect("entry_keys");
+    assert_eq!(written, [odd, "bytes", "gone"].map(key));
     for event in &events {
         let entry = event.entry().expect("a write");
         let found = store.entries_of(TOPIC, vec![entry.key.clone()]).await;

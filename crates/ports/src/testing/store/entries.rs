@@ -29,6 +29,10 @@ impl EntryStore for MemoryStore {
         self.read_all(|state| state.entries_of(topic, &keys))
     }
 
+    async fn entry_keys(&self, topic: TopicId) -> Result<Vec<EntryKey>, StoreError> {
+        self.read_all(|state| Vec::from_iter(state.greatest(topic).into_keys()))
+    }
+
     async fn entry_writes(
         &self,
         topic: TopicId,

@@ -41,11 +41,24 @@ impl Device {
 
     /// Restores a backup of this device on a new one, and reports this one as lost.
     pub(super) async fn replace(&self, archives: &FakeArchives) -> Self {
-        let profile = self.restore(archives, Some(self.peer())).await;
+        self.replace_after(archives, STOLEN).await
+    }
+
+    pub(super) async fn replace_after(&self, archives: &FakeArchives, loss: Loss) -> Self {
+        let profile = self.restore_after(archives, Some(self.peer()), loss).await;
         Self::start(profile, &self.hub, &self.link).await
     }
 
     async fn restore(&self, archives: &FakeArchives, lost_peer: Option<PeerId>) -> FakeProfile {
+        self.restore_after(archives, lost_peer, STOLEN).await
+    }
+
+    async fn restore_after(
+        &self,
+        archives: &FakeArchives,
+        lost_peer: Option<PeerId>,
+        loss: Loss,
+    ) -> FakeProfile {
         let profile = self.new_profile();
         let archive = archives
             .on(&profile)
@@ -57,7 +70,7 @@ impl Device {
         let restore = restore.expect("staged");
         let mut lost = restore.devices().await.expect("read");
         lost.retain(|device| Some(device.peer_id) == lost_peer);
-        restore.finish(&lost, STOLEN).await.expect("restored");
+        restore.finish(&lost, loss).await.expect("restored");
         profile
     }
 

@@ -12,7 +12,7 @@ use crate::{
 };
 
 impl Device {
-    async fn line(&self, topic: &TopicName) -> Option<ChecklistLine> {
+    pub(super) async fn line(&self, topic: &TopicName) -> Option<ChecklistLine> {
         let mut lines = self.list().await.checklist.lines.into_iter();
         lines.find(|line| line.topic == *topic)
     }
@@ -212,10 +212,13 @@ async fn a_topic_that_is_made_anew_keeps_its_line_until_each_has_come_or_is_skip
     let early = client.skip_member(&topic, oma.client.author()).await;
     assert_eq!(early.err().map(|it| it.code), Some(Code::NotFound));
 
-    let remade = client.remake(&topic, Some(name("home"))).await;
+    let remade = client.remake(&topic, Some(name("home")), None).await;
     let remade = remade.expect("made");
     assert_eq!(remade.missing.len(), 2);
-    assert_eq!(client.remake(&topic, None).await.expect("made"), remade);
+    assert_eq!(
+        client.remake(&topic, None, None).await.expect("made"),
+        remade
+    );
     laptop.invite(&bob, "home").await;
     client.leave(&topic).await.expect("left");
     let Some(Replacement::Remake { remade: Some(view) }) = laptop.replacement("family").await

@@ -1,0 +1,82 @@
+//! `kukuri topic move`, and the same question after `kukuri topic accept`.
+//!
+//! Must never move anybody who has not said yes to a move: a thief can offer one too.
+
+use kukuri_application::views::{MoveOfferView, MoveState, TopicView};
+use kukuri_domain::TopicRef;
+use kukuri_node::{Client, Code, Failure};
+use kukuri_terminal::{
+    asking::{ask, has_terminal, is_yes},
+    console::Console,
+    language::say,
+    render,
+};
+
+use super::with_topic;
+use crate::args::{MoveArgs, ProfileArgs};
+
+/// `kukuri topic move`
+pub async fn move_topic(args: &ProfileArgs, options: &MoveArgs) -> Result<(), Failure> {
+    with_topic(args, &options.topic, async |access, console, topic| {
+        let client = access.client();
+        if options.undo {
+            return console.answer(&client.undo_move(topic).await?, render::moved_back);
+        }
+        if options.stay {
+            return console.answer(&client.stay(topic).await?, render::stayed);
+        }
+        let view = client.topic(topic).await?;
+        let has_moved = view.replaced.is_none() && move_state(&view) == Some(MoveState::Moved);
+        if !options.yes && !has_moved {
+            confirm(console, &client.move_offer(topic).await?).await?;
+        }
+        console.answer(&client.move_topic(topic).await?, render::moved)
+    })
+    .await
+}
+
+/// Offers the move to a topic that was just joined, if it replaces another. Returns the topic after a move.
+pub(super) async fn offer_move(
+    client: &Client,
+    console: Console,
+    joined: &TopicView,
+    may_ask: bool,
+) -> Result<Option<TopicView>, Failure> {
+    if move_state(joined) != Some(MoveState::Offered) {
+        return Ok(None);
+    }
+    let topic = TopicRef::from(&joined.named());
+    let offer = client.move_offer(&topic).await?;
+    console.remark(&render::move_offer(&offer));
+    if may_ask && agrees().await? {
+        return Ok(Some(client.move_topic(&topic).await?));
+    }
+    console.remark(&render::move_later(&offer));
+    Ok(None)
+}
+
+fn move_state(topic: &TopicView) -> Option<MoveState> {
+    Some(topic.replaces.as_ref()?.state)
+}
+
+async fn confirm(console: Console, offer: &MoveOfferView) -> Result<(), Failure> {
+    console.remark(&render::move_offer(offer));
+    if !has_terminal() {
+        let failure = Failure::new(Code::Usage, "kukuri cannot ask here whether to move");
+        return Err(failure.hint(
+            "add --yes if you have compared the safety words",
+            "照合ワードを確かめたなら、--yes を付けてください",
+        ));
+    }
+    if agrees().await? {
+        return Ok(());
+    }
+    console.remark(&render::move_later(offer));
+    Err(Failure::new(Code::NotConfirmed, "you have not moved"))
+}
+
+async fn agrees() -> Result<bool, Failure> {
+    Ok(is_yes(
+        &ask(say!("Move? [y/N] ", "移動しますか? [y/N] ")).await?,
+    ))
+}

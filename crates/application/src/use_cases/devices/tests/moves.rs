@@ -1,0 +1,326 @@
+//! A topic that is made anew after the theft of its owner's device takes the old one's place.
+
+use kukuri_domain::{EntryValue, TopicId};
+
+use super::*;
+use crate::{
+    client::{EntryQuery, EntryWrite, FileForm, FindQuery},
+    engine::successions::{NOTICE_KEY, OFFER_KEY},
+    ports::PreviewSize,
+    testing::files::FakePictures,
+    views::{EntryView, FileState, MoveState, NotifyLevel, RemadeView},
+};
+
+/// Mika owns `family`. The thief runs her laptop, and she a device from its backup.
+struct Family {
+    mika: Device,
+    thief: Device,
+    ken: Device,
+    jun: Device,
+    old: TopicId,
+}
+
+impl Device {
+    async fn put(&self, key: &str, value: Option<&'static str>) {
+        let value = value.map(|text| EntryValue::Text(text.into()));
+        let write = EntryWrite::new(key.parse().expect("a key"), value);
+        let written = self.client.write_entries(name("family"), vec![write]).await;
+        written.expect("written");
+    }
+
+    async fn entries(&self) -> Vec<String> {
+        let query = EntryQuery {
+            topic: name("family").into(),
+            prefix: String::new(),
+            after: None,
+            limit: 100,
+        };
+        let entries = self.client.entries(query).await.expect("listed").entries;
+        let pair = |entry: &EntryView| {
+            format!(
+                "{}={}",
+                entry.key,
+                entry.value.as_deref().unwrap_or_default()
+            )
+        };
+        entries.iter().map(pair).collect()
+    }
+
+    async fn id_of(&self, topic: &str) -> Option<TopicId> {
+        Some(self.client.topic(name(topic)).await.ok()?.id)
+    }
+
+    async fn remake(&self) -> RemadeView {
+        self.client
+            .remake(name("family"), None, None)
+            .await
+            .expect("made anew")
+    }
+
+    /// Accepts an invite of `founder` to her `family`, and returns its words and the topic's name here.
+    async fn follow(&self, founder: &Self) -> (String, TopicName) {
+        let ticket = founder
+            .client
+            .invite(name("family"), true, None)
+            .await
+            .expect("invited");
+        let topic = self.client.accept(&ticket.ticket).await.expect("accepted");
+        sleep(OUTAGE).await;
+        (ticket.words, topic.name)
+    }
+
+    fn add_picture(&self, path: &str) {
+        let bytes = [FakePictures::JPEG, path.as_bytes()].concat();
+        self.profile.files().add_user_file(path, bytes);
+    }
+
+    async fn refusal_to_post(&self) -> Option<Code> {
+        Some(
+            self.client
+                .post(name("family"), "a secret")
+                .await
+                .err()?
+                .code,
+        )
+    }
+}
+
+async fn after_theft() -> Family {
+    let laptop = Device::first().await;
+    let ken = laptop.neighbour().await;
+    let jun = laptop.neighbour().await;
+    for guest in [&ken, &jun] {
+        laptop.invite(guest, "family").await;
+    }
+    laptop.put("wifi", Some("heron")).await;
+    laptop.put("door", Some("1234")).await;
+    laptop.add_picture("/house.jpg");
+    let photo = laptop
+        .client
+        .set_photo(Some(name("family").into()), "/house.jpg", None);
+    photo.await.expect("set");
+    ken.add_picture("/weir.jpg");
+    let files = vec![FileForm::new("/weir.jpg")];
+    let posted = ken
+        .client
+        .publish(name("family"), "the weir", None, files)
+        .await;
+    posted.expect("posted");
+    sleep(OUTAGE).await;
+    let backup = laptop.back_up().await;
+    ken.put("bins", Some("monday")).await;
+    laptop.put("wifi", Some("evil")).await;
+    laptop.put("door", None).await;
+    sleep(OUTAGE).await;
+    let mika = laptop.replace_after(&backup, Loss::default()).await;
+    sleep(OUTAGE).await;
+    Family {
+        old: mika.id_of("family").await.expect("joined"),
+        mika,
+        thief: laptop,
+        ken,
+        jun,
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_founder_brings_the_entries_from_before_the_theft_and_the_photo() {
+    let Family {
+        mika,
+        ken,
+        jun,
+        old,
+        ..
+    } = &after_theft().await;
+    let remade = mika.remake().await;
+    assert_eq!(mika.id_of("family").await, Some(remade.topic_id));
+    assert_eq!(mika.id_of("family-old").await, Some(*old));
+    let doubtful = Vec::from_iter(remade.doubtful_entries.iter().map(ToString::to_string));
+    assert_eq!(doubtful, ["door", "wifi"]);
+    assert_eq!(
+        mika.entries().await,
+        ["bins=monday", "door=1234", "wifi=heron"]
+    );
+    assert_eq!(mika.remake().await, remade);
+
+    // What a member writes before he moves still comes over, unless the new topic has something later.
+    mika.put("door", Some("9876")).await;
+    sleep(OUTAGE).await;
+    jun.client.stay(name("family")).await.expect("dismissed");
+    jun.put("bins", None).await;
+    ken.follow(mika).await;
+    ken.client.move_topic(name("family")).await.expect("moved");
+    assert_eq!(ken.entries().await, ["door=9876", "wifi=heron"]);
+    let photos = ken.client.photos().await.expect("listed").topics;
+    assert_eq!(
+        Vec::from_iter(photos.iter().map(|it| it.topic_id)),
+        [remade.topic_id]
+    );
+
+    assert!(mika.line(&name("family-old")).await.is_some());
+    jun.follow(mika).await;
+    assert_eq!(mika.id_of("family-old").await, None);
+    assert_eq!(mika.line(&name("family-old")).await, None);
+    assert!(mika.remake().await.is_finished);
+    assert_eq!(mika.client.unheard().await.expect("listed"), []);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_member_moves_on_all_devices_with_name_settings_and_earlier_posts() {
+    let Family {
+        mika, thief, ken, ..
+    } = &after_theft().await;
+    let phone = ken.paired(DeviceKind::Limited).await;
+    let family = || name("family");
+    ken.client
+        .set_topic_nickname(family(), Some("Home"))
+        .await
+        .expect("set");
+    let chosen = ken
+        .client
+        .set_topic_preferences(family(), Some(true), Some(NotifyLevel::Mine));
+    chosen.await.expect("set");
+    let new = mika.remake().await.topic_id;
+    let (words, joined_as) = ken.follow(mika).await;
+    assert_eq!(joined_as, name("family-2"));
+    let offer = ken.client.move_offer(family()).await.expect("offered");
+    assert_eq!((offer.topic_id, offer.words), (new, Some(words.clone())));
+    assert_eq!(mika.remake().await.joined[0].words, words);
+
+    let moved = ken.client.move_topic(joined_as).await.expect("moved");
+    assert_eq!(
+        (moved.name, moved.title.as_deref()),
+        (family(), Some("Home"))
+    );
+    assert_eq!(moved.notify, Some(NotifyLevel::Mine));
+    let preferences = ken.client.topic_preferences().await.expect("read");
+    assert!(
+        preferences
+            .iter()
+            .any(|it| it.topic_id == new && it.is_muted)
+    );
+    sleep(OUTAGE).await;
+    for device in [ken, &phone] {
+        assert_eq!(device.id_of("family").await, Some(new));
+        assert_eq!(device.id_of("family-old").await, None);
+    }
+    phone.post("family", "only for us").await;
+    sleep(OUTAGE).await;
+    assert!(
+        !thief
+            .texts("family")
+            .await
+            .contains(&"only for us".to_owned())
+    );
+
+    let posts = ken
+        .client
+        .read(ReadQuery::newest(family(), 9))
+        .await
+        .expect("read")
+        .posts;
+    let earlier = Vec::from_iter(posts.iter().map(|post| post.earlier_topic_id.is_some()));
+    assert_eq!(earlier, [false, true, true]);
+    let weir = &posts[2];
+    assert_eq!(weir.files[0].availability.state, FileState::Here);
+    let gallery = ken.client.posts_with_files(family(), 9, None).await;
+    assert_eq!(gallery.expect("listed"), std::slice::from_ref(weir));
+    ken.client
+        .preview(new, weir.files[0].id, PreviewSize::Small)
+        .await
+        .expect("shown");
+    let query = FindQuery {
+        text: "weir".to_owned(),
+        topic: None,
+        limit: 9,
+        before: None,
+    };
+    let found = ken.client.search(query).await.expect("searched");
+    assert_eq!(
+        Vec::from_iter(found.iter().map(|it| (it.topic_id, &it.post))),
+        [(new, weir)]
+    );
+    let answer = ken.client.reply(family(), weir.event.id(), "nice").await;
+    assert_eq!(answer.expect_err("nobody would get it").code, Code::Refused);
+}
+
+#[tokio::test(start_paused = true)]
+async fn whoever_has_not_moved_is_stopped_before_writing_although_the_thief_deletes_the_notice() {
+    let Family {
+        mika, thief, ken, ..
+    } = &after_theft().await;
+    mika.remake().await;
+    sleep(OUTAGE).await;
+    thief
+        .client
+        .return_as_owner(name("family"))
+        .await
+        .expect("he has the owner key");
+    sleep(OUTAGE).await;
+    thief.client.stay(name("family")).await.expect("dismissed");
+    thief.put(NOTICE_KEY, None).await;
+    sleep(OUTAGE).await;
+    let warning = ken
+        .client
+        .topic(name("family"))
+        .await
+        .expect("joined")
+        .replaced;
+    assert_eq!(warning.expect("a warning").new_topic, None);
+    assert_eq!(ken.refusal_to_post().await, Some(Code::NotConfirmed));
+
+    ken.client.stay(name("family")).await.expect("dismissed");
+    assert_eq!(ken.refusal_to_post().await, None);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_move_to_the_thiefs_topic_is_undone_without_an_invite() {
+    let Family {
+        mika,
+        thief,
+        ken,
+        old,
+        ..
+    } = &after_theft().await;
+    let phone = ken.paired(DeviceKind::Limited).await;
+    thief.remake().await;
+    let (his_words, his) = ken.follow(thief).await;
+    ken.client.move_topic(his.clone()).await.expect("moved");
+    sleep(OUTAGE).await;
+
+    let back = ken.client.undo_move(name("family")).await.expect("undone");
+    assert_eq!((back.id, back.name), (*old, name("family")));
+    sleep(OUTAGE).await;
+    assert_eq!(phone.id_of("family").await, Some(*old));
+    assert_eq!(phone.standing("family").await, Some(Standing::In));
+    let declined = ken.client.topic(&his).await.expect("joined").replaces;
+    assert_eq!(declined.expect("an offer").state, MoveState::Declined);
+
+    let new = mika.remake().await.topic_id;
+    let (her_words, hers) = ken.follow(mika).await;
+    assert_ne!(her_words, his_words);
+    let unclear = ken.client.move_topic(name("family")).await;
+    assert_eq!(unclear.expect_err("there are two").code, Code::Ambiguous);
+    ken.client.move_topic(hers).await.expect("moved");
+    sleep(OUTAGE).await;
+    assert_eq!(phone.id_of("family").await, Some(new));
+    assert_eq!(phone.id_of("family-old").await, None);
+}
+
+#[tokio::test(start_paused = true)]
+async fn only_the_founder_of_the_old_topic_can_offer_a_move() {
+    let Family { ken, jun, old, .. } = &after_theft().await;
+    let remade = jun.remake().await;
+    let offer = EntryValue::Text(old.to_string().into());
+    let key = OFFER_KEY.parse().expect("a key");
+    let written = jun
+        .client
+        .write_entries(&remade.topic, vec![EntryWrite::new(key, Some(offer))]);
+    written.await.expect("written");
+    jun.put(NOTICE_KEY, Some("go")).await;
+    jun.invite(ken, remade.topic.as_str()).await;
+    sleep(OUTAGE).await;
+    let refused = ken.client.move_topic(name("family")).await;
+    assert_eq!(refused.expect_err("there is no offer").code, Code::NotFound);
+    assert_eq!(ken.refusal_to_post().await, None);
+}

@@ -1,0 +1,152 @@
+//! Notes and talks after the loss of a device, and their names.
+
+use kukuri_domain::TopicRef;
+
+use super::{losses::WIPED, *};
+use crate::views::TopicView;
+
+impl Device {
+    async fn talk_with(&self, other: &Self) -> TopicView {
+        let talk = self.client.talk(other.client.author()).await;
+        sleep(OUTAGE).await;
+        talk.expect("opened")
+    }
+
+    async fn note(&self, text: &str) {
+        let notes = self.talk_with(self).await;
+        self.post(notes.name.as_str(), text).await;
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_new_note_is_not_copied_into_the_notes_of_a_stolen_device() {
+    let laptop = Device::first().await;
+    let desktop = laptop.paired(DeviceKind::Full).await;
+    let backup = laptop.back_up().await;
+    laptop.note("old").await;
+    sleep(OUTAGE).await;
+    let stolen = laptop.client.topic(name("@me")).await.expect("joined").id;
+    let desktop = desktop.stop();
+
+    let restored = laptop.replace(&backup).await;
+    restored.note("new").await;
+    let desktop = restored
+        .pair_profile(desktop, DeviceKind::Full)
+        .await
+        .expect("paired again");
+    sleep(CATCH_UP_WITHIN).await;
+    desktop.post("@me", "newer").await;
+    sleep(OUTAGE).await;
+    for device in [&restored, &desktop] {
+        assert_eq!(device.texts("@me").await, ["old", "new", "newer"]);
+        let old = device
+            .client
+            .read(ReadQuery::newest(TopicRef::IdPrefix(stolen.to_string()), 9))
+            .await;
+        assert!(old.iter().all(|page| page.posts.len() <= 1));
+        assert!(device.line(&name("@me")).await.is_none());
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn notes_from_a_backup_move_before_the_first_note_after_a_theft() {
+    let laptop = Device::first().await;
+    laptop.note("old").await;
+    sleep(OUTAGE).await;
+    let stolen = laptop.client.topic(name("@me")).await.expect("joined").id;
+    let restored = laptop.replace(&laptop.back_up().await).await;
+    restored.post("@me", "new").await;
+    assert_ne!(
+        restored.client.topic(name("@me")).await.expect("joined").id,
+        stolen
+    );
+    assert_eq!(restored.texts("@me").await, ["old", "new"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_talk_whose_other_device_is_lost_says_so_and_is_quiet_once_it_is_begun_anew() {
+    let oma = Device::first().await;
+    let laptop = oma.neighbour().await;
+    oma.invite(&laptop, "family").await;
+    let backup = laptop.back_up().await;
+    let dead = oma.talk_with(&laptop).await.named();
+    laptop.talk_with(&oma).await;
+    let ken = laptop.replace_after(&backup, WIPED).await;
+    oma.set_connected(&laptop, false);
+    sleep(CATCH_UP_WITHIN).await;
+    let talk = oma
+        .client
+        .topic(&dead)
+        .await
+        .expect("joined")
+        .talk
+        .expect("a talk");
+    assert!(talk.is_over && talk.has_lost_device);
+
+    // He first finds her old request, whose ticket the laptop has used.
+    assert_eq!(ken.talk_with(&oma).await.id, dead.id);
+    let new = ken.talk_with(&oma).await;
+    assert_eq!(oma.talk_with(&ken).await.id, new.id);
+    assert_eq!(oma.client.unheard().await.expect("listed"), []);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_stolen_talk_is_begun_anew_once_the_thief_is_shut_out_of_the_shared_topic() {
+    let laptop = Device::first().await;
+    let ken = laptop.neighbour().await;
+    laptop.invite(&ken, "family").await;
+    let stolen = laptop.talk_with(&ken).await;
+    ken.talk_with(&laptop).await;
+    let ken_profile = ken.stop();
+    let mika = laptop.replace(&laptop.back_up().await).await;
+    sleep(CATCH_UP_WITHIN).await;
+    assert_eq!(
+        mika.client.topic(&stolen.name).await.expect("joined").id,
+        stolen.id
+    );
+
+    let ken = Device::start(ken_profile, &mika.hub, &mika.link).await;
+    sleep(CATCH_UP_WITHIN).await;
+    let new = mika.client.topic(&stolen.name).await.expect("joined");
+    assert_ne!(new.id, stolen.id);
+    let requests = ken.client.requests().await.expect("listed");
+    assert_eq!(requests[0].anew_words, new.talk.expect("a talk").words);
+}
+
+#[tokio::test(start_paused = true)]
+async fn only_talks_have_names_that_begin_with_an_at_sign() {
+    let eve = Device::first().await;
+    let founded = eve.client.create_private(name("@me")).await;
+    assert_eq!(founded.expect("founded").name, name("me"));
+    let ticket = eve
+        .client
+        .invite(name("me"), false, None)
+        .await
+        .expect("invited")
+        .ticket;
+    let mika = eve.neighbour().await;
+    let chosen = mika.client.accept_as(&ticket, Some(name("@ken"))).await;
+    assert_eq!(chosen.expect_err("refused").code, Code::Refused);
+    assert_eq!(
+        mika.client.accept(&ticket).await.expect("accepted").name,
+        name("me")
+    );
+    let renamed = mika.client.rename(name("me"), name("@me")).await;
+    assert_eq!(renamed.expect_err("refused").code, Code::Refused);
+
+    // An earlier release has taken the name from the invite.
+    let topic = mika.client.topic(name("me")).await.expect("joined").id;
+    mika.wait_for_standing("me", Standing::In).await;
+    let profile = mika.stop();
+    profile
+        .book()
+        .name_private(topic, name("@me"))
+        .await
+        .expect("stored");
+    let mika = Device::start(profile, &eve.hub, &eve.link).await;
+    let posted = mika.client.post(name("@me"), "my passport").await;
+    assert_eq!(
+        posted.expect_err("there are no notes").code,
+        Code::NotJoined
+    );
+}

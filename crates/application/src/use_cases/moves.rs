@@ -1,0 +1,309 @@
+//! Moves a person from a private topic to the one that replaces it, on all their devices (ADR 0092).
+//!
+//! The new topic gets the name, the nickname and the settings, and the old one is renamed and stopped. Must never
+//! move anybody but the founder unasked, and never leave the old topic: a thief can offer a move too, and it has to
+//! be undone without an invite.
+
+mod carrying;
+mod founding;
+
+use std::{collections::BTreeMap, sync::Arc, time::Duration};
+
+use kukuri_domain::{TopicId, TopicName, limits::TOPIC_NAME_CHARS_MAX, topic::Visibility};
+use tokio::{
+    sync::{Mutex, Notify},
+    time::sleep,
+};
+
+use crate::{
+    Failure,
+    catalogue::problems::MoveProblem,
+    engine::{
+        Engine, Ports, PrivateError, Stopped, TopicHandle,
+        successions::{Offer, Successions},
+        topic_names::{self, Naming},
+    },
+    use_cases::{
+        devices::Devices,
+        files::Files,
+        preferences::{Move, MoveList, Named, Nickname, TopicNames},
+    },
+    views::TopicEvent,
+};
+
+/// What the name of the old topic ends with after a move.
+const OLD_SUFFIX: &str = "-old";
+
+/// The least time between two passes. Each write to an entry of any topic asks for one.
+const PAUSE: Duration = Duration::from_millis(500);
+
+/// Carries out the moves of this profile. Cheap to clone.
+#[derive(Clone)]
+pub(crate) struct Moves {
+    engine: Engine,
+    ports: Ports,
+    devices: Devices,
+    files: Option<Arc<Files>>,
+    /// Held while topics are renamed, stopped or started again.
+    moving: Arc<Mutex<()>>,
+}
+
+impl Moves {
+    pub(crate) fn new(
+        engine: Engine,
+        ports: Ports,
+        devices: Devices,
+        files: Option<Arc<Files>>,
+    ) -> Self {
+        Self {
+            engine,
+            ports,
+            devices,
+            files,
+            moving: Arc::default(),
+        }
+    }
+
+    /// Follows the moves that the user makes on any device, until the future is dropped.
+    pub(crate) async fn run(self) {
+        let changed = Arc::new(Notify::new());
+        self.engine.notify_on(may_change_moves, &changed);
+        let mut carried = BTreeMap::new();
+        loop {
+            if let Err(failure) = Box::pin(self.follow_moves(&mut carried)).await {
+                tracing::info!(why = %failure.in_one_line(), "failed to move to a new topic");
+            }
+            sleep(PAUSE).await;
+            changed.notified().await;
+        }
+    }
+
+    /// Moves to the new topic of an offer.
+    pub(crate) async fn accept(&self, offer: &Offer) -> Result<(), Failure> {
+        let _one_at_a_time = self.moving.lock().await;
+        self.begin_move(offer.old.id, offer.new.id, false).await?;
+        Ok(self.engine.stop(offer.old.id).await?)
+    }
+
+    /// Undoes the move into `new`, and dismisses its offer. Returns the old topic.
+    pub(crate) async fn undo(&self, new: TopicId, moved: &Move) -> Result<TopicHandle, Failure> {
+        let _one_at_a_time = self.moving.lock().await;
+        let old = self.restart_old(new, moved).await?;
+        let undone = Move {
+            is_undone: true,
+            ..moved.clone()
+        };
+        let shared = self.shared().await?;
+        let preferences = &self.devices.preferences;
+        preferences.set_move(shared.as_ref(), new, &undone).await?;
+        self.share_names(moved.old, new).await?;
+        self.hand_over_settings(new, moved.old).await?;
+        for offer in self.successions().list_offers().await? {
+            if offer.new.id == new {
+                preferences
+                    .dismiss(shared.as_ref(), offer.claim.event)
+                    .await?;
+            }
+        }
+        Ok(old)
+    }
+
+    /// Dismisses the notice in a topic and the offers to replace it, so that the user can write there again.
+    pub(crate) async fn stay(&self, topic: TopicId) -> Result<(), Failure> {
+        let successions = self.successions();
+        let offers = successions.list_offers().await?;
+        let shared = self.shared().await?;
+        for claim in successions.claims_on(topic, &offers).await? {
+            let preferences = &self.devices.preferences;
+            preferences.dismiss(shared.as_ref(), claim.event).await?;
+        }
+        Ok(())
+    }
+
+    pub(crate) async fn list(&self) -> Result<MoveList, Failure> {
+        self.devices.preferences.reader().await?.moves().await
+    }
+
+    /// Records a move for all devices, and gives the new topic the settings. Unless it `keeps_names`, it gets the
+    /// name too. The caller holds `moving`.
+    async fn begin_move(
+        &self,
+        old: TopicId,
+        new: TopicId,
+        keeps_names: bool,
+    ) -> Result<(), Failure> {
+        let joined = self.ports.book.list_joined().await?;
+        let names = BTreeMap::from_iter(self.ports.book.private_names().await?);
+        let name_of = |id: TopicId| names.get(&id).cloned().ok_or_else(Failure::closed);
+        let before = TopicNames {
+            old: name_of(old)?,
+            new: name_of(new)?,
+        };
+        let after = if keeps_names {
+            before.clone()
+        } else {
+            TopicNames {
+                old: topic_names::choose(&joined, old, Naming::Like(with_old_suffix(&before.old)))?,
+                new: before.old.clone(),
+            }
+        };
+        let moved = Move {
+            old,
+            before,
+            after,
+            is_undone: false,
+        };
+        // Recorded first, so that the next start finishes it.
+        let shared = self.shared().await?;
+        let preferences = &self.devices.preferences;
+        preferences.set_move(shared.as_ref(), new, &moved).await?;
+        self.give_names(new, &moved).await?;
+        self.share_names(old, new).await?;
+        self.hand_over_settings(old, new).await
+    }
+
+    /// Carries out what the user has chosen on another device. `carried` is the state of
+    /// [`serve_old_topic`](Self::serve_old_topic).
+    async fn follow_moves(&self, carried: &mut BTreeMap<TopicId, u64>) -> Result<(), Failure> {
+        let _one_at_a_time = self.moving.lock().await;
+        let moves = self.list().await?;
+        if moves.0.is_empty() {
+            return Ok(());
+        }
+        self.engine.all_topics().await;
+        for (new, moved) in &moves.0 {
+            let old = moved.old;
+            if moved.is_undone {
+                let is_stopped = self.engine.stopped(old).await? == Some(Stopped::Replaced);
+                if is_stopped && moves.successor_of(old).is_none() {
+                    self.restart_old(*new, moved).await?;
+                }
+            } else if self.engine.topic(&old).is_some() {
+                match self.devices.remade(old).await? {
+                    Some(remade) => Box::pin(self.serve_old_topic(&remade, carried)).await?,
+                    None => {
+                        self.give_names(*new, moved).await?;
+                        self.copy_notify_level(old, *new).await?;
+                        self.engine.stop(old).await?;
+                    }
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// Starts the old topic again, and gives both topics the names that they had.
+    async fn restart_old(&self, new: TopicId, moved: &Move) -> Result<TopicHandle, Failure> {
+        let group = self.ports.book.group(moved.old).await?;
+        if let Some(group) = group.filter(|_| self.engine.topic(&moved.old).is_none()) {
+            let name = moved.after.old.clone();
+            let entered = self
+                .engine
+                .enter_with_keys(group.group, name, Vec::new(), Vec::new());
+            Box::pin(entered).await?;
+        }
+        let topic = moved.after.old.clone();
+        let old = self
+            .engine
+            .topic(&moved.old)
+            .ok_or(MoveProblem::CannotMoveBack { topic })?;
+        self.try_rename(new, &moved.before.new).await?;
+        self.try_rename(moved.old, &moved.before.old).await?;
+        Ok(old)
+    }
+
+    async fn give_names(&self, new: TopicId, moved: &Move) -> Result<(), Failure> {
+        self.try_rename(moved.old, &moved.after.old).await?;
+        self.try_rename(new, &moved.after.new).await
+    }
+
+    /// Renames a topic on this device, unless another one has that name here.
+    async fn try_rename(&self, id: TopicId, name: &TopicName) -> Result<(), Failure> {
+        let Some(topic) = self.engine.topic(&id) else {
+            if self.ports.book.group(id).await?.is_some() {
+                self.ports.book.name_private(id, name.clone()).await?;
+            }
+            return Ok(());
+        };
+        match self.engine.rename(&topic, name.clone()).await {
+            Ok(()) | Err(PrivateError::Name(_)) => Ok(()),
+            Err(error) => Err(error.into()),
+        }
+    }
+
+    /// Tells the other devices the names of both topics, also those that run an earlier release.
+    async fn share_names(&self, old: TopicId, new: TopicId) -> Result<(), Failure> {
+        for topic in [old, new].iter().filter_map(|id| self.engine.topic(id)) {
+            self.devices.rename(&topic, topic.name()).await?;
+        }
+        Ok(())
+    }
+
+    /// Moves the nickname, and copies whether and when the topic notifies.
+    async fn hand_over_settings(&self, from: TopicId, to: TopicId) -> Result<(), Failure> {
+        let preferences = &self.devices.preferences;
+        let reader = preferences.reader().await?;
+        let shared = self.shared().await?;
+        if let Some(nickname) = reader.names().await?.get(Named::Topic(from)) {
+            let nickname = Nickname::new(Some(&nickname))?;
+            preferences
+                .set_name(shared.as_ref(), Named::Topic(to), nickname)
+                .await?;
+            preferences
+                .set_name(shared.as_ref(), Named::Topic(from), None)
+                .await?;
+        }
+        let choices = reader.choices().await?;
+        if choices.is_muted(from) != choices.is_muted(to) {
+            preferences
+                .set_muted(shared.as_ref(), to, choices.is_muted(from))
+                .await?;
+        }
+        self.copy_notify_level(from, to).await
+    }
+
+    /// Each device has a level of its own.
+    async fn copy_notify_level(&self, from: TopicId, to: TopicId) -> Result<(), Failure> {
+        let preferences = &self.devices.preferences;
+        let choices = preferences.reader().await?.choices().await?;
+        let level = choices.level(from, Visibility::Private);
+        if level != choices.level(to, Visibility::Private) {
+            preferences.set_notify_level(to, level).await?;
+        }
+        Ok(())
+    }
+
+    fn successions(&self) -> Successions<'_> {
+        Successions {
+            store: self.ports.store.as_ref(),
+            book: self.ports.book.as_ref(),
+        }
+    }
+
+    async fn shared(&self) -> Result<Option<TopicHandle>, Failure> {
+        Ok(self.devices.shared().await?.map(|shared| shared.topic))
+    }
+}
+
+fn with_old_suffix(name: &TopicName) -> TopicName {
+    let name = name.current();
+    let stem = name
+        .as_str()
+        .chars()
+        .take(TOPIC_NAME_CHARS_MAX - OLD_SUFFIX.len());
+    let stem: String = stem.collect();
+    TopicName::kept(&(stem + OLD_SUFFIX)).expect("the start of a name and a word are a name")
+}
+
+/// Whether an event may bring a move of another device, a member whom the founder awaits, or an entry to carry.
+fn may_change_moves(_: &TopicName, event: &TopicEvent) -> bool {
+    matches!(
+        event,
+        TopicEvent::Entry { .. }
+            | TopicEvent::Member { .. }
+            | TopicEvent::Fetched { .. }
+            | TopicEvent::Standing { .. }
+            | TopicEvent::TopicJoined
+            | TopicEvent::Resync
+    )
+}

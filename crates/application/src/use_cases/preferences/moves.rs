@@ -1,0 +1,97 @@
+//! The topics from which the user has moved to new ones, and the offers and notices that they have dismissed.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kukuri_domain::{EventId, TopicId, TopicName};
+use serde::{Deserialize, Serialize};
+
+use super::{Reader, Writer, json};
+use crate::{Failure, engine::TopicHandle};
+
+/// The prefix of a shared [`Move`], before the id of the new topic.
+pub(super) const MOVE: &str = "move/";
+
+/// The prefix of a dismissal, before the id of the offer's or the notice's event.
+pub(super) const STAY: &str = "stay/";
+
+/// A move to a new topic, which every device of the person carries out.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Move {
+    pub(crate) old: TopicId,
+    pub(crate) before: TopicNames,
+    pub(crate) after: TopicNames,
+    pub(crate) is_undone: bool,
+}
+
+/// What the two topics of a move are called.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct TopicNames {
+    pub(crate) old: TopicName,
+    pub(crate) new: TopicName,
+}
+
+/// The moves of a person, also the undone ones, by the id of the new topic.
+#[derive(Debug, Default)]
+pub(crate) struct MoveList(pub(crate) BTreeMap<TopicId, Move>);
+
+impl MoveList {
+    /// The move into a topic, unless it was undone.
+    pub(crate) fn move_into(&self, new: TopicId) -> Option<&Move> {
+        self.0.get(&new).filter(|moved| !moved.is_undone)
+    }
+
+    /// The topic to which the user has moved from `old`.
+    pub(crate) fn successor_of(&self, old: TopicId) -> Option<TopicId> {
+        let mut moves = self.0.iter();
+        let found = moves.find(|(_, moved)| moved.old == old && !moved.is_undone);
+        found.map(|(new, _)| *new)
+    }
+
+    /// The topics whose place `topic` has taken, the latest first.
+    pub(crate) fn list_earlier(&self, topic: TopicId) -> Vec<TopicId> {
+        let mut chain = vec![topic];
+        while let Some(moved) = chain.last().and_then(|last| self.move_into(*last))
+            && !chain.contains(&moved.old)
+        {
+            chain.push(moved.old);
+        }
+        chain.split_off(1)
+    }
+}
+
+impl Reader<'_> {
+    pub(crate) async fn moves(&self) -> Result<MoveList, Failure> {
+        let entries = self.current(MOVE).await?.into_iter();
+        // A later version may have written another form.
+        let parse = |(new, text): (String, String)| {
+            Some((new.parse().ok()?, serde_json::from_str(&text).ok()?))
+        };
+        Ok(MoveList(entries.filter_map(parse).collect()))
+    }
+
+    /// The offers and notices in spite of which the user stays in a topic.
+    pub(crate) async fn dismissed(&self) -> Result<BTreeSet<EventId>, Failure> {
+        let keys = self.current(STAY).await?.into_keys();
+        Ok(keys.filter_map(|key| key.parse().ok()).collect())
+    }
+}
+
+impl Writer {
+    pub(crate) async fn set_move(
+        &self,
+        shared: Option<&TopicHandle>,
+        new: TopicId,
+        moved: &Move,
+    ) -> Result<(), Failure> {
+        self.set(shared, &format!("{MOVE}{new}"), &json(moved)?)
+            .await
+    }
+
+    pub(crate) async fn dismiss(
+        &self,
+        shared: Option<&TopicHandle>,
+        event: EventId,
+    ) -> Result<(), Failure> {
+        self.set(shared, &format!("{STAY}{event}"), "yes").await
+    }
+}
