@@ -9,13 +9,22 @@ const openLines = ({ lines, elsewhere }: ChecklistView): ChecklistLine[] =>
     ({ cure }) => cure.what !== "shut_out",
   );
 
+/** Whether there is a checklist. */
+export const hasChecklist = ({ removed, unpaired, elsewhere }: ChecklistView): boolean =>
+  removed.length + unpaired.length + elsewhere.length > 0;
+
+const backupSteps = (list: ChecklistView): number =>
+  hasChecklist(list) && list.is_backed_up === false ? 1 : 0;
+
 /** The number of steps that are not done. */
 export const openSteps = (list: ChecklistView): number =>
-  list.unpaired.length + openLines(list).length;
+  list.unpaired.length + openLines(list).length + backupSteps(list);
 
 /** The same without the lines that nobody has answered for 30 days. */
 export const urgentSteps = (list: ChecklistView): number =>
-  list.unpaired.length + openLines(list).filter((line) => !line.is_quiet).length;
+  list.unpaired.length +
+  openLines(list).filter((line) => !line.is_quiet).length +
+  backupSteps(list);
 
 /** Whether somebody is still expected to hear of the removal. */
 export const awaitsAnswers = ({ lines }: ChecklistView): boolean =>
@@ -28,8 +37,8 @@ export const awaitsAnswers = ({ lines }: ChecklistView): boolean =>
 export const mayTalkAnew = ({ unpaired, lines }: ChecklistView): boolean =>
   unpaired.length === 0 &&
   lines.every(
-    ({ cure, unheard }) =>
+    ({ cure, unheard, open_invites }) =>
       cure.what === "shut_out" ||
       cure.what === "talk_anew" ||
-      (cure.what === "keep_running" && unheard.length === 0),
+      (cure.what === "keep_running" && unheard.length === 0 && open_invites === undefined),
   );

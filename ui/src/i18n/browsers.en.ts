@@ -42,6 +42,8 @@ export const browsersEn = {
   isSignedOut: (n: number) => (n === 0 ? "signed out" : `signed out; open invites: ${String(n)}`),
   newcomer: (name: string, key: string, topic: string) =>
     `${name} (${key}) joined ${topic} by an invite made there`,
+  openInLeft: (name: string, topic: string) =>
+    `${name} made an invite to ${topic}, which you are no longer in. This device cannot revoke it, or see who has used it. Tell an admin there.`,
   closeInvites: (n: number) => `Also revoke ${invites(n)} made there`,
   signOutAll: "Sign out all and switch off",
   signOutAllAsk: "Each browser then needs a new code.",

@@ -41,6 +41,8 @@ export const browsersJa: typeof browsersEn = {
   isSignedOut: (n) =>
     n === 0 ? "サインアウト済み" : `サインアウト済み（有効な招待が ${String(n)} 件あります）`,
   newcomer: (name, key, topic) => `${name}（${key}）がそこで作成した招待で ${topic} に参加しました`,
+  openInLeft: (name, topic) =>
+    `${name} で ${topic} への招待が作られましたが、あなたはもうそのトピックにいません。この端末では取り消せず、誰が使ったかもわかりません。管理者に伝えてください。`,
   closeInvites: (n) => `そこで作成した有効な招待 ${String(n)} 件も取り消す`,
   signOutAll: "すべてサインアウトして無効にする",
   signOutAllAsk: "もう一度使うには、ブラウザーごとに新しいコードが必要です。",

@@ -6,6 +6,8 @@ const days = (n: number) => (n === 1 ? "1 day" : `${grouped(n)} days`);
 
 const steps = (n: number) => (n === 1 ? "1 step" : `${grouped(n)} steps`);
 const all = (names: readonly string[]) => new Intl.ListFormat("en-GB").format(names);
+const either = (names: readonly string[]) =>
+  new Intl.ListFormat("en-GB", { type: "disjunction" }).format(names);
 const have = (names: readonly string[]) => (names.length === 1 ? "has" : "have");
 
 export const devicesEn = {
@@ -93,7 +95,7 @@ export const devicesEn = {
     pairIt: "Pair it again",
     cures: {
       talk_anew:
-        "The removed device had a key of this talk. When the other steps are done, leave the talk and start a new one.",
+        "The removed device had a key of this talk. kukuri starts it again when the other steps are done.",
       found_anew:
         "The removed device had the owner key, which cannot be revoked. Make a new topic, send its invites outside kukuri, and leave this one.",
       return_as_owner:
@@ -112,6 +114,22 @@ export const devicesEn = {
     partly: (heard: readonly string[], unheard: readonly string[]) =>
       `The removed device is shut out for ${all(heard)}. ${all(unheard)} ${have(unheard)} not received the change yet.`,
     elsewhere: (device: string) => `Only ${device} knows this topic. Take the step on that device.`,
+    stuckTalk:
+      "The removed device had a key of this talk. If this line stays, start the talk again yourself.",
+    notes:
+      "The removed device had a key of your notes. kukuri is moving them to where it cannot read.",
+    invites: {
+      open: (n: number) =>
+        `The thief may have read ${n === 1 ? "1 invite that is" : `${grouped(n)} invites that are`} still open.`,
+      revoke: "Revoke all invites",
+      ask: (names: readonly string[]) => `Ask ${either(names)} to revoke all invites.`,
+      elsewhere: "Revoke all invites on a full device.",
+    },
+    newcomers: (people: readonly string[]) =>
+      `${all(people)} joined after the theft by an earlier invite, and may be the thief. Ask by voice, or have them removed.`,
+    backedUp: "A backup has your keys.",
+    backUp: "No backup has all your keys. After a theft, choose a new passphrase.",
+    toBackup: "Set up backups",
     talkAnew: "Leave and start again",
     found: "Make a new topic",
     showMembers: "Show the members",
@@ -214,6 +232,13 @@ export const devicesEn = {
     folderHelp: "Best on another disk. kukuri makes a folder for this device in it.",
     overdue: (n: number) => `There has been no automatic backup for ${days(n)}.`,
     failed: (why: string) => `The last automatic backup failed: ${why}`,
+    unsaved: (topics: readonly string[], more: number) =>
+      `No backup has the keys of ${all(more === 0 ? topics : [...topics, `${grouped(more)} more`])}. If you lose this device, they are lost too.`,
+    decline: "I want no backup",
+    sameDisk:
+      "This folder is on the same disk as your profile, and is lost with it. If you meant another disk, connect it and switch backups off and on again.",
+    earlier: (folder: string) =>
+      `The backups in ${folder} have another passphrase. Keep both: some files may be only there.`,
     notOn: "Could not switch on automatic backups",
     notOff: "Could not switch off automatic backups",
     afterRestore: "Automatic backups start off on this device. Switch them on in the settings.",
@@ -259,12 +284,13 @@ export const devicesEn = {
   arriveHere: (here: number, all: number) =>
     `This device is paired. Syncing topics: ${grouped(here)} of ${grouped(all)}.`,
   restore: "Restore a backup",
-  restoreMore: "The file and its passphrase.",
-  backupFile: "Backup file",
-  backupFileHelp: "Its path, for example ~/Documents/kukuri.backup",
+  restoreMore: "The file or folder, and its passphrase.",
+  backupFile: "Backup file or folder",
+  chooseFolder: "Choose a folder",
+  backupFileHelp: "Of a folder, kukuri takes the newest backup that opens.",
   /** By the code of the error. */
   fileWrong: {
-    not_found: "There is no such file.",
+    not_found: "There is no backup there.",
     corrupt: "This is not a kukuri backup, or it is damaged.",
     database: "This file cannot be read.",
     newer_schema: "A newer version of kukuri made this backup.",
@@ -277,6 +303,9 @@ export const devicesEn = {
       ...(private_topics === 0 ? [] : [`${grouped(private_topics)} of them private`]),
       posts === 1 ? "1 post" : `${grouped(posts)} posts`,
     ].join(", ") + `. Made ${age === 0 ? "today" : `${days(age)} ago`}.`,
+  newest: (file: string) => `The newest backup that opens: ${file}`,
+  noneGone: "None, I still have them all",
+  sayWhich: "Tick the devices that are gone, or “None”.",
   whichGone: "Which of your devices are gone?",
   lockedOut:
     "A device that you tick is permanently removed. A checklist then says what else each private topic needs.",

@@ -89,7 +89,7 @@ export const devicesJa: typeof devicesEn = {
     pairIt: "追加し直す",
     cures: {
       talk_anew:
-        "外した端末にこの会話の鍵がありました。ほかの項目が済んだら、退出して新しい会話を始めてください。",
+        "外した端末にこの会話の鍵がありました。ほかの項目が済むと、kukuri が会話を始め直します。",
       found_anew:
         "外した端末に所有者の鍵がありました。この鍵は無効にできません。新しいトピックを作り、招待を kukuri 以外の方法で送ってから、このトピックを退出してください。",
       return_as_owner:
@@ -109,6 +109,22 @@ export const devicesJa: typeof devicesEn = {
       `${politely(heard)}の側では締め出しました。${politely(unheard)}にはまだ伝わっていません。`,
     elsewhere: (device) =>
       `このトピックは ${device} だけが知っています。その端末で作業してください。`,
+    stuckTalk:
+      "外した端末にこの会話の鍵がありました。この項目が消えないときは、自分で始め直してください。",
+    notes:
+      "外した端末に自分用のメモの鍵がありました。その端末から読めない場所へ、メモを移しています。",
+    invites: {
+      open: (n) => `盗んだ人が読んだかもしれない招待が ${grouped(n)} 件、まだ有効です。`,
+      revoke: "招待をすべて取り消す",
+      ask: (names) => `${names.join(" さんか ")} さんに、招待をすべて取り消してもらってください。`,
+      elsewhere: "全機能の端末で、招待をすべて取り消してください。",
+    },
+    newcomers: (people) =>
+      `${people.join("、")} が、盗難のあとに以前の招待で参加しました。盗んだ人かもしれません。本人の声で確かめるか、外してもらってください。`,
+    backedUp: "鍵はバックアップに入っています。",
+    backUp:
+      "バックアップに入っていない鍵があります。盗難のあとは、新しいパスフレーズにしてください。",
+    toBackup: "バックアップを設定",
     talkAnew: "退出して新しく始める",
     found: "新しいトピックを作る",
     showMembers: "メンバーを表示",
@@ -208,6 +224,13 @@ export const devicesJa: typeof devicesEn = {
     folderHelp: "別のディスクがおすすめです。この端末用のフォルダーを中に作ります。",
     overdue: (n) => `自動バックアップが ${grouped(n)} 日間できていません。`,
     failed: (why) => `前回の自動バックアップに失敗しました：${why}`,
+    unsaved: (topics, more) =>
+      `${topics.join("、")} ${more === 0 ? "" : `ほか ${grouped(more)} 件`}の鍵のバックアップがありません。この端末をなくすと、鍵も失われます。`,
+    decline: "バックアップは不要",
+    sameDisk:
+      "このフォルダーはプロファイルと同じディスクにあり、ディスクと一緒に失われます。別のディスクのつもりなら、接続してからオンにし直してください。",
+    earlier: (folder) =>
+      `${folder} のバックアップは、パスフレーズが別です。そこにしかないファイルがあるかもしれないので、パスフレーズと一緒に保管してください。`,
     notOn: "自動バックアップをオンにできませんでした",
     notOff: "自動バックアップをオフにできませんでした",
     afterRestore: "この端末では、自動バックアップはオフで始まります。設定でオンにしてください。",
@@ -250,11 +273,12 @@ export const devicesJa: typeof devicesEn = {
   arriveHere: (here, all) =>
     `この端末を追加しました。トピックを受け取っています（${grouped(all)} 件中 ${grouped(here)} 件）。`,
   restore: "バックアップから復元",
-  restoreMore: "保存したファイルを使います。",
-  backupFile: "バックアップファイル",
-  backupFileHelp: "ファイルの場所です。例：~/Documents/kukuri.backup",
+  restoreMore: "保存したファイルかフォルダーを使います。",
+  backupFile: "バックアップのファイルかフォルダー",
+  chooseFolder: "フォルダーを選ぶ",
+  backupFileHelp: "フォルダーなら、開ける最新のバックアップを使います。",
   fileWrong: {
-    not_found: "ファイルが見つかりません。",
+    not_found: "そこにはバックアップがありません。",
     corrupt: "kukuri のバックアップではないか、壊れています。",
     database: "このファイルを読み込めません。",
     newer_schema: "新しいバージョンの kukuri で作られたバックアップです。",
@@ -267,6 +291,9 @@ export const devicesJa: typeof devicesEn = {
       `投稿 ${grouped(posts)} 件`,
       age === 0 ? "今日作成" : `${grouped(age)} 日前に作成`,
     ].join("・"),
+  newest: (file) => `開ける最新のバックアップ：${file}`,
+  noneGone: "なし（すべて手元にある）",
+  sayWhich: "手元にない端末か、「なし」を選んでください。",
   whichGone: "手元にない端末はどれですか？",
   lockedOut:
     "選んだ端末を外します。元には戻せません。ほかに必要なことは、このあとチェックリストに表示します。",

@@ -16,6 +16,7 @@ import { filesEn } from "./files.en";
 import { frameEn } from "./frame.en";
 import { homeEn, inboxEn } from "./inbox.en";
 import { keysEn } from "./keys.en";
+import { movesEn } from "./moves.en";
 import { limitsEn } from "./limits.en";
 import { messagesEn } from "./messages.en";
 import { outboxEn } from "./outbox.en";
@@ -750,6 +751,7 @@ export const en = {
   desktop: desktopEn,
   devices: devicesEn,
   newKeys: keysEn,
+  moves: movesEn,
   frame: frameEn,
   home: homeEn,
   inbox: inboxEn,

@@ -161,6 +161,8 @@ export const filesEn = {
       `Files take ${size} of ${ceiling}. See what you can do.`,
     nearlyFull:
       "Files are near the storage limit. At the limit, kukuri removes other people’s files from this device, also those of private topics. Raise the limit below, make a backup with everybody’s files, or block large files that you do not need.",
+    lastCopies: (size: string) =>
+      `${size} are from people who are no longer in their topic, and may be the last copies. What passes half of the limit is removed. Raise the limit, or switch automatic backups on.`,
     nearlyFullOnNode:
       "Files are near the storage limit. At the limit, your computer removes other people’s files, also those of private topics. There, raise storage.files_bytes_max or run kukuri backup with --all-files. Or block large files that you do not need.",
     onlyHere: (n: number) => `No other device is known to have ${files(n)} of yours.`,

@@ -44,6 +44,8 @@ export const inboxEn = {
   answerFirst: (name: string) =>
     `${name} wants to restart your talk. Answer that in the inbox first.`,
   talkIsOver: "This talk is over: one of you has left it, or somebody else has used its invite.",
+  talkIsLost: (name: string) =>
+    `${name} has lost the device that was in this talk. What you write here does not reach them, and a thief may read it.`,
   newTalk: "Start a new talk",
   readWords: (name: string) => `If ${name} asks for the safety words, read these by voice:`,
   bothIn: (topic: string) => `You are both in ${topic}. Only the two of you can read this talk.`,

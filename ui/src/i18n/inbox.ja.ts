@@ -38,6 +38,8 @@ export const inboxJa: typeof inboxEn = {
   answerFirst: (name) =>
     `${name} さんから会話をやり直すリクエストがあります。先に受信箱で答えてください。`,
   talkIsOver: "この会話は終わりました。どちらかが退出したか、別の人が招待を使いました。",
+  talkIsLost: (name) =>
+    `${name} さんは、この会話に入っていた端末をなくしました。ここに書いても届かず、盗んだ人に読まれるおそれがあります。`,
   newTalk: "新しい会話を始める",
   readWords: (name) => `${name} さんに照合ワードを聞かれたら、これを声で伝えてください：`,
   bothIn: (topic) => `二人とも ${topic} のメンバーです。この会話は二人だけが読めます。`,

@@ -16,6 +16,7 @@ import { filesJa } from "./files.ja";
 import { frameJa } from "./frame.ja";
 import { homeJa, inboxJa } from "./inbox.ja";
 import { keysJa } from "./keys.ja";
+import { movesJa } from "./moves.ja";
 import { limitsJa } from "./limits.ja";
 import { messagesJa } from "./messages.ja";
 import { outboxJa } from "./outbox.ja";
@@ -717,6 +718,7 @@ export const ja: Text = {
   desktop: desktopJa,
   devices: devicesJa,
   newKeys: keysJa,
+  moves: movesJa,
   frame: frameJa,
   home: homeJa,
   inbox: inboxJa,

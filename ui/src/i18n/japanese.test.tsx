@@ -196,6 +196,7 @@ it("the checklist, a left topic and their dialogs: all Japanese", async () => {
     { kind: "return", topic },
     { kind: "return-alone", topic },
     { kind: "erase", topic },
+    { kind: "undo-move", topic },
   ];
   for (const overlay of overlays) {
     act(() => {

@@ -16,13 +16,19 @@ export const keysEn = {
   remake: {
     why: "The removed device had the owner key, which cannot be revoked. Recreate the topic.",
     do: "Recreate it",
-    send: (topic: string) =>
-      `Recreated as ${topic}. Send each person an invite outside kukuri: the thief can open whatever you send in it.`,
+    send: "Recreated. Send each person their invite outside kukuri, and tell them its words by voice. The thief can open whatever you send in kukuri.",
     invite: (name: string) => `Make an invite for ${name}`,
     copy: (name: string) => `Copy the invite for ${name}`,
     skip: (name: string) => `Continue without ${name}`,
-    complete: (topic: string) =>
-      `Recreated as ${topic}, which waits for nobody. Tell the members to stop using the old topic, and leave it.`,
+    newcomer: (name: string, key: string) =>
+      `${name} (${key}) joined after the theft, and may be the thief.`,
+    joined: (name: string) => `${name} has joined, and needs these words to move:`,
+    doubtful: "The last change of these entries may be the thief’s, and is not in the new topic:",
+    showOld: "Show the old entries",
+    complete: "Recreated. It waits for nobody, and the old topic has stopped.",
+    nobodyKnown:
+      "Recreated. Keep kukuri running until it has met the members. If there are none, leave the old topic.",
+    leaveOld: "Leave the old topic",
   },
   confirm: {
     sign: (name: string, topic: string) => `${name} lost a device, and needs your help in ${topic}`,

@@ -14,6 +14,7 @@ import type {
   FileId,
   FindQuery,
   InboxQuery,
+  Language,
   Loss,
   NewsBatch,
   FilePurpose,
@@ -138,7 +139,8 @@ export const takeDropped = () => call("take_dropped", {});
 export const takeLink = () => call("take_link", {});
 export const acceptInvite = (ticket: string) => call("topic.accept", { ticket, local_name: null });
 export const invites = (topic: TopicId) => call("topic.invites", { topic: ref(topic), all: true });
-export const takeBackInvite = (topic: TopicId, invite: string) =>
+/** Null revokes all. */
+export const takeBackInvite = (topic: TopicId, invite: string | null) =>
   call("topic.revoke", { topic: ref(topic), invite, since: null });
 export const members = (topic: TopicId) => call("topic.members", { topic: ref(topic) });
 export const topicLog = (topic: TopicId) => call("topic.log", { topic: ref(topic) });
@@ -147,8 +149,12 @@ export const removeMember = (topic: TopicId, person: string) =>
 export const keyRequests = () => call("topic.key_requests", {});
 export const confirmKey = (topic: TopicId, person: string, words: string) =>
   call("topic.confirm", { topic: ref(topic), person, words });
-export const remakeTopic = (topic: TopicId) =>
-  call("topic.remake", { topic: ref(topic), name: null });
+export const remakeTopic = (topic: TopicId, language: Language) =>
+  call("topic.remake", { topic: ref(topic), name: null, language });
+export const moveOffer = (topic: TopicId) => call("topic.move_offer", { topic: ref(topic) });
+export const moveToTopic = (topic: TopicId) => call("topic.move", { topic: ref(topic) });
+export const undoMove = (topic: TopicId) => call("topic.undo_move", { topic: ref(topic) });
+export const stayInTopic = (topic: TopicId) => call("topic.stay", { topic: ref(topic) });
 export const skipMember = (topic: TopicId, person: string) =>
   call("topic.skip", { topic: ref(topic), person });
 export const nameAdmin = (topic: TopicId, person: string) =>
@@ -332,6 +338,8 @@ export const chooseFile = (title: string, purpose: FilePurpose, suggested: strin
   call("choose_file", { title, purpose, suggested });
 export const startBackup = (file: string, passphrase: string, all_files: boolean) =>
   call("backup.start", { file, passphrase, all_files });
+export const unsavedTopics = () => call("backup.unsaved", {});
+export const declineBackups = () => call("backup.decline", {});
 export const autoBackups = () => call("backup.auto", {});
 export const startAutoBackups = (folder: string, passphrase: string) =>
   call("backup.auto_on", { folder, passphrase });

@@ -1,6 +1,7 @@
 // Hands what Rust tells to the stores: one update per store and batch. Reads again what is shown
 // when something was left out.
 import { groupOf, isConversation } from "../domain/groups";
+import { successorOf } from "../domain/moves";
 import { paced } from "../domain/pace";
 import { unreadAfterMark } from "../domain/unread";
 import * as ipc from "../ipc";
@@ -25,6 +26,7 @@ import { useLeft } from "./left";
 import { useMembers } from "./members";
 import { lookForLateMentions, lookForMentions, useMentions } from "./mentions";
 import { migrateNamesToIds } from "./migration";
+import { watchMoves } from "./moves";
 import { partsOf, type NewsParts, type TopicNews } from "./news-parts";
 import { knowNotes } from "./notes";
 import { usePhotos } from "./photos";
@@ -53,6 +55,7 @@ const LOOK_AGAIN_MS = 5_000;
 let stop: (() => void) | null = null;
 let stopWatching: (() => void) | null = null;
 let stopWatchingLate: (() => void) | null = null;
+let stopWatchingMoves: (() => void) | null = null;
 let lookTimer: ReturnType<typeof setTimeout> | undefined;
 let onAuthor: (author: AuthorView) => void = () => undefined;
 let isForMe: (post: PostView) => boolean = () => false;
@@ -103,6 +106,7 @@ export async function begin(
   // The timeline comes first.
   stopWatching ??= watchFounders();
   stopWatchingLate ??= watchLateMentions();
+  stopWatchingMoves ??= watchMoves();
   useMembers.getState().refresh();
   useContacts.getState().refresh();
   usePresence.getState().refresh();
@@ -132,6 +136,8 @@ export function listenAnew(): void {
   stopWatching = null;
   stopWatchingLate?.();
   stopWatchingLate = null;
+  stopWatchingMoves?.();
+  stopWatchingMoves = null;
   clearTimeout(lookTimer);
   lookAgain.cancel();
 }
@@ -170,6 +176,9 @@ export function applyBatch(batch: NewsBatch): void {
   let touchesPosts = parts.resync.size > 0;
   for (const [topic, news] of parts.byTopic) {
     applyProgress(topic, [...news.files.values()]);
+    // The files of earlier posts are shown in the new topic.
+    const successor = successorOf(useTopics.getState().topics, topic);
+    if (successor !== undefined) applyProgress(successor.id, [...news.files.values()]);
     if (news.files.size > 0 || news.posts.some((post) => post.files !== undefined)) {
       useRoom.getState().refresh();
     }

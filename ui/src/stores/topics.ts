@@ -38,6 +38,12 @@ type TopicsStore = {
   rename: (id: TopicId, name: string | null) => Promise<TopicView | AppError>;
   /** Joins a private topic again with its owner key. */
   returnAsOwner: (id: TopicId) => Promise<TopicView | AppError>;
+  /** Moves to this topic from the one that it replaces. */
+  move: (id: TopicId) => Promise<TopicView | AppError>;
+  /** Undoes the move to this topic, and returns the old one. */
+  undoMove: (id: TopicId) => Promise<TopicView | AppError>;
+  /** Declines a move, and returns the old topic. */
+  stay: (id: TopicId) => Promise<TopicView | AppError>;
   leave: (id: TopicId) => Promise<AppError | null>;
   /** Deletes all that this device holds of a private topic that it is not in. */
   erase: (id: TopicId) => Promise<AppError | null>;
@@ -73,6 +79,13 @@ export const useTopics = create<TopicsStore>((set, get) => {
       return ipc.errorOf(thrown);
     }
   };
+  /** The answer to an offer changes both topics. */
+  const answered = (answer: () => Promise<TopicView>) =>
+    added(async () => {
+      const topic = await answer();
+      await Promise.all([load(), useLeft.getState().load()]);
+      return topic;
+    });
   const dropped = async (id: TopicId, drop: () => Promise<unknown>): Promise<AppError | null> => {
     try {
       await drop();
@@ -124,6 +137,9 @@ export const useTopics = create<TopicsStore>((set, get) => {
         await useLeft.getState().load();
         return topic;
       }),
+    move: (id) => answered(() => ipc.moveToTopic(id)),
+    undoMove: (id) => answered(() => ipc.undoMove(id)),
+    stay: (id) => answered(() => ipc.stayInTopic(id)),
     leave: (id) => dropped(id, () => ipc.leaveTopic(id)),
     erase: (id) => dropped(id, () => ipc.eraseTopic(id)),
     read: (id) => {
@@ -151,12 +167,13 @@ export function useTopic(id: TopicId | null): TopicView | undefined {
   return joined ?? left;
 }
 
-/** Whether it is a private topic that this device has left, or is not in. */
+/** Whether it is a private topic that this device has left or is not in, or that its owner has recreated. */
 export function useIsReadOnly(id: TopicId): boolean {
-  const isOut = useTopics(({ topics }) =>
-    topics.some((topic) => topic.id === id && topic.visibility === "private" && !isMember(topic)),
-  );
-  return useLeftTopic(id) !== undefined || isOut;
+  const isClosed = useTopics(({ topics }) => {
+    const topic = topics.find((one) => one.id === id);
+    return topic?.visibility === "private" && (!isMember(topic) || topic.replaced !== undefined);
+  });
+  return useLeftTopic(id) !== undefined || isClosed;
 }
 
 /** The name of such a topic, for display. Empty for any other id. */

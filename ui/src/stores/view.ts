@@ -63,6 +63,8 @@ export type Overlay =
   /** Joins a private topic again with its owner key. */
   | { kind: "return"; topic: TopicId }
   | { kind: "return-alone"; topic: TopicId }
+  /** Moves to a topic that replaces another, or back from it. */
+  | { kind: "move" | "undo-move"; topic: TopicId }
   /** One of this person's devices, by its endpoint. */
   | { kind: "rename-device" | "remove-device"; peer: string }
   | { kind: "pair-again" | "erase-profile" }

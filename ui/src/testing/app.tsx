@@ -7,7 +7,7 @@ import { connect } from "../ipc";
 import { newMock, topicId, type Mock, type Scene, type World } from "../ipc/mock";
 import { addFamily, FAMILY } from "../ipc/mock/family";
 import { withIds, type WorldEvent } from "../ipc/mock/world";
-import type { CommandName } from "../ipc/transport";
+import type { Args, CommandName, Result } from "../ipc/transport";
 import { loadScreens } from "../screens/deferred";
 import { useApp } from "../stores/app";
 import { applyBatch, listenAnew } from "../stores/news";
@@ -61,6 +61,19 @@ export function holdBack({ transport }: Mock, held: CommandName): () => void {
     },
   });
   return release;
+}
+
+export type Answers = { [K in CommandName]?: (args: Args<K>) => Result<K> };
+
+/** Answers these commands in place of the mock, which learns no new logic. */
+export function answerWith({ transport }: Mock, answers: Answers): void {
+  connect({
+    ...transport,
+    call: async (name, args) => {
+      const answer = answers[name];
+      return answer === undefined ? transport.call(name, args) : answer(args);
+    },
+  });
 }
 
 /** The arguments of each call of a command. */

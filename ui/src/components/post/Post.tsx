@@ -10,6 +10,7 @@ import {
 } from "react";
 import { Bookmark, MessagesSquare, Reply } from "lucide-react";
 import { boxOf, filesOf, isPicture, urlsOf } from "../../domain/files";
+import { isEarlier } from "../../domain/moves";
 import { isNotes, isolated, nameOf } from "../../domain/names";
 import { parentFrom, textOf, writtenAt } from "../../domain/post";
 import { contentFor } from "../../domain/reactions";
@@ -110,7 +111,8 @@ export const Post = memo(function Post(props: PostProps) {
   const [isFirstTextShown, setFirstTextShown] = useState(false);
   const { id, pubkey } = post.event;
   const edit = useEdits((store) => (store.edit?.id === id ? store.edit : null));
-  const isReadOnly = useIsReadOnly(topic);
+  const isTopicReadOnly = useIsReadOnly(topic);
+  const isReadOnly = isTopicReadOnly || isEarlier(post);
   const isOwn = pubkey === own.pubkey;
   const isDeleted = post.deleted_at !== null;
   const isHidden = post.hidden_by !== undefined && !isOwn;
@@ -157,7 +159,8 @@ export const Post = memo(function Post(props: PostProps) {
   const closeMenu = () => {
     setMenu(null);
   };
-  const items = (under: Under) => itemsOf({ topic, post, isOwn, isReadOnly }, wishes, under, t);
+  const items = (under: Under) =>
+    itemsOf({ topic, post, isOwn, isTopicReadOnly }, wishes, under, t);
   const onKeyDown = (event: KeyboardEvent) => {
     const picture = isHidden ? undefined : filesOf(post).find(isPicture);
     if (event.key === "Enter" && event.target === event.currentTarget && picture !== undefined) {

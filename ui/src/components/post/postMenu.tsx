@@ -19,6 +19,7 @@ import {
   VolumeX,
 } from "lucide-react";
 import { linkTo } from "../../domain/link";
+import { isEarlier } from "../../domain/moves";
 import { shownTextOf } from "../../domain/post";
 import { isolated, nameOf } from "../../domain/names";
 import type { Text } from "../../i18n";
@@ -47,7 +48,7 @@ export const NOTHING_UNDER: Under = { marked: "", address: "", file: null };
 /** The items that write to the topic. */
 const WRITING = ["reply", "edit", "react", "quote", "pin", "delete"];
 
-export type Subject = { topic: string; post: PostView; isOwn: boolean; isReadOnly: boolean };
+export type Subject = { topic: string; post: PostView; isOwn: boolean; isTopicReadOnly: boolean };
 
 type Wishes = {
   onReply: () => void;
@@ -57,7 +58,7 @@ type Wishes = {
 };
 
 export function itemsOf(
-  { topic, post, isOwn, isReadOnly }: Subject,
+  { topic, post, isOwn, isTopicReadOnly }: Subject,
   wishes: Wishes,
   { marked, address, file }: Under,
   t: Text,
@@ -80,6 +81,9 @@ export function itemsOf(
   const pinned = followsOther(topic) ? null : isPinned(topic, id);
   const { topics } = useTopics.getState();
   const linked = topics.find((one) => one.id === topic && one.visibility === "public");
+  // Pins come along with a move, and can still be taken away.
+  const mayWrite = (key: string) =>
+    !isTopicReadOnly && (!isEarlier(post) || (key === "pin" && pinned === true));
   return [
     ...(file === null ? [] : fileItemsOf(topic, file, t)),
     ...saveAllItems(topic, post, t),
@@ -151,5 +155,5 @@ export function itemsOf(
       : of("mute", t.muteAuthor(isolated(nameOf(post.author))), <VolumeX {...ICON} />, () => {
           void muteAuthor(post.author);
         }),
-  ].filter(({ key }) => !(isReadOnly && WRITING.includes(key)));
+  ].filter(({ key }) => !WRITING.includes(key) || mayWrite(key));
 }

@@ -73,6 +73,8 @@ type DeviceCommands =
   | "erase_profile"
   | "backups"
   | "backup.lacks"
+  | "backup.unsaved"
+  | "backup.decline"
   | "backup.auto"
   | "backup.auto_on"
   | "backup.auto_off"
@@ -229,6 +231,8 @@ export function deviceAnswers(world: World): Answers {
         has_new_device: isOld && pairedAt !== null,
       };
     },
+    "backup.unsaved": () => [],
+    "backup.decline": () => null,
     "backup.auto": () => auto,
     "backup.auto_on": ({ folder }) =>
       (auto = { folder, made_at: null, is_complete: false, overdue_days: null, failure: null }),
@@ -274,7 +278,7 @@ export function deviceAnswers(world: World): Answers {
       if (passphrase !== "correct horse") fail("wrong_passphrase", "the passphrase is wrong");
       const made_at = new Date(Date.now() - 40 * 86_400_000).toISOString();
       const devices = [...EARLIER];
-      return { author: AYA, made_at, topics: 7, private_topics: 2, posts: 18_204, devices };
+      return { file, author: AYA, made_at, topics: 7, private_topics: 2, posts: 18_204, devices };
     },
     restore_backup: ({ lost, loss }) => {
       for (const peer of lost) remove(world, peer, loss);

@@ -249,6 +249,10 @@ type PrivateCommands =
   | "topic.confirm"
   | "topic.remake"
   | "topic.skip"
+  | "topic.move_offer"
+  | "topic.move"
+  | "topic.undo_move"
+  | "topic.stay"
   | "rotate_topic_secret";
 
 type Answers = { [K in PrivateCommands]: (args: Calls[K]["args"]) => Calls[K]["result"] };
@@ -379,6 +383,10 @@ export function privateAnswers(world: World): Answers {
     "topic.confirm": () => null,
     "topic.remake": () => fail("refused", "the mock makes no topic anew"),
     "topic.skip": () => fail("not_found", "the topic was not made anew"),
+    "topic.move_offer": () => fail("not_found", "the topic was not made anew"),
+    "topic.move": () => fail("not_found", "the topic was not made anew"),
+    "topic.undo_move": () => fail("not_found", "the topic was not made anew"),
+    "topic.stay": () => fail("not_found", "the topic was not made anew"),
     "topic.admin": ({ topic, person }) => {
       const meant = of(topic).members.find((one) => one.author.pubkey === person);
       if (meant === undefined) fail("not_found", "this person is not in the topic");

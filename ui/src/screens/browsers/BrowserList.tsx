@@ -3,7 +3,7 @@ import { useRef, useState } from "react";
 import { Smartphone } from "lucide-react";
 import { Button } from "../../components/Button";
 import { Field } from "../../components/Field";
-import { ErrorNotice } from "../../components/Notice";
+import { ErrorNotice, Notice } from "../../components/Notice";
 import { OnlineDot } from "../../components/signs/OnlineDot";
 import { useAsking } from "../../components/useAsking";
 import { isolated, nameOf, shortNpub } from "../../domain/names";
@@ -12,9 +12,13 @@ import { useLanguage, useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { BrowserView } from "../../ipc/bindings";
 
-type ListProps = { browsers: readonly BrowserView[]; onChanged: () => Promise<void> };
+type ListProps = {
+  browsers: readonly BrowserView[];
+  onChanged: () => Promise<void>;
+  onRemove: (id: string, closesInvites: boolean) => Promise<void>;
+};
 
-export function BrowserList({ browsers, onChanged }: ListProps) {
+export function BrowserList({ browsers, ...handlers }: ListProps) {
   const t = useText().browsers;
   if (browsers.length === 0) return null;
   return (
@@ -24,14 +28,26 @@ export function BrowserList({ browsers, onChanged }: ListProps) {
       </h3>
       <ul className="browser-list">
         {browsers.map((browser) => (
-          <Browser key={browser.id} browser={browser} onChanged={onChanged} />
+          <Browser key={browser.id} browser={browser} {...handlers} />
         ))}
       </ul>
     </section>
   );
 }
 
-function Browser({ browser, onChanged }: { browser: BrowserView } & Pick<ListProps, "onChanged">) {
+/** The invites of a removed browser that this device cannot revoke. */
+export function OpenInLeft({ browser }: { browser: BrowserView }) {
+  const t = useText().browsers;
+  return (browser.open_in_left ?? []).map((topic) => (
+    <Notice key={topic} kind="warn" isAlert>
+      {t.openInLeft(isolated(browser.name), isolated(topic))}
+    </Notice>
+  ));
+}
+
+type BrowserProps = { browser: BrowserView } & Omit<ListProps, "browsers">;
+
+function Browser({ browser, onChanged, onRemove }: BrowserProps) {
   const text = useText();
   const t = text.browsers;
   const language = useLanguage();
@@ -51,7 +67,7 @@ function Browser({ browser, onChanged }: { browser: BrowserView } & Pick<ListPro
       await onChanged();
     });
   const signOut = (closesInvites: boolean) => {
-    change(() => ipc.removeBrowser(browser.id, closesInvites));
+    change(() => onRemove(browser.id, closesInvites));
   };
   const verb = browser.is_signed_out ? t.remove : t.signOut;
   const way = browser.is_anywhere ? [text.reach.anywhere] : [];

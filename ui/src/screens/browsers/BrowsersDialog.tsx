@@ -8,9 +8,10 @@ import { usePoll } from "../../components/usePoll";
 import { useRead } from "../../components/useRead";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
+import type { BrowserView } from "../../ipc/bindings";
 import { useSettings } from "../../stores/settings";
 import { Switch } from "../settings/fields";
-import { BrowserList, SignOutQuestion } from "./BrowserList";
+import { BrowserList, OpenInLeft, SignOutQuestion } from "./BrowserList";
 import { Offer, Question } from "./Offer";
 import { useOffer } from "./useOffer";
 
@@ -25,6 +26,11 @@ export function BrowsersDialog({ onClose }: { onClose: () => void }) {
   const { isBusy, error, ask } = useAsking();
   const [isEndingAll, setEndingAll] = useState(false);
   const browsers = view?.browsers ?? [];
+  const [removed, setRemoved] = useState<readonly BrowserView[]>([]);
+  const remove = async (id: string, closesInvites: boolean) => {
+    const browser = await ipc.removeBrowser(id, closesInvites);
+    setRemoved((earlier) => [...earlier.filter((one) => one.id !== id), browser]);
+  };
   const endAll = (closesInvites: boolean) =>
     ask(async () => {
       await answer(false);
@@ -32,7 +38,7 @@ export function BrowsersDialog({ onClose }: { onClose: () => void }) {
       await ipc.endBrowserCodes();
       // One may have signed in since the list was read.
       for (const { id } of (await ipc.browsers()).browsers) {
-        await ipc.removeBrowser(id, closesInvites);
+        await remove(id, closesInvites);
       }
       setEndingAll(false);
       await load();
@@ -96,7 +102,10 @@ export function BrowsersDialog({ onClose }: { onClose: () => void }) {
               onShow={(isLan) => void ask(() => show(isLan))}
             />
             <KeepRunning />
-            <BrowserList browsers={browsers} onChanged={load} />
+            <BrowserList browsers={browsers} onChanged={load} onRemove={remove} />
+            {removed.map((browser) => (
+              <OpenInLeft key={browser.id} browser={browser} />
+            ))}
           </>
         )}
         {failure === null ? null : <ErrorNotice error={failure} />}

@@ -6,7 +6,7 @@ import { expect, it } from "vitest";
 import { connect } from "../../ipc";
 import type { OfferState } from "../../ipc/bindings";
 import { KEN } from "../../ipc/mock/people";
-import { argsOf, freshMock } from "../../testing/app";
+import { answerWith, argsOf, freshMock } from "../../testing/app";
 import { BrowsersDialog } from "./BrowsersDialog";
 
 const ASKING: OfferState = { state: "asking", words: "oak elm fir", agent: "Safari on iPhone" };
@@ -88,6 +88,18 @@ it("renames a browser, and offers to close its invites when it is signed out", a
   await press("Sign out");
   await waitFor(() => expect(screen.queryByText(/Old phone/)).toBeNull());
   expect(argsOf(mock, "web.remove")).toEqual([{ browser: "Old phone", close_invites: true }]);
+});
+
+it("says which invites of a removed browser it cannot revoke", async () => {
+  const { mock, press } = await openDialog();
+  const old = (await mock.transport.call("web.list", {})).browsers.at(-1);
+  if (old === undefined) throw new Error("the mock has no browser");
+  answerWith(mock, { "web.remove": () => ({ ...old, open_in_left: ["family"] }) });
+  await press(/Sign out .Old phone/);
+  await press("Sign out");
+  expect(await screen.findByRole("alert")).toHaveTextContent(
+    /invite to .family., which you are no/,
+  );
 });
 
 it("signs out all and ends the code", async () => {

@@ -32,6 +32,7 @@ import { Name } from "../../components/Name";
 import { AuthorKey } from "../../components/post/AuthorKey";
 import { useBack } from "../../components/useBack";
 import { isPicture, phaseOf, postFilesOf, shapeOf, type PostFile } from "../../domain/files";
+import { isEarlier } from "../../domain/moves";
 import { zoomMaxOf } from "../../domain/gesture";
 import { cleanText } from "../../domain/names";
 import { writtenAt } from "../../domain/post";
@@ -184,7 +185,7 @@ export function Viewer({ topic, first, walks, onClose }: ViewerProps) {
             {place}
           </p>
         </div>
-        {isReadOnly ? null : (
+        {isReadOnly || isEarlier(post) ? null : (
           <IconButton
             label={text.replyTo}
             onClick={() => {

@@ -15,7 +15,7 @@ import { useRoom } from "../../stores/room";
 import { DROPPED } from "../../stores/secrets";
 import { useTopics } from "../../stores/topics";
 import { useView, type Overlay } from "../../stores/view";
-import { argsOf, composer, holdBack, openFamily, postWith } from "../../testing/app";
+import { answerWith, argsOf, composer, holdBack, openFamily, postWith } from "../../testing/app";
 
 const FILM = "film photography";
 
@@ -524,6 +524,10 @@ it("warns below the topics when files near the ceiling, and leads to what helps"
   await user.click(await screen.findByRole("button", { name: /^Files take .* of 4\sMiB/ }));
   await screen.findByText(/Others in private topics: [\d.]+\sMiB/);
   screen.getByText(/Raise the limit below, make a backup/);
+  const usage = await mock.transport.call("file.usage", {});
+  answerWith(mock, { "file.usage": () => ({ ...usage, has_last_copies_at_risk: true }) });
+  await act(useRoom.getState().load);
+  screen.getByText(/may be the last copies/);
 });
 
 it("a topic that was left shows its pictures, files and entries, and changes none", async () => {

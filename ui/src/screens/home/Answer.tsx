@@ -3,11 +3,12 @@
 import { useEffect, useMemo, useRef } from "react";
 import { Composer } from "../../components/Composer";
 import { isComposing } from "../../components/focus";
+import { isEarlier } from "../../domain/moves";
 import { isolated, nameOf, titleOf } from "../../domain/names";
 import { useText } from "../../i18n";
 import type { PostView } from "../../ipc/bindings";
 import { useHome } from "../../stores/home";
-import { useTopic } from "../../stores/topics";
+import { useIsReadOnly, useTopic } from "../../stores/topics";
 import { useReaders } from "../private/useReaders";
 import { usePeople, type Me } from "../timeline/people";
 
@@ -17,6 +18,7 @@ export function Answer({ topic: id, post, me, onClose }: AnswerProps) {
   const t = useText();
   const topic = useTopic(id);
   const readers = useReaders(topic);
+  const isReadOnly = useIsReadOnly(id) || isEarlier(post);
   const field = useRef<HTMLTextAreaElement>(null);
   const held = useHome((store) => store.byTopic[id]?.posts);
   const people = usePeople(
@@ -27,6 +29,7 @@ export function Answer({ topic: id, post, me, onClose }: AnswerProps) {
   useEffect(() => {
     field.current?.focus();
   }, []);
+  if (isReadOnly) return null;
   return (
     <div
       className="home-answer"

@@ -150,7 +150,10 @@ function sayForwarded(topic: string, name: string): void {
 
 const takesPosts = (topic: TopicView) =>
   topic.visibility === "public" ||
-  (isMember(topic) && topic.talk?.is_over !== true && !isNotes(topic));
+  (isMember(topic) &&
+    topic.replaced === undefined &&
+    topic.talk?.is_over !== true &&
+    !isNotes(topic));
 
 type TargetsProps = { chosen: string | null; help?: string; onChoose: (id: string) => void };
 

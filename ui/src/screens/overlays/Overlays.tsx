@@ -15,6 +15,7 @@ import { ConfirmKeyDialog } from "../private/ConfirmKey";
 import { EraseDialog } from "../private/EraseDialog";
 import { InviteDialog } from "../private/InviteDialog";
 import { InvitesDialog } from "../private/InvitesDialog";
+import { MoveDialog, UndoMoveDialog } from "../private/MoveDialog";
 import { RemovedDialog } from "../private/RemovedDialog";
 import { RemoveDialog } from "../private/RemoveDialog";
 import {
@@ -76,6 +77,10 @@ export function Overlays() {
       return <ReturnDialog topic={overlay.topic} onClose={close} />;
     case "return-alone":
       return <ReturnAloneDialog topic={overlay.topic} onClose={close} />;
+    case "move":
+      return <MoveDialog key={overlay.topic} topic={overlay.topic} onClose={close} />;
+    case "undo-move":
+      return <UndoMoveDialog topic={overlay.topic} onClose={close} />;
     case "confirm-key":
       return <ConfirmKeyDialog request={overlay.request} onClose={close} />;
     case "remove-left":

@@ -1,6 +1,7 @@
 // The foot of the panel: the ways to pictures, invites, changes, Entries and Connection.
 import { useEffect, type ReactNode } from "react";
 import {
+  ArrowRightLeft,
   ChevronRight,
   Images,
   ScrollText,
@@ -25,6 +26,7 @@ export function PanelLinks({ topic, onGallery }: { topic: TopicView; onGallery: 
   const { setOverlay, openTab } = useView.getState();
   const { invites = [], closedInvites = [] } = useRosterOf(id) ?? {};
   const isGroup = topic.visibility === "private" && talk === undefined;
+  const hasMoved = topic.replaces?.state === "moved";
   return (
     <footer className="panel-links">
       <Link name="gallery" icon={Images} label={t.files.title} onOpen={onGallery} />
@@ -59,6 +61,16 @@ export function PanelLinks({ topic, onGallery }: { topic: TopicView; onGallery: 
           }}
         />
       ) : null}
+      {topic.replaces === undefined ? null : (
+        <Link
+          name="move"
+          icon={ArrowRightLeft}
+          label={hasMoved ? t.moves.undo.link : t.moves.link}
+          onOpen={() => {
+            setOverlay({ kind: hasMoved ? "undo-move" : "move", topic: id });
+          }}
+        />
+      )}
       {talk === undefined ? <EntriesLink topic={id} /> : null}
       <Link
         name="connection"

@@ -33,7 +33,7 @@ function Standing({ talk }: { talk: TalkView }) {
     <div className="timeline-notice">
       {talk.is_over ? (
         <Notice kind="warn" actions={again}>
-          {p.talkIsOver}
+          {talk.has_lost_device === true ? p.talkIsLost(isolated(nameOf(talk.with))) : p.talkIsOver}
         </Notice>
       ) : (
         <details className="talk-words">

@@ -1,5 +1,5 @@
 // Automatic backups: where they go, how the last one went, and the switch.
-import { useState } from "react";
+import { useEffect, useState } from "react";
 import { CalendarClock } from "lucide-react";
 import { Button } from "../../components/Button";
 import { FileField } from "../../components/FileField";
@@ -9,7 +9,12 @@ import { isolated } from "../../domain/names";
 import { useLanguage, useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { AutoBackupView } from "../../ipc/bindings";
+import { useBackups } from "../../stores/backups";
+import { useTitles } from "../../stores/topics";
 import { useBackupPassphrase } from "./useBackupPassphrase";
+
+/** The most topics that the warning of a missing backup names. */
+const NAMED_MAX = 3;
 
 type AutoBackupsProps = { auto: AutoBackupView | null; onChange: () => Promise<void> };
 
@@ -18,7 +23,15 @@ export function AutoBackups({ auto, onChange }: AutoBackupsProps) {
   const p = t.devices.auto;
   const language = useLanguage();
   const { isBusy, error, ask } = useAsking();
-  const [isChoosing, setChoosing] = useState(false);
+  const { unsaved, isChoosing, setChoosing } = useBackups();
+  const title = useTitles();
+  useEffect(
+    () => () => {
+      setChoosing(false);
+    },
+    [setChoosing],
+  );
+  const named = unsaved.slice(0, NAMED_MAX).map((name) => isolated(title(name)));
   const switchOff = async () => {
     await ipc.stopAutoBackups();
     await onChange();
@@ -55,6 +68,18 @@ export function AutoBackups({ auto, onChange }: AutoBackupsProps) {
           </Button>
         )}
       </div>
+      {unsaved.length === 0 ? null : (
+        <Notice kind="warn">
+          <p>{p.unsaved(named, unsaved.length - named.length)}</p>
+          <div className="notice-actions">
+            <DeclineBackups />
+          </div>
+        </Notice>
+      )}
+      {auto?.is_on_profile_disk === true ? <Notice kind="warn">{p.sameDisk}</Notice> : null}
+      {auto?.earlier_folder === undefined ? null : (
+        <Notice kind="info">{p.earlier(isolated(auto.earlier_folder))}</Notice>
+      )}
       {overdueDays === null ? null : <Notice kind="warn">{p.overdue(overdueDays)}</Notice>}
       {failure === null ? null : (
         <Notice kind="warn">{p.failed(isolated(failure[language]))}</Notice>
@@ -69,6 +94,23 @@ export function AutoBackups({ auto, onChange }: AutoBackupsProps) {
         />
       ) : null}
     </section>
+  );
+}
+
+export function DeclineBackups() {
+  const p = useText().devices.auto;
+  const { isBusy, error, ask } = useAsking();
+  return (
+    <>
+      <Button
+        size="small"
+        aria-busy={isBusy}
+        onClick={() => void ask(useBackups.getState().decline)}
+      >
+        {p.decline}
+      </Button>
+      {error === null ? null : <ErrorNotice error={error} />}
+    </>
   );
 }
 

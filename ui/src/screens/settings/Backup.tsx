@@ -15,6 +15,7 @@ import { daysSince, moment } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { AutoBackupView, BackupLacks, BackupsView, KeyKind } from "../../ipc/bindings";
+import { useBackups } from "../../stores/backups";
 import { useDevices } from "../../stores/devices";
 import { useToasts } from "../../stores/toasts";
 import { BackupFiles } from "../files/BackupFiles";
@@ -47,6 +48,7 @@ function LastBackup({ auto }: { auto: AutoBackupView | null }) {
   const [lacks, setLacks] = useState<BackupLacks | null>(null);
   const [isMaking, setMaking] = useState(false);
   const load = async () => {
+    void useBackups.getState().load();
     try {
       const known = await ipc.backups();
       setBackups(known);
@@ -57,7 +59,7 @@ function LastBackup({ auto }: { auto: AutoBackupView | null }) {
   };
   // A backup from before a pairing is outdated.
   const pairedAt = useDevices(({ view }) => view?.paired_at);
-  useEffect(() => void load(), [pairedAt, auto?.made_at, auto?.is_complete]);
+  useEffect(() => void load(), [pairedAt, auto?.folder, auto?.made_at, auto?.is_complete]);
   const last = backups?.last ?? null;
   const madeAt = last === null ? null : Date.parse(last.made_at);
   const age = madeAt === null ? 0 : daysSince(madeAt, Date.now());

@@ -1,50 +1,37 @@
 // What is left to do after a device was removed: one line for each device that is not paired and for
-// each private topic, with buttons for the steps that the window can take.
-import { useId, type ReactNode } from "react";
+// each private topic, and a last one for the backup.
 import { Button } from "../../components/Button";
 import { moveFocus } from "../../components/focus";
-import { ErrorNotice } from "../../components/Notice";
-import { KnotSign } from "../../components/signs/KnotSign";
 import { Told } from "../../components/Told";
-import { useAsking } from "../../components/useAsking";
 import { useRead } from "../../components/useRead";
-import { mayTalkAnew, openSteps } from "../../domain/checklist";
-import type { Knot } from "../../domain/lanes";
-import { isolated, nameOf } from "../../domain/names";
+import { hasChecklist, mayTalkAnew, openSteps } from "../../domain/checklist";
+import { predecessorOf } from "../../domain/moves";
+import { isolated, nameOf, titleOf } from "../../domain/names";
 import { useText, type Text } from "../../i18n";
 import { ownDeviceName } from "../../i18n/device-names";
 import * as ipc from "../../ipc";
-import type { AuthorId, AuthorView, ChecklistLine, OwnDevicesView } from "../../ipc/bindings";
+import type { AuthorId, ChecklistLine, OwnDevicesView } from "../../ipc/bindings";
+import { useBackups } from "../../stores/backups";
 import { useDevices } from "../../stores/devices";
-import { talkTo } from "../../stores/requests";
+import { useRemakes } from "../../stores/remakes";
 import { useTitles, useTopics } from "../../stores/topics";
-import { useView, type Overlay } from "../../stores/view";
 import { ADD_DEVICE_ID } from "./AddDevice";
-import { keepsCure, ReplacementStep } from "./Replacement";
+import { DeclineBackups } from "./AutoBackups";
+import { Line, opening, type Action } from "./ChecklistRow";
+import { Remade } from "./Remake";
+import { knotOf, sentenceOf, TopicLine } from "./TopicLine";
 
 /** The heading, which gets the focus after a removal. */
 export const CHECKLIST_ID = "checklist-title";
 
-type Action = { label: string; run: () => void };
-
 export function Checklist() {
   const t = useText();
   const p = t.devices.checklist;
-  const { view, load } = useDevices();
-  const { error, ask } = useAsking();
+  const view = useDevices((store) => store.view);
   const title = useTitles();
-  if (view === null || view.is_removed) return null;
-  const { removed, unpaired, lines, elsewhere, open_requests } = view.checklist;
-  if (removed.length + unpaired.length + elsewhere.length === 0) return null;
+  if (view === null || view.is_removed || !hasChecklist(view.checklist)) return null;
+  const { removed, unpaired, lines, elsewhere, open_requests, is_backed_up } = view.checklist;
   const open = openSteps(view.checklist);
-  const talkAnew = (topic: string, person: AuthorId) =>
-    void ask(async () => {
-      const { author } = await ipc.profile(person);
-      const failed = await useTopics.getState().leave(topic);
-      if (failed !== null && failed.code !== "not_joined") throw new ipc.CommandFailed(failed);
-      await talkTo(author);
-      await load();
-    });
   return (
     <section className="setting" aria-labelledby={CHECKLIST_ID}>
       <h3 id={CHECKLIST_ID} className="setting-label" tabIndex={-1}>
@@ -70,22 +57,9 @@ export function Checklist() {
           </Line>
         ))}
         {lines.map((line) => (
-          <Line
-            key={line.topic_id}
-            knot={knotOf(line)}
-            name={isolated(title(line.topic))}
-            actions={
-              keepsCure(line)
-                ? actionsOf(line, mayTalkAnew(view.checklist) ? talkAnew : null, t)
-                : []
-            }
-            step={
-              line.replacement && <ReplacementStep line={line} replacement={line.replacement} />
-            }
-          >
-            {sentenceOf(line, t)}
-          </Line>
+          <TopicLine key={line.topic_id} line={line} mayTalkAnew={mayTalkAnew(view.checklist)} />
         ))}
+        <FinishedRemakes lines={lines} />
         {elsewhere.flatMap(({ peer_id, lines: its }) =>
           its.map((line) => (
             <Line
@@ -93,13 +67,14 @@ export function Checklist() {
               knot={knotOf(line)}
               name={isolated(title(line.topic))}
               actions={[]}
+              newcomers={line.newcomers}
             >
               {p.elsewhere(ownDeviceName(peer_id, view, t))} {sentenceOf(line, t)}
             </Line>
           )),
         )}
+        {is_backed_up === undefined ? null : <BackupLine isDone={is_backed_up} />}
       </ul>
-      {error === null ? null : <ErrorNotice error={error} title={t.notLeft} />}
       {open_requests.length === 0 ? null : <OpenRequests senders={open_requests} />}
       <p className="help">{p.unseen}</p>
       {removed.every((one) => one.is_wiped) ? null : (
@@ -112,57 +87,40 @@ export function Checklist() {
   );
 }
 
-function knotOf({ cure, unheard }: ChecklistLine): Knot {
-  if (cure.what === "shut_out") return unheard.length === 0 ? "done" : "trying";
-  return cure.what === "keep_running" ? "trying" : "waiting";
+/** The node ends the line of a recreated topic when the last member joins, who then asks for the words. */
+function FinishedRemakes({ lines }: { lines: readonly ChecklistLine[] }) {
+  const answers = useRemakes((store) => store.answers);
+  const topics = useTopics((store) => store.topics);
+  return topics.flatMap((topic) => {
+    const old = predecessorOf(topic);
+    const remade = old === undefined ? undefined : answers[old];
+    if (old === undefined || remade === undefined) return [];
+    if (lines.some((line) => line.topic_id === old)) return [];
+    const step = <Remade old={old} remade={{ ...remade, missing: [], is_finished: true }} />;
+    return <Line key={old} knot="done" name={isolated(titleOf(topic))} actions={[]} step={step} />;
+  });
 }
 
-function sentenceOf({ cure, heard, unheard }: ChecklistLine, t: Text): string {
-  const p = t.devices.checklist;
-  if (cure.what !== "shut_out" || heard.length === 0) return p.cures[cure.what];
-  const named = (people: readonly AuthorView[]) => people.map((one) => isolated(nameOf(one)));
-  return unheard.length === 0 ? p.heard(named(heard)) : p.partly(named(heard), named(unheard));
-}
-
-type LineProps = {
-  knot: Knot;
-  name: string;
-  actions: readonly Action[];
-  /** Stands in place of the sentence. */
-  step?: ReactNode;
-  children: ReactNode;
-};
-
-function Line({ knot, name, actions, step, children }: LineProps) {
-  const nameId = useId();
-  return (
-    <li>
-      <KnotSign kind={knot} />
-      <div className="grow">
-        <p id={nameId} className="device-name">
-          {name}
-        </p>
-        {step ?? <p className="checklist-cure">{children}</p>}
-        {actions.length === 0 ? null : (
-          <div className="device-buttons">
-            {actions.map(({ label, run }) => (
-              <Button key={label} size="small" aria-describedby={nameId} onClick={run}>
-                {label}
-              </Button>
-            ))}
-          </div>
-        )}
-      </div>
-    </li>
+function BackupLine({ isDone }: { isDone: boolean }) {
+  const p = useText().devices;
+  const setUp = () => {
+    useBackups.getState().setChoosing(true);
+  };
+  const step = (
+    <>
+      <p className="checklist-cure">{isDone ? p.checklist.backedUp : p.checklist.backUp}</p>
+      {isDone ? null : (
+        <div className="device-buttons">
+          <Button size="small" onClick={setUp}>
+            {p.checklist.toBackup}
+          </Button>
+          <DeclineBackups />
+        </div>
+      )}
+    </>
   );
+  return <Line knot={isDone ? "done" : "waiting"} name={p.backup} actions={[]} step={step} />;
 }
-
-const opening = (label: string, overlay: Overlay): Action => ({
-  label,
-  run: () => {
-    useView.getState().setOverlay(overlay);
-  },
-});
 
 function actionsOfUnpaired(peer: string, view: OwnDevicesView, t: Text): Action[] {
   const toAdding = () => {
@@ -174,46 +132,6 @@ function actionsOfUnpaired(peer: string, view: OwnDevicesView, t: Text): Action[
       : opening(t.devices.pairAgain.title, { kind: "pair-again" }),
     opening(t.devices.remove, { kind: "remove-device", peer }),
   ];
-}
-
-/** `talkAnew` is null while other lines are open. */
-function actionsOf(
-  { topic_id: topic, cure }: ChecklistLine,
-  talkAnew: ((topic: string, person: AuthorId) => void) | null,
-  t: Text,
-): Action[] {
-  const members: Action = {
-    label: t.devices.checklist.showMembers,
-    run: () => {
-      const { openTopic, setPanel } = useView.getState();
-      openTopic(topic);
-      setPanel(true);
-    },
-  };
-  switch (cure.what) {
-    case "talk_anew": {
-      if (talkAnew === null) return [];
-      const run = () => {
-        talkAnew(topic, cure.with);
-      };
-      return [{ label: t.devices.checklist.talkAnew, run }];
-    }
-    case "found_anew":
-      return [
-        opening(t.devices.checklist.found, { kind: "join", as: "private" }),
-        opening(t.leaveTopic, { kind: "leave", topic }),
-      ];
-    case "return_as_owner":
-      return [opening(t.private.return.do, { kind: "return", topic })];
-    case "ask_owner":
-    case "ask_admin":
-      return [members, opening(t.private.add.invite, { kind: "join", as: "invite" })];
-    case "use_full_device":
-      return [members];
-    case "keep_running":
-    case "shut_out":
-      return [];
-  }
 }
 
 function OpenRequests({ senders }: { senders: readonly AuthorId[] }) {

@@ -88,6 +88,9 @@ function Usage({ usage }: { usage: FileUsage }) {
       {usage.is_nearly_full ? (
         <Notice kind="warn">{ipc.isBrowser() ? t.nearlyFullOnNode : t.nearlyFull}</Notice>
       ) : null}
+      {usage.has_last_copies_at_risk ? (
+        <Notice kind="warn">{t.lastCopies(storage(usage.last_copy_bytes))}</Notice>
+      ) : null}
     </div>
   );
 }

@@ -1,24 +1,11 @@
 // What a line of the checklist says while this device replaces a stolen key.
-import { useState } from "react";
 import { Button } from "../../components/Button";
-import { copyText } from "../../components/clipboard";
-import { ErrorNotice } from "../../components/Notice";
-import { useAsking } from "../../components/useAsking";
 import { isolated, nameOf } from "../../domain/names";
 import { useText } from "../../i18n";
-import * as ipc from "../../ipc";
-import type {
-  AuthorView,
-  ChecklistLine,
-  RemadeView,
-  Replacement,
-  TicketView,
-} from "../../ipc/bindings";
-import { useDevices } from "../../stores/devices";
+import type { ChecklistLine, Replacement } from "../../ipc/bindings";
 import { useView } from "../../stores/view";
 import { SafetyWords } from "../private/SafetyWords";
-
-const TICKET_MS = 14 * 24 * 3_600_000;
+import { Remade, Unmade } from "./Remake";
 
 /** Whether the buttons of the line's cure still help. */
 export const keepsCure = ({ replacement }: ChecklistLine): boolean =>
@@ -69,94 +56,6 @@ function Alone({ topic }: { topic: string }) {
           {t.private.return.alone.open}
         </Button>
       </div>
-    </>
-  );
-}
-
-function Unmade({ topic, why }: { topic: string; why: string }) {
-  const p = useText().newKeys.remake;
-  const { isBusy, error, ask } = useAsking();
-  const remake = async () => {
-    await ipc.remakeTopic(topic);
-    await useDevices.getState().load();
-  };
-  return (
-    <>
-      <p className="checklist-cure">{why}</p>
-      <div className="device-buttons">
-        <Button size="small" aria-busy={isBusy} onClick={() => void ask(remake)}>
-          {p.do}
-        </Button>
-      </div>
-      {error === null ? null : <ErrorNotice error={error} />}
-    </>
-  );
-}
-
-type RemadeProps = { old: string; remade: RemadeView };
-
-function Remade({ old, remade }: RemadeProps) {
-  const t = useText();
-  const p = t.newKeys.remake;
-  const name = isolated(remade.topic);
-  if (remade.missing.length === 0) {
-    const leave = () => {
-      useView.getState().setOverlay({ kind: "leave", topic: old });
-    };
-    return (
-      <>
-        <p className="checklist-cure">{p.complete(name)}</p>
-        <div className="device-buttons">
-          <Button size="small" onClick={leave}>
-            {t.leaveTopic}
-          </Button>
-        </div>
-      </>
-    );
-  }
-  return (
-    <>
-      <p className="checklist-cure">{p.send(name)}</p>
-      {remade.missing.map((person) => (
-        <Missing key={person.pubkey} old={old} topic={remade.topic_id} person={person} />
-      ))}
-    </>
-  );
-}
-
-type MissingProps = { old: string; topic: string; person: AuthorView };
-
-function Missing({ old, topic, person }: MissingProps) {
-  const t = useText();
-  const p = t.newKeys.remake;
-  const [made, setMade] = useState<TicketView | null>(null);
-  const { isBusy, error, ask } = useAsking();
-  const name = isolated(nameOf(person));
-  const make = async () => {
-    setMade(await ipc.makeInvite(topic, true, TICKET_MS, person.pubkey.slice(0, 8)));
-  };
-  const skip = async () => {
-    await ipc.skipMember(old, person.pubkey);
-    await useDevices.getState().load();
-  };
-  return (
-    <>
-      <div className="device-buttons">
-        {made === null ? (
-          <Button size="small" aria-busy={isBusy} onClick={() => void ask(make)}>
-            {p.invite(name)}
-          </Button>
-        ) : (
-          <Button size="small" look="main" onClick={() => void copyText(made.ticket)}>
-            {p.copy(name)}
-          </Button>
-        )}
-        <Button size="small" onClick={() => void ask(skip)}>
-          {p.skip(name)}
-        </Button>
-      </div>
-      {made === null ? null : <SafetyWords words={made.words} />}
-      {error === null ? null : <ErrorNotice error={error} />}
     </>
   );
 }

@@ -392,12 +392,12 @@ describe("a backup", () => {
     const { user, mock } = await openApp({ stage: "first_start", hasPrivate: true });
     await user.click(screen.getByRole("radio", { name: /Restore a backup/ }));
     expect(screen.queryByRole("button", { name: "Open kukuri" })).toBeNull();
-    const file = screen.getByRole("textbox", { name: "Backup file" });
+    const file = screen.getByRole("textbox", { name: "Backup file or folder" });
     await waitFor(() => {
       expect(file).toHaveFocus();
     });
     await user.keyboard("{Enter}");
-    expect(await screen.findByRole("alert")).toHaveTextContent("There is no such file");
+    expect(await screen.findByRole("alert")).toHaveTextContent("There is no backup there");
     mock.failNext("open_backup", "corrupt");
     await user.keyboard("{Enter}");
     expect(await screen.findByRole("alert")).toHaveTextContent("This is not a kukuri backup");
@@ -411,13 +411,19 @@ describe("a backup", () => {
     await screen.findByText("7 topics, 2 of them private, 18,204 posts. Made 40 days ago.");
     await user.click(screen.getByRole("button", { name: "Choose another" }));
     await waitFor(() => {
-      expect(screen.getByRole("textbox", { name: "Backup file" })).toHaveFocus();
+      expect(screen.getByRole("textbox", { name: "Backup file or folder" })).toHaveFocus();
     });
     await user.type(screen.getByLabelText("Its passphrase"), "correct horse{Enter}");
     await screen.findByText(/Nothing was changed on this device yet/);
     expect(screen.queryByText("Could somebody get into the device?")).toBeNull();
+    await user.click(screen.getByRole("button", { name: /Restore .Aya Kitamura/ }));
+    expect(screen.getByRole("alert")).toHaveTextContent("Tick the devices that are gone");
     expect(called(mock, "restore_backup")).toEqual([]);
+    const none = screen.getByRole("checkbox", { name: /^None/ });
+    await user.click(none);
+    expect(screen.queryByRole("alert")).toBeNull();
     await user.click(screen.getByRole("checkbox", { name: /phone/ }));
+    expect(none).not.toBeChecked();
     await user.click(screen.getByRole("radio", { name: "No" }));
     await user.click(screen.getByRole("button", { name: /Restore .Aya Kitamura/ }));
     await screen.findByRole("heading", { name: "Checklist 3 steps left" });

@@ -2,16 +2,21 @@
 import { useState } from "react";
 import { ChevronDown, ChevronRight } from "lucide-react";
 import { TopicIcon } from "../../components/signs/TopicIcon";
+import { successorOf } from "../../domain/moves";
 import { titleOf } from "../../domain/names";
 import { grouped } from "../../domain/time";
 import { useText } from "../../i18n";
 import { useLeft } from "../../stores/left";
+import { useTopics } from "../../stores/topics";
 import { useView } from "../../stores/view";
 
 /** `chosen` is the topic on screen. */
 export function LeftTopics({ chosen }: { chosen: string | null }) {
   const t = useText();
-  const { topics, refresh } = useLeft();
+  const { topics: stopped, refresh } = useLeft();
+  const joined = useTopics((store) => store.topics);
+  // The user has not left a topic from which they moved: its posts stand in the new one.
+  const topics = stopped.filter(({ id }) => successorOf(joined, id) === undefined);
   const [isOpen, setOpen] = useState(false);
   if (topics.length === 0) return null;
   const Chevron = isOpen ? ChevronDown : ChevronRight;

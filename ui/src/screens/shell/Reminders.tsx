@@ -118,7 +118,8 @@ function KeyReminder() {
 function RoomReminder() {
   const t = useText().files.settings;
   const usage = useRoom((store) => store.usage);
-  if (usage?.is_nearly_full !== true || usage.ceiling_bytes === null) return null;
+  if (usage === null || usage.ceiling_bytes === null) return null;
+  if (!usage.is_nearly_full && !usage.has_last_copies_at_risk) return null;
   return (
     <button
       type="button"

@@ -29,7 +29,10 @@ export function Restore({ handle }: { handle: Ref<WayHandle> }) {
   const [file, setFile] = useState("");
   const [passphrase, setPassphrase] = useState("");
   const [opened, setOpened] = useState<OpenedBackupView | null>(null);
-  const [lost, setLost] = useState<readonly string[]>([]);
+  // Null until the user has answered: a hasty Enter would leave a stolen device in.
+  const [answer, setAnswer] = useState<readonly string[] | null>(null);
+  const [isAnswerMissed, setAnswerMissed] = useState(false);
+  const lost = answer ?? [];
   const [loss, setLoss] = useState(WORST_LOSS);
   const isPassphraseWrong = isAboutPassphrase(refused);
   const isFileWrong = refused !== null && !isPassphraseWrong;
@@ -41,6 +44,7 @@ export function Restore({ handle }: { handle: Ref<WayHandle> }) {
   };
   const use = () => {
     if (opened === null) void ask(open);
+    else if (answer === null && opened.devices.length > 0) setAnswerMissed(true);
     else void restore([...lost], loss);
   };
   if (opened !== null) {
@@ -55,6 +59,9 @@ export function Restore({ handle }: { handle: Ref<WayHandle> }) {
             <p className="key-text">
               {t.devices.holds(opened, daysSince(Date.parse(opened.made_at), Date.now()))}
             </p>
+            {opened.file.endsWith(file.trim().replace(/^~/, "")) ? null : (
+              <p className="key-text">{t.devices.newest(isolated(opened.file))}</p>
+            )}
             <BackupFiles files={opened.files} />
           </div>
         </div>
@@ -70,7 +77,8 @@ export function Restore({ handle }: { handle: Ref<WayHandle> }) {
                   checked={lost.includes(device.peer_id)}
                   onChange={(event) => {
                     const others = lost.filter((one) => one !== device.peer_id);
-                    setLost(event.target.checked ? [...others, device.peer_id] : others);
+                    const ticked = event.target.checked ? [...others, device.peer_id] : others;
+                    setAnswer(ticked.length === 0 ? null : ticked);
                   }}
                 />
                 <span>
@@ -84,6 +92,22 @@ export function Restore({ handle }: { handle: Ref<WayHandle> }) {
                 </span>
               </label>
             ))}
+            <label className="choice">
+              <input
+                type="checkbox"
+                className="checkbox"
+                checked={answer?.length === 0}
+                onChange={(event) => {
+                  setAnswer(event.target.checked ? [] : null);
+                }}
+              />
+              {t.devices.noneGone}
+            </label>
+            {isAnswerMissed && answer === null ? (
+              <p className="help help-error" role="alert">
+                {t.devices.sayWhich}
+              </p>
+            ) : null}
           </fieldset>
         )}
         {lost.length === 0 ? null : <LossQuestions loss={loss} onChange={setLoss} />}
@@ -95,7 +119,8 @@ export function Restore({ handle }: { handle: Ref<WayHandle> }) {
           <Button
             onClick={() => {
               setOpened(null);
-              setLost([]);
+              setAnswer(null);
+              setAnswerMissed(false);
             }}
           >
             {t.devices.chooseAnother}
@@ -108,6 +133,7 @@ export function Restore({ handle }: { handle: Ref<WayHandle> }) {
     <WayForm key="file" handle={handle} refused={refused} onUse={use}>
       <FileField
         purpose="read"
+        takesFolder
         label={t.devices.backupFile}
         value={file}
         isWrong={isFileWrong}

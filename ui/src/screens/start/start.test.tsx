@@ -59,7 +59,7 @@ describe("first start", () => {
     const { user } = await openApp({ stage: "first_start" });
     await user.click(screen.getByText("Restore a backup"));
     await waitFor(() => {
-      expect(screen.getByLabelText("Backup file")).toHaveFocus();
+      expect(screen.getByLabelText("Backup file or folder")).toHaveFocus();
     });
     await user.tab({ shift: true });
     expect(screen.getByRole("radio", { name: /Restore a backup/ })).toHaveFocus();

@@ -7,7 +7,7 @@ import { isSelectedByKeys, moveFocus } from "../../components/focus";
 import { scrollBy } from "../../components/scroll";
 import { ErrorNotice } from "../../components/Notice";
 import { Post } from "../../components/post/Post";
-import { isMember } from "../../domain/groups";
+import { isEarlier } from "../../domain/moves";
 import { isolated, nameOf, titleOf } from "../../domain/names";
 import { treeOf, type Node } from "../../domain/tree";
 import { useText } from "../../i18n";
@@ -18,7 +18,7 @@ import { isTouch, useIsPhone } from "../../stores/device";
 import { useMembers } from "../../stores/members";
 import { useSettings } from "../../stores/settings";
 import { useThread } from "../../stores/thread";
-import { useTopic } from "../../stores/topics";
+import { useIsReadOnly, useTopic } from "../../stores/topics";
 import { useView } from "../../stores/view";
 import { NodeNotice } from "../browsers/NodeNotice";
 import { useReaders } from "../private/useReaders";
@@ -39,7 +39,7 @@ export function ThreadView({ own, isBackShown, onClose }: ThreadProps) {
   const peers = useMembers((store) => store.here);
   const known = useTopic(topic);
   const readers = useReaders(known);
-  const isOver = known?.visibility === "private" && !isMember(known);
+  const isReadOnly = useIsReadOnly(topic ?? "");
   const [answered, setAnswered] = useState<PostView | null>(null);
   const [limit, setLimit] = useState(ANSWERS_SHOWN);
   const [pickingId, setPickingId] = useState<string | null>(null);
@@ -176,7 +176,7 @@ export function ThreadView({ own, isBackShown, onClose }: ThreadProps) {
           <p className="thread-none">{t.noReplies}</p>
         ) : null}
       </div>
-      {target === null || isOver ? null : (
+      {target === null || isReadOnly || isEarlier(target) ? null : (
         <Composer
           key={root}
           place={{ topic, root }}

@@ -4,6 +4,7 @@ import { memo } from "react";
 import { Divider } from "../../components/post/Divider";
 import { Post, type PostProps } from "../../components/post/Post";
 import type { Around, Change } from "../../domain/changes";
+import { isEarlier } from "../../domain/moves";
 import { writtenAt } from "../../domain/post";
 import { dayOf } from "../../domain/time";
 import { useIsLate } from "../private/useIsLate";
@@ -36,7 +37,8 @@ export const Row = memo(function Row(props: RowProps) {
   const ownDay = dayOf(writtenAt(post.post));
   const isOfDay = (change: Change) => dayOf(change.at) === ownDay;
   const above = around?.above ?? [];
-  const isFormer = members !== null && !members.has(pubkey);
+  // The author of an earlier post may have yet to come.
+  const isFormer = members !== null && !members.has(pubkey) && !isEarlier(post.post);
   const isLate = useIsLate(post.topic, post.post, isFormer);
   return (
     <>

@@ -8,6 +8,7 @@ import { changesOf, type Change } from "../../domain/changes";
 import { readersOf, unansweredIn } from "../../domain/delivery";
 import { filesOf } from "../../domain/files";
 import { isMember } from "../../domain/groups";
+import { isEarlier, successorOf } from "../../domain/moves";
 import { isNotes, isolated, titleOf } from "../../domain/names";
 import { isDatedAhead, newestOf, unreadAfterMark } from "../../domain/unread";
 import { reachesNewest } from "../../domain/window";
@@ -28,11 +29,13 @@ import { useRosterOf } from "../../stores/roster";
 import { useSettings } from "../../stores/settings";
 import { useThread } from "../../stores/thread";
 import { useTimeline } from "../../stores/timeline";
+import { useTopics } from "../../stores/topics";
 import { hasOpen, useView } from "../../stores/view";
 import { useAsOf } from "../browsers/NodeNotice";
 import { CommunityLine } from "../community/CommunityLine";
 import { Unheard } from "../private/Heard";
 import { NotIn } from "../private/NotIn";
+import { MovedAway, Replaced } from "../private/Replaced";
 import { TalkNotice } from "../private/TalkNotice";
 import { useAway, useReaders, useReadersInBrief } from "../private/useReaders";
 import { Warnings } from "../private/Warnings";
@@ -74,6 +77,7 @@ export function TimelineView({ topic, own }: TimelineProps) {
   const people = usePeople(posts, peers, me, roster?.members);
   const isPrivate = topic.visibility === "private";
   const isIn = !isPrivate || isMember(topic);
+  const movedTo = useTopics(({ topics }) => successorOf(topics, id)?.id);
   const isTalk = topic.talk !== undefined;
   const title = titleOf(topic);
   const log = isTalk ? undefined : roster?.log;
@@ -170,7 +174,7 @@ export function TimelineView({ topic, own }: TimelineProps) {
 
   const reply = useCallback(
     (post: PostView) => {
-      if (composer.current === null || post.deleted_at !== null) return;
+      if (composer.current === null || post.deleted_at !== null || isEarlier(post)) return;
       useDrafts.getState().setTarget({ topic: id, root: null }, post);
       composer.current.focus();
     },
@@ -200,7 +204,7 @@ export function TimelineView({ topic, own }: TimelineProps) {
   };
   const onUp = () => {
     const last = posts.findLast(
-      (post) => post.event.pubkey === own.pubkey && post.deleted_at === null,
+      (post) => post.event.pubkey === own.pubkey && post.deleted_at === null && !isEarlier(post),
     );
     if (last === undefined) return;
     feed.current?.focusPost(last.event.id);
@@ -270,7 +274,11 @@ export function TimelineView({ topic, own }: TimelineProps) {
           <Announcer name={title} posts={announced} />
         </>
       )}
-      {isIn ? (
+      {movedTo !== undefined ? (
+        <MovedAway to={movedTo} isRunning={topic.state !== null} />
+      ) : isIn && topic.replaced !== undefined ? (
+        <Replaced topic={id} replaced={topic.replaced} />
+      ) : isIn ? (
         <Composer
           place={{ topic: id, root: null }}
           replyTo={null}

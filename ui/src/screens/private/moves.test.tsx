@@ -1,0 +1,93 @@
+// A recreated topic on the page. `tests/web/moves.spec.ts` has the move itself.
+import { act, fireEvent, screen, waitFor, within } from "@testing-library/react";
+import { expect, it } from "vitest";
+import type { TopicView } from "../../ipc/bindings";
+import { topicId, type Mock } from "../../ipc/mock";
+import { FAMILY, KEN_TALK } from "../../ipc/mock/family";
+import { KEN } from "../../ipc/mock/people";
+import { useTopics } from "../../stores/topics";
+import { useView } from "../../stores/view";
+import { answerWith, openFamily } from "../../testing/app";
+
+const CIRCLE = "book circle";
+const OTHER = topicId(CIRCLE);
+const WORDS = "able acorn actor adobe agent";
+
+function change({ world }: Mock, key: string, fields: Partial<TopicView>): void {
+  const topic = world.topics.get(key);
+  if (topic === undefined) throw new Error(`no topic ${key}`);
+  world.topics.set(key, { ...topic, ...fields });
+  act(() => {
+    const { topics, set } = useTopics.getState();
+    set(topics.map((one) => (one.id === topicId(key) ? { ...one, ...fields } : one)));
+  });
+}
+
+const composers = () => document.querySelectorAll("[data-composer]");
+
+function menuOfLastPost(): string {
+  fireEvent.contextMenu(screen.getAllByRole("article").at(-1) ?? document.body);
+  return screen.getByRole("menu").textContent;
+}
+
+it("a recreated topic takes no writing, and leads to an invite", async () => {
+  const { mock, user } = await openFamily();
+  const replaced = { by: KEN, new_topic: null, new_topic_id: null, has_moved: false };
+  change(mock, FAMILY, { replaced });
+  screen.getByText(/for an invite outside kukuri/);
+  expect(composers()).toHaveLength(0);
+  await user.click(screen.getByRole("button", { name: "Use an invite" }));
+  expect(useView.getState().overlay).toEqual({ kind: "join", as: "invite" });
+  await user.keyboard("{Escape}");
+  expect(menuOfLastPost()).not.toMatch(/Reply/);
+});
+
+it("an offer is asked once, in place of a new name, and Enter does not answer it", async () => {
+  const { mock, user } = await openFamily();
+  const topic_id = topicId(FAMILY);
+  const offer = { topic: FAMILY, topic_id, old_topic: CIRCLE, old_topic_id: OTHER, by: KEN };
+  answerWith(mock, { "topic.move_offer": () => ({ ...offer, words: WORDS }) });
+  act(() => {
+    useView.getState().setOverlay({ kind: "rename", topic: topic_id, taken: CIRCLE });
+  });
+  change(mock, FAMILY, { replaces: { topic: CIRCLE, topic_id: OTHER, state: "offered" } });
+  await screen.findByText(/told you these words by voice/);
+  expect(screen.getByRole("dialog").querySelector(".safety-words")).toHaveTextContent(WORDS);
+  await user.keyboard("{Enter}");
+  expect(mock.calls.filter(({ name }) => /^topic.(move|stay)$/.test(name))).toEqual([]);
+  await user.click(within(screen.getByRole("dialog")).getByRole("button", { name: "Move" }));
+  await within(screen.getByRole("dialog")).findByRole("alert");
+  await user.keyboard("{Escape}");
+  change(mock, FAMILY, { unread: 1 });
+  expect(screen.queryByRole("dialog")).toBeNull();
+});
+
+it("the founder's old topic says why it runs, and leads to the new one", async () => {
+  const { mock, user } = await openFamily();
+  const replaces = { topic: FAMILY, topic_id: topicId(FAMILY), state: "moved" } as const;
+  change(mock, CIRCLE, { replaces });
+  screen.getByText(/only runs until everybody has come/);
+  expect(composers()).toHaveLength(0);
+  await user.click(screen.getByRole("button", { name: "Open the new topic" }));
+  expect(useView.getState().topic).toBe(OTHER);
+});
+
+it("earlier posts can only be read, also by keys", async () => {
+  const { user } = await openFamily(FAMILY, {}, ({ posts }) => {
+    for (const post of posts.get(FAMILY) ?? []) post.earlier_topic_id = OTHER;
+  });
+  await waitFor(() => expect(composers()[0]).toHaveFocus());
+  await user.keyboard("{ArrowUp}");
+  expect(document.querySelector(".post-editing")).toBeNull();
+  const menu = menuOfLastPost();
+  expect(menu).toMatch(/Forward/);
+  expect(menu).not.toMatch(/Reply|React|Edit|Delete|Pin|Quote/);
+});
+
+it("a talk says that the other's device is lost", async () => {
+  const { mock } = await openFamily(KEN_TALK);
+  const talk = { with: KEN, has_come: true, is_over: true, has_lost_device: true, words: null };
+  change(mock, KEN_TALK, { talk });
+  screen.getByText(/has lost the device that was in this talk/);
+  screen.getByRole("button", { name: "Start a new talk" });
+});

@@ -1,0 +1,59 @@
+// One line of the checklist: its knot, its name, what it says, and its buttons.
+import { useId, type ReactNode } from "react";
+import { Button } from "../../components/Button";
+import { Notice } from "../../components/Notice";
+import { KnotSign } from "../../components/signs/KnotSign";
+import type { Knot } from "../../domain/lanes";
+import { isolated, nameOf, shortNpub } from "../../domain/names";
+import { useText } from "../../i18n";
+import type { AuthorView } from "../../ipc/bindings";
+import { useView, type Overlay } from "../../stores/view";
+
+export type Action = { label: string; run: () => void };
+
+type LineProps = {
+  knot: Knot;
+  name: string;
+  actions: readonly Action[];
+  /** Stands in place of the sentence. */
+  step?: ReactNode;
+  /** Who has joined since the theft. */
+  newcomers?: readonly AuthorView[] | undefined;
+  children?: ReactNode;
+};
+
+export function Line({ knot, name, actions, step, newcomers = [], children }: LineProps) {
+  const p = useText().devices.checklist;
+  const withKey = (one: AuthorView) => `${isolated(nameOf(one))} (${shortNpub(one.npub)})`;
+  const nameId = useId();
+  return (
+    <li>
+      <KnotSign kind={knot} />
+      <div className="grow">
+        <p id={nameId} className="device-name">
+          {name}
+        </p>
+        {step ?? <p className="checklist-cure">{children}</p>}
+        {newcomers.length === 0 ? null : (
+          <Notice kind="warn">{p.newcomers(newcomers.map(withKey))}</Notice>
+        )}
+        {actions.length === 0 ? null : (
+          <div className="device-buttons">
+            {actions.map(({ label, run }) => (
+              <Button key={label} size="small" aria-describedby={nameId} onClick={run}>
+                {label}
+              </Button>
+            ))}
+          </div>
+        )}
+      </div>
+    </li>
+  );
+}
+
+export const opening = (label: string, overlay: Overlay): Action => ({
+  label,
+  run: () => {
+    useView.getState().setOverlay(overlay);
+  },
+});

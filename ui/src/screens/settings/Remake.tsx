@@ -1,0 +1,141 @@
+// The line of the checklist for a topic that is recreated: the button, the invites, and who has come.
+import { Fragment } from "react";
+import { Button } from "../../components/Button";
+import { copyText } from "../../components/clipboard";
+import { ErrorNotice, Notice } from "../../components/Notice";
+import { useAsking } from "../../components/useAsking";
+import { useRead } from "../../components/useRead";
+import { isolated, nameOf, shortNpub } from "../../domain/names";
+import { useText } from "../../i18n";
+import * as ipc from "../../ipc";
+import type { AuthorView, RemadeView } from "../../ipc/bindings";
+import { useDevices } from "../../stores/devices";
+import { useRemakes } from "../../stores/remakes";
+import { useView } from "../../stores/view";
+import { EntryKey } from "../entries/EntryKey";
+import { SafetyWords } from "../private/SafetyWords";
+
+export function Unmade({ topic, why }: { topic: string; why: string }) {
+  const p = useText().newKeys.remake;
+  const { isBusy, error, ask } = useAsking();
+  const remake = () => useRemakes.getState().remake(topic);
+  return (
+    <>
+      <p className="checklist-cure">{why}</p>
+      <div className="device-buttons">
+        <Button size="small" aria-busy={isBusy} onClick={() => void ask(remake)}>
+          {p.do}
+        </Button>
+      </div>
+      {error === null ? null : <ErrorNotice error={error} />}
+    </>
+  );
+}
+
+type RemadeProps = { old: string; remade: RemadeView };
+
+export function Remade({ old, remade }: RemadeProps) {
+  const p = useText().newKeys.remake;
+  const { load, answers } = useRemakes();
+  // After a failure the line lacks only the words of those who have joined.
+  useRead(load, [old], [remade.missing.length]);
+  const { joined, doubtful_entries } = answers[old] ?? remade;
+  return (
+    <>
+      {remade.missing.length > 0 ? (
+        <p className="checklist-cure">{p.send}</p>
+      ) : remade.is_finished ? (
+        <p className="checklist-cure">{p.complete}</p>
+      ) : (
+        <NobodyKnown old={old} />
+      )}
+      {remade.missing.map((person) => (
+        <Missing key={person.pubkey} old={old} remade={remade} person={person} />
+      ))}
+      {joined.map(({ person, words }) => (
+        <Fragment key={person.pubkey}>
+          <p className="checklist-cure">{p.joined(isolated(nameOf(person)))}</p>
+          <SafetyWords words={words} />
+        </Fragment>
+      ))}
+      {doubtful_entries.length === 0 ? null : <Doubtful old={old} keys={doubtful_entries} />}
+    </>
+  );
+}
+
+/** A device from a backup cannot tell a topic without members from one whose members it has yet to meet. */
+function NobodyKnown({ old }: { old: string }) {
+  const p = useText().newKeys.remake;
+  const leave = () => {
+    useView.getState().setOverlay({ kind: "leave", topic: old });
+  };
+  return (
+    <>
+      <p className="checklist-cure">{p.nobodyKnown}</p>
+      <div className="device-buttons">
+        <Button size="small" onClick={leave}>
+          {p.leaveOld}
+        </Button>
+      </div>
+    </>
+  );
+}
+
+function Missing({ old, remade, person }: RemadeProps & { person: AuthorView }) {
+  const p = useText().newKeys.remake;
+  const made = useRemakes(({ invites }) => invites[remade.topic_id]?.[person.pubkey]);
+  const { isBusy, error, ask } = useAsking();
+  const name = isolated(nameOf(person));
+  const make = () => useRemakes.getState().invite(remade.topic_id, person.pubkey);
+  const skip = async () => {
+    await ipc.skipMember(old, person.pubkey);
+    await useDevices.getState().load();
+  };
+  return (
+    <>
+      {remade.newcomers.some(({ pubkey }) => pubkey === person.pubkey) ? (
+        <Notice kind="warn">{p.newcomer(name, shortNpub(person.npub))}</Notice>
+      ) : null}
+      <div className="device-buttons">
+        {made === undefined ? (
+          <Button size="small" aria-busy={isBusy} onClick={() => void ask(make)}>
+            {p.invite(name)}
+          </Button>
+        ) : (
+          <Button size="small" look="main" onClick={() => void copyText(made.ticket)}>
+            {p.copy(name)}
+          </Button>
+        )}
+        <Button size="small" onClick={() => void ask(skip)}>
+          {p.skip(name)}
+        </Button>
+      </div>
+      {made === undefined ? null : <SafetyWords words={made.words} />}
+      {error === null ? null : <ErrorNotice error={error} />}
+    </>
+  );
+}
+
+function Doubtful({ old, keys }: { old: string; keys: readonly string[] }) {
+  const p = useText().newKeys.remake;
+  const open = () => {
+    const { openTopic, openTab } = useView.getState();
+    openTopic(old);
+    openTab("entries");
+  };
+  return (
+    <Notice kind="warn">
+      <p>{p.doubtful}</p>
+      {keys.map((key) => (
+        <p key={key} className="ellipsis">
+          <EntryKey name={key} />
+        </p>
+      ))}
+      <div className="notice-actions">
+        <Button size="small" onClick={open}>
+          {p.showOld}
+        </Button>
+      </div>
+    </Notice>
+  );
+}

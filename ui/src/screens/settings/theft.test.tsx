@@ -1,0 +1,123 @@
+// The checklist and the backups after a theft. The test `desktop_a_family_moves…` plays it with real nodes.
+import { act, screen, waitFor, within } from "@testing-library/react";
+import { expect, it, vi } from "vitest";
+import type { ChecklistLine, ChecklistView, RemadeView } from "../../ipc/bindings";
+import { topicId } from "../../ipc/mock";
+import { losePhone } from "../../ipc/mock/devices";
+import { KEN, LEA } from "../../ipc/mock/people";
+import { useDevices } from "../../stores/devices";
+import { useView } from "../../stores/view";
+import { answerWith, argsOf, openApp, type Answers } from "../../testing/app";
+
+const TOPIC = "北村家";
+const WORDS = "able acorn actor adobe agent";
+const LINE: ChecklistLine = {
+  topic: TOPIC,
+  topic_id: topicId(TOPIC),
+  cure: { what: "keep_running" },
+  heard: [],
+  unheard: [],
+  is_quiet: false,
+};
+
+async function openChecklist(list: Partial<ChecklistView>, answers: Answers = {}) {
+  const { mock, user } = await openApp({ hasPrivate: true });
+  losePhone(mock.world);
+  const show = (fields: Partial<ChecklistView>) => {
+    mock.world.checklist = { ...mock.world.checklist, unpaired: [], lines: [], ...fields };
+    return act(useDevices.getState().load);
+  };
+  answerWith(mock, answers);
+  await show(list);
+  act(() => {
+    useView.getState().openSettings("devices");
+  });
+  const checklist = within(await screen.findByRole("region", { name: /^Checklist/ }));
+  const press = async (name: string | RegExp) =>
+    user.click(await checklist.findByRole("button", { name }));
+  return { mock, user, checklist, show, press };
+}
+
+it("open invites are revoked in one step, or by whom the line names", async () => {
+  const open_invites = { count: 2, can_revoke: true, admins: [KEN] };
+  const { mock, checklist, show, press } = await openChecklist({
+    lines: [{ ...LINE, open_invites }],
+  });
+  checklist.getByText(/may have read 2\sinvites/);
+  await press("Revoke all invites");
+  expect(argsOf(mock, "topic.revoke")).toEqual([{ topic: TOPIC, invite: null, since: null }]);
+  await show({ lines: [{ ...LINE, open_invites: { ...open_invites, can_revoke: false } }] });
+  checklist.getByText(/^Ask .Ken.* to revoke/);
+  expect(checklist.queryByRole("button")).toBeNull();
+});
+
+it("whoever has joined since the theft is named", async () => {
+  const line: ChecklistLine = { ...LINE, cure: { what: "shut_out" }, newcomers: [KEN] };
+  const { checklist } = await openChecklist({ lines: [line] });
+  checklist.getByText(/Ken.*joined after the theft/);
+  checklist.getByRole("button", { name: "Show the members" });
+});
+
+it("recreating makes the invites, but none for a newcomer", async () => {
+  const remade: RemadeView = {
+    topic: TOPIC,
+    topic_id: topicId(TOPIC),
+    old_topic_id: topicId(TOPIC),
+    is_finished: false,
+    missing: [KEN, LEA],
+    newcomers: [LEA],
+    joined: [],
+    doubtful_entries: [],
+  };
+  const details = { joined: [{ person: KEN, words: WORDS }], doubtful_entries: ["door"] };
+  const remake = vi.fn(() => ({ ...remade, ...details }));
+  const lineWith = (remade: RemadeView | null): ChecklistLine[] => [
+    { ...LINE, cure: { what: "found_anew" }, replacement: { what: "remake", remade } },
+  ];
+  const { mock, checklist, show, press } = await openChecklist(
+    { lines: lineWith(null) },
+    { "topic.remake": remake },
+  );
+  await press("Recreate it");
+  await show({ lines: lineWith(remade) });
+  expect(remake).toHaveBeenCalledWith(expect.objectContaining({ language: "en" }));
+  await checklist.findByRole("button", { name: /^Copy the invite for .Ken/ });
+  expect(argsOf(mock, "topic.invite")).toHaveLength(1);
+  checklist.getByRole("button", { name: /^Make an invite for .L/ });
+  checklist.getByText(/joined after the theft, and may be the thief/);
+  expect(checklist.getByText(/has joined/).nextElementSibling).toHaveTextContent(WORDS);
+  checklist.getByTitle("door");
+  await show({ lines: lineWith({ ...remade, missing: [], is_finished: true }) });
+  checklist.getByText(/the old topic has stopped/);
+  expect(checklist.queryByRole("button", { name: /Leave/ })).toBeNull();
+});
+
+it("the last line counts until there is a backup, and leads to the form", async () => {
+  const { checklist, show, press } = await openChecklist({ is_backed_up: false });
+  checklist.getByRole("heading", { name: /1\sstep left/ });
+  await press("Set up backups");
+  expect(screen.getByRole("textbox", { name: "Folder" })).toHaveFocus();
+  await show({ is_backed_up: true });
+  checklist.getByRole("heading", { name: "Checklist done" });
+});
+
+it("keys without a backup are warned of, until the user wants none", async () => {
+  let unsaved = ["a", "b", "c", "d", "e"];
+  const decline = () => {
+    unsaved = [];
+    return null;
+  };
+  const answers = { "backup.unsaved": () => unsaved, "backup.decline": decline };
+  const { user } = await openChecklist({}, answers);
+  await screen.findByText(/No backup has the keys of .a., .b., .c. and 2\smore/);
+  await user.click(screen.getByRole("button", { name: "I want no backup" }));
+  await waitFor(() => expect(screen.queryByText(/No backup has the keys/)).toBeNull());
+});
+
+it("a folder on the profile's disk, and backups under another passphrase, are named", async () => {
+  const state = { made_at: null, is_complete: true, overdue_days: null, failure: null };
+  const auto = { ...state, folder: "/new", is_on_profile_disk: true, earlier_folder: "/old" };
+  await openChecklist({}, { "backup.auto": () => auto });
+  await screen.findByText(/on the same disk as your profile/);
+  screen.getByText(/The backups in .\/old. have another passphrase/);
+});
