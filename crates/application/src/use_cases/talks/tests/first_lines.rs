@@ -308,12 +308,12 @@ async fn lines_wait_while_the_others_lost_device_is_still_in_a_shared_topic() {
 #[tokio::test(start_paused = true)]
 async fn lines_wait_after_a_received_request_has_ended() {
     let hub = Hub::new();
-    let (ann, bob, _cleo) = three(&hub).await;
+    let (ann, bob, cleo) = three(&hub).await;
     ann.talk(&bob).await;
     ann.write("@bob", "one").await;
     sleep(SETTLE).await;
     assert_eq!(ann.talk_view("@bob").await.hold, None);
-    drop(bob);
+    drop((bob, cleo));
     let ann = ann.after(&hub, 15).await;
     assert_eq!(ann.talk_view("@bob").await.hold, Some(Hold::RequestEnded));
 }
