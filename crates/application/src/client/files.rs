@@ -426,7 +426,7 @@ impl Running {
             self.engine.all_topics().await;
             return Box::pin(self.files()?.set_own_photo(picture)).await;
         };
-        let topic = self.handle(topic).await?;
+        let topic = self.writable(topic).await?;
         if topic.group().is_none() {
             return Err(Failure::not_private(&topic.name()));
         }

@@ -278,7 +278,7 @@ impl Running {
         to: EventId,
         content: &str,
     ) -> Result<SentView, Failure> {
-        let topic = self.handle(topic).await?;
+        let topic = self.writable(topic).await?;
         Box::pin(self.stored.refuse_earlier(&topic, to)).await?;
         let Posted { id, state, .. } = topic.react(to, content).await?;
         Ok(SentView { id, state })

@@ -48,7 +48,7 @@ impl Running {
         spelling: Option<&str>,
     ) -> Result<FoundedView, Failure> {
         let naming = naming(&name, local_name)?;
-        let from = self.handle(from).await?;
+        let from = self.writable(from).await?;
         let (talks, without) = (self.talks.clone(), without.to_vec());
         let (devices, founded_as) = (self.devices.clone(), name.clone());
         let founded = apart(async move {

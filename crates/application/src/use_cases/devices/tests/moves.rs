@@ -268,6 +268,10 @@ async fn whoever_has_not_moved_is_stopped_before_writing_although_the_thief_dele
         .replaced;
     assert_eq!(warning.expect("a warning").new_topic, None);
     assert_eq!(ken.refusal_to_post().await, Some(Code::NotConfirmed));
+    let newest = ken.client.read(ReadQuery::newest(name("family"), 1)).await;
+    let post = newest.expect("read").posts[0].event.id();
+    let reaction = ken.client.react(name("family"), post, "a secret").await;
+    assert_eq!(reaction.expect_err("refused").code, Code::NotConfirmed);
 
     ken.client.stay(name("family")).await.expect("dismissed");
     assert_eq!(ken.refusal_to_post().await, None);
