@@ -1626,6 +1626,8 @@ export type LeftTopicView = {
   has_owner_key: boolean;
   /** Whether it was a talk. */
   is_talk: boolean;
+  /** Whether the user has moved to a topic that replaces it, and shows its posts. Absent if not. */
+  is_replaced?: boolean;
 };
 
 /** The limits that a public topic has reached. Own events are stored all the same. */

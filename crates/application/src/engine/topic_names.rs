@@ -14,6 +14,7 @@ use kukuri_domain::{
 };
 use thiserror::Error;
 
+use super::Stopped;
 use crate::{
     Failure,
     catalogue::problems::TopicProblem,
@@ -201,11 +202,13 @@ pub async fn list_left(book: &dyn TopicBook) -> Result<Vec<LeftTopicView>, Store
         if !name.is_of_devices() && name.invited_to_talk().is_none() {
             let secrets = book.secret_names(id).await?;
             let has_owner_key = secrets.contains(&GroupSecretName::Owner);
+            let records = book.group_records(id).await?;
             left.push(LeftTopicView {
                 id,
                 name,
                 has_owner_key,
                 is_talk,
+                is_replaced: Stopped::of(&records) == Some(Stopped::Replaced),
             });
         }
     }

@@ -89,6 +89,10 @@ pub struct LeftTopicView {
     /// Whether it was a talk.
     #[serde(default)]
     pub is_talk: bool,
+    /// Whether the user has moved to a topic that replaces it, and shows its posts. Absent if not.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
+    pub is_replaced: bool,
 }
 
 /// What the others lose if this person leaves a topic. All false in a public topic and in a talk.

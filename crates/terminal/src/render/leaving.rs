@@ -110,6 +110,14 @@ pub fn erasure(topic: &NamedTopic, posts: u64, has_owner_key: bool, heard: &Hear
     lines.join("\n")
 }
 
+/// What else goes with a topic from which the user has moved.
+pub fn erasure_of_replaced() -> String {
+    say!(
+        "The topic that has replaced it loses its earlier posts and photos, and you can no longer move back.",
+        "作り直したトピックから以前の投稿と写真が消え、元に戻すこともできなくなります。"
+    )
+}
+
 /// `kukuri topic list --left`
 pub fn list(left: &[LeftTopicView]) -> String {
     if left.is_empty() {
@@ -125,6 +133,13 @@ pub fn list(left: &[LeftTopicView]) -> String {
             return format!("id:{}  {name}", topic.id.short());
         }
         let named = format!("id:{}  #{name}", topic.id.short());
+        if topic.is_replaced {
+            return say!(
+                "{topic}  (recreated; the new topic shows its posts)",
+                "{topic}  （作り直し済み。投稿は新しいトピックに表示されます）",
+                topic = named
+            );
+        }
         match topic.has_owner_key {
             true => say!(
                 "{topic}  (the owner key is on this device)",
@@ -163,6 +178,7 @@ mod tests {
             id: kukuri_domain::TopicId([0xab; 32]),
             is_talk: false,
             has_owner_key: false,
+            is_replaced: false,
         };
         assert_eq!(list(&[left]), "id:abababab  #'$(touch x)'");
     }

@@ -48,7 +48,11 @@ pub(super) async fn erase(args: &ProfileArgs, topic: &str, is_agreed: bool) -> R
             page => page?.topic.posts,
         };
         let heard = Heard::wait(client, &by, Duration::ZERO).await;
-        let warning = render::leaving::erasure(&topic, posts, has_owner_key, &heard);
+        let mut warning = render::leaving::erasure(&topic, posts, has_owner_key, &heard);
+        let left = client.left_topics().await?;
+        if left.iter().any(|it| it.id == topic.id && it.is_replaced) {
+            warning = format!("{warning}\n{}", render::leaving::erasure_of_replaced());
+        }
         // A node of an earlier version cannot count them, which must not keep anybody from erasing.
         let only_here = client.files_only_here(Some(by.clone())).await.ok();
         let warning = match render::files_only_here(only_here) {
