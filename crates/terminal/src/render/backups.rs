@@ -345,8 +345,8 @@ impl<Tz: TimeZone> Render<Tz> {
         }
         if !restored.closed.is_empty() {
             lines.push(say!(
-                "the backup cannot open {topics}: ask an admin for an invite",
-                "このバックアップでは {topics} に入れません。管理者に招待を頼んでください",
+                "the backup cannot open {topics}. Pair this device with a full one of yours (kukuri device add), or ask an admin for an invite",
+                "このバックアップでは {topics} に入れません。自分の全機能の端末からこの端末を追加するか（kukuri device add）、管理者に招待を頼んでください",
                 topics = named(&restored.closed)
             ));
         }

@@ -224,7 +224,7 @@ fn checklist(own: &OwnDevicesView) -> Option<String> {
         ));
         lines.extend(paired.lines.iter().map(checklist_line));
     }
-    if lines.len() == 1 {
+    if lines.len() == 1 && list.is_backed_up != Some(false) {
         lines.push(say!(
             "Nothing is left to do in your private topics.",
             "非公開トピックに残っている作業はありません。"
@@ -257,8 +257,8 @@ fn backup_line(is_backed_up: bool) -> String {
         );
     }
     say!(
-        "[ ] back up your keys, after a theft with a new passphrase: kukuri backup --auto FOLDER",
-        "[ ] 鍵をバックアップしてください（盗難の後は新しいパスフレーズで）: kukuri backup --auto FOLDER"
+        "[ ] back up your keys: kukuri backup --auto FOLDER (with a new passphrase if a thief may know yours)",
+        "[ ] 鍵をバックアップしてください: kukuri backup --auto FOLDER（パスフレーズを盗まれたおそれがあれば、新しいものにしてください）"
     )
 }
 
@@ -282,8 +282,8 @@ fn cure(line: &ChecklistLine) -> String {
     }
     match line.cure {
         Cure::TalkAnew { with } => say!(
-            "the device had a key of this talk. When all else is done, leave it and start again: kukuri topic leave {topic}, then kukuri talk {person}",
-            "端末にこの会話の鍵がありました。ほかがすべて済んだら、退出して始め直してください: kukuri topic leave {topic} の後に kukuri talk {person}",
+            "the device had a key of this talk. Your node begins a new one when the private topics that you two share are safe. If it does not: kukuri topic leave {topic}, then kukuri talk {person}",
+            "端末にこの会話の鍵がありました。二人が共有する非公開トピックが安全になると、ノードが新しい会話を始めます。始まらないときは: kukuri topic leave {topic} の後に kukuri talk {person}",
             topic = topic,
             person = with.npub()
         ),
