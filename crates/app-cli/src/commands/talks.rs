@@ -43,11 +43,21 @@ pub async fn talk(args: &ProfileArgs, who: &str, is_agreed: bool) -> Result<(), 
         };
         if before.iter().any(is_lost) {
             console.remark(&say!(
-                "They have lost the device that was in your talk, and have not got what you wrote since. kukuri begins a new talk.",
-                "相手は会話に入っていた端末をなくしたため、その後に書いたものは届いていません。新しい会話を始めます。"
+                "They have lost the device that was in your talk, and have not got what you wrote there since.",
+                "相手は会話に入っていた端末をなくしたため、その後に書いたものは届いていません。"
             ));
         }
-        show(access, console, talk, &mut events).await
+        let mut talk = wait_for_others(access, console, talk, &mut events).await?;
+        // A device that this person has lost may have answered the request already.
+        if talk.talk.as_ref().is_some_and(|talk| talk.is_over) {
+            console.remark(&say!(
+                "Their request no longer works, so kukuri begins a new talk.",
+                "相手のリクエストはもう使えないため、新しい会話を始めます。"
+            ));
+            let new = client.talk(person.pubkey).await?;
+            talk = wait_for_others(access, console, new, &mut events).await?;
+        }
+        show(client, console, &talk).await
     })
     .await
 }
@@ -92,7 +102,8 @@ pub async fn accept(
         let request = one_of(&client.requests().await?, request)?;
         let mut events = client.subscribe_all().await?;
         let topic = client.accept_request(request, local_name).await?;
-        show(access, console, topic, &mut events).await
+        let topic = wait_for_others(access, console, topic, &mut events).await?;
+        show(client, console, &topic).await
     })
     .await
 }
@@ -127,30 +138,33 @@ where
     .await
 }
 
-/// Prints what came about, once others have heard of it or let this device in.
-async fn show(
+/// Waits until others have heard of a topic, or have answered this device.
+async fn wait_for_others(
     access: &Access,
     console: Console,
     topic: TopicView,
     events: &mut NodeEvents,
-) -> Result<(), Failure> {
-    let client = access.client();
+) -> Result<TopicView, Failure> {
     let id = TopicRef::IdPrefix(topic.id.to_string());
-    let topic = match topic.standing {
-        Some(Standing::Waiting) => {
-            let let_in = wait_to_be_let_in(client, &id, topic, events);
-            waiting::announced(console, waiting::asking_to_be_let_in(), let_in).await?
-        }
-        _ if access.own_node().is_some() => {
-            waiting::until_held(console, &topic.name, events).await;
-            waiting::until_own_device_has(access, console, id).await;
-            topic
-        }
-        _ => topic,
-    };
+    if topic.standing == Some(Standing::Waiting) {
+        let let_in = wait_to_be_let_in(access.client(), &id, topic, events);
+        return waiting::announced(console, waiting::asking_to_be_let_in(), let_in).await;
+    }
+    if access.own_node().is_some() {
+        waiting::until_held(console, &topic.name, events).await;
+        waiting::until_own_device_has(access, console, id).await;
+    }
+    Ok(topic)
+}
+
+/// Prints what came about, or fails if this device was refused.
+async fn show(client: &Client, console: Console, topic: &TopicView) -> Result<(), Failure> {
+    if let Some(failure) = topic.standing.and_then(Failure::of_standing) {
+        return Err(failure);
+    }
     let render = console.render(client.author());
-    let warnings = coming_back::warnings(client, &topic).await;
-    console.answer(&topic, |topic| render.talk(topic, &warnings))
+    let warnings = coming_back::warnings(client, topic).await;
+    console.answer(topic, |topic| render.talk(topic, &warnings))
 }
 
 async fn wait_to_be_let_in(
@@ -177,10 +191,7 @@ async fn wait_to_be_let_in(
             break;
         }
     }
-    match topic.standing.and_then(Failure::of_standing) {
-        Some(failure) => Err(failure),
-        None => Ok(topic),
-    }
+    Ok(topic)
 }
 
 /// Somebody who asks, or any author.

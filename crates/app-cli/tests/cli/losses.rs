@@ -187,6 +187,10 @@ fn a_script_removes_a_server_without_giving_up_the_topic() {
 
     ok(&mika, &["device", "remove", "phone", "--yes"]);
     let list = || ok(&mika, &["device", "list"]).out;
+    until("Ken's invite is the last door", || {
+        list().contains("[ ] #family: the thief may have read invites")
+    });
+    ok(&mika, &["topic", "invites", "revoke", "family", "all"]);
     until("Ken has heard", || {
         list().contains("[x] #family: shut out; ken has heard")
     });
@@ -215,4 +219,70 @@ fn leaving_warns_of_an_invite_that_waits_there() {
         left.err.contains("baba lacks the invite to #family2"),
         "{left:?}"
     );
+}
+
+#[test]
+fn the_family_moves_after_the_theft_of_the_owners_laptop() {
+    let (laptop, _thief) = owner();
+    let ken = member(&laptop, "ken");
+    let _ken = up(&ken);
+    ok(&laptop, &["post", "family", "before"]);
+    until("Ken reads", || texts(&ken, "family") == ["before"]);
+    with_backup(&laptop, &["backup"], &laptop);
+    let mika = Home::new();
+    with_backup(&mika, &["restore", "--lost", "all"], &laptop);
+    let _mika = up(&mika);
+    let remade = ok(&mika, &["topic", "remake", "family"]).out;
+    let invite = remade.lines().find(|line| line.starts_with("kukuri1"));
+    let (_, words) = remade.split_once("safety words: ").expect("words");
+    let words = words.lines().next().expect("a line");
+
+    until("Ken is warned", || {
+        ok(&ken, &["status"]).out.contains("mika has recreated it")
+    });
+    let post = ["post", "family", "after"];
+    says(&ken, &post).check(9, &["nothing was written"]);
+    accept(&ken, invite.expect("an invite"), &[]).check(0, &[]);
+    says(&ken, &["topic", "move", "family"]).check(2, &[words, "--yes"]);
+    ok(&ken, &["topic", "move", "family", "--yes"]);
+    ok(&ken, &post);
+    for home in [&ken, &mika] {
+        until("it has the earlier posts and the new one", || {
+            let texts = texts(home, "family");
+            ["before", "after"]
+                .iter()
+                .all(|it| texts.iter().any(|text| text == it))
+        });
+    }
+    assert!(!texts(&laptop, "family").contains(&"after".to_owned()));
+    assert_eq!(topics(&ken), ["family private"]);
+    let left = ok(&ken, &["topic", "list", "--left"]).out;
+    assert!(left.contains("#family-old  (recreated;"), "{left}");
+    says(&ken, &["topic", "erase", "family-old"]).check(2, &["loses its earlier posts"]);
+
+    ok(&ken, &["topic", "move", "family", "--undo"]);
+    assert!(!texts(&ken, "family").contains(&"after".to_owned()));
+}
+
+#[test]
+fn one_command_begins_a_talk_anew_that_is_newer_than_the_backup() {
+    let (oma, _oma) = owner();
+    let laptop = member(&oma, "ken");
+    let node = up(&laptop);
+    with_backup(&laptop, &["backup"], &laptop);
+    let is_asked = |home: &Home| count(&json_of(home, &["inbox"])["requests"]) == 1;
+    ok(&oma, &["talk", "ken"]);
+    until("the laptop is asked", || is_asked(&laptop));
+    ok(&laptop, &["talk", "mika"]);
+    drop(node);
+
+    let ken = Home::new();
+    with_backup(&ken, &["restore", "--lost", "all"], &laptop);
+    let _ken = up(&ken);
+    until("her talk is over", || {
+        ok(&oma, &["topic", "list"]).out.contains("talk is over")
+    });
+    until("he finds her old request", || is_asked(&ken));
+    says(&ken, &["talk", "mika"]).check(0, &["begins a new talk"]);
+    until("she is asked", || is_asked(&oma));
 }

@@ -59,6 +59,8 @@ const COMMANDS: &[(First, &str)] = &[
     (Keeps, "topic rotate family"),
     (Fails, "topic confirm family ken able"),
     (Keeps, "topic remake hut barn"),
+    (Keeps, "topic move barn --undo"),
+    (Keeps, "topic move barn --yes"),
     (Keeps, "topic log family"),
     (Keeps, "topic owner family --copy --to copy.key"),
     (Removes, "topic owner family --to owner.key"),
