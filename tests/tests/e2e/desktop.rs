@@ -14,6 +14,7 @@ mod login;
 mod media;
 mod names;
 mod secrets;
+mod theft;
 mod tray;
 mod typing;
 

@@ -67,7 +67,9 @@ async fn desktop_a_backup_brings_everything_back() -> anyhow::Result<()> {
     let (_found, window) = first_page(&screen, "en_US.UTF-8", WAY).await?;
     window.run(RECORD, vec![]).await?;
     window.click("Choose a file").await?;
-    screen.type_into_dialog("Backup file", &file).await?;
+    screen
+        .type_into_dialog("Backup file or folder", &file)
+        .await?;
     is_chosen(&window, &file).await?;
     let passphrase = window.client().active_element().await?;
     passphrase.send_keys(&format!("wrong{ENTER}")).await?;

@@ -46,7 +46,7 @@ pub(super) async fn press(window: &Window, css: &str) -> anyhow::Result<()> {
     pressed.with_context(|| format!("clicking {css}"))
 }
 
-async fn say(window: &Window, text: &str) -> anyhow::Result<()> {
+pub(super) async fn say(window: &Window, text: &str) -> anyhow::Result<()> {
     press(window, ".timeline textarea").await?;
     type_keys(window, &format!("{text}{ENTER}")).await
 }
