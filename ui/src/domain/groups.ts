@@ -28,6 +28,6 @@ export const isOver = ({ standing }: { standing?: Standing }): boolean =>
 export const isMember = ({ visibility, standing }: TopicView): boolean =>
   visibility === "private" && (standing === undefined || standing === "in");
 
-/** Whether the user may ask for an invite to it. Nobody is invited to a talk. */
+/** Whether the user may ask for an invite to it. Nobody is invited to a talk, or to a topic that was recreated. */
 export const takesInvites = (topic: TopicView): boolean =>
-  isMember(topic) && topic.talk === undefined;
+  isMember(topic) && topic.talk === undefined && topic.replaced === undefined;

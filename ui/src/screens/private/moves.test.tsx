@@ -36,6 +36,7 @@ it("a recreated topic takes no writing, and leads to an invite", async () => {
   change(mock, FAMILY, { replaced });
   screen.getByText(/for an invite outside kukuri/);
   expect(composers()).toHaveLength(0);
+  expect(screen.queryByRole("button", { name: "Invite" })).toBeNull();
   await user.click(screen.getByRole("button", { name: "Use an invite" }));
   expect(useView.getState().overlay).toEqual({ kind: "join", as: "invite" });
   await user.keyboard("{Escape}");
