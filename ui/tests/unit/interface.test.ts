@@ -6,7 +6,7 @@ import { expect, it } from "vitest";
 import { INTERFACE } from "../../src/ipc/bindings";
 
 /** The number, and the hash of the bindings for which it was last considered. */
-const CONSIDERED = { interface: 1, bindings: "e6a6eaf71932a45c" };
+const CONSIDERED = { interface: 1, bindings: "3b676c9f1563e311" };
 
 const ADVICE =
   "The bindings have changed. Pages of earlier releases must go on working, so only add to them. " +
