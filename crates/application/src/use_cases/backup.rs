@@ -18,14 +18,16 @@ mod tests;
 
 use std::{collections::BTreeSet, sync::Arc};
 
-use kukuri_domain::{AuthorId, DeviceId, FileId, UnixMs};
+use kukuri_domain::{AuthorId, DeviceId, FileId, TopicId, UnixMs};
 
 use crate::{
     catalogue::{failure::Failure, problems::BackupProblem, size::size_text},
-    ports::{BackupContents, Clock, GroupSecretName},
+    engine::topic_names::list_left,
+    ports::{BackupContents, Clock, FileRecord, GroupSecretName},
     use_cases::{
         devices,
         keys::{ProfileKeys, load_keys},
+        last_copies::files_where,
         operations::Progress,
         profile::{ProfileFiles, SavedKeys},
     },
@@ -71,12 +73,16 @@ pub async fn make(
     // Fail before anybody types a passphrase.
     archive.check()?;
     let keys = load_keys(vault.as_ref()).await?;
-    let missing_keys = missing_keys(profile.as_ref(), &keys).await;
     // A database of an earlier release cannot be read before its migration, and still deserves a backup.
-    let missing_keys = missing_keys.unwrap_or_else(|failure| {
+    let Topics { missing_keys, replaced } = Topics::read(profile.as_ref(), &keys).await.unwrap_or_else(|failure| {
         tracing::warn!(why = %failure.in_one_line(), "failed to list the keys that a backup lacks");
-        Vec::new()
+        Topics::default()
     });
+    let packed = if options.all_files {
+        Packed::All
+    } else {
+        Packed::OwnAndKept { replaced }
+    };
     let steps = move |progress: &Progress| {
         archive.begin()?;
         let required = match options.allow_fewer_files {
@@ -85,10 +91,7 @@ pub async fn make(
         };
         let plan = Plan {
             made_at: clock.now().unix,
-            packed: match options.all_files {
-                true => Packed::All,
-                false => Packed::OwnAndKept,
-            },
+            packed,
             required,
         };
         let made = BackupView {
@@ -102,14 +105,26 @@ pub async fn make(
     progress.blocking(steps).await
 }
 
-/// The keys of the person that are not on this device.
-async fn missing_keys(
-    profile: &dyn ProfileFiles,
-    keys: &ProfileKeys,
-) -> Result<Vec<MissingKeyView>, Failure> {
-    let person = AuthorId(profile.public_key(&keys.identity_secret)?);
-    let book = profile.read_book(Some(&keys.database_key)).await?;
-    devices::missing_keys(book.as_ref(), person).await
+/// What a backup needs to know of the private topics.
+#[derive(Default)]
+struct Topics {
+    /// The keys of the person that are not on this device.
+    missing_keys: Vec<MissingKeyView>,
+    /// The topics from which the user has moved.
+    replaced: BTreeSet<TopicId>,
+}
+
+impl Topics {
+    async fn read(profile: &dyn ProfileFiles, keys: &ProfileKeys) -> Result<Self, Failure> {
+        let person = AuthorId(profile.public_key(&keys.identity_secret)?);
+        let book = profile.read_book(Some(&keys.database_key)).await?;
+        let left = list_left(book.as_ref()).await?;
+        let replaced = left.iter().filter(|topic| topic.is_replaced);
+        Ok(Self {
+            missing_keys: devices::missing_keys(book.as_ref(), person).await?,
+            replaced: replaced.map(|topic| topic.id).collect(),
+        })
+    }
 }
 
 /// The files in the backup that `archive` would replace.
@@ -128,7 +143,10 @@ fn replaced_files(
 /// Which files go into the archive itself.
 enum Packed {
     Nothing,
-    OwnAndKept,
+    /// And all files of the `replaced` topics, which no member serves any more.
+    OwnAndKept {
+        replaced: BTreeSet<TopicId>,
+    },
     All,
 }
 
@@ -174,9 +192,12 @@ fn write(
     };
     let file = archive.name();
     let inventory = Inventory::new(&snapshot.files, &snapshot.own_uses);
-    let packed = match plan.packed {
+    let packed = match &plan.packed {
         Packed::Nothing => BTreeSet::new(),
-        Packed::OwnAndKept => inventory.to_back_up(false),
+        Packed::OwnAndKept { replaced } => {
+            let is_earlier = |it: &FileRecord| it.is_whole() && replaced.contains(&it.key.topic);
+            &inventory.to_back_up(false) | &files_where(&snapshot.files, is_earlier)
+        }
         Packed::All => inventory.to_back_up(true),
     };
     let mut packer = Packer::new(profile, packed);

@@ -14,9 +14,8 @@ use kukuri_domain::{AuthorId, UnixMs};
 use zeroize::Zeroizing;
 
 use super::{
-    AutoSettings, AutoState, BackupFolder, BackupFolders, Packed, Plan,
+    AutoSettings, AutoState, BackupFolder, BackupFolders, Packed, Plan, Topics,
     daily_archives::{self, archive_name},
-    missing_keys,
     sealed_files::{self, Pass},
     write,
 };
@@ -190,7 +189,8 @@ impl AutoBackups {
         let book = self.profile.read_book(None).await?;
         let fingerprint = fingerprint(&unlocked.settings, book.as_ref()).await?;
         drop(book);
-        let missing_keys = missing_keys(self.profile.as_ref(), &unlocked.keys).await?;
+        let Topics { missing_keys, .. } =
+            Topics::read(self.profile.as_ref(), &unlocked.keys).await?;
         let (made_at, keys) = (self.clock.now().unix, unlocked.keys.clone());
         let author = AuthorId(self.profile.public_key(&keys.identity_secret)?);
 

@@ -1,7 +1,7 @@
 //! Which files a backup holds: those that the user posted from any device, and the kept ones.
 //!
 //! Other files can be fetched again, and would make a backup as large as the ceiling for files. They
-//! are in it only if the user asks for all.
+//! are in it only if the user asks for all, or has moved from their topic.
 
 use std::collections::BTreeSet;
 
