@@ -234,7 +234,8 @@ impl Running {
 }
 
 impl Stored {
-    /// Adds to the views of private topics which one they replace, and the warning if they are replaced.
+    /// Adds to the views of private topics which one they replace, with its posts after a move, and the warning if
+    /// they are replaced.
     pub(super) async fn add_successions(&self, views: &mut [TopicView]) -> Result<(), Failure> {
         let is_group =
             |view: &TopicView| view.visibility == Visibility::Private && view.talk.is_none();
@@ -245,6 +246,14 @@ impl Stored {
         for view in views.iter_mut().filter(|view| is_group(view)) {
             view.replaced = self.warning_in(view.id, &offers).await?.map(Box::new);
             view.replaces = self.predecessor_of(view.id, &offers).await?.map(Box::new);
+            if view.replaces.is_none() {
+                continue;
+            }
+            for earlier in self.earlier_topics(view.id).await? {
+                let summary = self.store.summary(earlier, self.profile.author).await?;
+                view.posts += summary.posts;
+                view.last_post_at = view.last_post_at.max(summary.last_post_at);
+            }
         }
         Ok(())
     }

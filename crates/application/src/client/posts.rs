@@ -144,9 +144,13 @@ impl Local {
     pub(super) async fn add_last_posts(&self, views: &mut [TopicView]) -> Result<(), Failure> {
         for view in views {
             if view.visibility == Visibility::Private && view.posts > 0 {
-                view.last_post = self.stored().last_post(view.id).await?.map(Box::new);
+                let mut source = Source::single(view.id);
+                if view.replaces.is_some() {
+                    source.earlier = self.stored().earlier_topics(view.id).await?;
+                }
+                view.last_post = self.stored().last_post(&source).await?.map(Box::new);
                 if let Some(post) = view.last_post.as_deref_mut() {
-                    self.complete(&Source::single(view.id), vec![post]).await?;
+                    self.complete(&source, vec![post]).await?;
                 }
             }
         }
@@ -259,15 +263,17 @@ impl Stored {
         Ok(())
     }
 
-    async fn last_post(&self, topic: TopicId) -> Result<Option<PostView>, Failure> {
-        // The newest is seldom deleted.
-        for limit in [1, LAST_POSTS_MAX] {
-            let page = self
-                .store
-                .posts(topic, Page::newest(limit), self.profile.author)
-                .await?;
-            if let Some(post) = page.into_iter().find(|post| post.deleted_at.is_none()) {
-                return Ok(Some(post.into()));
+    async fn last_post(&self, source: &Source) -> Result<Option<PostView>, Failure> {
+        for topic in source.all_shown() {
+            // The newest is seldom deleted.
+            for limit in [1, LAST_POSTS_MAX] {
+                let page = self
+                    .store
+                    .posts(topic, Page::newest(limit), self.profile.author)
+                    .await?;
+                if let Some(post) = page.into_iter().find(|post| post.deleted_at.is_none()) {
+                    return Ok(Some(source.view_of(topic, post)));
+                }
             }
         }
         Ok(None)

@@ -2,7 +2,7 @@
 
 use kukuri_domain::{EntryValue, TopicId};
 
-use super::*;
+use super::{losses::WIPED, *};
 use crate::{
     client::{EntryQuery, EntryWrite, FileForm, FindQuery},
     engine::successions::{NOTICE_KEY, OFFER_KEY},
@@ -193,6 +193,10 @@ async fn a_member_moves_on_all_devices_with_name_settings_and_earlier_posts() {
         (family(), Some("Home"))
     );
     assert_eq!(moved.notify, Some(NotifyLevel::Mine));
+    let listed = ken.client.topics().await.expect("listed").remove(0);
+    assert_eq!((listed.id, listed.posts), (new, 2));
+    let last = listed.last_post.expect("the notice");
+    assert_eq!(last.earlier_topic_id, Some(offer.old_topic_id));
     let preferences = ken.client.topic_preferences().await.expect("read");
     assert!(
         preferences
@@ -242,6 +246,21 @@ async fn a_member_moves_on_all_devices_with_name_settings_and_earlier_posts() {
     );
     let answer = ken.client.reply(family(), weir.event.id(), "nice").await;
     assert_eq!(answer.expect_err("nobody would get it").code, Code::Refused);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_backup_has_the_earlier_files_of_others_because_nobody_serves_them() {
+    let Family { mika, jun, .. } = &after_theft().await;
+    mika.remake().await;
+    jun.follow(mika).await;
+    jun.client.move_topic(name("family")).await.expect("moved");
+    let restored = jun.replace_after(&jun.back_up().await, WIPED).await;
+    let gallery = restored
+        .client
+        .posts_with_files(name("family"), 9, None)
+        .await;
+    let weir = &gallery.expect("listed")[0].files[0];
+    assert_eq!(weir.availability.state, FileState::Here);
 }
 
 #[tokio::test(start_paused = true)]
