@@ -13,6 +13,7 @@
 //! public topic and have everybody hand it out.
 
 mod attaching;
+mod authors;
 mod backed_up;
 mod claims;
 mod download;

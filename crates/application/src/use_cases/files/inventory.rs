@@ -5,13 +5,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use kukuri_domain::{AuthorId, FileId, TopicId, UnixMs};
+use kukuri_domain::{FileId, TopicId, UnixMs};
 use kukuri_protocol::safeguard::Safeguard;
 
-use super::{FileServices, policy::DAY_MS};
+use super::{FileServices, authors::Authors, policy::DAY_MS};
 use crate::{
     Failure,
-    engine::{Roster, Stopped},
     ports::{EventStore, FileKey, FileRecord, FileStatus, FileUse, FileUseQuery, TopicBook},
     use_cases::doctor::FileRoom,
     views::FileUsage,
@@ -72,7 +71,7 @@ pub async fn measure(
 ) -> Result<FileRoom, Failure> {
     // Previews that cannot be listed only make the sum smaller.
     let preview_bytes = files.store.preview_bytes().await.unwrap_or(0);
-    let inventory = Inventory::read(index, book, preview_bytes).await?;
+    let inventory = Inventory::read(index, book, &Authors::default(), preview_bytes).await?;
     let wanted = inventory.records.iter();
     let wanted = wanted.filter(|record| record.status == FileStatus::Wanted);
     Ok(FileRoom {
@@ -92,6 +91,7 @@ pub(super) async fn private_topics(book: &dyn TopicBook) -> Result<BTreeSet<Topi
 /// The files of private topics whose authors have no place there, or that this device can no longer ask.
 async fn find_last_copies(
     book: &dyn TopicBook,
+    authors: &Authors,
     private: &BTreeSet<TopicId>,
     uses: &[FileUse],
 ) -> Result<BTreeSet<FileKey>, Failure> {
@@ -101,11 +101,8 @@ async fn find_last_copies(
         .intersection(private)
         .filter(|_| Safeguard::KeepLastCopies.is_on())
     {
-        present.extend(
-            people_within_reach(book, *topic)
-                .await?
-                .map(|people| (*topic, people)),
-        );
+        let people = authors.list_within_reach(book, *topic).await?;
+        present.extend(people.map(|people| (*topic, people)));
     }
     let is_gone = |named: &&FileUse| {
         let people = present.get(&named.key.topic);
@@ -118,24 +115,11 @@ async fn find_last_copies(
     Ok(files)
 }
 
-/// The people who have a device in a private topic: nobody if it has stopped here. `None` without a log.
-async fn people_within_reach(
-    book: &dyn TopicBook,
-    topic: TopicId,
-) -> Result<Option<BTreeSet<AuthorId>>, Failure> {
-    let Some(group) = book.group(topic).await? else {
-        return Ok(None);
-    };
-    if Stopped::of(&group.records).is_some_and(|why| why != Stopped::Left) {
-        return Ok(Some(BTreeSet::new()));
-    }
-    Ok(Roster::stored(group, UnixMs::default()).map(|roster| roster.people()))
-}
-
 impl Inventory {
     pub(super) async fn read(
         index: &dyn EventStore,
         book: &dyn TopicBook,
+        authors: &Authors,
         preview_bytes: u64,
     ) -> Result<Self, Failure> {
         let records = index.all_file_records(None).await?;
@@ -148,7 +132,7 @@ impl Inventory {
         let private = private_topics(book).await?;
         Ok(Self {
             records,
-            last_copies: find_last_copies(book, &private, &uses).await?,
+            last_copies: find_last_copies(book, authors, &private, &uses).await?,
             private,
             overwritten,
             preview_bytes,

@@ -20,6 +20,7 @@ use tokio::sync::{Mutex, OnceCell, RwLock, Semaphore};
 
 use super::{
     FileServices, FileSettings,
+    authors::Authors,
     inventory::{self, Inventory},
     lock,
     photos::NO_TOPIC,
@@ -52,6 +53,7 @@ pub(crate) struct Library {
     pub(super) clock: Arc<dyn Clock>,
     pub(super) settings: FileSettings,
     pub(super) room: Room,
+    authors: Authors,
     /// The automatic backups of a running node.
     pub(super) backup: Option<BackedUpFiles>,
     /// The evicted files that the user has asked for since the start. Their records no longer tell.
@@ -94,6 +96,7 @@ impl Library {
             clock,
             settings,
             room: Room::default(),
+            authors: Authors::default(),
             backup,
             wanted_again: Default::default(),
             disk_reserve,
@@ -142,7 +145,13 @@ impl Library {
 
     pub(super) async fn inventory(&self) -> Result<Inventory, Failure> {
         let preview_bytes = self.store.preview_bytes().await?;
-        Inventory::read(self.index.as_ref(), self.book.as_ref(), preview_bytes).await
+        Inventory::read(
+            self.index.as_ref(),
+            self.book.as_ref(),
+            &self.authors,
+            preview_bytes,
+        )
+        .await
     }
 
     pub(super) async fn private_topics(&self) -> Result<BTreeSet<TopicId>, Failure> {
