@@ -84,8 +84,13 @@ impl Moves {
         self.stop_if_complete(remade).await
     }
 
+    /// A device that could leave no notice is not in the old topic, and does not know who has joined since. The topic
+    /// then keeps its line, which asks the user to tell the members.
     async fn stop_if_complete(&self, remade: &Remade) -> Result<(), Failure> {
-        if remade.is_complete && self.list().await?.successor_of(remade.old_id).is_some() {
+        if remade.is_complete
+            && self.list().await?.successor_of(remade.old_id).is_some()
+            && self.successions().notice(remade.old_id).await?.is_some()
+        {
             self.engine.stop(remade.old_id).await?;
         }
         Ok(())

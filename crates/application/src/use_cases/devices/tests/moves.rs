@@ -297,6 +297,26 @@ async fn whoever_has_not_moved_is_stopped_before_writing_although_the_thief_dele
 }
 
 #[tokio::test(start_paused = true)]
+async fn a_founder_who_could_leave_no_notice_is_not_told_that_all_is_done() {
+    let Family {
+        mika,
+        thief,
+        ken,
+        jun,
+        old,
+    } = &after_theft().await;
+    let returned = thief.client.return_as_owner(name("family")).await;
+    returned.expect("he has the owner key");
+    sleep(CATCH_UP_WITHIN).await;
+    mika.remake().await;
+    ken.follow(mika).await;
+    jun.follow(mika).await;
+    let remade = mika.remake().await;
+    assert!(remade.missing.is_empty() && !remade.is_finished);
+    assert_eq!(mika.id_of("family-old").await, Some(*old));
+}
+
+#[tokio::test(start_paused = true)]
 async fn a_move_to_the_thiefs_topic_is_undone_without_an_invite() {
     let Family {
         mika,
