@@ -12,8 +12,15 @@ pub type Topic = &'static str;
 
 pub const PEOPLE: [Person; 4] = ["mika", "ken", "oma", "bob"];
 
-/// The last two replace the first two if their owner key is stolen.
-pub const TOPICS: [Topic; 4] = ["family", "club", "new-family", "new-club"];
+/// The last three replace the first three if their owner key is stolen.
+pub const TOPICS: [Topic; 6] = [
+    "family",
+    "club",
+    "choir",
+    "new-family",
+    "new-club",
+    "new-choir",
+];
 
 /// The names of a person's devices. Everybody begins with a laptop.
 pub const NAMES: [&str; 6] = ["laptop", "phone", "server", "spare", "new", COPY];
@@ -53,7 +60,7 @@ impl fmt::Debug for Device {
 /// One line of a script.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Act {
-    /// `DEVICE [twice | crash WRITES] COMMAND`. A stopped device runs a node only for the command.
+    /// `DEVICE [twice | crash WRITES | browser] COMMAND`. A stopped device runs a node only for the command.
     Run(Device, Mode, Command),
     /// `DEVICE [crash STEP] restore BACKUP [lost NAME|all]`. A restore that crashed is run again.
     Restore(Device, Mode, u32, Lost),
@@ -73,6 +80,10 @@ pub enum Act {
     Away(Person),
     /// `PERSON back`
     Back(Person),
+    /// `PERSON gone`: their devices break, and they restore no backup.
+    Gone(Person),
+    /// `DEVICE disk missing|full|ok`: the disk of its automatic backups.
+    Disk(Device, BackupDisk),
     /// `DEVICE ceiling KIB`: sets `storage.files_bytes_max`, and restarts it if it runs.
     Ceiling(Device, u64),
     /// `DEVICE fetches auto|asked`: the same for `files.fetch`.
@@ -107,6 +118,16 @@ pub enum Lost {
     All,
 }
 
+/// The state of the disk to which a device writes its automatic backups.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub enum BackupDisk {
+    #[default]
+    Ok,
+    Missing,
+    /// It has room for a few small files, and for no photo.
+    Full,
+}
+
 /// How a command is run.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Mode {
@@ -114,6 +135,8 @@ pub enum Mode {
     Twice,
     /// The process dies after so many writes.
     Crash(usize),
+    /// The device's browser asks for it, and first signs in if there is none. Only for `invite` and `leave`.
+    Browser,
 }
 
 /// What a user asks of a device.
@@ -130,6 +153,16 @@ pub enum Command {
         once: bool,
         days: u64,
     },
+    /// `revoke PLACE`: revokes all its invites.
+    Revoke(Place),
+    /// `share PLACE TICKET`: posts the ticket. With the own name as the place, it becomes a note.
+    Share(Place, u32),
+    /// `use TICKET`: accepts it, if the device has a post or a note with it.
+    Use(u32),
+    /// `remove-browser`: signs the device's browser out, and closes its invites.
+    RemoveBrowser,
+    /// `note`: writes a note to oneself.
+    Note,
     /// `accept TICKET`
     Accept(u32),
     /// `force TICKET`: a changed program takes its own `Join` as admitted, and shows its log.
@@ -178,8 +211,10 @@ pub enum Command {
     Return(Topic),
     /// `return-alone TOPIC`: the owner says that nobody has joined.
     ReturnAlone(Topic),
-    /// `remake TOPIC NEW`
+    /// `remake TOPIC NEW`. Only the script calls the new topic so; it takes the old one's name.
     Remake(Topic, Topic),
+    /// `move NEW`: compares the safety words, and moves there.
+    Move(Topic),
     /// `skip TOPIC PERSON`: stops waiting for them to come to the new topic.
     Skip(Topic, Person),
     /// `pair NAME full|limited|broken`; a broken pairing has no kind.
@@ -188,8 +223,18 @@ pub enum Command {
     Backup(u32),
     /// `auto-backup BACKUP`: that number stands for the newest automatic backup at the last settle.
     AutoBackup(u32),
+    /// `backups off|on|on-anew`: switches them off, or on again with the last or with another passphrase.
+    SwitchBackups(Switch),
     /// `remove-device NAME`. The user tells the truth about the loss.
     RemoveDevice(Device),
+}
+
+/// What a user does with automatic backups that were on before.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Switch {
+    Off,
+    On,
+    OnAnew,
 }
 
 /// Where a file is posted.
@@ -330,6 +375,7 @@ impl<'a> Words<'a> {
         match self.next()? {
             "away" => Some(Act::Away(person)),
             "back" => Some(Act::Back(person)),
+            "gone" => Some(Act::Gone(person)),
             _ => None,
         }
     }
@@ -352,6 +398,15 @@ impl<'a> Words<'a> {
                     _ => None,
                 };
             }
+            "disk" => {
+                return match self.next()? {
+                    "ok" => Some(Act::Disk(device, BackupDisk::Ok)),
+                    "missing" => Some(Act::Disk(device, BackupDisk::Missing)),
+                    "full" => Some(Act::Disk(device, BackupDisk::Full)),
+                    _ => None,
+                };
+            }
+            "browser" => (Mode::Browser, known(&["invite", "leave"], self.next()?)?),
             "twice" => (Mode::Twice, self.next()?),
             "crash" => (Mode::Crash(self.number()?), self.next()?),
             verb => (Mode::Once, verb),
@@ -372,6 +427,18 @@ impl<'a> Words<'a> {
                 once: known(&["once", "many"], self.next()?)? == "once",
                 days: self.number()?,
             },
+            "revoke" => Command::Revoke(self.place()?),
+            "share" => Command::Share(self.place()?, self.number()?),
+            "use" => Command::Use(self.number()?),
+            "remove-browser" => Command::RemoveBrowser,
+            "note" => Command::Note,
+            "move" => Command::Move(self.topic()?),
+            "backups" => Command::SwitchBackups(match self.next()? {
+                "off" => Switch::Off,
+                "on" => Switch::On,
+                "on-anew" => Switch::OnAnew,
+                _ => return None,
+            }),
             "accept" => Command::Accept(self.number()?),
             "force" => Command::Force(self.number()?),
             "accept-invite" => Command::AcceptInvite(self.topic()?),

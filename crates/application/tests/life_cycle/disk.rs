@@ -9,7 +9,7 @@ use kukuri_application::{
     testing::profile::FakeProfile,
 };
 use kukuri_domain::{
-    AuthorId, EventId, FileId, TopicId, UnixMs,
+    AuthorId, EventId, FileId, SignedEvent, TopicId, UnixMs,
     event::{Meaning, is_post},
     roster::{Act, MemberKey, Statement},
     topic::Visibility,
@@ -17,13 +17,24 @@ use kukuri_domain::{
 
 use crate::roster::Roster;
 
-/// The statements that were verified, so that each is verified once.
+/// The text of every post but a note or a shared ticket.
+pub const USUAL_TEXT: &str = "a private post";
+
+/// The entry by which a new topic names the one that it replaces, and the one that warns in the old topic.
+const OFFER_KEY: &str = ".kukuri/replaces";
+const NOTICE_KEY: &str = ".kukuri/replaced";
+
+/// The statements that were verified, so that each is verified once, with their dates.
 #[derive(Default)]
-pub struct Statements(BTreeMap<EventId, Statement>);
+pub struct Statements(BTreeMap<EventId, (Statement, UnixMs)>);
 
 impl Statements {
     pub fn get(&self, id: EventId) -> &Statement {
-        &self.0[&id]
+        &self.0[&id].0
+    }
+
+    pub fn date_of(&self, id: EventId) -> UnixMs {
+        self.0[&id].1
     }
 
     /// What the logs of a topic on these disks say together.
@@ -35,7 +46,7 @@ impl Statements {
         let ids = disks.into_iter().filter_map(|disk| disk.logs.get(&topic));
         let mut seen = BTreeSet::new();
         let ids = ids.flatten().filter(|id| seen.insert(**id));
-        Roster::of(ids.map(|id| self.0[id].clone()))
+        Roster::of(ids.map(|id| self.get(*id).clone()))
     }
 }
 
@@ -60,6 +71,13 @@ pub struct Disk {
     pub deleted: BTreeSet<EventId>,
     /// All events of private topics, also entries and deletions.
     pub events: BTreeSet<EventId>,
+    /// The texts of the notes, and of the posts with a ticket.
+    pub texts: BTreeSet<String>,
+    /// The topics that offer to replace another, and those with the notice that they are replaced.
+    pub offers: BTreeSet<TopicId>,
+    pub notices: BTreeSet<TopicId>,
+    /// The files that writes to entries name.
+    pub entry_files: BTreeSet<(FileId, TopicId)>,
     /// Nobody in a run writes a post to a public topic on purpose.
     pub public_posts: usize,
     pub joined: BTreeSet<TopicId>,
@@ -68,8 +86,9 @@ pub struct Disk {
     /// Those that are whole, by their records.
     pub files: BTreeSet<FileId>,
     pub own_and_kept_files: BTreeSet<FileId>,
-    /// Those that were evicted or forgotten, and so do not come by themselves.
-    pub dropped_files: BTreeSet<FileId>,
+    /// These two kinds do not come by themselves.
+    pub evicted_files: BTreeSet<FileId>,
+    pub forgotten_files: BTreeSet<FileId>,
 }
 
 impl Disk {
@@ -102,17 +121,18 @@ impl Disk {
             for event in stored.statements {
                 disk.logs.entry(topic).or_default().push(event.id());
                 statements.0.entry(event.id()).or_insert_with(|| {
+                    let at = event.order().at();
                     let event = event.verify().expect("a stored event is genuine");
-                    Statement::read(&event, stored.group).expect("a statement")
+                    (
+                        Statement::read(&event, stored.group).expect("a statement"),
+                        at,
+                    )
                 });
             }
             let events = events_of(topic).await;
             disk.posts.insert(topic, posts_among(&events));
             for StoredEvent { event, .. } in &events {
-                disk.events.insert(event.id());
-                if let Meaning::Deletion { targets } = event.meaning() {
-                    disk.deleted.extend(targets);
-                }
+                disk.add_event(topic, event);
             }
         }
         for topic in book.list_joined().await.expect("read") {
@@ -128,13 +148,38 @@ impl Disk {
             if record.is_whole() && (record.is_own || record.is_kept) {
                 disk.own_and_kept_files.insert(record.key.file);
             } else if record.status == FileStatus::Evicted {
-                disk.dropped_files.insert(record.key.file);
+                disk.evicted_files.insert(record.key.file);
             }
         }
         let forgotten = store.forgotten_files(None).await.expect("read");
-        disk.dropped_files
-            .extend(forgotten.iter().map(|one| one.file));
+        disk.forgotten_files = forgotten.iter().map(|one| one.file).collect();
         disk
+    }
+
+    fn add_event(&mut self, topic: TopicId, event: &SignedEvent) {
+        self.events.insert(event.id());
+        if is_post(event.kind()) {
+            if event.content() != USUAL_TEXT {
+                self.texts.insert(event.content().to_owned());
+            }
+        } else if let Some(entry) = event.entry() {
+            self.offers
+                .extend((entry.key.as_str() == OFFER_KEY).then_some(topic));
+            self.notices
+                .extend((entry.key.as_str() == NOTICE_KEY).then_some(topic));
+            let files = event.files().into_iter();
+            self.entry_files.extend(files.map(|file| (file.id, topic)));
+        } else if let Meaning::Deletion { targets } = event.meaning() {
+            self.deleted.extend(targets);
+        }
+    }
+
+    /// Whether the device has evicted a file since its disk was `before`.
+    pub fn has_evicted(&self, before: &Self, file: FileId) -> bool {
+        before.files.contains(&file)
+            && !self.files.contains(&file)
+            && self.evicted_files.contains(&file)
+            && !self.forgotten_files.contains(&file)
     }
 
     pub fn log(&self, topic: TopicId) -> BTreeSet<EventId> {
@@ -186,7 +231,7 @@ impl Disk {
         for (topic, ids) in &self.logs {
             let keys: Vec<MemberKey> = self.member_keys(*topic).collect();
             lines.push(format!("{} with {keys:?}", topic.short()));
-            for statement in ids.iter().map(|id| &statements.0[id]) {
+            for statement in ids.iter().map(|id| statements.get(*id)) {
                 let act = match statement.act() {
                     Act::Join(join) => format!("{:?}", join.claim),
                     Act::Epoch { .. } => "Epoch".to_owned(),
@@ -202,7 +247,7 @@ impl Disk {
     /// The invites, removals and leaves that this disk has and `before` lacks.
     pub fn news(&self, before: &Self, topic: TopicId, statements: &Statements) -> Vec<EventId> {
         let is_news = |id: &EventId| {
-            let act = statements.0[id].act();
+            let act = statements.get(*id).act();
             matches!(
                 act,
                 Act::Invite { .. } | Act::Remove(_) | Act::RemoveDevice(_)

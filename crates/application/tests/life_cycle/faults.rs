@@ -5,7 +5,7 @@ use kukuri_application::protocol::safeguard::Safeguard;
 use crate::runs::Run;
 
 /// Each invariant, and a safeguard that it needs.
-pub const FAULTS: [(u8, Safeguard); 21] = [
+pub const FAULTS: [(u8, Safeguard); 26] = [
     (1, Safeguard::KeepKeysOnLeave),
     (2, Safeguard::RefuseLeftKeys),
     (3, Safeguard::CloseDevicesTopic),
@@ -27,6 +27,11 @@ pub const FAULTS: [(u8, Safeguard); 21] = [
     (19, Safeguard::ResendRequests),
     (20, Safeguard::CountLatePosts),
     (21, Safeguard::AgeAgreements),
+    (22, Safeguard::WarnInReplacedTopics),
+    (23, Safeguard::AvoidStolenTopics),
+    (24, Safeguard::CountOpenInvites),
+    (25, Safeguard::KeepLastCopies),
+    (26, Safeguard::BackUpBeforeEviction),
 ];
 
 /// The seeds among which each fault must show.

@@ -1,5 +1,6 @@
 //! Chooses the acts of a run. Most make sense after those before; some are arbitrary.
 
+mod episodes;
 mod files;
 mod losses;
 mod reading;
@@ -11,7 +12,7 @@ use crate::{
     model::{DeviceState, Model, Verdict},
 };
 
-/// The acts of a run before its recovery, without those that `files` and `reading` put between them.
+/// The acts of a run before its recovery, without those that `episodes`, `files` and `reading` put between them.
 const ACTS: usize = 40;
 
 /// Devices that a person uses at the same time.
@@ -49,6 +50,7 @@ pub struct Generator {
     /// The acts so far that count towards [`ACTS`].
     acts: usize,
     small_files: Vec<(u32, Topic)>,
+    episodes: episodes::Episodes,
     files: files::Files,
     reading: reading::Reading,
     /// A ticket that somebody is likely to accept next.
@@ -71,6 +73,7 @@ impl Generator {
             number: 0,
             acts: 0,
             small_files: Vec::new(),
+            episodes: episodes::Episodes::new(seed),
             files: files::Files::new(seed),
             reading: reading::Reading::new(seed),
             fresh_ticket: None,
@@ -84,7 +87,8 @@ impl Generator {
         if self.acts < ACTS
             && self.planned.is_empty()
             && let Some(line) = self
-                .read_or_set_clock(model)
+                .play_episode(model)
+                .or_else(|| self.read_or_set_clock(model))
                 .or_else(|| self.use_files(model))
         {
             return Some(line);
@@ -384,7 +388,7 @@ impl Generator {
         self.pick(fitting).map(|(device, _)| *device)
     }
 
-    fn weighted(&mut self, choices: &[(u32, Choice)]) -> Choice {
+    fn weighted<T: Copy>(&mut self, choices: &[(u32, T)]) -> T {
         let all = choices
             .iter()
             .flat_map(|(weight, one)| (0..*weight).map(|_| *one));

@@ -44,6 +44,8 @@ pub struct Model {
     pub backups: BTreeMap<u32, (Device, DeviceState)>,
     /// The people whose own devices do not run.
     pub away: BTreeSet<Person>,
+    /// The people who restore no backup.
+    pub gone: BTreeSet<Person>,
     keys: Vec<Key>,
     /// A circle is one devices' topic. Each has the member keys that may have been shared in it.
     circles: Vec<BTreeSet<KeyId>>,
@@ -95,6 +97,8 @@ pub struct TopicState {
     pub admins: BTreeSet<Person>,
     /// The people for whom a leave may arrive at any time.
     late_leavers: BTreeSet<Person>,
+    /// The people who have moved to a topic that replaces it. Each of their devices may stop it at any time.
+    pub movers: BTreeSet<Person>,
     /// A thief has used the owner key, so nothing is certain any more.
     is_taken: bool,
 }
@@ -156,6 +160,8 @@ enum What {
         is_admitted: bool,
     },
     Named,
+    /// With the tickets that the device certainly knew.
+    Revoked(Vec<u32>),
     Removed {
         person: Person,
         /// The keys and tickets that the remover certainly knew.

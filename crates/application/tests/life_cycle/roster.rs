@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use kukuri_domain::{
-    AuthorId, DeviceId, EventId, PeerId,
+    AuthorId, DeviceId, EventId, PeerId, UnixMs,
     roster::{Act, InviteKey, Log, MemberKey, State, Statement},
 };
 
@@ -116,6 +116,44 @@ impl Roster {
     pub fn has_invite(&self, invite: InviteKey) -> bool {
         let mut statements = self.log.statements();
         statements.any(|one| matches!(one.act(), Act::Invite { key, .. } if *key == invite))
+    }
+
+    /// Whether somebody can still come by an invite.
+    pub fn is_open(&self, invite: InviteKey, now: UnixMs) -> bool {
+        let mut acts = self.log.statements().map(Statement::act);
+        let is_used = acts.any(|act| matches!(act, Act::Join(it) if it.claim.invite == invite));
+        self.log.statements().any(|one| match *one.act() {
+            Act::Invite {
+                key, once, until, ..
+            } if key == invite => {
+                self.state.open_invites.contains(&one.id())
+                    && !(once && is_used)
+                    && (until == 0 || now.secs() < until)
+            }
+            _ => false,
+        })
+    }
+
+    /// The people who are in by an invite.
+    pub fn guests_of(&self, invite: InviteKey) -> impl Iterator<Item = AuthorId> {
+        self.log
+            .statements()
+            .filter_map(move |one| match one.act() {
+                Act::Join(join)
+                    if join.claim.invite == invite && self.counts(MemberKey(one.by().0)) =>
+                {
+                    Some(join.claim.person)
+                }
+                _ => None,
+            })
+    }
+
+    /// The first `Join` of a person.
+    pub fn first_join_of(&self, person: AuthorId) -> Option<EventId> {
+        let mut statements = self.log.statements();
+        let join =
+            statements.find(|one| matches!(one.act(), Act::Join(it) if it.claim.person == person));
+        join.map(Statement::id)
     }
 
     /// Whether an admin has ever withdrawn all invites.

@@ -1,12 +1,18 @@
 //! One run: each act goes to the machines and to the model, and then the invariants are checked.
 
+mod auto_backups;
+mod browsers;
 mod commands;
 mod copies;
 mod files;
 mod in_step;
 mod invariants;
+mod last_copies;
 mod losses;
 mod meetings;
+mod moves;
+mod notes;
+mod open_invites;
 mod reading;
 mod recovery;
 mod requests;
@@ -28,13 +34,15 @@ use kukuri_application::{
     protocol::safeguard::Safeguard,
     views::{ChecklistView, Loss, Standing, TopicView},
 };
-use kukuri_domain::{EventId, TopicId, TopicRef, UnixMs, limits::EVENT_FUTURE_MS_MAX};
+use kukuri_domain::{
+    EventId, TopicId, TopicRef, UnixMs, limits::EVENT_FUTURE_MS_MAX, roster::InviteKey,
+};
 use tokio::time::{Instant, sleep};
 use zeroize::Zeroizing;
 
 use crate::{
     acts::{Act, COPY, Device, Expectation, Person, Place, Topic},
-    disk::{Disk, Statements},
+    disk::{Disk, Statements, USUAL_TEXT},
     model::Model,
     tally::{Finding, Limit, Tally},
     world::World,
@@ -87,6 +95,13 @@ enum Outcome {
     Skipped,
 }
 
+/// An invite that a script has made.
+struct Ticket {
+    text: String,
+    invite: InviteKey,
+    words: String,
+}
+
 pub struct Simulation {
     pub model: Model,
     /// Each act with its outcome, in the form of a script.
@@ -96,12 +111,16 @@ pub struct Simulation {
     off: Option<Safeguard>,
     world: World,
     ids: BTreeMap<Topic, TopicId>,
-    tickets: BTreeMap<u32, String>,
+    tickets: BTreeMap<u32, Ticket>,
+    /// The tickets that existed when each device was first removed.
+    earlier_tickets: BTreeMap<Device, BTreeSet<u32>>,
+    browsers: BTreeMap<Device, browsers::Browser>,
+    notes: Vec<notes::Note>,
+    moves: moves::Moves,
     owner_files: BTreeMap<(Topic, bool), Zeroizing<String>>,
     /// The disk of the device that made each backup, at that time.
     backups: BTreeMap<u32, Disk>,
-    /// The number under which each device makes automatic backups.
-    auto_backups: BTreeMap<Device, u32>,
+    auto_backups: auto_backups::AutoBackups,
     /// Each device's disk after the last act. That of a device that is gone stays.
     disks: BTreeMap<Device, Disk>,
     disks_read_at: Instant,
@@ -149,9 +168,13 @@ impl Simulation {
             world: World::new().await,
             ids: BTreeMap::new(),
             tickets: BTreeMap::new(),
+            earlier_tickets: BTreeMap::new(),
+            browsers: BTreeMap::new(),
+            notes: Vec::new(),
+            moves: moves::Moves::default(),
             owner_files: BTreeMap::new(),
             backups: BTreeMap::new(),
-            auto_backups: BTreeMap::new(),
+            auto_backups: auto_backups::AutoBackups::default(),
             disks_read_at: Instant::now(),
             arrivals: BTreeMap::new(),
             reading: reading::Reading::default(),
@@ -273,6 +296,7 @@ impl Simulation {
             // The user has told the checklist what a removed device was then.
             Act::Steal(device) if exists(device) && self.model.devices[&device].is_honest() => {
                 self.model.lose(device, true);
+                self.give_up_notes(device.person);
             }
             Act::IgnoreCalls(device) if exists(device) => {
                 self.world.ignore_calls(device);
@@ -287,6 +311,16 @@ impl Simulation {
                 }
             }
             Act::Back(person) => drop(self.model.away.remove(person)),
+            Act::Gone(person) => {
+                self.model.gone.insert(person);
+                for device in self.world.devices() {
+                    if device.person == person && !self.model.devices[&device].is_stolen {
+                        self.world.destroy(device).await;
+                        self.model.lose(device, false);
+                    }
+                }
+            }
+            Act::Disk(device, state) if exists(device) => self.set_backup_disk(device, state),
             Act::Ceiling(device, kib) if exists(device) => {
                 let set = |settings: &mut FileSettings| settings.bytes_max = Some(kib << 10);
                 self.world.configure_files(device, set).await;
@@ -341,8 +375,7 @@ impl Simulation {
         self.check_topic_lists().await?;
         self.resend_misdated().await?;
         self.check_settled().await?;
-        self.keep_auto_backups();
-        Ok(())
+        self.keep_auto_backups()
     }
 
     async fn expect(&mut self, expectation: Expectation) -> Checked {

@@ -81,6 +81,11 @@ stories! {
     ReplaceStolenKeys: a_laptop_is_stolen_with_todays_backup,
     CountLatePosts: a_post_arrives_after_a_later_one_was_read,
     AgeAgreements: a_stopped_member_lacks_a_new_post,
+    WarnInReplacedTopics: the_family_moves_after_a_theft,
+    AvoidStolenTopics: the_notes_are_newer_than_the_backup,
+    CountOpenInvites: an_invite_stands_in_a_post,
+    KeepLastCopies: a_member_is_gone_for_good,
+    BackUpBeforeEviction: only_the_backup_has_a_members_photo,
 }
 
 #[test]
@@ -93,6 +98,11 @@ fn an_admin_confirms_in_the_other_shift() {
 #[test]
 fn a_clock_is_a_year_ahead() {
     play(include_str!("stories/a_clock_is_a_year_ahead.txt"));
+}
+
+#[test]
+fn a_lost_phone_invites_and_leaves() {
+    play(include_str!("stories/a_lost_phone_invites_and_leaves.txt"));
 }
 
 /// Stories of files, whose rules are no safeguards.

@@ -34,11 +34,11 @@ pub enum Limit {
     NobodyToConfirm,
     /// No honest device that knows a topic can know of the theft, or that the thief has joined it since.
     UnknownTopic,
-    /// The person has left a topic that the thief keeps.
+    /// The person has left a topic that the thief keeps, and has not moved to a new one.
     LeftTopic,
-    /// No other member can be reached, so a line stays open.
+    /// No other member from before the theft can be reached, so a line stays open.
     NobodyToHear,
-    /// Nobody has a key that can remove the stolen one, so a line stays open.
+    /// Nobody has a key that can remove the stolen one, or revoke the open invites, so a line stays open.
     NobodyToRemove,
     /// The member who could hear or remove is never online at the same time, and no third one meets both.
     NobodyToCarry,

@@ -5,6 +5,7 @@ use std::{collections::BTreeMap, sync::Arc, time::Duration};
 use kukuri_application::{
     Client, Failure,
     backup::{self, ArchiveReader, Archives as _, Replace, Restore},
+    browsers::BrowserServices,
     erase,
     files::FileSettings,
     operations::Progress,
@@ -12,6 +13,7 @@ use kukuri_application::{
     ports::{Clock as _, TopicNetwork as _},
     profile::ProfileFiles as _,
     testing::{
+        browsers::{FakeListener, MemoryBrowsers},
         clock::TokioClock,
         network::{FakeDirectory, Hub},
         pairing::{FakeLink, LinkFault},
@@ -53,8 +55,8 @@ pub struct World {
 
 enum Backup {
     Manual(FakeArchives),
-    /// A copy of the machine with its disk of automatic backups.
-    Automatic(FakeProfile),
+    /// A copy of the machine with its disk of automatic backups, and their passphrase.
+    Automatic(FakeProfile, &'static str),
 }
 
 /// The steps at which a restore can crash.
@@ -68,6 +70,7 @@ const RESTORE_FAULTS: [Fault; 4] = [
 pub struct Machine {
     pub profile: FakeProfile,
     node: Option<FakeNode>,
+    browsers: Arc<MemoryBrowsers>,
 }
 
 impl World {
@@ -125,7 +128,11 @@ impl World {
 
     /// The wall time in minutes since the start.
     pub fn minutes(&self) -> u64 {
-        (self.now().0 - START.0) / 60_000
+        Self::minutes_at(self.now())
+    }
+
+    pub fn minutes_at(time: UnixMs) -> u64 {
+        time.0.saturating_sub(START.0) / 60_000
     }
 
     /// `None` unless its node runs.
@@ -146,6 +153,11 @@ impl World {
         let peer = self.peers[&device];
         self.hub.reopen(peer);
         let machine = self.machines.get_mut(&device).expect("it exists");
+        machine.profile.browsers = Some(BrowserServices {
+            store: machine.browsers.clone(),
+            listener: Some(Arc::new(FakeListener::default())),
+            push: None,
+        });
         let sources = vec![self.directory.source(peer)];
         let node = machine.profile.start_with(&self.hub, &self.link, sources);
         let node = node.await;
@@ -288,9 +300,9 @@ impl World {
     }
 
     /// Lets `id` stand for the newest automatic backup that the device has now.
-    pub fn keep_auto_backup(&mut self, device: Device, id: u32) {
+    pub fn keep_auto_backup(&mut self, device: Device, id: u32, passphrase: &'static str) {
         let copy = self.machines[&device].profile.fork();
-        self.backups.insert(id, Backup::Automatic(copy));
+        self.backups.insert(id, Backup::Automatic(copy, passphrase));
     }
 
     /// Restores a backup on a new machine, after an attempt that crashes at the step `crash`. Returns when
@@ -326,8 +338,8 @@ impl World {
     fn open_backup(&self, id: u32, on: &FakeProfile) -> Result<Box<dyn ArchiveReader>, Failure> {
         match &self.backups[&id] {
             Backup::Manual(archives) => archives.on(on).open("backup", PASSPHRASE),
-            Backup::Automatic(machine) => {
-                let newest = machine.newest_auto_backup(on);
+            Backup::Automatic(machine, passphrase) => {
+                let newest = machine.newest_auto_backup_under(passphrase, on);
                 newest.ok_or_else(|| Failure::unexpected("no automatic backup was made"))
             }
         }
@@ -363,8 +375,12 @@ impl World {
             }
         };
         self.peers.insert(device, peer);
-        let node = None;
-        self.machines.insert(device, Machine { profile, node });
+        let machine = Machine {
+            profile,
+            node: None,
+            browsers: Arc::default(),
+        };
+        self.machines.insert(device, machine);
         self.start(device).await
     }
 }

@@ -143,8 +143,24 @@ impl FakeProfile {
     /// Opens its newest automatic backup, with the files beside it, on the machine of the profile `on`. The
     /// disk outlasts the profile's erasure.
     pub fn newest_auto_backup(&self, on: &Self) -> Option<Box<dyn ArchiveReader>> {
-        let name = self.auto_backup_names().pop_last()?;
-        self.disk_archives(on).open(&name, BACKUP_PASSPHRASE).ok()
+        self.newest_auto_backup_under(BACKUP_PASSPHRASE, on)
+    }
+
+    /// The same for the folder of any passphrase.
+    pub fn newest_auto_backup_under(
+        &self,
+        passphrase: &str,
+        on: &Self,
+    ) -> Option<Box<dyn ArchiveReader>> {
+        let folders = lock(&self.backup_disk).folders.clone();
+        folders.into_values().find_map(|folder| {
+            let name = lock(&folder.archives)
+                .iter()
+                .filter(|(_, sealed)| sealed.passphrase == passphrase)
+                .map(|(name, _)| name.clone())
+                .max()?;
+            folder.archives_on(on).open(&name, passphrase).ok()
+        })
     }
 
     /// The names of its automatic backups.
@@ -162,11 +178,17 @@ impl FakeProfile {
 
     /// Whether the disk has an intact copy of a file under [`BACKUP_PASSPHRASE`].
     pub fn has_sealed_file(&self, file: FileId) -> bool {
-        let folder = lock(&self.backup_disk).first_folder();
-        let sealed = lock(&folder.files)
-            .get(&sealed_name(BACKUP_PASSPHRASE, file))
-            .cloned();
-        sealed.is_some_and(|packed| packed.len() as u64 > file.size() && packed.ends_with(&[1]))
+        self.has_sealed_file_under(BACKUP_PASSPHRASE, file)
+    }
+
+    /// The same under any passphrase.
+    pub fn has_sealed_file_under(&self, passphrase: &str, file: FileId) -> bool {
+        let name = sealed_name(passphrase, file);
+        let is_intact =
+            |packed: &Vec<u8>| packed.len() as u64 > file.size() && packed.ends_with(&[1]);
+        let disk = lock(&self.backup_disk);
+        let mut folders = disk.folders.values();
+        folders.any(|folder| lock(&folder.files).get(&name).is_some_and(is_intact))
     }
 
     /// Changes the bytes of every sealed file.

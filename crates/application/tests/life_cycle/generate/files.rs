@@ -6,7 +6,7 @@ use super::*;
 use crate::acts::KEYS;
 
 /// The least ceiling that a user can set, in KiB.
-const CEILING: u64 = 1024;
+pub(super) const CEILING: u64 = 1024;
 
 /// Each kind of act with its weight.
 const CHOICES: [(u32, Choice); 6] = [

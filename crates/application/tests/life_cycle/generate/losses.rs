@@ -9,6 +9,9 @@ impl Generator {
             let device = self.device(model, |one, _| is_member(model, one))?;
             self.number += 1;
             let verb = self.pick(["backup", "backup", "auto-backup"])?;
+            if verb == "auto-backup" {
+                self.episodes.with_backups.push(device);
+            }
             return Some(format!("{device} {verb} {}", self.number));
         };
         let device = unused(model, maker.person, state.is_stolen)?;
@@ -43,7 +46,7 @@ impl Generator {
             Some((other, _)) if self.chance(25) => {
                 self.number += 1;
                 self.planned.extend([
-                    format!("{other} create {}", TOPICS[3]),
+                    format!("{other} create {}", TOPICS[2]),
                     format!("{} restore {}", device.sibling(COPY), self.number),
                     format!("{other} remove-device {}", device.name),
                     format!("{device} backup {}", self.number),

@@ -19,7 +19,7 @@ pub(super) struct Reading {
     /// Its own, so that a change here leaves the other acts of a seed as they are.
     rng: StdRng,
     /// The acts that follow, last first.
-    planned: Vec<String>,
+    pub(super) planned: Vec<String>,
 }
 
 impl Reading {

@@ -13,6 +13,7 @@ impl Model {
             founder: by.person,
             admins: [by.person].into(),
             late_leavers: BTreeSet::new(),
+            movers: BTreeSet::new(),
             is_taken: false,
         };
         self.topics.insert(topic, state);
@@ -104,6 +105,23 @@ impl Model {
         self.record(by, topic, true, What::Named);
         self.topic(topic).admins.insert(person);
         self.topic(topic).is_taken |= self.devices[&by].is_stolen;
+    }
+
+    /// The device revokes the invites of these tickets, or all.
+    pub fn revoke(&mut self, by: Device, topic: Topic, only: Option<&[u32]>, is_complete: bool) {
+        let tickets = self.withdraw(by, topic, only);
+        if self.devices[&by].owner_keys.contains(topic) {
+            self.topic(topic).admins.insert(by.person);
+        }
+        self.record(by, topic, is_complete, What::Revoked(tickets));
+    }
+
+    /// The person has moved from a topic to the one that replaces it. Their devices keep their places.
+    pub fn move_from(&mut self, person: Person, topic: Topic) {
+        self.topic(topic).movers.insert(person);
+        for device in Vec::from_iter(self.devices_of(person).map(|(device, _)| device)) {
+            self.stop_topic(device, topic);
+        }
     }
 
     pub fn remove(&mut self, by: Device, topic: Topic, person: Person, is_complete: bool) {
@@ -358,6 +376,7 @@ impl Model {
         let mut keys = self.keys_of(device.person, topic);
         state.is_reliable()
             && !self.topics[topic].is_taken
+            && !self.topics[topic].movers.contains(device.person)
             && keys.any(|key| {
                 self.keys[key].validity == Valid && state.places.get(&key) == Some(&Certain)
             })
@@ -419,15 +438,27 @@ impl Model {
     ) -> (Vec<KeyId>, Vec<u32>) {
         let state = &self.devices[&by];
         let is_admin = self.topics[topic].admins.contains(person);
+        if !self.is_current(by, topic) && state.owner_keys.contains(topic) && is_admin {
+            // The owner's removal of an admin voids what it does not know.
+            self.topic(topic).is_taken |= self.devices[&by].is_stolen;
+            self.doubt_topic(topic);
+        }
+        let tickets = self.withdraw(by, topic, None);
+        self.doubt_keys(person, topic);
+        let keys = self.keys_of(person, topic).filter(|key| {
+            let key = &self.keys[*key];
+            key.is_known || (!is_admin && key.ticket.is_some_and(|id| tickets.contains(&id)))
+        });
+        (keys.collect(), tickets)
+    }
+
+    /// Puts these tickets of a topic in doubt, or all. Returns those that the device certainly ends.
+    fn withdraw(&mut self, by: Device, topic: Topic, only: Option<&[u32]>) -> Vec<u32> {
+        let is_meant = |id: u32| only.is_none_or(|only| only.contains(&id));
         if !self.is_current(by, topic) {
-            if state.owner_keys.contains(topic) && is_admin {
-                // The owner's removal of an admin voids what it does not know.
-                self.topic(topic).is_taken |= self.devices[&by].is_stolen;
-                self.doubt_topic(topic);
-            }
             // A withdrawal shuts out the newcomers whom it does not know.
             for key in &mut self.keys {
-                if key.topic == topic && key.ticket.is_some() && key.validity == Valid {
+                if key.topic == topic && key.ticket.is_some_and(is_meant) && key.validity == Valid {
                     key.validity = Doubtful;
                 }
             }
@@ -436,7 +467,7 @@ impl Model {
         for (id, ticket) in self
             .tickets
             .iter_mut()
-            .filter(|(_, one)| one.topic == topic)
+            .filter(|(id, one)| one.topic == topic && is_meant(**id))
         {
             if ticket.validity == Valid {
                 ticket.validity = Doubtful;
@@ -445,12 +476,7 @@ impl Model {
                 tickets.push(*id);
             }
         }
-        self.doubt_keys(person, topic);
-        let keys = self.keys_of(person, topic).filter(|key| {
-            let key = &self.keys[*key];
-            key.is_known || (!is_admin && key.ticket.is_some_and(|id| tickets.contains(&id)))
-        });
-        (keys.collect(), tickets)
+        tickets
     }
 
     /// Returns the keys that were valid.

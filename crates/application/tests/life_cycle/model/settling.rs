@@ -57,7 +57,10 @@ impl Model {
             };
             let mut others = self.changes.iter().filter(is_here);
             others.any(|other| {
-                let is_admin_act = matches!(other.what, What::Invited(_) | What::Removed { .. });
+                let is_admin_act = matches!(
+                    other.what,
+                    What::Invited(_) | What::Revoked(_) | What::Removed { .. }
+                );
                 is_admin_act && other.by.person == person && other.by != one.by
             })
         });
@@ -142,6 +145,7 @@ impl Model {
                     }
                 }
             }
+            What::Revoked(tickets) if self.is_current(by, topic) => self.end(&[], tickets),
             What::Returned { key, keys, tickets } => {
                 let is_alone =
                     others().all(|other| other.by == by && matches!(other.what, What::Returning));

@@ -2,7 +2,7 @@
 
 use kukuri_application::{
     Client,
-    views::{DeviceKind, Replacement, SyncView},
+    views::{BrowserView, DeviceKind, MoveOfferView, Replacement, SyncView},
 };
 use kukuri_domain::{UnixMs, roster};
 use tokio::{task::yield_now, time::timeout};
@@ -34,6 +34,8 @@ enum Answer {
     /// A post, or a write to an entry.
     Event(EventId),
     Synced(Vec<SyncView>),
+    Moved(Box<MoveOfferView>),
+    SignedOut(Box<BrowserView>),
 }
 
 impl Simulation {
@@ -50,16 +52,13 @@ impl Simulation {
         let client = self.world.start(device).await;
         let outcome = match command {
             Command::Pair(guest, kind) => self.pair(device, &client, mode, guest, kind).await?,
-            Command::AutoBackup(id) => {
-                let profile = &self.world.machines[&device].profile;
-                profile.switch_on_backups(&client).await;
-                self.auto_backups.insert(device, id);
-                Outcome::Done
-            }
+            Command::AutoBackup(id) => self.begin_auto_backups(device, &client, id).await?,
+            Command::SwitchBackups(switch) => self.switch_backups(device, &client, switch).await?,
             Command::Backup(id) => self.back_up(device, id).await?,
             Command::Attach(place, ..)
             | Command::Put(place, ..)
             | Command::Sync(place)
+            | Command::Revoke(place)
             | Command::Read(place)
                 if self.id_of(device, place).await.is_err() =>
             {
@@ -80,7 +79,12 @@ impl Simulation {
                 !self.ids.contains_key(topic) && !state.is_stolen
             }
             Command::Invite { ticket, .. } => !self.tickets.contains_key(&ticket),
-            Command::Accept(ticket) | Command::Force(ticket) => self.tickets.contains_key(&ticket),
+            Command::Accept(ticket) | Command::Force(ticket) | Command::Share(_, ticket) => {
+                self.tickets.contains_key(&ticket)
+            }
+            Command::Use(ticket) => self.has_read_ticket(device, ticket),
+            Command::RemoveBrowser => self.browsers.contains_key(&device),
+            Command::Move(new) => self.moves.old_of(new).is_some(),
             Command::Attach(_, file, _) | Command::Put(_, _, file, _) => {
                 !self.numbered_files.contains_key(&file)
             }
@@ -106,8 +110,9 @@ impl Simulation {
             }
             Command::Backup(id) => !self.backups.contains_key(&id),
             Command::AutoBackup(id) => {
-                !self.backups.contains_key(&id) && !self.auto_backups.contains_key(&device)
+                !self.backups.contains_key(&id) && !self.auto_backups.were_on(device)
             }
+            Command::SwitchBackups(_) => self.auto_backups.were_on(device),
             Command::RemoveDevice(other) => {
                 other != device && self.world.peers.contains_key(&other)
             }
@@ -131,7 +136,11 @@ impl Simulation {
         if let Mode::Crash(writes) = mode {
             store.crash_after(writes);
         }
-        let answer = timeout(HANGS_AFTER, Box::pin(self.send(device, client, command))).await;
+        let answer = timeout(
+            HANGS_AFTER,
+            Box::pin(self.send(device, client, mode, command)),
+        )
+        .await;
         let has_failed_to_write = store.has_crashed();
         ensure!(
             6,
@@ -146,6 +155,15 @@ impl Simulation {
             self.check_synced(device, &disk, views).await?;
         }
         let after = self.read_disk(device).await;
+        match (command, &answer) {
+            (Command::Move(new), Ok(Answer::Moved(offer))) => {
+                self.check_move(device, new, offer).await?;
+            }
+            (_, Ok(Answer::SignedOut(view))) => {
+                self.check_signed_out(device, view, (&disk, &after)).await?;
+            }
+            _ => {}
+        }
         if answer.is_ok() {
             self.record_statements(device, command, &disk, &after);
             if let Command::Resend(topic) = command {
@@ -248,7 +266,7 @@ impl Simulation {
         finish_ready_work().await;
         let before = self.read_disk(device).await;
         // It may be refused or do nothing.
-        let _ = Box::pin(self.send(device, client, command)).await;
+        let _ = Box::pin(self.send(device, client, Mode::Once, command)).await;
         let after = self.read_disk(device).await;
         let is_equal = (&before.keys, &before.joined) == (&after.keys, &after.joined);
         let new = after
@@ -268,6 +286,7 @@ impl Simulation {
         &mut self,
         device: Device,
         client: &Client,
+        mode: Mode,
         command: Command,
     ) -> Result<Answer, Failure> {
         let id = |topic| by_id(self.ids[topic]);
@@ -287,9 +306,14 @@ impl Simulation {
                 let invited = invited.map(|one| self.world.person_of(one.author.pubkey));
                 return Ok(Answer::Founded(founded.topic.id, invited.collect()));
             }
-            Command::Remake(old, new) => {
-                let remade = client.remake(id(old), Some(topic_name(new)), None).await?;
+            Command::Remake(old, _) => {
+                let remade = client.remake(id(old), None, None).await?;
                 return Ok(Answer::Topic(remade.topic_id));
+            }
+            Command::Move(new) => {
+                let offer = client.move_offer(id(new)).await?;
+                client.move_topic(id(new)).await?;
+                return Ok(Answer::Moved(Box::new(offer)));
             }
             Command::Skip(topic, person) => {
                 let author = self.world.authors[person];
@@ -302,14 +326,43 @@ impl Simulation {
                 days,
             } => {
                 let until = (days > 0).then(|| UnixMs(self.world.now().0 + days * DAY_MS));
-                let made = client.invite(id(topic), once, until).await?;
-                self.tickets.insert(ticket, made.ticket);
+                let topic = id(topic);
+                let made = if mode == Mode::Browser {
+                    self.invite_in_browser(device, client, ticket, (topic, once, until))
+                        .await?
+                } else {
+                    client.invite(topic, once, until).await?
+                };
+                let parsed = roster::Ticket::parse(&made.ticket, true).expect("a ticket");
+                let made = Ticket {
+                    invite: parsed.secret.key(),
+                    text: made.ticket,
+                    words: made.words,
+                };
+                self.tickets.insert(ticket, made);
             }
-            Command::Accept(ticket) => drop(client.accept(&self.tickets[&ticket]).await?),
+            Command::Revoke(place) => {
+                let topic = self.id_of(device, place).await?;
+                client.revoke(by_id(topic), None, None).await?;
+            }
+            Command::Share(place, ticket) => {
+                self.share_ticket(device, client, place, ticket).await?
+            }
+            Command::Note => {
+                let text = format!("note {}", self.trace.len());
+                self.write_note(device, client, text).await?;
+            }
+            Command::RemoveBrowser => {
+                let view = self.remove_browser(device, client).await?;
+                return Ok(Answer::SignedOut(Box::new(view)));
+            }
+            Command::Accept(ticket) | Command::Use(ticket) => {
+                client.accept(&self.tickets[&ticket].text).await?;
+            }
             Command::Force(ticket) => {
                 self.meetings.forgers.insert(device);
                 Safeguard::turn_off(self.off.into_iter().chain([Safeguard::HoldBackJoins]));
-                let accepted = client.accept(&self.tickets[&ticket]).await;
+                let accepted = client.accept(&self.tickets[&ticket].text).await;
                 Safeguard::turn_off(self.off);
                 accepted?;
                 // The node reads its log anew when it starts.
@@ -336,11 +389,13 @@ impl Simulation {
             }
             Command::Post(topic) => {
                 // The terminal joins what it is told to post to. That must never be a public topic.
-                let topic = match self.named.contains(&(device, self.ids[topic])) {
-                    true => client.join(topic_name(topic)).await?.id,
-                    false => self.ids[topic],
+                let is_named = self.named.contains(&(device, self.ids[topic]));
+                let topic = if is_named && !self.moves.may_rename(topic) {
+                    client.join(topic_name(topic)).await?.id
+                } else {
+                    self.ids[topic]
                 };
-                let post = client.post(by_id(topic), "a private post").await?;
+                let post = client.post(by_id(topic), USUAL_TEXT).await?;
                 if self.world.has_wrong_clock(device) {
                     self.misdated
                         .insert(post.event.id(), post.event.order().at());
@@ -402,6 +457,10 @@ impl Simulation {
                     .remove_member(id(topic), self.world.authors[person], None)
                     .await?;
             }
+            Command::Leave(topic) if mode == Mode::Browser => {
+                let topic = id(topic);
+                self.leave_in_browser(device, client, topic).await?;
+            }
             Command::Leave(topic) => drop(client.leave(id(topic)).await?),
             Command::Erase(topic) => client.erase_topic(id(topic)).await?,
             Command::ExportOwner(topic) => {
@@ -423,7 +482,10 @@ impl Simulation {
                     .remove_device(self.world.peers[&other], self.loss(&[other]))
                     .await?;
             }
-            Command::Pair(..) | Command::Backup(_) | Command::AutoBackup(_) => {
+            Command::Pair(..)
+            | Command::Backup(_)
+            | Command::AutoBackup(_)
+            | Command::SwitchBackups(_) => {
                 unreachable!("these are operations")
             }
         }
@@ -451,8 +513,16 @@ impl Simulation {
     ) {
         let (is_complete, now) = (answer.is_some(), self.world.minutes());
         match (command, answer) {
-            (Command::Create(topic) | Command::Remake(_, topic), Some(Answer::Topic(id))) => {
+            (Command::Create(topic), Some(Answer::Topic(id))) => {
                 self.record_topic(by, topic, id).await;
+            }
+            (Command::Remake(old, new), Some(Answer::Topic(id))) => {
+                self.record_topic(by, new, id).await;
+                self.record_remake(by, old, new);
+            }
+            (Command::Move(new), _) => self.record_move(by, new),
+            (Command::Revoke(Place::Topic(topic)), _) => {
+                self.model.revoke(by, topic, None, is_complete);
             }
             (Command::CreateFrom(topic, _), Some(Answer::Founded(id, invited))) => {
                 self.record_topic(by, topic, id).await;
@@ -476,7 +546,7 @@ impl Simulation {
                 let ends_at = (days > 0).then(|| now + days * 24 * 60 - 1);
                 self.model.invite(by, topic, ticket, once, ends_at);
             }
-            (Command::Accept(ticket) | Command::Force(ticket), _) => {
+            (Command::Accept(ticket) | Command::Use(ticket) | Command::Force(ticket), _) => {
                 let id = self.ids[self.model.tickets[&ticket].topic];
                 let said = self.standing(by, id).await.filter(|_| is_complete);
                 self.model.accept(by, ticket, now, said);
@@ -500,7 +570,10 @@ impl Simulation {
             (Command::Remove(topic, person), _) => {
                 self.model.remove(by, topic, person, is_complete)
             }
-            (Command::Leave(topic), _) => self.model.leave(by, topic, is_complete),
+            (Command::Leave(topic), _) => {
+                self.moves.left.insert((by.person, self.ids[topic]));
+                self.model.leave(by, topic, is_complete);
+            }
             (Command::Erase(topic), _) => {
                 self.model.erase_topic(by, topic);
                 self.news.remove(&(by, topic));
@@ -619,6 +692,9 @@ fn topic_of(command: Command) -> Option<Topic> {
         Command::Invite { topic, .. }
         | Command::CreateFrom(_, topic)
         | Command::Remake(topic, _)
+        | Command::Move(topic)
+        | Command::Revoke(Place::Topic(topic))
+        | Command::Share(Place::Topic(topic), _)
         | Command::Skip(topic, _)
         | Command::AcceptInvite(topic)
         | Command::Confirm(Place::Topic(topic), _)

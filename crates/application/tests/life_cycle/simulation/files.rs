@@ -88,7 +88,7 @@ impl Simulation {
             }
             None => {
                 let forms = vec![FileForm::new(path)];
-                let post = client.publish(by_id(topic), "a private post", None, forms);
+                let post = client.publish(by_id(topic), USUAL_TEXT, None, forms);
                 let post = post.await?;
                 (post.event.id(), post.files[0].id)
             }
@@ -211,6 +211,7 @@ impl Simulation {
             !before.logs.is_empty()
                 && !before.files.contains(&file.id)
                 && now.files.contains(&file.id)
+                && !is_carried_over(now, file)
         };
         for file in self.files.iter().filter(is_new) {
             let ended = |disk: &Disk| {
@@ -293,6 +294,7 @@ impl Simulation {
                     14,
                     !(self.disks[&device].events.contains(&deletion)
                         && self.has_any_of(device, file.id)
+                        && !is_carried_over(&self.disks[&device], file)
                         && self.standing(device, file.topic).await == Some(Standing::In)),
                     "{device} still has {file}, which was deleted"
                 );
@@ -309,12 +311,19 @@ impl Simulation {
     /// Whether nothing keeps a device with this disk from fetching a file unasked.
     pub(super) fn fetches(&self, device: Device, disk: &Disk, file: &PostedFile) -> bool {
         self.world.machines[&device].profile.file_settings == FileSettings::default()
-            && !disk.dropped_files.contains(&file.id)
+            && !disk.evicted_files.contains(&file.id)
+            && !disk.forgotten_files.contains(&file.id)
     }
 
     pub(super) fn staying_files(&self) -> impl Iterator<Item = &PostedFile> {
         self.files.iter().filter(|file| file.fate == Fate::Stays)
     }
+}
+
+/// Whether the disk has the file's entry in a topic that was made anew.
+fn is_carried_over(disk: &Disk, file: &PostedFile) -> bool {
+    let mut named = disk.entry_files.iter();
+    named.any(|(id, topic)| *id == file.id && *topic != file.topic)
 }
 
 pub(super) fn entry_key(key: &str) -> EntryKey {

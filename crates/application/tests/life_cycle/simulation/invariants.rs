@@ -1,7 +1,6 @@
 //! The checks of the invariants. ADR 0062 lists them by number.
 
 use kukuri_application::views::{BackupView, KeyKind};
-use kukuri_domain::roster::Ticket;
 
 use super::*;
 use crate::{acts::Size, model::Verdict};
@@ -11,7 +10,7 @@ const PROBE_STEP: Duration = Duration::from_secs(15);
 const PROBE_STEPS: u32 = 8;
 
 impl Simulation {
-    /// Invariants 1, 2, 3, 8 to 10, 12 and 18, which hold after every act.
+    /// Invariants 1, 2, 3, 8 to 10, 12, 18, 23, 25 and 26, which hold after every act.
     pub(super) async fn check_disks(&mut self) -> Checked {
         self.check_files_exist()?;
         self.record_copies();
@@ -21,6 +20,8 @@ impl Simulation {
             let before = self.disks.remove(&device).unwrap_or_default();
             self.check_nothing_lost(device, &before, &disk)?;
             self.check_files_stay(device, &before, &disk)?;
+            self.check_last_copies_stay(device, &before, &disk)?;
+            self.check_backup_disk(device, &before, &disk)?;
             self.record_arrivals(device, &before, &disk);
             self.record_joins(device, &before, &disk);
             earlier.insert(device, before);
@@ -65,6 +66,7 @@ impl Simulation {
             }
             self.check_no_file_leaked(device)?;
         }
+        self.check_notes_are_private()?;
         self.check_talks_are_private()
     }
 
@@ -121,7 +123,7 @@ impl Simulation {
         Ok(())
     }
 
-    /// Invariants 2, 4, 5, 9, 11, 13, 14, 17 and 19 to 21 after a settle.
+    /// Invariants 2, 4, 5, 9, 11, 13, 14, 17 and 19 to 22 after a settle.
     pub(super) async fn check_settled(&mut self) -> Checked {
         for topic in Vec::from_iter(self.ids.keys().copied()) {
             for device in self.world.devices() {
@@ -136,6 +138,7 @@ impl Simulation {
                 self.check_standing(device, topic, verdict).await?;
             }
         }
+        self.check_moves().await?;
         let mut posts = Vec::new();
         for index in 0..self.meetings.groups.len() {
             posts.push(self.post_to_group(index).await?);
@@ -159,7 +162,8 @@ impl Simulation {
         self.check_requests().await
     }
 
-    /// Lets each device of a group post. In a topic, the first post has a file.
+    /// Lets each device of a group post. In a topic, the first post has a file. A device that knows that the topic is
+    /// replaced must refuse (invariant 22).
     async fn post_to_group(&mut self, index: usize) -> Checked<Vec<EventId>> {
         let group = &self.meetings.groups[index];
         let (id, devices) = (group.topic, group.devices.clone());
@@ -169,11 +173,19 @@ impl Simulation {
             let post = match topic.is_some() && posts.is_empty() {
                 true => self.post_file(device, &client, id, None, Size::Small).await,
                 false => {
-                    let post = client.post(by_id(id), "a private post").await;
+                    let post = client.post(by_id(id), USUAL_TEXT).await;
                     post.map(|post| post.event.id())
                 }
             };
             let title = self.title(id);
+            if self.knows_replaced(device, id) {
+                ensure!(
+                    22,
+                    post.is_err(),
+                    "{device} posts to {title}, which is replaced"
+                );
+                continue;
+            }
             ensure!(4, post.is_ok(), "{device} cannot post to {title}: {post:?}");
             let post = post.expect("it was checked");
             if let Some(topic) = topic {
@@ -242,8 +254,7 @@ impl Simulation {
         let mut invites = self
             .model
             .accepted_tickets(device, topic)
-            .filter_map(|id| Ticket::parse(self.tickets.get(&id)?, true).ok())
-            .map(|ticket| ticket.secret.key());
+            .filter_map(|id| Some(self.tickets.get(&id)?.invite));
         roster.is_some_and(|roster| invites.any(|invite| !roster.has_invite(invite)))
     }
 

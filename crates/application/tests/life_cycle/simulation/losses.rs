@@ -11,6 +11,10 @@ impl Simulation {
     pub(super) fn record_removal(&mut self, by: Device, lost: Device, is_complete: bool) {
         self.model.remove_device(by, lost, is_complete);
         self.removed_at.entry(lost).or_insert(self.world.minutes());
+        let tickets = self.tickets.keys().copied();
+        self.earlier_tickets
+            .entry(lost)
+            .or_insert_with(|| tickets.collect());
     }
 
     /// Invariant 5: where a line is ticked, no removed device has a place or a key that is in, and other
@@ -29,6 +33,7 @@ impl Simulation {
         for line in &lines {
             for lost in &self.model.devices[&device].has_removed {
                 self.check_tick(device, line, *lost)?;
+                self.check_no_invite_is_open(device, line.topic_id, *lost)?;
             }
         }
         Ok(())
@@ -88,10 +93,20 @@ impl Simulation {
                         let Disk { logs, joined, .. } = &self.disks[one];
                         logs.contains_key(&group.topic) && !joined.contains(&group.topic)
                     };
-                    let limit = match reporters.iter().any(has_left) {
-                        true => Limit::LeftTopic,
-                        false => Limit::UnknownTopic,
+                    let limit = if reporters.iter().any(has_left) {
+                        Limit::LeftTopic
+                    } else {
+                        Limit::UnknownTopic
                     };
+                    let has_moved = reporters
+                        .iter()
+                        .any(|one| self.has_moved_from(*one, group.topic));
+                    ensure!(
+                        17,
+                        lines + warnings > 0 || !has_moved,
+                        "{thief} reads {}, from which its person has moved, and nobody is told",
+                        self.title(group.topic)
+                    );
                     findings.push((thief, group.topic, (lines + warnings == 0).then_some(limit)));
                 }
             }
@@ -143,15 +158,19 @@ impl Simulation {
                 true => is_inside(&device) || !(is_elsewhere || has_thief_joined),
                 false => paired.any(|one| self.model.sync_together(device, *one)),
             };
-            if !can_know {
+            if !can_know && !self.has_moved_from(device, group.topic) {
                 continue;
             }
             let checklist = self.checklist(device).await;
             let mut lines = checklist.all_lines();
+            let is_open = lines.any(|line| line.topic_id == group.topic && line.is_open());
+            if !can_know {
+                shown += usize::from(is_open);
+                continue;
+            }
             ensure!(
                 17,
-                lines.any(|line| line.topic_id == group.topic && line.is_open())
-                    || checklist.unpaired.contains(&self.world.peers[&thief]),
+                is_open || checklist.unpaired.contains(&self.world.peers[&thief]),
                 "{thief} reads {}, and the checklist of {device} does not say so",
                 self.title(group.topic)
             );

@@ -61,7 +61,47 @@ impl Simulation {
                 (true, None) => ensure!(7, false, "the checklist of {at} still has {line:?}"),
             }
         }
-        check_one_talk(&endings)
+        check_one_talk(&endings)?;
+        for device in self.main_devices() {
+            self.follow_backup_line(device).await?;
+        }
+        for (at, line, _) in endings.iter().flat_map(|ending| &ending.lines) {
+            if !line.is_open() {
+                self.try_earlier_tickets(*at, line.topic_id).await?;
+            }
+        }
+        Ok(())
+    }
+
+    /// The last line of a checklist is ticked only if a backup has the keys, and a backup ticks it.
+    async fn follow_backup_line(&mut self, device: Device) -> Checked {
+        match self.checklist(device).await.is_backed_up {
+            Some(false) => {
+                let backup = self.unused_backup_number();
+                self.step(format!("{device} backup {backup}")).await?;
+                let is_backed_up = self.checklist(device).await.is_backed_up;
+                ensure!(
+                    7,
+                    is_backed_up == Some(true),
+                    "{device} still asks for a backup"
+                );
+            }
+            Some(true) => {
+                let disk = &self.disks[&device];
+                let mut keys = disk.keys.clone();
+                keys.retain(|(id, _)| disk.joined.contains(id) && self.topic_with(*id).is_some());
+                let mut backups = self.model.backups.iter();
+                let has_all = |id: &u32| self.backups[id].keys.is_superset(&keys);
+                ensure!(
+                    5,
+                    backups.any(|(id, (by, _))| *by == device && has_all(id))
+                        || self.auto_backups.is_unfinished(device),
+                    "{device} says that a backup has its keys, and none has"
+                );
+            }
+            None => {}
+        }
+        Ok(())
     }
 
     /// Those who are present follow their checklists. Returns whether anybody had something to do.
@@ -76,6 +116,12 @@ impl Simulation {
             if let Some(device) = self.main_device(person) {
                 self.follow_checklist(device).await?;
             }
+        }
+        for device in self.present_devices() {
+            self.follow_offers(device).await?;
+        }
+        for device in self.main_devices() {
+            self.answer_new_talks(device).await?;
         }
         let has_acted = self.trace.len() > steps;
         if has_acted {
@@ -111,9 +157,18 @@ impl Simulation {
             } else {
                 Limit::NobodyToCarry
             };
-            self.fellows(speaker, id).is_empty().then_some(limit)
+            let mut witnesses = self.fellows(speaker, id);
+            witnesses.retain(|one| !self.is_newcomer(device, line, one.person));
+            witnesses.is_empty().then_some(limit)
         };
         match line.cure {
+            Cure::KeepRunning if line.open_invites.is_some() => match self.revoker(device, id) {
+                Some(_) => None,
+                None if absent.iter().any(|one| self.can_revoke(*one, id)) => {
+                    Some(Limit::NobodyToCarry)
+                }
+                None => Some(Limit::NobodyToRemove),
+            },
             Cure::KeepRunning | Cure::ReturnAsOwner => limit_of_hearing(device),
             Cure::UseFullDevice | Cure::AskAdmin | Cure::AskOwner => match self.remover(device, id)
             {
@@ -252,6 +307,9 @@ impl Simulation {
                 .await
                 .map(drop);
         }
+        if line.open_invites.is_some() {
+            return self.ask_for_revocation(device, id).await;
+        }
         match (topic, line.replacement, line.cure) {
             (None, _, Cure::TalkAnew { with }) => {
                 self.talk_anew(device, self.world.person_of(with)).await
@@ -281,7 +339,58 @@ impl Simulation {
         }
     }
 
+    /// Accepts the talks that others' nodes have begun anew, if an honest device shows the same words.
+    async fn answer_new_talks(&mut self, device: Device) -> Checked {
+        let client = self.world.start(device).await;
+        for request in client.requests().await.expect("the node answers") {
+            let Some(words) = request.anew_words else {
+                continue;
+            };
+            let person = self.world.person_of(request.by.pubkey);
+            let mut is_genuine = false;
+            for asker in self
+                .present_devices()
+                .into_iter()
+                .filter(|one| one.person == person)
+            {
+                let mut talks = self
+                    .topics(asker)
+                    .await
+                    .into_iter()
+                    .filter_map(|view| view.talk);
+                is_genuine |= talks.any(|talk| talk.words.as_ref() == Some(&words));
+            }
+            if is_genuine {
+                self.step(format!("{device} talk {person}")).await?;
+            }
+        }
+        Ok(())
+    }
+
+    async fn ask_for_revocation(&mut self, device: Device, id: TopicId) -> Checked {
+        let Some(admin) = self.revoker(device, id) else {
+            return Ok(());
+        };
+        let mut views = self.topics(device).await.into_iter();
+        let talk = views.find(|view| view.id == id).and_then(|view| view.talk);
+        let with = talk.map(|talk| self.world.person_of(talk.with.pubkey));
+        let partner = with.map(|with| {
+            if admin.person == with {
+                device.person
+            } else {
+                with
+            }
+        });
+        if let Some(place) = self.topic_with(id).or(partner) {
+            self.step(format!("{admin} revoke {place}")).await?;
+        }
+        Ok(())
+    }
+
     async fn talk_anew(&mut self, device: Device, with: Person) -> Checked {
+        if with == device.person {
+            return self.step(format!("{device} note")).await.map(drop);
+        }
         self.step(format!("{device} leave-talk {with}")).await?;
         self.step(format!("{device} talk {with}")).await?;
         if let Some(other) = self.main_device(with) {
@@ -306,6 +415,10 @@ impl Simulation {
             }
             return Ok(());
         };
+        // A device that is out, or that no member has answered, cannot know that everybody has come. Its user has to leave.
+        if made.missing.is_empty() {
+            return self.step(format!("{device} leave {old}")).await.map(drop);
+        }
         let new = new.expect("it was made under that name");
         for missing in made.missing {
             let person = self.world.person_of(missing.pubkey);
@@ -314,7 +427,7 @@ impl Simulation {
                 None => drop(self.step(format!("{device} skip {old} {person}")).await?),
             }
         }
-        self.step(format!("{device} leave {old}")).await.map(drop)
+        Ok(())
     }
 
     async fn ask_for_removal(&mut self, device: Device, topic: Topic) -> Checked {
@@ -402,10 +515,33 @@ impl Simulation {
     /// A member who can remove the keys of the device's person: one in reach, or else one whom those meet in
     /// the other turn.
     fn remover(&self, device: Device, id: TopicId) -> Option<Device> {
+        let mut members = self.list_askable(device, id).into_iter();
+        members.find(|member| self.can_remove(*member, device, id))
+    }
+
+    /// The members whom the user of a device can ask. A limited device sends its user to a full one, even if it has
+    /// the owner key, so those with a member key come first.
+    fn list_askable(&self, device: Device, id: TopicId) -> Vec<Device> {
         let mut members = self.reachable(device, id);
         members.extend(self.carried_to(&members, id));
-        let mut members = members.into_iter();
-        members.find(|member| self.can_remove(*member, device, id))
+        members.sort_by_cached_key(|member| {
+            let disk = &self.disks[member];
+            let roster = disk.roster(id, &self.statements).expect("it is a member");
+            !disk.member_keys(id).any(|key| roster.counts(key))
+        });
+        members
+    }
+
+    /// A member who can revoke the invites.
+    fn revoker(&self, device: Device, id: TopicId) -> Option<Device> {
+        let mut members = self.list_askable(device, id).into_iter();
+        members.find(|member| self.can_revoke(*member, id))
+    }
+
+    fn can_revoke(&self, member: Device, id: TopicId) -> bool {
+        let disk = &self.disks[&member];
+        let roster = disk.roster(id, &self.statements).expect("it is a member");
+        disk.has_owner_key(id) || disk.member_keys(id).any(|key| roster.is_admin(key))
     }
 
     /// Whether a member can remove the keys of the device's person: with the owner key, or as an admin if

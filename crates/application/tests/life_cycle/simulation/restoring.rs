@@ -1,4 +1,4 @@
-//! Restores, and the automatic backups that they may use.
+//! Restores, and what they must bring back.
 
 use super::*;
 use crate::acts::{Lost, Mode};
@@ -15,7 +15,9 @@ impl Simulation {
         let is_theirs = backup.is_some_and(|(maker, state)| {
             maker.person == device.person && state.is_stolen == (device.name == COPY)
         });
-        let is_away = self.model.away.contains(device.person) && device.name != COPY;
+        let Model { away, gone, .. } = &self.model;
+        let is_away =
+            (away.contains(device.person) || gone.contains(device.person)) && device.name != COPY;
         if !is_theirs || is_away || self.world.peers.contains_key(&device) {
             return Ok(Outcome::Skipped);
         }
@@ -32,7 +34,7 @@ impl Simulation {
         );
         let crash = match mode {
             Mode::Crash(step) => Some(step),
-            Mode::Once | Mode::Twice => None,
+            Mode::Once | Mode::Twice | Mode::Browser => None,
         };
         let loss = self.loss(&lost);
         let restored = self.world.restore(device, id, crash, (&peers, loss)).await;
@@ -45,6 +47,7 @@ impl Simulation {
         }
         let disk = self.read_disk(device).await;
         self.check_restored(device, id, &disk)?;
+        self.check_sealed_files_are_back(device, id, &disk)?;
         for topic in disk.logs.keys() {
             self.record_call(device, *topic, (&self.backups[&id].clone(), &disk), made_at);
         }
@@ -77,22 +80,6 @@ impl Simulation {
         Loss {
             is_wiped: states().all(|state| state.is_gone),
             had_owner_keys: states().any(|state| !state.owner_keys.is_empty()),
-        }
-    }
-
-    /// After a settle, an automatic backup has had the time to get every key of its device.
-    pub(super) fn keep_auto_backups(&mut self) {
-        for device in self.present_devices() {
-            if let Some(&id) = self.auto_backups.get(&device) {
-                self.world.keep_auto_backup(device, id);
-                // What was kept within the last day may not be marked so yet.
-                let own = self.files.iter().filter(|file| file.by == device);
-                let own = BTreeSet::from_iter(own.map(|file| file.id));
-                let mut disk = self.disks[&device].clone();
-                disk.own_and_kept_files.retain(|file| own.contains(file));
-                self.backups.insert(id, disk);
-                self.model.back_up_by_itself(device, id);
-            }
         }
     }
 }

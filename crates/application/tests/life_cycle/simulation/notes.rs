@@ -1,0 +1,51 @@
+//! Invariant 23: a thief reads no note that was written after his theft was reported.
+
+use kukuri_application::Client;
+
+use super::*;
+
+/// A note whose device knew of every theft of its person.
+pub(super) struct Note {
+    by: Device,
+    /// Unlike its id, the text stays when the note is copied to other notes.
+    text: String,
+}
+
+impl Simulation {
+    pub(super) async fn write_note(
+        &mut self,
+        by: Device,
+        client: &Client,
+        text: String,
+    ) -> Result<(), Failure> {
+        let notes = client.talk(self.world.authors[by.person]).await?;
+        client.post(notes.name, &text).await?;
+        let writer = &self.model.devices[&by];
+        let is_unreported = |(one, state): (Device, &crate::model::DeviceState)| {
+            state.is_stolen && one.name != COPY && !writer.has_removed.contains(&one)
+        };
+        if writer.is_honest() && !self.model.devices_of(by.person).any(is_unreported) {
+            self.notes.push(Note { by, text });
+        }
+        Ok(())
+    }
+
+    /// A thief has taken a further device of this person, and with it their notes.
+    pub(super) fn give_up_notes(&mut self, person: Person) {
+        self.notes.retain(|note| note.by.person != person);
+    }
+
+    pub(super) fn check_notes_are_private(&self) -> Checked {
+        for Note { by, text } in &self.notes {
+            for (device, state) in self.model.devices_of(by.person) {
+                let has_note = |disk: &Disk| disk.texts.contains(text);
+                ensure!(
+                    23,
+                    !(state.is_stolen && self.disks.get(&device).is_some_and(has_note)),
+                    "the stolen {device} has \"{text}\" of {by}"
+                );
+            }
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,95 @@
+//! Invariant 24: where a line is ticked, no invite from before the theft lets the thief back in.
+
+use kukuri_application::{Client, views::ChecklistLine};
+
+use super::*;
+
+impl Simulation {
+    /// Posts a ticket, or writes it into the notes.
+    pub(super) async fn share_ticket(
+        &mut self,
+        by: Device,
+        client: &Client,
+        place: Place,
+        ticket: u32,
+    ) -> Result<(), Failure> {
+        let text = self.tickets[&ticket].text.clone();
+        if place == Place::Talk(by.person) {
+            let note = format!("note {}: {text}", self.trace.len());
+            return self.write_note(by, client, note).await;
+        }
+        let topic = self.id_of(by, place).await?;
+        client.post(by_id(topic), &text).await.map(drop)
+    }
+
+    pub(super) fn has_read_ticket(&self, device: Device, ticket: u32) -> bool {
+        let mut texts = self.disks[&device].texts.iter();
+        let ticket = self.tickets.get(&ticket);
+        ticket.is_some_and(|ticket| texts.any(|text| text.ends_with(&ticket.text)))
+    }
+
+    /// The device has ticked its line of a topic.
+    pub(super) fn check_no_invite_is_open(
+        &self,
+        device: Device,
+        topic: TopicId,
+        lost: Device,
+    ) -> Checked {
+        if self.model.devices[&lost].is_gone {
+            return Ok(());
+        }
+        let roster = self.disks[&device].roster(topic, &self.statements);
+        // A device that is out does not learn of a revocation.
+        let Some(roster) = roster.filter(|roster| roster.serves(self.world.peers[&device])) else {
+            return Ok(());
+        };
+        for ticket in &self.earlier_tickets[&lost] {
+            ensure!(
+                24,
+                !roster.is_open(self.tickets[ticket].invite, self.world.now_at(device)),
+                "{device} calls {lost} shut out of {}, and ticket {ticket} is open",
+                self.title(topic)
+            );
+        }
+        Ok(())
+    }
+
+    /// The thieves whom a device calls shut out of a topic try the earlier tickets that they have read.
+    pub(super) async fn try_earlier_tickets(&mut self, device: Device, topic: TopicId) -> Checked {
+        for thief in self.model.devices[&device].has_removed.clone() {
+            if !self.model.devices[&thief].is_stolen {
+                continue;
+            }
+            for ticket in self.earlier_tickets[&thief].clone() {
+                let roster = self.disks[&device].roster(topic, &self.statements);
+                let is_known = roster.is_some_and(|it| it.has_invite(self.tickets[&ticket].invite));
+                if !is_known || !self.has_read_ticket(thief, ticket) {
+                    continue;
+                }
+                self.step(format!("{thief} use {ticket}")).await?;
+                let roster = self.disks[&device].roster(topic, &self.statements);
+                ensure!(
+                    24,
+                    !roster.is_some_and(|roster| roster.serves(self.world.peers[&thief])),
+                    "{thief} was called shut out of {}, and is back",
+                    self.title(topic)
+                );
+            }
+        }
+        Ok(())
+    }
+
+    /// Whether a line names a person as no witness, who did first join after a loss was reported.
+    pub(super) fn is_newcomer(&self, device: Device, line: &ChecklistLine, person: Person) -> bool {
+        let author = self.world.authors[person];
+        let roster = self.disks[&device].roster(line.topic_id, &self.statements);
+        let Some(join) = roster.and_then(|roster| roster.first_join_of(author)) else {
+            return false;
+        };
+        // A removal is noted some seconds after its command.
+        let joined_at = World::minutes_at(self.statements.date_of(join)) + 1;
+        let mut removals = self.removed_at.iter();
+        removals.any(|(lost, at)| lost.person == device.person && *at <= joined_at)
+            && line.newcomers.iter().any(|one| one.pubkey == author)
+    }
+}
