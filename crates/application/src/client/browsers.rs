@@ -86,6 +86,7 @@ impl Local {
                 let (invite, since) = (Some(invite), None);
                 let command = Command::Revoke { invite, since };
                 if let Err(failure) = node.run_command(&by_id(topic), command).await {
+                    view.open_invites -= 1;
                     closed = Err(failure);
                 }
             }
@@ -99,6 +100,8 @@ impl Local {
                 closed?;
             }
             view.newcomers = after.newcomers;
+            // They may also have told it that it is out.
+            view.open_in_left = after.open_in_left;
         }
         // An invite that this device cannot close keeps the browser listed, until the user removes it again.
         let is_told = view.open_in_left.is_empty() || view.is_signed_out;
