@@ -153,11 +153,13 @@ impl FakeProfile {
         on: &Self,
     ) -> Option<Box<dyn ArchiveReader>> {
         let folders = lock(&self.backup_disk).folders.clone();
+        let now = on.clock.now().unix;
         folders.into_values().find_map(|folder| {
-            let name = lock(&folder.archives)
+            // As in the restore of a folder, one that is dated ahead comes last.
+            let (_, name) = lock(&folder.archives)
                 .iter()
                 .filter(|(_, sealed)| sealed.passphrase == passphrase)
-                .map(|(name, _)| name.clone())
+                .map(|(name, sealed)| (!sealed.contents.made_at.is_ahead_of(now), name.clone()))
                 .max()?;
             folder.archives_on(on).open(&name, passphrase).ok()
         })
