@@ -182,8 +182,25 @@ impl Simulation {
                 Some(own) if own.person == device.person => limit_of_hearing(own),
                 Some(_) => None,
             },
+            Cure::FoundAnew if self.is_nobody_there_to_let_in(device, line) => {
+                Some(Limit::NobodyToCarry)
+            }
             Cure::TalkAnew { .. } | Cure::FoundAnew | Cure::ShutOut => None,
         }
+    }
+
+    /// Whether a topic that was made anew waits only for people who are away, and has no other member to let them in.
+    fn is_nobody_there_to_let_in(&self, device: Device, line: &ChecklistLine) -> bool {
+        let Some(Replacement::Remake { remade: Some(made) }) = &line.replacement else {
+            return false;
+        };
+        let mut missing = made
+            .missing
+            .iter()
+            .map(|one| self.world.person_of(one.pubkey));
+        !made.missing.is_empty()
+            && missing.all(|person| self.model.away.contains(person))
+            && self.fellows(device, made.topic_id).is_empty()
     }
 
     /// Performs an act that the script does not contain. Returns whether it succeeded. The command of
@@ -268,7 +285,8 @@ impl Simulation {
         Ok(())
     }
 
-    async fn follow_checklist(&mut self, device: Device) -> Checked {
+    /// The first step of a checklist: each device that is not paired is paired again or removed.
+    async fn pair_again(&mut self, device: Device) -> Checked {
         for peer in self.checklist(device).await.unpaired {
             // Otherwise it is the guest of a pairing that broke off.
             let Some(other) = self.world.device_at(peer) else {
@@ -280,6 +298,11 @@ impl Simulation {
             };
             self.step(line).await?;
         }
+        Ok(())
+    }
+
+    async fn follow_checklist(&mut self, device: Device) -> Checked {
+        self.pair_again(device).await?;
         let mut lines = self.lines(device).await;
         lines.retain(|(_, line)| line.is_open());
         // A new request must not go through a topic that the thief can still read.
@@ -441,6 +464,8 @@ impl Simulation {
             // A device that has left learns nothing later, not even of the removal.
             self.step(format!("{device} leave {topic}")).await?;
         } else if remover.person == person {
+            // The user goes to that device, and begins with its own checklist.
+            self.pair_again(remover).await?;
             self.return_as_owner(remover, topic).await?;
         } else if self.model.is_away(remover) {
             self.shifts.postpone(Errand::Removal {
