@@ -20,7 +20,10 @@ use crate::{
         topic_names::{check_group_name, is_talk_name},
     },
     ports::JoinedTopic,
-    use_cases::devices::{Case, Remade},
+    use_cases::{
+        devices::{Case, Remade},
+        talks::notes_name,
+    },
     views::{
         JoinedView, MoveOfferView, MoveState, RemadeView, ReplacedView, ReplacesView, TopicView,
     },
@@ -160,6 +163,13 @@ impl Running {
     pub(super) async fn writable(&self, topic: &TopicRef) -> Result<TopicHandle, Failure> {
         let handle = self.handle(topic).await?;
         let topic = handle.name();
+        // A limited device can report a theft, but cannot take the thief out of the notes.
+        if topic == notes_name(self.stored.profile.author) {
+            let thefts = Box::pin(self.devices.find_thefts()).await?;
+            if thefts.readable.contains(&handle.keys().id) {
+                return Err(TalkProblem::NotesAreNotSafe.into());
+            }
+        }
         let can_be_replaced =
             handle.group().is_some() && !is_talk_name(&topic) && !topic.is_of_devices();
         if !can_be_replaced || !Safeguard::WarnInReplacedTopics.is_on() {

@@ -30,6 +30,9 @@ problems! {
         TalkNotOpen { lines: usize, chars: usize } => Refused,
             "until this talk opens, you can send {lines} messages of up to {chars} characters, without files or replies",
             "この会話が始まるまでに送れるのは、{chars} 文字までのメッセージ {lines} 件です。ファイルと返信は送れません";
+        NotesAreNotSafe => Refused,
+            "a lost device can still read your notes; first remove it on a full device",
+            "なくした端末がまだメモを読めます。先に全機能の端末でその端末を外してください";
         NobodyToInvite { topic: TopicName } => NotFound,
             "you know nobody else in #{topic}",
             "#{topic} には、ほかに知っている人がいません",

@@ -186,6 +186,12 @@ impl Simulation {
                 );
                 continue;
             }
+            if post
+                .as_ref()
+                .is_err_and(|why| self.keeps_note_from_thief(device, id, why))
+            {
+                continue;
+            }
             ensure!(4, post.is_ok(), "{device} cannot post to {title}: {post:?}");
             let post = post.expect("it was checked");
             if let Some(topic) = topic {

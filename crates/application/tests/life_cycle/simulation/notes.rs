@@ -1,6 +1,6 @@
 //! Invariant 23: a thief reads no note that was written after his theft was reported.
 
-use kukuri_application::Client;
+use kukuri_application::{Client, catalogue::problems::TalkProblem};
 
 use super::*;
 
@@ -28,6 +28,16 @@ impl Simulation {
             self.notes.push(Note { by, text });
         }
         Ok(())
+    }
+
+    /// Whether a device has refused a note because a device that was reported as lost still has its place.
+    pub(super) fn keeps_note_from_thief(&self, by: Device, id: TopicId, why: &Failure) -> bool {
+        let roster = self.disks[&by].roster(id, &self.statements);
+        let devices = self.model.devices_of(by.person);
+        let lost = devices.flat_map(|(_, state)| state.has_removed.iter());
+        let mut peers = lost.filter_map(|one| self.world.peers.get(one));
+        *why == Failure::from(TalkProblem::NotesAreNotSafe)
+            && roster.is_some_and(|roster| peers.any(|peer| roster.serves(*peer)))
     }
 
     /// A thief has taken a further device of this person, and with it their notes.
