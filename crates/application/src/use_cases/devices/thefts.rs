@@ -16,7 +16,7 @@ use crate::{Failure, engine::Roster, views::StillInView};
 /// The running private topics that a thief of one of this person's devices can read.
 #[derive(Debug, Default)]
 pub(crate) struct Thefts {
-    /// Those of which he has a member key.
+    /// Those of which he has a member key or the owner key.
     pub(crate) with_keys: BTreeSet<TopicId>,
     /// Those, and the ones in which the device still has its place.
     pub(crate) readable: BTreeSet<TopicId>,
@@ -48,8 +48,12 @@ impl Devices {
             thefts.readable.extend(with_place.map(|topic| topic.id()));
         }
         for topic in &topics {
+            let is_here = topic.roster.has_owner_key;
+            let has_owner_key = record.removed.iter().any(|(device, removal)| {
+                !removal.is_wiped() && had_owner_key(&record, *device, removal, &topic.own, is_here)
+            });
             let mut keys = topic.own.keys.values();
-            if keys.any(|key| key.is_in && is_exposed(&record, key)) {
+            if has_owner_key || keys.any(|key| key.is_in && is_exposed(&record, key)) {
                 thefts.with_keys.insert(topic.id());
                 thefts.readable.insert(topic.id());
             }
