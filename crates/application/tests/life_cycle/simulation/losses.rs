@@ -66,7 +66,9 @@ impl Simulation {
             !heard.is_empty() && heard.iter().all(|one| has_heard(one)),
             "{device} ticks {title} for {heard:?}, who have not heard of {lost}"
         );
-        let is_recent = self.world.minutes() < self.removed_at[&lost] + UNHEARD_MINUTES;
+        // A device can tell the age of a removal only by its own clock.
+        let minutes = World::minutes_at(self.world.now_at(device));
+        let is_recent = minutes < self.removed_at[&lost] + UNHEARD_MINUTES;
         for (person, author) in &self.world.authors {
             let mut places = roster.state.places_of(*author);
             let is_in = *person != device.person && places.any(|it| roster.counts(it.member));
