@@ -8,7 +8,10 @@ use std::{
     fs::{self, File},
     io,
     path::{Path, PathBuf},
-    sync::mpsc::{self, RecvTimeoutError},
+    sync::{
+        atomic::{AtomicBool, Ordering},
+        mpsc::{self, RecvTimeoutError},
+    },
     thread,
     time::Duration,
 };
@@ -98,12 +101,14 @@ impl DatabaseCopy {
         let all = bytes_of(conn).map_err(sqlite_error)?;
         let interrupt = conn.get_interrupt_handle();
         let (over, is_over) = mpsc::channel::<()>();
+        let is_cancelled = &AtomicBool::new(false);
         let copied = thread::scope(|scope| {
             scope.spawn(move || {
                 while is_over.recv_timeout(LOOK_EVERY) == Err(RecvTimeoutError::Timeout) {
                     // What cannot be looked at has not begun.
                     let done = fs::metadata(&self.path).map_or(0, |copy| copy.len());
                     if !go_on(done.min(all), all) {
+                        is_cancelled.store(true, Ordering::Relaxed);
                         interrupt.interrupt();
                     }
                 }
@@ -112,6 +117,10 @@ impl DatabaseCopy {
             drop(over);
             copied
         });
+        // SQLite ignores an interrupt that comes while it writes the last pages.
+        if is_cancelled.load(Ordering::Relaxed) {
+            return Err(StoreError::Other("the copy was cancelled".into()));
+        }
         copied.map(drop).map_err(sqlite_error)
     }
 
