@@ -4,8 +4,8 @@
 
 use std::sync::LazyLock;
 
-use kukuri_ports::{Pictures as _, PreviewSize, Treatment};
 use kukuri_infra_pictures::Codec;
+use kukuri_ports::{Pictures as _, PreviewSize, Treatment};
 use libfuzzer_sys::fuzz_target;
 use tokio::runtime::{Builder, Runtime};
 

@@ -121,7 +121,8 @@ fn line(report: &Report) -> String {
 }
 
 fn several(seeds: std::ops::Range<u64>, nodes: Option<usize>, sabotage: Option<Sabotage>) -> bool {
-    let (started, done) = (Instant::now(), AtomicU64::new(0));
+    let started = Instant::now();
+    let done = AtomicU64::new(0);
     let all = seeds.end - seeds.start;
     let shows = std::io::stderr().is_terminal();
     let outcomes = many::run(seeds, nodes, sabotage, |_| {
@@ -135,8 +136,10 @@ fn several(seeds: std::ops::Range<u64>, nodes: Option<usize>, sabotage: Option<S
     if shows {
         eprintln!();
     }
-    let (mut whole_us, mut broken) = (Vec::new(), Vec::<Broken>::new());
-    let (mut ups, mut dials) = (0, 0);
+    let mut whole_us = Vec::new();
+    let mut broken = Vec::<Broken>::new();
+    let mut ups = 0;
+    let mut dials = 0;
     for outcome in outcomes {
         match outcome {
             Ok(report) => {

@@ -465,7 +465,9 @@ impl World {
             let lacks = self.posted.iter().filter(|(id, _)| !store.holds(id));
             let lacks: Vec<_> = lacks.map(|(id, at_us)| (*at_us, *id)).collect();
             if let Some((at_us, id)) = lacks.iter().min() {
-                let (of, lacks, seconds) = (self.posted.len(), lacks.len(), *at_us as f64 / 1e6);
+                let of = self.posted.len();
+                let lacks = lacks.len();
+                let seconds = *at_us as f64 / 1e6;
                 let kind = self.checked.get(id).map(VerifiedEvent::kind);
                 let ahead = self.checked.get(id).map(|event| event.order().at().0);
                 let ahead = ahead.unwrap_or_default().abs_diff(self.now(n).unix.0);

@@ -23,7 +23,8 @@ fn a_seed_gives_the_same_run_again_and_another_seed_another() {
 #[test]
 fn a_story_is_told_of_a_run_without_changing_it() {
     let told = || World::new(Plan::of_seed(5, None), None).telling();
-    let (mut one, mut other) = (told(), told());
+    let mut one = told();
+    let mut other = told();
     let report = one.run().expect("it keeps the rules");
     other.run().expect("it keeps the rules");
     assert!(one.story().iter().any(|line| line.ends_with("is killed")));

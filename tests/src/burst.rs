@@ -120,7 +120,8 @@ fn leave_the_processor_to_others() -> anyhow::Result<()> {
 /// # Errors
 /// When a post or a letter is lost, or the newest post is not shown.
 pub async fn into_window(app: &Path) -> anyhow::Result<Burst> {
-    let (dht, screen) = (PrivateDht::start(10, None).await?, Screen::start().await?);
+    let dht = PrivateDht::start(10, None).await?;
+    let screen = Screen::start().await?;
     let topic: TopicName = "mesh-lab".parse()?;
     let member = TestNode::start(NodeOptions::on(&dht)).await?;
     let id = TopicKeys::public(topic.clone()).id;
@@ -157,7 +158,8 @@ pub async fn into_window(app: &Path) -> anyhow::Result<Burst> {
     let before = eventually(deadline(), async || {
         Ok(Some(count().await?).filter(|count| *count > 0))
     });
-    let (before, began) = (before.await?, Instant::now());
+    let before = before.await?;
+    let began = Instant::now();
     // Somebody goes on typing.
     let after = loop {
         let have = count().await?;

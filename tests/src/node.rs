@@ -515,7 +515,8 @@ impl TestNode {
             after: None,
             limit: PAGE_ENTRIES_MAX,
         };
-        let (mut count, mut hasher) = (0, blake3::Hasher::new());
+        let mut count = 0;
+        let mut hasher = blake3::Hasher::new();
         loop {
             let page = self.client().entries(&query).await?;
             for entry in &page.entries {
@@ -607,10 +608,8 @@ impl TestNode {
     /// When the database cannot be written.
     pub async fn remember(&self, topic: &TopicName, member: &PeerSpec) -> anyhow::Result<()> {
         let keys = TopicKeys::public(topic.clone());
-        let (contact, at) = (
-            PeerContact::Reached(member.addresses.clone()),
-            SystemClock::start().now().unix,
-        );
+        let contact = PeerContact::Reached(member.addresses.clone());
+        let at = SystemClock::start().now().unix;
         let noted = self
             .database
             .note_contact(keys.id, member.peer, contact, at);

@@ -133,7 +133,8 @@ impl Desktop {
     /// When the bus is gone.
     pub async fn click(&self, notice: &Notice) -> anyhow::Result<()> {
         for (signal, text) in [("ActivationToken", "token"), ("ActionInvoked", "default")] {
-            let (to, body) = (Some(notice.sender.as_str()), (notice.id, text));
+            let to = Some(notice.sender.as_str());
+            let body = (notice.id, text);
             let sent = self.connection.emit_signal(to, PATH, NAME, signal, &body);
             sent.await?;
         }

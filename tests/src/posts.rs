@@ -173,7 +173,8 @@ pub async fn verified(
     const CHUNK: u64 = 2_500;
     let mut tasks = JoinSet::new();
     for start in numbers.clone().step_by(CHUNK as usize) {
-        let (writers, end) = (writers.clone(), (start + CHUNK).min(numbers.end));
+        let writers = writers.clone();
+        let end = (start + CHUNK).min(numbers.end);
         tasks.spawn_blocking(move || -> anyhow::Result<Vec<VerifiedEvent>> {
             let events = writers.sign(start..end)?.into_iter();
             events

@@ -211,9 +211,11 @@ impl RawPeer {
             .connect(address_of(member)?, SYNC_ALPN)
             .await?;
         let (mut send, mut recv) = connection.open_bi().await?;
-        let (local, nonce, none): (PeerId, Nonce, Nonce) =
-            (self.peer_id(), rand::random(), [0; 32]);
-        let (opener, accepter) = ((&local, &nonce), (&member.peer, &none));
+        let local: PeerId = self.peer_id();
+        let nonce: Nonce = rand::random();
+        let none: Nonce = [0; 32];
+        let opener = (&local, &nonce);
+        let accepter = (&member.peer, &none);
         let proof = hello_proof(&keys.handshake_key, Side::Opener, opener, accepter);
         let hello = Hello {
             agent: "raw".to_owned(),
@@ -332,7 +334,8 @@ impl Answers {
             anyhow::bail!("it did not say hello");
         };
         let nonce = rand::random();
-        let (opener, accepter) = ((&peer, &hello.nonce), (&self.local, &nonce));
+        let opener = (&peer, &hello.nonce);
+        let accepter = (&self.local, &nonce);
         let proof = hello_proof(&keys.handshake_key, Side::Accepter, opener, accepter);
         let welcome = Welcome {
             agent: "raw".to_owned(),
@@ -391,7 +394,8 @@ fn answer_to(request: SyncFrame, events: &[WireEvent]) -> anyhow::Result<Vec<Syn
         _ => Vec::new(),
     };
     // A member takes nothing of an answer that is too long.
-    let (all, mut bytes) = (frames.len(), 0);
+    let all = frames.len();
+    let mut bytes = 0;
     frames.retain(|frame| {
         bytes += frame.encode().len() + size_of::<u32>();
         bytes <= SYNC_ANSWER_BYTES_MAX

@@ -234,7 +234,8 @@ async fn with_clocks_apart(dht: &[String], limit: Duration) -> anyhow::Result<Du
         process(dht, topic.as_str(), None),
         process(dht, topic.as_str(), Some(CLOCK_AHEAD)),
     )?;
-    let (id, joined) = (fast.peer().to_owned(), "peer_joined");
+    let id = fast.peer().to_owned();
+    let joined = "peer_joined";
     let met = slow.wait_for(limit, |line| line["type"] == joined && line["peer"] == id);
     let met = met.await;
     let took = started.elapsed();
@@ -276,10 +277,8 @@ async fn crowd(dht: &[String], limit: Duration) -> anyhow::Result<Duration> {
     let (nodes, met): (Vec<_>, Vec<_>) = members.into_iter().unzip();
     shutdown_all(nodes).await?;
     met.into_iter().collect::<anyhow::Result<()>>()?;
-    let (all, most) = (
-        dials.values().sum::<usize>(),
-        dials.values().max().copied().unwrap_or_default(),
-    );
+    let all = dials.values().sum::<usize>();
+    let most = dials.values().max().copied().unwrap_or_default();
     eprintln!("{all} dials, {most} of them to one member, {took:?}");
     ensure!(most * 3 <= all, "one member received {most} of {all} dials");
     Ok(took)

@@ -637,7 +637,8 @@ impl Process {
     /// When it does not stop in time or stops badly.
     pub async fn stop(mut self) -> anyhow::Result<()> {
         drop(self.input);
-        let (output, child) = (&mut self.output, &mut self.child.0);
+        let output = &mut self.output;
+        let child = &mut self.child.0;
         // A process whose output is full cannot stop, so somebody has to read it.
         let said = async { while let Ok(Some(_)) = output.next_line().await {} };
         let stopped = async { tokio::join!(said, child.wait()).1 };

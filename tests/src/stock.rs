@@ -216,7 +216,8 @@ async fn obey(
 ) -> anyhow::Result<()> {
     match request {
         Request::Join { topic, secret } => {
-            let (topic, secret) = (key(&topic)?, key(&secret)?);
+            let topic = key(&topic)?;
+            let secret = key(&secret)?;
             let (joined, receiver) = node.join_alone(&topic, &secret).await?;
             *sender.lock().await = Some(joined);
             tasks.spawn(tell_events(receiver, output.clone()));

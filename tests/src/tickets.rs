@@ -20,7 +20,8 @@ pub enum Says {
 /// # Errors
 /// When the node refuses.
 pub async fn post(node: &mut Process, topic: &str, text: &str) -> anyhow::Result<Value> {
-    let (topic, text) = (topic.to_owned(), text.to_owned());
+    let topic = topic.to_owned();
+    let text = text.to_owned();
     node.ask(&Request::Post { topic, text }).await
 }
 

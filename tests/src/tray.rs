@@ -94,7 +94,8 @@ impl Tray {
     /// # Errors
     /// As [`property`](Self::property).
     pub async fn menu(&self) -> anyhow::Result<Vec<(i32, String)>> {
-        let (path, none) = (self.menu_path().await?, Vec::<String>::new());
+        let path = self.menu_path().await?;
+        let none = Vec::<String>::new();
         let answer = self.ask((&path, MENU), "GetLayout", &(0, -1, none)).await?;
         let (_, (_, _, lines)): Layout = answer.body().deserialize()?;
         let lines = lines.into_iter().map(|line| {

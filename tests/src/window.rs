@@ -588,7 +588,8 @@ impl<'a> UndrivenApp<'a> {
     /// # Errors
     /// When xdotool fails.
     pub async fn click_and_type(&self, (x, y): (i64, i64), text: &str) -> anyhow::Result<()> {
-        let (x, y) = (x.to_string(), y.to_string());
+        let x = x.to_string();
+        let y = y.to_string();
         let point = ["mousemove", &x, &y, "click", "1"];
         self.screen.xdotool(&point).await?;
         self.screen.xdotool(&["type", text]).await.map(drop)

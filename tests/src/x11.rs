@@ -69,7 +69,8 @@ impl Connection {
         ensure!(head[0] == 1, "the screen takes no connection");
         let mut setup = vec![0; u16_at(&head, 6) * 4];
         stream.read_exact(&mut setup)?;
-        let (vendor, formats) = (padded(u16_at(&setup, 16)), usize::from(setup[21]) * 8);
+        let vendor = padded(u16_at(&setup, 16));
+        let formats = usize::from(setup[21]) * 8;
         let root = u32_at(&setup, 32 + vendor + formats);
         Ok(Self {
             stream,
@@ -191,10 +192,8 @@ pub fn close(display: &str, process: u32) -> anyhow::Result<()> {
     let mut screen = Connection::open(display)?;
     let windows = screen.shown(process)?;
     ensure!(!windows.is_empty(), "process {process} shows no window");
-    let (protocols, delete) = (
-        screen.atom("WM_PROTOCOLS")?,
-        screen.atom("WM_DELETE_WINDOW")?,
-    );
+    let protocols = screen.atom("WM_PROTOCOLS")?;
+    let delete = screen.atom("WM_DELETE_WINDOW")?;
     for window in windows {
         screen.message(window, protocols, [delete, 0, 0, 0, 0])?;
     }

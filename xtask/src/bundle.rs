@@ -172,10 +172,8 @@ fn make(workspace: &Workspace, platform: Platform, profile: &str) -> anyhow::Res
 /// When the build fails.
 pub fn build(workspace: &Workspace, platform: Platform, profile: &str) -> anyhow::Result<PathBuf> {
     front_end::build(workspace)?;
-    let (args, mut folder) = (
-        ["build", "--locked", "--profile", profile],
-        workspace.target(),
-    );
+    let args = ["build", "--locked", "--profile", profile];
+    let mut folder = workspace.target();
     let mut command = match platform.target() {
         None if profile == DEV => return built::programs(workspace, platform.programs()),
         None => workspace.cargo_with(&args),

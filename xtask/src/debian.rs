@@ -38,10 +38,8 @@ pub fn archive(workspace: &Workspace, architecture: &str) -> anyhow::Result<Path
     if archive.exists() {
         return Ok(archive);
     }
-    let (root, unfinished) = (
-        workspace::emptied(kept.join("root"))?,
-        archive.with_extension("unfinished"),
-    );
+    let root = workspace::emptied(kept.join("root"))?;
+    let unfinished = archive.with_extension("unfinished");
     let mut make = workspace.program("unshare");
     make.args(["--mount", "bash", "-c", MAKE, "debian", suite]);
     make.args([&root, &unfinished]).arg(architecture);

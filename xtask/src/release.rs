@@ -123,7 +123,8 @@ pub fn versions(run: &Run<'_>) -> anyhow::Result<()> {
 /// Builds the site of a commit whose program is built, unless an earlier run has. The first releases had none.
 fn released_site(workspace: &Workspace, commit: &str) -> anyhow::Result<Option<PathBuf>> {
     let folder = workspace.target().join("released").join(commit);
-    let (source, site) = (folder.join("source"), folder.join("site"));
+    let source = folder.join("source");
+    let site = folder.join("site");
     let has_site = source.join("crates/tunnel").exists();
     if has_site && !site.exists() {
         let mut build = workspace.cargo_with(&["xtask", "site"]);

@@ -90,7 +90,8 @@ mod tests {
     #[test]
     fn a_copy_has_all_files_and_leaves_others() -> anyhow::Result<()> {
         let folder = tempfile::tempdir()?;
-        let (from, to) = (folder.path().join("from"), folder.path().join("to"));
+        let from = folder.path().join("from");
+        let to = folder.path().join("to");
         std::fs::create_dir_all(from.join("assets"))?;
         std::fs::create_dir(&to)?;
         for path in ["from/sw.js", "from/assets/a.js", "to/sw.js", "to/CNAME"] {

@@ -292,7 +292,8 @@ mod tests {
             failed: failed.is_some(),
             ..Args::default()
         };
-        let (mut pending, mut left) = (failed.unwrap_or_default(), Pending::new());
+        let mut pending = failed.unwrap_or_default();
+        let mut left = Pending::new();
         let groups = suite.choose(table, &args, &mut pending);
         let save = |pending: &Pending| {
             left.clone_from(pending);

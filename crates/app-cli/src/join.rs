@@ -43,7 +43,8 @@ pub async fn run(
         Ok(begun) => begun,
         Err(failure) => return access.close().await.and(Err(failure)),
     };
-    let (client, topic) = (access.client().clone(), joined.named());
+    let client = access.client().clone();
+    let topic = joined.named();
     let mut chat = Chat::new(client, topic, output.clone(), has_commands, copy_for_chat);
     let ended = chat.run(&joined, &mut typed, &guard).await;
     log.show_on(None);

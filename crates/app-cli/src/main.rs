@@ -86,7 +86,8 @@ fn parsed() -> Result<Cli, clap::Error> {
 /// after the last subcommand that has one.
 fn settings_in(args: impl Iterator<Item = OsString>) -> Vec<String> {
     let args = args.map(|arg| arg.to_string_lossy().into_owned());
-    let (mut args, mut settings) = (args.take_while(|arg| arg != "--"), Vec::new());
+    let mut args = args.take_while(|arg| arg != "--");
+    let mut settings = Vec::new();
     while let Some(arg) = args.next() {
         settings.extend(match arg.as_str() {
             "--set" => args.next(),
@@ -99,7 +100,8 @@ fn settings_in(args: impl Iterator<Item = OsString>) -> Vec<String> {
 /// A message in a raw terminal is hard to read, and a raw terminal hard to use afterwards. The program outlives a
 /// panic of another thread, such as a decoder's, so that one goes to the log.
 fn restore_terminal_on_panic() {
-    let (report, main) = (std::panic::take_hook(), std::thread::current().id());
+    let report = std::panic::take_hook();
+    let main = std::thread::current().id();
     std::panic::set_hook(Box::new(move |panic| {
         if std::thread::current().id() != main && screen::is_open() {
             return tracing::error!(%panic, "a thread panicked");

@@ -154,11 +154,13 @@ impl<'a> Shell<'a> {
     }
 
     async fn command(&mut self, command: ShellCommand) -> Result<(), Failure> {
-        let (client, console) = (self.client(), self.console);
+        let client = self.client();
+        let console = self.console;
         match command {
             ShellCommand::Add { put } => self.add(&put).await,
             ShellCommand::Get { get } => {
-                let (kv, key) = (self.kv()?, key_of(&get.key)?);
+                let kv = self.kv()?;
+                let key = key_of(&get.key)?;
                 kv.refresh(&get).await?;
                 match kv.get(key, &get, true).await? {
                     Some(mut download) => {

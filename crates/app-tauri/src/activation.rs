@@ -72,7 +72,8 @@ impl Activation {
 /// When there is no bus, or no such program.
 pub async fn forward(instance: &str, token: &str) -> zbus::Result<()> {
     let bus = connection::Builder::session()?.method_timeout(TIMEOUT);
-    let (bus, name) = (bus.build().await?, bus_name(instance));
+    let bus = bus.build().await?;
+    let name = bus_name(instance);
     let destination = Some(name.as_str());
     let called = bus.call_method(destination, PATH, Some(INTERFACE), "ProvideToken", &token);
     called.await.map(drop)

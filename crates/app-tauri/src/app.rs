@@ -275,7 +275,8 @@ impl App {
 
     /// The profile with the settings of its configuration.
     fn configured(&self) -> Result<Place, Failure> {
-        let (home, flags) = (self.home.clone(), self.flags.clone());
+        let home = self.home.clone();
+        let flags = self.flags.clone();
         Place::of(home, flags, PROGRAM, self.person.clone())
     }
 

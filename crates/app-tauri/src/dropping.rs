@@ -52,7 +52,8 @@ pub fn on_event(handle: &AppHandle, event: &DragDropEvent) {
         DragDropEvent::Leave => announce(handle, "drag-left"),
         DragDropEvent::Drop { paths, .. } => {
             announce(handle, "drag-left");
-            let (handle, paths) = (handle.clone(), local(paths));
+            let handle = handle.clone();
+            let paths = local(paths);
             if !paths.is_empty() {
                 tauri::async_runtime::spawn_blocking(move || {
                     let dropped = Dropped::read(paths);

@@ -44,7 +44,8 @@ impl AtLogin {
     /// One that the desktop does not see.
     #[cfg(test)]
     pub fn below(folder: &path::Path) -> Self {
-        let (entry, arguments) = (Entry::below(folder, "kukuri"), Vec::new());
+        let entry = Entry::below(folder, "kukuri");
+        let arguments = Vec::new();
         Self { entry, arguments }
     }
 

@@ -165,7 +165,8 @@ fn print_manual() -> ExitCode {
 
 /// Shows the window until it is closed.
 fn run(app: App, launch: &Launch) -> ExitCode {
-    let (argument, in_tray) = (&launch.argument, launch.in_tray);
+    let argument = &launch.argument;
+    let in_tray = launch.in_tray;
     let runtime = match background() {
         Ok(runtime) => runtime,
         Err(error) => {

@@ -72,7 +72,8 @@ mod tests {
     #[test]
     fn only_nvidia_gets_its_workarounds() {
         let folder = tempfile::tempdir().expect("a temporary folder");
-        let (cards, module) = (folder.path(), folder.path().join("nvidia"));
+        let cards = folder.path();
+        let module = folder.path().join("nvidia");
         assert_eq!(variables(cards, &module), [BY_PROCESSOR]);
         fs::write(cards.join("renderD128"), "").expect("written");
         assert_eq!(variables(cards, &module), [""; 0]);

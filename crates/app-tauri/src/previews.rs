@@ -90,7 +90,8 @@ mod tests {
         let files = &app.draft_files;
         let post = files.post(&client, lobby(), "", None, choices);
         let post = post.await.expect("posted");
-        let (picture, svg) = (post.files[0].id, post.files[1].id);
+        let picture = post.files[0].id;
+        let svg = post.files[1].id;
         assert_eq!(picture.size(), (PICTURE.len() + MARK.len()) as u64);
         let topic = client.topic(lobby()).await.expect("joined").id;
         let base = format!("picture://localhost/{topic}");

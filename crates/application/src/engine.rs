@@ -214,7 +214,8 @@ impl Engine {
             .discovery
             .sources
             .retain(|kind| kinds.contains(kind));
-        let (store, identity) = (ports.store.clone(), ports.identity.clone());
+        let store = ports.store.clone();
+        let identity = ports.identity.clone();
         let own = identity.author();
         store.set_user(own);
         let audience = Arc::new(Audience::new(own));
@@ -386,7 +387,8 @@ impl Engine {
         // The audience hears of all later changes, since no other process writes beside a node.
         let load = async || {
             let names = ports.store.names(NAMES_MAX).await?;
-            let (audience, own) = (&self.inner.audience, ports.identity.author());
+            let audience = &self.inner.audience;
+            let own = ports.identity.author();
             audience.load(ports.store.muted().await?, names);
             let told = ports.store.profile(own).await?;
             audience.set_name(own, told.as_ref().and_then(|told| told.profile.name()));
@@ -645,9 +647,11 @@ async fn run(
     group: Option<(Group, Arc<PresenceBoard>)>,
     cancel: CancellationToken,
 ) {
-    let (over, mut tasks) = (CancellationToken::new(), JoinSet::new());
+    let over = CancellationToken::new();
+    let mut tasks = JoinSet::new();
     if let Some(keeper) = handle.keeper().cloned() {
-        let (handle, over) = (handle.clone(), over.clone());
+        let handle = handle.clone();
+        let over = over.clone();
         let keeping = async move {
             over.run_until_cancelled(keeper.run(handle)).await;
         };
@@ -657,7 +661,7 @@ async fn run(
         let handle = (*handle).clone();
         let membership = Box::pin(group.run(handle.clone(), presence, over.clone()));
         tasks.spawn(membership.instrument(error_span!("membership")));
-        let (handle, over) = (handle, over.clone());
+        let over = over.clone();
         let introduction = async move {
             over.run_until_cancelled(private::introduce_when_in(handle))
                 .await;
@@ -718,7 +722,8 @@ async fn end_task(cancel: CancellationToken, mut task: JoinHandle<()>) {
 /// not go back when the machine's clock did. A post that lies too far ahead does not count
 /// ([`next_own_at`]), but the one before it does.
 fn latest_own_post(ports: &Ports, newest: &[StoredEvent]) -> u64 {
-    let (author, now) = (ports.identity.author(), ports.clock.now().unix);
+    let author = ports.identity.author();
+    let now = ports.clock.now().unix;
     let own = newest
         .iter()
         .filter(|stored| stored.event.author() == author);

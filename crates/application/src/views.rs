@@ -562,7 +562,8 @@ impl PostView {
 
     /// Whether it replies to this person, or mentions their name or key.
     pub fn addresses(&self, person: &AuthorView) -> bool {
-        let (key, text) = (person.pubkey.to_string(), self.text());
+        let key = person.pubkey.to_string();
+        let text = self.text();
         let mut tags = self.event.tags();
         tags.any(|tag| matches!(tag, [name, value, ..] if name == "p" && *value == key))
             || is_mentioned(text, person.name.as_deref().unwrap_or_default())

@@ -283,7 +283,8 @@ impl DraftFiles {
             Some(source) => Some(source.posting.lock().await),
             None => None,
         };
-        let (mut sources, mut forms) = (BTreeMap::new(), Vec::new());
+        let mut sources = BTreeMap::new();
+        let mut forms = Vec::new();
         for choice in choices {
             let source = self.source(choice.n)?;
             forms.push(FileForm {

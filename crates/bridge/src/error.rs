@@ -63,7 +63,8 @@ impl AppError {
 impl From<Failure> for AppError {
     fn from(failure: Failure) -> Self {
         let code = failure.code.as_str().to_owned();
-        let (message, words) = (failure.in_one_line(), failure.heading());
+        let message = failure.in_one_line();
+        let words = failure.heading();
         let mut details = failure.details;
         // The note says that no terminal can ask, but the window does.
         let asks_itself = failure.problem.as_deref() == Some(&KeyProblem::PassphraseNeeded.into());

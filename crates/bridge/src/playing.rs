@@ -32,7 +32,8 @@ pub async fn read(path: &Path) -> Result<Vec<u8>, AppError> {
         let limit = size_text(BYTES_MAX);
         return Err(AppError::of(AttachmentProblem::TooLargeToPlay { limit }));
     }
-    let (mut file, mut bytes) = (file.take(size), Vec::with_capacity(size as usize));
+    let mut file = file.take(size);
+    let mut bytes = Vec::with_capacity(size as usize);
     file.read_to_end(&mut bytes).await.map_err(unreadable)?;
     match MediaType::sniff(&bytes).playable() {
         Some(_) => Ok(bytes),

@@ -322,7 +322,8 @@ mod tests {
     fn clocks_that_are_a_quarter_of_an_hour_apart_share_a_slot_at_every_time() {
         for minute in 0..WINDOW_MINUTES {
             let at = |minutes: u64| UnixMs((30_000_000 + minutes) * 60_000);
-            let (slow, fast) = (at(minute), at(minute + 15));
+            let slow = at(minute);
+            let fast = at(minute + 15);
             assert!(slots_to_read(slow, false).contains(&Slot::first(fast)));
             assert!(slots_to_read(fast, false).contains(&Slot::first(slow)));
             // Both together reach everybody who is up to half an hour off.

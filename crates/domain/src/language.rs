@@ -27,7 +27,8 @@ pub struct Words {
 impl Words {
     /// A text from its English and its Japanese.
     pub fn new(en: impl Into<String>, ja: impl Into<String>) -> Self {
-        let (en, ja) = (en.into(), ja.into());
+        let en = en.into();
+        let ja = ja.into();
         Self { en, ja }
     }
 

@@ -107,7 +107,8 @@ impl SearchQuery {
         for phrase in &self.phrases {
             let before = matches.len();
             matches.extend(phrase.occurrences(&folded.chars).map(|found| {
-                let (first, last) = (found.start, found.end - 1);
+                let first = found.start;
+                let last = found.end - 1;
                 folded.sources[first].start..folded.sources[last].end
             }));
             if matches.len() == before {

@@ -95,7 +95,8 @@ pub(crate) const EVENT_COLUMNS: usize = 9;
 /// The event of a row that begins with all columns of the table `events`.
 pub(crate) fn signed_event(row: &Row<'_>) -> rusqlite::Result<SignedEvent> {
     let sig: [u8; 64] = row.get(7)?;
-    let (mut sig_r, mut sig_s) = ([0; 32], [0; 32]);
+    let mut sig_r = [0; 32];
+    let mut sig_s = [0; 32];
     sig_r.copy_from_slice(&sig[..32]);
     sig_s.copy_from_slice(&sig[32..]);
     let tags: String = row.get(5)?;

@@ -98,7 +98,8 @@ impl Database {
         connection::prepare_file(path).map_err(file_error)?;
         let is_log_left = connection::has_log(path);
         let sets = Arc::new(SyncSets::new(clock.clone()));
-        let (file, known) = (path.to_owned(), sets.clone());
+        let file = path.to_owned();
+        let known = sets.clone();
         let prepared = spawn_blocking(move || {
             let conn = prepared(&file, ceiling)?;
             note_horizons(&conn, &known).map_err(sqlite_error)?;

@@ -137,7 +137,8 @@ fn undeleted(
     parameters: impl Params,
     limit: u32,
 ) -> rusqlite::Result<Vec<FileUse>> {
-    let (mut values, mut statement) = (Values::new(conn), conn.prepare_cached(query)?);
+    let mut values = Values::new(conn);
+    let mut statement = conn.prepare_cached(query)?;
     let rows = statement.query_map(parameters, file_use)?;
     rows.filter_map(|row| row.and_then(|named| values.judge(named)).transpose())
         .take(limit as usize)
@@ -153,7 +154,8 @@ fn of_posts(
 ) -> rusqlite::Result<Vec<FileUse>> {
     let (created_at, ms, id) = before.map_or((i64::MAX, u16::MAX, [0; 32]), place_of);
     let mut statement = conn.prepare_cached(OF_POSTS)?;
-    let (mut uses, mut posts) = (Vec::<FileUse>::new(), 0);
+    let mut uses = Vec::<FileUse>::new();
+    let mut posts = 0;
     for next in statement.query_map(params![now, topic.0, created_at, ms, id], file_use)? {
         let next = next?;
         if uses.last().is_none_or(|last| last.event != next.event) {

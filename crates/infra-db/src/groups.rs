@@ -63,7 +63,8 @@ impl Database {
     }
 
     pub(crate) async fn write_group(&self, change: GroupChange) -> Result<bool, StoreError> {
-        let (group, topic) = (change.group, change.group.local_id());
+        let group = change.group;
+        let topic = change.group.local_id();
         // Only erasing removes statements, and nobody changes a topic that is being erased.
         let needed = change.needed();
         if !self.read(move |conn| have(conn, topic, &needed)).await? {

@@ -159,7 +159,8 @@ impl Wanted {
 
     /// Looks through the answers, the newest first, until enough are for the reader.
     fn answers(&self, conn: &Connection, topic: TopicId) -> rusqlite::Result<Vec<Found>> {
-        let (mut end, mut limit) = (self.end(), self.limit.saturating_mul(2));
+        let mut end = self.end();
+        let mut limit = self.limit.saturating_mul(2);
         let mut found = Vec::new();
         loop {
             let read = |row: &Row<'_>| Ok((event_order(row)?, row.get::<_, bool>(3)?));

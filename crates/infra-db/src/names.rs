@@ -73,7 +73,8 @@ impl NamesFile {
     }
 
     fn add(&self, names: Vec<(TopicId, TopicName)>) -> Result<(), StoreError> {
-        let (mut known, mut lines) = (self.read()?.names, String::new());
+        let mut known = self.read()?.names;
+        let mut lines = String::new();
         for named in names {
             if !known.contains(&named) {
                 // The break comes first, to end a line that was cut short.

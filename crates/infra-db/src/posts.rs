@@ -341,7 +341,8 @@ impl View {
         ids: &RangeInclusive<EventId>,
         limit: u32,
     ) -> rusqlite::Result<Vec<StoredPost>> {
-        let (first, last) = (ids.start().0, ids.end().0);
+        let first = ids.start().0;
+        let last = ids.end().0;
         let values = params![self.topic.0, first, last, limit, self.now];
         self.with_surroundings(conn, sql::rows(conn, WITHIN, values, post)?)
     }

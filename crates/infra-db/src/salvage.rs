@@ -166,7 +166,8 @@ impl Tables<'_> {
         read: impl Fn(&Row<'_>) -> rusqlite::Result<T>,
     ) -> (Vec<T>, bool) {
         let query = |order: &str| format!("SELECT * FROM {table} NOT INDEXED ORDER BY {order}");
-        let (mut rows, mut last_rows) = (Vec::new(), Vec::new());
+        let mut rows = Vec::new();
+        let mut last_rows = Vec::new();
         let is_whole = scan(self.conn, &query(key), |row| rows.push(read(row)));
         if !is_whole {
             let backwards = format!("{} DESC", key.replace(',', " DESC,"));
@@ -212,7 +213,9 @@ impl Events {
 
 /// The row of each event. After damage it tries the next row, until one is on a sound page.
 fn event_rows(conn: &Connection) -> HashMap<[u8; 32], i64> {
-    let (mut found, mut next, mut failures) = (HashMap::new(), 0_i64, 0);
+    let mut found = HashMap::new();
+    let mut next = 0_i64;
+    let mut failures = 0;
     let query = "SELECT rowid, id FROM events NOT INDEXED WHERE rowid >= ?1 ORDER BY rowid";
     let Ok(mut statement) = conn.prepare(query) else {
         return found;
@@ -242,7 +245,8 @@ fn event_rows(conn: &Connection) -> HashMap<[u8; 32], i64> {
 }
 
 fn joined_topic(row: &Row<'_>) -> rusqlite::Result<JoinedTopic> {
-    let ((id, name), visibility) = (named(row, 0)?, row.get::<_, String>(2)?);
+    let (id, name) = named(row, 0)?;
+    let visibility = row.get::<_, String>(2)?;
     let mut kinds = [Visibility::Public, Visibility::Private].into_iter();
     let kind = kinds.find(|kind| visibility_column(*kind) == visibility);
     Ok(JoinedTopic {
@@ -269,7 +273,8 @@ fn whole_file(row: &Row<'_>) -> rusqlite::Result<Vec<(FileKey, FileChange)>> {
     if row.get::<_, String>("status")? != "whole" {
         return Ok(Vec::new());
     }
-    let (key, at) = (file_key(row, 0)?, UnixMs(number(row, 7)?));
+    let key = file_key(row, 0)?;
+    let at = UnixMs(number(row, 7)?);
     let hidden = row.get::<_, bool>("is_hidden")?;
     let hidden = hidden.then_some(FileChange::WantHidden(at));
     let is_own = row.get("is_own")?;

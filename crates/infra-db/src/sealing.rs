@@ -61,7 +61,8 @@ impl Sealer {
         let (body, tag) = rest.split_at(SECRET_BYTES);
         let mut secret = Zeroizing::new([0; SECRET_BYTES]);
         secret.copy_from_slice(body);
-        let (nonce, tag) = (XNonce::from_slice(nonce), Tag::from_slice(tag));
+        let nonce = XNonce::from_slice(nonce);
+        let tag = Tag::from_slice(tag);
         let bound_to = bound_to(group, name);
         self.0
             .decrypt_in_place_detached(nonce, &bound_to, secret.as_mut(), tag)
@@ -113,7 +114,8 @@ mod tests {
 
     #[test]
     fn no_changed_byte_opens() {
-        let (sealer, name) = (sealer(1), &NAMES[0]);
+        let sealer = sealer(1);
+        let name = &NAMES[0];
         let secret = SecretBytes::new([7; 32]);
         let sealed = sealer.seal(GROUP, name, &secret).expect("random bytes");
         for place in 0..SEALED_BYTES {

@@ -299,7 +299,8 @@ impl Database {
         while let Some(from) = next
             && matching < best.limit
         {
-            let (asked, question) = (wanted.clone(), question.clone());
+            let asked = wanted.clone();
+            let question = question.clone();
             let looked = self.read(move |conn| asked.look_at_indexed(conn, &question, from, page));
             let looked = looked.await?;
             matching += looked.found.len();
@@ -315,7 +316,8 @@ impl Database {
         let question: Arc<str> = terms::question_of_edits(&wanted.topics, &wanted.query).into();
         let mut next = Some(i64::MAX);
         while let Some(from) = next {
-            let (asked, question) = (wanted.clone(), question.clone());
+            let asked = wanted.clone();
+            let question = question.clone();
             let looked = self.read(move |conn| asked.look_at_indexed(conn, &question, from, PAGE));
             let looked = looked.await?;
             best.add(looked.found);

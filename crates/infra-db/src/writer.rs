@@ -468,7 +468,8 @@ const EVENTS_PER_STEP: usize = retention::BATCH as usize;
 pub(crate) fn start(
     setup: Setup,
 ) -> io::Result<(Intake, oneshot::Receiver<Result<(), StoreError>>)> {
-    let ((jobs, arriving), (ended, end)) = (mpsc::channel(), oneshot::channel());
+    let (jobs, arriving) = mpsc::channel();
+    let (ended, end) = oneshot::channel();
     let write = move || {
         // Nobody asks if the database was dropped without being closed.
         let _ = ended.send(run(setup, &arriving));
@@ -526,8 +527,10 @@ fn run(setup: Setup, jobs: &Receiver<Job>) -> Result<(), StoreError> {
 
 /// What waits now, up to the size of a group.
 fn group(first: Job, jobs: &Receiver<Job>) -> (Vec<Write>, Vec<Reply>) {
-    let (mut events, mut bytes) = (first.write.events(), first.write.bytes());
-    let (mut writes, mut replies) = (vec![first.write], vec![first.reply]);
+    let mut events = first.write.events();
+    let mut bytes = first.write.bytes();
+    let mut writes = vec![first.write];
+    let mut replies = vec![first.reply];
     while events < GROUP_EVENTS_MAX && bytes < GROUP_BYTES_MAX && writes.len() < GROUP_WRITES_MAX {
         // An error means that no change waits. `Writer::next` notices that the senders are gone.
         let next = match writes[..] {

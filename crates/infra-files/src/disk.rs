@@ -106,7 +106,8 @@ pub(crate) fn read_piece(path: &Path, file: FileId, index: u32) -> Result<Vec<u8
         return Err(FileError::Missing);
     }
     let read = || {
-        let (mut stored, mut piece) = (File::open(path)?, vec![0; file.piece_len(index)]);
+        let mut stored = File::open(path)?;
+        let mut piece = vec![0; file.piece_len(index)];
         stored.seek(SeekFrom::Start(file.piece_range(index).start))?;
         stored.read_exact(&mut piece).map(|()| piece)
     };

@@ -128,7 +128,8 @@ fn copy_and_hash(
             buffers,
             to_sync,
         };
-        let (hasher, syncer) = (hasher.map_err(write_error)?, syncer.map_err(write_error)?);
+        let hasher = hasher.map_err(write_error)?;
+        let syncer = syncer.map_err(write_error)?;
         copy(source, target, channels, caller)?;
         target.sync_data().and(join(syncer)).map_err(write_error)?;
         Ok(join(hasher))
@@ -208,7 +209,8 @@ mod tests {
 
     #[tokio::test]
     async fn a_copy_stops_when_its_future_is_dropped() {
-        let ((started, has_started), (ended, has_ended)) = (oneshot::channel(), oneshot::channel());
+        let (started, has_started) = oneshot::channel();
+        let (ended, has_ended) = oneshot::channel();
         let (go, go_ahead) = mpsc::channel();
         let source = Gated {
             started: Some(started),

@@ -193,10 +193,8 @@ async fn files_lie_where_the_layout_says_and_only_their_user_reads_them() {
 #[tokio::test]
 async fn a_start_removes_what_a_crash_left_and_nothing_else() {
     let store = Fixture::new();
-    let (kept, lost) = (
-        store.add_bytes(600_000).await,
-        store.add_bytes(600_001).await,
-    );
+    let kept = store.add_bytes(600_000).await;
+    let lost = store.add_bytes(600_001).await;
     store
         .put_preview(kept, PreviewSize::Large, file_bytes(9))
         .await
@@ -238,10 +236,8 @@ async fn an_outline_that_was_lost_or_damaged_is_computed_anew() {
     let store = Fixture::new();
     let file = store.add_bytes(600_000).await;
     let path = store.path_of(file).with_extension("outline");
-    let (saved, outline) = (
-        fs::read(&path).expect("readable"),
-        store.outline(file).await.expect("an outline"),
-    );
+    let saved = fs::read(&path).expect("readable");
+    let outline = store.outline(file).await.expect("an outline");
     for damaged in [None, Some(&saved[..40]), Some(&[7; 96][..])] {
         match damaged {
             Some(bytes) => fs::write(&path, bytes).expect("writable"),

@@ -212,11 +212,13 @@ mod tests {
             let bound = builder.expect("an address").bind().await;
             bound.expect("loopback is there")
         };
-        let (a, b) = (bind().await, bind().await);
+        let a = bind().await;
+        let b = bind().await;
         let at = EndpointAddr::new(b.id()).with_ip_addr(b.bound_sockets()[0]);
         let accept = async { b.accept().await.expect("open").await };
         let (at_a, at_b) = tokio::join!(a.connect(at, ALPN), accept);
-        let (at_a, at_b) = (at_a.expect("reachable"), at_b.expect("a handshake"));
+        let at_a = at_a.expect("reachable");
+        let at_b = at_b.expect("a handshake");
         for _ in 0..100 {
             for (from, to) in [(&at_a, &at_b), (&at_b, &at_a)] {
                 let mut post = from.open_uni().await.expect("open");

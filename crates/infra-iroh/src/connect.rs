@@ -151,7 +151,8 @@ impl Dialler {
     }
 
     async fn attempt(&self, addr: &EndpointAddr, alpn: &[u8]) -> Result<Connection, ConnectError> {
-        let (addr, options) = (self.with_relays(addr), self.options.clone());
+        let addr = self.with_relays(addr);
+        let options = self.options.clone();
         Ok(self
             .endpoint
             .connect_with_opts(addr, alpn, options)

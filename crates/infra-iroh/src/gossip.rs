@@ -71,7 +71,8 @@ impl Links {
         let left = self.tasks.shutdown().child_token();
         let topic = Arc::new(Topic::new(keys, sender, events, left));
         self.topics.insert(topic.clone());
-        let (topics, connections) = (self.topics.clone(), self.connections.clone());
+        let topics = self.topics.clone();
+        let connections = self.connections.clone();
         let gossip = self.gossip.clone();
         self.tasks.spawn(async move {
             let anew = || gossip.subscribe(topic.keys.swarm.0.into(), Vec::new());

@@ -49,7 +49,8 @@ impl Handshake {
     /// The first frame to `peer`.
     pub(crate) fn hello(&self, keys: &TopicKeys, peer: PeerId, clock: UnixMs) -> Hello {
         let nonce = rand::rng().random();
-        let (opener, accepter) = ((&self.local, &nonce), (&peer, &NO_NONCE));
+        let opener = (&self.local, &nonce);
+        let accepter = (&peer, &NO_NONCE);
         Hello {
             agent: self.agent.clone(),
             clock,
@@ -66,7 +67,8 @@ impl Handshake {
         hello: &Hello,
         welcome: &Welcome,
     ) -> bool {
-        let (opener, accepter) = ((&self.local, &hello.nonce), (&peer, &welcome.nonce));
+        let opener = (&self.local, &hello.nonce);
+        let accepter = (&peer, &welcome.nonce);
         (self.prove)(&keys.handshake_key, Side::Accepter, opener, accepter) == welcome.proof
     }
 
@@ -77,7 +79,8 @@ impl Handshake {
         peer: PeerId,
         hello: &Hello,
     ) -> Option<Arc<Topic>> {
-        let (opener, accepter) = ((&peer, &hello.nonce), (&self.local, &NO_NONCE));
+        let opener = (&peer, &hello.nonce);
+        let accepter = (&self.local, &NO_NONCE);
         topics.find(|keys| {
             (self.prove)(&keys.handshake_key, Side::Opener, opener, accepter) == hello.proof
         })
@@ -92,7 +95,8 @@ impl Handshake {
         clock: UnixMs,
     ) -> Welcome {
         let nonce = rand::rng().random();
-        let (opener, accepter) = ((&peer, &hello.nonce), (&self.local, &nonce));
+        let opener = (&peer, &hello.nonce);
+        let accepter = (&self.local, &nonce);
         Welcome {
             agent: self.agent.clone(),
             clock,

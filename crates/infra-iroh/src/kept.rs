@@ -263,10 +263,8 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn a_connection_is_idle_only_from_the_end_of_its_last_lease() {
-        let (peer, kept) = (
-            iroh::SecretKey::from_bytes(&[7; 32]).public(),
-            Arc::new(Kept::new(1)),
-        );
+        let peer = iroh::SecretKey::from_bytes(&[7; 32]).public();
+        let kept = Arc::new(Kept::new(1));
         let table = Arc::new(Mutex::new(HashMap::from([(peer, kept.clone())])));
         let lease = Lease::new(kept.clone());
         let mut closing = pin!(close_when_idle(table.clone(), peer, kept));

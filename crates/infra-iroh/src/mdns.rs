@@ -118,7 +118,8 @@ impl Inner {
 
     /// This hour's tags, as the text record carries them.
     fn tags(&self) -> String {
-        let (hour, local) = (self.clock.now().unix.hour(), peer_id(self.local));
+        let hour = self.clock.now().unix.hour();
+        let local = peer_id(self.local);
         let keys = self.shown_keys();
         let tags: Vec<_> = keys
             .iter()

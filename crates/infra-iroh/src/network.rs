@@ -119,14 +119,13 @@ impl Network {
         lookups: Vec<Box<dyn AddressLookup>>,
         clock: Arc<dyn Clock>,
     ) -> Result<Self, NetworkError> {
-        let (known, connections, topics) = (
-            KnownAddresses::default(),
-            Connections::default(),
-            Topics::new(),
-        );
+        let known = KnownAddresses::default();
+        let connections = Connections::default();
+        let topics = Topics::new();
         let secret = SecretKey::from_bytes(secret);
         let endpoint = bind(secret, &config, &known, &connections).await?;
-        let (local, agent) = (peer_id(endpoint.id()), config.wire_agent());
+        let local = peer_id(endpoint.id());
+        let agent = config.wire_agent();
         let tasks = Tasks::new(CancellationToken::new());
         let mdns = start_mdns(&config, &endpoint, &topics, &clock, &known, &tasks);
         add_lookups(&endpoint, lookups, &mdns, &known)?;
@@ -135,7 +134,8 @@ impl Network {
         let gossip = Gossip::builder()
             .max_message_size(GOSSIP_MESSAGE_BYTES_MAX)
             .spawn(endpoint.clone());
-        let (clocks, groups) = (PeerClocks::default(), ServedGroups::default());
+        let clocks = PeerClocks::default();
+        let groups = ServedGroups::default();
         let sync_meter = Arc::new(SyncMeter::default());
         let sync_handshake = Handshake::sync(local, agent.clone());
         let files_handshake = Handshake::files(local, agent);

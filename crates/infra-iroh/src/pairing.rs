@@ -260,7 +260,8 @@ async fn open(
         port_mapping: false,
         ..config.clone()
     };
-    let (known, connections) = (KnownAddresses::default(), Connections::default());
+    let known = KnownAddresses::default();
+    let connections = Connections::default();
     let endpoint = bind(secret, &config, &known, &connections).await?;
     let dialler = Dialler::new(endpoint.clone(), known, config.own_relays());
     Ok((endpoint, dialler))

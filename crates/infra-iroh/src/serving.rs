@@ -71,7 +71,8 @@ pub(crate) async fn serve_connection<S: Service>(service: &Arc<S>, connection: C
             stream = connection.accept_bi() => {
                 // An error is the connection's end, which is how every connection ends.
                 let Ok((send, recv)) = stream else { break };
-                let (service, account) = (service.clone(), account.clone());
+                let service = service.clone();
+                let account = account.clone();
                 let span = error_span!(parent: None, "exchange", protocol = %S::NAME, peer = %peer.short());
                 let exchange = async move {
                     serve_stream(&*service, peer, (send, recv), account).await;

@@ -109,7 +109,8 @@ async fn first_record(tracker: &SlotTracker, minute: u64) -> Option<SlotRecord> 
 async fn a_record_is_found_by_another_client() {
     let dht = PrivateDht::start(30, None).await.expect("free ports");
     let started = Instant::now();
-    let (writer, reader) = (tracker(&dht, 1), tracker(&dht, 2));
+    let writer = tracker(&dht, 1);
+    let reader = tracker(&dht, 2);
     reader.client().ready(deadline()).await.expect("a DHT");
     let connected = started.elapsed();
 
@@ -140,7 +141,8 @@ async fn a_record_is_found_by_another_client() {
 #[tokio::test]
 async fn a_third_of_dead_nodes_makes_nothing_time_out() {
     let mut dht = PrivateDht::start(30, None).await.expect("free ports");
-    let (writer, reader) = (tracker(&dht, 1), tracker(&dht, 2));
+    let writer = tracker(&dht, 1);
+    let reader = tracker(&dht, 2);
     writer.client().ready(deadline()).await.expect("a DHT");
     reader.client().ready(deadline()).await.expect("a DHT");
     assert_eq!(dht.kill(10), 10);
@@ -165,7 +167,8 @@ async fn a_third_of_dead_nodes_makes_nothing_time_out() {
 #[tokio::test]
 async fn two_that_start_together_meet_in_a_slot() {
     let dht = PrivateDht::start(30, None).await.expect("free ports");
-    let (a, b) = (tracker(&dht, 1), tracker(&dht, 2));
+    let a = tracker(&dht, 1);
+    let b = tracker(&dht, 2);
     let (put_a, put_b) = tokio::join!(
         a.publish(TOPIC, &SECRET, MINUTE, &[], deadline()),
         b.publish(TOPIC, &SECRET, MINUTE, &[], deadline()),
@@ -487,7 +490,8 @@ const AT: UnixMs = UnixMs((30_000_000 + 10) * 60_000);
 
 #[tokio::test]
 async fn where_the_first_record_stays_the_directory_lists_all_and_the_truth_is_told() {
-    let (dht, topic) = (like_the_public_one().await, topic("first"));
+    let dht = like_the_public_one().await;
+    let topic = topic("first");
     assert_eq!(announce(&dht, &topic, 1, AT).await, Announced::Published);
     assert_eq!(announce(&dht, &topic, 2, AT).await, Announced::InDirectory);
     assert_eq!(found(&dht, &topic, AT).await, ids([1, 2]));
@@ -501,7 +505,8 @@ async fn where_the_first_record_stays_the_directory_lists_all_and_the_truth_is_t
 
 #[tokio::test]
 async fn a_member_that_publishes_finds_those_who_are_listed() {
-    let (dht, topic) = (like_the_public_one().await, topic("read"));
+    let dht = like_the_public_one().await;
+    let topic = topic("read");
     let [first, second] = [1, 2].map(|seed| DhtSource::new(tracker(&dht, seed)));
     assert!(announce_and_read(&first, &topic, AT).await.1.is_empty());
     assert_eq!(announce_and_read(&second, &topic, AT).await.1, ids([1]));
@@ -533,7 +538,8 @@ async fn a_member_with_very_many_topics_is_found_in_each() {
 
 #[tokio::test]
 async fn of_many_who_write_at_once_enough_are_listed() {
-    let (dht, topic) = (like_the_public_one().await, topic("crowd"));
+    let dht = like_the_public_one().await;
+    let topic = topic("crowd");
     let all = 1..=16;
     let announced = all.clone().map(|seed| announce(&dht, &topic, seed, AT));
     let announced = futures_util::future::join_all(announced).await;
@@ -587,7 +593,8 @@ async fn calls_keep_the_contract() {
 #[tokio::test]
 async fn calls_replace_nonsense_fill_their_record_and_are_found_after_midnight() {
     const DAY_MS: u64 = 24 * 60 * 60_000;
-    let (dht, group) = (like_the_public_one().await, GroupId([1; 32]));
+    let dht = like_the_public_one().await;
+    let group = GroupId([1; 32]);
     let owner = OwnerSecret::new([1; 32]).expect("a key");
     let topic = Arc::new(TopicKeys::of_calls(group, &owner.key().0));
     let query = |now| Query {
@@ -597,7 +604,8 @@ async fn calls_replace_nonsense_fill_their_record_and_are_found_after_midnight()
         priority: Priority::foreground(),
     };
     let midnight = AT.0.next_multiple_of(DAY_MS);
-    let (before, after) = (UnixMs(midnight - 60_000), UnixMs(midnight));
+    let before = UnixMs(midnight - 60_000);
+    let after = UnixMs(midnight);
     let keys = directory::SlotKeys::derive(&topic.directory_key, slot_to_read(before));
     let key = n0_mainline::SigningKey::from_bytes(keys.signing_seed());
     let item = MutableItem::new(&key, b"nonsense", i64::MAX - 99, None);
@@ -630,7 +638,8 @@ async fn calls_replace_nonsense_fill_their_record_and_are_found_after_midnight()
 
 #[tokio::test]
 async fn a_fast_clock_and_nonsense_lock_nobody_out() {
-    let (dht, topic) = (like_the_public_one().await, topic("vandal"));
+    let dht = like_the_public_one().await;
+    let topic = topic("vandal");
     let vandal = stranger(&dht).await;
     // Everybody who knows the topic's name can sign for its slots. After the last of these sequence
     // numbers nothing can be put.
@@ -648,7 +657,8 @@ async fn a_fast_clock_and_nonsense_lock_nobody_out() {
 
 #[tokio::test]
 async fn who_is_listed_alone_looks_again_when_the_entry_is_old() {
-    let (dht, topic) = (like_the_public_one().await, topic("alone"));
+    let dht = like_the_public_one().await;
+    let topic = topic("alone");
     let source = DhtSource::new(tracker(&dht, 1));
     let at = |minutes: u64| UnixMs(AT.0 + minutes * 60_000);
     announce_by(&source, &topic, at(0)).await;
@@ -797,10 +807,8 @@ async fn resolve(lookup: &impl AddressLookup, seed: u8) -> BTreeSet<TransportAdd
 #[tokio::test]
 async fn an_endpoint_is_found_by_its_id_and_the_first_packet_comes_at_once() {
     let mut dht = PrivateDht::start(30, None).await.expect("free ports");
-    let (alice, bob) = (
-        lookup(&dht, 1, PublishedAddresses::All),
-        lookup(&dht, 2, PublishedAddresses::None),
-    );
+    let alice = lookup(&dht, 1, PublishedAddresses::All);
+    let bob = lookup(&dht, 2, PublishedAddresses::None);
     let mut data = EndpointData::from_iter([direct(4001), relay()]);
     data.set_user_data(Some(UserData::try_from("tags".to_owned()).expect("short")));
     alice.publish(&data);
@@ -861,7 +869,8 @@ async fn an_endpoint_without_relays_does_not_wait_for_the_relay_of_another() {
         uses_relays: false,
         ..AddressLookupConfig::default()
     };
-    let (client, stop) = (client(&dht), CancellationToken::new());
+    let client = client(&dht);
+    let stop = CancellationToken::new();
     let bob = DhtAddressLookup::new(client.clone(), secret(2), config, &stop);
     alice.publish(&EndpointData::from_iter([direct(4001)]));
     until("the packet", || async {

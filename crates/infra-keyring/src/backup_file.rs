@@ -120,7 +120,8 @@ pub fn write_backup_with_key(
     step: Step<'_>,
 ) -> Result<u64, BackupError> {
     let key = from_backup_key(key);
-    let (nonce, data_key) = (random()?, random()?.into());
+    let nonce = random()?;
+    let data_key = random()?.into();
     let (version, noted_bytes) = match files_bytes {
         0 => (VERSION_WITHOUT_FILES, None),
         _ => (VERSION, Some(files_bytes)),
@@ -229,7 +230,8 @@ impl<R: Read> SealedBackup<R> {
             passes: u32::from_be_bytes(take(&mut fields)?),
             lanes: u32::from_be_bytes(take(&mut fields)?),
         };
-        let (salt, nonce) = (take(&mut fields)?, take(&mut fields)?);
+        let salt = take(&mut fields)?;
+        let nonce = take(&mut fields)?;
         let whole = u64::from_be_bytes(take(&mut fields)?);
         let secrets_bytes = u32::from_be_bytes(take(&mut fields)?);
         let before = HEADER_BYTES as u64 + u64::from(secrets_bytes);

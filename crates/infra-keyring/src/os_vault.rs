@@ -118,7 +118,8 @@ impl OsVault {
     ) -> Result<T, VaultError> {
         let _turn = TURN.lock().await;
         let abandoned = Arc::new(AtomicBool::new(false));
-        let (shared, is_abandoned) = (self.shared.clone(), abandoned.clone());
+        let shared = self.shared.clone();
+        let is_abandoned = abandoned.clone();
         let mut task = tokio::task::spawn_blocking(move || shared.run(&is_abandoned, work));
         let ended = match timeout(self.sign_of_life, &mut task).await {
             Ok(ended) => ended,

@@ -112,7 +112,8 @@ impl Conversion {
             DataColorSpace::Gray => Layout::GrayAlpha,
             _ => return None,
         };
-        let (srgb, options) = (ColorProfile::new_srgb(), TransformOptions::default());
+        let srgb = ColorProfile::new_srgb();
+        let options = TransformOptions::default();
         let transform = profile
             .create_transform_8bit(layout, &srgb, Layout::Rgba, options)
             .inspect_err(|error| tracing::debug!(%error, "a colour profile is unusable"))

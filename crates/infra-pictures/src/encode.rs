@@ -56,7 +56,8 @@ pub(crate) fn preview(image: &DynamicImage) -> Result<Picture, NoPicture> {
     let Some(rgba) = image.as_rgba8() else {
         return picture(image);
     };
-    let (mut light, mut visible) = (0, 0);
+    let mut light = 0;
+    let mut visible = 0;
     for pixel in rgba.pixels() {
         let [red, green, blue, alpha] = pixel.0.map(u64::from);
         light += (red + green + blue) * alpha;
@@ -85,16 +86,15 @@ pub(crate) fn within(
 
 /// The placeholder of 4 by 3 components.
 pub(crate) fn blurhash(image: &DynamicImage) -> String {
-    let (width, height) = (
-        image.width().min(BLURHASH_SIDE),
-        image.height().min(BLURHASH_SIDE),
-    );
+    let width = image.width().min(BLURHASH_SIDE);
+    let height = image.height().min(BLURHASH_SIDE);
     let thumbnail = on_ground(&image.thumbnail_exact(width, height), WHITE).into_rgba8();
     blurhash::encode(4, 3, width, height, &thumbnail).expect("4 by 3 components are allowed")
 }
 
 fn describe(image: &DynamicImage, bytes: Vec<u8>) -> Picture {
-    let (width, height) = (image.width(), image.height());
+    let width = image.width();
+    let height = image.height();
     Picture {
         bytes: bytes.into(),
         width,

@@ -149,9 +149,11 @@ mod tests {
     #[tokio::test]
     async fn two_jobs_take_all_slots_even_after_their_callers_gave_up() {
         let codec = Codec::new();
-        let (mut callers, mut gates) = (JoinSet::new(), Vec::new());
+        let mut callers = JoinSet::new();
+        let mut gates = Vec::new();
         for _ in 0..2 {
-            let ((gate, wait), (start, started)) = (mpsc::channel::<()>(), oneshot::channel());
+            let (gate, wait) = mpsc::channel::<()>();
+            let (start, started) = oneshot::channel();
             let codec = codec.clone();
             callers.spawn(async move { codec.run(move || (start.send(()), wait.recv())).await });
             started.await.expect("the job starts");

@@ -77,7 +77,8 @@ impl Raster {
         let mut raster = self.shrink(from, side);
         let (width, height) = raster.size();
         let length = cropped((width, height));
-        let (left, top) = (part(x, width - length), part(y, height - length));
+        let left = part(x, width - length);
+        let top = part(y, height - length);
         raster.image = raster.image.crop_imm(left, top, length, length);
         raster.scale(side, side).finish()
     }
@@ -167,7 +168,8 @@ impl Raster {
 
 /// The length of the long side after [`Raster::fit`].
 fn fitted_length(long: u32, short: u32, side: u32) -> u32 {
-    let (shape, square) = (f64::from(long) / f64::from(short), f64::from(side));
+    let shape = f64::from(long) / f64::from(short);
+    let square = f64::from(side);
     let by_width = square * 9.0 / 16.0 * shape;
     let by_pixels = square * (2.5 * shape).sqrt();
     (by_width.min(by_pixels) as u32).max(side).min(long)

@@ -113,7 +113,8 @@ fn the_browser_of_these_tests_reads_the_message_of_the_rfc() {
 
 #[tokio::test]
 async fn a_message_is_encrypted_for_the_browser_and_signed_for_the_service() {
-    let (service, push) = (Service::start().await, sender(1, true));
+    let service = Service::start().await;
+    let push = sender(1, true);
     let sent = push.send(&service.at(201), b"at six".to_vec()).await;
     assert_eq!(sent, Ok(()));
     let (headers, body) = service.requests().remove(0);
@@ -144,7 +145,8 @@ async fn a_message_is_encrypted_for_the_browser_and_signed_for_the_service() {
 
 #[tokio::test]
 async fn a_refusal_has_its_reason_and_a_busy_service_its_pause() {
-    let (service, push) = (Service::start().await, sender(1, true));
+    let service = Service::start().await;
+    let push = sender(1, true);
     let cause = "the push service answers 403 Forbidden (BadJwtToken)".to_owned();
     let refused = push.send(&service.at(403), vec![1]).await;
     assert_eq!(refused, Err(PushError::Failed(cause)));
@@ -159,7 +161,8 @@ async fn a_refusal_has_its_reason_and_a_busy_service_its_pause() {
 
 #[tokio::test]
 async fn an_ended_subscription_is_gone_and_a_redirect_is_not_followed() {
-    let (service, push) = (Service::start().await, sender(1, true));
+    let service = Service::start().await;
+    let push = sender(1, true);
     for status in [404, 410, 307, 500] {
         let error = push.send(&service.at(status), vec![1]).await;
         let is_gone = error.expect_err("not delivered") == PushError::Gone;
@@ -170,7 +173,8 @@ async fn an_ended_subscription_is_gone_and_a_redirect_is_not_followed() {
 
 #[tokio::test]
 async fn nothing_goes_to_a_private_address() {
-    let (service, push) = (Service::start().await, sender(1, false));
+    let service = Service::start().await;
+    let push = sender(1, false);
     let port = service.address.port();
     for origin in ["http://127.0.0.1", "https://127.0.0.1", "https://localhost"] {
         let to = subscription(&format!("{origin}:{port}/201"));
@@ -182,7 +186,8 @@ async fn nothing_goes_to_a_private_address() {
 
 #[test]
 fn a_malformed_subscription_is_refused() {
-    let (push, good) = (sender(1, true), subscription("https://push.test/1"));
+    let push = sender(1, true);
+    let good = subscription("https://push.test/1");
     assert_eq!(push.check(&good), Ok(()));
     let changes: [fn(&mut PushForm); 5] = [
         |form| form.endpoint = "http://push.test/1".to_owned(),

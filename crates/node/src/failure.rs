@@ -23,7 +23,8 @@ pub fn in_use(error: AttachError, home: &Home) -> Failure {
 
 /// A file or folder cannot be written, because the disk is full or for another reason.
 pub fn not_written(path: &Path, error: &io::Error) -> Failure {
-    let (path, cause) = (path.display().to_string(), error.to_string());
+    let path = path.display().to_string();
+    let cause = error.to_string();
     match is_full(error) {
         true => FileProblem::PathFull { path, cause }.into(),
         false => FileProblem::PathReadOnly { path, cause }.into(),
@@ -143,7 +144,8 @@ impl From<AttachError> for Failure {
 
 impl From<ControlError> for Failure {
     fn from(ControlError::Listen { place, source }: ControlError) -> Self {
-        let (socket, cause) = (place.to_string(), source.to_string());
+        let socket = place.to_string();
+        let cause = source.to_string();
         NodeProblem::SocketNotMade { socket, cause }.into()
     }
 }

@@ -202,7 +202,8 @@ mod tests {
     #[test]
     fn the_clock_tells_the_wall_time_and_never_runs_backwards() {
         let clock = SystemClock::start();
-        let (a, b) = (clock.now(), clock.now());
+        let a = clock.now();
+        let b = clock.now();
         assert!(a.unix.0 > 1_700_000_000_000, "{a:?}");
         assert!(b.mono_ms >= a.mono_ms);
     }
@@ -241,7 +242,8 @@ mod tests {
     #[test]
     #[cfg(target_os = "linux")]
     fn sleep_is_counted_and_does_not_grow_while_we_are_awake() {
-        let (a, b) = (slept_ms().expect("counted"), slept_ms().expect("counted"));
+        let a = slept_ms().expect("counted");
+        let b = slept_ms().expect("counted");
         assert!(b.abs_diff(a) < 1_000, "{a} {b}");
     }
 

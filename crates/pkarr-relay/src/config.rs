@@ -213,7 +213,8 @@ impl Config {
     fn check(&self, is_older: bool) -> Result<(), ConfigError> {
         let named = |new, old| if is_older { old } else { new };
         let wrong = |key, problem: String| Err(ConfigError::Value { key, problem });
-        let (packets, requests) = (&self.packets, &self.requests);
+        let packets = &self.packets;
+        let requests = &self.requests;
         if !(1..=PACKETS_MAX).contains(&packets.max) {
             let key = named("packets.max", "cache.size");
             return wrong(

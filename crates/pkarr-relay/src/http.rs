@@ -71,7 +71,8 @@ pub(crate) async fn serve(listener: TcpListener, answers: Arc<Answers>, stop: Ca
             tracing::debug!(%peer, "too many connections");
             continue;
         };
-        let (answers, stop) = (answers.clone(), stop.clone());
+        let answers = answers.clone();
+        let stop = stop.clone();
         connections.spawn(async move {
             serve_one(stream, peer, answers, stop).await;
             drop((place, of_client));

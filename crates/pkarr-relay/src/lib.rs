@@ -94,7 +94,8 @@ impl Relay {
         });
         let (dht, starting) = bound?;
         let store = Arc::new(Store::open(&config.folder()?, config.packets.max)?);
-        let (stats, tasks) = (Arc::new(Stats::new()), TaskTracker::new());
+        let stats = Arc::new(Stats::new());
+        let tasks = TaskTracker::new();
         let packets = Packets::new(
             store.clone(),
             dht.clone(),
@@ -111,7 +112,8 @@ impl Relay {
             stats,
             is_warned: false.into(),
         });
-        let (stop, mut serving) = (CancellationToken::new(), JoinSet::new());
+        let stop = CancellationToken::new();
+        let mut serving = JoinSet::new();
         serving.spawn(http::serve(listener, answers, stop.clone()));
         serving.spawn(until(stop.clone(), starting));
         serving.spawn(until(stop.clone(), forget(packets)));

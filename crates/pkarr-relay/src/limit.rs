@@ -124,7 +124,8 @@ mod tests {
     #[test]
     fn a_burst_and_then_one_after_each_interval() {
         let limiter = Limiter::new(10, Duration::from_secs(2));
-        let (alice, start) = (client("192.0.2.1"), Instant::now());
+        let alice = client("192.0.2.1");
+        let start = Instant::now();
         let at = |ms| start + Duration::from_millis(ms);
         for _ in 0..10 {
             assert_eq!(limiter.take(alice, start), Ok(()));
@@ -165,7 +166,8 @@ mod tests {
     #[test]
     fn a_closed_connection_makes_room() {
         let connections = Connections::new(2);
-        let (alice, bob) = (client("192.0.2.1"), client("192.0.2.2"));
+        let alice = client("192.0.2.1");
+        let bob = client("192.0.2.2");
         let first = connections.take(alice);
         let _second = connections.take(alice).expect("room for two");
         assert!(connections.take(alice).is_none());

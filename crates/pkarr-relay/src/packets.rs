@@ -197,7 +197,8 @@ impl Packets {
             .and_then(|known| known.timestamp().as_u64().checked_sub(1))
             .map(Timestamp::from);
         let (first, answer) = oneshot::channel();
-        let (packets, wanted) = (self.clone(), key.clone());
+        let packets = self.clone();
+        let wanted = key.clone();
         let mut first = Some(first);
         self.tasks.spawn(async move {
             let mut give = |found| {
@@ -231,7 +232,8 @@ impl Packets {
 
     /// What the DHT has at present, whatever we know.
     async fn newest_of_dht(self: &Arc<Self>, key: &PublicKey) -> Result<SignedPacket, GetError> {
-        let (packets, key) = (self.clone(), key.clone());
+        let packets = self.clone();
+        let key = key.clone();
         let looking = self
             .tasks
             .spawn(async move { timeout(DHT_TIMEOUT, packets.look_up(&key, None, |_| {})).await });

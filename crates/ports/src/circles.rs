@@ -85,7 +85,8 @@ pub async fn record_founder(
     name: &TopicName,
     founder: Option<AuthorId>,
 ) -> Result<(), StoreError> {
-    let (records, plain) = (book.records().await?, TopicKeys::public(name.clone()).id);
+    let records = book.records().await?;
+    let plain = TopicKeys::public(name.clone()).id;
     let chosen = founder.map(|founder| (founder, TopicKeys::of_circle(name.clone(), founder).id));
     // The key of all zeros is nobody's, and would name the plain topic.
     let chosen = chosen.filter(|(_, circle)| *circle != plain);

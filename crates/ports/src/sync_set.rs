@@ -228,7 +228,8 @@ impl SyncSet {
             |order: &EventOrder, standing| order.at() < cut && is_kept(*order, standing, since);
         // Written after the cut. In the order of the items these are the first after the greatest
         // of all places, without those that were only surpassed after the cut.
-        let (greatest, end) = (self.greatest(), self.until(cut.max(since)));
+        let greatest = self.greatest();
+        let end = self.until(cut.max(since));
         let surpassed = self
             .surpassed
             .range((cut.max(since), first_at(UnixMs(0)))..);
@@ -307,7 +308,8 @@ impl SyncSet {
         let view = self.view(since);
         let mut negentropy = negentropy(&view);
         negentropy.set_initiator();
-        let (mut have, mut need) = (Vec::new(), Vec::new());
+        let mut have = Vec::new();
+        let mut need = Vec::new();
         let next = negentropy
             .reconcile_with_ids(answer, &mut have, &mut need)
             .map_err(|_what| MalformedMessage)?;
@@ -406,7 +408,8 @@ impl NegentropyStorageBase for View<'_> {
         if begin > end || end > self.len {
             return Err(negentropy::Error::BadRange);
         }
-        let (mut place, mut outcome) = (begin, Ok(true));
+        let mut place = begin;
+        let mut outcome = Ok(true);
         self.blocks.each(begin, end, |item| {
             outcome = visit(*item, place);
             place += 1;

@@ -98,7 +98,8 @@ mod tests {
 
     #[test]
     fn only_people_who_confirmed_have_it() {
-        let (public, private) = (DeliveryView::public, DeliveryView::private);
+        let public = DeliveryView::public;
+        let private = DeliveryView::private;
         for (sent_to, held_by, people, expected) in [
             (
                 0,

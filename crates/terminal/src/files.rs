@@ -205,7 +205,8 @@ pub async fn fetch(
             _ => ControlFlow::Continue(()),
         }
     }));
-    let (mut last, mut until) = (file.availability, Instant::now() + patience);
+    let mut last = file.availability;
+    let mut until = Instant::now() + patience;
     let end = loop {
         tokio::select! {
             biased;

@@ -47,7 +47,8 @@ impl StopGuard {
         let asked = CancellationToken::new();
         let mut task = JoinSet::new();
         let part = Part::default();
-        let (first, ending) = (asked.clone(), part.clone());
+        let first = asked.clone();
+        let ending = part.clone();
         task.spawn(async move {
             loop {
                 let signal = signals.next().await;

@@ -71,7 +71,8 @@ pub struct Endpoint {
 impl Endpoint {
     /// Opens a [`Stream`]. The first call dials the node.
     pub fn open(&self) -> Promise {
-        let (endpoint, node) = (self.endpoint.clone(), self.node.clone());
+        let endpoint = self.endpoint.clone();
+        let node = self.node.clone();
         let connection = Rc::clone(&self.connection);
         self.calls.start(async move {
             let dial = || endpoint.connect(node, ALPN);

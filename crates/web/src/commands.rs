@@ -139,7 +139,8 @@ async fn run(
     key: Option<RequestKey>,
     command: Command,
 ) -> Result<Value, AppError> {
-    let (client, drafts) = (&site.client, site.uploads.of(browser));
+    let client = &site.client;
+    let drafts = site.uploads.of(browser);
     Ok(match command {
         Command::CheckCause { shown } => json!(client.root_cause(shown).await?),
         Command::ConfirmEvents { last_id } => {

@@ -76,7 +76,9 @@ pub(crate) async fn accept(
         let Some(slot) = site.rates.connect(remote.ip()) else {
             continue;
         };
-        let (tls, router, stop) = (tls.clone(), router.clone(), stop.clone());
+        let tls = tls.clone();
+        let router = router.clone();
+        let stop = stop.clone();
         site.tasks.spawn(async move {
             let cut = async {
                 stop.cancelled().await;

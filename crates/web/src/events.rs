@@ -193,7 +193,8 @@ pub(crate) async fn stream(
         (log.event(batch, next), next)
     };
     let rest = stream::unfold(Some((reader, position, attendance)), move |state| {
-        let (site, browser) = (site.clone(), browser.clone());
+        let site = site.clone();
+        let browser = browser.clone();
         async move {
             let (mut reader, position, attendance) = state?;
             tokio::select! {
@@ -228,7 +229,8 @@ mod tests {
 
     #[test]
     fn a_post_that_has_changed_is_not_replayed() {
-        let (mut log, [first, second]) = (Log::new(), [1, 2].map(|n| EventId([n; 32])));
+        let mut log = Log::new();
+        let [first, second] = [1, 2].map(|n| EventId([n; 32]));
         log.push("first".to_owned(), vec![first]);
         log.push("second".to_owned(), vec![second]);
         log.forget(&BTreeSet::from([first]));

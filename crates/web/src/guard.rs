@@ -87,7 +87,8 @@ async fn admit(
     let host = headers
         .get(header::HOST)
         .map_or(&[][..], |it| it.as_bytes());
-    let (public_url, name) = (&site.config.settings.public_url, &site.config.host_name);
+    let public_url = &site.config.settings.public_url;
+    let name = &site.config.host_name;
     let is_direct = is_direct(site.config.settings.certificate.is_some(), headers);
     let origin = match judge(
         host,

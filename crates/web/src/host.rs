@@ -89,7 +89,8 @@ fn read_site(folder: &Path) -> Option<Vec<(PathBuf, Vec<u8>)>> {
 
 fn replace_site(folder: &Path, files: &[(PathBuf, Vec<u8>)]) -> Result<usize, Failure> {
     let failure = |error: io::Error| {
-        let (file, cause) = (folder.display().to_string(), error.to_string());
+        let file = folder.display().to_string();
+        let cause = error.to_string();
         match is_full(&error) {
             true => UserFileProblem::NoRoomForFile { file, cause },
             false => UserFileProblem::FileNotWritten { file, cause },
@@ -193,7 +194,8 @@ impl Host {
     }
 
     async fn fitting_list(&self) -> Result<FileList, BrowserProblem> {
-        let (bytes, url) = (self.fetch(LIST, LIST_MAX).await?, self.origin.clone());
+        let bytes = self.fetch(LIST, LIST_MAX).await?;
+        let url = self.origin.clone();
         match FileList::parse(&bytes) {
             None => Err(BrowserProblem::HostWithoutApp { url }),
             Some(list) if list.interface > INTERFACE => Err(BrowserProblem::HostTooNew { url }),

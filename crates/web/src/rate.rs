@@ -57,7 +57,8 @@ impl Rates {
 
     /// Charges a request without a session. Returns whether it is allowed.
     pub(crate) fn charge(&self, ip: IpAddr) -> bool {
-        let (mut addresses, now) = (self.addresses(), Instant::now());
+        let mut addresses = self.addresses();
+        let now = Instant::now();
         let Some(usage) = usage(&mut addresses, ip) else {
             return false;
         };

@@ -157,8 +157,10 @@ impl Server {
 
     async fn new_site(&self) -> Result<Open, Failure> {
         let client = self.client.get().and_then(WeakClient::upgrade);
-        let (config, client) = (self.config.clone(), client.ok_or_else(Failure::closed)?);
-        let (stop, tasks) = (self.stop.child_token(), self.tasks.clone());
+        let config = self.config.clone();
+        let client = client.ok_or_else(Failure::closed)?;
+        let stop = self.stop.child_token();
+        let tasks = self.tasks.clone();
         let site = spawn_blocking(move || Site::new(client, config, stop, tasks));
         Ok(Open {
             site: Arc::new(site.await.map_err(Failure::unexpected)?),
@@ -204,7 +206,8 @@ impl Server {
             is_local: true,
             ..WebAddress::default()
         };
-        let (bound, mut others) = (port.address.ip(), Vec::new());
+        let bound = port.address.ip();
+        let mut others = Vec::new();
         let ip = match (reach, &self.config.settings.public_url) {
             (WebReach::Machine, _) if bound.is_loopback() => bound,
             (WebReach::Machine, _) if bound.is_unspecified() => loopback_like(bound),
@@ -270,8 +273,10 @@ impl WebListener for Server {
         };
         let open = self.open_site(&mut slot).await?;
         if open.tunnel.is_none() {
-            let (listener, site) = (tunnel.open().await?, open.site.clone());
-            let (relays, stop) = (tunnel.address().relays, site.stop.child_token());
+            let listener = tunnel.open().await?;
+            let site = open.site.clone();
+            let relays = tunnel.address().relays;
+            let stop = site.stop.child_token();
             open.tunnel = Some((listener.clone(), stop.clone()));
             self.tasks
                 .spawn(tunnel::accept(listener, relays, site, stop));
@@ -337,7 +342,8 @@ impl WebListener for Server {
         }
         let has_ipv6 = ip.is_ipv6() || listeners.len() > 1;
         let accept = Vec::from_iter(listeners.into_iter().map(|listener| {
-            let (certificate, site) = (certificate.clone(), open.site.clone());
+            let certificate = certificate.clone();
+            let site = open.site.clone();
             let accept =
                 connections::accept(listener, certificate, router.clone(), site, stop.clone());
             AbortOnDropHandle::new(self.tasks.spawn(accept))
@@ -435,7 +441,8 @@ fn bind_ipv6(port: u16) -> io::Result<TcpListener> {
 /// # Errors
 /// The failure that a [`Server`] would have.
 pub async fn check_settings(settings: &WebSettings) -> Result<(), Failure> {
-    let (listen, settings) = (settings.listen, settings.clone());
+    let listen = settings.listen;
+    let settings = settings.clone();
     let read = spawn_blocking(move || {
         if settings.page.is_some() || listen.is_some() {
             Page::load(settings.page.as_deref())?;
@@ -458,7 +465,8 @@ fn loopback_like(ip: IpAddr) -> IpAddr {
 }
 
 fn not_served(address: SocketAddr, error: &io::Error) -> Failure {
-    let (address, cause) = (address.to_string(), error.to_string());
+    let address = address.to_string();
+    let cause = error.to_string();
     let failure = Failure::from(BrowserProblem::WebNotServed { address, cause });
     match error.kind() {
         io::ErrorKind::AddrInUse => failure.code(Code::PortTaken),

@@ -165,7 +165,8 @@ pub(crate) async fn sign_in(
     body: Body,
 ) -> Result<Response, Refusal> {
     let Redeem { code, agent } = read_json(body, BODY_BYTES_MAX).await?;
-    let (client, is_tunnel) = (site.client.clone(), caller.is_some());
+    let client = site.client.clone();
+    let is_tunnel = caller.is_some();
     let step = site.finish(async move { client.redeem_code(&code, &agent, is_tunnel).await });
     Ok(respond(&site, step.await.flatten(), is_secure).await)
 }

@@ -62,14 +62,16 @@ pub(crate) async fn accept(
     site: Arc<Site>,
     stop: CancellationToken,
 ) {
-    let (router, mut callers) = (router(&site, &relays), Vec::new());
+    let router = router(&site, &relays);
+    let mut callers = Vec::new();
     while let Some(Some(connection)) = stop.run_until_cancelled(listener.accept()).await {
         if !make_room(&mut callers) {
             continue;
         }
         let caller = Caller::default();
         callers.push(caller.clone());
-        let (end, stop) = (caller.end.clone(), stop.clone());
+        let end = caller.end.clone();
+        let stop = stop.clone();
         let router = router.clone().layer(Extension(caller));
         site.tasks.spawn(async move {
             let served = serve(connection, router, stop);
@@ -102,7 +104,8 @@ async fn serve(mut connection: TunnelConnection, router: Router, stop: Cancellat
     let mut requests = JoinSet::new();
     while let Some(stream) = connection.next().await {
         while requests.try_join_next().is_some() {}
-        let (router, stop) = (router.clone(), stop.clone());
+        let router = router.clone();
+        let stop = stop.clone();
         requests.spawn(async move {
             if let Err(error) = speak_http(stream, router, &stop).await {
                 tracing::trace!(%error, "a stream of the tunnel failed");

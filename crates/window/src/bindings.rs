@@ -323,7 +323,8 @@ fn object(fields: &[(String, String)]) -> String {
 /// The requests that the page may make: their types, and their names for `tauri.ts`.
 fn requests(types: &Types) -> String {
     let typescript = |rust: &str| types.typescript(&syn::parse_str(rust).expect("it is a type"));
-    let (mut table, mut names) = (String::new(), String::new());
+    let mut table = String::new();
+    let mut names = String::new();
     let mut methods = Request::METHODS.to_vec();
     methods.retain(|method| method.front_ends.contains(&FrontEnd::Window));
     methods.sort_by_key(|method| method.name);
@@ -356,7 +357,8 @@ fn requests(types: &Types) -> String {
 /// What a browser may call: its own commands, and the names of the requests and commands that it shares with
 /// the window.
 fn for_browsers(commands: &[Command]) -> String {
-    let (mut table, mut shared) = (String::new(), String::new());
+    let mut table = String::new();
+    let mut shared = String::new();
     for name in kukuri_web::COMMANDS {
         match BROWSER_COMMANDS.iter().find(|(own, ..)| own == name) {
             Some((_, args, result)) => {
@@ -440,7 +442,9 @@ fn rendered() -> String {
          export type Commands = {\n",
     );
     for command in answered {
-        let (name, args, result) = (&command.name, object(&command.args), &command.result);
+        let name = &command.name;
+        let args = object(&command.args);
+        let result = &command.result;
         file.push_str(&layout::comment(&command.docs, 1));
         writeln!(file, "  {name}: {{ args: {args}; result: {result} }};").expect("a string");
     }
@@ -449,7 +453,8 @@ fn rendered() -> String {
          export type Channels = {\n",
     );
     for command in told {
-        let (name, args) = (&command.name, object(&command.args));
+        let name = &command.name;
+        let args = object(&command.args);
         let news = command.channel.as_deref().unwrap_or("never");
         file.push_str(&layout::comment(&command.docs, 1));
         writeln!(file, "  {name}: {{ args: {args}; news: {news} }};").expect("a string");
@@ -480,9 +485,11 @@ fn check(file: &str, said: &str) {
     }
     // A file that is not there says nothing, which is shown as the difference.
     let kept = fs::read_to_string(&path).unwrap_or_default();
-    let (mut kept, mut said) = (kept.lines(), said.lines());
+    let mut kept = kept.lines();
+    let mut said = said.lines();
     loop {
-        let (kept, said) = (kept.next(), said.next());
+        let kept = kept.next();
+        let said = said.next();
         assert_eq!(kept, said, "{file} is not up to date: {COMMAND}");
         if kept.is_none() {
             break;

@@ -465,7 +465,8 @@ impl Drop for Part {
 
 /// The error about a file that could not be written.
 pub fn not_written(path: &Path, error: &io::Error) -> AppError {
-    let (path, cause) = (path.display().to_string(), error.to_string());
+    let path = path.display().to_string();
+    let cause = error.to_string();
     AppError::of(match is_full(error) {
         true => FileProblem::PathFull { path, cause },
         false => FileProblem::PathReadOnly { path, cause },

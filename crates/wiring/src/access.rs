@@ -60,7 +60,8 @@ pub enum Need {
 /// # Errors
 /// [`Failure`] with [`Code::InUse`](kukuri_node::Code::InUse) when another process does not let go of it in time.
 pub async fn hold(place: &Place) -> Result<ProfileLock, Failure> {
-    let (home, program) = (place.home.clone(), place.program);
+    let home = place.home.clone();
+    let program = place.program;
     let taken =
         tokio::task::spawn_blocking(move || ProfileLock::take(&home, program, LOCK_PATIENCE));
     match taken.await {
@@ -162,7 +163,8 @@ impl Access {
 
     async fn read_only(place: &Place) -> Result<Self, Failure> {
         if !place.home.database().exists() {
-            let (profile, folder) = (place.home.profile().to_owned(), place.shown_home());
+            let profile = place.home.profile().to_owned();
+            let folder = place.shown_home();
             return Err(FileProblem::EmptyProfile { profile, folder }.into());
         }
         Self::offline(place, true, None).await

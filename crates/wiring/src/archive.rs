@@ -51,7 +51,8 @@ fn given(passphrase: &str) -> Result<PassphraseSource, Failure> {
 
 /// Why the backup `name` does not open.
 fn not_opened(name: &str, error: &BackupError) -> Failure {
-    let (file, cause) = (name.to_owned(), error.to_string());
+    let file = name.to_owned();
+    let cause = error.to_string();
     match error {
         BackupError::NotABackup => BackupProblem::NotABackup { file },
         BackupError::Damaged => BackupProblem::BackupDamaged { file },

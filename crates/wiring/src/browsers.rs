@@ -76,7 +76,8 @@ struct SessionsFile(PathBuf);
 
 impl SessionsFile {
     fn failure(&self, error: &io::Error) -> Failure {
-        let (path, cause) = (self.0.display().to_string(), error.to_string());
+        let path = self.0.display().to_string();
+        let cause = error.to_string();
         match is_full(error) {
             true => FileProblem::PathFull { path, cause }.into(),
             false => FileProblem::PathReadOnly { path, cause }.into(),

@@ -47,7 +47,8 @@ pub(crate) fn doctor(place: &Place) -> Doctor {
 
 /// The ports and servers that a node with these settings uses.
 pub fn setup(settings: &Settings) -> Setup {
-    let (network, bootstrap) = (&settings.network, &settings.discovery.dht.bootstrap);
+    let network = &settings.network;
+    let bootstrap = &settings.discovery.dht.bootstrap;
     let peers = network.peers.iter().chain(&network.bootstrap);
     let peers = peers.flat_map(|peer| &peer.addresses);
     let peers = peers.filter_map(|address| match address {

@@ -28,7 +28,8 @@ impl Meters {
         let events = client.subscribe_all().await?;
         let server = MetricsServer::start(addr, client, events, Box::new(move || self.read()));
         server.await.map_err(|error| {
-            let (address, cause) = (addr.to_string(), error.to_string());
+            let address = addr.to_string();
+            let cause = error.to_string();
             let failure = Failure::from(NodeProblem::MetricsNotServed { address, cause });
             match error.kind() {
                 io::ErrorKind::AddrInUse => failure.code(Code::PortTaken),

@@ -237,7 +237,8 @@ pub async fn start(plan: Plan) -> Result<Running, Failure> {
     let (browsers, web) = web.transpose()?.unzip();
     services.browsers = browsers;
 
-    let (cancel, copies) = (CancellationToken::new(), Copies::default());
+    let cancel = CancellationToken::new();
+    let copies = Copies::default();
     let lookup = address_lookup_config(&settings, &copies);
     let dht = start_dht(&settings, database.as_ref(), &keys, lookup, &cancel).await?;
     let config = NetworkConfig {

@@ -124,7 +124,8 @@ pub async fn copy(
         let target = staged.file().try_clone()?;
         (Some(staged), target)
     };
-    let (files, mut done) = (Arc::new((source, target)), 0);
+    let files = Arc::new((source, target));
+    let mut done = 0;
     loop {
         let ends = files.clone();
         let step = move || io::copy(&mut (&ends.0).take(STEP_BYTES), &mut &ends.1);
@@ -148,7 +149,8 @@ pub async fn copy(
 
 /// The failure for a file that could not be written.
 pub fn not_written(path: &Path, error: &io::Error) -> Failure {
-    let (file, cause) = (path.display().to_string(), error.to_string());
+    let file = path.display().to_string();
+    let cause = error.to_string();
     if is_full(error) {
         return UserFileProblem::NoRoomForFile { file, cause }.into();
     }
@@ -161,7 +163,8 @@ pub fn not_written(path: &Path, error: &io::Error) -> Failure {
 
 /// The failure for a file that could not be read.
 pub fn not_read(path: &Path, error: &io::Error) -> Failure {
-    let (file, cause) = (path.display().to_string(), error.to_string());
+    let file = path.display().to_string();
+    let cause = error.to_string();
     UserFileProblem::FileUnreadable { file, cause }.into()
 }
 

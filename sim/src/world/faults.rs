@@ -64,7 +64,8 @@ impl World {
             sources,
             ..discovery::Settings::default()
         };
-        let (id, author) = (self.nodes[node].id, self.nodes[node].author.id());
+        let id = self.nodes[node].id;
+        let author = self.nodes[node].author.id();
         let gossip = proto::State::new(
             id,
             proto::PeerData::default(),
@@ -149,7 +150,8 @@ impl World {
             return self.breaks(format!("node {node} signed an event that is not genuine"));
         };
         let token = self.queue.put_in();
-        let (id, now_us) = (event.id(), self.queue.now_us());
+        let id = event.id();
+        let now_us = self.queue.now_us();
         self.posting.insert((node, token), (id, now_us));
         self.tell_session(node, session::Input::Post { token, event });
     }

@@ -126,7 +126,8 @@ impl World {
             let puts = *puts;
             return self.breaks(format!("node {node} put {puts} records in a minute"));
         }
-        let (side, peer) = (self.side(node), self.nodes[node].id);
+        let side = self.side(node);
+        let peer = self.nodes[node].id;
         let record = Record { peer, listed };
         self.dht.put(minute, &record, side, &mut self.rng);
         let outcome = Ok(Announced::Published);

@@ -323,7 +323,8 @@ impl World {
     }
 
     pub(super) fn unanswered(&mut self, node: usize, to: usize, request: SyncRequest) {
-        let (peer, answer) = (self.nodes[to].id, None);
+        let peer = self.nodes[to].id;
+        let answer = None;
         let failed = Input::Answered {
             peer,
             request,
@@ -399,7 +400,8 @@ impl World {
                 Some(SyncAnswer::nothing())
             }
             SyncRequest::Offer { ids, more } => {
-                let (ids, more) = (ids.clone(), *more);
+                let ids = ids.clone();
+                let more = *more;
                 self.tell_session(node, Input::Offered { peer, ids, more });
                 Some(SyncAnswer::nothing())
             }

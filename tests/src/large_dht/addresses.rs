@@ -59,7 +59,8 @@ pub fn ranges() -> impl Iterator<Item = String> {
 /// The address of the node with this 22-bit number, in the subnet that `random` picks, and the `r`
 /// that its id must end with.
 pub(super) fn address_of(number: u32, random: u64) -> (Ipv4Addr, u8) {
-    let (mut input, mut missing) = (0, (number >> 1) ^ prefix(0));
+    let mut input = 0;
+    let mut missing = (number >> 1) ^ prefix(0);
     let pivots = &*PIVOTS;
     while let Some(top) = missing.checked_ilog2() {
         let pivot = pivots[top as usize];

@@ -70,6 +70,7 @@ pub(super) fn encode(value: &Value) -> Vec<u8> {
 
 /// The compact form of an address: four bytes of IP, two of port.
 pub(super) fn compact(address: SocketAddrV4) -> [u8; 6] {
-    let ([a, b, c, d], [high, low]) = (address.ip().octets(), address.port().to_be_bytes());
+    let [a, b, c, d] = address.ip().octets();
+    let [high, low] = address.port().to_be_bytes();
     [a, b, c, d, high, low]
 }

@@ -221,7 +221,8 @@ impl Nodes {
     fn put(&mut self, call: Call, args: &Dict) -> Result<(), Refusal> {
         let token = args.bytes("token").ok_or(MALFORMED)?;
         let value = args.get("v").ok_or(MALFORMED)?.clone();
-        let (encoded, salt) = (encode(&value), args.bytes("salt").unwrap_or_default());
+        let encoded = encode(&value);
+        let salt = args.bytes("salt").unwrap_or_default();
         if encoded.len() > VALUE_BYTES_MAX {
             return Err(Refusal(205, "message too big"));
         }

@@ -89,7 +89,9 @@ impl Session {
     /// An iterative lookup. Returns the closest nodes that it heard of, and the number of rounds.
     fn look_up(&mut self, target: &Id) -> (Vec<Node>, usize) {
         let mut known = BTreeMap::from([(distance(&self.node.id(), target), self.node)]);
-        let (mut asked, mut silent, mut rounds) = (BTreeSet::new(), BTreeSet::new(), 0);
+        let mut asked = BTreeSet::new();
+        let mut silent = BTreeSet::new();
+        let mut rounds = 0;
         loop {
             let closest = known
                 .values()
@@ -187,7 +189,8 @@ fn silence_and_round_trips_have_the_stated_distributions() {
 
 #[test]
 fn the_kinds_of_node_have_the_stated_shares() {
-    let (population, target) = (Population::WITH_LIARS, [9; 20]);
+    let population = Population::WITH_LIARS;
+    let target = [9; 20];
     let nodes = || (0..1_000).map(move |rank| Node::closest_to(&target, rank));
     let count = |is_it: &dyn Fn(Node) -> bool| nodes().filter(|node| is_it(*node)).count();
     let is_secure = |node: Node| {
@@ -289,7 +292,8 @@ fn only_a_higher_sequence_number_replaces_an_item() {
 
 #[test]
 fn a_get_with_a_sequence_number_returns_only_a_newer_value() {
-    let (mut session, item) = (Session::new(), item(b"value", 5));
+    let mut session = Session::new();
+    let item = item(b"value", 5);
     assert_eq!(session.put(&item), Ok(()));
     for (known, has_value) in [(4, true), (5, false), (6, false)] {
         let result = session.ask("get", get_args(&item).with("seq", known));
@@ -314,10 +318,8 @@ fn a_put_needs_a_valid_signature_and_size() {
 fn an_immutable_item_is_stored_under_its_hash() {
     // Test vector 3 of BEP 44.
     let target = hex::decode("e5f96f6f38320f0f33959cb4d3d656452117aadb").expect("hex");
-    let (mut session, get) = (
-        Session::new(),
-        Dict::default().with_bytes("target", &target),
-    );
+    let mut session = Session::new();
+    let get = Dict::default().with_bytes("target", &target);
     let result = session.ask("get", get.clone()).expect("a get succeeds");
     let put = Dict::default().with_bytes("token", result.bytes("token").expect("a token"));
     assert!(session.ask("put", put.with("v", "Hello World!")).is_ok());
@@ -344,7 +346,8 @@ fn a_token_serves_one_address_and_target_for_five_to_ten_minutes() {
 
 #[test]
 fn the_puts_of_a_hidden_client_are_discarded() {
-    let (mut session, item) = (Session::new(), item(b"value", 1));
+    let mut session = Session::new();
+    let item = item(b"value", 1);
     session.nodes.hide(*CLIENT.ip());
     assert_eq!(session.put(&item), Ok(()));
     assert_eq!(session.get(&item).get("v"), None);

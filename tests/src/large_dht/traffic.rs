@@ -86,7 +86,8 @@ impl TrafficLog {
         span_ms: &Range<u64>,
         targets: Option<&[[u8; 20]]>,
     ) -> Traffic {
-        let (mut traffic, mut hosts) = (Traffic::default(), HashSet::new());
+        let mut traffic = Traffic::default();
+        let mut hosts = HashSet::new();
         let exchanges = self.exchanges.get(&client).into_iter().flatten();
         let counts = |exchange: &&Exchange| {
             let is_about =

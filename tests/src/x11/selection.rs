@@ -44,7 +44,8 @@ impl Drag {
         let uri = format!("file://{}\r\n", file.display());
         let source = offer(display, "XdndSelection", MIME, uri.into_bytes())?;
         let mut screen = Connection::open(display)?;
-        let (mime, action) = (screen.atom(MIME)?, screen.atom("XdndActionCopy")?);
+        let mime = screen.atom(MIME)?;
+        let action = screen.atom("XdndActionCopy")?;
         let mut drag = Self {
             target: screen.window_of(process)?,
             screen,
@@ -75,9 +76,11 @@ impl Drag {
 fn offer(display: &str, selection: &str, mime: &str, bytes: Vec<u8>) -> anyhow::Result<u32> {
     const INPUT_ONLY: u32 = 2 << 16;
     let mut screen = Connection::open(display)?;
-    let (selection, mime) = (screen.atom(selection)?, screen.atom(mime)?);
+    let selection = screen.atom(selection)?;
+    let mime = screen.atom(mime)?;
     let targets = screen.atom("TARGETS")?;
-    let (window, root) = (screen.first_id, screen.root);
+    let window = screen.first_id;
+    let root = screen.root;
     screen.send([1, 0], &[window, root, 0, 1 << 16 | 1, INPUT_ONLY, 0, 0])?;
     screen.send([22, 0], &[window, selection, 0])?;
     // An answer to a later request says that the window owns the selection. An event may come before it.

@@ -56,7 +56,9 @@ async fn in_step(nodes: [&TestNode; 2], topic: &TopicName, last: EventId) -> any
 #[tokio::test(flavor = "multi_thread")]
 async fn a_post_deleted_while_alone_never_reaches_a_public_topic() -> anyhow::Result<()> {
     let dht = PrivateDht::start(8, None).await?;
-    let (topic, authors, readers) = (fresh_topic(), Profile::new()?, Profile::new()?);
+    let topic = fresh_topic();
+    let authors = Profile::new()?;
+    let readers = Profile::new()?;
     let author = start(&dht, &authors).await?;
     author.join(&topic).await?;
     let last = delete_a_secret(&author, &topic).await?;
@@ -71,7 +73,9 @@ async fn a_post_deleted_while_alone_never_reaches_a_public_topic() -> anyhow::Re
 #[tokio::test(flavor = "multi_thread")]
 async fn a_post_deleted_before_a_restart_never_reaches_a_private_topic() -> anyhow::Result<()> {
     let dht = PrivateDht::start(8, None).await?;
-    let (topic, authors, readers) = (fresh_topic(), Profile::new()?, Profile::new()?);
+    let topic = fresh_topic();
+    let authors = Profile::new()?;
+    let readers = Profile::new()?;
     let author = start(&dht, &authors).await?;
     author.client().create_private(topic.clone()).await?;
     let last = delete_a_secret(&author, &topic).await?;
@@ -92,7 +96,9 @@ async fn a_post_deleted_before_a_restart_never_reaches_a_private_topic() -> anyh
 async fn a_member_who_has_a_deleted_post_stays_in_step_with_one_who_has_not() -> anyhow::Result<()>
 {
     let dht = PrivateDht::start(8, None).await?;
-    let (topic, holders, readers) = (fresh_topic(), Profile::new()?, Profile::new()?);
+    let topic = fresh_topic();
+    let holders = Profile::new()?;
+    let readers = Profile::new()?;
     let author = start(&dht, &Profile::new()?).await?;
     let holder = start(&dht, &holders).await?;
     author.join(&topic).await?;

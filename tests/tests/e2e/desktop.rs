@@ -193,7 +193,8 @@ struct Place {
 impl Place {
     /// Both have made their identities, joined one topic and found each other by its name.
     async fn with_two() -> anyhow::Result<(Self, Window, Window)> {
-        let (dht, screen) = (PrivateDht::start(10, None).await?, Screen::start().await?);
+        let dht = PrivateDht::start(10, None).await?;
+        let screen = Screen::start().await?;
         let place = Self {
             aya: AppProfile::on(&dht.bootstrap())?,
             ren: AppProfile::on(&dht.bootstrap())?.with("LANG", "ja_JP.UTF-8"),
@@ -270,7 +271,8 @@ async fn place_of(window: &Window, name: &str) -> anyhow::Result<(f64, f64, f64,
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "needs a screen: cargo xtask test desktop"]
 async fn desktop_a_click_on_the_first_page_moves_nothing() -> anyhow::Result<()> {
-    let (dht, screen) = (PrivateDht::start(1, None).await?, Screen::start().await?);
+    let dht = PrivateDht::start(1, None).await?;
+    let screen = Screen::start().await?;
     let window = Window::open(&screen, &AppProfile::on(&dht.bootstrap())?).await?;
     keep_keys_in_file(&window, &ENGLISH).await?;
     let before = place_of(&window, ENGLISH.open).await?;
@@ -370,7 +372,8 @@ async fn next_line_with(
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "needs a screen: cargo xtask test desktop"]
 async fn desktop_beside_a_terminal() -> anyhow::Result<()> {
-    let (dht, screen) = (PrivateDht::start(10, None).await?, Screen::start().await?);
+    let dht = PrivateDht::start(10, None).await?;
+    let screen = Screen::start().await?;
     let profile = AppProfile::on(&dht.bootstrap())?;
     let window = Window::open(&screen, &profile).await?;
     start_as(&window, &ENGLISH, "Aya Kitamura", "mesh-lab").await?;
@@ -450,7 +453,8 @@ async fn desktop_beside_a_terminal() -> anyhow::Result<()> {
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "needs a screen: cargo xtask test desktop"]
 async fn desktop_a_second_start_shows_its_topic_in_the_first_window() -> anyhow::Result<()> {
-    let (desktop, screen) = (Desktop::start().await?, Screen::start().await?);
+    let desktop = Desktop::start().await?;
+    let screen = Screen::start().await?;
     let profile = AppProfile::on(&[])?
         .with_keys_and_topics(&["lobby", "mesh-lab"])
         .await?

@@ -14,7 +14,8 @@ use crate::desktop::keep;
 async fn desktop_the_connection_view_names_a_wrong_interface() -> anyhow::Result<()> {
     let usual = probe::usual_address().await;
     ensure!(usual.is_some(), "it needs an interface beside loopback");
-    let (screen, dht) = (Screen::start().await?, PrivateDht::start(5, None).await?);
+    let screen = Screen::start().await?;
+    let dht = PrivateDht::start(5, None).await?;
     let profile = AppProfile::on(&dht.bootstrap())?;
     let profile = profile.with_keys_and_topics(&["lobby"]).await?;
     let window = Window::open(&screen, &profile).await?;

@@ -35,7 +35,8 @@ fn link_to(topic: &str) -> anyhow::Result<String> {
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "needs a screen: cargo xtask test desktop"]
 async fn desktop_a_link_shows_its_invite() -> anyhow::Result<()> {
-    let (desktop, screen) = (Desktop::start().await?, Screen::start().await?);
+    let desktop = Desktop::start().await?;
+    let screen = Screen::start().await?;
     let profile = AppProfile::on(&[])?
         .with_keys_and_topics(&["lobby"])
         .await?

@@ -26,7 +26,8 @@ const BETWEEN_ANSWERS: Duration = Duration::from_millis(250);
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "needs a screen: cargo xtask test desktop"]
 async fn desktop_notices_say_who_and_where_at_most_once_in_5_seconds() -> anyhow::Result<()> {
-    let (dht, screen) = (PrivateDht::start(10, None).await?, Screen::start().await?);
+    let dht = PrivateDht::start(10, None).await?;
+    let screen = Screen::start().await?;
     let desktop = Desktop::start().await?;
     let profile = AppProfile::on(&dht.bootstrap())?
         .with("DBUS_SESSION_BUS_ADDRESS", desktop.address())
@@ -65,7 +66,8 @@ async fn desktop_notices_say_who_and_where_at_most_once_in_5_seconds() -> anyhow
     // Another window has the focus: this one is not looked at.
     let elsewhere = AppProfile::on(&dht.bootstrap())?;
     let other = Window::open(&screen, &elsewhere).await?;
-    let (began, mut answers) = (Instant::now(), 0);
+    let began = Instant::now();
+    let mut answers = 0;
     while desktop.told().len() < 3 {
         ensure!(began.elapsed() < deadline(), "{:?}", desktop.told());
         let text = format!("in confidence: it is number {answers}");

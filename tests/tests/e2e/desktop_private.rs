@@ -54,10 +54,8 @@ async fn desktop_a_private_topic_in_three_windows() -> anyhow::Result<()> {
     let screen = Screen::start().await?;
     let mika = person("Mika", "C.UTF-8").await?;
     let ken = person("健", "ja_JP.UTF-8").await?;
-    let (at_mika, at_ken) = (
-        Window::open(&screen, &mika).await?,
-        Window::open(&screen, &ken).await?,
-    );
+    let at_mika = Window::open(&screen, &mika).await?;
+    let at_ken = Window::open(&screen, &ken).await?;
     for window in [&at_mika, &at_ken] {
         window.find(".timeline textarea").await?;
         window.run(RECORD, vec![]).await?;

@@ -217,10 +217,8 @@ async fn writers_who_were_apart_end_with_the_same_entries() -> anyhow::Result<()
     // Those that the last round deleted are gone.
     assert_eq!(entries.len(), KEYS - KEYS / 5);
     for n in 0..KEYS {
-        let (one, other) = (
-            writes(&first, &topic, n).await?,
-            writes(&second, &topic, n).await?,
-        );
+        let one = writes(&first, &topic, n).await?;
+        let other = writes(&second, &topic, n).await?;
         let revisions = |writes: &[EntryView]| {
             writes
                 .iter()

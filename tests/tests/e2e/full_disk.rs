@@ -83,10 +83,8 @@ async fn netns_a_disk_that_fills_up_during_a_sync_stops_it_and_loses_nothing() -
     anyhow::ensure!(view.posts == HISTORY && view.stalled.is_none(), "{view:?}");
     anyhow::ensure!(view.counters.stored == HISTORY, "{view:?}");
     shutdown_all([member, small]).await?;
-    let (path, clock) = (
-        disk.path().join("kukuri.db"),
-        Arc::new(SystemClock::start()),
-    );
+    let path = disk.path().join("kukuri.db");
+    let clock = Arc::new(SystemClock::start());
     let database = Database::open(&path, OpenOptions::default(), clock).await?;
     database.check_integrity().await?;
     database.close().await?;

@@ -106,7 +106,8 @@ async fn two_members_with_different_histories_end_with_both() -> anyhow::Result<
     let topic = fresh_topic();
     let events = history(&topic, HISTORY).await?;
     // Half of it is known to both.
-    let (third, rest) = (HISTORY as usize / 3, HISTORY as usize / 3 * 2);
+    let third = HISTORY as usize / 3;
+    let rest = HISTORY as usize / 3 * 2;
     let a = start(holding(&topic, &events[..rest]).await?, &dht).await?;
     a.join(&topic).await?;
     let b = start(holding(&topic, &events[third..]).await?, &dht).await?;

@@ -82,7 +82,8 @@ impl Pair {
 
     /// Both say that the other is a neighbour.
     async fn wait_until_neighbours(&mut self) -> anyhow::Result<()> {
-        let (ours, stock) = (self.ours.peer().to_owned(), self.stock.peer().to_owned());
+        let ours = self.ours.peer().to_owned();
+        let stock = self.stock.peer().to_owned();
         let is_stock = |line: &Value| line["type"] == "peer_joined" && line["peer"] == stock;
         if let Err(error) = self.ours.wait_for(stock_deadline(), is_stock).await {
             return Err(error.context(self.ours.story(&self.topic).await?));

@@ -93,7 +93,8 @@ async fn check(
     let missing = database.missing(id, ids.clone()).await?;
     anyhow::ensure!(missing.is_empty(), "{} are missing", missing.len());
     let summary = database.summary(id, events[0].author()).await?;
-    let (held, expected) = (summary.posts, ids.len() as u64);
+    let held = summary.posts;
+    let expected = ids.len() as u64;
     anyhow::ensure!(held == expected, "{held} posts, not {expected}");
     let cut = UnixMs(unix_ms() + EVENT_FUTURE_MS_MAX);
     let set = database.sync_summary(id, cut, UnixMs(0)).await?;
@@ -118,7 +119,8 @@ async fn a_pair_survives(seed: u64) -> anyhow::Result<()> {
     let [a, b] = &mut members;
     a.start(&topic, None).await?;
     b.start(&topic, Some(a)).await?;
-    let (mut rng, mut posted) = (StdRng::seed_from_u64(seed), Vec::new());
+    let mut rng = StdRng::seed_from_u64(seed);
+    let mut posted = Vec::new();
     for kill in 0..KILLS {
         let [a, b] = &mut members;
         let (victim, other) = if kill % 2 == 0 { (a, b) } else { (b, a) };

@@ -108,7 +108,8 @@ impl Changed {
     }
 
     async fn dial(&self, member: &TestNode) -> Result<DialReport, NetworkError> {
-        let (swarm, spec) = (self.keys.topic.swarm, member.spec().await);
+        let swarm = self.keys.topic.swarm;
+        let spec = member.spec().await;
         self.node
             .network
             .dial(swarm, spec.peer, spec.addresses, true)
@@ -151,7 +152,8 @@ impl Changed {
         member: &TestNode,
         request: SyncRequest,
     ) -> Result<Vec<EventId>, NetworkError> {
-        let (network, spec) = (&self.node.network, member.spec().await);
+        let network = &self.node.network;
+        let spec = member.spec().await;
         network.remember(spec.peer, spec.addresses);
         let answer = network.call(self.keys.topic.swarm, spec.peer, request, now());
         let (events, _) = answer.await?.into_events();
@@ -181,7 +183,8 @@ impl Changed {
         ];
         let entries = kept.statements.iter().cloned().map(GroupQuestion::Enter);
         for question in questions.into_iter().chain(entries) {
-            let (network, spec) = (&self.node.network, member.spec().await);
+            let network = &self.node.network;
+            let spec = member.spec().await;
             let asked = network.ask_group(kept.group, spec.peer, spec.addresses, question.clone());
             let answer = asked.await;
             if let (GroupQuestion::Show(_), Ok(GroupAnswer::Log { lacked, .. })) =
@@ -244,7 +247,8 @@ async fn who_was_removed_learns_nothing_more() -> anyhow::Result<()> {
     let ticket = client.invite(&topic, false, None).await?.ticket;
     let stays = member_at(NodeOptions::on(&dht), &ticket).await?;
     let honest = member_at(NodeOptions::on(&dht), &ticket).await?;
-    let (kept, person) = (stored(&honest).await?, honest.client().author());
+    let kept = stored(&honest).await?;
+    let person = honest.client().author();
     let options = NodeOptions {
         profile: Some(honest.profile()),
         ..NodeOptions::on(&dht)

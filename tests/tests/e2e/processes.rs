@@ -9,7 +9,8 @@ async fn node() -> anyhow::Result<Process> {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn the_home_of_a_killed_process_is_removed() -> anyhow::Result<()> {
-    let (killed, stopped) = (node().await?, node().await?);
+    let killed = node().await?;
+    let stopped = node().await?;
     let folders = [&killed, &stopped].map(|node| node.folder().to_owned());
     for folder in &folders {
         let homes = std::fs::read_dir(folder)?.count();

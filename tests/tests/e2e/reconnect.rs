@@ -50,7 +50,8 @@ impl Pair {
                 true => (&mut self.moves, &mut self.stays),
             };
             if let Err(error) = hears(&self.topic, from, to).await {
-                let (a, b) = (from.story(&self.topic).await?, to.story(&self.topic).await?);
+                let a = from.story(&self.topic).await?;
+                let b = to.story(&self.topic).await?;
                 let story = format!("back: {is_back}\nfrom: {a}\nto: {b}");
                 return Err(error.context(story));
             }
@@ -93,10 +94,8 @@ async fn pair(lan: &Lan, args: NodeArgs) -> anyhow::Result<Pair> {
         join: Some(topic.clone()),
         ..args
     };
-    let (stays, moves) = (
-        node(&lan.machines[STAYS], &args).await?,
-        node(&lan.machines[MOVES], &args).await?,
-    );
+    let stays = node(&lan.machines[STAYS], &args).await?;
+    let moves = node(&lan.machines[MOVES], &args).await?;
     let mut pair = Pair {
         topic,
         stays,

@@ -139,10 +139,8 @@ async fn ten_thousand_old_events_are_no_news_whichever_way_they_come_again() -> 
     assert_eq!(listener.told(), [news.id()], "and nothing else");
     assert_eq!((after.posts, after.unread), (HISTORY + 1, 1));
     assert_eq!(after.counters.stored, 1);
-    let (bytes, more) = (
-        before.stored_bytes,
-        after.stored_bytes - before.stored_bytes,
-    );
+    let bytes = before.stored_bytes;
+    let more = after.stored_bytes - before.stored_bytes;
     assert!(more < 2 * bytes / HISTORY, "{more} bytes more");
     liar.shutdown().await;
     node.shutdown().await

@@ -228,7 +228,8 @@ async fn a_restarted_node_finds_its_last_neighbour_without_any_other_source() ->
             .then_some(()))
     })
     .await?;
-    let (profile, peer) = (before.profile(), before.peer_id());
+    let profile = before.profile();
+    let peer = before.peer_id();
     before.shutdown().await?;
 
     let options = NodeOptions {

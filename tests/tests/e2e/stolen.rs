@@ -38,7 +38,8 @@ async fn waits_until_out(node: &TestNode, topic: &TopicName) -> anyhow::Result<(
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_stolen_first_device_stays_out_while_its_owner_comes_back() -> anyhow::Result<()> {
-    let (dht, topic) = (PrivateDht::start(8, None).await?, TOPIC.parse()?);
+    let dht = PrivateDht::start(8, None).await?;
+    let topic = TOPIC.parse()?;
     let admin = TestNode::start(NodeOptions::on(&dht)).await?;
     admin.client().create_private(TOPIC.parse()?).await?;
     let first = admin.client().invite(&topic, false, None).await?.ticket;
@@ -78,7 +79,8 @@ async fn a_stolen_first_device_stays_out_while_its_owner_comes_back() -> anyhow:
 
 #[tokio::test(flavor = "multi_thread")]
 async fn the_owner_key_in_a_file_takes_a_topic_back_from_a_stolen_phone() -> anyhow::Result<()> {
-    let (dht, topic) = (PrivateDht::start(8, None).await?, TOPIC.parse()?);
+    let dht = PrivateDht::start(8, None).await?;
+    let topic = TOPIC.parse()?;
     let phone = TestNode::start(NodeOptions::on(&dht)).await?;
     phone.client().create_private(TOPIC.parse()?).await?;
     let ticket = phone.client().invite(&topic, false, None).await?.ticket;
@@ -116,7 +118,8 @@ async fn the_owner_key_in_a_file_takes_a_topic_back_from_a_stolen_phone() -> any
 
 #[tokio::test(flavor = "multi_thread")]
 async fn no_member_notices_that_a_device_runs_twice() -> anyhow::Result<()> {
-    let (dht, topic) = (PrivateDht::start(8, None).await?, TOPIC.parse()?);
+    let dht = PrivateDht::start(8, None).await?;
+    let topic = TOPIC.parse()?;
     let owner = TestNode::start(NodeOptions::on(&dht)).await?;
     owner.client().create_private(TOPIC.parse()?).await?;
     let ticket = owner.client().invite(&topic, false, None).await?.ticket;

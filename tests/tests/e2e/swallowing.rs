@@ -66,7 +66,8 @@ impl Swallower {
 
 /// The ids of the posts that came to a member by gossip.
 fn listen(node: &TestNode, topic: TopicName, listening: &mut JoinSet<()>) -> Arc<Heard> {
-    let (heard, client) = (Arc::new(Heard::default()), node.client().clone());
+    let heard = Arc::new(Heard::default());
+    let client = node.client().clone();
     let noted = heard.clone();
     listening.spawn(async move {
         let mut events = client.subscribe(&topic).await.expect("the topic is joined");
@@ -110,7 +111,8 @@ async fn a_deaf_member_is_healed(claim: Claim) -> anyhow::Result<()> {
     deaf.join(&topic).await?;
     let mut swallowers = Vec::new();
     for _ in 0..SWALLOWERS {
-        let (speaker, deaf) = (speaker.spec().await, deaf.spec().await);
+        let speaker = speaker.spec().await;
+        let deaf = deaf.spec().await;
         swallowers.push(Swallower::between(&keys, &speaker, &deaf).await?);
     }
     deaf.wait_for_neighbours(&topic, SWALLOWERS, deadline())
@@ -123,7 +125,8 @@ async fn a_deaf_member_is_healed(claim: Claim) -> anyhow::Result<()> {
     let mut listening = JoinSet::new();
     let heard = listen(&deaf, topic.clone(), &mut listening);
 
-    let (begin, mut posted) = (Instant::now(), Vec::<WireEvent>::new());
+    let begin = Instant::now();
+    let mut posted = Vec::<WireEvent>::new();
     let healing = async {
         loop {
             let text = format!("post {}", posted.len());

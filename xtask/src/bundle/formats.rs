@@ -111,10 +111,8 @@ impl Source<'_> {
     /// A package for Debian and its relatives.
     fn deb(&self) -> anyhow::Result<PathBuf> {
         let root = self.below_usr("deb", &[(UNITS, PACKAGED_UNITS), (ZSH, DEBIAN_ZSH)])?;
-        let (name, architecture) = (
-            self.platform.package(),
-            architecture(self.workspace, self.platform)?,
-        );
+        let name = self.platform.package();
+        let architecture = architecture(self.workspace, self.platform)?;
         let (relations, programs) = match self.platform {
             Platform::Desktop => (
                 // WebKitGTK itself depends on the plugins for WebM, Opus and the microphone. These add H.264,
@@ -200,7 +198,8 @@ impl Source<'_> {
             .arg(&usr);
         workspace::run(copy)?;
         for (from, to) in moved {
-            let (from, to) = (usr.join(from), usr.join(to));
+            let from = usr.join(from);
+            let to = usr.join(to);
             let above = to.parent().context("it is below a folder")?;
             std::fs::create_dir_all(above)?;
             std::fs::rename(&from, &to)

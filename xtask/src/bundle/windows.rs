@@ -11,7 +11,8 @@ use crate::{site, workspace};
 const BUILT: [&str; 3] = ["kukuri.exe", "kukuri-desktop.exe", "WebView2Loader.dll"];
 
 pub(super) fn make(source: &Source<'_>) -> anyhow::Result<Vec<PathBuf>> {
-    let (workspace, name) = (source.workspace, source.platform.name());
+    let workspace = source.workspace;
+    let name = source.platform.name();
     let work = source.folder.join("work");
     let files = workspace::emptied(work.join(&name))?;
     let built = BUILT.map(|file| (source.programs.join(file), file.to_owned()));

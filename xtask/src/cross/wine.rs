@@ -29,7 +29,8 @@ impl Wine {
     /// When debootstrap fails, or Wine does not start.
     pub fn start(workspace: &Workspace) -> anyhow::Result<Self> {
         let folder = workspace.target().join("wine");
-        let (root, unfinished) = (folder.join("root"), folder.join("unfinished"));
+        let root = folder.join("root");
+        let unfinished = folder.join("unfinished");
         if !root.exists() {
             let mut install = workspace.program("unshare");
             install.args(["--mount", "debootstrap", "--variant=minbase"]);
@@ -38,7 +39,8 @@ impl Wine {
             workspace::run(install)?;
             std::fs::rename(unfinished, root).context("failed to keep Wine")?;
         }
-        let (runner, prefix) = (workspace.root().join(RUNNER), tempfile::tempdir_in(folder)?);
+        let runner = workspace.root().join(RUNNER);
+        let prefix = tempfile::tempdir_in(folder)?;
         let mut shell = workspace.program(&runner);
         shell.arg("cmd").env("WINEPREFIX", prefix.path());
         shell.stdin(Stdio::piped()).stdout(Stdio::piped());

@@ -49,7 +49,8 @@ impl Outcome {
 
 impl fmt::Display for Outcome {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (group, took) = (self.group, self.took.as_secs_f64());
+        let group = self.group;
+        let took = self.took.as_secs_f64();
         match &self.verdict {
             Verdict::Passed => write!(f, "passed  {group:<18}{took:>7.1} s"),
             Verdict::Failed(_) => write!(f, "failed  {group:<18}{took:>7.1} s"),

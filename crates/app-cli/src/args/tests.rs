@@ -86,9 +86,11 @@ fn the_page_of_the_reference_is_what_the_program_says() {
         fs::write(&path, &page).expect("the page is written");
     }
     let kept = fs::read_to_string(&path).unwrap_or_default();
-    let (mut kept, mut page) = (kept.lines(), page.lines());
+    let mut kept = kept.lines();
+    let mut page = page.lines();
     loop {
-        let (kept, said) = (kept.next(), page.next());
+        let kept = kept.next();
+        let said = page.next();
         assert_eq!(
             kept, said,
             "docs/reference/cli.md is not up to date: KUKURI_TEST_WRITE=1 cargo test -p kukuri-cli reference"

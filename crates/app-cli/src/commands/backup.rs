@@ -72,14 +72,13 @@ pub async fn backup(args: &ProfileArgs, options: &BackupArgs) -> Result<(), Fail
             .expect("the arguments have one of the three"),
     };
     let file = in_home_folder(user_file::dash_as_output(file));
-    let (is_stream, is_output) = (
-        user_file::is_stream(&file),
-        user_file::is_standard_output(&file),
-    );
+    let is_stream = user_file::is_stream(&file);
+    let is_output = user_file::is_standard_output(&file);
     let may_replace = options.yes || may_replace(&file).await?;
     let source = passphrase_from(options.passphrase_file.as_deref(), &file, Reason::Backup);
     let archive = Box::new(BackupOutput::new(&place.home, file, may_replace, source));
-    let (profile, clock) = (Arc::new(place), Arc::new(SystemClock::start()));
+    let profile = Arc::new(place);
+    let clock = Arc::new(SystemClock::start());
     let chosen = backup::Options {
         all_files: options.all_files,
         allow_fewer_files: options.allow_fewer_files,
@@ -167,7 +166,8 @@ pub async fn restore(args: &ProfileArgs, options: &RestoreArgs) -> Result<(), Fa
     let _lock = hold(args, &place).await?;
     let source = passphrase_from(options.passphrase_file.as_deref(), &file, Reason::Backup);
     let archive = input.with_passphrase(source);
-    let (profile, clock) = (Arc::new(place), Arc::new(SystemClock::start()));
+    let profile = Arc::new(place);
+    let clock = Arc::new(SystemClock::start());
     let restore = watched(console, &StopGuard::watch()?, async |progress| {
         Restore::open(profile, Replace::Never, archive, clock, progress).await
     })

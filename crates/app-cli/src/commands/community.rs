@@ -141,10 +141,8 @@ fn following(view: &TopicView, founder: &AuthorView) -> String {
 
 /// Says what following a founder means, and asks.
 async fn agrees_to(client: &Client, view: &TopicView, founder: AuthorId) -> Result<bool, Failure> {
-    let (founder, before) = (
-        client.profile_of(founder).await?.author,
-        view.founder.as_ref(),
-    );
+    let founder = client.profile_of(founder).await?.author;
+    let before = view.founder.as_ref();
     aside(&lines::consequences(
         &view.name,
         &founder,
@@ -267,9 +265,11 @@ pub async fn label(args: &ProfileArgs, options: &LabelArgs, word: Word) -> Resul
     let Some(post) = &options.post else {
         return label_people(args, &options.host, &options.people, word).await;
     };
-    let (topic, post) = (options.host.topic.parse::<TopicRef>()?, post_ref(post)?);
+    let topic = options.host.topic.parse::<TopicRef>()?;
+    let post = post_ref(post)?;
     with_node(args, async |access, console| {
-        let (client, is_hidden) = (access.client(), word == Word::Hide);
+        let client = access.client();
+        let is_hidden = word == Word::Hide;
         let exchange = Exchange::begin(access, console, &options.host).await?;
         let id = post.found(client, &topic, None).await?.event.id();
         client.hide_post(&topic, id, is_hidden).await?;
@@ -288,7 +288,8 @@ async fn label_people(
 ) -> Result<(), Failure> {
     let topic: TopicRef = host.topic.parse()?;
     with_node(args, async |access, console| {
-        let (client, mut people) = (access.client(), Vec::new());
+        let client = access.client();
+        let mut people = Vec::new();
         let exchange = Exchange::begin(access, console, host).await?;
         for who in names {
             people.push(author_of(client, who).await?);
@@ -308,7 +309,8 @@ async fn label_people(
 pub async fn newcomers(args: &ProfileArgs, options: &NewcomersArgs) -> Result<(), Failure> {
     let topic: TopicRef = options.topic.parse()?;
     with_client(args, Need::Read, async |access, console| {
-        let (client, now) = (access.client(), access.client().now());
+        let client = access.client();
+        let now = access.client().now();
         if options.hidden {
             let hidden = client.hidden(&topic).await?;
             return console.answer(&json!({ "hidden": hidden }), |_| {
@@ -377,10 +379,8 @@ impl<'a> Exchange<'a> {
         if self.access.own_node().is_none() || !self.has_company {
             return Ok(self.has_company);
         }
-        let (topic, wait) = (
-            self.host.topic.parse()?,
-            Duration::from_secs(self.host.wait),
-        );
+        let topic = self.host.topic.parse()?;
+        let wait = Duration::from_secs(self.host.wait);
         sync::events(self.access.client(), self.console, topic, wait).await
     }
 }

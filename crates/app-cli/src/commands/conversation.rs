@@ -197,7 +197,8 @@ pub async fn react(
 ) -> Result<(), Failure> {
     let sign = sign.unwrap_or(APPROVAL).trim();
     with_target(args, about, false, async |target, console| {
-        let (id, is_given) = (target.id(), target.post.own_reactions().contains_key(sign));
+        let id = target.id();
+        let is_given = target.post.own_reactions().contains_key(sign);
         let sent = match is_given {
             true => None,
             false => Some(target.client.react(&target.topic, id, sign).await?),

@@ -122,7 +122,8 @@ async fn written(
     with_node(args, async |access, console| {
         let kv = KvTopic::open(access.client(), console, &topic).await?;
         kv.check_location(&write, has_terminal()).await?;
-        let (began, mut wait) = (Instant::now(), sending::wait_of(wait, write.file.is_some()));
+        let began = Instant::now();
+        let mut wait = sending::wait_of(wait, write.file.is_some());
         if is_conditional(&write.entry)
             && !sync::before_write(kv.client, console, &topic, wait).await?
         {
@@ -219,7 +220,8 @@ impl<'a> KvTopic<'a> {
         if !get.fresh {
             return Ok(());
         }
-        let (topic, wait) = ((&self.topic).into(), Duration::from_secs(get.wait));
+        let topic = (&self.topic).into();
+        let wait = Duration::from_secs(get.wait);
         sync::before_read(self.client, self.console, &topic, wait).await
     }
 

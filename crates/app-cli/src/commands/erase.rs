@@ -20,7 +20,8 @@ use crate::{
 
 /// Runs the command.
 pub async fn run(args: &ProfileArgs, options: &EraseArgs) -> Result<(), Failure> {
-    let (place, console) = (place_of(args)?, Console::of_process(args.json));
+    let place = place_of(args)?;
+    let console = Console::of_process(args.json);
     erase::check_exists(&place).await?;
     let _lock = hold(&place).await?;
     let preview = erase::preview(&place).await?;

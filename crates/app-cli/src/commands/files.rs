@@ -172,7 +172,8 @@ async fn show(args: &ProfileArgs, which: &WhichFiles) -> Result<(), Failure> {
         let client = access.client();
         let chosen = Chosen::find(client, console, which).await?;
         let mut render = console.render(client.author());
-        let (mut forms, mut blocks) = (Vec::new(), Vec::new());
+        let mut forms = Vec::new();
+        let mut blocks = Vec::new();
         for file in chosen.files {
             let mut details = client.file(&chosen.topic, file.id).await?;
             // An earlier event may give the same bytes another name.
@@ -273,7 +274,8 @@ async fn keep_topic(args: &ProfileArgs, topic: &str, is_kept: bool) -> Result<()
         let topic = client.readable_topic(&topic).await?.named();
         let kept = client.keep_topic_files(&topic, is_kept).await?;
         let is_joined = client.topic(&topic).await.is_ok();
-        let (files, size) = (render::counted::files(kept.count), size_text(kept.bytes));
+        let files = render::counted::files(kept.count);
+        let size = size_text(kept.bytes);
         console.answer(&kept, |_| match (is_kept, kept.count) {
             (true, 0) => say!(
                 "no files in #{topic}",

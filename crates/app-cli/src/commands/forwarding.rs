@@ -22,7 +22,8 @@ use crate::args::{FILE_WAIT_SECS, ForwardArgs, ProfileArgs};
 
 /// `kukuri forward`
 pub async fn forward(args: &ProfileArgs, options: &ForwardArgs) -> Result<(), Failure> {
-    let (topic, into): (TopicRef, TopicRef) = (options.topic.parse()?, options.into.parse()?);
+    let topic: TopicRef = options.topic.parse()?;
+    let into: TopicRef = options.into.parse()?;
     let (post, number) = match options.post.split_once('/') {
         Some((post, number)) => (post_ref(post)?, Some(number)),
         None => (post_ref(&options.post)?, None),
@@ -38,8 +39,10 @@ pub async fn forward(args: &ProfileArgs, options: &ForwardArgs) -> Result<(), Fa
         let post = post.found(client, &topic, None).await?;
         let files = chosen_files(&post, number)?;
         let only = number.and(files.first()).map(|file| file.id);
-        let (mut to_public, mut with_location) = (options.yes, options.with_location);
-        let (id, mut has_fetched) = (post.event.id(), false);
+        let mut to_public = options.yes;
+        let mut with_location = options.with_location;
+        let id = post.event.id();
+        let mut has_fetched = false;
         let posted = loop {
             let sent = client.forward(&topic, id, &into, only, to_public, with_location);
             let failure = match sent.await {

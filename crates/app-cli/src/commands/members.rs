@@ -58,7 +58,8 @@ pub(super) async fn create(
     is_private: bool,
     local_name: Option<TopicName>,
 ) -> Result<(), Failure> {
-    let (spelling, name) = (Some(name), name.parse::<TopicName>()?);
+    let spelling = Some(name);
+    let name = name.parse::<TopicName>()?;
     if !is_private {
         let message = "a public topic need not be made: it is there as soon as somebody joins it";
         return Err(Failure::new(Code::Usage, message).hint(
@@ -86,7 +87,8 @@ pub(super) async fn create_from(
     without: &[String],
     local_name: Option<TopicName>,
 ) -> Result<(), Failure> {
-    let (spelling, name) = (Some(name), name.parse::<TopicName>()?);
+    let spelling = Some(name);
+    let name = name.parse::<TopicName>()?;
     with_topic(args, from, async |access, console, from| {
         let client = access.client();
         let mut left_out = Vec::new();

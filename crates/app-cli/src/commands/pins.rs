@@ -23,7 +23,8 @@ pub async fn pin(args: &ProfileArgs, options: &PinArgs) -> Result<(), Failure> {
     let Some(id) = &options.id else {
         return list(args, &topic).await;
     };
-    let (post, is_pinned) = (post_ref(id)?, !options.undo);
+    let post = post_ref(id)?;
+    let is_pinned = !options.undo;
     with_client(args, Need::Node, async |access, console| {
         let client = access.client();
         let wait = Duration::from_secs(options.wait);
@@ -76,7 +77,8 @@ async fn list(args: &ProfileArgs, topic: &TopicRef) -> Result<(), Failure> {
         }
         let mut render = console.render(client.author());
         learn(client, topic, &posts, &mut render).await?;
-        let (columns, mut last_at) = (console.columns(), None);
+        let columns = console.columns();
+        let mut last_at = None;
         for post in posts.iter().rev() {
             let at = post.event.order().at();
             if let Some(day) = render.day(at, last_at, client.now(), columns) {

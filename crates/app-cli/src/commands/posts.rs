@@ -77,7 +77,8 @@ pub fn text_given(args: &ProfileArgs, text: Option<&str>) -> Result<String, Fail
 
 /// Says what was posted, and how far it has come.
 pub fn answer_posted(console: Console, posted: &PostView) -> Result<(), Failure> {
-    let (state, people) = (posted.state, posted.delivery.unwrap_or_default());
+    let state = posted.state;
+    let people = posted.delivery.unwrap_or_default();
     console.answer(posted, |_| {
         let files = posted.files.iter().map(render::file_line);
         let delivery = Delivery { state, people }.sentence();
@@ -115,7 +116,8 @@ fn text_of_input() -> Result<String, Failure> {
             format!("failed to read standard input: {error}"),
         )
     };
-    let (mut bytes, mut input) = (Vec::new(), io::stdin().lock());
+    let mut bytes = Vec::new();
+    let mut input = io::stdin().lock();
     let most = EVENT_BYTES_MAX as u64;
     let kept = (&mut input).take(most).read_to_end(&mut bytes);
     let kept = kept.map_err(failed)? as u64;

@@ -32,9 +32,11 @@ pub(super) async fn watched<T>(
     operation: impl AsyncFnOnce(&Progress) -> Result<T, Failure>,
 ) -> Result<T, Failure> {
     let is_seen = io::stderr().is_terminal() && !console.is_json;
-    let (progress, began) = (Progress::default(), Instant::now());
+    let progress = Progress::default();
+    let began = Instant::now();
     let mut operation = pin!(operation(&progress));
-    let (mut is_shown, mut is_cancelled) = (false, false);
+    let mut is_shown = false;
+    let mut is_cancelled = false;
     let done = loop {
         tokio::select! {
             biased;

@@ -12,7 +12,8 @@ use crate::{
 
 /// Runs the command.
 pub async fn run(args: &ProfileArgs) -> Result<(), Failure> {
-    let (place, console) = (place_of(args)?, Console::of_process(args.json));
+    let place = place_of(args)?;
+    let console = Console::of_process(args.json);
     erase::check_exists(&place).await?;
     let _lock = hold(args, &place).await?;
     let rescued = Box::pin(rescue(&place, &place)).await?;

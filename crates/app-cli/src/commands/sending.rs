@@ -189,10 +189,8 @@ impl<'a> Sending<'a> {
     /// Waits until somebody holds a write and its file. Returns the id of the write, as
     /// [`wait_for_holder`](Self::wait_for_holder) does.
     pub async fn follow_entry(mut self, console: Console, entry: &mut EntryView) -> EventId {
-        let (began, sent) = (
-            Instant::now(),
-            Sent::Entry(entry.key.clone(), entry.revision),
-        );
+        let began = Instant::now();
+        let sent = Sent::Entry(entry.key.clone(), entry.revision);
         let id = self.wait_for_holder(console, sent, &mut entry.state).await;
         if let Some(file) = entry.file.as_deref_mut() {
             self.wait_for_copies(console, began, std::slice::from_mut(file))
@@ -252,7 +250,9 @@ impl<'a> Sending<'a> {
 
     /// Waits until somebody holds a post and its files, and then counts the people who have it.
     async fn follow_post(&mut self, console: Console, post: &mut PostView) {
-        let (client, topic, id) = (self.client, self.topic.clone(), post.event.id());
+        let client = self.client;
+        let topic = self.topic.clone();
+        let id = post.event.id();
         let began = Instant::now();
         self.wait_for_holder(console, Sent::Post(id), &mut post.state)
             .await;

@@ -57,7 +57,8 @@ async fn sample(client: &Client) -> Result<Sample, Failure> {
 
 /// Rates need two samples.
 async fn once(client: &Client, console: Console) -> Result<(), Failure> {
-    let (first, begun) = (sample(client).await?, Instant::now());
+    let first = sample(client).await?;
+    let begun = Instant::now();
     sleep(EVERY).await;
     let second = sample(client).await?;
     let figures = Figures::of(&second, Some(&first), begun.elapsed());

@@ -41,7 +41,8 @@ pub async fn run(args: &ProfileArgs, is_agreed: bool) -> Result<(), Failure> {
     aside(&announcement(&settings));
     confirm(is_agreed).await?;
 
-    let (guard, folder) = (StopGuard::watch()?, temporary_folder()?);
+    let guard = StopGuard::watch()?;
+    let folder = temporary_folder()?;
     let place = Place {
         home: Home::locate(Some(folder.path()), DEFAULT_PROFILE)?,
         settings,
@@ -127,7 +128,8 @@ impl Run {
             "checking the network",
             "ネットワークを検査しています"
         ));
-        let (checks, mut trial) = (checks::network(place).await, Trial::default());
+        let checks = checks::network(place).await;
+        let mut trial = Trial::default();
         let is_down = |check: &CheckView| {
             matches!(check.name, CheckName::Dht | CheckName::Relay)
                 && check.result != CheckResult::Ok
@@ -159,7 +161,8 @@ impl Run {
     /// A member waits in a topic, and a newcomer who knows only its name comes. Each step is timed from the start
     /// of its node. Returns whether all have worked.
     async fn play(&mut self, place: &Place, trial: &mut Trial) -> Result<bool, Failure> {
-        let (topic, folder) = (random_topic()?, place.home.folder());
+        let topic = random_topic()?;
+        let folder = place.home.folder();
         let began = Instant::now();
         let member = self.start(&folder.join("member"), place, &topic).await?;
         // While somebody listens, a topic looks for members in the foreground, as it does in a chat.

@@ -117,7 +117,8 @@ impl Swarm {
         let (sender, seen) = mpsc::channel(SEEN_CAPACITY);
         let mut joining = JoinSet::new();
         for member in &members {
-            let (client, topic) = (member.client.clone(), topic.clone());
+            let client = member.client.clone();
+            let topic = topic.clone();
             joining.spawn(async move { client.join(&topic).await });
         }
         for joined in joining.join_all().await {

@@ -20,7 +20,8 @@ fn path(path: &Path) -> &str {
 #[track_caller]
 fn back_up(home: &Home, args: &[&str]) -> PathBuf {
     let file = home.beside("kukuri.backup");
-    let (passphrase, backup) = (home.passphrase(), path(&file));
+    let passphrase = home.passphrase();
+    let backup = path(&file);
     let backup = ["backup", backup, "--passphrase-file", path(&passphrase)];
     says(home, &[&backup, args].concat()).check(0, &[]);
     file
@@ -175,7 +176,8 @@ fn own_and_kept_files_come_back_and_go_with_the_profile() {
         }
         run(&mut post, "").check(0, &[]);
     };
-    let (mika, ken) = (Home::new(), Home::new());
+    let mika = Home::new();
+    let ken = Home::new();
     says(&ken, &["topic", "create", "family", "--private"]).check(0, &[]);
     let kens_node = up(&ken);
     let ticket = says(&ken, &["topic", "invite", "family"]).out;
@@ -201,7 +203,8 @@ fn own_and_kept_files_come_back_and_go_with_the_profile() {
     drop(node);
 
     // The files are at the end, so the others are staged when the damage shows.
-    let (back, mut changed) = (Home::new(), fs::read(&file).expect("read"));
+    let back = Home::new();
+    let mut changed = fs::read(&file).expect("read");
     *changed.last_mut().expect("not empty") ^= 1;
     fs::write(back.beside("changed"), changed).expect("written");
     restore(&back, &back.beside("changed"), &[]).check(7, &["have changed"]);
@@ -391,7 +394,9 @@ fn a_device_is_sold_and_its_backup_has_the_files_of_all_devices() {
         says(home, &post).check(0, &[]);
     };
     let total = |count: usize, bytes: usize| json!({ "count": count, "bytes": bytes });
-    let (laptop, sold, ken) = (Home::new(), Home::new(), Home::new());
+    let laptop = Home::new();
+    let sold = Home::new();
+    let ken = Home::new();
     says(&laptop, &["topic", "create", "family", "--private"]).check(0, &[]);
     let laptops_node = up(&laptop);
     pair_with(&laptop, &sold, &["--full"]);
@@ -408,7 +413,8 @@ fn a_device_is_sold_and_its_backup_has_the_files_of_all_devices() {
     drop(nodes);
     attach(&sold, 4_000);
 
-    let (file, passphrase) = (sold.beside("kukuri.backup"), sold.passphrase());
+    let file = sold.beside("kukuri.backup");
+    let passphrase = sold.passphrase();
     let backup = ["backup", path(&file), "--yes"];
     let backup = [&backup[..], &["--passphrase-file", path(&passphrase)]].concat();
     let files = json_of(&sold, &backup)["files"].clone();

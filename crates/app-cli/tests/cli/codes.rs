@@ -308,7 +308,8 @@ fn port_taken() -> Said {
 fn restored(change: fn(&mut Vec<u8>)) -> Said {
     let home = joined();
     let file = home.beside("backup");
-    let (backup, passphrase) = (file.to_str(), home.passphrase());
+    let backup = file.to_str();
+    let passphrase = home.passphrase();
     let passphrase = passphrase.to_str().expect("a plain path");
     let args = [
         backup.expect("a plain path"),

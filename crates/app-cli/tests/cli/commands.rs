@@ -403,7 +403,8 @@ fn the_configuration_is_shown_and_its_defaults_are_a_file() {
     let defaults = run(&["config", "show", "--default"]);
     defaults.check(0, &[]);
     assert!(defaults.out.contains("[discovery.dht]\n"), "{defaults:#?}");
-    let (before, after) = ("discovery.dht.retries=7", "--set=network.mode=lan");
+    let before = "discovery.dht.retries=7";
+    let after = "--set=network.mode=lan";
     let shown = run(&["--set", before, "config", "show", after]);
     assert!(shown.out.contains("--set network.mode"), "{shown:#?}");
     shown.check(0, &[]);

@@ -9,7 +9,8 @@ use crate::{
 
 #[test]
 fn a_newcomer_waits_is_welcomed_and_is_hidden() {
-    let (aoi, ken) = (named("Aoi"), named("Ken"));
+    let aoi = named("Aoi");
+    let ken = named("Ken");
     for home in [&aoi, &ken] {
         ok(home, &["topic", "join", "birds"]);
     }
@@ -71,7 +72,8 @@ fn a_newcomer_waits_is_welcomed_and_is_hidden() {
 
 #[test]
 fn a_founder_who_is_behind_catches_up_before_writing_the_page() {
-    let (aoi, restored) = (named("Aoi"), Home::new());
+    let aoi = named("Aoi");
+    let restored = Home::new();
     ok(&aoi, &["topic", "join", "birds"]);
     ok(
         &aoi,

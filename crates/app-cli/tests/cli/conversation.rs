@@ -391,7 +391,8 @@ fn whom_an_answer_answers_and_who_shares_a_name_is_said() {
             read.contains(&format!("  aya {}  good morning", keys[1])),
             "{read}"
         );
-        let (root, answer) = (root.id().short(), answer.id().short());
+        let root = root.id().short();
+        let answer = answer.id().short();
         let line = format!("Taro      to Aya {} {root}: and to you", keys[0]);
         assert!(read.contains(&line), "{read}");
         // Also where neither the post that it answers nor the namesake is in the page.

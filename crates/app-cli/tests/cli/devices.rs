@@ -63,7 +63,8 @@ fn check_bookmarks(laptop: &Home, phone: &Home) {
 
 #[test]
 fn a_second_device_is_the_same_person_from_then_on() {
-    let (laptop, phone) = (Home::new(), Home::new());
+    let laptop = Home::new();
+    let phone = Home::new();
     says(&laptop, &["identity", "name", "mika"]).check(0, &[]);
     says(&laptop, &["topic", "create", "family", "--private"]).check(0, &[]);
     says(&laptop, &["topic", "join", "lobby"]).check(0, &[]);
@@ -148,7 +149,8 @@ fn a_second_device_is_the_same_person_from_then_on() {
 
 #[test]
 fn a_device_is_not_added_by_wrong_input() {
-    let (laptop, phone) = (Home::new(), Home::new());
+    let laptop = Home::new();
+    let phone = Home::new();
     says(&laptop, &["topic", "join", "lobby"]).check(0, &[]);
     let argument = ["device", "accept", "kukuridevice1abcdef"];
     says(&phone, &argument).check(2, &["a pairing code is a secret", "kukuri device accept"]);
@@ -184,7 +186,8 @@ fn a_device_is_not_added_by_wrong_input() {
 
 #[test]
 fn a_limited_device_becomes_full_and_its_loss_needs_the_checklist() {
-    let (laptop, phone) = (Home::new(), Home::new());
+    let laptop = Home::new();
+    let phone = Home::new();
     says(&laptop, &["topic", "create", "family", "--private"]).check(0, &[]);
     let _laptop = up(&laptop);
     pair(&laptop, &phone, "--limited");
@@ -235,7 +238,8 @@ fn a_limited_device_becomes_full_and_its_loss_needs_the_checklist() {
 fn a_terminal_proposes_a_full_device_and_asks_about_its_loss() {
     use crate::terminal::Terminal;
 
-    let (laptop, phone) = (Home::new(), Home::new());
+    let laptop = Home::new();
+    let phone = Home::new();
     says(&laptop, &["topic", "create", "family", "--private"]).check(0, &[]);
     let _laptop = up(&laptop);
     let file = laptop.beside("ticket");

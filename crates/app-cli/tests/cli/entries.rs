@@ -70,7 +70,8 @@ fn a_value_comes_back_byte_for_byte_from_an_argument_a_file_and_standard_input()
             let file = scene.home.beside("value");
             fs::write(&file, value).expect("written");
             let file = file.display().to_string();
-            let (by_file, by_pipe) = (format!("file/{number}"), format!("pipe/{number}"));
+            let by_file = format!("file/{number}");
+            let by_pipe = format!("pipe/{number}");
             let args = [
                 "kv", "put", "lobby", &by_file, "--file", &file, "--wait", "0",
             ];
@@ -426,7 +427,8 @@ fn history_and_why_tell_who_won_and_what_lost_by_what() {
 
 #[test]
 fn what_is_put_without_a_node_reaches_who_knows_this_one() {
-    let (first, second) = (Scene::with_node(), Home::new());
+    let first = Scene::with_node();
+    let second = Home::new();
     first.json(&["topic", "join", "lobby"]);
     let peer = peer_of(&first);
     run(&mut second.kukuri(&["topic", "join", "lobby"]), "").check(0, &[]);

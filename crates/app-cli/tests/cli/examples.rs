@@ -337,7 +337,8 @@ impl Reader {
     }
 
     fn learn_ids(&mut self, shown: &[String], said: &[String]) {
-        let (shown, said) = (ids_in(shown), ids_in(said));
+        let shown = ids_in(shown);
+        let said = ids_in(said);
         for (shown, came) in shown.into_iter().zip(said) {
             self.ids.entry(shown).or_insert(came);
         }

@@ -49,7 +49,9 @@ fn a_node_that_is_killed_loses_nothing_that_it_acknowledged() {
     let done = Mutex::new(Vec::new());
     std::thread::scope(|scope| {
         for client in 0..CLIENTS {
-            let (home, is_over, done) = (&home, &is_over, &done);
+            let home = &home;
+            let is_over = &is_over;
+            let done = &done;
             scope.spawn(move || post_until_the_end(home, client, is_over, done));
         }
         let end = Instant::now() + deadline();

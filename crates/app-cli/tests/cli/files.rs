@@ -70,7 +70,8 @@ fn a_backup_goes_through_links_and_leaves_them() {
     assert!(link.is_symlink() && middle.is_symlink());
     check_restores(&file);
 
-    let (ring, own) = (home.beside("ring"), home.beside("own"));
+    let ring = home.beside("ring");
+    let own = home.beside("own");
     symlink("ring", &ring).expect("linked");
     back_up(&home, &ring, &["--yes"]).check(7, &["symbolic links"]);
     symlink(home.path().join("kukuri.db"), &own).expect("linked");
@@ -135,10 +136,8 @@ fn tickets_keys_and_reports_go_through_links_and_pipes() {
     ];
     for (args, part) in commands {
         let write = |to: &Path| says(&home, &[args, &[text(to)]].concat());
-        let (link, file) = (
-            home.beside(&format!("{part}.link")),
-            home.beside(&format!("{part}.txt")),
-        );
+        let link = home.beside(&format!("{part}.link"));
+        let file = home.beside(&format!("{part}.txt"));
         symlink(&file, &link).expect("linked");
         write(&link);
         assert!(fs::read_to_string(&file).expect("written").contains(part));
@@ -244,7 +243,8 @@ fn on_small_disk(folder: &Path, used_kib: u32, command: &Command) -> Said {
 #[ignore = "needs root to mount a disk"]
 fn netns_a_full_disk_is_named_and_keeps_no_empty_file() {
     let home = owner();
-    let (stick, file) = (home.beside("stick"), home.beside("stick/file"));
+    let stick = home.beside("stick");
+    let file = home.beside("stick/file");
     for command in [
         home.kukuri(&["topic", "owner", "family", "--to", text(&file)]),
         home.kukuri(&["topic", "invite", "family", "--out", text(&file)]),
@@ -369,7 +369,8 @@ mod locks {
         }
         let source = PassphraseSource::File(home.passphrase());
         let archive = BackupOutput::new(&place.home, home.beside("backup"), false, source);
-        let (profile, clock) = (Arc::new(place.clone()), Arc::new(SystemClock::start()));
+        let profile = Arc::new(place.clone());
+        let clock = Arc::new(SystemClock::start());
         let made = backup::make(
             profile,
             Box::new(archive),

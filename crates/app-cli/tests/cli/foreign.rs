@@ -66,7 +66,8 @@ fn foreign_program_opens_what_the_releases_have_stored() {
 #[test]
 #[ignore = "needs Wine or QEMU: cargo xtask windows, cargo xtask arm"]
 fn foreign_node_meets_chats_and_shares_files_and_its_page() {
-    let (mika, ken) = (named("mika"), Home::foreign());
+    let mika = named("mika");
+    let ken = Home::foreign();
     ok(&ken, &["identity", "name", "健"]);
     for home in [&mika, &ken] {
         ok(home, &["topic", "join", "読書会"]);
@@ -107,7 +108,8 @@ fn foreign_node_meets_chats_and_shares_files_and_its_page() {
 #[ignore = "needs Wine or QEMU: cargo xtask windows, cargo xtask arm"]
 fn foreign_device_pairs_and_backups_cross_both_ways() {
     let pubkey = |home: &Home| json_of(home, &["identity", "show"])["pubkey"].take();
-    let (laptop, other) = (named("mika"), Home::foreign());
+    let laptop = named("mika");
+    let other = Home::foreign();
     create(&laptop, "family");
     ok(&laptop, &["post", "family", "at six", "--wait", "0"]);
     with_backup(&laptop, &["backup"], &laptop);
@@ -119,7 +121,8 @@ fn foreign_device_pairs_and_backups_cross_both_ways() {
         await_text(&other, "family", "at six");
     }
 
-    let (there, here) = (Home::foreign(), Home::new());
+    let there = Home::foreign();
+    let here = Home::new();
     with_backup(&there, &["restore"], &laptop);
     ok(&there, &["post", "family", "at seven", "--wait", "0"]);
     with_backup(&there, &["backup"], &there);
@@ -147,7 +150,8 @@ fn foreign_device_pairs_and_backups_cross_both_ways() {
 #[ignore = "needs Wine: cargo xtask windows"]
 fn foreign_console_takes_a_ticket_a_passphrase_a_post_and_ctrl_c() {
     const TYPED: &str = "猫 @ é 😀";
-    let ((mika, _mika), ken) = (owner(), Home::foreign());
+    let (mika, _mika) = owner();
+    let ken = Home::foreign();
     write_private(&ken.passphrase(), TYPED);
     ok(&ken, &["identity", "name", "ken"]);
 

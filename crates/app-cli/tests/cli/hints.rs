@@ -193,7 +193,8 @@ fn hints_repeat_the_profile_of_the_command_line_in_both_languages() {
                 let said = run(command.env("LANG", language), "");
                 said.out + &said.err
             };
-            let (with, without) = (said(&["--profile", "work"]), said(&[]));
+            let with = said(&["--profile", "work"]);
+            let without = said(&[]);
             let expected = format!("kukuri --profile work {hint}");
             assert!(with.contains(&expected), "{with}");
             assert!(without.contains(&format!("kukuri {hint}")), "{without}");

@@ -112,7 +112,8 @@ fn a_sealed_copy_goes_out_and_into_another_profile() {
         &copy_passphrase,
     ];
     run(&mut other.kukuri(&import), &copy).check(0, &[]);
-    let (theirs, ours) = (shown(&other), shown(&home));
+    let theirs = shown(&other);
+    let ours = shown(&home);
     assert_eq!(theirs["pubkey"], ours["pubkey"]);
     assert_ne!(
         theirs["device"], ours["device"],

@@ -129,7 +129,8 @@ fn keyring_holds_the_key_of_automatic_backups() {
     within(
         "keyring::keyring_holds_the_key_of_automatic_backups",
         |session| {
-            let (home, back) = (Home::new(), Home::new());
+            let home = Home::new();
+            let back = Home::new();
             let _keyring = session.unlocked_keyring();
             let ok = |args: &[&str]| {
                 let said = run(&mut with_keyring(&home, args), "");

@@ -20,9 +20,11 @@ fn move_key(home: &Home, topic: &str, file: &str) -> String {
 #[test]
 fn the_owner_key_outlasts_leaving_and_brings_its_holder_back() {
     for node in [Node::PerCommand, Node::Running] {
-        let (mika, ken) = (named("mika"), named("ken"));
+        let mika = named("mika");
+        let ken = named("ken");
         create(&mika, "family");
-        let (running, _ken) = (up(&mika), up(&ken));
+        let running = up(&mika);
+        let _ken = up(&ken);
         accept(&ken, &ok(&mika, &["topic", "invite", "family"]).out, &[]).check(0, &[]);
         let _mika = (node == Node::Running).then_some(running);
         ok(&mika, &["topic", "rename", "family", "home"]);
@@ -46,7 +48,8 @@ fn the_owner_key_outlasts_leaving_and_brings_its_holder_back() {
 
 #[test]
 fn leaving_on_a_second_device_leaves_the_owner_key_on_the_first() {
-    let (laptop, desktop) = (named("mika"), Home::new());
+    let laptop = named("mika");
+    let desktop = Home::new();
     create(&laptop, "family");
     let _laptop = up(&laptop);
     ok(&laptop, &["post", "family", "hello"]);
@@ -111,10 +114,12 @@ fn a_terminal_erases_only_after_a_yes() {
 
 #[test]
 fn a_backup_has_the_owner_key_of_a_topic_that_was_left() {
-    let (old, new) = (named("mika"), Home::new());
+    let old = named("mika");
+    let new = Home::new();
     create(&old, "family");
     ok(&old, &["topic", "leave", "family"]);
-    let (backup, passphrase) = (old.beside("backup"), old.passphrase());
+    let backup = old.beside("backup");
+    let passphrase = old.passphrase();
     let paths = [&backup, &passphrase].map(|path| path.to_str().expect("a plain path"));
     ok(&old, &["backup", paths[0], "--passphrase-file", paths[1]]);
     ok(&new, &["restore", paths[0], "--passphrase-file", paths[1]]);
@@ -125,7 +130,9 @@ fn a_backup_has_the_owner_key_of_a_topic_that_was_left() {
 #[test]
 #[cfg(unix)]
 fn a_terminal_asks_first_and_warns_the_owner_and_the_last_admin() {
-    let (mika, ken, aoi) = (named("mika"), named("ken"), named("aoi"));
+    let mika = named("mika");
+    let ken = named("ken");
+    let aoi = named("aoi");
     create(&mika, "family");
     let _nodes = [&mika, &ken, &aoi].map(up);
     let ticket = ok(&mika, &["topic", "invite", "family"]).out;
@@ -169,7 +176,8 @@ fn a_terminal_asks_first_and_warns_the_owner_and_the_last_admin() {
 
 #[test]
 fn a_refused_ticket_takes_nothing_from_somebody_who_was_removed() {
-    let (mika, ken) = (named("mika"), named("ken"));
+    let mika = named("mika");
+    let ken = named("ken");
     create(&mika, "family");
     let _nodes = [&mika, &ken].map(up);
     ok(&mika, &["post", "family", "hello"]);

@@ -18,7 +18,8 @@ fn text(value: &Value) -> &str {
 fn accepting_a_ticket_twice_without_a_node_loses_nothing() {
     let (mika, node) = owner();
     ok(&mika, &["post", "family", "hello"]);
-    let (ken, ticket) = (named("ken"), ticket(&mika, &["--once"]));
+    let ken = named("ken");
+    let ticket = ticket(&mika, &["--once"]);
     accept(&ken, &ticket, &[]).check(0, &[]);
     drop(node);
 
@@ -32,7 +33,8 @@ fn accepting_a_ticket_twice_without_a_node_loses_nothing() {
 #[test]
 fn a_removal_is_heard_only_when_another_member_has_it() {
     let (mika, _mika) = owner();
-    let (_ken, aoi) = (member(&mika, "ken"), member(&mika, "aoi"));
+    let _ken = member(&mika, "ken");
+    let aoi = member(&mika, "aoi");
     let removed = ok(&mika, &["topic", "remove", "family", "ken", "--yes"]).out;
     for part in ["ken is removed on this device", "keep your node running"] {
         assert!(removed.contains(part), "{removed}");
@@ -220,7 +222,8 @@ fn a_new_ticket_works_before_its_holder_has_heard_of_their_removal() {
 #[test]
 fn all_devices_come_back_with_a_new_ticket() {
     let (mika, _mika) = owner();
-    let (laptop, phone) = (member(&mika, "ken"), Home::new());
+    let laptop = member(&mika, "ken");
+    let phone = Home::new();
     let _laptop = up(&laptop);
     pair(&laptop, &phone);
     let _phone = up(&phone);

@@ -43,7 +43,8 @@ fn a_link_joins_its_topic_and_a_damaged_one_joins_nothing() {
 
 #[test]
 fn a_private_topic_has_no_link_and_its_name_is_protected() {
-    let (link, home) = (link_to("family", &[]), named("mika"));
+    let link = link_to("family", &[]);
+    let home = named("mika");
     create(&home, "family");
     says(&home, &["topic", "link", "family"]).check(REFUSED, &["topic invite family"]);
     join(&home, &link).check(REFUSED, &["is a private one", "--public"]);
@@ -57,7 +58,8 @@ fn a_private_topic_has_no_link_and_its_name_is_protected() {
 
 #[test]
 fn a_link_chooses_its_founder_only_when_told_to() {
-    let (aoi, ben) = (named("aoi"), named("ben"));
+    let aoi = named("aoi");
+    let ben = named("ben");
     ok(&aoi, &["topic", "join", "birds"]);
     let link = |home: &Home| json_of(home, &["topic", "link", "birds"])["link"].clone();
     let plain = link(&aoi);

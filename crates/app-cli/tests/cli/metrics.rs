@@ -84,7 +84,8 @@ fn the_figures_follow_two_nodes_that_meet_on_the_dht_and_sync() {
     let attempts = |step: &str, result: &str| {
         format!(r#"kukuri_discovery_attempts_total{{source="dht",step="{step}",result="{result}""#)
     };
-    let ((aoi, at_aoi), (taro, at_taro)) = (on_dht(), on_dht());
+    let (aoi, at_aoi) = on_dht();
+    let (taro, at_taro) = on_dht();
     aoi.json(&["topic", "join", "lobby"]);
     let commits = sum(&figures_of(at_aoi), "kukuri_commit_seconds_count");
     aoi.json(&["post", "lobby", &"x".repeat(20_000)]);

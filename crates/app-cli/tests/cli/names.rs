@@ -122,10 +122,12 @@ fn twins_of_an_earlier_version_heal() {
     post(&home, "second", "for the in-laws");
     let runtime = tokio::runtime::Runtime::new().expect("a runtime");
     runtime.block_on(async {
-        let (path, clock) = (home.path().join("kukuri.db"), SystemClock::start());
+        let path = home.path().join("kukuri.db");
+        let clock = SystemClock::start();
         let database = Database::open(&path, OpenOptions::default(), Arc::new(clock)).await;
         let database = database.expect("it opens");
-        let (id, name) = (second[3..].parse().expect("an id"), "family".parse());
+        let id = second[3..].parse().expect("an id");
+        let name = "family".parse();
         let named = database.name_private(id, name.expect("a name"));
         named.await.expect("it is written");
         database.close().await.expect("it closes");
@@ -142,7 +144,8 @@ fn twins_of_an_earlier_version_heal() {
 
 #[test]
 fn a_new_name_follows_to_the_other_devices() {
-    let (laptop, desktop) = (named("mika"), Home::new());
+    let laptop = named("mika");
+    let desktop = Home::new();
     create(&laptop, "family");
     let _laptop = up(&laptop);
     pair(&laptop, &desktop);

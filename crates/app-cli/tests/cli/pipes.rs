@@ -140,7 +140,8 @@ async fn beside_a_dht(test: fn(&str)) {
 #[tokio::test(flavor = "multi_thread")]
 async fn strangers_find_each_other_by_the_name_alone_and_what_is_posted_arrives() {
     beside_a_dht(|dht| {
-        let (first, second) = (Home::new(), Home::new());
+        let first = Home::new();
+        let second = Home::new();
         let mut listener = Running::start(&mut join_by_dht(&first, dht));
         listener.wait_for("looking for members");
         let said = run(&mut join_by_dht(&second, dht), "eight strands\n");

@@ -155,7 +155,8 @@ fn three_people_share_a_private_topic_until_one_is_removed() {
     let log = log["log"].as_array().expect("a log");
     let removal = log.iter().find(|entry| entry["what"] == "removed");
     let removal = removal.expect("it stands in the log");
-    let (by, whom) = (&removal["by"]["name"], &removal["member"]["name"]);
+    let by = &removal["by"]["name"];
+    let whom = &removal["member"]["name"];
     assert_eq!((by, whom), (&json!("mika"), &json!("ken")));
     let told = aoi.says(&["topic", "log", "family"]);
     // Any device with her key may have signed it.
@@ -182,7 +183,8 @@ fn the_owners_file_alone_brings_a_topic_to_a_clean_machine() {
     )
     .check(0, &[]);
     ken.says(&["post", "family", "hello"]).check(0, &[]);
-    let (new, wrong) = (named("mika again"), ["topic", "owner", "other", "--from"]);
+    let new = named("mika again");
+    let wrong = ["topic", "owner", "other", "--from"];
     let file = new.beside("owner.key");
     mika.says(&["topic", "owner", "family", "--to", path(&file)])
         .check(0, &[]);
@@ -319,7 +321,8 @@ fn a_post_that_arrives_after_the_removal_of_its_author_is_marked() {
     let mika = mika.down();
     ken.says(&["post", "family", "too late"]).check(0, &[]);
     until("aoi has both posts", || aoi.texts().len() == 2);
-    let (_, aoi) = (ken.down(), aoi.down());
+    let _ = ken.down();
+    let aoi = aoi.down();
 
     // Aoi knows only this address.
     let bind = format!("network.bind={}", address.as_str().expect("an address"));

@@ -106,11 +106,9 @@ fn ids(home: &Home, topic: &str) -> Vec<(&'static str, Vec<u8>)> {
     let own = json(home, &["identity", "show"]);
     let topic = json(home, &["topic", "show", topic]);
     let text = |value: &Value| value.as_str().expect("a text").to_owned();
-    let (author, peer, topic) = (
-        text(&own["pubkey"]),
-        text(&own["peer_id"]),
-        text(&topic["id"]),
-    );
+    let author = text(&own["pubkey"]);
+    let peer = text(&own["peer_id"]);
+    let topic = text(&topic["id"]);
     vec![
         ("the author's npub", text(&own["npub"]).into_bytes()),
         ("the begin of the author's key", author[..8].into()),
@@ -191,7 +189,8 @@ fn a_report_names_nobody_and_nothing() {
 
     // Somebody else is there, and has a name too.
     let status = json(&home, &["status"]);
-    let (peer, listen) = (&status["peer_id"], &status["listen"][0]);
+    let peer = &status["peer_id"];
+    let listen = &status["listen"][0];
     let known = format!(
         "{}@{}",
         peer.as_str().expect("an id"),

@@ -146,7 +146,8 @@ fn names_and_files_outlive_a_database_that_was_moved_away() {
 
 #[test]
 fn a_restored_profile_remembers_its_names_before_its_first_start() {
-    let (old, new) = (owner_with_a_photo(), Home::new());
+    let old = owner_with_a_photo();
+    let new = Home::new();
     with_backup(&old, &["backup"], &old);
     with_backup(&new, &["restore"], &old);
     fs::remove_file(database(&new)).expect("removed");

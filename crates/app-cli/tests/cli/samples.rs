@@ -52,7 +52,8 @@ fn stored(bytes: &[u8]) -> Vec<u8> {
         let low = (low + u32::from(*byte)) % 65_521;
         (low, (high + low) % 65_521)
     });
-    let (lengths, adler) = ([length, !length].map(u16::to_le_bytes), high << 16 | low);
+    let lengths = [length, !length].map(u16::to_le_bytes);
+    let adler = high << 16 | low;
     [
         &[0x78, 0x01, 0x01],
         lengths.as_flattened(),

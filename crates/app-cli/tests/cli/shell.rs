@@ -172,7 +172,8 @@ fn a_shell_on_a_terminal_completes_remembers_and_goes_on_after_an_error() {
 
 #[test]
 fn what_others_post_appears_above_the_line() {
-    let (scene, other) = (Scene::with_node(), Home::new());
+    let scene = Scene::with_node();
+    let other = Home::new();
     scene.json(&["topic", "join", "lobby"]);
     let peer = peer_of(&scene);
     let mut terminal = Terminal::start(&mut scene.home.kukuri(&["shell"]));

@@ -22,7 +22,8 @@ impl Script {
     fn subscribed(home: &Home, params: &Value) -> Self {
         let stream = UnixStream::connect(home.path().join("control.sock")).expect("a node runs");
         stream.set_read_timeout(Some(deadline())).expect("set");
-        let (stream, events) = (BufReader::new(stream), VecDeque::new());
+        let stream = BufReader::new(stream);
+        let events = VecDeque::new();
         let mut script = Self { stream, events };
         let hello = json!({ "protocol": 1, "program": "script" });
         script.call("hello", &hello).expect("greeted");
@@ -69,7 +70,8 @@ fn author(home: &Home) -> Value {
 
 #[test]
 fn a_script_makes_a_backup_that_restores() {
-    let (laptop, new) = (Home::new(), Home::new());
+    let laptop = Home::new();
+    let new = Home::new();
     says(&laptop, &["topic", "create", "family", "--private"]).check(0, &[]);
     let _node = up(&laptop);
     let mut released = Script::subscribed(&laptop, &json!({}));
@@ -102,7 +104,8 @@ fn a_script_makes_a_backup_that_restores() {
 
 #[test]
 fn a_script_adds_a_device_or_cancels_that() {
-    let (laptop, phone) = (Home::new(), Home::new());
+    let laptop = Home::new();
+    let phone = Home::new();
     says(&laptop, &["topic", "create", "family", "--private"]).check(0, &[]);
     let _node = up(&laptop);
     let mut script = Script::subscribed(&laptop, &json!({ "operations": true }));

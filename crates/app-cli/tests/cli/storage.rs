@@ -262,7 +262,8 @@ fn netns_a_disk_that_cannot_be_written_is_7_and_keeps_what_it_has() {
 #[test]
 #[ignore = "needs root and network namespaces: cargo xtask test netns"]
 fn netns_a_node_is_not_ready_while_its_disk_is_full() {
-    let (disk, member) = (Disk::new(), Scene::with_node());
+    let disk = Disk::new();
+    let member = Scene::with_node();
     let kukuri = |args: &[&str]| disk.inside(&disk.home.kukuri(args));
     member.json(&["topic", "join", "lobby"]);
     let mut up = kukuri(metrics::UP);

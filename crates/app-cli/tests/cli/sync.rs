@@ -11,7 +11,8 @@ const NETWORK: i32 = 5;
 
 /// A server that stays up, and a machine without a node. Both are in #shed.
 fn server_and_machine() -> (Home, Running, Home) {
-    let (server, machine) = (named("server"), named("machine"));
+    let server = named("server");
+    let machine = named("machine");
     create(&server, "shed");
     let node = up(&server);
     accept(

@@ -395,7 +395,8 @@ fn a_terminal_that_can_only_print_gets_lines() {
 
 #[test]
 fn the_typed_line_stays_whole_while_a_message_comes_in() {
-    let (home, other) = (Home::new(), Home::new());
+    let home = Home::new();
+    let other = Home::new();
     let mut terminal = Terminal::start(&mut home.kukuri(&["join", "lobby"]));
     terminal.wait_for("looking for members");
     terminal.press("/status\r");

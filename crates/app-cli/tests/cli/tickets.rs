@@ -62,7 +62,8 @@ fn a_secret_in_the_wrong_place_is_named_and_never_repeated() {
     says(&aoi, &["topic", "owner", "family", "--copy", "--to", &path]).check(0, &[]);
     let key = fs::read_to_string(&file).expect("a key");
     let other = says(&aoi, &["topic", "invite", "family"]).out;
-    let (sentence, both) = (format!("Here: <{ticket}>."), format!("{ticket}\n{other}"));
+    let sentence = format!("Here: <{ticket}>.");
+    let both = format!("{ticket}\n{other}");
     let new = Home::new();
     let cases: [(&[&str], &str, i32, &str); 10] = [
         (

@@ -179,7 +179,8 @@ fn an_import_that_is_interrupted_says_how_far_it_came_and_goes_on_later() {
     let said = running.end();
     said.check(130, &[]);
     let form: Value = serde_json::from_str(&said.out).expect("JSON");
-    let (written, left) = (form["written"].as_u64(), form["left"].as_u64());
+    let written = form["written"].as_u64();
+    let left = form["left"].as_u64();
     let written = written.expect("a number");
     assert!(written > 0, "{form}");
     assert_eq!(Some(written), left.map(|left| 20_000 - left), "{form}");

@@ -199,7 +199,8 @@ async fn stored(home: &Home) -> BTreeSet<String> {
         read_only: true,
         ..OpenOptions::default()
     };
-    let (path, clock) = (home.path().join("kukuri.db"), SystemClock::start());
+    let path = home.path().join("kukuri.db");
+    let clock = SystemClock::start();
     let database = Database::open(&path, options, Arc::new(clock)).await;
     let database = database.expect("it opens");
     database.unlock(&keys.database_key);
@@ -213,7 +214,8 @@ async fn stored(home: &Home) -> BTreeSet<String> {
         lines.extend(posts.map(|stored| format!("post {}", stored.event.id())));
     }
     for group in database.groups().await.expect("the private topics") {
-        let (id, statements) = (group.group.local_id(), group.statements.iter());
+        let id = group.group.local_id();
+        let statements = group.statements.iter();
         lines.extend(statements.map(|statement| format!("statement {}", statement.id())));
         for secret in group.secrets {
             // Nodes replace the secrets of epochs, and drop those of closed invites.
@@ -270,7 +272,8 @@ fn set_up(mika: &Home, ken: &Home) -> [(&'static str, String); 2] {
 }
 
 fn check_twice(node: Node) {
-    let (mika, ken) = (named("mika"), named("ken"));
+    let mika = named("mika");
+    let ken = named("ken");
     let _ken = up(&ken);
     let ids = set_up(&mika, &ken);
     let _mika = node.start(&mika);

@@ -137,7 +137,8 @@ fn a_slow_reader_still_learns_what_every_key_holds() {
         let line = read.recv_timeout(deadline()).expect("it goes on");
         serde_json::from_str::<Value>(&line).expect("JSON")
     };
-    let (mut held, mut clocks) = (BTreeMap::new(), BTreeMap::new());
+    let mut held = BTreeMap::new();
+    let mut clocks = BTreeMap::new();
     while !held.contains_key("zz/end") || held.len() < KEYS + 2 {
         let entry = next();
         let key = entry["key"].as_str().expect("a key").to_owned();

@@ -84,7 +84,8 @@ impl Browser {
             cookie,
             token,
         } = self;
-        let (body, mut answer) = (body.to_string(), String::new());
+        let body = body.to_string();
+        let mut answer = String::new();
         let mut stream = TcpStream::connect(&*address).expect("it listens");
         let request = format!(
             "POST {path} HTTP/1.1\r\nHost: {address}\r\nCookie: {cookie}\r\nConnection: close\r\n\
@@ -376,7 +377,8 @@ fn a_failed_notification_and_a_missing_contact_are_shown() {
 
 #[test]
 fn without_relays_a_host_is_not_used_and_both_commands_say_so() {
-    let (home, setting) = (named("mika"), "web.app_url=http://localhost:1");
+    let home = named("mika");
+    let setting = "web.app_url=http://localhost:1";
     let args = ["--set", setting, "up", "--web", "127.0.0.1:0"];
     let mut node = Running::start(&mut with_page(&home, &args));
     node.wait_for("browsers at");

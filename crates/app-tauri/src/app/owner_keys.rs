@@ -34,7 +34,8 @@ impl App {
     /// # Errors
     /// When the file is there already or cannot be written; then the key stays here.
     pub async fn move_owner_key(&self, topic: &TopicRef, file: &str) -> Result<(), AppError> {
-        let (client, file) = (self.client_for(topic).await?, self.key_file(file));
+        let client = self.client_for(topic).await?;
+        let file = self.key_file(file);
         Ok(client.move_owner_key(topic, &file).await?)
     }
 
@@ -49,7 +50,8 @@ impl App {
         act: OwnerAct,
         person: AuthorId,
     ) -> Result<(), AppError> {
-        let (client, file) = (self.client_for(topic).await?, self.key_file(file));
+        let client = self.client_for(topic).await?;
+        let file = self.key_file(file);
         Ok(client.borrow_owner_key(topic, &file, act, person).await?)
     }
 
@@ -100,7 +102,8 @@ mod tests {
     async fn a_key_moves_into_its_file_and_is_only_borrowed_from_there() {
         let folders = [(); 2].map(|()| tempfile::tempdir().expect("a temporary folder"));
         let path = |name: &str| folders[0].path().join(name).display().to_string();
-        let (mika, ken) = (app(&folders[0], &[]), app(&folders[1], &[]));
+        let mika = app(&folders[0], &[]);
+        let ken = app(&folders[1], &[]);
         mika.open().await.expect("it opens");
         ken.open().await.expect("it opens");
         let owner = mika.client().await.expect("it is open");

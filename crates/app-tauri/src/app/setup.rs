@@ -32,14 +32,16 @@ impl App {
         passphrase: String,
     ) -> Result<OpenedBackupView, AppError> {
         self.refuse_begun(&self.client().await?).await?;
-        let (files, file) = (BackupFiles(self.home.clone()), file.trim().to_owned());
+        let files = BackupFiles(self.home.clone());
+        let file = file.trim().to_owned();
         let passphrase = Zeroizing::new(passphrase);
         let archive = tokio::task::spawn_blocking(move || files.open(&file, &passphrase));
         let archive = archive.await.map_err(Failure::unexpected)??;
         let mut opened = self.restore.lock().await;
         // An earlier one is staged in the same file.
         *opened = None;
-        let (profile, clock) = (Arc::new(self.place()?), Arc::new(SystemClock::start()));
+        let profile = Arc::new(self.place()?);
+        let clock = Arc::new(SystemClock::start());
         let progress = self.begin_setup();
         let restore = Restore::open(profile, Replace::Unused, archive, clock, &progress).await?;
         Ok(opened.insert(restore).view().await?)
@@ -63,7 +65,8 @@ impl App {
     /// # Errors
     /// When the text is no ticket, or nobody waits with it any more; then nothing has changed.
     pub async fn accept_pairing(&self, text: String) -> Result<AppState, AppError> {
-        let (text, clock) = (Zeroizing::new(text), SystemClock::start());
+        let text = Zeroizing::new(text);
+        let clock = SystemClock::start();
         let link = pairing_link(&self.place()?.settings).await?;
         let ticket = pairing::parse_ticket(&text, &link, clock.now().unix)?;
         let progress = self.begin_setup();
@@ -93,7 +96,9 @@ impl App {
     /// When the text is no ticket of this person, nobody waits with it any more, or another process runs
     /// the node. The profile is open afterwards in any case.
     pub async fn pair_again(&self, text: String) -> Result<(), AppError> {
-        let (text, clock, place) = (Zeroizing::new(text), SystemClock::start(), self.place()?);
+        let text = Zeroizing::new(text);
+        let clock = SystemClock::start();
+        let place = self.place()?;
         let progress = self.begin_setup();
         let link = pairing_link(&place.settings).await?;
         let ticket = pairing::parse_ticket(&text, &link, clock.now().unix)?;

@@ -55,7 +55,8 @@ pub async fn paste_picture(
     room: usize,
     bytes: Option<Vec<u8>>,
 ) -> Answer<Attached> {
-    let (client, files) = (app.client().await?, &app.draft_files);
+    let client = app.client().await?;
+    let files = &app.draft_files;
     if let Some(bytes) = bytes {
         return files.attach_bytes(&client, bytes, room).await;
     }
@@ -170,7 +171,8 @@ pub async fn save_files(
 fn free_path(folder: &Path, name: &str) -> PathBuf {
     let name = safe_name(name);
     let (stem, ending) = name.split_at(name.rfind('.').unwrap_or(name.len()));
-    let (mut path, mut number) = (folder.join(&name), 1_u32);
+    let mut path = folder.join(&name);
+    let mut number = 1_u32;
     while path.symlink_metadata().is_ok() {
         number += 1;
         path = folder.join(format!("{stem} ({number}){ending}"));
@@ -195,7 +197,8 @@ pub async fn choose_photo(
     title: String,
 ) -> Answer<Option<ChosenPhoto>> {
     let client = app.client().await?;
-    let (last, folders) = (app.last_chosen.lock().await.clone(), window.path());
+    let last = app.last_chosen.lock().await.clone();
+    let folders = window.path();
     let near = last.or_else(|| folders.picture_dir().or_else(|_| folders.home_dir()).ok());
     let folder = near.unwrap_or_default();
     let Some(path) = chooser::choose(window, title, FilePurpose::Read, folder).await? else {

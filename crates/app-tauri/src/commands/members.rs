@@ -32,7 +32,8 @@ pub fn save_invite(handle: AppHandle, ticket: String) -> Answer<String> {
     let folder = super::download_folder(&handle)?;
     let written = write_new(&folder, &file_name(&name), &ticket);
     let path = written.map_err(|error| {
-        let (folder, cause) = (folder.display().to_string(), error.to_string());
+        let folder = folder.display().to_string();
+        let cause = error.to_string();
         AppError::of(FrontEndProblem::TicketNotSaved { folder, cause })
     })?;
     Ok(path.display().to_string())

@@ -43,7 +43,8 @@ fn choices(numbers: &[u64]) -> Vec<FileChoice> {
 
 /// Posts these files of the list without a text.
 pub async fn post(app: &App, client: &Client, numbers: &[u64]) -> Result<PostView, AppError> {
-    let (files, choices) = (&app.draft_files, choices(numbers));
+    let files = &app.draft_files;
+    let choices = choices(numbers);
     files.post(client, lobby(), "", None, choices).await
 }
 
@@ -101,7 +102,8 @@ async fn a_pasted_picture_is_deleted_with_its_number() {
         let pasted = files.attach_bytes(&client, PICTURE.to_vec(), room).await;
         pasted.expect("pasted")
     };
-    let (first, second) = (paste(2).await, paste(1).await);
+    let first = paste(2).await;
+    let second = paste(1).await;
     assert_eq!(first.added[0].file.name, "picture.png");
     assert_eq!(paste(0).await.left_out, 1);
     assert_eq!(pasted_count(&app), 2);

@@ -117,8 +117,10 @@ impl Notifier {
 
     /// Returns what to open, if the signal is a click on one of our notifications.
     fn on_signal(&self, signal: &Message, activation: &Activation) -> Option<PageRequest> {
-        let (header, body) = (signal.header(), signal.body());
-        let (sender, member) = (header.sender()?, header.member()?.as_str());
+        let header = signal.header();
+        let body = signal.body();
+        let sender = header.sender()?;
+        let member = header.member()?.as_str();
         // A malformed signal is ignored.
         let (id, text): (u32, String) = match member {
             "NotificationClosed" => (body.deserialize::<(u32, u32)>().ok()?.0, String::new()),

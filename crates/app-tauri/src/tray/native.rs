@@ -30,7 +30,8 @@ pub struct Tray {
 
 impl Default for Tray {
     fn default() -> Self {
-        let (count, language) = (0, Language::English);
+        let count = 0;
+        let language = Language::English;
         Self {
             said: watch::Sender::new(Said { count, language }),
             is_shown: watch::Sender::new(None),

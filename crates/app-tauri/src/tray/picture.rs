@@ -38,7 +38,8 @@ pub struct Picture {
 impl Picture {
     /// Without points it is a transparent one.
     pub fn new(width: u32, height: u32, points: &[u8]) -> Self {
-        let (width, height) = (width as usize, height as usize);
+        let width = width as usize;
+        let height = height as usize;
         match width * height > 0 && points.len() == width * height * 4 {
             true => Self {
                 width,
@@ -70,7 +71,8 @@ impl Picture {
         };
         let mut resized = Vec::with_capacity(side * side * 4);
         for (y, x) in (0..side).flat_map(|y| (0..side).map(move |x| (y, x))) {
-            let (mut sums, mut count) = ([0_usize; 4], 0);
+            let mut sums = [0_usize; 4];
+            let mut count = 0;
             for row in span(y, self.height) {
                 for column in span(x, self.width) {
                     let at = (row * self.width + column) * 4;
@@ -101,7 +103,8 @@ fn draw(points: &mut [u8], side: usize, count: u32) {
     let columns = shapes.len() * (DIGIT_WIDTH + 1) + 1;
     let rows = DIGIT_HEIGHT + 2;
     let scale = (side / 12).max(1);
-    let (left, top) = (side - columns * scale, side - rows * scale);
+    let left = side - columns * scale;
+    let top = side - rows * scale;
     for (row, column) in (0..rows).flat_map(|row| (0..columns).map(move |column| (row, column))) {
         let is_corner = (row == 0 || row == rows - 1) && (column == 0 || column == columns - 1);
         if is_corner {
@@ -126,7 +129,8 @@ fn is_lit(shapes: &[u16], row: usize, column: usize) -> bool {
     let Some((row, column)) = inside.filter(|(row, _)| *row < DIGIT_HEIGHT) else {
         return false;
     };
-    let (digit, column) = (column / (DIGIT_WIDTH + 1), column % (DIGIT_WIDTH + 1));
+    let digit = column / (DIGIT_WIDTH + 1);
+    let column = column % (DIGIT_WIDTH + 1);
     let bit = DIGIT_WIDTH * DIGIT_HEIGHT - 1 - (row * DIGIT_WIDTH + column.min(DIGIT_WIDTH - 1));
     column < DIGIT_WIDTH && shapes.get(digit).is_some_and(|shape| shape >> bit & 1 == 1)
 }

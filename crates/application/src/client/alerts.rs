@@ -258,10 +258,8 @@ impl Watcher {
         topic_id: TopicId,
         posts: BTreeMap<EventId, Arrival>,
     ) -> Result<bool, Failure> {
-        let (topic, ids) = (
-            TopicRef::IdPrefix(topic_id.to_string()),
-            Vec::from_iter(posts.keys().copied()),
-        );
+        let topic = TopicRef::IdPrefix(topic_id.to_string());
+        let ids = Vec::from_iter(posts.keys().copied());
         let mut views = self.client.notifications(topic, ids).await?;
         let are_counted = !views.is_empty();
         // A live post is new, whatever its author's clock says.
@@ -283,7 +281,8 @@ impl Watcher {
         let Some(latest) = self.reported.get(&topic_id) else {
             return Ok(None);
         };
-        let (post, ids) = (latest.shown, latest.posts.clone());
+        let post = latest.shown;
+        let ids = latest.posts.clone();
         let topic = TopicRef::IdPrefix(topic_id.to_string());
         let mut views = self.client.notifications(topic, ids).await?;
         // A live post may have been old from the start.
@@ -310,7 +309,8 @@ impl Watcher {
         earlier.extend(views.iter().map(|view| view.post.event.id()));
         let views = views.into_iter();
         let view = views.max_by_key(|view| view.is_for_me && !view.is_talk)?;
-        let (topic_id, shown) = (view.topic_id, view.post.event.id());
+        let topic_id = view.topic_id;
+        let shown = view.post.event.id();
         earlier.retain(|id| *id != shown);
         earlier.push(shown);
         let posts = earlier.split_off(earlier.len().saturating_sub(REPORTED_MAX));

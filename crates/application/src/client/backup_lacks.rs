@@ -52,7 +52,8 @@ async fn posts_since(
     since: UnixMs,
     most: usize,
 ) -> Result<usize, Failure> {
-    let (mut count, mut before) = (0, None);
+    let mut count = 0;
+    let mut before = None;
     while count < most {
         let query = ReadQuery {
             topic: topic.clone(),
@@ -87,7 +88,8 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn a_backup_lacks_what_came_after_it() {
         let profile = FakeProfile::default();
-        let (hub, link) = (Hub::new(), FakeLink::default());
+        let hub = Hub::new();
+        let link = FakeLink::default();
         let node = profile.start(&hub, &link).await;
         let client = &node.client;
         let found = async |name: &str, posts: u32| {

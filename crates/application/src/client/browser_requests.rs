@@ -217,8 +217,10 @@ impl Client {
             let sessions = self.sessions()?;
             if let Err(failure) = sessions.record_invite(browser, topic, *invite).await {
                 // The browser has signed out meanwhile, or the disk is full. No list would show this invite.
-                let (invite, since) = (Some(*invite), None);
-                let (node, command) = (self.local()?.node()?, Command::Revoke { invite, since });
+                let invite = Some(*invite);
+                let since = None;
+                let node = self.local()?.node()?;
+                let command = Command::Revoke { invite, since };
                 node.run_command(&by_id(topic), command).await?;
                 return Err(failure);
             }

@@ -83,7 +83,8 @@ impl Local {
             // One topic that refuses must not leave the invites of the others open.
             let mut closed = Ok(());
             for (topic, invite) in invites {
-                let (invite, since) = (Some(invite), None);
+                let invite = Some(invite);
+                let since = None;
                 let command = Command::Revoke { invite, since };
                 if let Err(failure) = node.run_command(&by_id(topic), command).await {
                     view.open_invites -= 1;
@@ -124,7 +125,8 @@ impl Local {
         &self,
         view: &mut BrowserView,
     ) -> Result<Vec<(TopicId, EventId)>, Failure> {
-        let (stored, mut open) = (self.stored(), Vec::new());
+        let stored = self.stored();
+        let mut open = Vec::new();
         let made = BTreeSet::from_iter(stored.browsers()?.invites(&view.id).await?);
         // The latest name of each topic comes last.
         let names = BTreeMap::from_iter(stored.book.private_names().await?);

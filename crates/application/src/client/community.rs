@@ -113,7 +113,8 @@ impl Local {
         let Some(community) = Community::of(topic, source) else {
             return Ok(None);
         };
-        let (circle, me) = (&community.circle, stored.profile.author);
+        let circle = &community.circle;
+        let me = stored.profile.author;
         let hidden_by = match circle.hidden_by(Subject::Key(me)) {
             Some(host) => Some(stored.author(host).await?),
             None => None,
@@ -132,7 +133,8 @@ impl Local {
 
     /// The posts of the founder's page, newest first, without those that the reader is not to see.
     pub(super) async fn pinned(&self, community: &Community) -> Result<Vec<PostView>, Failure> {
-        let (stored, source) = (self.stored(), community.source(Scope::Circle));
+        let stored = self.stored();
+        let source = community.source(Scope::Circle);
         let ids = community.circle.page().pinned.clone();
         let muted = stored.store.muted().await?;
         let mut posts = stored.posts(source.shown(), ids).await?;
@@ -156,10 +158,8 @@ impl Local {
         // The sort is stable, so the newest come first among both.
         waiting.sort_by_key(|writer| !former.contains(&writer.author));
         waiting.truncate(limit.min(PAGE_POSTS_MAX) as usize);
-        let (ids, mut posts) = (
-            Vec::from_iter(waiting.iter().map(|it| it.last.id)),
-            Vec::new(),
-        );
+        let ids = Vec::from_iter(waiting.iter().map(|it| it.last.id));
+        let mut posts = Vec::new();
         for topic in community.topics_of_newcomers() {
             posts = merged(posts, stored.posts(topic, ids.clone()).await?);
         }
@@ -199,7 +199,8 @@ impl Stored {
 
     pub(super) async fn hidden(&self, topic: &TopicRef) -> Result<Vec<HiddenView>, Failure> {
         let community = self.find_community(topic).await?;
-        let (circle, source) = (&community.circle, community.source(Scope::Plain));
+        let circle = &community.circle;
+        let source = community.source(Scope::Plain);
         let subjects = BTreeSet::from_iter(circle.labels().map(|label| label.subject));
         let hidden = subjects.into_iter();
         let hidden = hidden.filter(|subject| circle.hidden_by(*subject).is_some());
@@ -226,7 +227,8 @@ impl Stored {
     }
 
     pub(super) async fn candidates(&self, topic: &TopicRef) -> Result<CandidatesView, Failure> {
-        let (topic, me) = (public(self.find(topic).await?)?, self.profile.author);
+        let topic = public(self.find(topic).await?)?;
+        let me = self.profile.author;
         let Founders { chosen, earlier } = Founders::read(self.book.as_ref(), topic.id).await?;
         let other = earlier.into_iter().chain(chosen).rfind(|key| *key != me);
         let mut people = match other {
@@ -250,7 +252,8 @@ impl Stored {
     }
 
     pub(super) async fn community_news(&self) -> Result<Vec<CommunityNews>, Failure> {
-        let (communities, mut news) = (self.communities().await?, Vec::new());
+        let communities = self.communities().await?;
+        let mut news = Vec::new();
         if communities.is_empty() {
             return Ok(news);
         }
@@ -269,8 +272,10 @@ impl Stored {
 
     /// The label that gave the reader their role, while it is recent.
     async fn role_news(&self, community: &Community) -> Result<Option<CommunityNews>, Failure> {
-        let (circle, me) = (&community.circle, self.profile.author);
-        let (role, founder) = (circle.role(me), circle.founder());
+        let circle = &community.circle;
+        let me = self.profile.author;
+        let role = circle.role(me);
+        let founder = circle.founder();
         let by_founder = || circle.labels().filter(move |label| label.by == founder);
         let label = match role {
             CircleRole::Host => by_founder().find(|it| it.subject == Subject::Key(me)),
@@ -311,7 +316,8 @@ impl Stored {
 
     /// The other newcomers with posts, the newest first.
     async fn waiting(&self, community: &Community) -> Result<Vec<Writer>, Failure> {
-        let (mut writers, mut seen) = (Vec::new(), BTreeSet::from([self.profile.author]));
+        let mut writers = Vec::new();
+        let mut seen = BTreeSet::from([self.profile.author]);
         for topic in community.topics_of_newcomers() {
             writers.extend(self.store.writers(topic).await?);
         }
@@ -324,7 +330,8 @@ impl Stored {
 
     /// The people who were in this circle, or in that of an earlier founder.
     async fn former_members(&self, community: &Community) -> Result<BTreeSet<AuthorId>, Failure> {
-        let (topic, mut former) = (&community.topic, self.moved_aside(&community.circle).await?);
+        let topic = &community.topic;
+        let mut former = self.moved_aside(&community.circle).await?;
         for founder in Founders::read(self.book.as_ref(), topic.id).await?.earlier {
             former.extend(members(&self.stored_circle(&topic.name, founder).await?));
         }

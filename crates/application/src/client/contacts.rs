@@ -18,7 +18,8 @@ use crate::{
 
 impl Local {
     pub(super) async fn contacts(&self) -> Result<Vec<ContactView>, Failure> {
-        let (stored, known) = (self.stored(), self.known_people().await?);
+        let stored = self.stored();
+        let known = self.known_people().await?;
         let names = stored.preferences().await?.names().await?;
         let mut people: BTreeSet<AuthorId> = names.people().chain(known.clone()).collect();
         people.remove(&stored.profile.author);
@@ -42,7 +43,8 @@ impl Local {
         &self,
         authors: Vec<AuthorView>,
     ) -> Result<Vec<NameMark>, Failure> {
-        let (stored, contacts) = (self.stored(), self.contacts().await?);
+        let stored = self.stored();
+        let contacts = self.contacts().await?;
         let everybody = stored.store.names(NAMES_MAX).await?;
         let mut namesakes = Namesakes::new(&stored.own_author().await?, &contacts, everybody);
         for community in stored.communities().await? {
@@ -59,7 +61,8 @@ impl Local {
         if let Some(node) = self.running() {
             return known_people(&node.engine, store).await;
         }
-        let (joined, mut known) = (self.stored().list_joined().await?, BTreeSet::new());
+        let joined = self.stored().list_joined().await?;
+        let mut known = BTreeSet::new();
         for topic in &joined {
             if topic.visibility == Visibility::Private
                 && let Some(roster) = self.roster(topic.id).await?

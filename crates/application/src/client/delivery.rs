@@ -158,7 +158,8 @@ impl<'a> Deliveries<'a> {
         events: &[SignedEvent],
         limit: u32,
     ) -> Result<BTreeMap<EventId, Held>, Failure> {
-        let (store, now) = (&self.stored.store, self.stored.now());
+        let store = &self.stored.store;
+        let now = self.stored.now();
         let ids = events.iter().map(SignedEvent::id).collect();
         let mut receipts = store.receipts(topic, ids, limit).await?;
         let mut all = BTreeMap::new();
@@ -212,10 +213,12 @@ impl<'a> Deliveries<'a> {
         if open.is_empty() {
             return Ok(());
         }
-        let (store, me) = (&self.stored.store, self.stored.profile.author);
+        let store = &self.stored.store;
+        let me = self.stored.profile.author;
         let mut posts = store.posts_by_id(topic, open, me).await?;
         posts.retain(|post| post.event.files().is_empty());
-        let (mut answers, mut roots) = (Vec::new(), BTreeSet::new());
+        let mut answers = Vec::new();
+        let mut roots = BTreeSet::new();
         for post in &posts {
             let id = post.event.id();
             let reactors = post.reactions.iter().flat_map(|reaction| &reaction.by);

@@ -79,7 +79,8 @@ impl Running {
         peer_id: Option<PeerId>,
         name: &str,
     ) -> Result<(), Failure> {
-        let (devices, name) = (self.devices.clone(), name.to_owned());
+        let devices = self.devices.clone();
+        let name = name.to_owned();
         apart(async move { devices.rename_device(peer_id, &name).await }).await
     }
 

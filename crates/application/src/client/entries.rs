@@ -216,7 +216,8 @@ impl Running {
     }
 
     fn written(&self, handle: &TopicHandle, posted: Vec<Posted>) -> Vec<EntryView> {
-        let (name, now) = (handle.own_author().name, self.stored.now());
+        let name = handle.own_author().name;
+        let now = self.stored.now();
         let views = posted.into_iter().filter_map(|posted| {
             let stored = StoredEntry {
                 event: posted.event,
@@ -289,7 +290,9 @@ impl Stored {
     pub(super) async fn entries(&self, query: &EntryQuery) -> Result<Entries, Failure> {
         let topic = self.find_readable(&query.topic).await?.id;
         let limit = query.limit.clamp(1, PAGE_ENTRIES_MAX);
-        let (mut stored, mut after, now) = (Vec::new(), query.after.clone(), self.now());
+        let mut stored = Vec::new();
+        let mut after = query.after.clone();
+        let now = self.now();
         let is_own = |key: &EntryKey| {
             key.as_str() == SPELLING_KEY || pinned_by(key).is_some() || is_succession_key(key)
         };
@@ -310,7 +313,8 @@ impl Stored {
         }
         stored.truncate(limit as usize);
         let is_full = stored.len() == limit as usize;
-        let (mut bytes, all) = (0, stored.len());
+        let mut bytes = 0;
+        let all = stored.len();
         let entries = stored.into_iter().take_while(|stored| {
             let is_first = bytes == 0;
             bytes += stored.event.encoded_len();

@@ -103,8 +103,8 @@ impl Local {
         topic: &TopicRef,
         file: FileId,
     ) -> Result<FileDetails, Failure> {
-        let (stored, (key, mut file)) =
-            (self.stored(), self.stored().find_file(topic, file).await?);
+        let stored = self.stored();
+        let (key, mut file) = self.stored().find_file(topic, file).await?;
         if let Some(files) = self.files() {
             Box::pin(files.ask_holders(key)).await?;
         }
@@ -112,10 +112,8 @@ impl Local {
             .add_availability(self.running(), key.topic, vec![&mut file])
             .await?;
         let record = stored.store.file_records(vec![key]).await?.pop();
-        let (endpoints, mut holders) = (
-            record.map(|record| record.holders).unwrap_or_default(),
-            Vec::new(),
-        );
+        let endpoints = record.map(|record| record.holders).unwrap_or_default();
+        let mut holders = Vec::new();
         if !endpoints.is_empty() {
             let people = match self.roster(key.topic).await? {
                 Some(roster) => {
@@ -147,7 +145,8 @@ impl Local {
         topic: &TopicRef,
         files: Vec<FileId>,
     ) -> Result<Vec<FileProgress>, Failure> {
-        let (stored, mut keys) = (self.stored(), Vec::new());
+        let stored = self.stored();
+        let mut keys = Vec::new();
         let topic = stored.find_readable(topic).await?.id;
         let earlier = stored.earlier_topics(topic).await?;
         for file in files.into_iter().take(LOOKED_AT_MAX) {
@@ -229,7 +228,8 @@ impl Local {
     }
 
     pub(super) async fn forget_files_of(&self, author: AuthorId) -> Result<usize, Failure> {
-        let (stored, mut files) = (self.stored(), BTreeMap::new());
+        let stored = self.stored();
+        let mut files = BTreeMap::new();
         let all = stored.store.file_uses(FileUseQuery::ALL).await?;
         let (mut uses, others): (Vec<_>, Vec<_>) =
             all.into_iter().partition(|named| named.author == author);
@@ -575,7 +575,8 @@ impl Stored {
     }
 
     async fn view_of(&self, named: &FileUse) -> Result<Option<FileView>, Failure> {
-        let (topic, id) = (named.key.topic, named.event.id);
+        let topic = named.key.topic;
+        let id = named.event.id;
         let mut events = self.store.get(topic, vec![id]).await?;
         // A flood may have pushed it out of the plain topic.
         if events.is_empty()

@@ -39,7 +39,8 @@ impl Running {
             let id = post.event.id();
             return Err(PostProblem::PostDeleted { id }.into());
         }
-        let (mut files, mut lines) = (post.event.files(), Vec::<&str>::new());
+        let mut files = post.event.files();
+        let mut lines = Vec::<&str>::new();
         if let Some(file) = file {
             let at = files.iter().position(|one| one.id == file);
             let only = files.remove(at.ok_or(AttachmentProblem::NoSuchFile)?);
@@ -50,7 +51,8 @@ impl Running {
             lines.extend(post.external_files.iter().map(String::as_str));
         }
         if from.visibility == Visibility::Private && target.group().is_none() && !to_public {
-            let (topic, into) = (from.name, target.name());
+            let topic = from.name;
+            let into = target.name();
             return Err(PostProblem::ForwardToPublic { topic, into }.into());
         }
         // The files of a post from before a move belong to the earlier topic.
@@ -59,7 +61,8 @@ impl Running {
         } else {
             from.id
         };
-        let (text, to) = (&lines.join("\n"), target.keys().id);
+        let text = &lines.join("\n");
+        let to = target.keys().id;
         let publish = |files: Vec<Attachment>| async move {
             let event = target.sign_post(text, None, &files).await?;
             Ok::<_, Failure>(target.submit(event).await?)

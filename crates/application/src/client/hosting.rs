@@ -26,7 +26,8 @@ const LONG_AGO: UnixMs = UnixMs(1_000);
 impl Running {
     pub(super) async fn set_about(&self, topic: &TopicRef, about: &str) -> Result<(), Failure> {
         let (handle, community) = self.as_founder(topic).await?;
-        let (description, page) = (about.trim().to_owned(), community.circle.page());
+        let description = about.trim().to_owned();
+        let page = community.circle.page();
         let chars = description.chars().count();
         if chars > PAGE_DESCRIPTION_CHARS_MAX {
             return Err(CommunityProblem::LongTopicDescription { chars }.into());
@@ -50,10 +51,8 @@ impl Running {
         is_pinned: bool,
     ) -> Result<Option<SentView>, Failure> {
         let (handle, community) = self.as_founder(topic).await?;
-        let (source, mut page) = (
-            community.source(Scope::Circle),
-            community.circle.page().clone(),
-        );
+        let source = community.source(Scope::Circle);
+        let mut page = community.circle.page().clone();
         if page.pinned.contains(&id) == is_pinned {
             return Ok(None);
         }
@@ -94,7 +93,8 @@ impl Running {
             Word::Moderator => self.as_founder(topic).await?,
             Word::Welcome | Word::Hide => self.as_host(topic).await?,
         };
-        let (circle, mut subjects) = (&community.circle, Vec::new());
+        let circle = &community.circle;
+        let mut subjects = Vec::new();
         for person in BTreeSet::from_iter(people) {
             match (word, circle.role(person)) {
                 (Word::Hide, CircleRole::Host) => {
@@ -188,8 +188,10 @@ impl Stored {
         person: AuthorId,
     ) -> Result<DismissalView, Failure> {
         let community = self.own_community(topic).await?;
-        let (before, after) = (&community.circle, without_moderator(&community, person)?);
-        let (mut changes, mut posts) = (Vec::new(), 0);
+        let before = &community.circle;
+        let after = without_moderator(&community, person)?;
+        let mut changes = Vec::new();
+        let mut posts = 0;
         for subject in depending_on(before, &after) {
             match subject {
                 Subject::Post(_) => posts += 1,

@@ -29,7 +29,8 @@ impl Local {
         };
         let library = stored.library()?;
         let keys = if is_kept {
-            let (me, muted) = (stored.profile.author, stored.store.muted().await?);
+            let me = stored.profile.author;
+            let muted = stored.store.muted().await?;
             let is_shown =
                 |author| author == me || !source.lacks(author) && !muted.contains(&author);
             let shown = keys_of(&|named| match named.by {

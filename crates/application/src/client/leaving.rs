@@ -154,7 +154,8 @@ impl Running {
             _ => (kept.id, kept.name),
         };
         check_name(&name)?;
-        let (engine, topic) = (self.engine.clone(), topic.clone());
+        let engine = self.engine.clone();
+        let topic = topic.clone();
         let returned = apart(async move {
             match engine.return_as_owner(id, name).await {
                 Err(PrivateError::Group(GroupError::Refused(Refused::NotTheOwner))) => {

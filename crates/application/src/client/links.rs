@@ -43,7 +43,8 @@ impl Local {
         text: &str,
         is_public: bool,
     ) -> Result<TopicView, Failure> {
-        let (link, stored) = (parse(text)?, self.stored());
+        let link = parse(text)?;
+        let stored = self.stored();
         if !is_public && stored.book.joined_topic(link.id()).await?.is_none() {
             let topic = TopicRef::Name(link.name.clone());
             if let JoinTarget::Private(_) = stored.join_target(&topic, false).await? {

@@ -188,7 +188,8 @@ impl Local {
         name: &str,
         about: Option<&str>,
     ) -> Result<ProfileView, Failure> {
-        let (stored, profile) = (self.stored(), event::Profile::new(name, about)?);
+        let stored = self.stored();
+        let profile = event::Profile::new(name, about)?;
         let author = stored.profile.author;
         match self.running() {
             Some(node) => node.engine.set_profile(profile).await?,
@@ -226,7 +227,8 @@ impl Local {
 
     /// The status with the unread counts of a scope. Its other figures are about storage, and stay.
     pub(super) async fn shown_status(&self, scope: Scope) -> Result<StatusView, Failure> {
-        let (stored, mut status) = (self.stored(), self.status().await?);
+        let stored = self.stored();
+        let mut status = self.status().await?;
         for topic in &mut status.topics {
             if scope == Scope::Circle
                 && let Some(summary) = stored.circle_summary(topic).await?

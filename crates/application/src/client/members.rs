@@ -77,7 +77,8 @@ impl Local {
     }
 
     pub(super) async fn members(&self, topic: &TopicRef) -> Result<MembersView, Failure> {
-        let ((id, roster), me) = (self.readable_roster(topic).await?, &self.stored().profile);
+        let (id, roster) = self.readable_roster(topic).await?;
+        let me = &self.stored().profile;
         let mut view = members::members(&roster);
         view.access = Some(members::access(&roster, me.author, me.peer_id));
         let seen = self.node()?.engine.presence().last_seen_in(id);
@@ -140,7 +141,8 @@ impl Running {
         local_name: Option<TopicName>,
         spelling: Option<&str>,
     ) -> Result<TopicView, Failure> {
-        let (engine, naming) = (self.engine.clone(), naming(&name, local_name)?);
+        let engine = self.engine.clone();
+        let naming = naming(&name, local_name)?;
         let founded = name.clone();
         let topic = apart(async move { Ok(engine.found_as(&founded, naming).await?) }).await?;
         self.keep_spelling(&topic, &name, spelling).await;
@@ -200,7 +202,8 @@ impl Running {
         };
         let is_on_loopback = self.is_on_loopback().await;
         add_addresses(self.network.as_ref(), &mut ticket.peers, is_on_loopback).await;
-        let (id, invite) = (ticket.group, ticket.secret.key());
+        let id = ticket.group;
+        let invite = ticket.secret.key();
         let words = safety_words::derive(id, invite).await?;
         let log = group.roster().await?.log;
         let statements = log.iter().flat_map(|log| log.statements());

@@ -21,7 +21,8 @@ use crate::{
 
 impl Local {
     pub(super) async fn key_requests(&self) -> Result<Vec<KeyRequestView>, Failure> {
-        let (stored, mut views) = (self.stored(), Vec::new());
+        let stored = self.stored();
+        let mut views = Vec::new();
         for topic in stored.list_joined().await? {
             if topic.visibility == Visibility::Public {
                 continue;
@@ -127,7 +128,8 @@ impl Running {
             }),
             (Case::FetchOwnerKey, _) => Some(Replacement::FetchOwnerKey),
             (Case::Request(people), Some(request)) => {
-                let (group, invite) = (exposed.topic.topic.keys().group, request.claim().invite);
+                let group = exposed.topic.topic.keys().group;
+                let invite = request.claim().invite;
                 Some(Replacement::Phone {
                     people: self.stored.named(people).await?,
                     words: self.stored.safety_words.get(group, invite).await?,

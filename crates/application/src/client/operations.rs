@@ -109,7 +109,8 @@ impl Local {
         let ports = services.profile.as_deref().zip(services.pairing.as_deref());
         let (profile, link) = ports.ok_or(OperationProblem::ThrowAwayProfile)?;
         let host = pairing::Host::start(self.client(), profile, link, kind).await?;
-        let (ticket, expires_at) = (host.ticket().to_owned(), host.expires_at());
+        let ticket = host.ticket().to_owned();
+        let expires_at = host.expires_at();
         let work = |progress| async move {
             let peer_id = host.run(&progress).await?;
             Ok(OperationResult::Pairing { peer_id })

@@ -145,7 +145,8 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn a_key_leaves_only_for_a_file_that_keeps_it() {
         let node = start(&Hub::new()).await;
-        let (client, topic) = (&node.client, found(&node.client, "family").await);
+        let client = &node.client;
+        let topic = found(&node.client, "family").await;
         let occupied = FakeKeyFile::new(Medium::Disk);
         occupied.create("a letter").expect("created");
         for (file, code) in [
@@ -174,8 +175,10 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn a_borrowed_key_goes_again_also_after_a_refusal() {
         let hub = Hub::new();
-        let (mika, ken) = (start(&hub).await, start(&hub).await);
-        let (owner, guest) = (&mika.client, &ken.client);
+        let mika = start(&hub).await;
+        let ken = start(&hub).await;
+        let owner = &mika.client;
+        let guest = &ken.client;
         let topic = found(owner, "family").await;
         let invite = owner.invite(&topic, true, None).await.expect("an invite");
         guest.accept(&invite.ticket).await.expect("accepted");
@@ -203,7 +206,8 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn borrowing_deletes_no_key_that_was_here() {
         let node = start(&Hub::new()).await;
-        let (client, topic) = (&node.client, found(&node.client, "family").await);
+        let client = &node.client;
+        let topic = found(&node.client, "family").await;
         let file = FakeKeyFile::new(Medium::Disk);
         client.copy_owner_key(&topic, &file).await.expect("copied");
         let done = client.borrow_owner_key(&topic, &file, OwnerAct::Remove, AuthorId([7; 32]));

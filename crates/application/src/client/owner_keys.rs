@@ -81,7 +81,8 @@ impl Running {
             taken => return taken,
         };
         // The user names the topic as its founder does, or as this profile did before it left.
-        let (id, left) = (key.group.local_id(), self.stored.left_topics().await?);
+        let id = key.group.local_id();
+        let left = self.stored.left_topics().await?;
         let former = left.into_iter().find(|left| left.id == id);
         let names = key.name().into_iter().chain(former.map(|left| left.name));
         let meant = topic.resolve(names.map(|name| (name, id)), |(name, id)| (name, id));

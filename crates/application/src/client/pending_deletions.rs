@@ -93,7 +93,8 @@ mod tests {
     async fn a_flush_deletes_what_was_not_undone_and_waits_for_nobody() {
         let profile = FakeProfile::default();
         let node = profile.start(&Hub::new(), &FakeLink::default()).await;
-        let (client, pending) = (&node.client, PendingDeletions::default());
+        let client = &node.client;
+        let pending = PendingDeletions::default();
         let topic: TopicRef = "lobby".parse().expect("a name");
         client.join(&topic).await.expect("joined");
         // One deletion that fails does not stop the others.
@@ -115,10 +116,12 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn a_flush_returns_when_a_connected_member_has_the_deletion() {
-        let (hub, link) = (Hub::new(), FakeLink::default());
+        let hub = Hub::new();
+        let link = FakeLink::default();
         let mika = FakeProfile::default().start(&hub, &link).await;
         let ken = FakeProfile::default().start(&hub, &link).await;
-        let (author, member) = (&mika.client, &ken.client);
+        let author = &mika.client;
+        let member = &ken.client;
         let topic: TopicRef = "family".parse().expect("a name");
         let founded = author.create_private("family".parse().expect("a name"));
         founded.await.expect("founded");

@@ -63,7 +63,8 @@ impl Running {
         }
         let value = is_pinned.then(|| PIN_VALUE.to_owned());
         let change = write(&format!("{PIN_PREFIX}{id}"), value)?;
-        let (store, now) = (&self.stored.store, self.stored.now());
+        let store = &self.stored.store;
+        let now = self.stored.now();
         let keys = vec![change.key.clone()];
         let current = store.entries_of(handle.keys().id, keys).await?;
         let was_pinned = current

@@ -89,7 +89,8 @@ impl Local {
         query: &FindQuery,
         scope: Scope,
     ) -> Result<Vec<FoundView>, Failure> {
-        let (stored, words) = (self.stored(), SearchQuery::parse(&query.text)?);
+        let stored = self.stored();
+        let words = SearchQuery::parse(&query.text)?;
         let (topics, scope) = match &query.topic {
             Some(topic) => {
                 let (topic, source) = stored.source(topic, scope).await?;
@@ -190,7 +191,8 @@ impl Local {
         source: &Source,
         mut posts: Vec<&mut PostView>,
     ) -> Result<(), Failure> {
-        let (stored, topic) = (self.stored(), source.topic);
+        let stored = self.stored();
+        let topic = source.topic;
         stored.add_roles(source, &mut posts).await?;
         stored.add_parents(source, &mut posts).await?;
         let mut files: BTreeMap<TopicId, Vec<&mut FileView>> = BTreeMap::new();

@@ -45,7 +45,8 @@ impl Running {
         thread: Option<EventId>,
         text: &str,
     ) -> Result<(), Failure> {
-        let (topic, shared) = (self.stored.find(topic).await?.id, self.shared().await?);
+        let topic = self.stored.find(topic).await?.id;
+        let shared = self.shared().await?;
         let writer = &self.devices.preferences;
         writer.set_draft(shared.as_ref(), topic, thread, text).await
     }
@@ -56,7 +57,8 @@ impl Running {
         is_muted: Option<bool>,
         notify: Option<NotifyLevel>,
     ) -> Result<(), Failure> {
-        let (topic, writer) = (self.stored.find(topic).await?.id, &self.devices.preferences);
+        let topic = self.stored.find(topic).await?.id;
+        let writer = &self.devices.preferences;
         if let Some(is_muted) = is_muted {
             let shared = self.shared().await?;
             writer.set_muted(shared.as_ref(), topic, is_muted).await?;
@@ -85,10 +87,8 @@ impl Running {
         };
         let topics = self.stored.list_joined().await?;
         let sources = self.stored.sources(&topics, scope).await?;
-        let (newest, shared) = (
-            self.stored.inbox(&topics, &sources, query).await?,
-            self.shared().await?,
-        );
+        let newest = self.stored.inbox(&topics, &sources, query).await?;
+        let shared = self.shared().await?;
         let writer = &self.devices.preferences;
         writer
             .mark_inbox_read(shared.as_ref(), ids, until, &newest)
@@ -100,7 +100,8 @@ impl Running {
         invite: EventId,
         label: InviteLabel<'_>,
     ) -> Result<(), Failure> {
-        let (shared, writer) = (self.shared().await?, &self.devices.preferences);
+        let shared = self.shared().await?;
+        let writer = &self.devices.preferences;
         writer
             .set_invite_label(shared.as_ref(), invite, label)
             .await
@@ -111,7 +112,8 @@ impl Running {
         named: Named,
         name: Option<Nickname<'_>>,
     ) -> Result<(), Failure> {
-        let (shared, writer) = (self.shared().await?, &self.devices.preferences);
+        let shared = self.shared().await?;
+        let writer = &self.devices.preferences;
         Box::pin(writer.set_name(shared.as_ref(), named, name)).await
     }
 
@@ -120,7 +122,8 @@ impl Running {
         author: AuthorId,
         is_shown: bool,
     ) -> Result<(), Failure> {
-        let (shared, writer) = (self.shared().await?, &self.devices.preferences);
+        let shared = self.shared().await?;
+        let writer = &self.devices.preferences;
         Box::pin(writer.set_shown(shared.as_ref(), author, is_shown)).await
     }
 

@@ -49,7 +49,8 @@ impl Running {
         };
         let posted = target.quote(quoted, text).await?;
         // Read the new post back, to return the same view as `read`.
-        let (topic, ids) = (target.keys().id, vec![posted.id]);
+        let topic = target.keys().id;
+        let ids = vec![posted.id];
         let seen = self.stored.store.posts_by_id(topic, ids, reader).await?;
         let seen = seen.into_iter().next().map(PostView::from);
         let seen = seen.ok_or_else(|| Failure::no_event(posted.id))?;

@@ -231,7 +231,8 @@ impl Running {
 
     /// Completes the view of a post that was stored a moment ago, and sees to its receipts.
     pub(super) async fn just_posted(&self, handle: &TopicHandle, mut post: PostView) -> PostView {
-        let (topic, name) = (handle.keys().id, handle.name());
+        let topic = handle.keys().id;
+        let name = handle.name();
         let completing = async {
             let deliveries = Deliveries::new(&self.stored, Some(self));
             post.delivery = Some(deliveries.unconfirmed(topic).await?);
@@ -307,7 +308,8 @@ impl Running {
         let Some(topic) = topic else {
             return self.peers_of_all().await;
         };
-        let (handle, me) = (self.handle(topic).await?, self.stored.profile.author);
+        let handle = self.handle(topic).await?;
+        let me = self.stored.profile.author;
         let mut peers = handle.peers().await?;
         if let Some(circle) = handle.circle().filter(|_| scope == Scope::Circle) {
             for peer in &mut peers {

@@ -172,7 +172,8 @@ impl Stored {
         topics: &[JoinedTopic],
         scope: Scope,
     ) -> Result<BTreeMap<TopicId, Source>, Failure> {
-        let (founders, mut sources) = (self.founders().await?, BTreeMap::new());
+        let founders = self.founders().await?;
+        let mut sources = BTreeMap::new();
         for topic in topics {
             let founder = founders.get(&topic.id).copied();
             let source = self.source_with(topic.id, &topic.name, founder, scope);
@@ -242,7 +243,8 @@ impl Stored {
 
     /// The counts of the shown topic. A post that a host has hidden is not unread.
     pub(super) async fn shown_summary(&self, source: &Source) -> Result<TopicSummary, Failure> {
-        let (topic, me) = (source.shown(), self.profile.author);
+        let topic = source.shown();
+        let me = self.profile.author;
         let mut summary = self.store.summary(topic, me).await?;
         let Some(circle) = source.shown_circle().filter(|_| summary.unread > 0) else {
             return Ok(summary);

@@ -204,7 +204,8 @@ impl Stored {
         limit: u32,
     ) -> Result<Vec<PostView>, Failure> {
         let from = self.order_in(source, id).await?;
-        let (limit, reader) = (limit.min(PAGE_POSTS_MAX), self.profile.author);
+        let limit = limit.min(PAGE_POSTS_MAX);
+        let reader = self.profile.author;
         let mut posts = Vec::new();
         for topic in source.all_shown() {
             let more = self.store.posts_from(topic, from, limit, reader).await?;
@@ -223,7 +224,8 @@ impl Stored {
         source: &Source,
         root: EventId,
     ) -> Result<Vec<PostView>, Failure> {
-        let (limit, reader) = (PAGE_POSTS_MAX, self.profile.author);
+        let limit = PAGE_POSTS_MAX;
+        let reader = self.profile.author;
         let mut posts = Vec::new();
         // A thread lies in one topic.
         for topic in source.all_shown() {
@@ -258,7 +260,8 @@ impl Stored {
         source: &Source,
         post: EventRef,
     ) -> Result<PostView, Failure> {
-        let (reader, mut matches) = (self.profile.author, Vec::new());
+        let reader = self.profile.author;
+        let mut matches = Vec::new();
         for topic in source.topics() {
             if matches.is_empty() {
                 let within = self
@@ -331,7 +334,8 @@ impl Stored {
     ) -> Result<Vec<InboxItemView>, Failure> {
         let ids = shown_ids(topics, sources);
         let limit = query.limit.min(PAGE_POSTS_MAX);
-        let (reader, before) = (self.profile.author, query.before);
+        let reader = self.profile.author;
+        let before = query.before;
         let mut items = self.store.inbox(ids.clone(), reader, limit, before).await?;
         let replies = items.iter().map(|item| (item.topic, item.post.event.id()));
         let replies: BTreeSet<(TopicId, EventId)> = replies.collect();
@@ -356,7 +360,8 @@ impl Stored {
         before: Option<UnixMs>,
     ) -> Result<Vec<InboxItem>, Failure> {
         let own = self.own_author().await?;
-        let (name, key) = (own.name.unwrap_or_default(), own.pubkey.npub());
+        let name = own.name.unwrap_or_default();
+        let key = own.pubkey.npub();
         let is_mention = |found: &SearchHit| {
             let text = found.stored.text();
             let is_named = event::is_mentioned(text, &name) || text.contains(&key);
@@ -371,7 +376,8 @@ impl Stored {
             let mut next = before.map(EventOrder::before);
             let wanted = items.len() + limit as usize;
             for _ in 0..MENTION_PAGES_MAX {
-                let (topics, words) = (topics.clone(), words.clone());
+                let topics = topics.clone();
+                let words = words.clone();
                 let search = self
                     .store
                     .search(topics, words, MENTIONS_PAGE, next, own.pubkey);

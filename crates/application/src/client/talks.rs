@@ -16,7 +16,8 @@ use crate::{
 
 impl Running {
     pub(super) async fn talk(&self, person: AuthorId) -> Result<TopicView, Failure> {
-        let (talks, devices) = (self.talks.clone(), self.devices.clone());
+        let talks = self.talks.clone();
+        let devices = self.devices.clone();
         let topic = apart(async move { talks.open(person, &devices).await }).await?;
         self.view(&topic).await
     }
@@ -49,8 +50,10 @@ impl Running {
     ) -> Result<FoundedView, Failure> {
         let naming = naming(&name, local_name)?;
         let from = self.writable(from).await?;
-        let (talks, without) = (self.talks.clone(), without.to_vec());
-        let (devices, founded_as) = (self.devices.clone(), name.clone());
+        let talks = self.talks.clone();
+        let without = without.to_vec();
+        let devices = self.devices.clone();
+        let founded_as = name.clone();
         let founded = apart(async move {
             let founded = talks.found_from(&founded_as, naming, from, &without, &devices);
             founded.await
@@ -76,7 +79,8 @@ impl Running {
         person: AuthorId,
     ) -> Result<InvitedView, Failure> {
         let topic = self.handle(topic).await?;
-        let (talks, devices) = (self.talks.clone(), self.devices.clone());
+        let talks = self.talks.clone();
+        let devices = self.devices.clone();
         let is_here = apart(async move { talks.invite(person, &topic, &devices).await }).await?;
         Ok(InvitedView {
             author: self.stored.profile_of(person).await?.author,
@@ -138,8 +142,10 @@ impl Stored {
     }
 
     pub(super) async fn sent_requests(&self) -> Result<Vec<SentRequestView>, Failure> {
-        let (store, mut views) = (self.store.as_ref(), Vec::new());
-        let (talks, joined) = (all_talks(store).await?, self.list_joined().await?);
+        let store = self.store.as_ref();
+        let mut views = Vec::new();
+        let talks = all_talks(store).await?;
+        let joined = self.list_joined().await?;
         for sent in all_sent(store).await? {
             let Some(topic) = joined.iter().find(|topic| topic.id == sent.topic) else {
                 continue;
@@ -160,11 +166,13 @@ impl Stored {
     }
 
     pub(super) async fn requests(&self) -> Result<Vec<RequestView>, Failure> {
-        let (now, muted) = (self.now(), self.store.muted().await?);
+        let now = self.now();
+        let muted = self.store.muted().await?;
         let joined = self.list_joined().await?;
         let mut requests = Vec::new();
         let store = self.store.as_ref();
-        let (all, talks) = (all_received(store).await?, all_talks(store).await?);
+        let all = all_received(store).await?;
+        let talks = all_talks(store).await?;
         let messages = first_messages::noted(store).await?;
         for received in &all {
             let through = joined.iter().find(|topic| topic.id == received.through);

@@ -71,7 +71,8 @@ impl Device {
         let node = profile.start(hub, &link).await;
         let client = node.client.clone();
         if let Some(peer) = known.map(|other| other.client.peer_id()) {
-            let (book, id) = (profile.book(), TopicKeys::public(name("lobby")).id);
+            let book = profile.book();
+            let id = TopicKeys::public(name("lobby")).id;
             let contact = PeerContact::Reached(vec![address_of(peer)]);
             let stored = book.note_contact(id, peer, contact, client.now()).await;
             stored.expect("stored");
@@ -86,11 +87,14 @@ impl Device {
 
     /// Adds a device of the same person.
     async fn pair(&self, hub: &Hub) -> Self {
-        let (client, link, mut profile) = (&self.client, &self.link, FakeProfile::default());
+        let client = &self.client;
+        let link = &self.link;
+        let mut profile = FakeProfile::default();
         profile.clock = self.profile.clock.clone();
         let offer = client.start_pairing(None).await.expect("a ticket");
         let ticket = parse_ticket(&offer.ticket, link, client.now()).expect("a ticket");
-        let (clock, progress) = (profile.clock.as_ref(), Progress::default());
+        let clock = profile.clock.as_ref();
+        let progress = Progress::default();
         let accepted = accept(&profile, Replace::Never, link, &ticket, clock, &progress).await;
         accepted.expect("paired");
         let device = Self::start(profile, hub, Some(self)).await;
@@ -172,7 +176,8 @@ async fn three(hub: &Hub) -> [Device; 3] {
 
 /// The notices until nothing happens any more, and the last count if it changed.
 async fn heard(alerts: &mut Alerts) -> (Vec<Notice>, Option<u64>) {
-    let (mut notices, mut count) = (Vec::new(), None);
+    let mut notices = Vec::new();
+    let mut count = None;
     while let Ok(alert) = timeout(Duration::from_secs(30), alerts.next()).await {
         match alert.expect("the node runs") {
             Alert::Notice(notice) => notices.push(notice),
@@ -192,8 +197,10 @@ async fn delivery_counts_people_who_confirmed_and_no_own_device() {
     let hub = Hub::new();
     let [aya, ken, yui] = three(&hub).await;
     aya.found_family(&[&ken, &yui]).await;
-    let (phone, kens_phone) = (aya.pair(&hub).await, ken.pair(&hub).await);
-    let (ayas, kens) = ([&aya, &phone], [&ken, &kens_phone]);
+    let phone = aya.pair(&hub).await;
+    let kens_phone = ken.pair(&hub).await;
+    let ayas = [&aya, &phone];
+    let kens = [&ken, &kens_phone];
     for device in kens {
         device.connect(&hub, &ayas, false).await;
     }
@@ -205,7 +212,8 @@ async fn delivery_counts_people_who_confirmed_and_no_own_device() {
         .await
         .expect("posted");
     assert_eq!(posted.delivery, Some(DeliveryView::private(0, 2)));
-    let (id, public) = (posted.event.id(), aya.post("lobby", "hello").await);
+    let id = posted.event.id();
+    let public = aya.post("lobby", "hello").await;
     settle().await;
     for (topic, id, expected) in [
         (FAMILY, id, DeliveryView::private(0, 2)),
@@ -255,7 +263,8 @@ async fn delivery_counts_people_who_confirmed_and_no_own_device() {
     );
     assert_eq!(aya.topic("lobby").await.last_post, None);
 
-    let (store, book) = (aya.profile.store(), aya.profile.book());
+    let store = aya.profile.store();
+    let book = aya.profile.book();
     let offline = Client::offline(
         store,
         book,
@@ -382,10 +391,8 @@ async fn a_reply_is_unread_in_the_flow_and_shows_what_it_replies_to() {
             parent.line,
         )
     };
-    let (by_aya, line) = (
-        Some("Aya".to_owned()),
-        format!("Who comes when?{}", "あ".repeat(185)),
-    );
+    let by_aya = Some("Aya".to_owned());
+    let line = format!("Who comes when?{}", "あ".repeat(185));
     assert_eq!(parent().await, (ParentState::Here, by_aya.clone(), line));
 
     aya.client
@@ -432,8 +439,10 @@ async fn a_reply_without_its_parent_says_so() {
         .reply(name("lobby"), question, "nobody")
         .await
         .expect("posted");
-    let (id, event) = (reply.event.id(), reply.event.verify().expect("genuine"));
-    let (store, lobby) = (yui.profile.store(), TopicKeys::public(name("lobby")).id);
+    let id = reply.event.id();
+    let event = reply.event.verify().expect("genuine");
+    let store = yui.profile.store();
+    let lobby = TopicKeys::public(name("lobby")).id;
     store
         .commit(lobby, vec![event], Origin::Peer)
         .await
@@ -592,7 +601,8 @@ async fn a_topic_keeps_its_spelling_and_a_nickname_stays_with_its_person() {
     let hub = Hub::new();
     let [aya, ken, _yui] = three(&hub).await;
     aya.found_family(&[&ken]).await;
-    let (spelled, original) = ((FAMILY.to_owned(), None), Some(FAMILY.to_owned()));
+    let spelled = (FAMILY.to_owned(), None);
+    let original = Some(FAMILY.to_owned());
     assert_eq!(ken.titles(FAMILY).await, spelled);
     let put = |key: &str, text: &str| {
         let value = kukuri_domain::EntryValue::new(text.into()).expect("a value");

@@ -41,7 +41,8 @@ impl Stored {
     /// Adds the titles and the notification level to views that already say which of them are talks.
     pub(super) async fn add_titles(&self, views: &mut [TopicView]) -> Result<(), Failure> {
         let preferences = self.preferences().await?;
-        let (names, choices) = (preferences.names().await?, preferences.choices().await?);
+        let names = preferences.names().await?;
+        let choices = preferences.choices().await?;
         self.load_founded_names(views).await?;
         for view in views {
             let name = view.name.to_string();

@@ -79,12 +79,14 @@ impl Stored {
         ids: Vec<EventId>,
         scope: Scope,
     ) -> Result<Vec<NotificationView>, Failure> {
-        let (joined, preferences) = (self.find(topic).await?, self.preferences().await?);
+        let joined = self.find(topic).await?;
+        let preferences = self.preferences().await?;
         let level = preferences.choices().await?.notifying(&joined);
         if level == NotifyLevel::None {
             return Ok(Vec::new());
         }
-        let (own, muted) = (self.own_author().await?, self.store.muted().await?);
+        let own = self.own_author().await?;
+        let muted = self.store.muted().await?;
         let mut source = self.source_of(joined.id, &joined.name, scope).await?;
         source.select(topic);
         let mut posts = self.posts(source.shown(), ids).await?;
@@ -101,7 +103,8 @@ impl Stored {
         posts.sort_by_key(|post| post.event.order());
         let mut view = [self.view(joined.clone()).await?];
         self.describe(&mut view).await?;
-        let ([view], names) = (view, preferences.names().await?);
+        let [view] = view;
+        let names = preferences.names().await?;
         let ids = posts.iter().map(|post| post.event.id()).collect();
         let unread = self
             .store
@@ -150,7 +153,8 @@ impl Stored {
 
     pub(super) async fn unread(&self, scope: Scope) -> Result<UnreadView, Failure> {
         let choices = self.preferences().await?.choices().await?;
-        let (mut posts, mut on_mentions) = (0, Vec::new());
+        let mut posts = 0;
+        let mut on_mentions = Vec::new();
         let topics = self.list_joined().await?;
         let sources = self.sources(&topics, scope).await?;
         let noted = first_messages::noted(self.store.as_ref()).await?;
@@ -190,7 +194,8 @@ impl Stored {
             before: Some(EventOrder::before(joined.history_end(self.now()))),
             ..Page::newest(1)
         };
-        let (store, me) = (&self.store, self.profile.author);
+        let store = &self.store;
+        let me = self.profile.author;
         let has_history = !store.posts(source.shown(), page, me).await?.is_empty();
         let marks = store.read_marks().await?;
         Ok(has_history && marks.iter().all(|(id, _)| *id != joined.id))

@@ -442,7 +442,8 @@ impl Actor {
                 payload,
             }),
             NetworkEvent::Call(call) => {
-                let (peer, ahead_ms) = (call.peer, call.clock_skew_ms);
+                let peer = call.peer;
+                let ahead_ms = call.clock_skew_ms;
                 self.tell_session(session::Input::ClockTold { peer, ahead_ms });
                 if matches!(call.request, SyncRequest::Receipt(_)) {
                     self.tell_session(session::Input::Receipt(peer));
@@ -564,7 +565,8 @@ impl Actor {
             Ok(Done::Tell(events)) => {
                 for event in events {
                     if let TopicEvent::PeerAuthor { peer, author } = &event {
-                        let (peer, author) = (*peer, author.pubkey);
+                        let peer = *peer;
+                        let author = author.pubkey;
                         self.tell_session(session::Input::NeighborIs { peer, author });
                     }
                     self.emit(event);
@@ -624,7 +626,8 @@ impl Actor {
             tracing::warn!(is_flooded, is_full, "the topic is at a limit");
         }
         // Earlier clients fail on an unknown type of event. At this one, screens read the topic again.
-        let (plain, state) = (self.handle.plain_topic(), self.shown_state);
+        let plain = self.handle.plain_topic();
+        let state = self.shown_state;
         self.audience
             .notify(plain.keys(), &TopicEvent::State { state });
     }
@@ -764,18 +767,21 @@ impl Actor {
                 self.emit(event.into());
             }
             Effect::ShowProfile(author) => {
-                let (store, audience) = (self.ports.store.clone(), self.audience.clone());
+                let store = self.ports.store.clone();
+                let audience = self.audience.clone();
                 self.tasks.spawn(show_profile(store, audience, author));
             }
             Effect::OpenInvitation(event) => {
                 let plain = self.handle.keeper().map(|_| self.handle.plain_topic().keys);
-                let (notes, keys) = (self.notes.clone(), plain.unwrap_or(self.keys.clone()));
+                let notes = self.notes.clone();
+                let keys = plain.unwrap_or(self.keys.clone());
                 let audience = self.audience.clone();
                 self.tasks
                     .spawn(open_invitation(notes, audience, keys, event));
             }
             Effect::NoteKeyRequest(event) => {
-                let (notes, keys) = (self.notes.clone(), self.keys.clone());
+                let notes = self.notes.clone();
+                let keys = self.keys.clone();
                 let audience = self.audience.clone();
                 self.tasks
                     .spawn(note_key_request(notes, audience, keys, event));
@@ -805,7 +811,8 @@ impl Actor {
             && self.handle.circle_topic().is_some()
         {
             let profiles = genuine.iter().filter(|event| event.place().is_some());
-            let (topic, profiles) = (self.handle.clone(), Vec::from_iter(profiles.cloned()));
+            let topic = self.handle.clone();
+            let profiles = Vec::from_iter(profiles.cloned());
             self.tasks.spawn(async move {
                 topic.hand_to_circle(profiles, Arrival::Fetched).await;
                 Done::Nothing
@@ -822,7 +829,8 @@ impl Actor {
     ) -> impl Future<Output = ()> + Send + use<> {
         let topic = self.handle.circle_topic().map(|_| self.handle.clone());
         let with_events = topic.map(|topic| (topic, events.to_vec()));
-        let (arrival, under_way) = (self.session.arrival_of(commit), self.commits.subscribe());
+        let arrival = self.session.arrival_of(commit);
+        let under_way = self.commits.subscribe();
         async move {
             drop(under_way);
             let Some((topic, events)) = with_events else {
@@ -844,7 +852,8 @@ impl Actor {
         if !self.is_showing_written && !self.written.is_empty() {
             self.is_showing_written = true;
             let written = std::mem::take(&mut self.written);
-            let (ports, topic) = (self.ports.clone(), self.keys.id);
+            let ports = self.ports.clone();
+            let topic = self.keys.id;
             self.tasks.spawn(show_entries(ports, topic, written));
         }
     }

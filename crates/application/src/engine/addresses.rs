@@ -62,8 +62,11 @@ mod tests {
             let best = best_addresses(parse(ranked), is_on_loopback, 2);
             assert_eq!(best, parse(expected), "{ranked:?}");
         };
-        let (lan, bridge, public) = ("192.168.1.5:1", "172.17.0.1:1", "203.0.113.7:1");
-        let (relay, loopback) = ("https://relay.example/", "127.0.0.1:1");
+        let lan = "192.168.1.5:1";
+        let bridge = "172.17.0.1:1";
+        let public = "203.0.113.7:1";
+        let relay = "https://relay.example/";
+        let loopback = "127.0.0.1:1";
         check(&[relay, lan, public, bridge], false, &[lan, relay]);
         check(&[relay, public, bridge], false, &[public, relay]);
         check(&[lan, bridge, public], false, &[lan, public]);

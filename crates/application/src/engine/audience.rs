@@ -212,7 +212,8 @@ impl Audience {
 
     /// Tells those who listen to all topics.
     pub(super) fn notify(&self, topic: &TopicKeys, event: &TopicEvent) {
-        let (id, name) = (topic.id, self.topic_name(topic));
+        let id = topic.id;
+        let name = self.topic_name(topic);
         let sleepers = self.sleepers.read().unwrap_or_else(PoisonError::into_inner);
         let concerned = sleepers.iter().filter(|(filter, _)| filter(&name, event));
         for wake in concerned.filter_map(|(_, wake)| wake.upgrade()) {
@@ -263,7 +264,8 @@ mod tests {
 
     #[test]
     fn only_an_event_that_passes_the_filter_wakes_a_sleeper() {
-        let (audience, wake) = (Audience::new(OWN), Arc::new(Notify::new()));
+        let audience = Audience::new(OWN);
+        let wake = Arc::new(Notify::new());
         let topic = TopicKeys::public("cats".parse().expect("a name"));
         let is_woken = || wake.notified().now_or_never().is_some();
         audience.notify_on(|_, event| *event == TopicEvent::Read, &wake);

@@ -50,7 +50,8 @@ impl Engine {
         if self.inner.cancel.is_cancelled() {
             return Err(JoinError::Stopping);
         }
-        let (book, id) = (&self.inner.ports.book, TopicKeys::public(name.clone()).id);
+        let book = &self.inner.ports.book;
+        let id = TopicKeys::public(name.clone()).id;
         let Some(plain) = self.topic(&id) else {
             return Ok(record_founder(book.as_ref(), name, founder).await?);
         };
@@ -79,7 +80,8 @@ impl Engine {
         plain: &TopicHandle,
         is_looked_at: bool,
     ) -> Result<(), JoinError> {
-        let (ports, name) = (&self.inner.ports, &plain.keys.name);
+        let ports = &self.inner.ports;
+        let name = &plain.keys.name;
         let founders = Founders::read(ports.book.as_ref(), plain.keys.id).await?;
         let Some(founder) = founders.chosen else {
             return Ok(());

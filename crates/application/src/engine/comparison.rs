@@ -96,7 +96,8 @@ impl TopicHandle {
 
     /// Compares this device's set with a member's.
     pub(crate) async fn compare_with(&self, peer: PeerId) -> Result<Comparison, StoreError> {
-        let (ports, id) = (&self.ports, self.keys.id);
+        let ports = &self.ports;
+        let id = self.keys.id;
         let now = ports.clock.now().unix;
         let cut = cut_after(now);
         let horizon = *ports.store.horizon(id).await?.borrow();
@@ -128,7 +129,8 @@ impl TopicHandle {
 
     /// Compares the sets without entries and profiles. One message shows it, since equal ranges need no other.
     async fn has_same_posts(&self, peer: PeerId, since: UnixMs) -> Result<bool, StoreError> {
-        let (ports, message) = (&self.ports, SKIP_CURRENT.to_vec());
+        let ports = &self.ports;
+        let message = SKIP_CURRENT.to_vec();
         let request = SyncRequest::Reconcile { since, message };
         let call = ports
             .network
@@ -153,7 +155,8 @@ impl TopicHandle {
         peer: PeerId,
         mut ids: Vec<EventId>,
     ) -> Result<(), StoreError> {
-        let (ports, request) = (&self.ports, SyncRequest::Get(ids.clone()));
+        let ports = &self.ports;
+        let request = SyncRequest::Get(ids.clone());
         let call = ports
             .network
             .call(self.keys.swarm, peer, request, ports.clock.now().unix);

@@ -58,7 +58,8 @@ impl Namesakes {
         let [mut shown, mut renamed, mut strangers] = <[Bearers; 3]>::default();
         shown.add(own.pubkey, own.name.as_deref());
         for contact in contacts.iter().filter(|contact| contact.is_known) {
-            let (key, name) = (contact.author.pubkey, contact.author.name.as_deref());
+            let key = contact.author.pubkey;
+            let name = contact.author.name.as_deref();
             shown.add(key, contact.nickname.as_deref().or(name));
             renamed.add(key, contact.nickname.as_ref().and(name));
         }
@@ -83,7 +84,8 @@ impl Namesakes {
     }
 
     pub(crate) fn mark(&self, author: &AuthorView) -> NameMark {
-        let (key, contact) = (author.pubkey, self.contacts.get(&author.pubkey));
+        let key = author.pubkey;
+        let contact = self.contacts.get(&author.pubkey);
         let nickname = contact.and_then(|contact| contact.nickname.as_deref());
         let name = nickname.or(author.name.as_deref());
         let Some(name) = name.filter(|_| key != self.own).map(comparable_name) else {
@@ -156,7 +158,9 @@ mod tests {
             (Some("ben"), None, false, Lookalike),
             (Some("Ben"), None, false, Stranger),
         ];
-        let (mut authors, mut contacts, mut everybody) = (Vec::new(), Vec::new(), Vec::new());
+        let mut authors = Vec::new();
+        let mut contacts = Vec::new();
+        let mut everybody = Vec::new();
         for (key, (name, nickname, is_known, _)) in (0_u8..).zip(people) {
             let author = AuthorView {
                 pubkey: AuthorId([key; 32]),

@@ -92,7 +92,8 @@ impl TopicHandle {
         let members = self.mend(now).await?;
         let keys: Vec<EntryKey> = changes.iter().map(|change| change.key.clone()).collect();
         let is_conditional = changes.iter().any(|change| change.only_if.is_some());
-        let (store, topic) = (&self.ports.store, self.keys.id);
+        let store = &self.ports.store;
+        let topic = self.keys.id;
         let seen = store.entry_clock(topic).await?;
         let is_ahead = members.refuse(seen);
         let current = match is_conditional || is_ahead {
@@ -173,7 +174,8 @@ impl TopicHandle {
             return Ok(());
         }
         let clock = Hlc::after(early.rank.clock, members.present);
-        let (tag, expires_at) = (self.keys.tag(), value.expires_at);
+        let tag = self.keys.tag();
+        let expires_at = value.expires_at;
         let draft = Draft::entry(tag, &value.key, value.value.as_ref(), clock, expires_at);
         self.publish(draft.holding(own.event.files().first()))
             .await
@@ -191,7 +193,8 @@ impl TopicHandle {
             latest: (view.members > 0)
                 .then(|| UnixMs(present.0.saturating_add(EVENT_FUTURE_MS_MAX))),
         };
-        let (store, topic) = (&self.ports.store, self.keys.id);
+        let store = &self.ports.store;
+        let topic = self.keys.id;
         let Some(latest) = members.latest else {
             return Ok(members);
         };
@@ -218,7 +221,8 @@ impl TopicHandle {
             let early_ms = entry.rank.clock.ms.saturating_sub(clock.ms);
             let expires_at = entry.expires_at;
             let expires_at = expires_at.map(|at| UnixMs(at.0.saturating_sub(early_ms)));
-            let (tag, value) = (self.keys.tag(), entry.value.as_ref());
+            let tag = self.keys.tag();
+            let value = entry.value.as_ref();
             let draft = Draft::entry(tag, &entry.key, value, clock, expires_at);
             self.publish(draft.holding(event.files().first())).await?;
         }

@@ -52,7 +52,8 @@ impl Engine {
         let Some(stored) = book.group(id).await? else {
             return Ok(());
         };
-        let (group, is_due) = (stored.group, is_leave_due(&stored.records));
+        let group = stored.group;
+        let is_due = is_leave_due(&stored.records);
         let (membership, statements) = self.membership_of(stored)?;
         if !is_due && !membership.is_telling() {
             return Ok(());
@@ -103,7 +104,8 @@ impl Engine {
     ) -> Hidden {
         let id = membership.group().local_id();
         let span = error_span!(parent: None, "farewell", topic = %id.short());
-        let (ports, schedule) = (self.inner.ports.clone(), self.inner.schedule.clone());
+        let ports = self.inner.ports.clone();
+        let schedule = self.inner.schedule.clone();
         let (group, ends) = Group::new(membership, ports, schedule, statements, None);
         let cancel = self.inner.cancel.child_token();
         Hidden {

@@ -255,7 +255,8 @@ impl Group {
                 .run(followed.clone())
                 .instrument(error_span!("epochs")),
         );
-        let (mut presences, ending) = (TaskSet::new(), over.child_token());
+        let mut presences = TaskSet::new();
+        let ending = over.child_token();
         // The devices' topic has no other person in it.
         if !topic.keys.is_of_devices() {
             let presence = PresenceActor::new(actor.ports.clone(), topic.keys.id, board, presence);
@@ -472,7 +473,8 @@ impl GroupActor {
                 }
             }
             Request::Roster(reply) => {
-                let (person, at) = (self.ports.identity.author(), self.ports.clock.now().unix);
+                let person = self.ports.identity.author();
+                let at = self.ports.clock.now().unix;
                 let roster = Roster {
                     seen_at: self.seen_at.clone(),
                     secret_since: self.secret_since(),
@@ -501,9 +503,11 @@ impl GroupActor {
     /// A ticket or an owner's file says where peers are. After a restart they are asked again.
     fn remember(&mut self, peers: &[PeerSpec]) {
         for spec in peers {
-            let (peer, addresses) = (spec.peer, spec.addresses.clone());
+            let peer = spec.peer;
+            let addresses = spec.addresses.clone();
             self.ports.network.remember(peer, addresses.clone());
-            let (ports, topic) = (self.ports.clone(), self.id.local_id());
+            let ports = self.ports.clone();
+            let topic = self.id.local_id();
             self.tasks.spawn(async move {
                 let at = ports.clock.now().unix;
                 let contact = PeerContact::Reached(addresses);
@@ -627,7 +631,8 @@ impl GroupActor {
             has_changed
         });
         if **self.places.borrow() != places {
-            let (network, places) = (&self.ports.network, Arc::new(places));
+            let network = &self.ports.network;
+            let places = Arc::new(places);
             network.set_group_members(self.id, places.clone());
             self.places.send_replace(places);
         }
@@ -775,10 +780,8 @@ impl GroupActor {
 
     /// Tells statements in every epoch that is followed.
     fn broadcast(&mut self, events: Vec<VerifiedEvent>) {
-        let (network, epochs) = (
-            self.ports.network.clone(),
-            self.following.borrow().epochs.clone(),
-        );
+        let network = self.ports.network.clone();
+        let epochs = self.following.borrow().epochs.clone();
         self.tasks.spawn(async move {
             for event in events {
                 let whole = GossipFrame::Event(event.to_wire());
@@ -805,7 +808,8 @@ impl GroupActor {
         peer: PeerId,
         question: Question,
     ) -> impl Future<Output = Option<Answer>> + Send + 'static {
-        let (network, log) = (self.ports.network.clone(), self.stored.clone());
+        let network = self.ports.network.clone();
+        let log = self.stored.clone();
         let asked = Asked {
             group: self.id,
             peer,

@@ -228,7 +228,8 @@ mod tests {
             answer: Some(Answer::Declined(NOW)),
             ..invite(1, 1)
         };
-        let (kept, other) = ([declined], invite(2, 1));
+        let kept = [declined];
+        let other = invite(2, 1);
         assert_eq!(judge(&kept, &other, NOW), Verdict::Ignore);
         let later = UnixMs(NOW.0 + DECLINED_MS);
         assert_eq!(judge(&kept, &other, later), Verdict::Keep);
@@ -289,7 +290,8 @@ mod tests {
 
     #[test]
     fn of_two_topics_both_people_choose_the_same() {
-        let (a, b) = (AuthorId([1; 32]), AuthorId([2; 32]));
+        let a = AuthorId([1; 32]);
+        let b = AuthorId([2; 32]);
         assert_ne!(stays_mine(a, b), stays_mine(b, a));
     }
 }

@@ -22,7 +22,8 @@ impl Engine {
     /// # Errors
     /// [`PrivateError`] if the store fails or the topic has ended.
     pub async fn leave_preview(&self, topic: &TopicHandle) -> Result<LeavePreview, PrivateError> {
-        let (id, ports) = (topic.keys().id, &self.inner.ports);
+        let id = topic.keys().id;
+        let ports = &self.inner.ports;
         let group = topic.group();
         let Some(group) = group.filter(|group| group.standing() == Standing::In) else {
             return Ok(LeavePreview::default());
@@ -154,7 +155,8 @@ impl Engine {
     /// # Errors
     /// [`StoreError`].
     pub async fn rosters(&self) -> Result<Vec<(TopicId, Roster)>, StoreError> {
-        let (ports, mut rosters) = (&self.inner.ports, Vec::new());
+        let ports = &self.inner.ports;
+        let mut rosters = Vec::new();
         for stored in ports.book.groups().await? {
             let id = stored.group.local_id();
             let running = self.running_roster(id).await;

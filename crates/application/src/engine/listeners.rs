@@ -58,7 +58,8 @@ mod tests {
         listeners.notify(TopicEvent::TopicJoined);
         assert!(!has_channel(), "nobody listens");
 
-        let (mut first, second) = (listeners.subscribe(), listeners.subscribe());
+        let mut first = listeners.subscribe();
+        let second = listeners.subscribe();
         drop(second);
         listeners.notify(TopicEvent::TopicJoined);
         assert_eq!(first.try_recv(), Ok(TopicEvent::TopicJoined));

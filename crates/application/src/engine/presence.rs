@@ -231,7 +231,8 @@ impl PresenceBoard {
 
     /// Keeps the read marks that concern this person, and tells the subscribers of new ones for their posts.
     pub(super) fn publish_marks(&self, topic: TopicId, marks: impl Iterator<Item = ReadMark>) {
-        let (mut state, mut has_changed) = (self.lock(), false);
+        let mut state = self.lock();
+        let mut has_changed = false;
         for mark in marks.filter(|mark| mark.reader == self.own || mark.author == self.own) {
             let key = (topic, mark.reader, mark.author);
             let before = state.marks.insert(key, mark.until);

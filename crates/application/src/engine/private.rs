@@ -381,7 +381,8 @@ impl Engine {
         group: GroupId,
         stopped: Option<Stopped>,
     ) -> Result<(), StoreError> {
-        let (id, book) = (group.local_id(), &self.inner.ports.book);
+        let id = group.local_id();
+        let book = &self.inner.ports.book;
         self.end_topic(id).await;
         if book.joined_topic(id).await?.is_some() {
             book.change_group(stopped::stop(group, stopped)).await?;

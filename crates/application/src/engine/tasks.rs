@@ -316,7 +316,8 @@ impl Growing {
     const PIECE: usize = 16;
 
     fn new() -> Self {
-        let (events, bytes) = (Vec::new(), 0);
+        let events = Vec::new();
+        let bytes = 0;
         Self { events, bytes }
     }
 
@@ -351,7 +352,8 @@ async fn get_some(
         answer.add(store.get_live(topic, piece.to_vec()).await?);
         ids = rest;
     }
-    let (events, more) = (answer.events, !ids.is_empty());
+    let events = answer.events;
+    let more = !ids.is_empty();
     Ok(SyncAnswer::Events { events, more })
 }
 
@@ -375,7 +377,8 @@ async fn newest_some(
         before = stored.last().map(|stored| stored.event.order());
         answer.add(stored);
     }
-    let (events, more) = (answer.events, left > 0);
+    let events = answer.events;
+    let more = left > 0;
     Ok(SyncAnswer::Events { events, more })
 }
 

@@ -227,7 +227,8 @@ async fn what_is_muted_is_stored_and_acknowledged_but_not_shown() {
         vec![(SourceKind::Dht, Script::Finds(vec![peer(1)]))],
     );
     let at_a = a.engine.join(lobby()).await.expect("joins");
-    let (mut events_a, mut news_a) = (at_a.subscribe(), a.engine.subscribe());
+    let mut events_a = at_a.subscribe();
+    let mut news_a = a.engine.subscribe();
     let at_b = b.engine.join(lobby()).await.expect("joins");
     let mut events_b = at_b.subscribe();
     wait_for(&mut events_b, joined).await;
@@ -623,7 +624,8 @@ async fn neighbours_say_whose_they_are() {
     let profile = Profile::new("mika", None).expect("a name");
     b.engine.set_profile(profile).await.expect("told");
     let at_a = a.engine.join(lobby()).await.expect("joins");
-    let (mut events_a, mut events_b) = (at_a.subscribe(), at_b.subscribe());
+    let mut events_a = at_a.subscribe();
+    let mut events_b = at_b.subscribe();
     let (who, author) = wait_for(&mut events_a, proved).await;
     let mika = FakeIdentity::from_seed(2).author();
     assert_eq!((who, author.pubkey), (peer(2), mika));

@@ -316,7 +316,8 @@ impl TopicHandle {
         if post.author() != author {
             return Err(PostError::NotYours);
         }
-        let (store, topic) = (&self.ports.store, self.half_with(id).await?);
+        let store = &self.ports.store;
+        let topic = self.half_with(id).await?;
         let stored = store.posts_by_id(topic, vec![id], author).await?;
         if stored.iter().any(|post| post.deleted_at.is_some()) {
             return Err(PostError::Deleted(id));
@@ -417,7 +418,8 @@ impl TopicHandle {
     /// # Errors
     /// [`PostError`]; then nothing was told.
     pub(super) async fn tell_profile(&self, profile: &Profile) -> Result<(), PostError> {
-        let (store, author) = (&self.ports.store, self.ports.identity.author());
+        let store = &self.ports.store;
+        let author = self.ports.identity.author();
         let told = store.profile_in(self.keys.id, author).await?;
         let is_same = told.as_ref().is_some_and(|told| told.profile == *profile);
         let told_at = told.map_or(UnixMs::default(), |told| told.at);
@@ -479,7 +481,8 @@ impl TopicHandle {
             .map_err(|error| IdentityError::Key(Box::new(error)))?;
         let mut answers = Vec::new();
         for half in self.halves_for(&verified) {
-            let (event, (reply, answer)) = (verified.clone(), oneshot::channel());
+            let event = verified.clone();
+            let (reply, answer) = oneshot::channel();
             // A closed topic drops `reply`, and so fails below.
             let _ = half.commands.send(Command::Post { event, reply }).await;
             answers.push(answer);

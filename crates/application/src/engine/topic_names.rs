@@ -227,7 +227,8 @@ fn number_twins(topics: &mut [JoinedTopic]) -> Vec<JoinedTopic> {
         .filter(|&at| needs_own_name(&topics[at]))
         .collect();
     private.sort_by_key(|&at| (topics[at].joined_at, topics[at].id));
-    let (mut seen, mut renamed) = (HashSet::new(), Vec::new());
+    let mut seen = HashSet::new();
+    let mut renamed = Vec::new();
     for at in private {
         if !seen.insert(topics[at].name.current()) {
             topics[at].name = numbered(&topics[at].name, topics);

@@ -44,7 +44,8 @@ impl BrowserStore for MemoryBrowsers {
 
     async fn save(&self, records: &[BrowserRecord]) -> Result<(), Failure> {
         if self.is_full.load(Ordering::Relaxed) {
-            let (path, cause) = ("browsers".to_owned(), "no room".to_owned());
+            let path = "browsers".to_owned();
+            let cause = "no room".to_owned();
             return Err(FileProblem::PathFull { path, cause }.into());
         }
         *lock(&self.records) = records.to_vec();

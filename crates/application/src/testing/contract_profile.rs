@@ -76,7 +76,8 @@ pub async fn check_profiles(first: Arc<dyn ProfileFiles>, second: Arc<dyn Profil
         );
         let joined = JoinedTopic::of(&lobby, UnixMs(1));
         book.join(joined).await.expect("written");
-        let (at, is_own) = (UnixMs(1), true);
+        let at = UnixMs(1);
+        let is_own = true;
         let changes = vec![(key, FileChange::Complete { at, is_own })];
         store.change_files(changes).await.expect("written");
         store.close().await.expect("closed");
@@ -91,7 +92,8 @@ pub async fn check_profiles(first: Arc<dyn ProfileFiles>, second: Arc<dyn Profil
         assert_eq!(first.is_unused().await, Ok(!is_published));
     }
     assert_eq!(first.state().expect("read").author, Some(me.person));
-    let (mut file, mut bytes) = (first.open_file(key.file).expect("it is there"), Vec::new());
+    let mut file = first.open_file(key.file).expect("it is there");
+    let mut bytes = Vec::new();
     file.read_to_end(&mut bytes).expect("read");
     drop(file);
     assert_eq!(bytes, FILE);
@@ -109,7 +111,8 @@ pub async fn check_profiles(first: Arc<dyn ProfileFiles>, second: Arc<dyn Profil
     assert!(book.leave(garden.id).await.expect("written"));
     store.close().await.expect("closed");
 
-    let (mut staged, source) = (second.stage_database(), first.clone());
+    let mut staged = second.stage_database();
+    let source = first.clone();
     let database_key = keys.database_key.clone();
     let copying = tokio::task::spawn_blocking(move || {
         let snapshot = source.snapshot(&database_key, me.person, &Progress::default());
@@ -173,7 +176,8 @@ pub fn check_archives(
             secrets,
         }],
     };
-    let (database, files) = (vec![9; 100_000], vec![8; 70_000]);
+    let database = vec![9; 100_000];
+    let files = vec![8; 70_000];
     let write = |progress: &Progress| {
         let mut archive = archives.create(file, PASSPHRASE)?;
         archive.check()?;
@@ -189,7 +193,8 @@ pub fn check_archives(
     };
     let missing = || archives.open(file, PASSPHRASE).err().map(code);
     let replaced = |passphrase| {
-        let (mut archive, mut files) = (replacing(passphrase), Vec::new());
+        let mut archive = replacing(passphrase);
+        let mut files = Vec::new();
         archive.begin()?;
         let has_files = archive.read_replaced(&mut files, &Progress::default())?;
         Ok(has_files.then_some(files))
@@ -214,7 +219,8 @@ pub fn check_archives(
     assert_eq!(late.publish().map_err(code), Err(Code::Usage));
     assert_eq!(write(&progress).err().map(code), Some(Code::Usage));
 
-    let (mut read, mut read_files) = (Vec::new(), Vec::new());
+    let mut read = Vec::new();
+    let mut read_files = Vec::new();
     let wrong = archives.open(file, "another").expect("it is there");
     let refused = wrong.extract(&mut read, &mut read_files, &progress);
     assert_eq!(refused.err().map(code), Some(Code::WrongPassphrase));
@@ -286,7 +292,9 @@ pub fn check_backup_folders(
     folder.lock().expect("nobody has it");
     let mut second = folders.open(&settings.folder, &key).expect("it opens");
     assert_eq!(second.lock().map_err(code), Err(Code::Busy));
-    let (file, other, bytes) = (id_of(FILE), id_of(b"another"), FILE.len() as u64);
+    let file = id_of(FILE);
+    let other = id_of(b"another");
+    let bytes = FILE.len() as u64;
     let write = |file, bytes| {
         let mut packed = Cursor::new(FILE);
         folder.write_file(file, (&mut packed, bytes), &mut |_| Ok(()))
@@ -301,9 +309,11 @@ pub fn check_backup_folders(
         identity: SecretBytes::new([4; 32]),
         groups: Vec::new(),
     };
-    let (mut archive, progress) = (folder.archive(NAME), Progress::default());
+    let mut archive = folder.archive(NAME);
+    let progress = Progress::default();
     archive.begin().expect("begun");
-    let (mut database, mut none) = (Cursor::new(FILE), std::io::empty());
+    let mut database = Cursor::new(FILE);
+    let mut none = std::io::empty();
     let written = archive.write(&contents, (&mut database, bytes), (&mut none, 0), &progress);
     let listed = ListedArchive {
         name: NAME.to_owned(),
@@ -326,7 +336,8 @@ pub fn check_backup_folders(
     let extracted = extracted.expect("the passphrase opens it");
     assert_eq!(extracted.file_bytes, listed.bytes);
     let beside = extracted.beside;
-    let (beside, mut read) = (beside.expect("it has files"), Vec::<u8>::new());
+    let beside = beside.expect("it has files");
+    let mut read = Vec::<u8>::new();
     for (file, is_there) in [(file, true), (other, false)] {
         assert_eq!(beside.read(file, &mut read, &mut |_| Ok(())), Ok(is_there));
     }

@@ -64,7 +64,8 @@ impl OwnerKeyFile for FakeKeyFile {
     fn read(&self) -> Result<Zeroizing<String>, Failure> {
         let text = self.text.get().cloned().map(Zeroizing::new);
         text.ok_or_else(|| {
-            let (file, cause) = (self.name(), "no such file".to_owned());
+            let file = self.name();
+            let cause = "no such file".to_owned();
             UserFileProblem::FileUnreadable { file, cause }.into()
         })
     }

@@ -144,7 +144,8 @@ struct OpenCopy {
 
 impl OpenCopy {
     fn new(copy: Database) -> Self {
-        let (copy, number) = (Arc::new(copy), NEXT_COPY.fetch_add(1, Ordering::Relaxed));
+        let copy = Arc::new(copy);
+        let number = NEXT_COPY.fetch_add(1, Ordering::Relaxed);
         let mut copies = lock(&COPIES);
         copies.retain(|_, copy| copy.strong_count() > 0);
         copies.insert(number, Arc::downgrade(&copy));
@@ -271,7 +272,8 @@ impl FakeProfile {
     /// # Panics
     /// If the profile has no database yet.
     pub async fn push_out(&self, name: &TopicName) {
-        let (store, plain) = (self.store(), TopicKeys::public(name.clone()).id);
+        let store = self.store();
+        let plain = TopicKeys::public(name.clone()).id;
         let stored = store.newest(plain, u32::MAX, None).await.expect("read");
         let events = Verifier::default().genuine(stored.into_iter().map(|it| it.event).collect());
         let moved = store.transfer(plain, plain.aside(), events, true).await;
@@ -480,10 +482,12 @@ impl ProfileFiles for FakeProfile {
         self.pass(Fault::Snapshot)?;
         report(progress, Step::Copying)?;
         let database = self.database().expect("the profile has a database");
-        let (copy, mut groups) = (database.fork(&self.clock), Vec::new());
+        let copy = database.fork(&self.clock);
+        let mut groups = Vec::new();
         let (files, own_uses) = Handle::current().block_on(async {
             for stored in copy.book.groups().await? {
-                let (group, secrets) = (stored.group, stored.secrets);
+                let group = stored.group;
+                let secrets = stored.secrets;
                 let change = GroupChange {
                     forgotten: secrets.iter().map(|secret| secret.name).collect(),
                     ..GroupChange::new(group)
@@ -527,7 +531,8 @@ impl ProfileFiles for FakeProfile {
 
     async fn read_book(&self, _: Option<&SecretBytes>) -> Result<Arc<dyn TopicBook>, Failure> {
         self.pass(Fault::ReadBook)?;
-        let (profile, folder) = (self.name(), self.folder());
+        let profile = self.name();
+        let folder = self.folder();
         let database = self.database();
         let database = database.ok_or(FileProblem::EmptyProfile { profile, folder })?;
         Ok(database.book)
@@ -724,7 +729,8 @@ impl Archives for FakeArchives {
 
     fn open(&self, file: &str, passphrase: &str) -> Result<Box<dyn ArchiveReader>, Failure> {
         let archive = self.archive(file, passphrase);
-        let (file, cause) = (file.to_owned(), "no such file".to_owned());
+        let file = file.to_owned();
+        let cause = "no such file".to_owned();
         match archive.sealed {
             Some(_) => Ok(archive),
             None => Err(BackupProblem::BackupMissing { file, cause }.into()),
@@ -764,7 +770,8 @@ impl ArchiveWriter for Archive {
             return Ok(false);
         };
         if replaced.passphrase != self.passphrase {
-            let (file, cause) = (self.file.clone(), "the passphrase is wrong".to_owned());
+            let file = self.file.clone();
+            let cause = "the passphrase is wrong".to_owned();
             return Err(BackupProblem::BackupNotCompared { file, cause }.into());
         }
         self.copy_files(files).map(|()| true)
@@ -783,7 +790,8 @@ impl ArchiveWriter for Archive {
         if self.archives.beside.is_some() {
             self.archives.profile.check_backup_room(bytes)?;
         }
-        let (database, files) = (read_section(database)?, read_section(files)?);
+        let database = read_section(database)?;
+        let files = read_section(files)?;
         self.sealed = Some(Sealed {
             passphrase: self.passphrase.clone(),
             contents: contents.clone(),

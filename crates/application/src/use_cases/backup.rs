@@ -163,7 +163,8 @@ impl Plan {
         match FileTotal::of(self.required.difference(files)) {
             FileTotal { count: 0, .. } => Ok(()),
             FileTotal { count, bytes } => {
-                let (file, size) = (file.to_owned(), size_text(bytes));
+                let file = file.to_owned();
+                let size = size_text(bytes);
                 Err(BackupProblem::BackupHasMoreFiles { file, count, size }.into())
             }
         }
@@ -211,7 +212,8 @@ fn write(
     )?;
     // Free the room of the copy before the slow check.
     drop(snapshot.database);
-    let (included, mut unpacker) = (packer.finish(), Unpacker::checking());
+    let included = packer.finish();
+    let mut unpacker = Unpacker::checking();
     // A file may have turned out to be damaged.
     plan.check(&included, &file)?;
     let read = archive.read_back(&mut unpacker, progress)?;

@@ -113,7 +113,8 @@ impl Browsers {
     }
 
     async fn end_offers(&self) {
-        let (mut changes, mut adjusted_at) = (self.changes.subscribe(), self.clock.now().unix);
+        let mut changes = self.changes.subscribe();
+        let mut adjusted_at = self.clock.now().unix;
         loop {
             let next_end = {
                 let state = self.state.lock().await;

@@ -94,7 +94,8 @@ impl Confirmations {
     }
 
     fn take_due(&self) -> BTreeMap<TopicId, Round> {
-        let (now, mut open) = (Instant::now(), self.open());
+        let now = Instant::now();
+        let mut open = self.open();
         let (due, later) = open.iter().partition(|(_, round)| round.at <= now);
         *open = later;
         due
@@ -108,7 +109,8 @@ impl Confirmations {
         let Some(group) = topic.group() else {
             return Ok(false);
         };
-        let (store, me) = (&self.ports.store, self.ports.identity.author());
+        let store = &self.ports.store;
+        let me = self.ports.identity.author();
         let page = Page {
             author: Some(me),
             ..Page::newest(IDS_PER_FRAME_MAX as u32)
@@ -122,7 +124,8 @@ impl Confirmations {
         let online = BTreeSet::from_iter(people.into_iter().flat_map(|one| one.online_devices));
         let roster = group.roster().await?;
 
-        let (mut is_open, mut questions) = (false, Vec::<(PeerId, Vec<EventId>)>::new());
+        let mut is_open = false;
+        let mut questions = Vec::<(PeerId, Vec<EventId>)>::new();
         for member in members::members(&roster).members {
             let mut devices = Vec::from_iter(member.devices.iter().map(|device| device.peer_id));
             let lacking = receipts

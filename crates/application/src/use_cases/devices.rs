@@ -280,7 +280,8 @@ impl Devices {
         shared: &PrivateTopic,
         entries: Entries,
     ) -> Result<bool, Failure> {
-        let (me, id) = (self.me(), shared.id());
+        let me = self.me();
+        let id = shared.id();
         let Entries {
             items, names, last, ..
         } = &entries;
@@ -399,7 +400,8 @@ impl Devices {
 
     /// Returns this device's items, and the topics among them that do not run or have not admitted it.
     async fn local_items(&self) -> Result<(Items, BTreeSet<Item>), Failure> {
-        let (mut items, mut unsettled) = (Items::new(), BTreeSet::new());
+        let mut items = Items::new();
+        let mut unsettled = BTreeSet::new();
         for author in self.ports.store.muted().await? {
             items.insert(Item::Muted(author), "1".to_owned());
         }

@@ -87,7 +87,8 @@ impl Doctor {
         on_check: impl FnMut(&CheckView) -> Result<(), E>,
     ) -> Result<ChecksView, E> {
         let mut run = Run::new(on_check);
-        let (mut node, mut is_held) = (None, false);
+        let mut node = None;
+        let mut is_held = false;
         let attach = async {
             let outcome;
             (outcome, node) = profile::node(&*self.probe, client).await;

@@ -98,7 +98,8 @@ pub async fn check_exists(profile: &dyn ProfileFiles) -> Result<(), Failure> {
 /// devices' topic.
 async fn owner_keys(profile: &dyn ProfileFiles) -> Result<Vec<TopicName>, Failure> {
     let book = profile.read_book(None).await?;
-    let (names, mut topics) = (book.private_names().await?, Vec::new());
+    let names = book.private_names().await?;
+    let mut topics = Vec::new();
     for group in book.groups().await? {
         let id = group.group.local_id();
         let secrets = book.secret_names(id).await?;

@@ -80,7 +80,8 @@ impl Operations {
             progress: Progress::default(),
             result: OnceLock::new(),
         });
-        let (view, work) = (operation.view(), work(operation.progress.clone()));
+        let view = operation.view();
+        let work = work(operation.progress.clone());
         table.operations.push_back(operation.clone());
         let span = error_span!(parent: None, "operation", id = operation.id, ?kind);
         let running = Box::pin(operation.run(work, self.engine.clone()));

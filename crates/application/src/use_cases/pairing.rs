@@ -159,7 +159,8 @@ impl Guest<'_> {
         device: DeviceId,
     ) -> Result<(Box<dyn StagedDatabase>, ProfileKeys), Failure> {
         let (reply, host) = self.connect(endpoint_key, device).await?;
-        let (identity, now) = (SecretBytes::new(reply.identity), self.clock.now().unix);
+        let identity = SecretBytes::new(reply.identity);
+        let now = self.clock.now().unix;
         let storing = async {
             let topic = HostTopic::read(&reply, device, now)?;
             let mut database = self.profile.stage_database();

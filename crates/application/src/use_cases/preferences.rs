@@ -133,7 +133,8 @@ impl<'a> Reader<'a> {
         topic: Option<TopicId>,
         prefix: &str,
     ) -> Result<BTreeMap<String, String>, Failure> {
-        let (mut texts, mut after) = (BTreeMap::new(), None);
+        let mut texts = BTreeMap::new();
+        let mut after = None;
         let Some(topic) = topic else { return Ok(texts) };
         loop {
             let page = EntryPage {
@@ -194,7 +195,8 @@ impl Writer {
     /// Copies the preferences of a closed devices' topic into the notes, where they wait for the next one.
     pub(crate) async fn keep_locally(&self, closed: TopicId) -> Result<(), Failure> {
         let writing = self.writing.lock().await;
-        let (reader, closed) = (self.reader().await?, Some(closed));
+        let reader = self.reader().await?;
+        let closed = Some(closed);
         for prefix in COPIED {
             for (rest, text) in reader.texts(closed, prefix).await? {
                 let key = format!("{prefix}{rest}");

@@ -140,7 +140,8 @@ async fn write_groups(
 ) -> Result<BTreeMap<TopicId, Group>, Failure> {
     let mut groups = BTreeMap::new();
     for mut stored in std::mem::take(&mut salvage.groups) {
-        let (id, found) = (stored.group.local_id(), stored.clone());
+        let id = stored.group.local_id();
+        let found = stored.clone();
         trim(&mut stored);
         salvage.is_damaged |= stored != found;
         let seed = random_secret().map_err(|error| Failure::from(&error))?;
@@ -290,7 +291,8 @@ fn latest_names(
 
 /// The part of the answer that names private topics.
 fn topics_view(salvage: &Salvage, groups: &BTreeMap<TopicId, Group>) -> RescuedView {
-    let (mut view, unknown) = (RescuedView::default(), Group::default());
+    let mut view = RescuedView::default();
+    let unknown = Group::default();
     for (id, name) in latest_names(salvage, groups) {
         let group = groups.get(&id).unwrap_or(&unknown);
         let may_be_joined = !salvage.has_all_names || salvage.joined.iter().any(|it| it.id == id);

@@ -89,7 +89,8 @@ impl Talks {
         Box::pin(self.note_lost_devices(devices)).await?;
         let joined = self.joined_with(person).await?;
         let store = self.ports.store.as_ref();
-        let (received, talks) = (all_received(store).await?, all_talks(store).await?);
+        let received = all_received(store).await?;
+        let talks = all_talks(store).await?;
         // A first request is accepted even if it was declined earlier.
         let request = newest_request(&received, &talks, person, self.now())
             .filter(|request| request.answer != Some(Answer::Accepted));
@@ -145,7 +146,8 @@ impl Talks {
         is_wanted: impl Fn(&Talk) -> bool,
     ) -> Result<Vec<JoinedTalk>, Failure> {
         let store = self.ports.store.as_ref();
-        let (received, me) = (all_received(store).await?, self.me());
+        let received = all_received(store).await?;
+        let me = self.me();
         let mut joined = Vec::new();
         for talk in all_talks(store).await? {
             let topic = self.engine.topic(&talk.topic);
@@ -220,7 +222,8 @@ impl Talks {
         if through.is_empty() {
             return Err(TalkProblem::NoSharedTopic.into());
         }
-        let (talks, now) = (all_talks(self.ports.store.as_ref()).await?, self.now());
+        let talks = all_talks(self.ports.store.as_ref()).await?;
+        let now = self.now();
         let asked = talks.iter().filter_map(|talk| talk.asked_at);
         let asked = asked.filter(|at| at.is_within(DAY_MS, now));
         if asked.count() >= ASKED_PER_DAY_MAX {
@@ -229,7 +232,8 @@ impl Talks {
         }
         let over = over.iter().map(|old| old.talk.topic).collect();
         self.leave_all(over).await?;
-        let (founded, name) = (TopicName::of_talk(person), self.name_for(person).await?);
+        let founded = TopicName::of_talk(person);
+        let name = self.name_for(person).await?;
         let topic = Box::pin(self.engine.found_as(&founded, Naming::Like(name))).await?;
         let talk = Talk {
             topic: topic.keys().id,
@@ -260,7 +264,8 @@ impl Talks {
         local_name: Option<TopicName>,
     ) -> Result<TopicHandle, Failure> {
         let ticket = self.ticket_in(request).await?;
-        let (id, person) = (request.topic(), request.by);
+        let id = request.topic();
+        let person = request.by;
         let mut others = self.joined_with(person).await?;
         others.retain(|other| other.talk.topic != id);
         // Record the talk first, so that a failure leaves no topic that is not known as a talk.

@@ -154,7 +154,8 @@ async fn a_removed_member_gets_no_byte_even_on_an_open_stream() {
 async fn muting_forgetting_and_deleting_end_the_serving() {
     let world = World::default();
     let all = world.crowd(2, asked()).await;
-    let (ann, bob) = (&all[0], &all[1]);
+    let ann = &all[0];
+    let bob = &all[1];
     let post = ann.post(lobby(), &bytes(1, MIB)).await;
     let file = post.files[0].id;
     settle().await;

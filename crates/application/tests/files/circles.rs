@@ -21,7 +21,8 @@ async fn the_circles_files_are_carried_and_others_come_only_after_a_click() {
             ..FileSettings::default()
         };
         let profile = world.person(settings, &[&ann, &pest]).await.stop().await;
-        let (book, founder) = (profile.book(), Some(ann.client.author()));
+        let book = profile.book();
+        let founder = Some(ann.client.author());
         let chosen = record_founder(book.as_ref(), &lobby(), founder).await;
         chosen.expect("noted");
         readers.push(world.start(profile).await);

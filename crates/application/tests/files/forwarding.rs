@@ -19,7 +19,8 @@ async fn forward(
     file: Option<FileId>,
     [to_public, with_location]: [bool; 2],
 ) -> Result<PostView, Code> {
-    let (client, id) = (&by.client, post.event.id());
+    let client = &by.client;
+    let id = post.event.id();
     let sent = client.forward(home(), id, lobby(), file, to_public, with_location);
     sent.await.map_err(|failure| failure.code)
 }
@@ -29,7 +30,8 @@ async fn a_copy_is_the_forwarders_own_and_leaves_a_private_topic_only_by_consent
     let world = World::default();
     let [ann, ben] = world.family(asked()).await;
     let stranger = world.person(asked(), &[&ben]).await;
-    let (first, second) = (picture(1, KIB), picture(2, KIB));
+    let first = picture(1, KIB);
+    let second = picture(2, KIB);
     let described = FileForm {
         alt: Some("a heron".to_owned()),
         ..ann.form("a.jpg", &first)

@@ -31,12 +31,11 @@ async fn a_member_who_drops_a_file_says_so_at_once() {
 async fn the_claim_of_an_absent_member_becomes_unconfirmed_and_is_checked_when_they_meet() {
     let world = World::default();
     let [ann, bob] = world.family(FileSettings::default()).await;
-    let (kept, dropped) = (
-        ann.post(home(), &bytes(1, KIB)).await,
-        ann.post(home(), &bytes(2, KIB)).await,
-    );
+    let kept = ann.post(home(), &bytes(1, KIB)).await;
+    let dropped = ann.post(home(), &bytes(2, KIB)).await;
     sleep(60 * MINUTE).await;
-    let (bob, left_at) = (bob.stop().await, ann.client.now());
+    let bob = bob.stop().await;
+    let left_at = ann.client.now();
     let offline = bob.offline();
     let forgotten = offline.forget_file(home(), dropped.files[0].id).await;
     forgotten.expect("forgotten");

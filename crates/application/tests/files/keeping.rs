@@ -17,10 +17,8 @@ async fn keeping_a_topic_fetches_its_posts_and_values_and_can_be_undone() {
     ann.post(home(), &forgotten).await;
     ann.post(lobby(), &public).await;
     for value in [&old, &current] {
-        let (key, path) = (
-            EntryKey::new("scan").expect("a key"),
-            ann.form("scan", value).path,
-        );
+        let key = EntryKey::new("scan").expect("a key");
+        let path = ann.form("scan", value).path;
         let written = ann.client.write_file_entry(home(), key, &path, None, None);
         written.await.expect("written");
     }
@@ -67,7 +65,8 @@ async fn a_bookmark_says_that_its_file_is_here() {
     let post = ann.post(lobby(), &bytes(1, KIB)).await;
     let added = ann.client.add_bookmark(lobby(), post.event.id()).await;
     added.expect("kept");
-    let (limit, before) = (1, None);
+    let limit = 1;
+    let before = None;
     let mut kept = ann
         .client
         .bookmarks(BookmarkQuery { limit, before })

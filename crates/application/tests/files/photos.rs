@@ -30,8 +30,11 @@ async fn photo_of(viewer: &Device, person: &Device) -> Option<FileId> {
 async fn a_photo_reaches_private_topics_to_come_and_other_devices_but_no_stranger() {
     let world = World::default();
     let all = world.crowd(3, FileSettings::default()).await;
-    let (ann, bob, stranger) = (&all[0], &all[1], &all[2]);
-    let (first, second) = (picture(1, KIB), picture(2, KIB));
+    let ann = &all[0];
+    let bob = &all[1];
+    let stranger = &all[2];
+    let first = picture(1, KIB);
+    let second = picture(2, KIB);
     ann.client
         .set_photo(None, &ann.form("me.jpg", &first).path, None)
         .await

@@ -29,7 +29,8 @@ async fn say(by: &Device, text: &str) -> EventId {
 async fn members_share_pins_that_follow_edits_and_deletions_and_outlast_a_removal() {
     let world = World::default();
     let [ann, ben, cal] = world.family(asked()).await;
-    let (door, dinner) = (say(&ann, "door").await, say(&ann, "dinner").await);
+    let door = say(&ann, "door").await;
+    let dinner = say(&ann, "dinner").await;
     settle().await;
     assert_eq!(pin(&ben, door, true).await, Ok(true));
     assert_eq!(pin(&cal, dinner, true).await, Ok(true));

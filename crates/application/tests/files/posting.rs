@@ -245,7 +245,9 @@ async fn a_file_that_changes_while_it_is_attached_is_refused() {
 async fn an_entry_holds_a_file_byte_for_byte() {
     let world = World::default();
     let all = world.crowd(2, asked()).await;
-    let (ann, bob, key) = (&all[0], &all[1], EntryKey::new("scan.jpg").expect("a key"));
+    let ann = &all[0];
+    let bob = &all[1];
+    let key = EntryKey::new("scan.jpg").expect("a key");
     let content = [&picture(1, MIB), FakePictures::LOCATION].concat();
     let path = ann.form("scan.jpg", &content).path;
     let write = async || {

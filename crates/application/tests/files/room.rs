@@ -89,7 +89,8 @@ async fn own_files_stay_above_the_ceiling_and_only_the_reserve_refuses_one() {
         ..family_ceiling(3)
     };
     let [ann, bob, cat] = world.family(settings).await;
-    let (mut posts, mut warnings) = (Vec::new(), Vec::new());
+    let mut posts = Vec::new();
+    let mut warnings = Vec::new();
     for seed in 0..4 {
         posts.push(ann.post(home(), &bytes(seed, 900_000)).await);
         settle().await;
@@ -131,7 +132,8 @@ async fn public_files_go_first_and_never_evict_a_private_one() {
         file
     };
     let private = post(home(), 0).await;
-    let (seen, unseen) = (post(lobby(), 1).await, post(lobby(), 2).await);
+    let seen = post(lobby(), 1).await;
+    let unseen = post(lobby(), 2).await;
     let looked = bob.client.look_at_files(lobby(), vec![seen]).await;
     assert!(!looked.expect("looked")[0].availability.is_hidden);
     let here = |files: &[FileId]| Vec::from_iter(files.iter().map(|file| bob.has(*file)));
@@ -281,10 +283,8 @@ async fn a_forgotten_file_stays_away_whoever_posts_it() {
             },
         )
         .await;
-    let (bob, content) = (
-        world.person(with_ceiling(99), &[&all[0], &all[1]]).await,
-        bytes(1, 9 * MIB),
-    );
+    let bob = world.person(with_ceiling(99), &[&all[0], &all[1]]).await;
+    let content = bytes(1, 9 * MIB);
     let file = all[0].post(lobby(), &content).await.files[0].id;
     settle().await;
     let other = all[0].post(lobby(), &bytes(2, 9 * MIB)).await.files[0].id;

@@ -89,10 +89,8 @@ impl World {
         let keys = TopicKeys::public(lobby());
         for other in known {
             for (one, peer) in [(&device, other.peer()), (other, device.peer())] {
-                let (book, contact) = (
-                    one.profile.book(),
-                    PeerContact::Reached(vec![address_of(peer)]),
-                );
+                let book = one.profile.book();
+                let contact = PeerContact::Reached(vec![address_of(peer)]);
                 book.note_contact(keys.id, peer, contact, one.client.now())
                     .await
                     .expect("stored");
@@ -142,7 +140,8 @@ impl World {
         let offer = first.client.start_pairing(None).await.expect("a ticket");
         let ticket =
             parse_ticket(&offer.ticket, &first.link, first.client.now()).expect("a ticket");
-        let (clock, progress) = (profile.clock.as_ref(), Progress::default());
+        let clock = profile.clock.as_ref();
+        let progress = Progress::default();
         accept(
             &profile,
             Replace::Never,
@@ -233,7 +232,8 @@ impl Device {
 
     /// Writes a file as the value of a key in `home`.
     pub async fn put(&self, key: &str, bytes: &[u8]) -> FileId {
-        let (key, path) = (key.parse().expect("a key"), self.form("value", bytes).path);
+        let key = key.parse().expect("a key");
+        let path = self.form("value", bytes).path;
         let written = self.client.write_file_entry(home(), key, &path, None, None);
         written.await.expect("written");
         id_of(bytes)

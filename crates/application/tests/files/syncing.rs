@@ -8,7 +8,8 @@ use crate::support::*;
 
 /// Returns the files that are only here and those that are not here, and whether it took all its time.
 async fn sync(device: &Device, topic: TopicName, seconds: u32) -> (usize, usize, bool) {
-    let (began, timeout_ms) = (Instant::now(), u64::from(seconds) * 1_000);
+    let began = Instant::now();
+    let timeout_ms = u64::from(seconds) * 1_000;
     let views = device.client.sync(Some(topic.into()), timeout_ms).await;
     let view = views.expect("synced").remove(0);
     assert!(view.complete);

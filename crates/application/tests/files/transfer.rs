@@ -43,7 +43,8 @@ async fn swarm(world: &World, providers: usize, content: &[u8]) -> (Vec<Device>,
 #[case::twenty(20, 12.0)]
 #[tokio::test(start_paused = true)]
 async fn providers_add_up(#[case] providers: usize, #[case] mib_per_second: f64) {
-    let (world, content) = (World::default(), bytes(1, 32 * MIB));
+    let world = World::default();
+    let content = bytes(1, 32 * MIB);
     let (_all, fetcher) = swarm(&world, providers, &content).await;
     let rate = 32.0 / fetcher.fetch(lobby(), id_of(&content)).await.as_secs_f64();
     assert!(
@@ -54,7 +55,8 @@ async fn providers_add_up(#[case] providers: usize, #[case] mib_per_second: f64)
 
 #[tokio::test(start_paused = true)]
 async fn a_small_file_comes_from_one_provider() {
-    let (world, content) = (World::default(), bytes(1, 400_000));
+    let world = World::default();
+    let content = bytes(1, 400_000);
     let (all, fetcher) = swarm(&world, 3, &content).await;
     fetcher.fetch(lobby(), id_of(&content)).await;
     assert_eq!(
@@ -67,7 +69,8 @@ async fn a_small_file_comes_from_one_provider() {
 
 /// Lets twenty fetch one file at once. Returns the time of the slowest, and the copies that the author has sent.
 async fn fetch_at_once() -> (Duration, f64) {
-    let (world, content) = (World::default(), bytes(1, 16 * MIB));
+    let world = World::default();
+    let content = bytes(1, 16 * MIB);
     let author = world.person(limited(4 * MIB), &[]).await;
     let mut fetchers: Vec<Device> = Vec::new();
     for _ in 0..20 {
@@ -109,7 +112,8 @@ enum Fault {
 
 /// Serves a stream as a provider with a fault. Returns how many pieces it has sent, if it was asked for the file.
 async fn misbehave(mut stream: FileStream, digest: Digest, fault: Fault) -> Option<usize> {
-    let (mut is_asked, mut pieces) = (false, 0);
+    let mut is_asked = false;
+    let mut pieces = 0;
     while let Some(request) = stream.incoming.next().await {
         // The author hears who has got the file, even if it has lied.
         is_asked |= !matches!(request, FileFrame::Got(_) | FileFrame::Dropped(_));
@@ -153,16 +157,16 @@ async fn a_damaged_provider_only_costs_time(
     )]
     fault: Fault,
 ) {
-    let (world, content) = (World::default(), bytes(1, 16 * MIB));
+    let world = World::default();
+    let content = bytes(1, 16 * MIB);
     let digest = Digest::of(&content).expect("a file");
     let (mut all, fetcher) = swarm(&world, 3, &content).await;
     // The first by its id is asked for the outline.
     all.sort_by_key(Device::peer);
-    let (mut streams, file) = (
-        world.hub.network(all[0].peer()).accept_files(),
-        digest.outline.file(),
-    );
-    let (mut served, mut fetching) = (JoinSet::new(), Box::pin(fetcher.fetch(lobby(), file)));
+    let mut streams = world.hub.network(all[0].peer()).accept_files();
+    let file = digest.outline.file();
+    let mut served = JoinSet::new();
+    let mut fetching = Box::pin(fetcher.fetch(lobby(), file));
     let took = loop {
         tokio::select! {
             took = &mut fetching => break took,
@@ -266,8 +270,10 @@ async fn a_file_that_nobody_has_comes_when_its_provider_is_back() {
 
 #[tokio::test(start_paused = true)]
 async fn a_damaged_file_is_noticed_and_can_be_fetched_again() {
-    let (world, content) = (World::default(), bytes(1, MIB));
-    let ((_all, fetcher), file) = (swarm(&world, 1, &content).await, id_of(&content));
+    let world = World::default();
+    let content = bytes(1, MIB);
+    let (_all, fetcher) = swarm(&world, 1, &content).await;
+    let file = id_of(&content);
     fetcher.fetch(lobby(), file).await;
     fetcher.files().damage(file);
     let located = fetcher.client.locate_file(lobby(), file).await;
@@ -278,8 +284,10 @@ async fn a_damaged_file_is_noticed_and_can_be_fetched_again() {
 
 #[tokio::test(start_paused = true)]
 async fn only_small_files_go_over_a_public_relay() {
-    let (world, large) = (World::default(), bytes(1, 8 * MIB + 1));
-    let ((all, fetcher), file) = (swarm(&world, 1, &large).await, id_of(&large));
+    let world = World::default();
+    let large = bytes(1, 8 * MIB + 1);
+    let (all, fetcher) = swarm(&world, 1, &large).await;
+    let file = id_of(&large);
     let small = all[0].post(lobby(), &large[1..]).await.files[0].id;
     world.hub.set_route(all[0].peer(), Route::PublicRelay);
     let refused = world

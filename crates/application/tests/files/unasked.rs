@@ -24,10 +24,8 @@ fn fetching(fetch: Fetch) -> FileSettings {
 async fn in_a_private_topic_a_video_comes_at_once_and_the_mark_waits_for_a_larger_file() {
     let world = World::default();
     let [ann, bob, cat] = world.family(FileSettings::default()).await;
-    let (small, large) = (
-        ann.post(home(), &bytes(1, 16_000_000)).await,
-        ann.post(home(), &bytes(2, 100 * MIB + 1)).await,
-    );
+    let small = ann.post(home(), &bytes(1, 16_000_000)).await;
+    let large = ann.post(home(), &bytes(2, 100 * MIB + 1)).await;
     let reach = async |id| {
         ann.client
             .receipts(home(), id)
@@ -170,10 +168,8 @@ async fn an_archive_of_private_topics_fetches_and_serves_for_somebody_who_is_mut
 async fn the_file_of_a_deleted_value_goes_and_an_overwritten_one_is_not_fetched() {
     let world = World::default();
     let [ann, bob] = world.family(FileSettings::default()).await;
-    let (deleted, old) = (
-        ann.put("scan", &bytes(1, KIB)).await,
-        ann.put("list", &bytes(2, KIB)).await,
-    );
+    let deleted = ann.put("scan", &bytes(1, KIB)).await;
+    let old = ann.put("list", &bytes(2, KIB)).await;
     settle().await;
     assert!(bob.has(deleted) && bob.has(old));
     let new = ann.put("list", &bytes(3, KIB)).await;
@@ -202,7 +198,8 @@ async fn the_file_of_a_deleted_value_goes_and_an_overwritten_one_is_not_fetched(
 async fn a_strangers_picture_in_view_comes_only_once_their_pictures_are_always_shown() {
     let world = World::default();
     let all = world.crowd(2, FileSettings::default()).await;
-    let (ann, bob) = (&all[0], &all[1]);
+    let ann = &all[0];
+    let bob = &all[1];
     let file = ann.post(lobby(), &picture(1, MIB)).await.files[0].id;
     settle().await;
     let is_wanted = async |file| {

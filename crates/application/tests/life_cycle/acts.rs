@@ -447,7 +447,8 @@ impl<'a> Words<'a> {
             "read" => Command::Read(self.place()?),
             "attach" => Command::Attach(self.place()?, self.number()?, self.size()?),
             "put" => {
-                let (place, key) = (self.place()?, known(&KEYS, self.next()?)?);
+                let place = self.place()?;
+                let key = known(&KEYS, self.next()?)?;
                 Command::Put(place, key, self.number()?, self.size()?)
             }
             "delete" => Command::Delete(self.number()?),

@@ -93,7 +93,8 @@ pub struct Disk {
 
 impl Disk {
     pub async fn read(profile: &FakeProfile, statements: &mut Statements) -> Self {
-        let (book, store) = (profile.book(), profile.store());
+        let book = profile.book();
+        let store = profile.store();
         let events_of = async |topic| store.newest(topic, u32::MAX, None).await.expect("read");
         let posts_among = |events: &[StoredEvent]| {
             let posts = events.iter().filter(|stored| is_post(stored.event.kind()));
@@ -237,7 +238,8 @@ impl Disk {
                     Act::Epoch { .. } => "Epoch".to_owned(),
                     act => format!("{act:?}"),
                 };
-                let (id, by) = (statement.id().short(), statement.by().short());
+                let id = statement.id().short();
+                let by = statement.by().short();
                 lines.push(format!("  {id} by {by}: {act}"));
             }
         }
@@ -253,7 +255,8 @@ impl Disk {
                 Act::Invite { .. } | Act::Remove(_) | Act::RemoveDevice(_)
             )
         };
-        let (now, before) = (self.log(topic), before.log(topic));
+        let now = self.log(topic);
+        let before = before.log(topic);
         now.difference(&before).copied().filter(is_news).collect()
     }
 }

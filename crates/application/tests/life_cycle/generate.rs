@@ -141,7 +141,8 @@ impl Generator {
         // Most topics begin with some members.
         if self.chance(85) {
             self.number += 1;
-            let (ticket, days) = (self.number, self.pick([0, 7])?);
+            let ticket = self.number;
+            let days = self.pick([0, 7])?;
             self.plan_acceptances(model, device, |guest| format!("{guest} accept {ticket}"));
             self.planned
                 .push(format!("{device} invite {topic} {ticket} many {days}"));
@@ -182,7 +183,8 @@ impl Generator {
         {
             return None;
         }
-        let (uses, days) = (self.pick(["once", "many"])?, self.pick([0, 1, 7, 7])?);
+        let uses = self.pick(["once", "many"])?;
+        let days = self.pick([0, 1, 7, 7])?;
         self.number += 1;
         self.fresh_ticket = Some(self.number);
         Some(format!(
@@ -192,7 +194,8 @@ impl Generator {
     }
 
     fn accept(&mut self, model: &Model) -> Option<String> {
-        let (fresh, last) = (self.fresh_ticket.take(), self.number);
+        let fresh = self.fresh_ticket.take();
+        let last = self.number;
         let ticket =
             fresh.or_else(|| self.pick(model.tickets.keys().copied().filter(|id| *id <= last)))?;
         let topic = model.tickets.get(&ticket)?.topic;
@@ -276,11 +279,10 @@ impl Generator {
         // A backup from before the leave has a key that is still in.
         if let Some(new) = unused(model, device.person, false).filter(|_| self.chance(15)) {
             self.number += 1;
-            let (settle, backup) = ("settle".to_owned(), self.number);
-            let (restore, leave) = (
-                format!("{new} restore {backup}"),
-                format!("{device} leave {topic}"),
-            );
+            let settle = "settle".to_owned();
+            let backup = self.number;
+            let restore = format!("{new} restore {backup}");
+            let leave = format!("{device} leave {topic}");
             let post = format!("{} post {topic}", self.admin(model, topic)?);
             self.planned
                 .extend([post, "wait 1".to_owned(), restore, settle, leave]);
@@ -380,7 +382,8 @@ impl Generator {
         model: &Model,
         fits: impl Fn(Device, &DeviceState) -> bool,
     ) -> Option<Device> {
-        let (is_any, is_thief) = (self.chance(5), self.chance(40));
+        let is_any = self.chance(5);
+        let is_thief = self.chance(40);
         let used = model.devices.iter().filter(|(one, state)| {
             (state.is_honest() && !model.is_away(**one)) || (state.is_stolen && is_thief)
         });

@@ -38,12 +38,11 @@ fn generated_runs_keep_the_invariants() {
     let script =
         variable("SCRIPT").map(|path| acts::lines(&fs::read_to_string(path).expect("a script")));
     let default = if script.is_some() { 0..1 } else { SEEDS };
-    let (seeds, off) = (
-        variable("SEEDS").map_or(default, |text| seeds(&text)),
-        switched_off(),
-    );
+    let seeds = variable("SEEDS").map_or(default, |text| seeds(&text));
+    let off = switched_off();
     let is_single = seeds.end - seeds.start == 1;
-    let (mut total, mut failed) = (Tally::default(), Vec::new());
+    let mut total = Tally::default();
+    let mut failed = Vec::new();
     let play = |seed| match &script {
         Some(script) => Run::play(seed, off, script),
         None => Run::generate(seed, off),
@@ -140,7 +139,8 @@ fn on_all_cores(seeds: Range<u64>, play: impl Fn(u64) -> Run + Sync, take: impl 
     let (ended, runs) = mpsc::channel();
     thread::scope(|scope| {
         for core in 0..cores {
-            let (ended, play) = (ended.clone(), &play);
+            let ended = ended.clone();
+            let play = &play;
             let share = seeds.clone().skip(core).step_by(cores);
             scope.spawn(move || share.map(play).try_for_each(|run| ended.send(run).ok()));
         }

@@ -85,7 +85,8 @@ impl Run {
         let prepare = move || Safeguard::turn_off(off);
         run_seeded(seed, prepare, async move || {
             let mut simulation = Simulation::new(off).await;
-            let (mut script, mut violation) = (Vec::new(), None);
+            let mut script = Vec::new();
+            let mut violation = None;
             while violation.is_none()
                 && let Some(line) = next(&simulation, script.len())
             {

@@ -259,7 +259,8 @@ impl Simulation {
         let disk = self.read_disk(device).await;
         let mut lines = disk.describe(&self.statements);
         for view in self.topics(device).await {
-            let (id, name) = (view.id.short(), view.name);
+            let id = view.id.short();
+            let name = view.name;
             lines.push(format!(
                 "{id} is {name}: {:?}, {} neighbours",
                 view.standing, view.neighbours

@@ -318,7 +318,8 @@ impl World {
         let attempt = async || {
             let files = Arc::new(profile.clone());
             let clock = profile.clock.clone();
-            let (archive, progress) = (self.open_backup(id, &profile)?, Progress::default());
+            let archive = self.open_backup(id, &profile)?;
+            let progress = Progress::default();
             let restore = Restore::open(files, Replace::Never, archive, clock, &progress).await?;
             let mut earlier = restore.devices().await?;
             earlier.retain(|earlier| lost.contains(&earlier.peer_id));

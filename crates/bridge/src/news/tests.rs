@@ -173,7 +173,8 @@ async fn a_lone_event_is_told_at_once_and_what_follows_it_in_one_batch() {
     assert_eq!(told.sizes(), [1; 3], "so soon after the last one they wait");
     sleep(PACE).await;
     assert_eq!(told.sizes(), [1, 1, 1, 5]);
-    let (due, at) = (sent[2] + PACE, told.batches()[3].0);
+    let due = sent[2] + PACE;
+    let at = told.batches()[3].0;
     assert!(due <= at && at <= due + MOMENT, "{:?} late", at - due);
     assert_eq!(told.numbers(), expected(0..8));
     drop(sender);

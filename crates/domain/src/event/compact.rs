@@ -35,7 +35,8 @@ pub struct WireEvent {
 impl WireEvent {
     pub(super) fn from_nostr(event: &Event) -> Self {
         let sig = event.sig.as_bytes();
-        let (mut sig_r, mut sig_s) = ([0; 32], [0; 32]);
+        let mut sig_r = [0; 32];
+        let mut sig_s = [0; 32];
         sig_r.copy_from_slice(&sig[..32]);
         sig_s.copy_from_slice(&sig[32..]);
         Self {

@@ -188,7 +188,8 @@ mod tests {
 
     #[test]
     fn a_write_holds_a_file_if_its_value_is_the_url_of_its_only_tag() {
-        let (one, key) = (file(1), EntryKey::new("manual").expect("a key"));
+        let one = file(1);
+        let key = EntryKey::new("manual").expect("a key");
         let write = |value: &str| {
             let value = EntryValue::Text(value.into());
             Draft::entry(topic().tag(), &key, Some(&value), Hlc::default(), None)

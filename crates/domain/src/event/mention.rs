@@ -9,7 +9,8 @@ pub fn is_mentioned(text: &str, name: &str) -> bool {
         return false;
     }
     text.match_indices('@').any(|(at, _)| {
-        let (before, rest) = (&text[..at], &text[at + 1..]);
+        let before = &text[..at];
+        let rest = &text[at + 1..];
         rest.strip_prefix(name).is_some_and(|after| {
             let goes_on = is_in_word(name.chars().next_back()) && is_in_word(after.chars().next());
             !goes_on && !is_in_code(before, rest) && !is_in_address(before)

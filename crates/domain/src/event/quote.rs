@@ -81,7 +81,8 @@ impl Quoted<'_> {
 
     /// The tags that name it.
     pub(super) fn to_tags(self) -> Vec<Vec<String>> {
-        let (id, author) = (self.event.id().to_string(), self.event.author().to_string());
+        let id = self.event.id().to_string();
+        let author = self.event.author().to_string();
         let named = [QUOTE_TAG, &id, "", &author].map(str::to_owned).to_vec();
         let mut tags = vec![named, vec!["p".to_owned(), author]];
         if self.is_foreign {

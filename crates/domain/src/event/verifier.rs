@@ -88,7 +88,8 @@ mod tests {
     #[test]
     fn each_event_is_checked_also_of_an_author_who_is_remembered() {
         let verifier = Verifier::default();
-        let (ann, bob) = (Keys::generate(), Keys::generate());
+        let ann = Keys::generate();
+        let bob = Keys::generate();
         for author in [&ann, &bob, &ann] {
             assert!(verifier.verify(post(author, "hi")).is_ok());
         }

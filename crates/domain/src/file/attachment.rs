@@ -53,7 +53,8 @@ pub struct Attachment {
 impl Attachment {
     /// An own file without a description.
     pub fn new(digest: &Digest, media: MediaType, name: &str) -> Self {
-        let (id, sha256) = (digest.outline.file(), digest.sha256);
+        let id = digest.outline.file();
+        let sha256 = digest.sha256;
         Self {
             id,
             sha256,

@@ -32,7 +32,8 @@ struct Element<'a> {
 
 fn elements(mut rest: &[u8]) -> impl Iterator<Item = Element<'_>> {
     std::iter::from_fn(move || {
-        let (id, size) = (take_number(&mut rest)?, take_number(&mut rest)?);
+        let id = take_number(&mut rest)?;
+        let size = take_number(&mut rest)?;
         let marked = size
             .iter()
             .fold(0_u64, |size, byte| size << 8 | u64::from(*byte));

@@ -214,7 +214,8 @@ mod tests {
     fn every_change_is_found() {
         let all = bytes(3 * PIECE_BYTES + 5);
         let outline = outline(&all);
-        let (file, pieces) = (outline.file(), Vec::from_iter(all.chunks(PIECE_BYTES)));
+        let file = outline.file();
+        let pieces = Vec::from_iter(all.chunks(PIECE_BYTES));
         let mut flipped = pieces[1].to_vec();
         flipped[77] ^= 1;
         assert!(!outline.is_piece(1, &flipped));
@@ -246,7 +247,8 @@ mod tests {
             len in 1..6 * PIECE_BYTES,
             step in 4_000..2 * PIECE_BYTES,
         ) {
-            let (all, mut hasher) = (bytes(len), FileHasher::default());
+            let all = bytes(len);
+            let mut hasher = FileHasher::default();
             all.chunks(step).for_each(|chunk| hasher.update(chunk));
             let file = hasher.finish().expect("a file").outline.file();
             prop_assert_eq!(file.hash().0, *blake3::hash(&all).as_bytes());

@@ -75,10 +75,8 @@ impl PieceSet {
     /// The bytes of its pieces together.
     pub fn bytes(&self) -> u64 {
         let last = self.file.pieces() - 1;
-        let (full_len, last_len) = (
-            self.file.piece_len(0) as u64,
-            self.file.piece_len(last) as u64,
-        );
+        let full_len = self.file.piece_len(0) as u64;
+        let last_len = self.file.piece_len(last) as u64;
         match self.contains(last) {
             true => u64::from(self.len - 1) * full_len + last_len,
             false => u64::from(self.len) * full_len,

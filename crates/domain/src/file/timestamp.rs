@@ -11,7 +11,8 @@ const GAP_BYTES_MAX: usize = 10;
 /// The name with `replacement` in place of each timestamp: a date with a time, or the milliseconds since
 /// 1970. A date alone stays, since people type that themselves.
 pub fn replace_timestamps(name: &str, replacement: &str) -> String {
-    let (mut replaced, mut rest) = (String::new(), name);
+    let mut replaced = String::new();
+    let mut rest = name;
     while let Some(start) = rest.find(|c: char| c.is_ascii_digit()) {
         let (before, from_digit) = rest.split_at(start);
         let (number, after_number) = split_digits(from_digit);

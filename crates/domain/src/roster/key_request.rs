@@ -98,7 +98,8 @@ impl KeyRequest {
         if !old.is_some_and(|old| old.people.contains(&self.person())) {
             return false;
         }
-        let (departures, removal) = (log.departures(), Act::Remove(self.key()));
+        let departures = log.departures();
+        let removal = Act::Remove(self.key());
         let mut statements = log.statements();
         !departures.contains_key(&self.replaces)
             && !departures.contains_key(&self.key())
@@ -131,7 +132,8 @@ mod tests {
     }
 
     fn request() -> KeyRequest {
-        let (invite, member) = (InviteSecret::new([2; 32]).expect("a key"), key(3));
+        let invite = InviteSecret::new([2; 32]).expect("a key");
+        let member = key(3);
         let claim = Claim {
             invite: invite.key(),
             person: AuthorId(key(HANA).key().0),

@@ -234,7 +234,8 @@ impl Log {
 
     /// Puts a new statement, and those that waited for it, where they belong. Returns what entered.
     fn take(&mut self, statement: Statement) -> Vec<EventId> {
-        let (id, is_owners) = (statement.id(), statement.by() == self.owner);
+        let id = statement.id();
+        let is_owners = statement.by() == self.owner;
         self.waiting.push(statement, None);
         let mut entered = self.settle(id, false);
         for owners in self.waiting.owners_that_lacked(id, is_owners) {

@@ -91,7 +91,8 @@ mod tests {
 
     #[test]
     fn a_secret_gives_keys_for_its_own_epoch_only() {
-        let (secret, other) = (EpochSecret([1; 32]), EpochSecret([2; 32]));
+        let secret = EpochSecret([1; 32]);
+        let other = EpochSecret([2; 32]);
         let name = || "home".parse().expect("a name");
         let epoch = |id: u8, number: u64| GoodEpoch {
             id: EventId([id; 32]),

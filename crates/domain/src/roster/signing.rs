@@ -180,8 +180,10 @@ mod tests {
 
     #[test]
     fn each_key_signs_as_itself() {
-        let (owner, member) = (OwnerSecret::new([1; 32]), MemberSecret::new([2; 32]));
-        let (owner, member) = (owner.expect("a key"), member.expect("a key"));
+        let owner = OwnerSecret::new([1; 32]);
+        let member = MemberSecret::new([2; 32]);
+        let owner = owner.expect("a key");
+        let member = member.expect("a key");
         let act = Act::Remove(member.key());
         let draft = Statement::draft(GROUP, &[EventId([7; 32])], &act, UnixMs(0));
         let draft = draft.expect("the right form");

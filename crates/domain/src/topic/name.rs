@@ -289,7 +289,8 @@ mod tests {
 
     #[test]
     fn a_talk_is_founded_under_a_key_and_called_by_the_name_of_the_other() {
-        let (ken, mika) = (AuthorId([7; 32]), AuthorId([9; 32]));
+        let ken = AuthorId([7; 32]);
+        let mika = AuthorId([9; 32]);
         let founded = TopicName::of_talk(ken);
         assert_eq!(founded.as_str().chars().count(), TOPIC_NAME_CHARS_MAX);
         assert_eq!(founded.as_str().parse(), Ok(founded.clone()));

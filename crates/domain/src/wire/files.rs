@@ -198,7 +198,8 @@ mod tests {
 
     #[test]
     fn frames_have_their_bytes() {
-        let (file, id) = (file(), format!("{}c0cf24", "07".repeat(32)));
+        let file = file();
+        let id = format!("{}c0cf24", "07".repeat(32));
         let state = FileState {
             holding: Holding::Some(vec![5]),
             holders: vec![PeerId([9; 32])],

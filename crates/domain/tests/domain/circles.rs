@@ -154,7 +154,8 @@ fn a_circle_knows_the_times_of_the_labels_about_a_subject() {
 
 #[test]
 fn a_circle_topic_has_keys_of_its_own() {
-    let (plain, circle) = (TopicKeys::public(birds()), topic());
+    let plain = TopicKeys::public(birds());
+    let circle = topic();
     assert_ne!(plain.swarm, circle.swarm);
     assert_eq!(
         (plain.founder(), circle.founder()),

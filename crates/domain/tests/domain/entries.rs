@@ -280,7 +280,8 @@ fn stories() -> impl Strategy<Value = Story> {
             let now = UnixMs(AT + at + skews[writer]);
             let clocks = seen.iter().map(|i: &usize| writes[*i].0.clock);
             let clock = Hlc::after(clocks.max().unwrap_or_default(), now);
-            let (author, id) = (u8::try_from(writer), u8::try_from(number));
+            let author = u8::try_from(writer);
+            let id = u8::try_from(number);
             let rank = rank(clock, author.expect("few"), id.expect("few"));
             writes.push((rank, seen));
         }
@@ -300,7 +301,8 @@ proptest! {
     #[test]
     fn any_order_of_arrival_ends_with_the_same(story in stories(), later in 0..80 * 24 * HOUR_MS) {
         let Story { writes, arrivals } = story;
-        let (mut one, mut other) = (Replica::default(), Replica::default());
+        let mut one = Replica::default();
+        let mut other = Replica::default();
         for (rank, _) in &writes {
             one.take(*rank);
         }
@@ -340,7 +342,8 @@ proptest! {
     ) {
         // A newcomer gets only what is in the set now; an old peer has everything.
         let ranks = story.writes.iter().map(|(rank, _)| *rank);
-        let (mut old, mut new) = (Replica::default(), Replica::default());
+        let mut old = Replica::default();
+        let mut new = Replica::default();
         let now = UnixMs(AT + 41 * 24 * HOUR_MS);
         ranks.for_each(|rank| old.take(rank));
         for rank in old.members_at(now, UnixMs(0)) {

@@ -159,7 +159,8 @@ fn lists_of_ids_on_streams_have_a_length(#[case] n: usize, #[case] is_taken: boo
 #[case(RECONCILE_BYTES_MAX, true)]
 #[case(RECONCILE_BYTES_MAX + 1, false)]
 fn a_message_of_a_reconciliation_has_a_length(#[case] n: usize, #[case] is_taken: bool) {
-    let (since, message) = (UnixMs(u64::MAX), vec![0xff; n]);
+    let since = UnixMs(u64::MAX);
+    let message = vec![0xff; n];
     check_taken(SyncFrame::Reconciled(message.clone()), is_taken);
     check_taken(SyncFrame::Reconcile { since, message }, is_taken);
 }

@@ -76,7 +76,8 @@ fn topic_vectors(vectors: &mut Vectors) {
 
 /// The id of a circle topic, and the ids of a page and a label in it, which cover their tags.
 fn circle_vectors(vectors: &mut Vectors) {
-    let (founder, at) = (AuthorId([0x33; 32]), UnixMs(1_800_000_000_123));
+    let founder = AuthorId([0x33; 32]);
+    let at = UnixMs(1_800_000_000_123);
     let circle = TopicKeys::of_circle(keys("lobby").name, founder);
     put(vectors, "circle/id".to_owned(), circle.swarm.0);
     let page = Page {
@@ -91,7 +92,8 @@ fn circle_vectors(vectors: &mut Vectors) {
 }
 
 fn presence_vectors(vectors: &mut Vectors) {
-    let (opener, accepter) = ((&OPENER, &OPENER_NONCE), (&ACCEPTER, &ACCEPTER_NONCE));
+    let opener = (&OPENER, &OPENER_NONCE);
+    let accepter = (&ACCEPTER, &ACCEPTER_NONCE);
     for topic in TOPICS {
         let keys = keys(topic);
         let mut put =

@@ -85,7 +85,8 @@ fn an_answer_addresses_those_who_were_addressed_before_and_nobody_twice() {
         .filter(|tag| tag[0] == "p")
         .map(|tag| tag[1].as_str())
         .collect();
-    let (one, two) = (root.author().to_string(), first.author().to_string());
+    let one = root.author().to_string();
+    let two = first.author().to_string();
     assert_eq!(addressed, [one.as_str(), two.as_str()]);
 }
 
@@ -98,11 +99,13 @@ fn a_chat_message_is_answered_by_one_that_quotes_it() {
     let second = signed_by(3, Draft::reply(&topic(), &answer, "me too", AT));
     for (answer, to) in [(&answer, &question), (&second, &answer)] {
         assert_eq!(answer.kind(), 9);
-        let (id, author) = (to.id().to_string(), to.author().to_string());
+        let id = to.id().to_string();
+        let author = to.author().to_string();
         let quotes: Vec<&[String]> = answer.tags().filter(|tag| tag[0] == "q").collect();
         assert_eq!(quotes, [["q", id.as_str(), "", author.as_str()]]);
         assert!(answer.tags().all(|tag| tag[0] != "e"), "{answer:?}");
-        let (root, parent) = (to.id(), to.id());
+        let root = to.id();
+        let parent = to.id();
         assert_eq!(reply(answer), Some(Reply { root, parent }));
     }
 }
@@ -213,7 +216,8 @@ fn a_reaction_is_read_as_it_was_written() {
 
 #[test]
 fn of_several_targets_the_last_is_meant_and_nothing_said_is_approval() {
-    let (first, last) = (id(1).to_string(), id(2).to_string());
+    let first = id(1).to_string();
+    let last = id(2).to_string();
     let reaction = event(7, &[&["e", &first], &["e", &last]], " ");
     let expected = Meaning::Reaction {
         target: id(2),
@@ -254,7 +258,8 @@ fn a_deletion_names_what_it_takes_back() {
         .map(|tag| tag[1].as_str())
         .collect();
     assert_eq!(kinds, ["1", "1010"]);
-    let (one, two) = (id(1).to_string(), id(2).to_string());
+    let one = id(1).to_string();
+    let two = id(2).to_string();
     let several = event(
         5,
         &[&["e", &one], &["e", "junk"], &["e", &two]],

@@ -54,7 +54,8 @@ fn statement(at: UnixMs) -> Draft {
 
 /// Every kind of event that members write.
 fn drafts(topic: TopicTag<'_>) -> Vec<Draft> {
-    let (post, key) = (sign(Draft::post(topic, "hello", AT)), EntryKey::new("k"));
+    let post = sign(Draft::post(topic, "hello", AT));
+    let key = EntryKey::new("k");
     let value = EntryValue::new(b"v".to_vec()).expect("short enough");
     let clock = Hlc {
         ms: AT.0,
@@ -117,7 +118,8 @@ fn posts_are_chat_messages_in_a_private_topic() {
 
 #[test]
 fn a_private_topic_takes_what_names_its_group_alone() {
-    let (own, other) = (GROUP.tag(), OTHER.tag());
+    let own = GROUP.tag();
+    let other = OTHER.tag();
     let capitals = own.to_uppercase();
     let cases: [(&[&[&str]], bool); 8] = [
         (&[&["h", &own]], true),

@@ -63,9 +63,11 @@ fn the_cost_of_a_log_grows_with_its_length_and_no_faster() {
     assert_eq!(log.statements().count(), LONG);
 
     // Eight times as long takes eight times as long, and not 64 times.
-    let (short, long) = (best(|| read(&all[..LONG / 8])), best(|| read(&all)));
+    let short = best(|| read(&all[..LONG / 8]));
+    let long = best(|| read(&all));
     assert!(long < short * 24, "{short:?}, and {long:?} for all");
     let start = read(&all[..LONG / 8]);
-    let (short, long) = (best(|| start.state()), best(|| log.state()));
+    let short = best(|| start.state());
+    let long = best(|| log.state());
     assert!(long < short * 24, "evaluated in {short:?}, all in {long:?}");
 }

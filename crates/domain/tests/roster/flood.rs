@@ -134,7 +134,8 @@ fn every_one_of_many_counts() {
         .collect();
     let invited = written.log.parents();
     for admin in &admins {
-        let (friend, invite) = (format!("friend of {admin}"), format!("invite of {admin}"));
+        let friend = format!("friend of {admin}");
+        let invite = format!("invite of {admin}");
         written.join(&friend, &invite, &format!("device of {friend}"));
     }
     assert_eq!(written.counts(), [1 + 2 * MANY, 0, 0]);

@@ -197,7 +197,9 @@ fn every_history_gives_the_state_of_the_model() {
     let text = all.map(|text| text.expect("the file can be read"));
     let text = text.as_deref().unwrap_or(HISTORIES);
 
-    let (mut history, mut states, mut count) = (History::new(), Vec::new(), 0);
+    let mut history = History::new();
+    let mut states = Vec::new();
+    let mut count = 0;
     for line in text.lines().filter(|line| !line.starts_with('#')) {
         if let Some((number_of_state, state)) = line.split_once(": ") {
             assert_eq!(number(number_of_state), states.len());

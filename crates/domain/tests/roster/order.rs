@@ -169,7 +169,8 @@ fn written(topic: &mut Topic, attempts: &[Attempt]) -> Vec<Statement> {
     const INVITES: [&str; 3] = ["link", "more", "made up"];
     let mut all = vec![topic.found.clone()];
     for (n, (by, op, what, parents)) in attempts.iter().enumerate() {
-        let (person, device) = (PEOPLE[by % 4], DEVICES[by % 4]);
+        let person = PEOPLE[by % 4];
+        let device = DEVICES[by % 4];
         let whom = MemberKey(topic.key(PEOPLE[what % 4]));
         let name = INVITES[what % 3];
         let (by, act) = match op % 9 {
@@ -206,7 +207,8 @@ proptest! {
         let all = written(&mut topic, &attempts);
         let mut mixed: Vec<(&u64, &Statement)> = order.iter().zip(&all[1..]).collect();
         mixed.sort_by_key(|(order, _)| **order);
-        let (mut first, mut second) = (topic.log(), topic.log());
+        let mut first = topic.log();
+        let mut second = topic.log();
         for statement in &all[1..] {
             first.add(statement.clone());
         }

@@ -56,7 +56,8 @@ pub(crate) fn all(conn: &Connection, hash: Option<FileHash>) -> rusqlite::Result
 /// See `FileIndex::unused_file_records`.
 pub(crate) fn unused(conn: &Connection, now: i64) -> rusqlite::Result<Vec<FileRecord>> {
     let mut records = sql::rows(conn, UNUSED, [now], record)?;
-    let (mut values, mut used) = (Values::new(conn), BTreeSet::new());
+    let mut values = Values::new(conn);
+    let mut used = BTreeSet::new();
     for FileRecord { key, .. } in &records {
         if !of_file(&mut values, conn, *key, now)?.is_empty() || is_in_a_circle(conn, *key, now)? {
             used.insert(*key);
@@ -118,7 +119,8 @@ fn record(row: &Row<'_>) -> rusqlite::Result<FileRecord> {
     let name: String = row.get(3)?;
     let mut statuses = [Wanted, Stopped, Whole, Evicted].into_iter();
     let status = statuses.find(|status| status_column(*status) == name);
-    let (pieces, holders): (Vec<u8>, Vec<u8>) = (row.get(4)?, row.get(9)?);
+    let pieces: Vec<u8> = row.get(4)?;
+    let holders: Vec<u8> = row.get(9)?;
     let unused_since: Option<i64> = row.get(8)?;
     Ok(FileRecord {
         key,

@@ -90,9 +90,11 @@ impl OpenCopy {
 
 /// Copies the file and its log. A page that the disk does not give becomes zeros.
 fn copy_pages(from: &Path, to: &Path, repairs: bool) -> io::Result<()> {
-    let (mut source, mut target) = (File::open(from)?, File::create(to)?);
+    let mut source = File::open(from)?;
+    let mut target = File::create(to)?;
     let pages = source.metadata()?.len().div_ceil(PAGE_BYTES as u64);
-    let (mut page, mut schema_pages) = (Vec::with_capacity(PAGE_BYTES), Vec::new());
+    let mut page = Vec::with_capacity(PAGE_BYTES);
+    let mut schema_pages = Vec::new();
     for index in 0..pages {
         page.clear();
         source.seek(SeekFrom::Start(index * PAGE_BYTES as u64))?;

@@ -291,7 +291,8 @@ fn complete(
     written: &Range<UnixMs>,
     at: i64,
 ) -> rusqlite::Result<Written> {
-    let (start, end) = (to_column(written.start.0), to_column(written.end.0));
+    let start = to_column(written.start.0);
+    let end = to_column(written.end.0);
     let values = params![topic.0, peer.0, start, end, at];
     let new = sql::rows(conn, COMPLETE, values, event_id)?;
     share_receipts(conn, topic, peer, &new, at)?;

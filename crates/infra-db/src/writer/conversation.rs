@@ -210,7 +210,8 @@ const REACT: &str = "
 fn note_reactions(conn: &Connection, references: &[Reference<'_>]) -> rusqlite::Result<()> {
     for reference in references {
         if let Meaning::Reaction { target, content } = reference.meaning {
-            let (topic, author) = (reference.topic.0, reference.author.0);
+            let topic = reference.topic.0;
+            let author = reference.author.0;
             let (created_at, ms, id) = place_of(reference.order);
             let values = params![topic, target.0, content, author, created_at, ms, id];
             sql::execute(conn, REACT, values)?;
@@ -276,7 +277,8 @@ fn record_profile(
     reference: &Reference<'_>,
     profile: &Profile,
 ) -> rusqlite::Result<()> {
-    let (topic, id) = (&reference.topic.0, &reference.order.id.0);
+    let topic = &reference.topic.0;
+    let id = &reference.order.id.0;
     store_profile(
         conn,
         reference.author,
@@ -301,7 +303,8 @@ fn store_profile(
     (topic, at, id): (&[u8], UnixMs, &[u8]),
     profile: &Profile,
 ) -> rusqlite::Result<()> {
-    let (name, about) = (&profile.name, &profile.about);
+    let name = &profile.name;
+    let about = &profile.about;
     sql::execute(
         conn,
         TELL,

@@ -83,7 +83,8 @@ pub(super) fn record(
     written: &[&Written],
 ) -> rusqlite::Result<Vec<Lost>> {
     insert(conn, topic, written)?;
-    let (mut lost, mut greatest) = (Vec::new(), Vec::new());
+    let mut lost = Vec::new();
+    let mut greatest = Vec::new();
     for new in written {
         if let Some((rank, member)) = sql::first(conn, BEFORE, place!(topic, new), before)? {
             let by = new.rank;
@@ -191,7 +192,8 @@ pub(super) fn order(rank: EntryRank) -> EventOrder {
 fn before(row: &Row<'_>) -> rusqlite::Result<(EntryRank, Option<Member>)> {
     let rank = rank(row)?;
     let is_keyed: Option<bool> = row.get(4)?;
-    let (replaced_at, until) = (optional_time(row, 5)?, optional_time(row, 6)?);
+    let replaced_at = optional_time(row, 5)?;
+    let until = optional_time(row, 6)?;
     let member = is_keyed.map(|is_keyed| Member {
         order: order(rank),
         standing: standing(is_keyed, replaced_at),

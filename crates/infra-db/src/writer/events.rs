@@ -233,7 +233,8 @@ fn insert_events(conn: &Connection, fresh: &[&Candidate<'_>]) -> rusqlite::Resul
     for new in fresh {
         let event = new.event;
         let (created_at, ms, id) = place_of(event.order());
-        let (tags, content) = (tags_column(event.tags()), event.content());
+        let tags = tags_column(event.tags());
+        let content = event.content();
         insert.execute(params![
             id,
             event.author().0,

@@ -57,7 +57,8 @@ pub(super) fn record(conn: &Connection, fresh: &[&Candidate<'_>]) -> rusqlite::R
         let has_targets = is_deletion(event.kind()) || event.kind() == EDIT_KIND;
         match has_targets.then(|| event.meaning()) {
             Some(Meaning::Deletion { targets }) => {
-                let (targets, author) = (ids_column(&targets), event.author());
+                let targets = ids_column(&targets);
+                let author = event.author();
                 for statement in [DELETE_USES, DELETE_PHOTOS] {
                     sql::execute(conn, statement, params![topic.0, targets, author.0])?;
                 }
@@ -77,12 +78,14 @@ pub(crate) fn insert(
     topic: TopicId,
     event: &SignedEvent,
 ) -> rusqlite::Result<()> {
-    let (files, photo_of) = (event.files(), event.photo_of());
+    let files = event.files();
+    let photo_of = event.photo_of();
     if files.is_empty() && photo_of.is_none() {
         return Ok(());
     }
     let (created_at, ms, id) = place_of(event.order());
-    let (author, used_by) = (event.author().0, UsedBy::of(event));
+    let author = event.author().0;
+    let used_by = UsedBy::of(event);
     let values = [topic.0, id, author, topic.aside().0];
     let (is_aside, is_deleted, has_edits): (bool, bool, bool) = conn
         .prepare_cached(HISTORY)?

@@ -42,7 +42,8 @@ struct Split {
 
 impl Split {
     fn of(posts: Vec<Waiting>) -> Self {
-        let (mut terms, mut ranges) = (String::new(), Vec::with_capacity(posts.len()));
+        let mut terms = String::new();
+        let mut ranges = Vec::with_capacity(posts.len());
         for of_topic in posts.chunk_by(|a, b| a.topic == b.topic) {
             let topic_term = terms::topic_term(&of_topic[0].topic);
             for post in of_topic {
@@ -199,7 +200,8 @@ pub(crate) fn remove(
     text: impl Fn(&SignedEvent) -> Cow<'_, str>,
 ) -> rusqlite::Result<Vec<EventId>> {
     let wanted = events.iter().map(|event| {
-        let (place, id) = (terms::place(&event.order()), event.id());
+        let place = terms::place(&event.order());
+        let id = event.id();
         format!("[{place},\"{id}\"]")
     });
     let wanted = format!("[{}]", wanted.collect::<Vec<_>>().join(","));

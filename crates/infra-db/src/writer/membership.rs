@@ -155,7 +155,8 @@ pub(super) const QUERIES: &[&str] = &[TAKEN_BACK, TARGETS, SAME_PLACE, MEMBER, S
 
 impl Noting<'_> {
     fn insert(&self, new: &Fresh) -> rusqlite::Result<()> {
-        let (topic, author) = (new.topic.0, new.author.0);
+        let topic = new.topic.0;
+        let author = new.author.0;
         if !new.targets.is_empty() {
             let at = to_column(new.at().0);
             let values = params![topic, ids_column(&new.targets), author, at];
@@ -183,7 +184,8 @@ impl Noting<'_> {
         for (topic, news) in topics {
             let values = params![topic.0, ids_column(news.keys())];
             let read = |row: &Row<'_>| {
-                let (target, author) = (EventId(row.get(0)?), AuthorId(row.get(1)?));
+                let target = EventId(row.get(0)?);
+                let author = AuthorId(row.get(1)?);
                 Ok((target, author, time(row, 2)?))
             };
             for (target, author, at) in sql::rows(self.conn, TAKEN_BACK, values, read)? {
@@ -228,7 +230,8 @@ impl Noting<'_> {
         };
         let values = params![new.topic.0, new.author.0, place];
         for other in sql::rows(self.conn, SAME_PLACE, values, event_order)? {
-            let (this, that) = ((new.at(), new.id()), (other.at(), other.id));
+            let this = (new.at(), new.id());
+            let that = (other.at(), other.id);
             let (lost, at) = if replaces(that, this) {
                 (new.member.order, other.at())
             } else if replaces(this, that) {

@@ -228,7 +228,8 @@ impl Removal<'_> {
     fn forget_endings(&self) -> rusqlite::Result<()> {
         for event in self.events {
             let (created_at, ms, id) = place_of(event.order());
-            let (topic, author) = (self.topic.0, event.author().0);
+            let topic = self.topic.0;
+            let author = event.author().0;
             if let Some(entry) = event.entry() {
                 entries::forget(self.conn, self.topic, &entry)?;
             } else if let Some(place) = event.place() {

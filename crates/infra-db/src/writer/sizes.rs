@@ -132,7 +132,8 @@ fn add(conn: &Connection, topic: TopicId, events: Vec<Share>, sign: i64) -> rusq
     if events.is_empty() {
         return Ok(());
     }
-    let (mut current, mut spared) = (0, BTreeMap::<AuthorId, i64>::new());
+    let mut current = 0;
+    let mut spared = BTreeMap::<AuthorId, i64>::new();
     for (author, size) in events {
         match author {
             Some(author) => *spared.entry(author).or_default() += sign * size,

@@ -119,7 +119,8 @@ impl Sweep {
     /// Removes the next events, with all that hangs on them. Returns whether the pass has ended.
     pub(super) fn advance(&mut self, conn: &Connection) -> rusqlite::Result<bool> {
         let (created_at, ms, id) = self.after.clone();
-        let (horizon, user) = (to_column(self.horizon.0), self.user.map(|user| user.0));
+        let horizon = to_column(self.horizon.0);
+        let user = self.user.map(|user| user.0);
         let files = circles::plain_of(conn, self.topic)?.unwrap_or(self.topic);
         let values = params![
             self.topic.0,
@@ -133,11 +134,13 @@ impl Sweep {
         ];
         let mut statement = conn.prepare_cached(BEHIND)?;
         let mut rows = statement.query(values)?;
-        let (mut seen, mut events) = (0, Vec::<SignedEvent>::new());
+        let mut seen = 0;
+        let mut events = Vec::<SignedEvent>::new();
         while events.len() < BATCH as usize
             && let Some(row) = rows.next()?
         {
-            let (order, stays) = (event_order(row)?, row.get::<_, bool>(4)?);
+            let order = event_order(row)?;
+            let stays = row.get::<_, bool>(4)?;
             (seen, self.after) = (seen + 1, mark_of(order));
             if !stays && !self.spared.contains(&AuthorId(row.get(3)?)) {
                 events.extend(sql::first(conn, EVENT, [order.id.0], signed_event)?);

@@ -142,7 +142,8 @@ fn the_group_decides_how_durable_its_commit_is() {
     let home = tempfile::tempdir().expect("a temporary folder");
     let mut writer = writer(&home);
     let events = contract::events(4);
-    let (normal, full) = (1, 2);
+    let normal = 1;
+    let full = 2;
     for (writes, expected) in [
         (vec![commit(events[..1].to_vec(), Origin::Peer)], normal),
         (vec![commit(events[1..2].to_vec(), Origin::Local)], full),

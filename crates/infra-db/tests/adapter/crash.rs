@@ -222,7 +222,8 @@ async fn strace_a_post_reaches_the_disk_before_its_ok() {
             log.find(&format!("\"{mark} {i}\\n\""))
                 .expect("the child's mark")
         };
-        let (start, ok) = (place("start"), place("ok"));
+        let start = place("start");
+        let ok = place("ok");
         let is_sync = |line: &&str| line.contains("sync") && line.trim_end().ends_with("= 0");
         let syncs = log[start..ok].lines().filter(is_sync).count();
         match i < TRACED {

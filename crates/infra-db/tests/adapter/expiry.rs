@@ -69,7 +69,8 @@ async fn what_an_earlier_program_did_not_note_is_noted() {
     let db = open_at(home.path(), NOW).await;
     let name = said(0, &[], r#"{"name":"Aya"}"#, NOW);
     let none = said(0, &[], r#"{"about":"weaver"}"#, UnixMs(NOW.0 + 1));
-    let (author, events) = (name.author(), vec![name, none]);
+    let author = name.author();
+    let events = vec![name, none];
     db.commit(TOPIC, events, Origin::Peer)
         .await
         .expect("stored");

@@ -133,8 +133,10 @@ fn index_as_before(path: &Path) {
 
 #[tokio::test]
 async fn files_that_an_earlier_program_stored_are_indexed() {
-    let (home, posts) = (home(), contract::posts_with_files());
-    let (path, files) = (home.path().join("kukuri.db"), posts[0].files());
+    let home = home();
+    let posts = contract::posts_with_files();
+    let path = home.path().join("kukuri.db");
+    let files = posts[0].files();
     let photo = signed(1, Draft::photo(&lobby(), PhotoOf::Person, None, NOW));
     let deleted = signed(1, Draft::post(&lobby(), "", NOW).with_files(&files));
     let deletion = signed(1, Draft::deletion(&lobby(), &[(deleted.id(), 1)], NOW));

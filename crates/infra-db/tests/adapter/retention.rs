@@ -41,7 +41,8 @@ fn edit_of(post: &VerifiedEvent) -> VerifiedEvent {
 
 #[tokio::test]
 async fn the_horizon_moves_without_a_further_commit() {
-    let (home, clock) = (home(), Arc::new(ManualClock::new(NOW)));
+    let home = home();
+    let clock = Arc::new(ManualClock::new(NOW));
     let db = open_without_user(home.path(), CEILING, clock.clone()).await;
     db.set_user(reader());
     let flood = (0..3).map(|n| contract::event(n, &"x".repeat(30_000), NOW));
@@ -156,7 +157,8 @@ async fn posts_with_repeated_words_leave_an_index_that_got_each_word_once() {
 async fn another_topic_keeps_what_it_holds() {
     let home = home();
     let db = open_with(home.path(), u64::MAX).await;
-    let (posts, other) = (posts(400), kukuri_domain::TopicId([7; 32]));
+    let posts = posts(400);
+    let other = kukuri_domain::TopicId([7; 32]);
     let few = posts[..20].to_vec();
     for (topic, events) in [(TOPIC, posts.clone()), (other, few.clone())] {
         db.commit(topic, events, Origin::Peer)
@@ -196,7 +198,8 @@ async fn a_removal_that_was_cut_off_goes_on() {
     let kept = |horizon| posts.iter().filter(|p| p.order().at() >= horizon).count() as u64;
     // Each round cuts the removal off one step later. A busy machine may miss steps: then the
     // rounds start over.
-    let (mut fewer_than, mut passes) = (u64::MAX, 0);
+    let mut fewer_than = u64::MAX;
+    let mut passes = 0;
     while passes == 0 || states.len() < 3 {
         assert!(passes < 10, "cut off at {states:?}");
         let copy = home();
@@ -329,12 +332,14 @@ async fn throw_away_keys_leave_no_rows_and_a_higher_ceiling_no_sums() {
 
 #[tokio::test]
 async fn a_copy_passes_the_horizon_and_a_move_resets_it_at_the_next_start() {
-    let (home, posts) = (home(), posts(400));
+    let home = home();
+    let posts = posts(400);
     let db = open_with(home.path(), CEILING).await;
     let stored = db.commit(TOPIC, posts.clone(), Origin::Peer).await;
     stored.expect("stored");
     settled(&db).await;
-    let (oldest, newest) = (posts[..1].to_vec(), posts[1..].to_vec());
+    let oldest = posts[..1].to_vec();
+    let newest = posts[1..].to_vec();
     let moved = db.transfer(TOPIC, TOPIC.aside(), newest, true).await;
     moved.expect("moved");
     let copied = db.transfer(TOPIC.aside(), TOPIC, oldest, false).await;

@@ -96,7 +96,8 @@ async fn the_set_is_that_of_a_new_file(db: &Database) {
         .await
         .expect("stored");
     for hours in [0, 48] {
-        let (cut, since) = (UnixMs(NOW.0 + hours * 3_600_000), UnixMs(0));
+        let cut = UnixMs(NOW.0 + hours * 3_600_000);
+        let since = UnixMs(0);
         let expected = new.sync_summary(CONVERSATION, cut, since).await;
         let got = db.sync_summary(CONVERSATION, cut, since).await;
         assert_eq!(got.expect("a set"), expected.expect("a set"));

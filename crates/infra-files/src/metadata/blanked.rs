@@ -56,7 +56,8 @@ impl<R: Seek> Blanked<R> {
 impl<R: Read> Read for Blanked<R> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         let len = self.source.read(buffer)?;
-        let (start, end) = (self.position, self.position + len as u64);
+        let start = self.position;
+        let end = self.position + len as u64;
         let first = self.blanks.partition_point(|it| it.range.end <= start);
         let blanks = self.blanks[first..].iter();
         for Blank { range, filler } in blanks.take_while(|it| it.range.start < end) {

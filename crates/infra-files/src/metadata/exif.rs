@@ -41,7 +41,8 @@ pub(super) fn gps_blanks(file: &mut View<'_>, start: u64) -> io::Result<Vec<Blan
         word: if is_big_tiff { 8 } else { 4 },
     };
     let first = header.get(tiff.word..2 * tiff.word).unwrap_or_default();
-    let (mut offset, mut blanks) = (tiff.number(first), Vec::new());
+    let mut offset = tiff.number(first);
+    let mut blanks = Vec::new();
     for _ in 0..PAGES_MAX {
         if offset == 0 {
             break;
@@ -104,8 +105,10 @@ impl Tiff {
     }
 
     fn directory(&self, file: &mut View<'_>, offset: u64) -> io::Result<Directory> {
-        let (word, start) = (self.word, self.position(file, offset));
-        let (count_len, entry_len) = (if word == 8 { 8 } else { 2 }, 4 + 2 * word);
+        let word = self.word;
+        let start = self.position(file, offset);
+        let count_len = if word == 8 { 8 } else { 2 };
+        let entry_len = 4 + 2 * word;
         let count = self.number(&file.read(start, count_len)?);
         let count = if count <= ENTRIES_MAX {
             count as usize

@@ -64,7 +64,9 @@ fn brands(head: &[u8]) -> &[[u8; 4]] {
 pub(super) fn metadata(file: &mut View<'_>) -> io::Result<Option<Vec<Blank>>> {
     // The ends of the containers around `start`, the innermost last.
     let mut ends: Vec<u64> = Vec::new();
-    let (mut blanks, mut start, mut has_movie) = (Vec::new(), 0, false);
+    let mut blanks = Vec::new();
+    let mut start = 0;
+    let mut has_movie = false;
     for _ in 0..BOXES_MAX {
         if start == file.size {
             return Ok(has_movie.then_some(blanks));
@@ -77,7 +79,8 @@ pub(super) fn metadata(file: &mut View<'_>) -> io::Result<Option<Vec<Blank>>> {
             start = limit;
             continue;
         };
-        let (kind, body) = (&header[4..8], start + header_len as u64..start + size);
+        let kind = &header[4..8];
+        let body = start + header_len as u64..start + size;
         let is_xmp = kind == b"uuid"
             && body.end - body.start >= XMP.len() as u64
             && header[header_len..].starts_with(&XMP);

@@ -22,7 +22,8 @@ pub(super) fn png_text(file: &mut View<'_>, at: u64) -> io::Result<Vec<u8>> {
 
 /// Unpacks the box `brob` whose name stands at `at`.
 pub(super) fn brotli_box(file: &mut View<'_>, at: u64) -> io::Result<Vec<u8>> {
-    let (packed, mut bytes) = (file.read(at + 8, BYTES_MAX)?, Vec::new());
+    let packed = file.read(at + 8, BYTES_MAX)?;
+    let mut bytes = Vec::new();
     if packed.first() != Some(&LARGE_WINDOW) {
         let mut reader = Decompressor::new(packed.as_slice(), 4_096).take(BYTES_MAX as u64);
         // The next box follows the stream, which the decoder may report as damage.

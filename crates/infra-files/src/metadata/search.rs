@@ -123,7 +123,8 @@ struct Search {
 
 impl Search {
     fn scan(&mut self, file: &mut View<'_>, range: Range<u64>) -> io::Result<()> {
-        let (starts, end) = (STARTS.as_slice(), range.end);
+        let starts = STARTS.as_slice();
+        let end = range.end;
         for start in range.step_by(CHUNK_BYTES as usize) {
             let len = (end - start).min(CHUNK_BYTES) as usize;
             let chunk = file.read(start, len + MARKER_BYTES_MAX)?;

@@ -49,7 +49,8 @@ fn gps_directory(at: u32, degrees: u32) -> Vec<u8> {
 
 /// A TIFF whose directories follow so many bytes of pixels.
 fn tiff(pixels: u32, degrees: u32) -> Vec<u8> {
-    let (page, gps) = (8 + pixels, 26 + pixels);
+    let page = 8 + pixels;
+    let gps = 26 + pixels;
     let parts: [&[u8]; 7] = [
         b"II*\0",
         &page.to_le_bytes(),
@@ -84,7 +85,8 @@ fn branded(brand: &[u8]) -> Vec<u8> {
 fn located() -> Vec<(&'static str, Vec<u8>, Cleaning)> {
     use Cleaning::{Location, Metadata, None as Nothing};
 
-    let (jpeg, plain) = (picture("located.jpg"), picture("progressive.jpg"));
+    let jpeg = picture("located.jpg");
+    let plain = picture("progressive.jpg");
     let cut = jpeg[..find(&jpeg, b"\xff\xda").expect("a scan")].to_vec();
     let raw = format!("\nexif\n      68\n{}\n", hex::encode(tiff(0, 35)));
     let brob = boxed(b"brob", &[&b"xml "[..], &fixture("xmp.br")].concat());
@@ -172,7 +174,8 @@ fn a_picture_loses_its_coordinates_and_keeps_its_pixels() {
         (picture("located.heic"), 0x45),
         (fixture("card.avif"), 0x8c),
     ] {
-        let (copy, pixels) = (copy_of(&file), file.len() - pixel_bytes);
+        let copy = copy_of(&file);
+        let pixels = file.len() - pixel_bytes;
         assert!(find(&file, longitude).is_some() && find(&copy, longitude).is_none());
         assert_eq!(copy[pixels..], file[pixels..]);
         // The first directory has the orientation.

@@ -531,7 +531,8 @@ mod tests {
         let ip = |text: &str| TransportAddr::Ip(text.parse().expect("an address"));
         let data = EndpointData::from_iter([ip("10.0.0.1:1"), ip("1.1.1.1:1")]);
         let node = |text: &str| text.parse::<SocketAddrV4>().expect("an address");
-        let (ours, public) = (node("10.0.0.2:6881"), node("1.1.1.2:6881"));
+        let ours = node("10.0.0.2:6881");
+        let public = node("1.1.1.2:6881");
         assert_eq!(for_readers(&[ours], data.clone()), data);
         let told = EndpointData::from_iter([ip("1.1.1.1:1")]);
         for nodes in [&[ours, public][..], &[]] {

@@ -165,7 +165,8 @@ impl DhtClient {
         let (current_sender, current) = watch::channel(None);
         let last = current_sender.clone();
         let (commands, command_receiver) = mpsc::channel(COMMAND_CAPACITY);
-        let (state, traffic) = (SharedState::new(), Arc::<Traffic>::default());
+        let state = SharedState::new();
+        let traffic = Arc::<Traffic>::default();
         let shutdown = shutdown.child_token();
         let supervisor = Supervisor {
             config,

@@ -280,7 +280,8 @@ impl Directories {
         let Some(_enlisting) = Enlisting::begin(self, topic.swarm) else {
             return Ok(Listing::NotNeeded);
         };
-        let (own, started) = (self.own(), Instant::now());
+        let own = self.own();
+        let started = Instant::now();
         let mut since_minute = now.minute().saturating_sub(RENEW_MINUTES);
         let mut slot = Slot::first(now);
         let mut outcome = PublishError::NotShown;
@@ -484,7 +485,8 @@ mod tests {
 
     #[test]
     fn only_the_latest_record_says_who_is_listed() {
-        let (own, minute) = (PeerId([1; 32]), NOW.minute());
+        let own = PeerId([1; 32]);
+        let minute = NOW.minute();
         let mut found = Found::default();
         found.add(7, Some(directory(&[(1, 0)])));
         assert!(found.lists(&own, minute));

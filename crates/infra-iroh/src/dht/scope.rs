@@ -119,7 +119,8 @@ mod tests {
 
     #[test]
     fn the_background_reads_minutes_seldom_unless_somebody_writes_there() {
-        let (start, topic) = (Instant::now(), topic(1));
+        let start = Instant::now();
+        let topic = topic(1);
         let mut scopes = Scopes::new(start);
         let search = |scopes: &mut Scopes, load, minute| {
             scopes
@@ -152,7 +153,8 @@ mod tests {
 
     #[test]
     fn a_private_topic_in_the_background_uses_the_directory_only() {
-        let (now, mut topic) = (Instant::now(), topic(1));
+        let now = Instant::now();
+        let mut topic = topic(1);
         topic.visibility = Visibility::Private;
         let mut scopes = Scopes::new(now);
         assert!(!scopes.writes_minute_slot(&topic, Load::Background, now));

@@ -94,7 +94,8 @@ impl DhtSource {
             .iter()
             .filter_map(|peer| EndpointId::from_bytes(&peer.0).ok())
             .collect();
-        let (swarm, secret) = (topic.swarm, topic.tracker_secret.expose());
+        let swarm = topic.swarm;
+        let secret = topic.tracker_secret.expose();
         let minute = announcement.minute;
         let tracker = self.tracker.with_priority(&announcement.priority);
         tracker
@@ -107,7 +108,8 @@ impl DhtSource {
         self.publish_minute(announcement).await?;
         let topic = &announcement.topic;
         let timeout = Duration::from_millis(announcement.timeout_ms);
-        let (swarm, secret) = (topic.swarm, topic.tracker_secret.expose());
+        let swarm = topic.swarm;
+        let secret = topic.tracker_secret.expose();
         let tracker = self.tracker.with_priority(&announcement.priority);
         let shown = tracker.shown(swarm, secret, announcement.minute, timeout);
         Ok(shown.await?)
@@ -132,7 +134,8 @@ impl DhtSource {
                 Err(error) => once(async { Err(error) }).boxed(),
             }
         };
-        let (source, swarm) = (self.clone(), query.topic.swarm);
+        let source = self.clone();
+        let swarm = query.topic.swarm;
         let own = PeerId(*self.tracker.own().as_bytes());
         once(opened).flatten().inspect(move |found| {
             if found.as_ref().is_ok_and(|found| found.peer != own) {
@@ -207,7 +210,8 @@ impl PeerSource for DhtSource {
 
     async fn announce(&self, announcement: Announcement) -> Result<Announced, SourceError> {
         let timeout = Duration::from_millis(announcement.timeout_ms);
-        let (topic, neighbours) = (&announcement.topic, &announcement.neighbours);
+        let topic = &announcement.topic;
+        let neighbours = &announcement.neighbours;
         let is_alone = self
             .directories
             .is_listed_alone(topic.swarm, announcement.now);

@@ -71,7 +71,8 @@ impl FilesClient {
         topic: &Topic,
         addr: EndpointAddr,
     ) -> Result<FileStream, NetworkError> {
-        let (peer, lease) = (peer_id(addr.id), self.kept.lease(addr.id));
+        let peer = peer_id(addr.id);
+        let lease = self.kept.lease(addr.id);
         let greet = |connection| self.greet(&topic.keys, connection);
         let reason = match self.kept.exchange(addr, greet).await? {
             Outcome::Welcomed(connection, exchange) => {

@@ -103,7 +103,8 @@ impl FilesServer {
 
     /// Serves a connection until it ends, or has been without a proved stream for too long.
     async fn serve_connection(&self, connection: &Connection, account: &Arc<Account>) {
-        let (mut handshakes, mut streams) = (JoinSet::new(), JoinSet::new());
+        let mut handshakes = JoinSet::new();
+        let mut streams = JoinSet::new();
         let mut idle_at = Instant::now() + STALL_TIMEOUT;
         loop {
             tokio::select! {

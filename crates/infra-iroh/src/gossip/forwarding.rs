@@ -282,7 +282,9 @@ mod tests {
 
     #[tokio::test]
     async fn lost_notices_are_made_up_for() {
-        let (stays, goes, comes) = (peer(1), peer(2), peer(3));
+        let stays = peer(1);
+        let goes = peer(2);
+        let comes = peer(3);
         let events = vec![
             Event::NeighborUp(stays),
             Event::NeighborUp(goes),

@@ -148,7 +148,8 @@ mod tests {
 
     #[test]
     fn a_peer_is_a_member_while_it_has_a_place_in_a_served_topic() {
-        let (groups, group) = (ServedGroups::default(), GroupId([1; 32]));
+        let groups = ServedGroups::default();
+        let group = GroupId([1; 32]);
         let [ken, oma] = [2, 3].map(|n| PeerId([n; 32]));
         let members = || [ken, oma].map(|peer| groups.has_member(peer));
         let calls = groups.serve(group);
@@ -162,7 +163,8 @@ mod tests {
 
     #[tokio::test]
     async fn a_topic_is_served_by_the_last_who_asked_for_it() {
-        let (groups, group) = (ServedGroups::default(), GroupId([1; 32]));
+        let groups = ServedGroups::default();
+        let group = GroupId([1; 32]);
         let is_served = || groups.find(|key| *key == group.recognition_key()).is_some();
         let mut first = groups.serve(group);
         let second = groups.serve(group);

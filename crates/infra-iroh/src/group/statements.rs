@@ -28,7 +28,8 @@ pub(super) async fn name(stream: &mut Exchange, ids: &[EventId]) -> Result<(), E
     loop {
         let (now, later) = rest.split_at(rest.len().min(GROUP_IDS_MAX));
         rest = later;
-        let (ids, more) = (now.to_vec(), !rest.is_empty());
+        let ids = now.to_vec();
+        let more = !rest.is_empty();
         write(stream, &GroupFrame::Ids { ids, more }).await?;
         if !more {
             return Ok(());
@@ -72,8 +73,10 @@ pub(super) async fn give<'a>(
 fn frames<'a>(
     statements: impl Iterator<Item = &'a SignedEvent>,
 ) -> (Vec<Vec<&'a SignedEvent>>, bool) {
-    let (mut frames, mut frame) = (Vec::new(), Vec::new());
-    let (mut bytes, mut frame_bytes) = (0, 0);
+    let mut frames = Vec::new();
+    let mut frame = Vec::new();
+    let mut bytes = 0;
+    let mut frame_bytes = 0;
     let mut is_all = true;
     for statement in statements {
         let length = statement.encoded_len();

@@ -59,7 +59,8 @@ impl CertificateAuthorities {
         }
         // Editors on Windows write a byte-order mark.
         let pem = pem.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&pem);
-        let (mut certificates, mut store) = (Vec::new(), RootCertStore::empty());
+        let mut certificates = Vec::new();
+        let mut store = RootCertStore::empty();
         for (index, section) in CertificateDer::pem_slice_iter(pem).enumerate() {
             match section {
                 Ok(der) if store.add(der.clone()).is_ok() => certificates.push(der),

@@ -128,7 +128,8 @@ mod tests {
             let found = found.map(|proxy| proxy.to_string());
             assert_eq!(found.as_deref(), expected, "{server} {variables:?}");
         };
-        let (https, http) = (("HTTPS_PROXY", "http://s:1"), ("HTTP_PROXY", "http://p:2"));
+        let https = ("HTTPS_PROXY", "http://s:1");
+        let http = ("HTTP_PROXY", "http://p:2");
         check(RELAY, &[], None);
         check(RELAY, &[http, https], Some("s:1"));
         check(RELAY, &[http], None);

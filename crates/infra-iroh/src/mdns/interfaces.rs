@@ -121,7 +121,9 @@ fn is_tentative(net: &IpNet) -> bool {
 }
 
 fn place(interface: Interface, nets: &[IpNet]) -> Place {
-    let (mut addresses, mut link_local, mut ways) = (Vec::new(), Vec::new(), Vec::new());
+    let mut addresses = Vec::new();
+    let mut link_local = Vec::new();
+    let mut ways = Vec::new();
     let mut awaits_address = false;
     for net in nets {
         match net {

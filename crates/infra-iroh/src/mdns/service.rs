@@ -434,7 +434,8 @@ impl Service {
                 self.links.iter().any(|link| link.place.has_route_to(ip))
             });
             link.place.add_scope(&mut shown.addresses);
-            let (table, name) = (&self.mdns.0.table, &link.place.name);
+            let table = &self.mdns.0.table;
+            let name = &link.place.name;
             table.send_if_modified(|table| {
                 let news = table.seen(&shown, name, from.ip(), now);
                 if let Some(peer) = news {

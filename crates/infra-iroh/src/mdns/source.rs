@@ -91,7 +91,8 @@ impl PeerSource for MdnsSource {
                 return stream::iter([Err(error)]).boxed();
             }
         };
-        let (clock, mut table) = (mdns.0.clock.clone(), mdns.table());
+        let clock = mdns.0.clock.clone();
+        let mut table = mdns.table();
         table.mark_changed();
         let news = stream::unfold((table, 0), |(mut table, generation)| async move {
             // The service ended, and the watch with it.
@@ -235,7 +236,8 @@ mod tests {
     }
 
     fn check(tags: impl FnOnce(PeerId) -> Vec<MdnsTag>, hour: u64, expected: Option<bool>) {
-        let (table, now) = (table(tags), UnixMs(hour * HOUR_MS));
+        let table = table(tags);
+        let now = UnixMs(hour * HOUR_MS);
         let (id, peer) = table.peers().next().expect("just seen");
         let found = candidate(&topic("lobby"), now, id, peer);
         assert_eq!(found.map(|candidate| candidate.is_member), expected);

@@ -109,7 +109,8 @@ async fn resolved(place: &str) -> io::Result<SocketAddr> {
 /// From nobody who answers questions himself (BEP 43).
 fn dht_ping() -> Vec<u8> {
     let id: [u8; 20] = rand::random();
-    let (before, after) = (b"d1:ad2:id20:", b"e1:q4:ping2:roi1e1:t2:ku1:y1:qe");
+    let before = b"d1:ad2:id20:";
+    let after = b"e1:q4:ping2:roi1e1:t2:ku1:y1:qe";
     [&before[..], &id, after].concat()
 }
 

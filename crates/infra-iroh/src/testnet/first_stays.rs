@@ -31,7 +31,8 @@ pub(super) async fn keep_first(node: &Dht) -> std::io::Result<JoinSet<()>> {
         },
     );
     node.set_datagram_hook(Some(hook)).await?;
-    let (node, mut tasks) = (node.clone(), JoinSet::new());
+    let node = node.clone();
+    let mut tasks = JoinSet::new();
     tasks.spawn(async move {
         while let Some((answer, to)) = waiting.recv().await {
             if node.send_datagram(answer, to).await.is_err() {

@@ -79,7 +79,8 @@ async fn greet(connection: &Connection, proof: Proof) -> (FileFrame, SendStream,
 }
 
 fn proof_of(raw: &Endpoint, node: &Network, keys: &TopicKeys) -> Proof {
-    let (opener, accepter) = (raw_id(raw).0, node.local_peer());
+    let opener = raw_id(raw).0;
+    let accepter = node.local_peer();
     files_proof(
         &keys.handshake_key,
         Side::Opener,
@@ -157,7 +158,8 @@ async fn only_the_files_proof_of_a_joined_topic_is_welcome() {
     let (node, _link, keys, raw) = node_and_liar(FILES_ALPN).await;
     let mut accepted = node.accept_files();
     let connection = connect(&raw, &node).await;
-    let (opener, accepter) = (raw_id(&raw).0, node.local_peer());
+    let opener = raw_id(&raw).0;
+    let accepter = node.local_peer();
     let for_sync = hello_proof(
         &keys.handshake_key,
         Side::Opener,
@@ -258,7 +260,8 @@ async fn streams_go_to_the_latest_receiver_until_the_network_closes() {
     let ((a, _at_a), (b, _at_b), keys) = pair("lobby").await;
     let error = failure(&b, &keys, a.local_peer()).await;
     assert!(matches!(error, NetworkError::Refused { .. }), "{error}");
-    let (mut earlier, mut later) = (a.accept_files(), a.accept_files());
+    let mut earlier = a.accept_files();
+    let mut later = a.accept_files();
     assert!(within(earlier.recv()).await.is_none());
     a.shutdown().await;
     assert!(within(later.recv()).await.is_none());
@@ -270,7 +273,8 @@ async fn streams_go_to_the_latest_receiver_until_the_network_closes() {
 #[tokio::test]
 async fn a_peer_has_few_connections_and_few_streams_that_prove_nothing() {
     let (node, _link, keys, raw) = node_and_liar(FILES_ALPN).await;
-    let (mut accepted, proof) = (node.accept_files(), proof_of(&raw, &node, &keys));
+    let mut accepted = node.accept_files();
+    let proof = proof_of(&raw, &node, &keys);
     let mut proved = Vec::new();
     for _ in 0..4 {
         let connection = connect(&raw, &node).await;
@@ -299,8 +303,10 @@ async fn a_peer_has_few_connections_and_few_streams_that_prove_nothing() {
 
 #[tokio::test]
 async fn a_reset_of_gossip_spares_a_files_stream() {
-    let (shared, ours) = (topic("shared"), topic("ours"));
-    let (a, b) = (node().await, node().await);
+    let shared = topic("shared");
+    let ours = topic("ours");
+    let a = node().await;
+    let b = node().await;
     let mut links = Vec::new();
     for (node, keys) in [(&a, &shared), (&b, &shared), (&a, &ours)] {
         links.push(node.join(keys.clone()).await.expect("open"));

@@ -73,16 +73,19 @@ pub async fn serve_all(mut calls: mpsc::Receiver<GroupCall>, log: GroupLog) {
 
 #[tokio::test]
 async fn the_promises_about_private_topics_hold() {
-    let (opener, accepter) = (node().await, node().await);
+    let opener = node().await;
+    let accepter = node().await;
     let at = addresses(&accepter).await;
     group_calls(&opener, &accepter, at).await;
 }
 
 #[tokio::test]
 async fn thousands_of_statements_on_both_sides_become_one_log() {
-    let (a, b) = (node().await, node().await);
+    let a = node().await;
+    let b = node().await;
     let log = |range: std::ops::Range<u32>| GroupLog::new(range.map(statement).collect());
-    let (ours, theirs) = (log(0..9_000), log(5_000..15_000));
+    let ours = log(0..9_000);
+    let theirs = log(5_000..15_000);
     let mut calls = b.serve_group(GROUP);
     let (reply, taken) = served_with(theirs.clone());
     let decision = async {
@@ -108,13 +111,15 @@ async fn thousands_of_statements_on_both_sides_become_one_log() {
 
 #[tokio::test]
 async fn more_than_one_exchange_may_have_takes_another_one() {
-    let (a, b) = (node().await, node().await);
+    let a = node().await;
+    let b = node().await;
     // Some 11 MiB.
     let many = (0..12_000).map(|n| statement_of(n, 800)).collect();
     let many = GroupLog::new(many);
     let serving = serve_all(b.serve_group(GROUP), many.clone());
     let asking = async {
-        let (mut held, mut exchanges) = (Vec::new(), 0);
+        let mut held = Vec::new();
+        let mut exchanges = 0;
         loop {
             let question = GroupQuestion::Log(GroupLog::new(held.clone()));
             exchanges += 1;
@@ -152,7 +157,8 @@ async fn seen(
     let GroupFrame::Open { nonce } = stream.next().await else {
         panic!("it opens the exchange");
     };
-    let (opener, accepter) = ((&ends.0, &[7; 32]), (&ends.1, &nonce));
+    let opener = (&ends.0, &[7; 32]);
+    let accepter = (&ends.1, &nonce);
     let proof = group_proof(&group.recognition_key(), Side::Opener, opener, accepter);
     let is_shown = request == GroupRequest::Show;
     stream.send(&GroupFrame::Ask { proof, request }).await;
@@ -217,7 +223,9 @@ async fn a_refused_device_sees_what_a_stranger_sees() {
 
 #[tokio::test]
 async fn a_peer_has_four_questions_at_once_and_others_are_served() {
-    let (a, b, c) = (node().await, node().await, node().await);
+    let a = node().await;
+    let b = node().await;
+    let c = node().await;
     let mut calls = a.serve_group(GROUP);
     let key = || GroupQuestion::Key(EventId([3; 32]));
     let undecided = async {
@@ -250,7 +258,8 @@ async fn a_peer_has_four_questions_at_once_and_others_are_served() {
 
 #[tokio::test]
 async fn a_third_log_at_once_is_not_looked_at() {
-    let (a, b) = (node().await, node().await);
+    let a = node().await;
+    let b = node().await;
     let mut calls = a.serve_group(GROUP);
     let show = || ask(&b, &a, GroupQuestion::Show(GroupLog::default()));
     let undecided = async {

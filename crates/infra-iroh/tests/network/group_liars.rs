@@ -113,7 +113,8 @@ async fn ask_for(stream: &mut RawStream, (own, other): (PeerId, PeerId), request
     let GroupFrame::Open { nonce } = stream.next().await else {
         panic!("it opens the exchange");
     };
-    let (opener, accepter) = ((&own, &[7; 32]), (&other, &nonce));
+    let opener = (&own, &[7; 32]);
+    let accepter = (&other, &nonce);
     let proof = group_proof(&GROUP.recognition_key(), Side::Opener, opener, accepter);
     stream.send(&GroupFrame::Ask { proof, request }).await;
 }
@@ -164,7 +165,8 @@ async fn misbehave(stream: &mut RawStream, ends: (PeerId, PeerId), bad: Bad) {
 
 #[tokio::test]
 async fn who_asks_badly_loses_its_exchange_and_others_are_served() {
-    let (a, b) = (node().await, node().await);
+    let a = node().await;
+    let b = node().await;
     let log = GroupLog::new(vec![statement(3)]);
     let serving = serve_all(a.serve_group(GROUP), log);
     let at = raw_addr(&a, &addresses(&a).await);
@@ -205,7 +207,8 @@ async fn accepted(liar: &Endpoint, asker: PeerId, is_proved: bool) -> (Connectio
     stream.send(&GroupFrame::Open { nonce }).await;
     stream.next().await;
     let own = raw_id(liar).0;
-    let (opener, accepter) = ((&asker, &opener), (&own, &nonce));
+    let opener = (&asker, &opener);
+    let accepter = (&own, &nonce);
     let side = match is_proved {
         true => Side::Accepter,
         // Sent back what was shown.

@@ -47,9 +47,12 @@ async fn messages_cross_one_after_the_other() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn every_dial_ends_in_a_neighbour() {
     let keys = topic("lobby");
-    let (mut dials, mut neighbours, mut met) = (Vec::new(), Vec::new(), Vec::new());
+    let mut dials = Vec::new();
+    let mut neighbours = Vec::new();
+    let mut met = Vec::new();
     for trial in 0..9 {
-        let (a, b) = (node().await, node().await);
+        let a = node().await;
+        let b = node().await;
         let _at_a = a.join(keys.clone()).await.expect("open");
         let mut at_b = b.join(keys.clone()).await.expect("open");
         let started = Instant::now();

@@ -20,7 +20,8 @@ use crate::support::{
 #[tokio::test]
 async fn a_dial_makes_neighbours_and_says_who_dialled() {
     let keys = topic("lobby");
-    let (a, b) = (node().await, node().await);
+    let a = node().await;
+    let b = node().await;
     let mut at_a = a.join(keys.clone()).await.expect("open");
     let mut at_b = b.join(keys.clone()).await.expect("open");
     let report = dial(&b, &keys, &a).await.expect("reachable");
@@ -87,7 +88,8 @@ async fn the_largest_message_arrives_and_a_larger_one_is_refused() {
 #[tokio::test]
 async fn a_dial_before_the_other_joined_is_lost_and_works_when_repeated() {
     let keys = topic("lobby");
-    let (a, b) = (node().await, node().await);
+    let a = node().await;
+    let b = node().await;
     let mut at_b = b.join(keys.clone()).await.expect("open");
     for _ in 0..3 {
         let report = dial(&b, &keys, &a).await.expect("reachable");
@@ -117,7 +119,8 @@ async fn a_dial_before_the_other_joined_is_lost_and_works_when_repeated() {
 #[tokio::test]
 async fn a_repeated_dial_over_the_same_connection_asks_again() {
     let keys = topic("lobby");
-    let (a, b) = (node().await, node().await);
+    let a = node().await;
+    let b = node().await;
     let _at_b = b.join(keys.clone()).await.expect("open");
     let mut other_at_b = b.join(topic("other")).await.expect("open");
     let mut other_at_a = a.join(topic("other")).await.expect("open");
@@ -144,7 +147,8 @@ async fn a_repeated_dial_over_the_same_connection_asks_again() {
 async fn two_that_dial_at_the_same_time_become_neighbours() {
     let keys = topic("lobby");
     for _ in 0..5 {
-        let (a, b) = (node().await, node().await);
+        let a = node().await;
+        let b = node().await;
         let mut at_a = a.join(keys.clone()).await.expect("open");
         let mut at_b = b.join(keys.clone()).await.expect("open");
         let (from_a, from_b) = tokio::join!(dial(&a, &keys, &b), dial(&b, &keys, &a));
@@ -169,7 +173,8 @@ async fn the_unreachable_fail_in_bounded_time_and_say_why() {
     let a = node().await;
     let _at_a = a.join(keys.clone()).await.expect("open");
     let gone = node().await;
-    let (peer, at) = (gone.local_peer(), addresses(&gone).await);
+    let peer = gone.local_peer();
+    let at = addresses(&gone).await;
     gone.shutdown().await;
     let unknown = a
         .dial(keys.swarm, peer, vec![], true)
@@ -258,7 +263,8 @@ async fn a_slow_engine_loses_messages_but_no_neighbour() {
     let mut at_c = c.join(keys.clone()).await.expect("open");
     dial(&c, &keys, &b).await.expect("reachable");
     neighbour_up(&mut at_c, &b).await;
-    let (mut messages, mut lagged) = (0, 0);
+    let mut messages = 0;
+    let mut lagged = 0;
     loop {
         match next(&mut at_b).await {
             NetworkEvent::Message { .. } => messages += 1,
@@ -405,14 +411,16 @@ async fn mdns_that_is_off_says_so() {
 #[tokio::test]
 async fn a_dial_to_somebody_who_is_gone_does_not_hold_up_the_shutdown() {
     let keys = topic("lobby");
-    let (a, gone) = (node().await, node().await);
+    let a = node().await;
+    let gone = node().await;
     let silent = tokio::net::UdpSocket::bind("127.0.0.1:0")
         .await
         .expect("a port");
     let address = PeerAddress::Ip(silent.local_addr().expect("bound"));
     let _at_a = a.join(keys.clone()).await.expect("open");
     let dialling = tokio::spawn({
-        let (a, peer) = (a.clone(), gone.local_peer());
+        let a = a.clone();
+        let peer = gone.local_peer();
         async move { a.dial(keys.swarm, peer, vec![address], true).await }
     });
     let first = timeout(deadline(), silent.recv(&mut [0; 2_048])).await;
@@ -423,7 +431,8 @@ async fn a_dial_to_somebody_who_is_gone_does_not_hold_up_the_shutdown() {
         .expect("no panic")
         .expect_err("nobody is there");
     // It is told when a successor is not refused in its place.
-    let (closed, now) = (timeout(deadline(), a.closed()), a.closed().now_or_never());
+    let closed = timeout(deadline(), a.closed());
+    let now = a.closed().now_or_never();
     assert!(now.is_none(), "the handshake cannot have ended yet");
     closed.await.expect("in time");
 }

@@ -42,7 +42,8 @@ async fn joined(node: &Network, topics: &[Arc<TopicKeys>]) -> Vec<TopicLink> {
 
 #[tokio::test]
 async fn strangers_find_out_that_they_share_six_hundred_topics() {
-    let (a, b) = (node().await, node().await);
+    let a = node().await;
+    let b = node().await;
     let topics = topics(TOPICS);
     let mut at_a = joined(&a, &topics).await;
     let mut at_b = joined(&b, &topics).await;
@@ -79,7 +80,8 @@ async fn counted(peer: Endpoint, alpn: &'static [u8], count: Arc<AtomicUsize>) {
                 let (mut send, mut recv) = connection.accept_bi().await.expect("a stream");
                 let opened = MeetFrame::decode(&read_frame(&mut recv).await);
                 assert!(matches!(opened, Ok(MeetFrame::Open { .. })), "{opened:?}");
-                let (nonce, tags) = ([1; 32], vec![[2; 16]; 16]);
+                let nonce = [1; 32];
+                let tags = vec![[2; 16]; 16];
                 let shown = MeetFrame::Tags { nonce, tags }.encode();
                 send.write_all(&framed(&shown)).await.expect("open");
                 read_frame(&mut recv).await;
@@ -131,7 +133,8 @@ async fn one_connection_carries_the_gossip_of_all_topics() {
 async fn a_slow_member_that_is_asked_in_many_topics_sends_nobody_away() {
     // Four are answered at once: with all of them at its door it would lose patience with the last.
     const SLOW: Duration = Duration::from_millis(700);
-    let (a, b) = (node().await, node().await);
+    let a = node().await;
+    let b = node().await;
     let topics = topics(20);
     let _at_a = joined(&a, &topics).await;
     let mut answering = JoinSet::new();
@@ -139,7 +142,8 @@ async fn a_slow_member_that_is_asked_in_many_topics_sends_nobody_away() {
         answering.spawn(async move {
             let asked = call(&mut at_b).await;
             tokio::time::sleep(SLOW).await;
-            let (events, more) = (Vec::new(), false);
+            let events = Vec::new();
+            let more = false;
             asked.reply.send(SyncAnswer::Events { events, more })
         });
     }

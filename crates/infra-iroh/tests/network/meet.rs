@@ -18,7 +18,9 @@ use crate::support::{
 #[tokio::test]
 async fn a_stranger_in_the_topic_is_dialled_and_one_outside_is_not() {
     let keys = topic("lobby");
-    let (a, member, stranger) = (node().await, node().await, node().await);
+    let a = node().await;
+    let member = node().await;
+    let stranger = node().await;
     let mut at_a = a.join(keys.clone()).await.expect("open");
     let _more = a.join(topic("mine alone")).await.expect("open");
     let mut at_member = member.join(keys.clone()).await.expect("open");

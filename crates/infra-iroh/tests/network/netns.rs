@@ -101,9 +101,11 @@ impl Lan {
     /// Connects a machine to a switch by the interface `eth<switch>`. It has the IPv6 address that
     /// the kernel makes, and no IPv4 address of its own accord.
     fn cable(&self, machine: usize, switch: usize, address: Option<&str>) {
-        let (name, closet) = (&self.names[machine], &self.closet);
+        let name = &self.names[machine];
+        let closet = &self.closet;
         let bridge = &self.bridges[switch];
-        let (outside, inside) = (format!("{name}v{switch}"), format!("eth{switch}"));
+        let outside = format!("{name}v{switch}");
+        let inside = format!("eth{switch}");
         ip(&format!(
             "-n {closet} link add {outside} type veth peer name {inside} netns {name}"
         ));
@@ -228,7 +230,8 @@ impl Drop for Node {
 fn report(what: &str, mut times_ms: Vec<u64>) {
     times_ms.sort_unstable();
     let at = |percent: usize| times_ms[(times_ms.len() - 1) * percent / 100];
-    let (count, most) = (times_ms.len(), at(100));
+    let count = times_ms.len();
+    let most = at(100);
     eprintln!(
         "{what}: p50 {} ms, p95 {} ms, max {most} ms ({count} trials)",
         at(50),
@@ -240,8 +243,10 @@ fn report(what: &str, mut times_ms: Vec<u64>) {
 #[ignore = "needs root and network namespaces: cargo xtask test mdns"]
 fn netns_two_nodes_on_a_lan_find_each_other_by_mdns_alone() {
     let lan = Lan::new();
-    let (mut a, mut b) = (lan.node(0), lan.node(1));
-    let (mut joining, mut together) = (Vec::new(), Vec::new());
+    let mut a = lan.node(0);
+    let mut b = lan.node(1);
+    let mut joining = Vec::new();
+    let mut together = Vec::new();
     for _ in 0..trials() {
         a.tell("start lobby");
         a.hear("started");
@@ -269,7 +274,8 @@ fn netns_two_nodes_on_a_lan_find_each_other_by_mdns_alone() {
 #[ignore = "needs root and network namespaces: cargo xtask test mdns"]
 fn netns_a_topic_that_is_joined_later_is_found_and_another_is_not() {
     let lan = Lan::new();
-    let (mut a, mut b) = (lan.node(0), lan.node(1));
+    let mut a = lan.node(0);
+    let mut b = lan.node(1);
     let mut later = Vec::new();
     for _ in 0..trials().min(10) {
         a.tell("start lobby");
@@ -295,7 +301,8 @@ fn netns_a_topic_that_is_joined_later_is_found_and_another_is_not() {
 #[ignore = "needs root and network namespaces: cargo xtask test mdns"]
 fn netns_a_newcomer_finds_the_member_who_advertises_an_invite() {
     let lan = Lan::new();
-    let (mut member, mut newcomer) = (lan.node(0), lan.node(1));
+    let mut member = lan.node(0);
+    let mut newcomer = lan.node(1);
     for (node, topic) in [(&mut member, "lobby"), (&mut newcomer, "elsewhere")] {
         node.tell(&format!("start {topic}"));
         node.hear("started");
@@ -313,7 +320,8 @@ fn netns_a_newcomer_finds_the_member_who_advertises_an_invite() {
 #[ignore = "needs root and network namespaces: cargo xtask test mdns"]
 fn netns_a_profile_that_runs_twice_is_noticed_on_both_machines() {
     let lan = Lan::new();
-    let (mut a, mut b) = (lan.node(0), lan.node(1));
+    let mut a = lan.node(0);
+    let mut b = lan.node(1);
     for (node, after) in [(&mut a, Duration::ZERO), (&mut b, SETTLED)] {
         std::thread::sleep(after);
         node.tell("key 7");
@@ -335,7 +343,8 @@ fn netns_a_profile_that_runs_twice_is_noticed_on_both_machines() {
 #[ignore = "needs root and network namespaces: cargo xtask test mdns"]
 fn netns_two_nodes_on_one_machine_find_each_other_by_mdns_alone() {
     let lan = Lan::new();
-    let (mut a, mut b) = (lan.node(0), lan.node(0));
+    let mut a = lan.node(0);
+    let mut b = lan.node(0);
     a.tell("start lobby");
     a.hear("started");
     std::thread::sleep(SETTLED);
@@ -362,7 +371,8 @@ fn netns_members_find_each_other_where_there_is_only_ipv6() {
         let address = format!("fd00:77::{}/64", machine + 1);
         lan.cable(machine, 0, Some(&address));
     }
-    let (mut a, mut b) = (lan.node(0), lan.node(1));
+    let mut a = lan.node(0);
+    let mut b = lan.node(1);
     a.tell("start lobby");
     b.tell("start lobby");
     let found = a.up_ms().max(b.up_ms());
@@ -429,7 +439,8 @@ fn netns_an_interface_that_comes_later_is_followed() {
     let lan = Lan::of(2, 2);
     lan.cable(0, 1, Some("10.78.0.1/24"));
     lan.cable(1, 0, Some("10.77.0.2/24"));
-    let (mut a, mut b) = (lan.node(0), lan.node(1));
+    let mut a = lan.node(0);
+    let mut b = lan.node(1);
     for node in [&mut a, &mut b] {
         node.tell("start lobby");
         node.hear("started");
@@ -450,7 +461,8 @@ fn netns_where_multicast_cannot_be_sent_that_is_said_until_it_can() {
     for (program, group) in rules {
         lan.run(0, &format!("{program} -A OUTPUT -d {group} -j DROP"));
     }
-    let (mut a, mut b) = (lan.node(0), lan.node(1));
+    let mut a = lan.node(0);
+    let mut b = lan.node(1);
     a.tell("start lobby");
     let why = a.hear("impossible");
     assert!(why.contains("multicast is not possible here"), "{why}");
@@ -530,7 +542,8 @@ fn netns_nobody_asks_in_bursts_at_the_start_or_at_the_full_hour() {
                 .map(|packet| packet.at_ms)
                 .collect()
         };
-        let (questions, answers) = (of(true), of(false));
+        let questions = of(true);
+        let answers = of(false);
         eprintln!("{from}: asked at {questions:?} ms, showed itself at {answers:?} ms");
         assert!(!answers.is_empty() && answers.len() <= 6);
         // The pauses double from a second. A busy machine can only make a question later.
@@ -559,7 +572,8 @@ fn netns_earlier_nodes_and_new_ones_find_each_other() {
         ip(&format!("-n {name} route add 224.0.0.0/4 dev eth0"));
     }
     for is_earlier_first in [true, false] {
-        let (mut earlier, mut new) = (lan.node(0), lan.node(1));
+        let mut earlier = lan.node(0);
+        let mut new = lan.node(1);
         let mut start = |is_earlier: bool| {
             if is_earlier {
                 earlier.tell("earlier lobby");
@@ -817,7 +831,8 @@ impl Running {
 
     /// Waits until a node is seen on the LAN that is not in this topic.
     async fn stranger(&self, name: &str) {
-        let (keys, source) = (topic(name), self.network.mdns_source());
+        let keys = topic(name);
+        let source = self.network.mdns_source();
         eventually("a stranger", async || {
             (source.strangers(&keys) > 0).then_some(())
         })
@@ -851,7 +866,8 @@ impl Running {
             priority: Priority::foreground(),
         };
         let source = self.network.mdns_source();
-        let (network, seen) = (self.network.clone(), self.seen.clone());
+        let network = self.network.clone();
+        let seen = self.seen.clone();
         self.tasks.spawn(async move {
             loop {
                 let mut found = source.find(query.clone());

@@ -31,11 +31,13 @@ impl Relay {
         let listener = TcpListener::bind("127.0.0.1:0").await.expect("a free port");
         let url = format!("http://{}", listener.local_addr().expect("bound"));
         let (changes, packets) = watch::channel(Packets::new());
-        let (changes, asked) = (Arc::new(changes), Arc::<Mutex<Vec<String>>>::default());
+        let changes = Arc::new(changes);
+        let asked = Arc::<Mutex<Vec<String>>>::default();
         let asked_of = asked.clone();
         tokio::spawn(async move {
             while let Ok((stream, _)) = listener.accept().await {
-                let (changes, asked) = (changes.clone(), asked_of.clone());
+                let changes = changes.clone();
+                let asked = asked_of.clone();
                 tokio::spawn(async move {
                     let mut stream = BufReader::new(stream);
                     while answer(&mut stream, &changes, &asked).await.is_some() {}
@@ -76,7 +78,8 @@ async fn answer(
     asked: &Mutex<Vec<String>>,
 ) -> Option<()> {
     // A client that hangs up wants no answer: each error below ends this connection only.
-    let (mut request, mut line) = (String::new(), String::new());
+    let mut request = String::new();
+    let mut line = String::new();
     stream
         .read_line(&mut request)
         .await
@@ -98,7 +101,8 @@ async fn answer(
     let mut body = vec![0; length];
     stream.read_exact(&mut body).await.ok()?;
     let mut words = request.split(' ');
-    let (method, path) = (words.next()?, words.next()?.to_owned());
+    let method = words.next()?;
+    let path = words.next()?.to_owned();
     let (status, body) = match method {
         "PUT" => {
             changes.send_modify(|packets| drop(packets.insert(path, body)));

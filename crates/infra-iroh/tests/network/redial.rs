@@ -72,12 +72,14 @@ impl AddressLookup for LateLookup {
 async fn an_address_from_a_lookup_gets_a_new_handshake_and_no_second_lookup() {
     let lookup = LateLookup::default();
     let lookups: Vec<Box<dyn AddressLookup>> = vec![Box::new(lookup.clone())];
-    let (secret, config) = (fresh_secret(), NetworkConfig::loopback());
+    let secret = fresh_secret();
+    let config = NetworkConfig::loopback();
     let from = Network::start(&secret, config, lookups, Arc::new(MachineClock));
     let from = from.await.expect("loopback is there");
     let keys = topic("lobby");
     let _link = from.join(keys.clone()).await.expect("open");
-    let (old, new) = (Silent::new().await, Silent::new().await);
+    let old = Silent::new().await;
+    let new = Silent::new().await;
     let peer = kukuri_infra_iroh::peer_id_of(&fresh_secret());
     let dial = from.dial(keys.swarm, peer, vec![PeerAddress::Ip(old.address())], true);
     let watched = async {
@@ -95,7 +97,9 @@ async fn an_address_from_a_lookup_gets_a_new_handshake_and_no_second_lookup() {
 
 #[tokio::test]
 async fn an_address_from_a_ticket_or_the_lan_reaches_a_dial_that_is_under_way() {
-    let (from, to, keys) = (node().await, node().await, topic("lobby"));
+    let from = node().await;
+    let to = node().await;
+    let keys = topic("lobby");
     let _at_from = from.join(keys.clone()).await.expect("open");
     let _at_to = to.join(keys.clone()).await.expect("open");
     let old = Silent::new().await;
@@ -110,7 +114,8 @@ async fn an_address_from_a_ticket_or_the_lan_reaches_a_dial_that_is_under_way() 
 
 #[tokio::test]
 async fn a_handshake_that_stalls_is_replaced() {
-    let (from, keys) = (node().await, topic("lobby"));
+    let from = node().await;
+    let keys = topic("lobby");
     let _link = from.join(keys.clone()).await.expect("open");
     let silent = Silent::new().await;
     let peer = kukuri_infra_iroh::peer_id_of(&fresh_secret());

@@ -33,13 +33,16 @@ async fn connect(from: &Network, link: &mut TopicLink, keys: &TopicKeys, to: &Ne
 
 #[tokio::test]
 async fn a_killed_node_gets_its_neighbour_back_whoever_had_dialled() {
-    let (dialled, accepted) = (topic("dialled"), topic("accepted"));
-    let (secret, peer) = (fresh_secret(), node().await);
-    let (mut peer_dialled, mut peer_accepted) =
-        (join(&peer, &dialled).await, join(&peer, &accepted).await);
+    let dialled = topic("dialled");
+    let accepted = topic("accepted");
+    let secret = fresh_secret();
+    let peer = node().await;
+    let mut peer_dialled = join(&peer, &dialled).await;
+    let mut peer_accepted = join(&peer, &accepted).await;
 
     let process = tokio::runtime::Runtime::new().expect("a runtime");
-    let (keys, other) = ((dialled.clone(), accepted.clone()), peer.clone());
+    let keys = (dialled.clone(), accepted.clone());
+    let other = peer.clone();
     let first = process.spawn(async move {
         let first = start_as(secret, NetworkConfig::loopback()).await;
         let mut links = (join(&first, &keys.0).await, join(&first, &keys.1).await);
@@ -68,9 +71,12 @@ async fn a_killed_node_gets_its_neighbour_back_whoever_had_dialled() {
 
 #[tokio::test]
 async fn asking_in_vain_in_a_topic_that_the_peer_lacks_costs_no_other_neighbour() {
-    let (shared, ours) = (topic("shared"), topic("ours"));
-    let (a, b) = (node().await, node().await);
-    let (mut at_a, mut at_b) = (join(&a, &shared).await, join(&b, &shared).await);
+    let shared = topic("shared");
+    let ours = topic("ours");
+    let a = node().await;
+    let b = node().await;
+    let mut at_a = join(&a, &shared).await;
+    let mut at_b = join(&b, &shared).await;
     let _ours = join(&a, &ours).await;
     connect(&a, &mut at_a, &shared, &b).await;
     neighbour_up(&mut at_b, &a).await;

@@ -148,7 +148,8 @@ pub async fn answer_one(link: &mut TopicLink, answer: SyncAnswer) -> SyncCall {
 /// Two nodes that are neighbours in a topic; `b` dialled.
 pub async fn pair(name: &str) -> ((Network, TopicLink), (Network, TopicLink), Arc<TopicKeys>) {
     let keys = topic(name);
-    let (a, b) = (node().await, node().await);
+    let a = node().await;
+    let b = node().await;
     let mut at_a = a.join(keys.clone()).await.expect("open");
     let mut at_b = b.join(keys.clone()).await.expect("open");
     dial(&b, &keys, &a).await.expect("reachable");

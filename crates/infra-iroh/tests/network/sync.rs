@@ -355,7 +355,8 @@ async fn an_asker_is_refused_in_so_many_words() {
     let connection = peer.connect(at, SYNC_ALPN).await.expect("reachable");
     let greet = async |side, key: &str| {
         let (mut send, mut recv) = connection.open_bi().await.expect("open");
-        let (opener, accepter) = ((&asker, &[7; 32]), (&a.local_peer(), &[0; 32]));
+        let opener = (&asker, &[7; 32]);
+        let accepter = (&a.local_peer(), &[0; 32]);
         let proof = hello_proof(&topic(key).handshake_key, side, opener, accepter);
         let hello = Hello {
             agent: "test".into(),
@@ -390,7 +391,8 @@ async fn tell(
         panic!("no greeting")
     };
     let nonce = [3; 32];
-    let (opener, accepter) = ((opener, &hello.nonce), (accepter, &nonce));
+    let opener = (opener, &hello.nonce);
+    let accepter = (accepter, &nonce);
     let mut proof = hello_proof(&keys.handshake_key, Side::Accepter, opener, accepter);
     if matches!(lie, Lie::Proof) {
         proof[0] ^= 1;
@@ -461,7 +463,8 @@ async fn a_member_that_came_back_on_another_port_is_asked_there() {
 /// the kept connection is dead.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_connection_on_which_nothing_arrived_is_not_used_again() {
-    let (secret, b) = (fresh_secret(), node().await);
+    let secret = fresh_secret();
+    let b = node().await;
     let (runtime, a) = mortal(secret, NetworkConfig::loopback().bind).await;
     let [PeerAddress::Ip(address)] = addresses(&a).await[..] else {
         panic!("one socket")
@@ -482,7 +485,8 @@ async fn a_connection_on_which_nothing_arrived_is_not_used_again() {
 
 /// `bind_again` gets the address that the member had.
 async fn first_call_after_a_kill_is_answered(bind_again: fn(SocketAddr) -> Vec<SocketAddr>) {
-    let (keys, secret) = (topic("lobby"), fresh_secret());
+    let keys = topic("lobby");
+    let secret = fresh_secret();
     let b = node().await;
     let mut at_b = b.join(keys.clone()).await.expect("open");
     let (runtime, a) = mortal(secret, NetworkConfig::loopback().bind).await;
@@ -518,7 +522,8 @@ async fn asking(
     request: &SyncFrame,
 ) -> (SendStream, RecvStream) {
     let (mut send, recv) = connection.open_bi().await.expect("open");
-    let (opener, accepter) = ((asker, &[7; 32]), (member, &[0; 32]));
+    let opener = (asker, &[7; 32]);
+    let accepter = (member, &[0; 32]);
     let hello = Hello {
         agent: "test".into(),
         clock: now(),

@@ -163,14 +163,16 @@ mod tests {
     }
 
     fn sealed(plain: &[u8]) -> Vec<u8> {
-        let (mut out, mut from) = (Vec::new(), plain);
+        let mut out = Vec::new();
+        let mut from = plain;
         let from = (&mut from, plain.len() as u64);
         seal_file(&mut out, &key(1), file(1), from, &mut |_| Ok(())).expect("sealed");
         out
     }
 
     fn opened(sealed: &[u8], key: &BackupKey, file: FileId) -> Option<Vec<u8>> {
-        let (mut out, from) = (Vec::new(), (sealed, sealed.len() as u64));
+        let mut out = Vec::new();
+        let from = (sealed, sealed.len() as u64);
         open_file(from, key, file, &mut out, &mut |_| Ok(())).ok()?;
         Some(out)
     }

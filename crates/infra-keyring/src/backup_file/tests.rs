@@ -67,8 +67,11 @@ fn written(contents: &BackupContents, database: &[u8], files: &[u8]) -> Vec<u8> 
 fn read(file: &[u8], with: &str) -> Result<(BackupContents, Vec<u8>, Vec<u8>), BackupError> {
     let sealed = SealedBackup::read(Cursor::new(file), Some(file.len() as u64))?;
     let open = sealed.unlock(&passphrase(with))?;
-    let (contents, mut database, mut files) = (open.contents.clone(), Vec::new(), Vec::new());
-    let (total, mut reported) = (open.data_bytes(), 0);
+    let contents = open.contents.clone();
+    let mut database = Vec::new();
+    let mut files = Vec::new();
+    let total = open.data_bytes();
+    let mut reported = 0;
     open.copy_data(&mut database, &mut files, &mut |done| {
         assert!(done > reported);
         reported = done;

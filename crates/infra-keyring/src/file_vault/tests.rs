@@ -226,7 +226,8 @@ async fn a_vault_that_appears_while_its_passphrase_is_chosen_is_respected() {
     let path = folder.path().join("vault");
     let other = sealed().await;
     let prompt = {
-        let (path, other) = (path.clone(), other.1.clone());
+        let path = path.clone();
+        let other = other.1.clone();
         move |ask| {
             if ask == Ask::Repeat {
                 fs::copy(&other, &path)?;
@@ -257,7 +258,8 @@ async fn each_write_has_a_fresh_salt_or_nonce() {
         .await
         .expect("writable");
     let second = fs::read(&path).expect("readable");
-    let (salt, nonce) = (21..37, 37..61);
+    let salt = 21..37;
+    let nonce = 37..61;
     assert_eq!(first[salt.clone()], second[salt.clone()], "the key stays");
     assert_ne!(first[nonce.clone()], second[nonce], "a nonce is used once");
 

@@ -126,7 +126,8 @@ async fn bytes_of_others_are_told_and_never_shown() {
 
 #[tokio::test]
 async fn a_missing_keyring_is_unavailable_and_asked_again_the_next_time() {
-    let (store, asked) = (memory(), Arc::new(AtomicUsize::new(0)));
+    let store = memory();
+    let asked = Arc::new(AtomicUsize::new(0));
     let count = asked.clone();
     let vault = over_opener(move || match count.fetch_add(1, Ordering::Relaxed) {
         0 => Err(Error::NoDefaultStore),
@@ -142,7 +143,8 @@ async fn a_missing_keyring_is_unavailable_and_asked_again_the_next_time() {
 
 /// A vault, and how often it has connected.
 fn counting(store: &Arc<mock::Store>) -> (OsVault, impl Fn() -> usize + use<>) {
-    let (store, opened) = (store.clone(), Arc::new(AtomicUsize::new(0)));
+    let store = store.clone();
+    let opened = Arc::new(AtomicUsize::new(0));
     let count = opened.clone();
     let vault = over_opener(move || {
         count.fetch_add(1, Ordering::Relaxed);
@@ -190,7 +192,8 @@ async fn a_failed_change_is_not_repeated() {
 /// A keyring that answers when somebody lets it.
 fn hanging(store: &Arc<mock::Store>) -> (OsVault, Sender<()>) {
     let (answer, answers) = mpsc::channel();
-    let (store, answers) = (store.clone(), std::sync::Mutex::new(answers));
+    let store = store.clone();
+    let answers = std::sync::Mutex::new(answers);
     let vault = over_opener(move || {
         let answers = answers.lock().expect("no panic");
         // Also when nobody can let it answer any more.

@@ -136,7 +136,8 @@ fn keyring_of_two_profiles_is_two() {
     within("keyring_of_two_profiles_is_two", |session| {
         let _keyring = session.unlocked_keyring();
         wait(async {
-            let (aoi, taro) = (OsVault::new("aa", "aoi"), OsVault::new("bb", "taro"));
+            let aoi = OsVault::new("aa", "aoi");
+            let taro = OsVault::new("bb", "taro");
             fill(&aoi).await;
             assert_eq!(taro.load(SecretName::Root).await.expect("healthy"), None);
             let created = taro.create(SecretName::Root, secret(5)).await;

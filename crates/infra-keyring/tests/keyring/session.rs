@@ -75,10 +75,8 @@ fn is_done(name: &str) -> bool {
         .env_remove("GNOME_KEYRING_CONTROL")
         .output()
         .expect("dbus-run-session is installed");
-    let (out, err) = (
-        String::from_utf8_lossy(&said.stdout),
-        String::from_utf8_lossy(&said.stderr),
-    );
+    let out = String::from_utf8_lossy(&said.stdout);
+    let err = String::from_utf8_lossy(&said.stderr);
     println!("{out}{err}");
     if !said.status.success() && err.contains(ABORTED) {
         return false;

@@ -32,7 +32,9 @@ pub(super) fn read(bytes: &[u8], parts: &mut Parts) -> Option<()> {
     let mut rest = bytes.strip_prefix(b"\xff\xd8")?;
     parts.stripped.extend_from_slice(b"\xff\xd8");
     parts.lacks_end = true;
-    let (mut frame, mut scans, mut profile) = (None, 0, BTreeMap::new());
+    let mut frame = None;
+    let mut scans = 0;
+    let mut profile = BTreeMap::new();
     loop {
         take_until_marker(&mut rest);
         if rest.get(1) == Some(&EOI) {
@@ -43,7 +45,8 @@ pub(super) fn read(bytes: &[u8], parts: &mut Parts) -> Option<()> {
         let Some(segment) = take_segment(&mut rest) else {
             break;
         };
-        let (marker, body) = (segment[1], &segment[4..]);
+        let marker = segment[1];
+        let body = &segment[4..];
         match marker {
             // The limits are checked for one frame.
             SOF_BASELINE..=SOF_PROGRESSIVE if frame.is_some() => break,

@@ -26,8 +26,11 @@ pub(super) fn read(bytes: &[u8], parts: &mut Parts) -> Option<()> {
         .data;
     parts.size = (big_endian(header.get(..4)?), big_endian(header.get(4..8)?));
     parts.stripped.extend_from_slice(SIGNATURE);
-    let (mut profile, mut is_p3, mut is_srgb) = (None, false, false);
-    let (mut gamma, mut chromaticities) = (None, None);
+    let mut profile = None;
+    let mut is_p3 = false;
+    let mut is_srgb = false;
+    let mut gamma = None;
+    let mut chromaticities = None;
     for Chunk { kind, data, whole } in chunks(bytes) {
         match kind {
             b"IHDR" | b"PLTE" | b"tRNS" | b"IDAT" => parts.stripped.extend_from_slice(whole),

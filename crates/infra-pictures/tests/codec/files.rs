@@ -289,7 +289,8 @@ pub fn cmyk_profile(tags: &[(&[u8; 4], &[u8])]) -> Vec<u8> {
 /// A CMYK JPEG of 16 by 16 pixels with these inks in its quarters, which ImageMagick would write as YCCK.
 pub fn cmyk_jpeg(quarters: [[u8; 4]; 4]) -> Vec<u8> {
     // Each block has only a DC coefficient. Its category has a code of four bits, the end of a block of one.
-    let (mut bits, mut previous) = (String::new(), [0; 4]);
+    let mut bits = String::new();
+    let mut previous = [0; 4];
     for inks in quarters {
         for (ink, previous) in inks.iter().zip(&mut previous) {
             let value = 127 - i32::from(*ink);

@@ -121,7 +121,8 @@ fn lossless_with_group(last: u16) -> Vec<u8> {
 
 #[test]
 fn a_lossless_webp_cannot_declare_endless_tables() {
-    let (header, lossy) = (card(WebP)[20..25].to_vec(), fixture("lossy.webp"));
+    let header = card(WebP)[20..25].to_vec();
+    let lossy = fixture("lossy.webp");
     for (last, expected) in [(300, None), (20_000, Some(NoPicture::TooLarge))] {
         let stream = lossless_with_group(last);
         let colours = webp(&[&webp_chunk(b"VP8L", &[&header[..], &stream].concat())]);

@@ -774,7 +774,8 @@ impl Reader {
             // As above.
             .and_then(|n| N::try_from(n).ok())
             .ok_or_else(|| {
-                let (low, high) = (range.start(), range.end());
+                let low = range.start();
+                let high = range.end();
                 wrong(
                     key,
                     &value,

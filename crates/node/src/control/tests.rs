@@ -152,10 +152,8 @@ async fn both_ways_answer_the_same() {
     assert_eq!(there.topics().await, here.topics().await);
     assert_eq!(there.peers(&lobby()).await, here.peers(&lobby()).await);
     assert_eq!(there.all_peers().await, here.all_peers().await);
-    let (mut a, b) = (
-        there.status().await.expect("up"),
-        here.status().await.expect("up"),
-    );
+    let mut a = there.status().await.expect("up");
+    let b = here.status().await.expect("up");
     a.uptime_ms = b.uptime_ms;
     a.process = b.process;
     assert_eq!(a, b);

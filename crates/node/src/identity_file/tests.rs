@@ -57,7 +57,9 @@ fn the_form_holds_still() {
     };
     file.write(&home).expect("written");
     let text = fs::read_to_string(home.identity_file()).expect("readable");
-    let (author, device, peer) = ("01".repeat(32), "02".repeat(32), "03".repeat(32));
+    let author = "01".repeat(32);
+    let device = "02".repeat(32);
+    let peer = "03".repeat(32);
     assert_eq!(
         text,
         format!(
@@ -84,7 +86,8 @@ fn only_its_owner_can_read_it() {
 
 #[test]
 fn every_profile_has_an_id_of_its_own() {
-    let (one, other) = (recorded(KeyringStore::Os), recorded(KeyringStore::Os));
+    let one = recorded(KeyringStore::Os);
+    let other = recorded(KeyringStore::Os);
     assert_ne!(one.vault_id, other.vault_id);
 }
 

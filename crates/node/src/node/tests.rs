@@ -107,8 +107,10 @@ async fn within<T>(what: impl Future<Output = T>) -> T {
 #[tokio::test(start_paused = true)]
 async fn a_post_reaches_the_other_node_and_its_state_comes_back() {
     let hub = Hub::new();
-    let (a, b) = (fixture(&hub, 1, vec![]), fixture(&hub, 2, vec![spec(1)]));
-    let (alice, bob) = (a.node.client(), b.node.client());
+    let a = fixture(&hub, 1, vec![]);
+    let b = fixture(&hub, 2, vec![spec(1)]);
+    let alice = a.node.client();
+    let bob = b.node.client();
     alice.join(&lobby()).await.expect("joined");
     let mut at_alice = alice.subscribe(&lobby()).await.expect("joined");
     bob.join(&lobby()).await.expect("joined");

@@ -52,7 +52,8 @@ pub(crate) fn for_user_alone() -> io::Result<SecurityDescriptor> {
 
 /// Creates a file for reading and writing. Nobody else has access at any moment.
 pub(crate) fn create_new(path: &Path) -> io::Result<File> {
-    let (path, descriptor) = (wide(path)?, for_user_alone()?);
+    let path = wide(path)?;
+    let descriptor = for_user_alone()?;
     let attributes = SECURITY_ATTRIBUTES {
         nLength: size_of::<SECURITY_ATTRIBUTES>() as u32,
         lpSecurityDescriptor: descriptor.as_sd().cast_mut(),
@@ -108,7 +109,8 @@ pub(crate) fn close_folder(folder: &Path, with_content: bool) -> io::Result<()> 
 
 /// The SID of the owner of a pipe.
 pub(crate) fn owner_of(pipe: BorrowedHandle<'_>) -> io::Result<String> {
-    let (mut owner, mut descriptor) = (null_mut(), Local(null_mut()));
+    let mut owner = null_mut();
+    let mut descriptor = Local(null_mut());
     // SAFETY: the handle is open, and each pointer is null or leads to a place for the answer.
     status(unsafe {
         GetSecurityInfo(
@@ -134,8 +136,10 @@ pub(crate) fn user_sid() -> io::Result<String> {
     // SAFETY: the call has opened it for us.
     let token = unsafe { OwnedHandle::from_raw_handle(token) };
     // Room for a `TOKEN_USER` and the longest SID (68 bytes), aligned for pointers.
-    let (mut buffer, mut length) = ([0_u64; 16], 0);
-    let (place, size) = (buffer.as_mut_ptr(), size_of_val(&buffer) as u32);
+    let mut buffer = [0_u64; 16];
+    let mut length = 0;
+    let place = buffer.as_mut_ptr();
+    let size = size_of_val(&buffer) as u32;
     // SAFETY: the call writes at most `size` bytes. On success they begin with a `TOKEN_USER`, whose SID lies in
     // the buffer too.
     unsafe {
@@ -153,7 +157,8 @@ pub(crate) fn user_sid() -> io::Result<String> {
 
 /// The entries of the access control list of a file or folder.
 fn entries_of(path: &Path) -> io::Result<String> {
-    let (path, mut descriptor) = (wide(path)?, Local(null_mut()));
+    let path = wide(path)?;
+    let mut descriptor = Local(null_mut());
     // SAFETY: the path ends in a zero. On success the descriptor is valid until `Local` frees it.
     unsafe {
         status(GetNamedSecurityInfoW(
@@ -258,8 +263,10 @@ mod tests {
     /// A folder in which everybody may do everything.
     fn open_folder() -> tempfile::TempDir {
         let folder = tempfile::tempdir().expect("a temporary folder");
-        let (path, open) = (wide(folder.path()), parse("D:P(A;OICI;FA;;;WD)"));
-        let (path, open) = (path.expect("a path"), open.expect("SDDL"));
+        let path = wide(folder.path());
+        let open = parse("D:P(A;OICI;FA;;;WD)");
+        let path = path.expect("a path");
+        let open = open.expect("SDDL");
         // SAFETY: as in `close_folder`.
         let set = unsafe {
             SetFileSecurityW(

@@ -61,8 +61,10 @@ fn client(relay: SocketAddr) -> Client {
 async fn the_client_of_pkarr_publishes_and_finds() {
     let (_nodes, address) = dht().await;
     let (_folder, relay) = relay(address).await;
-    let (alice, now) = (Keypair::random(), Timestamp::now().as_u64());
-    let (writer, reader) = (client(relay.address()), client(relay.address()));
+    let alice = Keypair::random();
+    let now = Timestamp::now().as_u64();
+    let writer = client(relay.address());
+    let reader = client(relay.address());
     let new = packet(&alice, "new", now);
     let nodes = writer.publish(&new).await.expect("published");
     assert!(nodes > 0, "nodes of the DHT have it");
@@ -128,11 +130,13 @@ async fn both_relays_answer_the_same() {
         SocketAddr::from(([127, 0, 0, 1], theirs.relay_address().port())),
     ];
     let questions = tokio::task::spawn_blocking(move || {
-        let (alice, bob) = (Keypair::random(), Keypair::random());
+        let alice = Keypair::random();
+        let bob = Keypair::random();
         let now = Timestamp::now().as_u64() / 1_000_000 * 1_000_000;
         let path = format!("/{}", alice.public_key().to_z32());
         let of = |text, at| packet(&alice, text, at).to_relay_payload().to_vec();
-        let (present, older) = (of("present", now), of("older", now - 1));
+        let present = of("present", now);
+        let older = of("older", now - 1);
         let mut changed = of("changed", now + 1);
         changed[90] ^= 1;
         let strange = packet(&bob, "strange", now).to_relay_payload().to_vec();

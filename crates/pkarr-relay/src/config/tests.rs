@@ -71,7 +71,8 @@ fn the_older_form_means_the_same() {
         burst = 20
         refill_secs = 3
     ";
-    let (older, present) = (read(older).expect("older"), read(present).expect("present"));
+    let older = read(older).expect("older");
+    let present = read(present).expect("present");
     assert!(older.is_older && !present.is_older);
     let without_folder = |mut config: Config| {
         let data = config.data.take().expect("a folder");

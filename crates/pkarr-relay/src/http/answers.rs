@@ -83,7 +83,8 @@ impl Answers {
     }
 
     pub(crate) async fn answer(&self, request: Request<Incoming>, peer: SocketAddr) -> Answer {
-        let (method, path) = (request.method().clone(), request.uri().path().to_owned());
+        let method = request.method().clone();
+        let path = request.uri().path().to_owned();
         let mut answer = self.routed(request, peer).await;
         let headers = answer.headers_mut();
         // Pages on the web are clients too.

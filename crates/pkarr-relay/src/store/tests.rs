@@ -27,10 +27,12 @@ fn get(store: &Store, owner: &Keypair) -> Option<SignedPacket> {
 
 #[test]
 fn the_newest_packet_stays_and_survives_the_process() {
-    let (folder, alice) = (folder(), Keypair::random());
+    let folder = folder();
+    let alice = Keypair::random();
     let store = Store::open(folder.path(), 10).expect("opened");
     assert_eq!(get(&store, &alice), None);
-    let (old, new) = (packet(&alice, 1), packet(&alice, 2));
+    let old = packet(&alice, 1);
+    let new = packet(&alice, 2);
     assert_eq!(keep(&store, &old), Kept::Newest);
     assert_eq!(keep(&store, &new), Kept::Newest);
     assert_eq!(keep(&store, &new), Kept::Newest, "again is no error");
@@ -46,7 +48,8 @@ fn the_newest_packet_stays_and_survives_the_process() {
 
 #[test]
 fn a_packet_replaces_only_what_its_owner_expects() {
-    let (folder, alice) = (folder(), Keypair::random());
+    let folder = folder();
+    let alice = Keypair::random();
     let store = Store::open(folder.path(), 10).expect("opened");
     let keep = |at, expected| store.keep(&packet(&alice, at), expected).expect("kept");
     assert_eq!(keep(5, Some(4)), Kept::Newest, "there is none to lose");
@@ -79,7 +82,8 @@ fn a_full_store_forgets_whom_it_saw_longest_ago() {
 
 #[test]
 fn a_damaged_file_is_set_aside() {
-    let (folder, alice) = (folder(), Keypair::random());
+    let folder = folder();
+    let alice = Keypair::random();
     let path = folder.path().join(FILE);
     fs::write(
         &path,
@@ -93,7 +97,8 @@ fn a_damaged_file_is_set_aside() {
 
 #[test]
 fn a_changed_packet_is_removed_and_its_owner_can_give_it_again() {
-    let (folder, alice) = (folder(), Keypair::random());
+    let folder = folder();
+    let alice = Keypair::random();
     let store = Store::open(folder.path(), 10).expect("opened");
     keep(&store, &packet(&alice, 1));
     let changed = store.lock().database.execute(

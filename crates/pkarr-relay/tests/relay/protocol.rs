@@ -88,7 +88,8 @@ async fn a_client_learns_that_nothing_is_new() {
 async fn a_stale_packet_changes_nothing() {
     let (_folder, config) = alone();
     at(config, |relay| {
-        let (alice, at) = (Keypair::random(), now());
+        let alice = Keypair::random();
+        let at = now();
         let new = packet(&alice, "new", at);
         assert_eq!(put(relay, &new).status, 204);
         assert_eq!(put(relay, &new).status, 204, "again is fine");
@@ -121,7 +122,8 @@ async fn a_stale_packet_changes_nothing() {
 async fn what_is_no_packet_is_refused() {
     let (_folder, config) = alone();
     at(config, |relay| {
-        let (alice, bob) = (Keypair::random(), Keypair::random());
+        let alice = Keypair::random();
+        let bob = Keypair::random();
         let path = path(&alice);
         let body = packet(&alice, "hello", now()).to_relay_payload().to_vec();
         let status = |answer: Answer| answer.status;

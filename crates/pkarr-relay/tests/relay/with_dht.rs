@@ -68,10 +68,13 @@ async fn asked(question: impl FnOnce() -> Answer + Send + 'static) -> Answer {
 #[tokio::test]
 async fn what_one_relay_takes_another_finds_in_the_dht() {
     let dht = TestDht::start().await;
-    let ((_one, first), (_two, second)) = (dht.relay().await, dht.relay().await);
-    let (alice, at) = (Keypair::random(), now());
+    let (_one, first) = dht.relay().await;
+    let (_two, second) = dht.relay().await;
+    let alice = Keypair::random();
+    let at = now();
     let old = packet(&alice, "old", at);
-    let (here, there) = (first.address(), second.address());
+    let here = first.address();
+    let there = second.address();
     let key = alice.public_key();
 
     let sent = old.clone();
@@ -132,7 +135,8 @@ async fn without_a_dht_in_reach_a_relay_keeps_and_gives_packets() {
     let taken = asked(move || put(address, &sent)).await;
     assert_eq!(taken.status, 204, "{}", taken.text());
     assert_eq!(taken.header("pkarr-dht-stored-nodes"), Some("0"));
-    let (owner, key) = (alice.clone(), alice.public_key());
+    let owner = alice.clone();
+    let key = alice.public_key();
     let found = asked(move || get(address, &owner)).await;
     assert!(found.packet(&key).is_same_as(&present));
     let stranger = Keypair::random();

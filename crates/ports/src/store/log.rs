@@ -345,7 +345,8 @@ pub fn spared_authors(
         let first_seen = it.first_seen.unwrap_or(UnixMs(u64::MAX));
         (it.author != user, first_seen, it.author)
     });
-    let (mut room, mut spared) = (ceiling / 4, BTreeSet::new());
+    let mut room = ceiling / 4;
+    let mut spared = BTreeSet::new();
     for AuthorBehind { author, bytes, .. } in authors {
         if bytes <= room {
             room -= bytes;

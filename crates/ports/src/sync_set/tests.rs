@@ -72,7 +72,8 @@ proptest! {
         cut in prop_oneof![NOW.0 - 1_100_000..NOW.0 + 1_000_000, Just(NOW.0)],
         since in prop_oneof![Just(0), Just(100_001), NOW.0 - 1_300_000..NOW.0 + 900_000],
     ) {
-        let (cut, since) = (UnixMs(cut), UnixMs(since));
+        let cut = UnixMs(cut);
+        let since = UnixMs(since);
         let mut set = match at_once {
             true => SyncSet::new(members.iter().copied(), NOW),
             false => SyncSet::default(),
@@ -111,7 +112,8 @@ proptest! {
         set.advance(now);
         let cut = UnixMs(now.0 - back);
         prop_assert_eq!(set.summary(cut, UnixMs(0)), by_the_rules(&model, cut, UnixMs(0)));
-        let (horizon, since) = (UnixMs(horizon), UnixMs(since));
+        let horizon = UnixMs(horizon);
+        let since = UnixMs(since);
         set.forget_before(horizon);
         let expected = by_the_rules(&model, cut, since.max(horizon));
         prop_assert_eq!(set.summary(cut, since), expected);
@@ -127,7 +129,9 @@ proptest! {
 /// Lets `ours` find out how it differs from `theirs`; returns the ids with the messages that it
 /// took and their bytes.
 fn reconcile(ours: &SyncSet, theirs: &SyncSet, since: UnixMs) -> (Step, usize, usize) {
-    let (mut all, mut messages, mut bytes) = (Step::default(), 0, 0);
+    let mut all = Step::default();
+    let mut messages = 0;
+    let mut bytes = 0;
     let mut message = Some(ours.initiate(since));
     while let Some(question) = message {
         assert!(question.len() <= RECONCILE_BYTES_MAX);
@@ -168,8 +172,10 @@ fn both_find_exactly_what_the_other_lacks() {
     let mut rng = StdRng::seed_from_u64(7);
     for n in [0, 1, 31, 32, 500, 20_000] {
         let [a, b]: [u32; 2] = std::array::from_fn(|_| rng.random_range(1..40));
-        let (in_a, in_b) = (|id| id % a != 0, |id| id % b != 1);
-        let (ours, theirs) = (set(n, in_a), set(n, in_b));
+        let in_a = |id| id % a != 0;
+        let in_b = |id| id % b != 1;
+        let ours = set(n, in_a);
+        let theirs = set(n, in_b);
         let (step, _, _) = reconcile(&ours, &theirs, UnixMs(0));
         let have: BTreeSet<EventId> = step.have.iter().copied().collect();
         let need: BTreeSet<EventId> = step.need.iter().copied().collect();
@@ -182,10 +188,8 @@ fn both_find_exactly_what_the_other_lacks() {
 #[test]
 fn ten_of_a_hundred_thousand_cost_little() {
     let n = 100_000;
-    let (ours, theirs) = (
-        set(n, |id| id % 20_000 != 3),
-        set(n, |id| id % 20_000 != 9_999),
-    );
+    let ours = set(n, |id| id % 20_000 != 3);
+    let theirs = set(n, |id| id % 20_000 != 9_999);
     let (step, messages, bytes) = reconcile(&ours, &theirs, UnixMs(0));
     assert_eq!((step.have.len(), step.need.len()), (5, 5));
     assert!(
@@ -196,7 +200,8 @@ fn ten_of_a_hundred_thousand_cost_little() {
 
 #[test]
 fn a_newcomer_learns_of_the_newest_first() {
-    let (n, nothing) = (20_000, SyncSet::default());
+    let n = 20_000;
+    let nothing = SyncSet::default();
     let theirs = set(n, |_| true);
     let (step, _, _) = reconcile(&nothing, &theirs, UnixMs(0));
     assert_eq!(step.need.len(), n as usize);
@@ -208,8 +213,10 @@ fn a_newcomer_learns_of_the_newest_first() {
 
 #[test]
 fn what_lies_before_the_horizon_is_left_alone() {
-    let (n, half) = (2_000, UnixMs(NOW.0 - 10_000 * 1_000));
-    let (ours, theirs) = (set(n, |id| id >= 1_000 || id % 997 == 1), set(n, |_| true));
+    let n = 2_000;
+    let half = UnixMs(NOW.0 - 10_000 * 1_000);
+    let ours = set(n, |id| id >= 1_000 || id % 997 == 1);
+    let theirs = set(n, |_| true);
     assert_ne!(ours.summary(NOW, UnixMs(0)), theirs.summary(NOW, UnixMs(0)));
     assert_eq!(ours.summary(NOW, half), theirs.summary(NOW, half));
     let (step, messages, _) = reconcile(&ours, &theirs, half);
@@ -220,10 +227,8 @@ fn what_lies_before_the_horizon_is_left_alone() {
 fn a_peer_that_has_not_heard_of_a_greater_write_yet_finds_nothing_but_that() {
     let at = NOW.0 - 100_000;
     let greater = member(1, at + 50_000, Standing::Greatest, None);
-    let (before, mut after) = (
-        member(0, at, Standing::Greatest, None),
-        member(0, at, Standing::Greatest, None),
-    );
+    let before = member(0, at, Standing::Greatest, None);
+    let mut after = member(0, at, Standing::Greatest, None);
     after.surpass(greater.order.at());
     after.end(UnixMs(at + LOST_KEPT_MS));
     let rest = (2..100).map(|id| member(id, at, Standing::Free, None));
@@ -264,10 +269,13 @@ fn nonsense_is_an_error_and_no_panic() {
 #[test]
 fn an_exchange_that_skips_current_events_finds_all_others() {
     for (n, a, b) in [(0, 2, 2), (20, 3, 4), (20_000, 7, 5), (20_000, 1, 9)] {
-        let (in_a, in_b) = (|id: u32| !id.is_multiple_of(a), |id: u32| id % b != 2);
-        let (ours, theirs) = (set(n, in_a), set(n, in_b));
+        let in_a = |id: u32| !id.is_multiple_of(a);
+        let in_b = |id: u32| id % b != 2;
+        let ours = set(n, in_a);
+        let theirs = set(n, in_b);
         assert!(!skips_current(&ours.initiate(UnixMs(0))));
-        let (mut have, mut need) = (BTreeSet::new(), BTreeSet::new());
+        let mut have = BTreeSet::new();
+        let mut need = BTreeSet::new();
         let mut message = Some(SKIP_CURRENT.to_vec());
         while let Some(question) = message {
             assert!(skips_current(&question));

@@ -282,7 +282,8 @@ impl TopicBook for MemoryBook {
     }
 
     async fn change_group(&self, change: GroupChange) -> Result<bool, StoreError> {
-        let (topic, needed) = (change.group.local_id(), change.needed());
+        let topic = change.group.local_id();
+        let needed = change.needed();
         let mut state = self.unless_faulty()?;
         let known = state.groups.get(&topic).into_iter();
         let known: HashMap<EventId, &SignedEvent> = known

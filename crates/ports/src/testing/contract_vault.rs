@@ -51,7 +51,8 @@ async fn an_entry_is_read_back_at_once_and_after_a_restart<V>(open: &impl Fn() -
 where
     V: std::ops::Deref<Target: SecretVault>,
 {
-    let (root, identity) = (SecretBytes::new([7; 32]), SecretBytes::new([9; 32]));
+    let root = SecretBytes::new([7; 32]);
+    let identity = SecretBytes::new([9; 32]);
     let vault = open();
     vault
         .create(SecretName::Root, root.clone())
@@ -134,7 +135,8 @@ async fn only_what_was_seen_is_replaced<V>(open: &impl Fn() -> V)
 where
     V: std::ops::Deref<Target: SecretVault>,
 {
-    let (first, second) = (SecretBytes::new([1; 32]), SecretBytes::new([2; 32]));
+    let first = SecretBytes::new([1; 32]);
+    let second = SecretBytes::new([2; 32]);
     let name = SecretName::Identity;
     let vault = open();
     let nothing = vault.replace(name, first.clone(), second.clone()).await;
@@ -167,7 +169,8 @@ async fn only_what_was_seen_is_removed<V>(open: &impl Fn() -> V)
 where
     V: std::ops::Deref<Target: SecretVault>,
 {
-    let (first, second) = (SecretBytes::new([1; 32]), SecretBytes::new([2; 32]));
+    let first = SecretBytes::new([1; 32]);
+    let second = SecretBytes::new([2; 32]);
     let vault = open();
     let nothing = vault.remove(SecretName::Root, first.clone()).await;
     nothing.expect("what is not there is removed");

@@ -226,10 +226,8 @@ impl FileStore for MemoryFiles {
     }
 
     async fn read_piece(&self, file: FileId, index: u32) -> Result<Vec<u8>, FileError> {
-        let (bytes, range) = (
-            self.bytes_of(file).ok_or(FileError::Missing)?,
-            file.piece_range(index),
-        );
+        let bytes = self.bytes_of(file).ok_or(FileError::Missing)?;
+        let range = file.piece_range(index);
         lock(&self.0).pieces_read += 1;
         let piece = bytes
             .get(range.start as usize..range.end as usize)

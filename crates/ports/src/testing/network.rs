@@ -562,7 +562,8 @@ impl FakeNetwork {
             state.deliver(topic, &hops, &payload);
             return Ok(());
         }
-        let (delay, hub) = (state.message_delay, Arc::downgrade(&self.hub.state));
+        let delay = state.message_delay;
+        let hub = Arc::downgrade(&self.hub.state);
         state.tasks.spawn(async move {
             tokio::time::sleep(delay).await;
             if let Some(hub) = upgrade(&hub) {
@@ -619,7 +620,8 @@ impl TopicNetwork for FakeNetwork {
             has_lagged: false,
         };
         state.members.insert((topic.swarm, self.peer), member);
-        let (hub, key) = (Arc::downgrade(&self.hub.state), (topic.swarm, self.peer));
+        let hub = Arc::downgrade(&self.hub.state);
+        let key = (topic.swarm, self.peer);
         state.tasks.spawn(async move {
             sender.closed().await;
             let Some(hub) = upgrade(&hub) else { return };

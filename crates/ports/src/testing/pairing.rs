@@ -56,7 +56,8 @@ impl PairingLink for FakeLink {
         if self.fault == Some(LinkFault::Listen) {
             return Err(NetworkError::PortTaken { port: 1 });
         }
-        let (peer, (sender, guests)) = (PeerId(rand::random()), mpsc::channel(1));
+        let peer = PeerId(rand::random());
+        let (sender, guests) = mpsc::channel(1);
         lock(&self.listeners).insert(peer, sender);
         Ok(Box::new(Listener {
             link: self.clone(),
@@ -71,9 +72,11 @@ impl PairingLink for FakeLink {
         ticket: &PairingTicket,
         device: DeviceId,
     ) -> Result<(PairingReply, Box<dyn PairingHost>), NetworkError> {
-        let (peer, host) = (peer_of(endpoint_key), ticket.host.peer);
+        let peer = peer_of(endpoint_key);
+        let host = ticket.host.peer;
         let listener = lock(&self.listeners).get(&host).cloned();
-        let ((reply, replied), (confirm, confirmed)) = (oneshot::channel(), oneshot::channel());
+        let (reply, replied) = oneshot::channel();
+        let (confirm, confirmed) = oneshot::channel();
         let guest = Guest {
             host,
             peer,
@@ -153,7 +156,8 @@ impl PairingGuest for Guest {
     }
 
     async fn refuse(self: Box<Self>) {
-        let (peer, reason) = (self.host, "it does not take the ticket".to_owned());
+        let peer = self.host;
+        let reason = "it does not take the ticket".to_owned();
         // The guest may have left.
         let _ = self.reply.send(Err(NetworkError::Refused { peer, reason }));
     }

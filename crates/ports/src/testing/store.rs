@@ -518,7 +518,8 @@ mod tests {
 
     #[tokio::test]
     async fn faults_change_nothing_and_heal() {
-        let (store, topic) = (store(), TopicId([1; 32]));
+        let store = store();
+        let topic = TopicId([1; 32]);
         let event = contract::event(1, "hi", UnixMs(1_000));
         store.set_fault(Some(StoreFault::DiskFull));
         let failed = store
@@ -542,7 +543,8 @@ mod tests {
 
     #[tokio::test]
     async fn a_fork_has_what_was_written_before_a_crash() {
-        let (store, topic) = (Arc::new(store()), TopicId([1; 32]));
+        let store = Arc::new(store());
+        let topic = TopicId([1; 32]);
         let book = MemoryBook::beside(store.clone());
         let [first, second] = [1, 2].map(|n| contract::event(1, "hi", UnixMs(n)));
         let commit = async |store: &MemoryStore, event: &VerifiedEvent| {
@@ -570,7 +572,8 @@ mod tests {
 
     #[tokio::test]
     async fn held_commits_wait_for_their_release() {
-        let (store, topic) = (store(), TopicId([1; 32]));
+        let store = store();
+        let topic = TopicId([1; 32]);
         store.hold_commits();
         let commit = store.commit(
             topic,

@@ -283,13 +283,15 @@ impl Identity for FakeIdentity {
     }
 
     async fn seal(&self, text: &str, other: AuthorId) -> Result<String, IdentityError> {
-        let (secret, other) = (self.keys.secret_key(), PublicKey::from_byte_array(other.0));
+        let secret = self.keys.secret_key();
+        let other = PublicKey::from_byte_array(other.0);
         let sealed = nip44::encrypt(secret, &other, text, nip44::Version::V2);
         sealed.map_err(|error| IdentityError::Key(Box::new(error)))
     }
 
     async fn open(&self, sealed: &str, other: AuthorId) -> Option<Zeroizing<String>> {
-        let (secret, other) = (self.keys.secret_key(), PublicKey::from_byte_array(other.0));
+        let secret = self.keys.secret_key();
+        let other = PublicKey::from_byte_array(other.0);
         // It may be sealed for somebody else.
         let text = nip44::decrypt(secret, &other, sealed).ok()?;
         Some(Zeroizing::new(text))

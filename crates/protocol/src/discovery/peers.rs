@@ -322,7 +322,9 @@ impl PeerTable {
     /// Milliseconds until another dial may begin; 0 when it may now, `None` when one has to end
     /// first.
     pub(super) fn room_after_ms(&self, now_ms: u64) -> Option<u64> {
-        let (mut dials, mut fresh, mut oldest_ms) = (0, 0, u64::MAX);
+        let mut dials = 0;
+        let mut fresh = 0;
+        let mut oldest_ms = u64::MAX;
         for entry in self.entries.values() {
             let Standing::Dialling { since_ms } = entry.standing else {
                 continue;
@@ -528,7 +530,8 @@ mod tests {
 
     #[test]
     fn the_pause_after_a_failed_dial_doubles_from_half_a_second_to_a_minute() {
-        let (peer, mut table) = (PeerId([7; 32]), PeerTable::default());
+        let peer = PeerId([7; 32]);
+        let mut table = PeerTable::default();
         table.insert(
             SourceKind::Known,
             &Candidate {

@@ -194,7 +194,8 @@ impl Discovery {
         let (true, Some(after_ms)) = (wanted, next) else {
             return;
         };
-        let (timer, after_ms) = (Timer::Search(source), after_ms + jitter_ms.min(after_ms));
+        let timer = Timer::Search(source);
+        let after_ms = after_ms + jitter_ms.min(after_ms);
         match (source, is_looked_at) {
             (SourceKind::Dht, true) => out.push(Effect::AwaitTurn {
                 timer,

@@ -218,7 +218,8 @@ impl Membership {
         if join.claim.endpoint != peer {
             return Err(GroupRefusal::Unknown);
         }
-        let (invite, by) = (join.claim.invite, statement.by());
+        let invite = join.claim.invite;
+        let by = statement.by();
         if log.contains(event.id()) && self.state.has_place(peer) {
             return Ok(());
         }

@@ -86,7 +86,8 @@ impl Membership {
 
     /// Takes a call that a source has found. Anybody who ever had the log can put one there.
     pub(super) fn called(&mut self, call: Call, now: Now) {
-        let (peer, now_ms) = (call.endpoint, now.mono_ms);
+        let peer = call.endpoint;
+        let now_ms = now.mono_ms;
         let compared_at_ms = self.callers.compared_at_ms.get(&peer);
         let earlier = self.callers.heard.get(&peer);
         if !self.is_in()
@@ -181,7 +182,8 @@ impl Membership {
             return;
         };
         let is_news = !self.unknown_to(now.unix).contains(&person);
-        let (refusals, at) = (&mut self.callers.refusals, now.unix);
+        let refusals = &mut self.callers.refusals;
+        let at = now.unix;
         let is_stored = |one: &Refusal| one.peer == peer && at.0.abs_diff(one.at.0) < DAY_MS;
         if refusals.iter().any(is_stored) {
             return;
@@ -203,7 +205,8 @@ impl Membership {
 
     /// The endpoints of all devices that the log names, in or out: those of one person, or everybody's.
     pub(super) fn endpoints_named(&self, person: Option<AuthorId>) -> BTreeSet<PeerId> {
-        let (mut keys, mut endpoints) = (BTreeSet::new(), BTreeSet::new());
+        let mut keys = BTreeSet::new();
+        let mut endpoints = BTreeSet::new();
         for statement in self.log.iter().flat_map(Log::statements) {
             match statement.act() {
                 Act::Join(join) if person.is_none_or(|person| person == join.claim.person) => {

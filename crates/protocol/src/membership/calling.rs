@@ -262,7 +262,8 @@ impl Membership {
     }
 
     fn sign_call(&self, signer: SignerKey) -> Option<Call> {
-        let (group, endpoint) = (self.group, self.me.endpoint);
+        let group = self.group;
+        let endpoint = self.me.endpoint;
         match self.owner.as_ref().filter(|owner| owner.key() == signer) {
             Some(owner) => Some(owner.call(group, endpoint)),
             None => Some(

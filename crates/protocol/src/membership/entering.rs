@@ -250,7 +250,8 @@ impl Membership {
     /// The invite by which this device waits to join, if it has an end and so a meeting place.
     pub fn awaited_invite(&self) -> Option<EndingInvite> {
         let attempt = self.entering.waiting()?;
-        let (key, until) = (attempt.invite, attempt.ticket.as_ref()?.until);
+        let key = attempt.invite;
+        let until = attempt.ticket.as_ref()?.until;
         (until != 0).then_some(EndingInvite { key, until })
     }
 
@@ -409,7 +410,8 @@ impl Membership {
             return None;
         }
         let attempt = self.entering.waiting()?;
-        let (invite, join) = (attempt.invite, attempt.join.clone());
+        let invite = attempt.invite;
+        let join = attempt.join.clone();
         let known = attempt.peers().filter(|peer| self.state.has_place(*peer));
         let known: BTreeSet<PeerId> = known.collect();
         // A dial that fails takes ten seconds. It must not use up the short pauses meanwhile.

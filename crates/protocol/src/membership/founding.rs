@@ -115,7 +115,8 @@ impl Membership {
             }
             return;
         };
-        let (old_member, member) = (self.member_key(), claiming.member.key());
+        let old_member = self.member_key();
+        let member = claiming.member.key();
         self.keep_member_key(claiming.member);
         let replaces_old_keys = matches!(claiming.claimant, Claimant::ReturningOwner(_));
         match claiming.claimant {

@@ -133,7 +133,8 @@ impl Membership {
 /// Those of the new statements that follow a removal among them, and that the members of the old epoch do not
 /// need to leave it. The removed device may still be a neighbour there. `entered` has parents first.
 fn after_removal(log: &Log, entered: &[EventId]) -> BTreeSet<EventId> {
-    let (mut later, mut needed) = (BTreeSet::new(), BTreeSet::new());
+    let mut later = BTreeSet::new();
+    let mut needed = BTreeSet::new();
     for one in entered.iter().filter_map(|id| log.get(*id)) {
         let is_removal = matches!(one.act(), Act::Remove(_) | Act::RemoveDevice(_));
         if is_removal || one.parents().iter().any(|parent| later.contains(parent)) {

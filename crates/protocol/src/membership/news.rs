@@ -59,8 +59,10 @@ fn changes(before: &State, after: &State) -> Vec<News> {
         });
         people.collect()
     };
-    let (old, new) = (people(before, false), people(after, false));
-    let (old_admins, new_admins) = (people(before, true), people(after, true));
+    let old = people(before, false);
+    let new = people(after, false);
+    let old_admins = people(before, true);
+    let new_admins = people(after, true);
     let went = old.difference(&new).map(|(key, id)| News::Went(*key, *id));
     let came = new.difference(&old).map(|(key, id)| News::Came(*key, *id));
     let admins = new_admins.difference(&old_admins);

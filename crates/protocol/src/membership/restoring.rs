@@ -32,7 +32,8 @@ impl Membership {
     /// [`Refused::NotTheFirstDevice`] if the topic was left, or if the backup has no member key that is in
     /// and has not left. Then somebody who is in has to add this device or invite the person.
     pub fn restore(&mut self, lost: &BTreeSet<DeviceId>, now: Now) -> Result<GroupChange, Refused> {
-        let (device, endpoint) = (self.me.device, self.me.endpoint);
+        let device = self.me.device;
+        let endpoint = self.me.endpoint;
         let usable = self.member_keys().into_iter().filter(|key| {
             self.is_own(*key) && !self.departed.contains(key) && !self.has_put_out(*key, device)
         });

@@ -96,7 +96,8 @@ impl Links {
     ) {
         members.remove(&self.local);
         let neighbours = &members & neighbours;
-        let (had_audience, has_moved) = (self.has_audience(), neighbours != self.neighbours);
+        let had_audience = self.has_audience();
+        let has_moved = neighbours != self.neighbours;
         self.reports.retain(|device, _| members.contains(device));
         self.online.retain(|device, _| members.contains(device));
         (self.members, self.neighbours) = (members, neighbours);

@@ -65,7 +65,8 @@ impl Swarm {
                 false => self.links.remove(&link),
             };
         }
-        let (now, size) = (self.now(), self.size);
+        let now = self.now();
+        let size = self.size;
         for n in [a, b] {
             let neighbours = self.neighbours(n).map(peer).collect();
             if let Some(device) = self.devices.get_mut(&n) {
@@ -76,7 +77,9 @@ impl Swarm {
 
     fn flood(&mut self, from: u8, frame: &PresenceFrame) {
         self.sent += 1;
-        let (mut reached, mut next, now) = (BTreeSet::new(), vec![from], self.now());
+        let mut reached = BTreeSet::new();
+        let mut next = vec![from];
+        let now = self.now();
         while let Some(n) = next.pop().filter(|_| !self.loses_frames) {
             if reached.insert(n) {
                 next.extend(self.neighbours(n));
@@ -126,7 +129,8 @@ impl Swarm {
     }
 
     fn inject(&mut self, to: u8, from: u8, sequence: u64, body: PresenceBody) {
-        let (device, now) = (peer(from), self.now());
+        let device = peer(from);
+        let now = self.now();
         let frame = PresenceFrame {
             device,
             sequence,
@@ -237,7 +241,8 @@ fn only_a_device_beside_a_released_one_says_goodbye() {
 #[test]
 fn a_removed_device_is_neither_online_nor_a_link() {
     let mut swarm = Swarm::chain(4, &[]);
-    let (members, now) = ([1, 2, 4].map(peer).into(), swarm.now());
+    let members = [1, 2, 4].map(peer).into();
+    let now = swarm.now();
     swarm.device(1).set_peers(members, &[peer(2)].into(), now);
     swarm.set_typing(3, true);
     swarm.run(1_000);
@@ -248,7 +253,8 @@ fn a_removed_device_is_neither_online_nor_a_link() {
 fn a_flood_of_requests_gets_one_answer_in_two_seconds() {
     let mut swarm = Swarm::chain(3, &[2, 3]);
     for sequence in 0..1_000 {
-        let (neighbours, asks) = (vec![peer(1)], true);
+        let neighbours = vec![peer(1)];
+        let asks = true;
         swarm.inject(1, 2, sequence, PresenceBody::Links { neighbours, asks });
         swarm.run(9);
     }

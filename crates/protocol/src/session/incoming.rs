@@ -187,7 +187,8 @@ impl Session {
         if arrival != Arrival::Fetched {
             self.verifying_unasked -= events.len();
         }
-        let (mut taken, mut is_history) = (Vec::new(), false);
+        let mut taken = Vec::new();
+        let mut is_history = false;
         let mut statements = Vec::new();
         // The genuine ones are in the order in which they were handed over.
         let mut checked = events.iter();
@@ -265,7 +266,8 @@ impl Session {
     /// The event itself if its author's bucket affords it; otherwise it waits. What was asked
     /// for costs nothing.
     fn rate_limit(&mut self, taken: Taken, fingerprint: Fingerprint, now: Now) -> Option<Taken> {
-        let (id, author) = (taken.event.id(), taken.event.author());
+        let id = taken.event.id();
+        let author = taken.event.author();
         self.in_flight.accept(id, fingerprint);
         let is_affordable = taken.arrival != Arrival::Live
             || !self.unaffordable.has(&author) && self.author_buckets.take(author, now.mono_ms);

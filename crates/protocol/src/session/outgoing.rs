@@ -119,7 +119,8 @@ impl Session {
         let may_be_more = events.len() >= UNSENT_PER_LOAD_MAX as usize;
         let mut sent: BTreeMap<u32, Vec<EventId>> = BTreeMap::new();
         for event in events {
-            let (id, takers) = (event.id(), self.takers(event.order().at(), now));
+            let id = event.id();
+            let takers = self.takers(event.order().at(), now);
             // A commit that is about to be announced broadcasts by itself.
             if takers == 0 || self.sent.contains(&id) || self.in_flight.is_accepted(&id) {
                 continue;

@@ -121,7 +121,9 @@ impl Session {
         newest_of: Option<PeerId>,
         now: Now,
     ) {
-        let (mut new, mut learned, mut own) = (0, Vec::new(), BTreeMap::<_, Vec<_>>::new());
+        let mut new = 0;
+        let mut learned = Vec::new();
+        let mut own = BTreeMap::<_, Vec<_>>::new();
         let mut handed = Vec::new();
         let is_new = is_new.iter().copied().chain(iter::repeat(false));
         for (

@@ -396,7 +396,8 @@ impl Session {
                 request: SyncRequest::Reconcile { since, message },
             });
         } else if is_over {
-            let (have, more) = (std::mem::take(&mut run.have), run.has_more);
+            let have = std::mem::take(&mut run.have);
+            let more = run.has_more;
             if !have.is_empty() && self.may_talk {
                 self.push(Effect::Call {
                     peer,

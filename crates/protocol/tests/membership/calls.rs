@@ -36,7 +36,8 @@ fn needs(safeguard: Safeguard, story: impl Fn() -> bool) {
 
 /// A ticket for many that ends in a week.
 fn ticket(world: &mut World, by: usize) -> Ticket {
-    let (once, until) = (false, world.now().unix.secs() + 7 * DAY_MS / 1_000);
+    let once = false;
+    let until = world.now().unix.secs() + 7 * DAY_MS / 1_000;
     match world.command(by, Command::Invite { once, until }) {
         Ok(Done::Invited(ticket)) => ticket,
         other => panic!("{other:?}"),
@@ -306,7 +307,8 @@ fn served_by_a_caller() -> [bool; 5] {
     world.slept_ms += 9 * DAY_MS;
     world.run_for(5 * MINUTE_MS);
     let withdrawn = ticket(&mut world, OWNER);
-    let (invite, since) = (None, None);
+    let invite = None;
+    let since = None;
     let revoke = Command::Revoke { invite, since };
     let recent = ticket(&mut world, OWNER);
     let backup = world.backup(OWNER);
@@ -335,7 +337,8 @@ fn a_caller_overlooks_the_end_of_no_other_invite() {
 #[test]
 fn a_refused_member_is_warned_until_somebody_vouches() {
     needs(Safeguard::WarnWhenRefused, || {
-        let (mut world, baba) = (World::with_members(1, 3), 3);
+        let mut world = World::with_members(1, 3);
+        let baba = 3;
         world.nodes.push(node(baba));
         let mut ticket = ticket(&mut world, OWNER);
         ticket.peers.truncate(1);
@@ -374,7 +377,8 @@ fn a_refused_stranger_gets_no_statements() {
         let mut world = World::with_members(1, 2);
         let ticket = ticket(&mut world, OWNER);
         let log = world.log(OWNER);
-        let (invite, since) = (None, None);
+        let invite = None;
+        let since = None;
         let revoked = world.command(OWNER, Command::Revoke { invite, since });
         assert_eq!(revoked, Ok(Done::Stored));
         !serves(&mut world, OWNER, log, &ticket)

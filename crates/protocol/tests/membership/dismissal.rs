@@ -37,9 +37,11 @@ fn a_member_takes_nothing_from_a_device_that_is_out() {
     world.remove(0, 2);
     assert_eq!(world.command(2, Command::Rotate), Ok(Done::Stored));
     world.run_for(30_000);
-    let (before, events) = (ids(&world, 0), world.log(2));
+    let before = ids(&world, 0);
+    let events = world.log(2);
     let ask = world.probe(2, 0, Question::Show(events.clone()));
-    let (from, way) = (endpoint(2), Way::Stream);
+    let from = endpoint(2);
+    let way = Way::Stream;
     world.tell(0, Input::Heard { from, way, events });
     world.run_for(5_000);
     assert!(matches!(world.probes[&ask], Some(Answer::Log { .. })));
@@ -79,7 +81,8 @@ fn a_newcomer_whom_a_withdrawal_shut_out_is_told() {
     world.accept(2, &ticket);
     world.run_until("it is in", 30_000, |world| world.is_one([1, 2]));
     world.crash(2);
-    let (invite, since) = (None, None);
+    let invite = None;
+    let since = None;
     assert!(world.command(0, Command::Revoke { invite, since }).is_ok());
     world.cut([0], 0);
     world.run_until("it is out", 90_000, |world| !world.sees(1, 2));
@@ -91,7 +94,8 @@ fn a_newcomer_whom_a_withdrawal_shut_out_is_told() {
 fn a_withdrawn_ticket_fetches_no_log() {
     let mut world = founded(1);
     let ticket = world.invite(0, false);
-    let (invite, since) = (None, None);
+    let invite = None;
+    let since = None;
     assert!(world.command(0, Command::Revoke { invite, since }).is_ok());
     let ask = world.probe(1, 0, Question::Show(vec![join(1, &ticket)]));
     world.run_for(5_000);

@@ -134,7 +134,8 @@ fn a_used_invite_is_withdrawn_only_after_a_comparison_of_logs() {
 
 #[test]
 fn a_removal_or_withdrawal_right_after_the_start_keeps_the_newcomer() {
-    let (invite, since) = (None, None);
+    let invite = None;
+    let since = None;
     let person = node(OTHER).me.person;
     for command in [
         Command::Remove { person, since },
@@ -155,7 +156,8 @@ fn a_removal_waits_ten_seconds_for_members_who_are_offline() {
     let mut world = topic();
     world.full_disk = 0.0;
     world.crash(SERVER);
-    let (person, since) = (world.nodes[OTHER].me.person, None);
+    let person = world.nodes[OTHER].me.person;
+    let since = None;
     let command = Command::Remove { person, since };
     let token = u64::MAX;
     let input = Input::Command { token, command };
@@ -171,7 +173,8 @@ fn a_shown_join_passes_the_checks_of_enter() {
     let mut world = topic();
     let ended = ticket(&mut world, false);
     world.slept_ms += 9 * DAY_MS;
-    let (used, open) = (ticket(&mut world, true), ticket(&mut world, true));
+    let used = ticket(&mut world, true);
+    let open = ticket(&mut world, true);
     admit_without_inviter(&mut world, &used);
     assert_eq!(withdrawals(&world, SERVER), 0);
     assert!(!serves_show(&mut world, SERVER, &ended));

@@ -43,7 +43,8 @@ fn can_talk(world: &World, size: usize) -> bool {
 fn talk_goes_on_during_a_flood() {
     let mut world = World::with_members(8, 5);
     let ticket = world.invite(0, false);
-    let (eve, device) = (secret(3, EVE), secret(2, EVE));
+    let eve = secret(3, EVE);
+    let device = secret(2, EVE);
     let joined = join(EVE, &ticket);
     for node in 0..5 {
         world.hear(EVE, node, vec![joined.clone()]);

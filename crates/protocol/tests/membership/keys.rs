@@ -89,7 +89,8 @@ fn an_admins_device_without_the_key_is_told_that_it_lacks_the_key() {
     let mut world = World::with_members(1, 1);
     let phone = world.device_of(0);
     world.bring(0, phone);
-    let (once, until) = (true, 0);
+    let once = true;
+    let until = 0;
     let invited = world.command(phone, Command::Invite { once, until });
     assert_eq!(invited, Err(Refused::NotTheFirstDevice));
 }
@@ -98,7 +99,8 @@ fn an_admins_device_without_the_key_is_told_that_it_lacks_the_key() {
 fn a_restore_without_room_for_a_device_still_puts_out_the_lost_one() {
     let mut world = World::with_members(1, 2);
     for n in 0..MEMBER_DEVICES_MAX {
-        let (device, endpoint) = (me(10 + n).device, me(10 + n).endpoint);
+        let device = me(10 + n).device;
+        let endpoint = me(10 + n).endpoint;
         assert!(
             world
                 .command(LAPTOP, Command::AddDevice { device, endpoint })
@@ -107,7 +109,8 @@ fn a_restore_without_room_for_a_device_still_puts_out_the_lost_one() {
         assert!(world.command(LAPTOP, Command::RemoveDevice(device)).is_ok());
     }
     let new = world.device_of(LAPTOP);
-    let (backup, random) = (world.backup(LAPTOP), SecretBytes::new([1; 32]));
+    let backup = world.backup(LAPTOP);
+    let random = SecretBytes::new([1; 32]);
     let mut machine = Membership::stored(world.nodes[new].me, backup, &random).expect("a log");
     let lost = BTreeSet::from([world.nodes[LAPTOP].me.device]);
     let change = machine

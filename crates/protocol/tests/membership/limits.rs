@@ -71,7 +71,8 @@ fn a_topic_takes_a_hundred_persons() {
 #[test]
 fn ten_a_minute_enter_by_one_invite() {
     let mut world = founder();
-    let (ticket, other) = (world.invite(0, false), world.invite(0, false));
+    let ticket = world.invite(0, false);
+    let other = world.invite(0, false);
     for from in 1..=10 {
         assert_eq!(enter(&mut world, from, &ticket), Ok(()));
     }

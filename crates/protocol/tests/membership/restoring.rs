@@ -45,7 +45,8 @@ fn the_new_device_comes_before_the_old_one_goes() {
     world.restore(backup, 1, &lost);
     let log = world.machine(1).log().expect("it has one");
     let new: Vec<&Act> = log.statements().skip(before).map(|new| new.act()).collect();
-    let (device, endpoint) = (world.nodes[1].me.device, world.nodes[1].me.endpoint);
+    let device = world.nodes[1].me.device;
+    let endpoint = world.nodes[1].me.endpoint;
     let expected = [
         Act::Device { device, endpoint },
         Act::RemoveDevice(world.nodes[0].me.device),

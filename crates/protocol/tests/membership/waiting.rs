@@ -21,7 +21,8 @@ fn invite_for_a_day(world: &mut World) -> Ticket {
 }
 
 fn withdraw_all(world: &mut World) {
-    let (invite, since) = (None, None);
+    let invite = None;
+    let since = None;
     assert!(world.command(0, Command::Revoke { invite, since }).is_ok());
 }
 

@@ -128,7 +128,8 @@ pub fn me(n: usize) -> Me {
 
 /// The statement by which a device comes by this ticket.
 pub fn join(n: usize, ticket: &Ticket) -> VerifiedEvent {
-    let (me, member) = (me(n), secret(3, n));
+    let me = me(n);
+    let member = secret(3, n);
     let claim = Claim {
         invite: ticket.secret.key(),
         person: me.person,
@@ -265,7 +266,8 @@ impl World {
 
     /// Runs until a device has taken so many further inputs. Returns whether it did so in time.
     pub fn run_inputs(&mut self, node: usize, inputs: usize, within_ms: u64) -> bool {
-        let (last, end_ms) = (self.nodes[node].inputs + inputs, self.now_ms + within_ms);
+        let last = self.nodes[node].inputs + inputs;
+        let end_ms = self.now_ms + within_ms;
         while self.nodes[node].inputs < last && self.step(end_ms) {}
         self.nodes[node].inputs >= last
     }
@@ -356,7 +358,8 @@ impl World {
             } => self.carry_question(node, ask, peer, question),
             Effect::Give { peer, events } => {
                 self.check_stored(node, &events);
-                let (from, way) = (self.nodes[node].me.endpoint, Way::Stream);
+                let from = self.nodes[node].me.endpoint;
+                let way = Way::Stream;
                 if self.is_reached(node, index(peer)) {
                     let heard = Input::Heard { from, way, events };
                     self.schedule(index(peer), soon_ms, Coming::Input(heard));
@@ -685,7 +688,8 @@ impl World {
     pub fn restore_own(&mut self, backup: StoredGroup, to: usize, lost: &BTreeSet<DeviceId>) {
         self.nodes[to].stored = backup.statements.iter().map(|event| event.id()).collect();
         self.nodes[to].disk = Some(backup.clone());
-        let (random, now) = (self.random(), self.now());
+        let random = self.random();
+        let now = self.now();
         let machine = Membership::stored(self.nodes[to].me, backup, &random);
         let change = machine.expect("a whole log").restore(lost, now);
         self.write(to, change.expect("the member key is good"));
@@ -743,7 +747,8 @@ impl World {
     pub fn probe(&mut self, from: usize, to: usize, question: Question) -> AskToken {
         self.next += 1;
         self.probes.insert(self.next, None);
-        let (ask, peer) = (self.next, endpoint(from));
+        let ask = self.next;
+        let peer = endpoint(from);
         let asked = Input::Asked {
             ask,
             peer,
@@ -755,7 +760,8 @@ impl World {
 
     /// Gives a device statements by gossip, in the name of another one.
     pub fn hear(&mut self, from: usize, to: usize, events: Vec<VerifiedEvent>) {
-        let (from, way) = (endpoint(from), Way::Gossip);
+        let from = endpoint(from);
+        let way = Way::Gossip;
         self.tell(to, Input::Heard { from, way, events });
     }
 

@@ -28,7 +28,8 @@ fn holds(bench: &Bench, events: &[VerifiedEvent]) -> bool {
 fn a_full_topic_takes_posts_and_own_profiles_until_it_has_room_again() {
     let mut bench = Bench::with_neighbours(&[1]);
     bench.tell(Input::Full(true));
-    let (theirs, taken) = ([profile(3)], [profile(1), Author::new(3).post("hi", 0)]);
+    let theirs = [profile(3)];
+    let taken = [profile(1), Author::new(3).post("hi", 0)];
     for event in theirs.iter().chain(&taken) {
         bench.event(1, event);
     }

@@ -144,7 +144,8 @@ fn a_horizon_that_moves_during_a_run_ends_the_fetching() {
     let all = posts(1, 4_000);
     let mut pair = Pair::of(&[], &all);
     pair.ours.tell(Input::NeighborUp(peer(1)));
-    let (mut fetched, mut horizon) = (0, None);
+    let mut fetched = 0;
+    let mut horizon = None;
     while let Some((_, request)) = pair.ours.calls.front().cloned() {
         if let SyncRequest::Get(ids) = &request {
             fetched += ids.len();

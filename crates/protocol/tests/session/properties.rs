@@ -35,7 +35,8 @@ enum Step {
 }
 
 fn step() -> impl Strategy<Value = Step> {
-    let (peer, event) = (0..4_u8, 0..6_usize);
+    let peer = 0..4_u8;
+    let event = 0..6_usize;
     prop_oneof![
         2 => event.clone().prop_map(Step::Post),
         4 => (peer.clone(), event.clone()).prop_map(|(p, e)| Step::Event(p, e)),

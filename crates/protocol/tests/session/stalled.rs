@@ -102,7 +102,8 @@ fn a_run_ends_with_what_it_waits_for_and_begins_anew() {
     let mut bench = Bench::new();
     bench.others_agree = false;
     bench.tell(Input::NeighborUp(peer(1)));
-    let (mut answered, mut is_to_fill) = (0, true);
+    let mut answered = 0;
+    let mut is_to_fill = true;
     let mut serve = |bench: &mut Bench| {
         let mut seen = Vec::new();
         while let Some((_, request)) = bench.calls.front().cloned() {

@@ -480,10 +480,8 @@ fn check(seed: u64, size: usize, loss: f64) {
         let node = swarm.rng.random_range(0..size);
         swarm.post(node, number);
         if number % 7 == 0 {
-            let (a, b) = (
-                swarm.rng.random_range(0..size),
-                swarm.rng.random_range(0..size),
-            );
+            let a = swarm.rng.random_range(0..size);
+            let b = swarm.rng.random_range(0..size);
             swarm.disconnect(a, b);
             swarm.connect(a, (b + 1) % size);
         }

@@ -46,7 +46,8 @@ fn read_lines(is_incomplete: impl Fn(&str) -> bool) -> io::Result<Zeroizing<Stri
     let mut bytes = Zeroizing::new(Vec::with_capacity(SECRET_TEXT_BYTES_MAX + 1));
     let mut buffer = Zeroizing::new([0; READ_BYTES]);
     let text_of = |bytes: &[u8]| Zeroizing::new(String::from_utf8_lossy(bytes).into_owned());
-    let (mut has_new_text, mut timeout) = (false, None);
+    let mut has_new_text = false;
+    let mut timeout = None;
     loop {
         let Some(count) = read_keys(&mut *buffer, timeout.take())? else {
             let text = text_of(&bytes);

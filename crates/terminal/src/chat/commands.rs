@@ -291,7 +291,8 @@ impl Chat {
         let mut last_at = None;
         for found in &found {
             learn(&self.client, &self.topic, [&found.post], &mut self.render).await?;
-            let (at, columns) = (found.post.event.order().at(), self.output.columns());
+            let at = found.post.event.order().at();
+            let columns = self.output.columns();
             if let Some(day) = self.render.day(at, last_at, self.client.now(), columns) {
                 self.output.print(&day);
             }

@@ -64,7 +64,8 @@ impl Chat {
         let Ok(view) = self.client.community(&self.topic).await else {
             return;
         };
-        let (before, topic) = (self.community.view.take(), self.topic.name.clone());
+        let before = self.community.view.take();
+        let topic = self.topic.name.clone();
         let Some(view) = view else {
             if before.is_some() {
                 self.remark(&lines::without_founder(&topic));
@@ -108,7 +109,8 @@ impl Chat {
 
     /// `/found`: says what it would do; `yes` does that, and `alone` welcomes nobody and posts nothing.
     pub(super) async fn found(&mut self, answer: &str) -> Result<(), Failure> {
-        let (mut topic, me) = (self.client.topic(&self.topic).await?, self.client.author());
+        let mut topic = self.client.topic(&self.topic).await?;
+        let me = self.client.author();
         if topic.founder.as_ref().is_none_or(|it| it.pubkey != me) {
             let offered = self.client.candidates(&self.topic).await?;
             if !is_yes(answer) && answer != "alone" {
@@ -147,7 +149,8 @@ impl Chat {
         if !text.is_empty() {
             return self.client.set_about(&self.topic, text).await;
         }
-        let (view, topic) = (self.client.community(&self.topic).await?, &self.topic.name);
+        let view = self.client.community(&self.topic).await?;
+        let topic = &self.topic.name;
         let view = view.ok_or_else(|| CommunityProblem::NoFounder {
             topic: topic.clone(),
         })?;

@@ -90,7 +90,8 @@ impl Chat {
         if let Some(blanked) = files::location_blanked(&form, &file) {
             self.remark(&blanked);
         }
-        let (client, topic) = (self.client.clone(), self.topic.clone());
+        let client = self.client.clone();
+        let topic = self.topic.clone();
         let posting = async move {
             let posted = client.publish(&topic, "", None, vec![form]).await?;
             Ok(Finished::Posted(Box::new(posted)))
@@ -134,8 +135,10 @@ impl Chat {
     }
 
     fn begin_saving(&mut self, file: FileView, path: PathBuf) {
-        let (client, topic) = (self.client.clone(), self.topic.clone());
-        let (output, copy) = (self.output.clone(), self.transfers.copy);
+        let client = self.client.clone();
+        let topic = self.topic.clone();
+        let output = self.output.clone();
+        let copy = self.transfers.copy;
         self.transfers.running.spawn(async move {
             let show = |now| output.show_progress(&render::fetching(&file, now));
             let source = match files::locate(&client, &topic, &file).await? {

@@ -174,7 +174,8 @@ impl Chat {
     }
 
     pub(super) fn show_own(&mut self, post: PostView) {
-        let (state, people) = (post.state, post.delivery.unwrap_or_default());
+        let state = post.state;
+        let people = post.delivery.unwrap_or_default();
         self.render.seen.add(&post);
         if self.begin_post(&post) {
             let lines = self.render.post(&post, Some(people), self.output.columns());

@@ -55,9 +55,11 @@ fn every<T: DeserializeOwned + Debug>() -> Vec<T> {
 #[track_caller]
 fn texts_of<T: Debug>(values: &[T], say: impl Fn(&T) -> String) -> usize {
     assert!(values.len() > 30, "{values:?}");
-    let (mut in_en, mut in_ja) = (BTreeSet::new(), BTreeSet::new());
+    let mut in_en = BTreeSet::new();
+    let mut in_ja = BTreeSet::new();
     for value in values {
-        let (english, japanese) = (say(value), in_japanese(|| say(value)));
+        let english = say(value);
+        let japanese = in_japanese(|| say(value));
         assert!(english.is_ascii() && !english.is_empty(), "{value:?}");
         assert!(!japanese.is_ascii(), "{value:?}: {japanese}");
         assert!(!japanese.contains('{'), "{value:?}: {japanese}");
@@ -82,7 +84,8 @@ fn every_reason_has_words_of_its_own() {
     // It carries the words of the system or of a library.
     reasons.retain(|reason| !matches!(reason, Reason::Other { .. }));
     let say = |reason: &Reason| {
-        let (state, result) = (SourceState::Waits, vec![reason.clone()]);
+        let state = SourceState::Waits;
+        let result = vec![reason.clone()];
         let source = SourceView::new(SourceKind::Dht, true, SourceReasons { state, result });
         language::source_result(&source)
     };

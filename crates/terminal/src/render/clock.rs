@@ -23,7 +23,8 @@ pub fn clock(view: &ClockView) -> Option<String> {
             )
         });
     };
-    let (claim, effect) = (claim(dispute), effect(dispute));
+    let claim = claim(dispute);
+    let effect = effect(dispute);
     Some(match dispute.suspect {
         Suspect::Unclear => say!(
             "{claim}; {effect}; see which of the clocks is wrong",
@@ -43,7 +44,8 @@ pub fn clock(view: &ClockView) -> Option<String> {
 }
 
 fn claim(dispute: &ClockDispute) -> String {
-    let (n, time) = (dispute.members, duration(dispute.ahead_ms.unsigned_abs()));
+    let n = dispute.members;
+    let time = duration(dispute.ahead_ms.unsigned_abs());
     match (dispute.suspect, n, dispute.ahead_ms > 0) {
         (Suspect::Theirs, 1, true) => {
             say!(

@@ -382,7 +382,8 @@ pub fn dismissal(moderator: &AuthorView, view: &DismissalView) -> Option<String>
         who = name(moderator)
     )];
     lines.extend(view.changes.iter().map(|change| {
-        let (from, to) = (role(change.from), role(change.to));
+        let from = role(change.from);
+        let to = role(change.to);
         format!("  {}: {from} -> {to}", name_and_key(&change.author))
     }));
     if view.posts > 0 {

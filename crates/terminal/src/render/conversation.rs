@@ -115,7 +115,8 @@ impl<Tz: TimeZone> Render<Tz> {
 
     /// The author gave a post that stands further up another text.
     pub fn edited_since(&self, post: &PostView, columns: usize) -> String {
-        let (id, name) = (self.seen.id_of(post.event.id()), self.name_of(&post.author));
+        let id = self.seen.id_of(post.event.id());
+        let name = self.name_of(&post.author);
         let head = say!(
             "{id}  {name} edited this post: ",
             "{id}  {name} がこの投稿を編集しました: ",
@@ -141,7 +142,8 @@ impl<Tz: TimeZone> Render<Tz> {
 
     /// A post that stands further up was taken back.
     pub fn deleted_since(&self, post: &PostView) -> String {
-        let (id, name) = (self.seen.id_of(post.event.id()), self.name_of(&post.author));
+        let id = self.seen.id_of(post.event.id());
+        let name = self.name_of(&post.author);
         self.dim(&say!(
             "{id}  {name} deleted this post",
             "{id}  {name} がこの投稿を削除しました",

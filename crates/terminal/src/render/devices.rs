@@ -369,7 +369,8 @@ fn open_invites(open: &OpenInvites, topic: &str) -> String {
 }
 
 fn shut_out(line: &ChecklistLine) -> String {
-    let (heard, unheard) = (people(&line.heard), people(&line.unheard));
+    let heard = people(&line.heard);
+    let unheard = people(&line.unheard);
     match (line.heard.len(), line.unheard.len()) {
         // A node of an earlier release names nobody.
         (0, _) => say!("shut out", "締め出し済み"),

@@ -119,7 +119,8 @@ pub fn peer_joined(
     after_ms: u64,
     path: Option<(PathKind, Option<u64>)>,
 ) -> String {
-    let (peer, took) = (who, seconds(after_ms));
+    let peer = who;
+    let took = seconds(after_ms);
     let mut line = match found_by {
         FoundBy::Inbound => say!(
             "{peer} found us after {took}",

@@ -225,7 +225,8 @@ mod tests {
     #[test]
     fn a_name_is_shared_as_long_as_two_bear_it() {
         let mut seen = Seen::default();
-        let (aya, other) = (author(1, "Aya"), author(2, "aYa"));
+        let aya = author(1, "Aya");
+        let other = author(2, "aYa");
         seen.name(&aya);
         seen.name(&aya);
         assert!(!seen.is_shared(&aya));
@@ -259,7 +260,9 @@ mod tests {
     fn posts_get_the_shortest_ids_that_are_free_on_the_screen() {
         let id = |begin: &str| -> EventId { format!("{begin:0<64}").parse().expect("an id") };
         let mut labels = Labels::default();
-        let (first, second, third) = (id("3fa2bb01"), id("3fa2bb02"), id("3fb0"));
+        let first = id("3fa2bb01");
+        let second = id("3fa2bb02");
+        let third = id("3fb0");
         for id in [first, second, third, first] {
             labels.add(id);
         }

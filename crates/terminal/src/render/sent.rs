@@ -7,7 +7,8 @@ use crate::{language::say, quoting::argument};
 
 /// The warning of `kukuri status` for a request that the node sends no more.
 pub fn not_delivered(sent: &SentRequestView) -> String {
-    let (person, key) = (person_name(&sent.to), sent.to.pubkey.npub());
+    let person = person_name(&sent.to);
+    let key = sent.to.pubkey.npub();
     match sent.is_talk {
         true => say!(
             "your request to talk with {person} was not delivered. To send it again: kukuri talk {key}; to give up: kukuri topic leave {name}",

@@ -6,7 +6,8 @@ use crate::language::say;
 
 /// What came of one topic's sync.
 pub fn synced(view: &SyncView) -> String {
-    let (topic, missing) = (&view.topic, view.missing);
+    let topic = &view.topic;
+    let missing = view.missing;
     let mut lines = vec![match (view.met, view.complete) {
         (true, true) if missing == MissingFiles::default() => {
             say!(

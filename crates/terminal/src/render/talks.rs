@@ -227,7 +227,8 @@ impl<Tz: TimeZone> Render<Tz> {
             names.collect::<Vec<_>>().join(", ")
         };
         let mut lines = vec![super::created(&founded.topic)];
-        let (here, away) = (names(true), names(false));
+        let here = names(true);
+        let away = names(false);
         if !here.is_empty() {
             lines.push(say!(
                 "invited: {people}",

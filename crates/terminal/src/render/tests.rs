@@ -191,7 +191,8 @@ fn who_shares_a_name_is_shown_with_their_key() {
         post
     };
     let mut render = render(0);
-    let (aya, other) = (named(0xab, "Aya"), named(0xcd, "aya"));
+    let aya = named(0xab, "Aya");
+    let other = named(0xcd, "aya");
     render.seen.add(&aya);
     assert_eq!(render.post(&aya, None, 80), "09:13  Aya       hi");
     render.seen.add(&other);
@@ -458,10 +459,8 @@ fn sources() -> Vec<SourceView> {
         let result = vec![reason];
         SourceView::new(source, enabled, SourceReasons { state, result })
     };
-    let (tried, found) = (
-        SourceState::TriedAt { after_ms: 0 },
-        SourceState::FoundAt { after_ms: 940 },
-    );
+    let tried = SourceState::TriedAt { after_ms: 0 };
+    let found = SourceState::FoundAt { after_ms: 940 };
     let peers = vec![PeerId([0x3f; 32])];
     vec![
         source(

@@ -206,7 +206,8 @@ impl Line {
         };
         // Only what has room is looked at: a line may be long, and each key draws it anew.
         let (before, behind) = self.text.split_at(self.cursor);
-        let (mut parts, mut cursor) = (Vec::new(), 0);
+        let mut parts = Vec::new();
+        let mut cursor = 0;
         for (safe, width) in before.graphemes(true).rev().map(seen) {
             if cursor + width > room {
                 break;

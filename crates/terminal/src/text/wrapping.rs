@@ -43,7 +43,8 @@ struct Rows {
 
 impl Rows {
     fn add(&mut self, blanks: &str, word: &str) {
-        let (gap, width) = (columns(blanks), columns(word));
+        let gap = columns(blanks);
+        let width = columns(word);
         if self.used + gap + width <= self.left {
             self.row.push_str(blanks);
             self.row.push_str(word);
@@ -80,7 +81,9 @@ impl Rows {
 fn pieces(line: &str) -> Vec<(&str, &str)> {
     let mut pieces = Vec::new();
     // Where the blanks, the word and the last grapheme begin.
-    let (mut blanks, mut word, mut last) = (0, 0, "");
+    let mut blanks = 0;
+    let mut word = 0;
+    let mut last = "";
     for (at, grapheme) in line.grapheme_indices(true) {
         let is_blank = grapheme.chars().all(char::is_whitespace);
         let was_blank = last.chars().all(char::is_whitespace);

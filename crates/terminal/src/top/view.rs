@@ -378,7 +378,8 @@ mod tests {
         let buffer = terminal.backend().buffer();
         let rows = buffer.content.chunks(usize::from(columns));
         let row = |cells: &[ratatui::buffer::Cell]| {
-            let (mut row, mut covered) = (String::new(), 0);
+            let mut row = String::new();
+            let mut covered = 0;
             for cell in cells {
                 // A wide letter covers the cell behind it.
                 if covered > 0 {

@@ -106,7 +106,8 @@ impl Downloads {
     }
 
     fn add(&self, browser: &BrowserId, download: Download, ttl: Duration) -> String {
-        let (secret, mut tickets) = (random_name(), self.tickets());
+        let secret = random_name();
+        let mut tickets = self.tickets();
         if tickets.len() == TICKETS_MAX {
             tickets.pop_front();
         }
@@ -120,7 +121,8 @@ impl Downloads {
     }
 
     fn find(&self, secret: &str, browser: &BrowserId) -> Option<Ticket> {
-        let (secret, tickets) = (blake3::hash(secret.as_bytes()), self.tickets());
+        let secret = blake3::hash(secret.as_bytes());
+        let tickets = self.tickets();
         let ticket = tickets.iter().find(|ticket| ticket.secret == secret)?;
         (ticket.browser == *browser && Instant::now() < ticket.ends_at).then(|| ticket.clone())
     }
@@ -194,7 +196,8 @@ fn parse_range(header: &str, size: u64) -> Option<Range<u64>> {
         ("", count) => Some(size.saturating_sub(number(count)?)..size),
         (first, "") => Some(number(first)?..size),
         (first, last) => {
-            let (first, last) = (number(first)?, number(last)?);
+            let first = number(first)?;
+            let last = number(last)?;
             (first <= last).then_some(first..last.saturating_add(1).min(size))
         }
     }

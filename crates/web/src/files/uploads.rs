@@ -97,7 +97,8 @@ pub(crate) async fn upload(
     body: Body,
 ) -> Result<Response, Refusal> {
     let Query(query) = query.map_err(Refusal::malformed)?;
-    let (name, purpose) = (safe_name(&query.name), query.purpose);
+    let name = safe_name(&query.name);
+    let purpose = query.purpose;
     let answer = match (query.id, query.offset, query.size) {
         (Some(id), Some(offset), Some(size)) => {
             let slice = Slice { id, offset, size };
@@ -133,7 +134,8 @@ pub(super) async fn complete(
     purpose: Purpose,
     source: Source,
 ) -> Result<(u64, Value), AppError> {
-    let (client, drafts) = (site.client.clone(), site.uploads.of(browser));
+    let client = site.client.clone();
+    let drafts = site.uploads.of(browser);
     drafts.make_room();
     let (n, answer) = match purpose {
         Purpose::Post => {
@@ -158,7 +160,8 @@ pub(super) fn check_size(name: &str, bytes: u64) -> Result<(), Refusal> {
     if bytes <= FILE_BYTES_MAX {
         return Ok(());
     }
-    let (name, limit) = (name.to_owned(), size_text(FILE_BYTES_MAX));
+    let name = name.to_owned();
+    let limit = size_text(FILE_BYTES_MAX);
     let problem = AttachmentProblem::FileTooLarge { name, limit };
     Err(Refusal::new(StatusCode::PAYLOAD_TOO_LARGE, problem))
 }
@@ -181,8 +184,9 @@ async fn receive(
     check_disk(client, announced).await?;
     let mut checked_until = announced.min(CHECKED_BYTES);
     let (source, file) = Source::create(folder, name).map_err(unwritten)?;
-    let (mut file, mut chunks, mut received) =
-        (tokio::fs::File::from(file), body.into_data_stream(), 0);
+    let mut file = tokio::fs::File::from(file);
+    let mut chunks = body.into_data_stream();
+    let mut received = 0;
     while let Some(chunk) = timeout(BODY_MAX, chunks.next())
         .await
         .map_err(Refusal::malformed)?

@@ -10,7 +10,8 @@ use flate2::{Compression, write::GzEncoder};
 
 /// Each file below the folder: its path in a URL, and its bytes in gzip.
 pub(crate) fn read(folder: &Path) -> io::Result<Vec<(String, Vec<u8>)>> {
-    let (mut files, mut folders) = (Vec::new(), vec![(folder.to_owned(), String::new())]);
+    let mut files = Vec::new();
+    let mut folders = vec![(folder.to_owned(), String::new())];
     while let Some((folder, prefix)) = folders.pop() {
         for entry in fs::read_dir(folder)? {
             let entry = entry?;

@@ -18,7 +18,8 @@ fn check_clean(what: &str, json: &Value) {
 #[tokio::test]
 async fn no_answer_and_no_event_has_its_text_or_the_name_of_its_file() {
     let site = Site::start().await;
-    let (browser, client) = (site.sign_in().await, &site.client);
+    let browser = site.sign_in().await;
+    let client = &site.client;
     let mut batches = Batches::new(client.subscribe_all().await.expect("it listens"));
     let path = "/home/secret-name.txt";
     site.profile.files().add_user_file(path, b"bytes".to_vec());

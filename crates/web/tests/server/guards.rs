@@ -71,7 +71,8 @@ fn params(row: &Row) -> Value {
 #[tokio::test]
 async fn no_request_passes_without_the_whole_session_at_our_own_origin() {
     let site = Site::start().await;
-    let (ours, removed) = (site.sign_in().await, site.sign_in().await);
+    let ours = site.sign_in().await;
+    let removed = site.sign_in().await;
     site.client
         .remove_browser("Firefox 2", false)
         .await
@@ -107,8 +108,10 @@ async fn no_request_passes_without_the_whole_session_at_our_own_origin() {
 
 #[tokio::test]
 async fn only_its_own_node_tells_a_page_that_its_session_has_ended() {
-    let (site, other) = (Site::start().await, Site::start().await);
-    let (ours, theirs) = (site.sign_in().await, other.sign_in().await);
+    let site = Site::start().await;
+    let other = Site::start().await;
+    let ours = site.sign_in().await;
+    let theirs = other.sign_in().await;
     let released = |browser: &Browser| Browser {
         token: browser.token.split_once('.').expect("a node").1.to_owned(),
         // A browser sends the cookies of all ports.
@@ -249,7 +252,8 @@ async fn the_page_has_its_policy_and_the_cookie_its_attributes() {
 #[tokio::test]
 async fn what_is_too_large_or_too_often_is_refused() {
     let site = Site::start().await;
-    let (browser, nobody) = (site.sign_in().await, Browser::default());
+    let browser = site.sign_in().await;
+    let nobody = Browser::default();
     let long = site
         .request(Method::POST, "/api/sign-in", &nobody)
         .body("x".repeat(2_000));

@@ -25,7 +25,8 @@ fn uploaded(site: &Site) -> Vec<String> {
 #[tokio::test]
 async fn a_slice_is_written_only_at_the_end_of_its_own_upload() {
     let site = Site::start().await;
-    let (ours, theirs) = (site.sign_in().await, site.sign_in().await);
+    let ours = site.sign_in().await;
+    let theirs = site.sign_in().await;
     let next = |offset: u64| json!({ "result": { "offset": offset } });
     assert_eq!(put(&site, &ours, 0, "0123").await, next(4));
     assert_eq!(put(&site, &ours, 0, "0123").await, next(4), "repeated");

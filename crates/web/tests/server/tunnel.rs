@@ -77,7 +77,8 @@ impl FakeTunnel {
         let connection = stream::iter([theirs]).chain(stream::pending()).boxed();
         *self.0.waiting.lock().expect("nobody panics") = Some(connection);
         self.0.dialled.notify_one();
-        let (length, mut answer) = (body.len(), String::new());
+        let length = body.len();
+        let mut answer = String::new();
         let request = format!(
             "{line} HTTP/1.1\r\n{headers}Connection: close\r\nContent-Length: {length}\r\n\r\n{body}"
         );

@@ -706,7 +706,8 @@ fn members() -> MembersView {
 }
 
 fn log() -> LogView {
-    let (invite, peer_id) = (Some(EventId([4; 32])), PeerId([2; 32]));
+    let invite = Some(EventId([4; 32]));
+    let peer_id = PeerId([2; 32]);
     let member = Some(author(None));
     let expires_at = Some(AT);
     let whats = [

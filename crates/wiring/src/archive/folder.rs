@@ -107,7 +107,8 @@ impl BackupFolders for Folders {
         let read =
             || -> io::Result<AutoSettings> { Ok(serde_json::from_slice(&fs::read(&path)?)?) };
         read().map(Some).map_err(|error| {
-            let (file, cause) = (path.display().to_string(), error.to_string());
+            let file = path.display().to_string();
+            let cause = error.to_string();
             BackupProblem::BackupSettingsUnreadable { file, cause }.into()
         })
     }
@@ -118,7 +119,8 @@ impl BackupFolders for Folders {
             return remove_note(&self.path(STATE));
         };
         remove_note(&self.path(STATE))?;
-        let (path, json) = (self.path(SETTINGS), json!(settings).to_string());
+        let path = self.path(SETTINGS);
+        let json = json!(settings).to_string();
         home::replace_private(&path, json.as_bytes()).map_err(|error| not_written(&path, &error))
     }
 
@@ -258,7 +260,8 @@ impl BackupFolder for OpenFolder {
     }
 
     fn archive(&self, name: &str) -> Box<dyn ArchiveWriter> {
-        let (path, key) = (self.path.join(name), self.files.key.clone());
+        let path = self.path.join(name);
+        let key = self.files.key.clone();
         Box::new(BackupOutput::with_key(&self.home, path, key))
     }
 
@@ -299,7 +302,8 @@ impl BackupFolder for OpenFolder {
             make_folder(&self.files.path)?;
             path.parent().map_or(Ok(()), make_folder)?;
             let staged = StagedFile::create_in_place(path.clone())?;
-            let (mut out, key) = (BufWriter::new(staged.file()), &self.files.key);
+            let mut out = BufWriter::new(staged.file());
+            let key = &self.files.key;
             seal_file(&mut out, key, file, (&mut packed, bytes), &mut *on_bytes)?;
             out.flush()?;
             drop(out);

@@ -121,7 +121,8 @@ impl ArchiveReader for Reader {
         let failed = |error: BackupError| not_opened(&name, &error);
         let open = open.map_err(failed)?;
         let file_bytes = open.file_bytes();
-        let (contents, total) = (open.contents.clone(), open.data_bytes());
+        let contents = open.contents.clone();
+        let total = open.data_bytes();
         let beside = path.and_then(|path| FilesBeside::of(&path, open.key.clone()));
         let beside = beside.map(|files| Box::new(files) as Box<dyn SealedFiles>);
         let report = &mut |done| progress.report(Step::Restoring, done, total);

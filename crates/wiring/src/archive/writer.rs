@@ -96,7 +96,8 @@ impl ArchiveWriter for BackupOutput {
     }
 
     fn check(&self) -> Result<(), Failure> {
-        let (path, file) = (&self.path, self.name());
+        let path = &self.path;
+        let file = self.name();
         let is_target = |own: &PathBuf| user_file::is_same_file(path, own);
         if self.own_files.iter().any(is_target) {
             return Err(BackupProblem::PartOfProfile { file }.into());
@@ -161,7 +162,8 @@ impl ArchiveWriter for BackupOutput {
                 Ok(false)
             }
             error => {
-                let (file, cause) = (self.name(), error.to_string());
+                let file = self.name();
+                let cause = error.to_string();
                 Err(BackupProblem::BackupNotCompared { file, cause }.into())
             }
         })
@@ -180,7 +182,8 @@ impl ArchiveWriter for BackupOutput {
             Output::File(staged) => staged.file(),
         };
         let mut out = BufWriter::new(file);
-        let (database, files) = ((&mut database, database_bytes), (&mut files, files_bytes));
+        let database = (&mut database, database_bytes);
+        let files = (&mut files, files_bytes);
         let report = &mut |done| progress.report(Step::Writing, done, database_bytes + files_bytes);
         let written = match secret {
             Secret::Passphrase(passphrase) => {
@@ -217,7 +220,8 @@ impl ArchiveWriter for BackupOutput {
             let bytes = file.metadata()?.len();
             let sealed = SealedBackup::read(BufReader::new(file), Some(bytes))?;
             let open = secret.unlock(sealed)?;
-            let (contents, total) = (open.contents.clone(), open.data_bytes());
+            let contents = open.contents.clone();
+            let total = open.data_bytes();
             let report = &mut |done| progress.report(Step::Checking, done, total);
             open.copy_data(&mut io::sink(), &mut files, report)?;
             Ok(Some(contents))

@@ -289,10 +289,8 @@ mod tests {
         assert_eq!(left, 0, "the probe left a file");
 
         let listen = || TcpListener::bind("127.0.0.1:0").expect("a free port");
-        let (tcp, udp) = (
-            listen(),
-            UdpSocket::bind("127.0.0.1:0").expect("a free port"),
-        );
+        let tcp = listen();
+        let udp = UdpSocket::bind("127.0.0.1:0").expect("a free port");
         let hosts = Hosts {
             listening_tcp: tcp.local_addr().expect("bound"),
             silent_udp: udp.local_addr().expect("bound"),

@@ -24,7 +24,8 @@ const WINDOW_FILES: [&str; 3] = ["desktop.json", "size.json", "window.json"];
 /// Deletes the files that kukuri made, and returns the paths that stay. The files by which a profile is
 /// recognised go last, so that a second call finishes an interrupted one.
 pub(super) fn delete(home: &Home, has_vault: bool) -> Result<Vec<String>, Failure> {
-    let (data, logs) = (home.folder(), home.logs());
+    let data = home.folder();
+    let logs = home.logs();
     let state = logs.parent().unwrap_or(data);
     if has_vault {
         remove_file(&data.join("vault.new"))?;
@@ -74,10 +75,8 @@ pub(super) fn delete(home: &Home, has_vault: bool) -> Result<Vec<String>, Failur
 
 /// Deletes what the desktop app keeps. Each of these names alone is too common to trust.
 fn delete_window_data(data: &Path) -> Result<(), Failure> {
-    let (webview, files) = (
-        data.join("webview"),
-        WINDOW_FILES.map(|name| data.join(name)),
-    );
+    let webview = data.join("webview");
+    let files = WINDOW_FILES.map(|name| data.join(name));
     let has_webview = webview.symlink_metadata().is_ok_and(|found| found.is_dir());
     if !has_webview || !files.iter().any(|file| file.is_file()) {
         return Ok(());
@@ -180,7 +179,8 @@ pub(super) fn remove_if_empty(folder: &Path) {
 }
 
 pub(super) fn not_erased(path: &Path, error: &io::Error) -> Failure {
-    let (file, cause) = (path.display().to_string(), error.to_string());
+    let file = path.display().to_string();
+    let cause = error.to_string();
     BackupProblem::NotErased { file, cause }.into()
 }
 

@@ -60,9 +60,11 @@ pub(super) fn record_loss(home: &Home) -> Result<(), Failure> {
 #[async_trait]
 impl Salvager for Place {
     async fn salvage(&self, key: &SecretBytes) -> Result<(Salvage, SalvagedEvents), Failure> {
-        let (database, key) = (self.home.database(), key.clone());
+        let database = self.home.database();
+        let key = key.clone();
         if !database.exists() {
-            let (profile, folder) = (self.home.profile().to_owned(), self.shown_home());
+            let profile = self.home.profile().to_owned();
+            let folder = self.shown_home();
             return Err(FileProblem::EmptyProfile { profile, folder }.into());
         }
         let is_sound = match check_integrity(self).await {
@@ -90,7 +92,8 @@ impl Salvager for Place {
     }
 
     fn set_aside(&self, has_all_names: bool) -> Result<SetAside, Failure> {
-        let (folder, database) = (self.home.folder(), self.home.database());
+        let folder = self.home.folder();
+        let database = self.home.database();
         NamesFile(self.home.names_file()).begin(!has_all_names)?;
         stored_files::set_aside(folder).map_err(store_error)?;
         let damaged = first_free(&extended(&database, DAMAGED), "");

@@ -38,7 +38,8 @@ pub(super) struct Staged {
 impl Staged {
     /// Deletes what a crash may have left. The caller holds the profile's lock.
     pub(super) fn begin(home: &Home, lacks_database: bool) -> Self {
-        let (target, files) = (home.database(), Staging(home.folder().to_owned()));
+        let target = home.database();
+        let files = Staging(home.folder().to_owned());
         files.clear();
         let mut path = target.as_os_str().to_owned();
         path.push(".part");

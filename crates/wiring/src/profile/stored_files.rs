@@ -32,7 +32,8 @@ impl Staging {
     pub(super) fn publish(&self) -> io::Result<()> {
         // A node removes bytes without a record at its start, too.
         warn_if_failed(delete_all_but(&self.0, Some(&self.folder())));
-        let (store, mut folders) = (Folder::new(&self.0), BTreeSet::new());
+        let store = Folder::new(&self.0);
+        let mut folders = BTreeSet::new();
         for path in entries(&self.folder()) {
             let Some(file) = name(&path).and_then(|name| name.parse().ok()) else {
                 continue;
@@ -121,7 +122,9 @@ pub(super) fn set_aside(profile: &Path) -> io::Result<()> {
 
 /// Moves these files back from [`SAVED`]. Returns how many others stay there.
 pub(super) fn take_back(profile: &Path, files: &BTreeSet<FileId>) -> io::Result<usize> {
-    let (store, saved, mut others) = (Folder::new(profile), profile.join(SAVED), 0);
+    let store = Folder::new(profile);
+    let saved = profile.join(SAVED);
+    let mut others = 0;
     for (file, path) in named_files(&saved) {
         if files.contains(&file) {
             let target = store.path_of(file);
@@ -221,7 +224,8 @@ mod tests {
         let store = Folder::new(profile);
         let source = || FileSource::Bytes(vec![7; 300_000].into());
         let staged = store.stage(source()).await.expect("staged");
-        let (topic, file) = (TopicId([1; 32]), staged.digest().outline.file());
+        let topic = TopicId([1; 32]);
+        let file = staged.digest().outline.file();
         staged.commit().await.expect("stored");
         let part = store.write_piece(FileKey { topic, file }, 0, vec![7; 262_144]);
         part.await.expect("written");
@@ -245,7 +249,8 @@ mod tests {
     #[tokio::test]
     async fn files_of_the_user_stay_and_no_link_is_followed() {
         let [profile, other] = [(); 2].map(|()| tempfile::tempdir().expect("a temporary folder"));
-        let (profile, other) = (profile.path(), other.path());
+        let profile = profile.path();
+        let other = other.path();
         fill(other).await;
         std::os::unix::fs::symlink(other.join("opened"), profile.join("opened")).expect("linked");
         let theirs = ["files/2024-12.txt", "files/ab/notes", "previews/.tmp"];

@@ -82,11 +82,13 @@ fn files_keep_the_contract() {
 #[tokio::test]
 async fn a_folder_of_automatic_backups_keeps_the_contract() {
     use kukuri_application::backup::Archives as _;
-    let (profile, disk) = (folder(), folder());
+    let profile = folder();
+    let disk = folder();
     let place = place(&profile, false);
     let source = keys::KeySource::Profile(Box::new(place.clone()));
     source.open(true).await.expect("the keys are made");
-    let (folders, files) = (auto_backups(&place).folders, BackupFiles(place.home));
+    let folders = auto_backups(&place).folders;
+    let files = BackupFiles(place.home);
     let parent = disk.path().to_str().expect("a text");
     check_backup_folders(folders.as_ref(), parent, |file, passphrase| {
         files.open(file, passphrase)

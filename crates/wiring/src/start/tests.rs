@@ -26,7 +26,8 @@ fn effects() -> Vec<Effect> {
         |settings: &Settings| format!("{:?}", discovery_settings(settings).discovery);
     let policy: Look = |settings: &Settings| {
         let policy = tracker_policy(settings);
-        let (retries, jitter) = (policy.retries, policy.jitter_max);
+        let retries = policy.retries;
+        let jitter = policy.jitter_max;
         format!("{} {retries} {jitter:?}", policy.rate.per_minute)
     };
     let storage: Look = |settings: &Settings| format!("{:?}", options(settings));

@@ -99,7 +99,8 @@ pub(crate) async fn measure(rounds: usize, writes: usize, keys: usize) -> anyhow
                 Figure::Set | Figure::Propagate => writes,
                 Figure::CatchUp => keys,
             };
-            let (mut ours, mut theirs) = (Trials::default(), Trials::default());
+            let mut ours = Trials::default();
+            let mut theirs = Trials::default();
             for _ in 0..rounds {
                 // A newcomer of theirs does not always come to all contents.
                 match of_docs(&program, figure, place, count).await {

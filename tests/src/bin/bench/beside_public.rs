@@ -180,7 +180,8 @@ async fn fetch(
     topics: &Topics,
     trials: usize,
 ) -> anyhow::Result<()> {
-    let (mut entered, mut fetched) = (Both::default(), Both::default());
+    let mut entered = Both::default();
+    let mut fetched = Both::default();
     for _ in 0..trials {
         for kind in KINDS {
             let topic = topics.name(kind);

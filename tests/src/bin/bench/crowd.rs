@@ -90,7 +90,8 @@ async fn last_receivers(nodes: usize, posts: usize) -> anyhow::Result<Trials> {
     let mut posting: JoinSet<anyhow::Result<EventId>> = JoinSet::new();
     for number in 0..posts {
         ticks.tick().await;
-        let (client, topic) = (nodes[number % nodes.len()].client().clone(), topic.clone());
+        let client = nodes[number % nodes.len()].client().clone();
+        let topic = topic.clone();
         posting.spawn(async move {
             let posted = client.post(&topic, &format!("post {number}")).await?;
             Ok(posted.event.id())
@@ -163,7 +164,8 @@ async fn joining() -> anyhow::Result<Duration> {
     let begin = Instant::now();
     let mut joining = JoinSet::new();
     for node in &nodes {
-        let (client, topic) = (node.client().clone(), topic.clone());
+        let client = node.client().clone();
+        let topic = topic.clone();
         joining.spawn(async move {
             client.join(&topic).await?;
             client.post(&topic, "hello").await

@@ -44,7 +44,8 @@ pub(crate) async fn publish(trials: usize) -> anyhow::Result<Report> {
         "a post of {POST_BYTES} bytes: from the call to the receiver's event after its commit"
     ));
     let dht = PrivateDht::start(DHT_NODES, None).await?;
-    let (writer, reader) = (start(&dht).await?, start(&dht).await?);
+    let writer = start(&dht).await?;
+    let reader = start(&dht).await?;
     let topic = fresh_topic();
     writer.join(&topic).await?;
     reader.join_and_meet(&topic, LIMIT).await?;
@@ -57,7 +58,8 @@ pub(crate) async fn publish(trials: usize) -> anyhow::Result<Report> {
         sender,
     ));
     let text = "x".repeat(POST_BYTES);
-    let (mut stored, mut delivered) = (Trials::default(), Trials::default());
+    let mut stored = Trials::default();
+    let mut delivered = Trials::default();
     for number in 0..trials {
         let called = Instant::now();
         let posted = writer.post(&topic, &text).await?;

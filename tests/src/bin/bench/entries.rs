@@ -76,7 +76,8 @@ async fn put_and_see(report: &mut Report, trials: usize) -> anyhow::Result<()> {
     let reader = TestNode::start(NodeOptions::with_manual(vec![writer.spec().await])).await?;
     reader.join_and_meet(&topic, LIMIT).await?;
     let mut events = reader.client().subscribe(&topic).await?;
-    let (mut put, mut seen) = (Trials::default(), Trials::default());
+    let mut put = Trials::default();
+    let mut seen = Trials::default();
     for n in 0..trials {
         let started = Instant::now();
         let write = EntryWrite::new(key(n % 50), Some(value(n)));
@@ -176,7 +177,8 @@ async fn read_among(report: &mut Report, trials: usize, keys: usize) -> anyhow::
     node.join(&topic).await?;
     let client = node.client();
     fill(client, &topic, keys).await?;
-    let (mut get, mut list) = (Trials::default(), Trials::default());
+    let mut get = Trials::default();
+    let mut list = Trials::default();
     for n in 0..trials {
         // All over the keys, in no order.
         let n = n * 7_919 % keys;

@@ -267,7 +267,8 @@ async fn transfer(
     if has_posts {
         fetcher.ask(&Request::Listen).await?;
     }
-    let (request, is_done) = (Request::Fetch(ids.clone()), Cell::new(false));
+    let request = Request::Fetch(ids.clone());
+    let is_done = Cell::new(false);
     let fetch = async {
         let started = Instant::now();
         fetcher.ask(&request).await?;
@@ -371,7 +372,8 @@ fn write_files(folder: &Path, row: &Row) -> io::Result<Vec<PathBuf>> {
 
 /// How long it takes until a copy of the file is on the disk.
 fn copy(path: &Path) -> io::Result<Duration> {
-    let (target, started) = (path.with_extension("copy"), Instant::now());
+    let target = path.with_extension("copy");
+    let started = Instant::now();
     std::fs::copy(path, &target)?;
     File::open(&target)?.sync_all()?;
     let took = started.elapsed();

@@ -138,7 +138,8 @@ fn note_slopes(report: &mut Report, costs: &[Cost]) {
         report.note(cost.to_string());
     }
     for pair in costs.windows(2) {
-        let (from, to) = (&pair[0], &pair[1]);
+        let from = &pair[0];
+        let to = &pair[1];
         let slope = |(unit, _): &(&'static str, f64)| (*unit, per_one(from, to, unit));
         report.note(format!(
             "one more, from {} to {}: {}",

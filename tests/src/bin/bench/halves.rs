@@ -61,7 +61,8 @@ pub(crate) async fn measure(trials: usize, cut_least: Duration) -> anyhow::Resul
         "two halves of {HALF_NODES}, cut apart for at least {} s, each with {HALF_POSTS} posts of its own: from healing until all have the same",
         cut_least.as_secs()
     ));
-    let (mut across, mut same) = (Trials::default(), Trials::default());
+    let mut across = Trials::default();
+    let mut same = Trials::default();
     for number in 0..trials {
         match one(cut_least).await {
             Ok(healed) => {
@@ -131,7 +132,8 @@ impl Net {
             ))?;
         }
         let dht = dht_in(&router, ROUTER).await?;
-        let (mut machines, mut nodes) = (Vec::new(), Vec::new());
+        let mut machines = Vec::new();
+        let mut nodes = Vec::new();
         let args = NodeArgs {
             dht: vec![format!("{ROUTER}:6881")],
             ..NodeArgs::in_topic(topic)
@@ -322,7 +324,8 @@ pub(crate) async fn settle(nodes: &mut [Process], topic: &str) -> anyhow::Result
 }
 
 fn reached_from_first(views: &[BTreeSet<usize>]) -> BTreeSet<usize> {
-    let (mut reached, mut next) = (BTreeSet::from([0]), vec![0]);
+    let mut reached = BTreeSet::from([0]);
+    let mut next = vec![0];
     while let Some(place) = next.pop() {
         for other in &views[place] {
             if reached.insert(*other) {

@@ -66,7 +66,9 @@ pub(crate) async fn measure(trials: usize, events: u64) -> anyhow::Result<Report
 }
 
 async fn newcomer(report: &mut Report, trials: usize, events: u64) -> anyhow::Result<()> {
-    let (mut fetched, mut stored, mut shares) = (Trials::default(), Trials::default(), Vec::new());
+    let mut fetched = Trials::default();
+    let mut stored = Trials::default();
+    let mut shares = Vec::new();
     for _ in 0..trials {
         let topic = fresh_topic();
         let posts = verified(&Arc::new(Writers::new(topic.clone())), 0..events).await?;
@@ -142,14 +144,17 @@ async fn store(topic: &TopicName, posts: &[VerifiedEvent]) -> anyhow::Result<Dur
     let id = TopicKeys::public(topic.clone()).id;
     let signed = posts.iter().cloned().map(VerifiedEvent::into_signed);
     let signed: Vec<SignedEvent> = signed.collect();
-    let (half, verifier) = (signed.len() / 2, Arc::new(Verifier::default()));
+    let half = signed.len() / 2;
+    let verifier = Arc::new(Verifier::default());
     let started = Instant::now();
     let mut tasks = tokio::task::JoinSet::new();
     for part in [signed[..half].to_vec(), signed[half..].to_vec()] {
-        let (database, verifier) = (database.clone(), verifier.clone());
+        let database = database.clone();
+        let verifier = verifier.clone();
         tasks.spawn(async move {
             for batch in part.chunks(BATCH) {
-                let (batch, verifier) = (batch.to_vec(), verifier.clone());
+                let batch = batch.to_vec();
+                let verifier = verifier.clone();
                 let check = move || {
                     let checked = batch.into_iter().map(|event| verifier.verify(event));
                     checked.collect::<Result<Vec<_>, _>>()
@@ -220,11 +225,10 @@ fn set(count: u64, is_in: impl Fn(u64) -> bool, first: u64) -> SyncSet {
 /// What goes over the stream for the same sets.
 fn messages(report: &mut Report) -> anyhow::Result<()> {
     let first = unix_ms() - 2 * LARGE * 997;
-    let (ours, theirs) = (
-        set(LARGE, |n| n % 20_000 != 3, first),
-        set(LARGE, |n| n % 20_000 != 9_999, first),
-    );
-    let (mut bytes, mut found) = (0, 0);
+    let ours = set(LARGE, |n| n % 20_000 != 3, first);
+    let theirs = set(LARGE, |n| n % 20_000 != 9_999, first);
+    let mut bytes = 0;
+    let mut found = 0;
     let mut message = Some(ours.initiate(UnixMs(0)));
     while let Some(question) = message {
         let answer = theirs.respond(UnixMs(0), &question)?;
@@ -263,10 +267,8 @@ fn equal(report: &mut Report) {
 fn growth(report: &mut Report) {
     const TIMES: u32 = 10_000;
     let first = unix_ms() - 2_000_000 * 997;
-    let (small, large) = (
-        set(10_000, |_| true, first),
-        set(1_000_000, |_| true, first),
-    );
+    let small = set(10_000, |_| true, first);
+    let large = set(1_000_000, |_| true, first);
     let cut = UnixMs(unix_ms());
     let time = |set: &SyncSet| {
         let started = Instant::now();
@@ -277,7 +279,8 @@ fn growth(report: &mut Report) {
         assert_eq!(counted, u64::from(TIMES) * set.len() as u64);
         started.elapsed()
     };
-    let (mut few, mut many) = (Duration::MAX, Duration::MAX);
+    let mut few = Duration::MAX;
+    let mut many = Duration::MAX;
     for _ in 0..5 {
         few = few.min(time(&small));
         many = many.min(time(&large));

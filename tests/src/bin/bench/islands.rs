@@ -80,7 +80,8 @@ impl Island {
     }
 
     fn connect(&self, router: &Namespace) -> anyhow::Result<()> {
-        let (number, own) = (self.number, Ipv4Addr::new(10, 79, self.number, 2));
+        let number = self.number;
+        let own = Ipv4Addr::new(10, 79, self.number, 2);
         router.ip(&format!("addr add {ROUTER}/32 peer {own} dev down{number}"))?;
         router.ip(&format!("link set down{number} up"))?;
         self.namespace

@@ -97,7 +97,8 @@ pub(crate) async fn both_start(trials: usize) -> anyhow::Result<Report> {
 
 pub(crate) async fn third_dead(trials: usize) -> anyhow::Result<Report> {
     let mut report = Report::begin("both cases with a third of the DHT's nodes dead");
-    let (mut present, mut together) = (Joins::default(), Joins::default());
+    let mut present = Joins::default();
+    let mut together = Joins::default();
     let mut dht = net_with_dead().await?;
     for number in 0..trials {
         if number > 0 && number % TRIALS_PER_DEAD_NET == 0 {
@@ -164,7 +165,8 @@ async fn join_together(dht: &PrivateDht) -> anyhow::Result<Joined> {
     };
     let (one, other) = tokio::join!(start(), start());
     let from_start = started.elapsed();
-    let ((one, one_met), (other, other_met)) = (one?, other?);
+    let (one, one_met) = one?;
+    let (other, other_met) = other?;
     shutdown_all([one, other]).await?;
     Ok(Joined {
         from_start,

@@ -37,7 +37,8 @@ pub(crate) async fn measure(trials: usize) -> anyhow::Result<Report> {
         "restart to the first neighbour by known peers only, {DEAD} of {} remembered are dead",
         DEAD + ALIVE
     ));
-    let (mut from_start, mut from_join) = (Trials::default(), Trials::default());
+    let mut from_start = Trials::default();
+    let mut from_join = Trials::default();
     for number in 0..trials {
         match one().await {
             Ok((start, join)) => {

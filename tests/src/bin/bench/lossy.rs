@@ -45,7 +45,8 @@ pub(crate) async fn measure(trials: usize) -> anyhow::Result<Report> {
         "{NODES} nodes, {:.0} % of all packets lost, {POSTS} posts at 20 a second: from the last post until all have all",
         LOSS * 100.0
     ));
-    let (mut each, mut all) = (Trials::default(), Trials::default());
+    let mut each = Trials::default();
+    let mut all = Trials::default();
     for number in 0..trials {
         match one().await {
             Ok(delivered) => {
@@ -82,7 +83,8 @@ struct Delivered {
 
 async fn one() -> anyhow::Result<Delivered> {
     let mut lan = LossyLan::start(NODES, LOSS).await?;
-    let (topic, settled) = (lan.topic.clone(), lan.settled);
+    let topic = lan.topic.clone();
+    let settled = lan.settled;
     let nodes = &mut lan.nodes;
 
     let began = Instant::now();
@@ -118,7 +120,8 @@ async fn one() -> anyhow::Result<Delivered> {
 
 /// The nodes post in turn at an even rate; a slow node does not slow the others down.
 async fn post_evenly(nodes: &mut [Process], topic: &str) -> anyhow::Result<BTreeSet<String>> {
-    let (count, began) = (nodes.len(), tokio::time::Instant::now());
+    let count = nodes.len();
+    let began = tokio::time::Instant::now();
     let posting = nodes.iter_mut().enumerate().map(async |(number, node)| {
         let first = began + POST_PAUSE * u32::try_from(number)?;
         let mut ticks = interval_at(first, POST_PAUSE * u32::try_from(count)?);

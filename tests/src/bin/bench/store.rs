@@ -161,8 +161,10 @@ pub(crate) async fn ingest(trials: usize, events: u64) -> anyhow::Result<Report>
     let posts = verified(&writers, 0..events).await?;
     let posts = posts.into_iter().map(|post| encoded(&post.into_signed()));
     let posts: Vec<Bytes> = posts.collect();
-    let (mut new, mut lag) = (Trials::default(), Trials::default());
-    let (mut rates, mut cheaper) = (Vec::new(), Vec::new());
+    let mut new = Trials::default();
+    let mut lag = Trials::default();
+    let mut rates = Vec::new();
+    let mut cheaper = Vec::new();
     for _ in 0..trials {
         let home = tempfile::tempdir()?;
         let mut cpu = CpuMeter::start()?;
@@ -187,7 +189,8 @@ pub(crate) async fn ingest(trials: usize, events: u64) -> anyhow::Result<Report>
     }
     report.trials("all of them", &new);
     report.trials("search index afterwards", &lag);
-    let (rate, cheaper) = (median(&mut rates), median(&mut cheaper));
+    let rate = median(&mut rates);
+    let cheaper = median(&mut cheaper);
     report.note(format!("{rate:.0} new events/s"));
     report.check(Check::new(
         format!("duplicates {cheaper:.0} times cheaper (target: {DUPLICATES_PER_EVENT_MIN})"),
@@ -252,7 +255,8 @@ pub(crate) async fn fill(
 pub(crate) async fn search(trials: usize, events: u64) -> anyhow::Result<Report> {
     let mut report = Report::begin(format!("search over {events} events of {POST_BYTES} bytes"));
     let home = tempfile::tempdir()?;
-    let (path, topic) = (home.path().join("kukuri.db"), fresh_topic());
+    let path = home.path().join("kukuri.db");
+    let topic = fresh_topic();
     let writers = Arc::new(Writers::new(topic.clone()));
     let filling = Instant::now();
     fill(&path, &writers, &topic, events).await?;
@@ -275,7 +279,8 @@ pub(crate) async fn search(trials: usize, events: u64) -> anyhow::Result<Report>
     let mut all = Trials::default();
     let reader = writers.author();
     for (kind, queries) in queries(&writers) {
-        let (mut took, mut found) = (Trials::default(), 0);
+        let mut took = Trials::default();
+        let mut found = 0;
         for query in queries.iter().cycle().take(trials) {
             let query = SearchQuery::parse(query)?;
             let start = Instant::now();
@@ -288,8 +293,9 @@ pub(crate) async fn search(trials: usize, events: u64) -> anyhow::Result<Report>
         report.trials(&format!("{kind} ({found} found)"), &took);
     }
     report.check(Check::percentile(&all, 95, SEARCH_MAX));
-    let (mut newest, mut by_author, mut numbers) =
-        (Trials::default(), Trials::default(), Trials::default());
+    let mut newest = Trials::default();
+    let mut by_author = Trials::default();
+    let mut numbers = Trials::default();
     for _ in 0..trials {
         let page = kukuri_application::ports::Page::newest(50);
         let of_author = kukuri_application::ports::Page {
@@ -349,7 +355,8 @@ async fn start(
     path: &Path,
     topic: &TopicName,
 ) -> anyhow::Result<()> {
-    let (mut ready, mut most_mb) = (Trials::default(), 0.0_f64);
+    let mut ready = Trials::default();
+    let mut most_mb = 0.0_f64;
     for _ in 0..trials {
         let output = Command::new(std::env::current_exe()?)
             .arg("start-node")

@@ -58,7 +58,8 @@ pub(crate) async fn in_namespace(trials: usize) -> anyhow::Result<bool> {
 pub(crate) async fn inside(trials: usize) -> anyhow::Result<Report> {
     let mut report =
         Report::begin("kukuri against the stock driver, a third of the DHT's nodes dead");
-    let (mut ours, mut stock) = (Trials::default(), Trials::default());
+    let mut ours = Trials::default();
+    let mut stock = Trials::default();
     for number in 0..trials {
         // A new net for each pair: the stock node waits for the dead ones as long as it knows them.
         let mut net = new_net().await?;
@@ -107,7 +108,8 @@ async fn stock_joins_a_member(net: &PublicDht) -> anyhow::Result<Duration> {
     let joiner = StockNode::start(&[], Some(known.clone())).await?;
     known.add_endpoint_info(member.endpoint().addr());
     known.add_endpoint_info(joiner.endpoint().addr());
-    let (topic, secret) = (keys.swarm.0, *keys.tracker_secret.expose());
+    let topic = keys.swarm.0;
+    let secret = *keys.tracker_secret.expose();
     let _member_topic = member.join_alone(&topic, &secret).await?;
     wait_for_record(net, &keys)
         .await

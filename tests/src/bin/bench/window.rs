@@ -214,7 +214,8 @@ async fn start(
     first.quit().await?;
     let empty = packaged_program("kukuri-empty-window")?;
     let elsewhere = AppProfile::on(&[])?;
-    let (mut full, mut bare) = (Trials::default(), Trials::default());
+    let mut full = Trials::default();
+    let mut bare = Trials::default();
     let mut steps: [Trials; STEPS.len()] = Default::default();
     for _ in 0..trials {
         let window = Window::open_program(screen, profile, app).await?;
@@ -336,7 +337,8 @@ async fn seen(
 
 /// Upwards through the timeline.
 async fn scrolled(report: &mut Report, window: &Window) -> anyhow::Result<()> {
-    let (mut times, mut rows_max) = (Trials::default(), 0);
+    let mut times = Trials::default();
+    let mut rows_max = 0;
     for _ in 0..SCROLL_STEPS {
         let step = window.run_until_answered(SCROLL, vec![]).await?;
         let spent = step["spent"].as_f64().context("no time")?;

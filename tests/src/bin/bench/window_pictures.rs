@@ -57,7 +57,8 @@ const STEP: &str = r#"
 
 pub(crate) async fn measure(count: usize) -> anyhow::Result<Report> {
     let mut report = Report::begin(format!("the window, {count} pictures"));
-    let (screen, topic) = (Screen::start().await?, fresh_topic());
+    let screen = Screen::start().await?;
+    let topic = fresh_topic();
     let profile = AppProfile::on(&[])?;
     let profile = profile.with_keys_and_topics(&[topic.as_str()]).await?;
     let program = packaged_program("kukuri-desktop")?;
@@ -81,7 +82,8 @@ pub(crate) async fn measure(count: usize) -> anyhow::Result<Report> {
     window.find(".picture").await?;
     let memory =
         || -> anyhow::Result<f64> { family(window.process())?.into_iter().map(share_mb).sum() };
-    let (mut times, mut most) = (Trials::default(), memory()?);
+    let mut times = Trials::default();
+    let mut most = memory()?;
     report.note(format!("{most:.0} MB of memory before scrolling"));
     loop {
         let step = window.run_until_answered(STEP, vec![]).await?;

@@ -65,7 +65,8 @@ async fn one() -> anyhow::Result<(Duration, Duration)> {
         anyhow::Ok(())
     });
     try_join_all(writing).await?;
-    let (written, last) = (began.elapsed(), Instant::now());
+    let written = began.elapsed();
+    let last = Instant::now();
     loop {
         let states = states(nodes, topic).await?;
         let is_whole = states[0]["count"].as_u64() == Some(KEYS as u64);

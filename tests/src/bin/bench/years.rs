@@ -142,9 +142,12 @@ impl Family {
     /// The member is away meanwhile, since gossip takes only a hundred posts of one author in a second.
     async fn fill(&mut self, photos: usize) -> anyhow::Result<()> {
         self.member.stop().await?;
-        let (began, posts) = (Instant::now(), photos * POSTS_PER_PHOTO);
+        let began = Instant::now();
+        let posts = photos * POSTS_PER_PHOTO;
         let home = Home::locate(Some(self.author.home()), DEFAULT_PROFILE)?;
-        let (home, next, family) = (&home, &Cell::new(0), &*self);
+        let home = &home;
+        let next = &Cell::new(0);
+        let family = &*self;
         let write = |_| async move {
             let author = control::attach(home).await?.context("the node runs")?;
             while next.get() < posts {
@@ -156,7 +159,8 @@ impl Family {
         self.add_time("posting all", began.elapsed());
 
         self.member.up().await?;
-        let (began, member) = (Instant::now(), self.member.client()?);
+        let began = Instant::now();
+        let member = self.member.client()?;
         while member.topic(&self.topic).await?.posts < posts as u64
             || member.file_usage().await?.files < photos as u64
         {
@@ -194,7 +198,8 @@ impl Family {
     }
 
     async fn rest(&mut self, (restarted, before): (Instant, f64)) -> anyhow::Result<()> {
-        let (author, member) = (self.author.pid()?, self.member.pid()?);
+        let author = self.author.pid()?;
+        let member = self.member.pid()?;
         sleep_until(restarted + AFTER_RESTART).await;
         let busy = (cpu_seconds(author)?, cpu_seconds(member)?);
         self.add_cpu("processor time in the 80 s after a restart", busy.0);
@@ -213,7 +218,8 @@ impl Family {
     }
 
     async fn run_commands(&mut self) -> anyhow::Result<()> {
-        let (topic, backup) = (self.topic.to_string(), self.path("backup"));
+        let topic = self.topic.to_string();
+        let backup = self.path("backup");
         let passphrase = self.path("passphrase");
         fs::write(&passphrase, "a passphrase for ten years\n")?;
         fs::set_permissions(&passphrase, Permissions::from_mode(0o600))?;
@@ -237,7 +243,8 @@ impl Family {
     /// From a ticket until the newcomer sees what the author sees, and then the photos in it.
     async fn welcome(&mut self) -> anyhow::Result<()> {
         self.newcomer.up().await?;
-        let (author, newcomer) = (self.author.client()?, self.newcomer.client()?);
+        let author = self.author.client()?;
+        let newcomer = self.newcomer.client()?;
         let ticket = author.invite(&self.topic, true, None).await?.ticket;
         let screen = self.screen(&self.author).await?;
         let posts = author.posts(&self.topic, screen.clone()).await?;

@@ -57,7 +57,8 @@ impl Flood {
         let keys = TopicKeys::public(self.topic.clone());
         let members = self.members.iter().map(|member| member.parse());
         let members: Vec<PeerSpec> = members.collect::<Result<_, _>>()?;
-        let (mut held, mut seeds) = (VecDeque::new(), 1..u64::MAX);
+        let mut held = VecDeque::new();
+        let mut seeds = 1..u64::MAX;
         let mut seconds = interval(Duration::from_secs(1));
         seconds.set_missed_tick_behavior(MissedTickBehavior::Delay);
         loop {
@@ -84,7 +85,8 @@ pub(crate) fn post_and_profile(
     seed: u64,
     addressee: AuthorId,
 ) -> anyhow::Result<[SignedEvent; 2]> {
-    let (key, now) = (FakeIdentity::from_seed(seed), UnixMs(unix_ms()));
+    let key = FakeIdentity::from_seed(seed);
+    let now = UnixMs(unix_ms());
     let padded = |mut draft: Draft, bytes| {
         draft.tags.push(vec!["x".to_owned(), "x".repeat(bytes)]);
         key.sign_now(draft)

@@ -99,7 +99,8 @@ impl FromStr for Line {
 
 impl fmt::Display for Line {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (mut line, mut usual) = (*self, Self::clean(0.0, 0.0));
+        let mut line = *self;
+        let mut usual = Self::clean(0.0, 0.0);
         let fields = line.fields().into_iter().zip(usual.fields());
         let parts: Vec<_> = fields
             .filter(|(field, usual)| field != usual)
@@ -111,7 +112,8 @@ impl fmt::Display for Line {
 
 /// Makes the interfaces, says so in a line of JSON, and carries frames until standard input ends.
 pub(crate) fn serve(line: Line) -> io::Result<()> {
-    let (near, far) = (Arc::new(tap(ENDS[0])?), Arc::new(tap(ENDS[1])?));
+    let near = Arc::new(tap(ENDS[0])?);
+    let far = Arc::new(tap(ENDS[1])?);
     for (seed, from, to) in [(1, near.clone(), far.clone()), (2, far, near)] {
         thread::spawn(move || carry(line, &from, &to, Dice(seed)));
     }
@@ -122,11 +124,14 @@ pub(crate) fn serve(line: Line) -> io::Result<()> {
 /// Reads the frames of one direction, and decides when each arrives.
 fn carry(line: Line, mut from: &File, to: &Arc<File>, mut dice: Dice) -> io::Result<()> {
     let millis = |ms: f64| Duration::from_secs_f64(ms / 1e3);
-    let (delay, queue) = (millis(line.delay), millis(line.queue));
-    let (straight, detour) = (lane(to.clone()), lane(to.clone()));
+    let delay = millis(line.delay);
+    let queue = millis(line.queue);
+    let straight = lane(to.clone());
+    let detour = lane(to.clone());
     let mut buffer = [0; FRAME_BYTES_MAX];
     // When the last frame in the queue has been sent, and when it arrives.
-    let (mut sent, mut due) = (Instant::now(), Instant::now());
+    let mut sent = Instant::now();
+    let mut due = Instant::now();
     loop {
         let bytes = from.read(&mut buffer)?;
         let now = Instant::now();

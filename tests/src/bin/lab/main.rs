@@ -235,7 +235,8 @@ fn chosen(args: &Args) -> Vec<Chosen> {
 
 /// Runs one after the other; one that fails does not stop the others.
 async fn run(args: &Args) -> anyhow::Result<bool> {
-    let (mut passed, mut failed) = (0, Vec::new());
+    let mut passed = 0;
+    let mut failed = Vec::new();
     let is_test = args.eventually || args.names.iter().any(|name| name == CI);
     for chosen in chosen(args) {
         let name = chosen.name;

@@ -88,7 +88,8 @@ impl Net {
         let core = Namespace::new("core")?;
         core.forward()?;
         core.ip(&format!("addr add {NAME_SERVER}/32 dev lo"))?;
-        let (dht, lines) = (Machine::at(&core, network, 1, "dht")?, 1);
+        let dht = Machine::at(&core, network, 1, "dht")?;
+        let lines = 1;
         // Each node of the DHT has its own address. Its script says why.
         for node in 1..DHT_NODES {
             let address = Ipv4Addr::from_bits(dht.address.to_bits() + node);
@@ -121,7 +122,8 @@ impl Net {
     /// A machine at the end of such a line.
     pub(crate) async fn machine_behind(&mut self, kind: Line) -> anyhow::Result<LateMachine> {
         self.lines += 1;
-        let (machine, line) = (Namespace::new("late")?, Namespace::new("line")?);
+        let machine = Namespace::new("late")?;
+        let line = Namespace::new("line")?;
         let device = format!("line{}", self.lines);
         cable((&machine, "wan0"), (&line, "near"))?;
         cable((&line, "far"), (&self.core, &device))?;
@@ -291,7 +293,8 @@ impl Machine {
         [a, b]: [u8; 2],
         line: u8,
     ) -> anyhow::Result<Self> {
-        let (address, device) = (Ipv4Addr::new(a, b, line, 2), format!("line{line}"));
+        let address = Ipv4Addr::new(a, b, line, 2);
+        let device = format!("line{line}");
         core.ip(&format!("addr add {a}.{b}.{line}.1/24 dev {device}"))?;
         core.ip(&format!("link set {device} up"))?;
         namespace.ip(&format!("addr add {address}/24 dev wan0"))?;

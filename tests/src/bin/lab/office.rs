@@ -34,12 +34,14 @@ pub(crate) struct Servers {
 
 impl Servers {
     pub(crate) async fn start(net: &mut Net) -> anyhow::Result<Self> {
-        let (relay, proxy) = (net.machine("relay")?, net.machine("proxy")?);
+        let relay = net.machine("relay")?;
+        let proxy = net.machine("proxy")?;
         let folder = TempDir::new()?;
         make_certificates(&folder)?;
         let path = |name: &str| folder.path().join(name).display().to_string();
 
-        let (certificate, key) = (path("relay.pem"), path("relay.key"));
+        let certificate = path("relay.pem");
+        let key = path("relay.key");
         let config = format!(
             "enable_metrics = false\n[tls]\ncert_mode = \"Manual\"\n\
              manual_cert_path = {certificate:?}\nmanual_key_path = {key:?}\n"
@@ -105,7 +107,8 @@ impl Servers {
     }
 
     fn profile(&self, machine: &Namespace) -> anyhow::Result<Kukuri> {
-        let (relay, ca_file) = (format!("https://{RELAY_NAME}"), self.ca_file());
+        let relay = format!("https://{RELAY_NAME}");
+        let ca_file = self.ca_file();
         let settings = [
             ("network.relays", relay.as_str()),
             ("network.ca_file", ca_file.as_str()),

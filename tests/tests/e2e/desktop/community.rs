@@ -74,7 +74,8 @@ async fn timeline_lacks(window: &Window, text: &str) -> anyhow::Result<()> {
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "needs a screen: cargo xtask test desktop"]
 async fn desktop_a_community_survives_a_nuisance() -> anyhow::Result<()> {
-    let (desktop, screen) = (Desktop::start().await?, Screen::start().await?);
+    let desktop = Desktop::start().await?;
+    let screen = Screen::start().await?;
     let aoi = person("Aoi").await?;
     let aoi = aoi.with("DBUS_SESSION_BUS_ADDRESS", desktop.address());
     output(&aoi, &["topic", "join", "birds"]).await?;

@@ -249,7 +249,8 @@ async fn evening(mika: &Window, ken: &Window, at_ken: &KensDesktop<'_>) -> anyho
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "needs a screen: cargo xtask test desktop"]
 async fn desktop_a_day_of_a_family() -> anyhow::Result<()> {
-    let (screen, desktop) = (Screen::start().await?, Desktop::start().await?);
+    let screen = Screen::start().await?;
+    let desktop = Desktop::start().await?;
     let (mikas, kens, yuis) = tokio::try_join!(person("Mika"), person("健"), person("Yui"))?;
     let kens = kens.with("DBUS_SESSION_BUS_ADDRESS", desktop.address());
     std::fs::write(kens.home().join("desktop.json"), KENS_SETTINGS)?;

@@ -33,7 +33,8 @@ async fn desktop_pictures_are_pasted_chosen_dropped_and_shown() -> anyhow::Resul
     std::fs::write(&copied, "at six")?;
     let pasted = std::fs::read(repository.join("crates/app-tauri/icons/icon.png"))?;
     let (place, aya, ren) = Place::with_two().await?;
-    let (screen, display) = (&place.screen, place.screen.display());
+    let screen = &place.screen;
+    let display = place.screen.display();
     for window in [&aya, &ren] {
         window.run(WATCH, vec![]).await?;
         window.run(RECORD, vec![]).await?;

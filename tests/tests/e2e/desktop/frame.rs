@@ -66,7 +66,8 @@ fn core_limit(process: u32) -> Option<String> {
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "needs a screen: cargo xtask test desktop"]
 async fn desktop_the_window_is_dark_when_the_portal_says_so() -> anyhow::Result<()> {
-    let (desktop, screen) = (Desktop::start().await?, Screen::start().await?);
+    let desktop = Desktop::start().await?;
+    let screen = Screen::start().await?;
     let _portal = zbus::connection::Builder::address(desktop.address())?
         .serve_at("/org/freedesktop/portal/desktop", DarkPortal)?
         .name("org.freedesktop.portal.Desktop")?

@@ -38,7 +38,8 @@ async fn wait_until_shown(screen: &Screen, process: u32) -> anyhow::Result<()> {
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "needs a screen: cargo xtask test desktop"]
 async fn desktop_a_start_at_login_asks_for_the_passphrase() -> anyhow::Result<()> {
-    let (desktop, screen) = (Desktop::start().await?, Screen::start().await?);
+    let desktop = Desktop::start().await?;
+    let screen = Screen::start().await?;
     let _tray = Tray::start(desktop.address()).await?;
     let profile = locked(&desktop).await?;
     let window = Window::open_with(&screen, &profile, &["--in-tray"]).await?;
@@ -56,7 +57,8 @@ async fn desktop_a_start_at_login_asks_for_the_passphrase() -> anyhow::Result<()
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "needs a screen: cargo xtask test desktop"]
 async fn desktop_a_forgotten_passphrase_starts_over() -> anyhow::Result<()> {
-    let (desktop, screen) = (Desktop::start().await?, Screen::start().await?);
+    let desktop = Desktop::start().await?;
+    let screen = Screen::start().await?;
     let profile = locked(&desktop).await?;
     let window = Window::open_with(&screen, &profile, &["--in-tray"]).await?;
     wait_until_shown(&screen, window.process()).await?;

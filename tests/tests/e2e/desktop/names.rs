@@ -60,10 +60,8 @@ async fn desktop_topics_of_one_name_stay_apart() -> anyhow::Result<()> {
     for profile in [&mika, &ken] {
         kukuri(profile, &["topic", "create", "family", "--private"]).await?;
     }
-    let (window, at_ken) = (
-        Window::open(&screen, &mika).await?,
-        Window::open(&screen, &ken).await?,
-    );
+    let window = Window::open(&screen, &mika).await?;
+    let at_ken = Window::open(&screen, &ken).await?;
     post(&window, "ours").await?;
     post(&at_ken, "the in-laws").await?;
 

@@ -33,7 +33,8 @@ async fn profile(dht: &PrivateDht, desktop: &Desktop) -> anyhow::Result<AppProfi
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "needs a screen: cargo xtask test desktop"]
 async fn desktop_it_runs_on_in_the_tray() -> anyhow::Result<()> {
-    let (dht, screen) = (PrivateDht::start(10, None).await?, Screen::start().await?);
+    let dht = PrivateDht::start(10, None).await?;
+    let screen = Screen::start().await?;
     let desktop = Desktop::start().await?;
     let tray = Tray::start(desktop.address()).await?;
     let profile = profile(&dht, &desktop).await?;
@@ -110,7 +111,8 @@ async fn desktop_it_runs_on_in_the_tray() -> anyhow::Result<()> {
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "needs a screen: cargo xtask test desktop"]
 async fn desktop_a_tray_that_comes_later_gets_the_icon() -> anyhow::Result<()> {
-    let (desktop, screen) = (Desktop::start().await?, Screen::start().await?);
+    let desktop = Desktop::start().await?;
+    let screen = Screen::start().await?;
     let profile = AppProfile::on(&[])?
         .with("DBUS_SESSION_BUS_ADDRESS", desktop.address())
         .with_keys_and_topics(&[])
@@ -129,7 +131,8 @@ async fn desktop_a_tray_that_comes_later_gets_the_icon() -> anyhow::Result<()> {
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "needs a screen: cargo xtask test desktop"]
 async fn desktop_without_a_tray_it_ends_with_its_window() -> anyhow::Result<()> {
-    let (dht, screen) = (PrivateDht::start(10, None).await?, Screen::start().await?);
+    let dht = PrivateDht::start(10, None).await?;
+    let screen = Screen::start().await?;
     let desktop = Desktop::start().await?;
     let profile = profile(&dht, &desktop).await?;
     let mut command = profile.desktop(&screen, &[])?;
@@ -150,7 +153,8 @@ async fn desktop_without_a_tray_it_ends_with_its_window() -> anyhow::Result<()> 
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "needs a screen: cargo xtask test desktop"]
 async fn desktop_the_first_closing_asks_whether_to_keep_running() -> anyhow::Result<()> {
-    let (desktop, screen) = (Desktop::start().await?, Screen::start().await?);
+    let desktop = Desktop::start().await?;
+    let screen = Screen::start().await?;
     let tray = Tray::start(desktop.address()).await?;
     let profile = AppProfile::on(&[])?
         .with("DBUS_SESSION_BUS_ADDRESS", desktop.address())

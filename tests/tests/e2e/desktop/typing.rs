@@ -53,7 +53,8 @@ async fn desktop_a_post_deleted_just_before_the_end_is_gone_for_the_others() -> 
             .with_keys_and_topics(&["lobby"])
             .await
     };
-    let (writer, reader) = (profile().await?, profile().await?);
+    let writer = profile().await?;
+    let reader = profile().await?;
     let at_reader = Window::open(&screen, &reader).await?;
     for (text, closes_window) in [("before closing", true), ("before a signal", false)] {
         let window = Window::open(&screen, &writer).await?;

@@ -31,7 +31,8 @@ pub(super) async fn switch_on(
         Ok(passphrase) => Ok(passphrase.into_bytes()),
         Err(error) => Err(of_passphrase(&error, "the backups need a passphrase")),
     };
-    let (backups, guard) = (auto_backups(place), StopGuard::watch()?);
+    let backups = auto_backups(place);
+    let guard = StopGuard::watch()?;
     let switching = async |_: &Progress| backups.switch_on(parent, passphrase).await;
     let unlocked = watched(console, &guard, switching).await?;
     for remark in render::backup_folder_remarks(&backups.view_after(&unlocked)) {

@@ -45,12 +45,14 @@ pub(super) async fn add(
     has_qr: bool,
     out: Option<&Path>,
 ) -> Result<(), Failure> {
-    let (place, out) = (place_of(args)?, new_file(out)?);
+    let place = place_of(args)?;
+    let out = new_file(out)?;
     with_guard(args, Need::Node, async |access, console, guard| {
         let client = joined(access).await?;
         let link = pairing_link(&place.settings).await?;
         let host = Host::start(client.clone(), &place, &link, kind).await?;
-        let (ticket, expires_at) = (host.ticket(), host.expires_at());
+        let ticket = host.ticket();
+        let expires_at = host.expires_at();
         console.remark(&say!(
             "On your other device, run '{command}' and paste this pairing code. The first device that uses it gets your account: do not show it to anyone.",
             "もう一方の端末で {command} を実行し、このペアリングコードを貼り付けてください。最初に使った端末で、あなたのアカウントが使えるようになります。ほかの人には見せないでください。", command = "kukuri device accept"
@@ -112,7 +114,8 @@ pub(super) async fn accept(args: &ProfileArgs, from: Option<&Path>) -> Result<()
     // Before anybody types something.
     pairing::check_pairable(&place, Replace::Never).await?;
     let text = read_ticket(from, &say!("pairing code", "ペアリングコード"))?;
-    let (link, clock) = (pairing_link(&place.settings).await?, SystemClock::start());
+    let link = pairing_link(&place.settings).await?;
+    let clock = SystemClock::start();
     let ticket = pairing::parse_ticket(&text, &link, clock.now().unix)?;
     pairing::check_ticket(&place, Replace::Never, &ticket).await?;
     let lock = hold(args, &place).await?;

@@ -185,7 +185,8 @@ impl<'a> Import<'a> {
 
     /// Writes the next line if it holds a file, and returns whether it does.
     async fn write_file(&mut self) -> Result<bool, Failure> {
-        let (client, line) = (self.kv.client, self.lines.as_slice().first());
+        let client = self.kv.client;
+        let line = self.lines.as_slice().first();
         let Some((line, path)) = line.and_then(|line| Some((line, line.path.as_ref()?))) else {
             return Ok(false);
         };
@@ -208,7 +209,8 @@ impl<'a> Import<'a> {
 
     /// The next writes, up to the next line with a file.
     fn batch(&mut self, now: UnixMs) -> Result<Vec<EntryWrite>, Failure> {
-        let (mut batch, mut bytes) = (Vec::new(), 0);
+        let mut batch = Vec::new();
+        let mut bytes = 0;
         while batch.len() < WRITES_MAX
             && let Some(line) = self.lines.as_slice().first()
             && line.path.is_none()

@@ -44,7 +44,8 @@ impl KvTopic<'_> {
         get: &GetArgs,
         is_line: bool,
     ) -> Result<Option<Download>, Failure> {
-        let (entry, console) = (self.value(key).await?, self.console);
+        let entry = self.value(key).await?;
+        let console = self.console;
         match entry.file.as_deref().filter(|_| !get.reference) {
             _ if console.is_json => console.json(&self.with_topic(&entry))?,
             None => self.print_value(&entry, is_line)?,
@@ -64,7 +65,8 @@ impl KvTopic<'_> {
     }
 
     fn print_value(&self, entry: &EntryView, is_line: bool) -> Result<(), Failure> {
-        let (key, console) = (&entry.key, self.console);
+        let key = &entry.key;
+        let console = self.console;
         let mut bytes = bytes_of(entry).unwrap_or_default();
         if !console.is_terminal {
             if is_line {
@@ -193,7 +195,8 @@ impl KvTopic<'_> {
             .iter()
             .map(|entry| (entry, LostBy::of(won, entry)))
             .collect();
-        let (render, now) = (self.render(&writes).await, self.client.now());
+        let render = self.render(&writes).await;
+        let now = self.client.now();
         self.console
             .text(&render.entry_why(won, &lost, now, self.console.columns()))
     }

@@ -216,7 +216,8 @@ impl Watch {
     /// Notes the write that counts of a key; `false` if it, or a greater one, is known already and
     /// the key still holds as much.
     fn take(&mut self, entry: &EntryView) -> bool {
-        let (rank, is_live) = (entry.rank(), entry.outcome == Outcome::Won);
+        let rank = entry.rank();
+        let is_live = entry.outcome == Outcome::Won;
         let before = self.known.get(&entry.key).copied();
         let is_news = match before {
             None => true,

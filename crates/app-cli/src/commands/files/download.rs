@@ -37,7 +37,8 @@ pub async fn run<F>(args: &ProfileArgs, need: Need, find: F) -> Result<Option<Do
 where
     F: AsyncFnOnce(&Client, Console) -> Result<Option<Download>, Failure>,
 {
-    let (mut found, mut is_done) = (None, false);
+    let mut found = None;
+    let mut is_done = false;
     with_guard(args, need, async |access, console, guard| {
         let finding = async {
             join_topics(access).await?;

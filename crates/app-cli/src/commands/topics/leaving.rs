@@ -49,7 +49,8 @@ async fn leave_now(
         node.join_noted_topics().await?;
     }
     let view = client.topic(topic).await?;
-    let (topic, is_private) = (view.named(), view.visibility == Visibility::Private);
+    let topic = view.named();
+    let is_private = view.visibility == Visibility::Private;
     let preview = match is_private {
         true => client.leave_preview(&topic).await?,
         false => Default::default(),
@@ -110,7 +111,8 @@ pub(super) async fn list(args: &ProfileArgs) -> Result<(), Failure> {
 pub(super) async fn list_all(args: &ProfileArgs) -> Result<(), Failure> {
     with_client(args, Need::Read, async |access, console| {
         let client = access.client();
-        let (topics, left) = (client.topics().await?, client.left_topics().await?);
+        let topics = client.topics().await?;
+        let left = client.left_topics().await?;
         console.answer(&json!({ "topics": topics, "left": left }), |_| {
             let joined = render::topics(&topics, client.now());
             if left.is_empty() {

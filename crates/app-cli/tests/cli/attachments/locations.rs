@@ -11,7 +11,8 @@ fn video_sound_and_undecoded_pictures_lose_their_location() {
     let sides = [6_936_u16, 9_248].map(u16::to_be_bytes);
     huge[frame.expect("a frame") + 5..][..4].copy_from_slice(sides.as_flattened());
     // 139 degrees, as a fraction and as a number with a fixed point.
-    let (exif, loci) = (&b"\0\0\0\x8b\0\0\0\x01"[..], &b"\0\x8b\0\0\0\x23"[..]);
+    let exif = &b"\0\0\0\x8b\0\0\0\x01"[..];
+    let loci = &b"\0\x8b\0\0\0\x23"[..];
     for (name, bytes, place) in [
         ("xavc.mp4", located("xavc.mp4"), loci),
         ("tone.m4a", located("tone.m4a"), loci),

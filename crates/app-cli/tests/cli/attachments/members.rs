@@ -15,7 +15,9 @@ use crate::{
 
 #[test]
 fn who_comes_after_the_author_has_gone_gets_the_files_from_another_member() {
-    let (mika, ken, aoi) = (in_lobby("mika"), in_lobby("ken"), in_lobby("aoi"));
+    let mika = in_lobby("mika");
+    let ken = in_lobby("ken");
+    let aoi = in_lobby("aoi");
     let mut kens_node = Running::start(&mut command(&ken, "--json up"));
     kens_node.wait_for("\"type\"");
     let mut followed = Running::start(&mut command(&ken, "--json read lobby --follow"));

@@ -33,10 +33,8 @@ fn durable_bytes(home: &Home) -> u64 {
             read_only: true,
             ..OpenOptions::default()
         };
-        let (path, clock) = (
-            home.path().join("kukuri.db"),
-            Arc::new(SystemClock::start()),
-        );
+        let path = home.path().join("kukuri.db");
+        let clock = Arc::new(SystemClock::start());
         let database = Database::open(&path, options, clock)
             .await
             .expect("it opens");

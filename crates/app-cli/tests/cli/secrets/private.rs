@@ -56,7 +56,8 @@ fn stored(home: &Home) -> StoredGroup {
             read_only: true,
             ..OpenOptions::default()
         };
-        let (path, clock) = (home.path().join("kukuri.db"), SystemClock::start());
+        let path = home.path().join("kukuri.db");
+        let clock = SystemClock::start();
         let database = Database::open(&path, options, Arc::new(clock)).await;
         let database = database.expect("it opens");
         database.unlock(&keys.database_key);

@@ -26,7 +26,8 @@ fn step_of(state: Result<AppState, AppError>) -> KeyStep {
 #[tokio::test(flavor = "multi_thread")]
 async fn an_exported_key_is_the_same_author_in_another_profile() {
     let folders = [(); 2].map(|()| tempfile::tempdir().expect("a temporary folder"));
-    let (first, second) = (app(&folders[0], &[]), app(&folders[1], &[]));
+    let first = app(&folders[0], &[]);
+    let second = app(&folders[1], &[]);
     let author = author_of(first.open().await);
     let weak = first.export_key("short".to_owned()).await;
     assert_eq!(weak.expect_err("too short").problem.kind, "weak_passphrase");

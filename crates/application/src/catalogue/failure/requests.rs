@@ -146,7 +146,8 @@ impl From<TicketError> for Failure {
             TicketError::Prefix => MemberProblem::NoTicket,
             TicketError::DevicePrefix => MemberProblem::NoDeviceTicket,
             TicketError::OtherKind { found, wanted } => {
-                let (found, wanted) = (found.into(), wanted.into());
+                let found = found.into();
+                let wanted = wanted.into();
                 MemberProblem::OtherSecret { found, wanted }
             }
             TicketError::Several => MemberProblem::SeveralTickets,

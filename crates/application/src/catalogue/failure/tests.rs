@@ -30,7 +30,8 @@ fn an_error_keeps_its_text_and_its_exit_code() {
         assert!(!failure.heading().ja.is_ascii(), "{text}");
         assert_eq!(over_the_socket(&failure), failure);
     }
-    let (found, wanted) = (SecretKind::Pairing, SecretKind::Ticket);
+    let found = SecretKind::Pairing;
+    let wanted = SecretKind::Ticket;
     check(2, TopicNameError::TooLong(65));
     check(2, TopicNameError::Control('\t'));
     check(2, TopicNameError::Secret(found));

@@ -38,7 +38,8 @@ impl Person {
             peer_id: self.node.client.peer_id(),
             key_store: KeyStore::Memory,
         };
-        let (store, book) = (self.profile.store(), self.profile.book());
+        let store = self.profile.store();
+        let book = self.profile.book();
         let client = Client::offline(store, book, self.profile.clock.clone(), profile, None, None);
         (self.profile, client)
     }
@@ -50,8 +51,10 @@ fn family() -> TopicName {
 
 /// The owner and a member of #family, who has a post there.
 async fn two(hub: &Hub) -> (Person, Person) {
-    let (mika, ken) = (Person::new(hub).await, Person::new(hub).await);
-    let (owner, member) = (&mika.node.client, &ken.node.client);
+    let mika = Person::new(hub).await;
+    let ken = Person::new(hub).await;
+    let owner = &mika.node.client;
+    let member = &ken.node.client;
     owner.create_private(family()).await.expect("founded");
     let ticket = owner.invite(family(), true, None).await.expect("a ticket");
     member.accept(&ticket.ticket).await.expect("accepted");
@@ -165,7 +168,8 @@ async fn a_leave_without_a_node_is_unheard_until_the_next_one_has_told_it() {
 async fn an_owner_who_left_returns_and_a_member_cannot() {
     let hub = Hub::new();
     let (mika, ken) = two(&hub).await;
-    let (owner, member) = (&mika.node.client, &ken.node.client);
+    let owner = &mika.node.client;
+    let member = &ken.node.client;
     let refused = member.return_as_owner(family()).await.expect_err("no key");
     assert_eq!(refused.code, Code::Refused);
     owner.leave(family()).await.expect("left");

@@ -113,7 +113,8 @@ impl Host {
     }
 
     async fn add(&self, guest: Box<dyn PairingGuest>) -> Result<PeerId, Failure> {
-        let (peer, device) = (guest.peer(), guest.device());
+        let peer = guest.peer();
+        let device = guest.device();
         let was_known = self.has_device(peer, device).await?;
         if let Err(failure) = self.admit(guest).await {
             // A new guest may be in some topics by now, and must read nothing. A known one keeps what it
@@ -144,7 +145,8 @@ impl Host {
     }
 
     async fn admit(&self, guest: Box<dyn PairingGuest>) -> Result<(), Failure> {
-        let (peer, device) = (guest.peer(), guest.device());
+        let peer = guest.peer();
+        let device = guest.device();
         let admission = match self.client.add_device(device, peer).await {
             Ok(admission) => admission,
             Err(failure) => {

@@ -33,7 +33,9 @@ fn family() -> TopicName {
 impl Home {
     /// A laptop with a post in a private topic.
     async fn new() -> Self {
-        let (hub, link, profile) = (Hub::new(), FakeLink::default(), FakeProfile::default());
+        let hub = Hub::new();
+        let link = FakeLink::default();
+        let profile = FakeProfile::default();
         let laptop = profile.start(&hub, &link).await;
         let client = &laptop.client;
         client.create_private(family()).await.expect("founded");
@@ -62,7 +64,8 @@ impl Home {
         assert_eq!(paired, Ok(()));
         self.result(&offer).await.expect("added");
         let node = profile.start(&self.hub, &self.link).await;
-        let (client, progress) = (&node.client, Progress::default());
+        let client = &node.client;
+        let progress = Progress::default();
         let has_all = wait_for_topics(client, client.peer_id(), &progress).await;
         assert_eq!(has_all, Ok(true));
         node
@@ -107,7 +110,8 @@ async fn the_fake_keeps_the_contract() {
 
 #[tokio::test(start_paused = true)]
 async fn a_new_device_becomes_the_person_and_gets_the_posts() {
-    let (home, profile) = (Home::new().await, FakeProfile::default());
+    let home = Home::new().await;
+    let profile = FakeProfile::default();
     let offer = home.offer().await;
     let paired = pair(&profile, Replace::Never, &home.link, &offer).await;
     assert_eq!(paired, Ok(()));
@@ -145,12 +149,14 @@ async fn a_pairing_that_breaks_off_changes_neither_side(
     #[case] expected: Code,
     #[values(Replace::Never, Replace::Unused)] replace: Replace,
 ) {
-    let (home, phone) = (Home::new().await, FakeProfile::default());
+    let home = Home::new().await;
+    let phone = FakeProfile::default();
     if replace == Replace::Unused {
         drop(phone.start(&Hub::new(), &home.link).await);
     }
     let state = || (phone.state(), phone.vault.entry(SecretName::Identity));
-    let (before, offer) = (state(), home.offer().await);
+    let before = state();
+    let offer = home.offer().await;
     let link = link_fault.map_or(home.link.clone(), |fault| home.link.failing(fault));
     phone.set_fault(fault);
     assert_eq!(pair(&phone, replace, &link, &offer).await, Err(expected));
@@ -194,10 +200,8 @@ async fn a_known_device_stays_as_it_was_if_pairing_it_again_breaks_off() {
     home.add(&profile, DeviceKind::Limited).await.stop().await;
     let client = &home.laptop.client;
     let offer = client.start_pairing(Some(DeviceKind::Full)).await;
-    let (offer, link) = (
-        offer.expect("a ticket"),
-        home.link.failing(LinkFault::Confirm),
-    );
+    let offer = offer.expect("a ticket");
+    let link = home.link.failing(LinkFault::Confirm);
     let paired = pair(&profile, Replace::Never, &link, &offer).await;
     assert_eq!(paired, Err(Code::Network));
     assert_eq!(home.result(&offer).await, Err(Code::Network));
@@ -209,7 +213,8 @@ async fn a_known_device_stays_as_it_was_if_pairing_it_again_breaks_off() {
 #[tokio::test(start_paused = true)]
 async fn a_removed_device_is_refused_and_stays_lost() {
     let home = Home::new().await;
-    let (profile, client) = (home.new_profile(), &home.laptop.client);
+    let profile = home.new_profile();
+    let client = &home.laptop.client;
     let phone = home.add(&profile, DeviceKind::Full).await;
     let peer_id = phone.client.peer_id();
     phone.stop().await;
@@ -254,9 +259,11 @@ async fn a_device_refuses_a_host_that_it_has_removed() {
 
 #[tokio::test(start_paused = true)]
 async fn a_used_profile_refuses_a_stranger_who_claims_its_identity() {
-    let (home, other) = (Home::new().await, Home::new().await);
+    let home = Home::new().await;
+    let other = Home::new().await;
     let listener = home.link.listen().await.expect("it listens");
-    let (person, host) = (home.laptop.client.author(), listener.address().await);
+    let person = home.laptop.client.author();
+    let host = listener.address().await;
     let ticket = PairingTicket::new(person, &[1; 32], host, u64::MAX);
     home.laptop.stop().await;
     let hosting = async {
@@ -272,7 +279,8 @@ async fn a_used_profile_refuses_a_stranger_who_claims_its_identity() {
         };
         guest.reply(reply).await
     };
-    let (profile, progress) = (&home.profile, Progress::default());
+    let profile = &home.profile;
+    let progress = Progress::default();
     let clock = profile.clock.as_ref();
     let pairing = accept(
         profile,
@@ -295,7 +303,8 @@ async fn a_used_profile_refuses_a_stranger_who_claims_its_identity() {
 async fn a_guest_whose_disk_fails_first_or_last_pairs_with_the_next_ticket(
     #[values(Fault::ChooseVault, Fault::PublishDatabase, Fault::RecordKeys)] fault: Fault,
 ) {
-    let (home, profile) = (Home::new().await, FakeProfile::default());
+    let home = Home::new().await;
+    let profile = FakeProfile::default();
     profile.set_fault(Some(fault));
     let failed = pair(&profile, Replace::Never, &home.link, &home.offer().await).await;
     assert_eq!(failed, Err(Code::DiskFull));
@@ -312,7 +321,8 @@ async fn a_guest_whose_disk_fails_first_or_last_pairs_with_the_next_ticket(
 
 #[tokio::test(start_paused = true)]
 async fn a_guest_whose_vault_fails_is_not_added() {
-    let (home, phone) = (Home::new().await, FakeProfile::default());
+    let home = Home::new().await;
+    let phone = FakeProfile::default();
     let offer = home.offer().await;
     for name in [SecretName::Root, SecretName::Identity] {
         phone.vault.heal();
@@ -353,7 +363,8 @@ async fn a_ticket_ends_by_the_next_one_by_cancelling_by_time_and_with_the_node()
         let paired = pair(&FakeProfile::default(), Replace::Never, &home.link, offer).await;
         assert_eq!(paired, Err(Code::Network));
     };
-    let (first, second) = (home.offer().await, home.offer().await);
+    let first = home.offer().await;
+    let second = home.offer().await;
     check_ended(&first, Code::Interrupted).await;
     assert_eq!(client.operation_result(second.operation).await, Ok(None));
     let cancelled = client.cancel_operation(second.operation).await;
@@ -377,7 +388,8 @@ async fn a_ticket_ends_by_the_next_one_by_cancelling_by_time_and_with_the_node()
 
 #[tokio::test(start_paused = true)]
 async fn a_used_profile_of_another_person_does_not_use_up_the_ticket() {
-    let (home, other) = (Home::new().await, Home::new().await);
+    let home = Home::new().await;
+    let other = Home::new().await;
     let offer = home.offer().await;
     for replace in [Replace::Never, Replace::Unused] {
         let paired = pair(&other.profile, replace, &home.link, &offer).await;

@@ -86,7 +86,9 @@ fn online(count: usize) -> impl Fn(&PresenceView) -> bool {
 /// Three members who see each other. The first and the last have no connection.
 async fn family(hub: &Hub) -> [Member; 3] {
     let start = || Member::start(hub, FakeProfile::default());
-    let (ann, bob, cat) = (start().await, start().await, start().await);
+    let ann = start().await;
+    let bob = start().await;
+    let cat = start().await;
     hub.set_connected(ann.client.peer_id(), cat.client.peer_id(), false);
     bob.client.create_private(home()).await.expect("founded");
     for Member { client, .. } in [&ann, &cat] {

@@ -36,7 +36,8 @@ impl Member {
         let node = profile.start(hub, &FakeLink::default()).await;
         let client = node.client.clone();
         if let Some(peer) = known.map(|other| other.client.peer_id()) {
-            let (book, id) = (profile.book(), TopicKeys::public(name("lobby")).id);
+            let book = profile.book();
+            let id = TopicKeys::public(name("lobby")).id;
             let contact = PeerContact::Reached(vec![address_of(peer)]);
             let stored = book.note_contact(id, peer, contact, client.now()).await;
             stored.expect("stored");
@@ -51,7 +52,8 @@ impl Member {
 
     /// Returns `met` and `complete` for each topic, and whether it took until the timeout.
     async fn sync(&self, topic: Option<&str>) -> (Vec<(bool, bool)>, bool) {
-        let (topic, began) = (topic.map(|topic| name(topic).into()), Instant::now());
+        let topic = topic.map(|topic| name(topic).into());
+        let began = Instant::now();
         let views = self.client.sync(topic, TIMEOUT.as_secs() * 1_000).await;
         let views = views.expect("synced").into_iter();
         let outcomes = views.map(|view| (view.met, view.complete)).collect();
@@ -94,7 +96,8 @@ async fn two(hub: &Hub) -> (Member, Member) {
 async fn it_delivers_and_fetches_posts_and_statements() {
     let hub = Hub::new();
     let (ann, bob) = two(&hub).await;
-    let (one, other) = (ann.client.peer_id(), bob.client.peer_id());
+    let one = ann.client.peer_id();
+    let other = bob.client.peer_id();
     hub.set_connected(one, other, false);
     for topic in ["den", "lobby"] {
         ann.post(topic, "from ann").await;

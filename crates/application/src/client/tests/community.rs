@@ -97,7 +97,8 @@ async fn people_see_the_circle_and_scripts_see_everybody() {
     assert_eq!(texts(&aya.client).await, both);
     assert_eq!(texts(&ken.reader()).await, both, "his own waits");
     for (client, count) in [(&reader, 1), (&aya.client, 2)] {
-        let (limit, before) = (9, None);
+        let limit = 9;
+        let before = None;
         let query = FindQuery {
             text: "heron".to_owned(),
             topic: None,
@@ -152,7 +153,8 @@ async fn a_hidden_post_names_its_host_and_leaves_search_and_pins() {
     let hub = Hub::new();
     let [aya, ken, yui] = founded(&hub).await;
     aya.label(Word::Welcome, &ken).await.expect("welcomed");
-    let (lobby, mut ids) = (name("lobby"), Vec::new());
+    let lobby = name("lobby");
+    let mut ids = Vec::new();
     for text in ["rude", "one", "two", "three"] {
         ids.push(ken.post("lobby", text).await);
     }
@@ -216,7 +218,8 @@ async fn the_founder_may_keep_what_a_moderator_decided(
 ) {
     let hub = Hub::new();
     let [aya, ken, yui] = founded(&hub).await;
-    let (lobby, moderator) = (name("lobby"), ken.client.author());
+    let lobby = name("lobby");
+    let moderator = ken.client.author();
     aya.label(Word::Moderator, &ken).await.expect("named");
     assert_eq!(aya.label(Word::Hide, &ken).await, Err(Code::Refused));
     ken.label(Word::Welcome, &yui).await.expect("welcomed");
@@ -271,7 +274,8 @@ async fn the_choice_follows_to_other_devices_and_a_new_founder_is_offered_the_ci
 async fn founding_again_without_the_labels_overrules_none_of_them() {
     let hub = Hub::new();
     let [aya, ken, yui] = three(&hub).await;
-    let (lobby, phone) = (name("lobby"), aya.pair(&hub).await);
+    let lobby = name("lobby");
+    let phone = aya.pair(&hub).await;
     let others = [&aya, &ken, &yui].map(|it| it.client.peer_id());
     let connect = |is_connected| {
         for other in others {

@@ -109,7 +109,8 @@ impl Actor {
                 addresses,
                 is_member,
             } => {
-                let (network, topic) = (self.ports.network.clone(), self.keys.swarm);
+                let network = self.ports.network.clone();
+                let topic = self.keys.swarm;
                 let dialling = async move {
                     let dial = network.dial(topic, peer, addresses, is_member);
                     let outcome = match timeout(DIAL_TIMEOUT, dial).await {
@@ -126,7 +127,8 @@ impl Actor {
                 self.spawn_for_discovery(dialling.instrument(span));
             }
             Effect::Remember { peer, contact } => {
-                let (ports, topic) = (self.ports.clone(), self.keys.id);
+                let ports = self.ports.clone();
+                let topic = self.keys.id;
                 let at = ports.clock.now().unix;
                 self.spawn_note(async move {
                     let contact = with_addresses(&ports, peer, contact).await;
@@ -174,8 +176,10 @@ impl Actor {
         let Some(port) = self.source(SourceKind::Dht) else {
             return;
         };
-        let (topic, now) = (self.keys.clone(), self.ports.clock.now().unix);
-        let (finder, priority) = (self.finders.clone(), self.priority.clone());
+        let topic = self.keys.clone();
+        let now = self.ports.clock.now().unix;
+        let finder = self.finders.clone();
+        let priority = self.priority.clone();
         self.spawn_for_discovery(async move {
             let announcement = Announcement {
                 topic,
@@ -203,7 +207,8 @@ impl Actor {
         &mut self,
         task: impl Future<Output = discovery::Input> + Send + 'static,
     ) {
-        let (round, over) = (self.round, self.keys_over.clone());
+        let round = self.round;
+        let over = self.keys_over.clone();
         self.tasks.spawn(async move {
             match over.run_until_cancelled(task).await {
                 Some(input) => Done::Discovery { round, input },

@@ -69,7 +69,8 @@ impl Intake {
         if self.verifications >= at_once || self.unverified.is_empty() {
             return None;
         }
-        let (mut batch, mut events) = (Vec::new(), 0);
+        let mut batch = Vec::new();
+        let mut events = 0;
         while let Some(next) = self.unverified.pop_front_if(|_| events < BATCH_EVENTS) {
             events += next.events.len();
             batch.push(next);

@@ -100,7 +100,8 @@ impl Keeper {
         if copied.is_none() {
             *copied = Some(self.read_copied().await?);
         }
-        let (copied, mut has_changed) = (copied.get_or_insert_default(), false);
+        let copied = copied.get_or_insert_default();
+        let mut has_changed = false;
         loop {
             let circle = self.circle();
             let writers = writers_of(&circle);
@@ -119,7 +120,8 @@ impl Keeper {
             if next == *circle {
                 break;
             }
-            let (next, (reply, answer)) = (Arc::new(next), oneshot::channel());
+            let next = Arc::new(next);
+            let (reply, answer) = oneshot::channel();
             let circle = next.clone();
             send(topic, Command::Circle { circle, reply }).await?;
             let commits = answer.await.map_err(|_| StoreError::Closed)?;
@@ -140,9 +142,11 @@ impl Keeper {
         before: &Writers,
         now: &Writers,
     ) -> Result<(), StoreError> {
-        let (id, aside) = (circle.id(), circle.id().aside());
+        let id = circle.id();
+        let aside = circle.id().aside();
         let is_in = |event: &VerifiedEvent| circle.takes(event);
-        let (leaving, mut entering) = (gained(now, before), gained(before, now));
+        let leaving = gained(now, before);
+        let mut entering = gained(before, now);
         // First: a flood that moves aside would push these behind the horizon there.
         self.transfer((aside, id), &entering, true, is_in).await?;
         self.transfer((id, aside), &leaving, true, |event| !is_in(event))
@@ -168,7 +172,8 @@ impl Keeper {
         is_move: bool,
         is_meant: impl Fn(&VerifiedEvent) -> bool,
     ) -> Result<(), StoreError> {
-        let (store, mut after) = (&self.plain.ports.store, None);
+        let store = &self.plain.ports.store;
+        let mut after = None;
         let mut goes_on = !authors.is_empty();
         while goes_on {
             let batch = store.events_by(from, authors.clone(), after, BATCH).await?;
@@ -185,7 +190,8 @@ impl Keeper {
 
     /// The record of [`Self::copied`]. A circle topic without one is new, and takes over the read mark.
     async fn read_copied(&self) -> Result<Writers, StoreError> {
-        let (ports, plain) = (&self.plain.ports, self.plain.keys.id);
+        let ports = &self.plain.ports;
+        let plain = self.plain.keys.id;
         let Some(record) = ports.book.records().await?.remove(&copied_record(plain)) else {
             let marks = ports.store.read_marks().await?;
             if let Some((_, mark)) = marks.into_iter().find(|(topic, _)| *topic == plain) {

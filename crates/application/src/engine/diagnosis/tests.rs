@@ -320,8 +320,10 @@ fn a_machine_without_a_network_is_not_said_to_work() {
         };
         of_topic(view, &network, None)
     };
-    let (any, loopback) = ("0.0.0.0:4001", "127.0.0.1:4001");
-    let (cut_off, works) = (Some(Cause::NoNetwork), Some(Cause::NobodyElse));
+    let any = "0.0.0.0:4001";
+    let loopback = "127.0.0.1:4001";
+    let cut_off = Some(Cause::NoNetwork);
+    let works = Some(Cause::NobodyElse);
     assert_eq!(cause(&alone(), any, &[]), cut_off);
     assert_eq!(
         cause(&alone(), any, &[loopback, "https://relay.example/"]),

@@ -159,10 +159,12 @@ impl Calls {
             clock: self.clock.clone(),
         };
         for source in self.sources.clone() {
-            let (due, finder) = (self.due.subscribe(), self.finder.clone());
+            let due = self.due.subscribe();
+            let finder = self.finder.clone();
             self.spawn(board.clone().keep_reading(source, due, finder));
         }
-        let (schedule, due) = (self.schedule.clone(), self.due.clone());
+        let schedule = self.schedule.clone();
+        let due = self.due.clone();
         self.spawn(board.clone().take_turns(schedule, due));
         self.board = Some(board);
         self.publish(self.own);

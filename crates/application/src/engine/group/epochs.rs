@@ -320,7 +320,8 @@ mod tests {
         let at = UnixMs(1_000);
         let (group, found) = contract::founded(1, at);
         let (statement, _) = contract::epoch(group, found.id(), [7; 32]);
-        let (id, secret) = (statement.id(), EpochSecret::from_bytes([7; 32]));
+        let id = statement.id();
+        let secret = EpochSecret::from_bytes([7; 32]);
         let epoch = GoodEpoch {
             id,
             epoch: Epoch(1),

@@ -111,7 +111,8 @@ pub(super) async fn ask(
             })
         }
     };
-    let (mut statements, mut question) = (log, question);
+    let mut statements = log;
+    let mut question = question;
     let mut give = Vec::new();
     for _ in 0..EXCHANGES_MAX {
         let answered = network.ask_group(group, peer, addresses.clone(), question);
@@ -153,8 +154,11 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn a_peer_that_is_asked_to_let_in_holds_only_the_join() {
-        let (hub, group, peer) = (Hub::new(), GroupId([1; 32]), PeerId([2; 32]));
-        let (newcomer, stranger) = (hub.network(PeerId([1; 32])), hub.network(peer));
+        let hub = Hub::new();
+        let group = GroupId([1; 32]);
+        let peer = PeerId([2; 32]);
+        let newcomer = hub.network(PeerId([1; 32]));
+        let stranger = hub.network(peer);
         let mut calls = stranger.serve_group(group);
         let [join, old] = [1, 2].map(|n| event(1, "hi", UnixMs(n)));
         let asked = Asked {
@@ -162,7 +166,8 @@ mod tests {
             peer,
             addresses: Vec::new(),
         };
-        let (question, log) = (Question::Enter(join.clone()), vec![old.into_signed()]);
+        let question = Question::Enter(join.clone());
+        let log = vec![old.into_signed()];
         let asking = ask(newcomer.as_ref(), asked, question, log);
         let serving = async {
             let (reply, _given) = reply_of(Answer::Log {

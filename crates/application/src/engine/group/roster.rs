@@ -119,7 +119,8 @@ impl Roster {
 
     /// The roster of a topic that does not run. `None` if its log is damaged.
     pub(crate) fn of_stored(me: Me, stored: StoredGroup, at: UnixMs) -> Option<Self> {
-        let (statements, is_due) = (stored.statements.clone(), is_leave_due(&stored.records));
+        let statements = stored.statements.clone();
+        let is_due = is_leave_due(&stored.records);
         // It writes nothing, so it needs no randomness.
         let membership = Membership::stored(me, stored, &SecretBytes::new([0; 32]))?;
         let mut roster = Self::of(&membership, me.person, &statements, at);

@@ -52,7 +52,8 @@ impl Notes {
         event: &SignedEvent,
         topic: &TopicKeys,
     ) -> Result<bool, StoreError> {
-        let (person, id) = (event.author(), event.id());
+        let person = event.author();
+        let id = event.id();
         let _one_at_a_time = self.friends.lock().await;
         let now = self.clock.now().unix;
         let latest = UnixMs(now.0 + KEY_REQUEST_MS + EVENT_FUTURE_MS_MAX);

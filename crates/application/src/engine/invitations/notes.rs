@@ -157,7 +157,8 @@ impl Notes {
         let Meaning::Invitation(invitation) = event.meaning() else {
             return None;
         };
-        let (by, me) = (event.author(), self.identity.author());
+        let by = event.author();
+        let me = self.identity.author();
         let latest = UnixMs(now.0 + INVITATION_MS + EVENT_FUTURE_MS_MAX);
         if by == me || invitation.until <= now || invitation.until > latest {
             return None;
@@ -414,7 +415,8 @@ mod tests {
 
     impl Home {
         async fn takes(&self, event: &VerifiedEvent) -> Option<AuthorId> {
-            let (topic, event) = (self.topic.id, event.clone());
+            let topic = self.topic.id;
+            let event = event.clone();
             let stored = self.store.commit(topic, vec![event.clone()], Origin::Peer);
             stored.await.expect("stored");
             let taken = self.notes.take(&event.into_signed(), &self.topic).await;

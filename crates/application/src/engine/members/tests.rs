@@ -48,7 +48,9 @@ impl Topic {
         let parents = vec![found.id(), topic.join(FOUNDER)];
         topic.write_on(parents, OWNER_KEY, &Act::Admin(key(FOUNDER).key()));
         topic.invite = InviteSecret::new([21; 32]).expect("a key");
-        let (key, once, until) = (topic.invite.key(), true, 0);
+        let key = topic.invite.key();
+        let once = true;
+        let until = 0;
         topic.write(FOUNDER, &Act::Invite { key, once, until });
         topic
     }
@@ -130,7 +132,9 @@ fn the_log_tells_a_refused_try_from_a_join_and_a_used_invite_from_a_revoked_one(
     topic.join(2);
     let closing = topic.write(FOUNDER, &Act::Revoke(Some(used)));
     let late = topic.join(3);
-    let (key, once, until) = (InviteSecret::new([22; 32]).expect("a key").key(), true, 0);
+    let key = InviteSecret::new([22; 32]).expect("a key").key();
+    let once = true;
+    let until = 0;
     let unused = topic.write_on(vec![closing], FOUNDER, &Act::Invite { key, once, until });
     topic.write_on(vec![unused], FOUNDER, &Act::Revoke(Some(unused)));
     topic.write(FOUNDER, &Act::Remove(self::key(2).key()));
@@ -217,7 +221,8 @@ fn a_later_device_judges_posts_of_a_removed_person_by_their_own_time() {
     assert_eq!(removals(&topic.roster, PeerId([FOUNDER; 32])), []);
     topic.write(FOUNDER, &Act::Remove(key(2).key()));
     let at = topic.roster.at.0;
-    let (device, endpoint) = (DeviceId([7; 32]), PeerId([7; 32]));
+    let device = DeviceId([7; 32]);
+    let endpoint = PeerId([7; 32]);
     topic.write(FOUNDER, &Act::Device { device, endpoint });
     let is_late = |reader: u8, author: u8, written: u64, received: u64| {
         let any = Statement::found(&"home".parse().expect("a name"), UnixMs(written));
@@ -226,7 +231,8 @@ fn a_later_device_judges_posts_of_a_removed_person_by_their_own_time() {
         let removals = removals(&topic.roster, PeerId([reader; 32]));
         removals.iter().any(|removal| removal.is_before(&post))
     };
-    let (before, after) = (at - 5_000, at + 5_000);
+    let before = at - 5_000;
+    let after = at + 5_000;
     assert!(is_late(FOUNDER, 2, before, after));
     assert!(!is_late(FOUNDER, 2, before, at + 999));
     assert!(!is_late(FOUNDER, FOUNDER, after, after));

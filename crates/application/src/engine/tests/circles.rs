@@ -116,7 +116,8 @@ impl Community {
     async fn welcomed() -> Self {
         let mut community = Self::apart(8).await;
         community.link();
-        let (founder, moderator) = (community.member(FOUNDER), community.member(MODERATOR));
+        let founder = community.member(FOUNDER);
+        let moderator = community.member(MODERATOR);
         founder.label(Word::Moderator, &[MODERATOR]).await;
         founder.label(Word::Welcome, &[3, 5, 7]).await;
         moderator.label(Word::Welcome, &[4, 6, 8]).await;
@@ -253,10 +254,8 @@ async fn a_flood_of_new_keys_costs_the_circle_nothing() {
     let profile = |name: &str| Profile::new(name, None).expect("a name");
     for pest in PEST..PEST + 18 {
         let now = community.now();
-        let (post, name) = (
-            Draft::post(&lobby(), "buy", now),
-            Draft::profile(&lobby(), &profile("Pest"), now),
-        );
+        let post = Draft::post(&lobby(), "buy", now);
+        let name = Draft::profile(&lobby(), &profile("Pest"), now);
         community.pour(pest, name).await;
         community.pour(pest, post).await;
     }
@@ -342,7 +341,8 @@ async fn nodes_that_hear_different_parts_of_random_labels_end_equal() {
         let mut rng = StdRng::seed_from_u64(seed);
         let community = Community::apart(3).await;
         for _ in 0..30 {
-            let (author, now) = (rng.random_range(0..=4_u8).max(FOUNDER), community.now());
+            let author = rng.random_range(0..=4_u8).max(FOUNDER);
+            let now = community.now();
             let subject = Subject::Key(key(rng.random_range(1..=4)));
             let words = [Word::Moderator, Word::Welcome, Word::Hide];
             let (topic, draft) = match words.get(rng.random_range(0..5_usize)) {
@@ -374,7 +374,8 @@ async fn nodes_that_hear_different_parts_of_random_labels_end_equal() {
 async fn a_newcomers_post_waits_for_the_welcome_and_a_receipt_counts_in_both_topics() {
     let community = Community::apart(2).await;
     community.link();
-    let (founder, newcomer) = (community.member(FOUNDER), community.member(2));
+    let founder = community.member(FOUNDER);
+    let newcomer = community.member(2);
     let first = newcomer.post().await;
     assert!(founder.timeline().await.is_empty() && newcomer.timeline().await.is_empty());
     let own = newcomer
@@ -405,7 +406,8 @@ async fn a_newcomers_post_waits_for_the_welcome_and_a_receipt_counts_in_both_top
 async fn the_labels_of_a_former_moderator_count_again_with_the_role() {
     let community = Community::apart(3).await;
     community.link();
-    let (founder, moderator) = (community.member(FOUNDER), community.member(MODERATOR));
+    let founder = community.member(FOUNDER);
+    let moderator = community.member(MODERATOR);
     founder.label(Word::Moderator, &[MODERATOR]).await;
     moderator.label(Word::Welcome, &[3]).await;
     let post = community.member(3).post().await;

@@ -73,7 +73,9 @@ async fn one_post_of_a_wrong_clock_locks_nobody_out() {
     assert!(again.event.order() > now.event.order());
 
     at_a.delete(early.id).await.expect("deletes");
-    let (store, id, author) = (&a.store, at_a.keys().id, early.event.author());
+    let store = &a.store;
+    let id = at_a.keys().id;
+    let author = early.event.author();
     let posts = store.posts(id, Page::newest(9), author).await;
     let mut posts = posts.expect("reads").into_iter();
     let found = posts.find(|post| post.event.id() == early.id);
@@ -93,7 +95,8 @@ async fn one_post_of_a_wrong_clock_locks_nobody_out() {
 #[tokio::test(start_paused = true)]
 async fn a_value_of_a_wrong_clock_is_written_anew_and_does_not_win_later() {
     let hub = Hub::new();
-    let (a, b) = (node(&hub, 1, vec![]), node(&hub, 2, vec![]));
+    let a = node(&hub, 1, vec![]);
+    let b = node(&hub, 2, vec![]);
     let at_a = a.engine.join(lobby()).await.expect("joins");
     a.clock.set_ahead_ms(9 * HOUR_MS);
     let early = put(&at_a, "early").await;
@@ -120,7 +123,8 @@ async fn a_value_of_a_wrong_clock_is_written_anew_and_does_not_win_later() {
 #[tokio::test(start_paused = true)]
 async fn a_node_whose_clock_is_ahead_writes_what_members_take() {
     let hub = Hub::new();
-    let (a, b) = (node(&hub, 1, vec![]), node(&hub, 2, vec![]));
+    let a = node(&hub, 1, vec![]);
+    let b = node(&hub, 2, vec![]);
     a.clock.set_ahead_ms(HOUR_MS);
     hub.set_clock_skew_ms(a.id, HOUR_MS);
     hub.set_clock_skew_ms(b.id, -HOUR_MS);

@@ -69,7 +69,8 @@ async fn fetching_stops_on_a_full_disk_and_goes_on_when_there_is_room() {
     // Enough for the newest, not for the others.
     b.store.set_room(Some(300));
     let at_b = b.engine.join(lobby()).await.expect("joins");
-    let (topic, mut events) = (at_b.keys().id, at_b.subscribe());
+    let topic = at_b.keys().id;
+    let mut events = at_b.subscribe();
     let stalled = wait_for(&mut events, storage).await.expect("it begins");
     assert_eq!(stalled.reason, StoreTrouble::DiskFull);
 
@@ -87,7 +88,8 @@ async fn fetching_stops_on_a_full_disk_and_goes_on_when_there_is_room() {
         };
         hub.requests(b.id).iter().filter(|r| is_get(r)).count()
     };
-    let (kept, asked) = (b.store.ids(topic), gets());
+    let kept = b.store.ids(topic);
+    let asked = gets();
     let tried = b.store.commit_calls().len();
     assert!((200..301).contains(&kept.len()));
     sleep(Duration::from_secs(10)).await;

@@ -45,7 +45,8 @@ async fn meet_by(sources: [MockPeerSource; 2]) {
 
 #[tokio::test(start_paused = true)]
 async fn the_dht_is_tried_again_before_a_bootstrap_node() {
-    let (mut dht, mut bootstrap) = (source(SourceKind::Dht), source(SourceKind::Bootstrap));
+    let mut dht = source(SourceKind::Dht);
+    let mut bootstrap = source(SourceKind::Bootstrap);
     let fails = || answers(SourceKind::Dht, Script::Fails);
     let finds = answers(SourceKind::Bootstrap, Script::Finds(vec![peer(9)]));
     let mut order = Sequence::new();
@@ -64,7 +65,8 @@ async fn the_dht_is_tried_again_before_a_bootstrap_node() {
 
 #[tokio::test(start_paused = true)]
 async fn no_bootstrap_node_is_asked_when_the_dht_finds_a_member() {
-    let (mut dht, mut bootstrap) = (source(SourceKind::Dht), source(SourceKind::Bootstrap));
+    let mut dht = source(SourceKind::Dht);
+    let mut bootstrap = source(SourceKind::Bootstrap);
     let finds = answers(SourceKind::Dht, Script::Finds(vec![peer(9)]));
     dht.expect_find().times(1..).returning(finds);
     bootstrap.expect_find().never();

@@ -103,7 +103,8 @@ impl Community {
     /// Each member has the one with half its index as a neighbour.
     fn link(&self) {
         for (index, member) in self.members.iter().enumerate().skip(1) {
-            let (swarm, other) = (member.topic.keys().swarm, &self.members[index / 2]);
+            let swarm = member.topic.keys().swarm;
+            let other = &self.members[index / 2];
             self.hub.link(swarm, member.peer(), other.peer());
         }
     }
@@ -125,7 +126,8 @@ impl Community {
         let event = event.expect("signs").verify().expect("genuine");
         let frame = GossipFrame::Have(vec![event.id()]).encode();
         let (source, others) = self.members.split_last().expect("there are members");
-        let (topic, swarm) = (source.topic.keys().id, source.topic.keys().swarm);
+        let topic = source.topic.keys().id;
+        let swarm = source.topic.keys().swarm;
         let stored = source.store.commit(topic, vec![event], Origin::Peer).await;
         stored.expect("it has no ceiling");
         for member in others {

@@ -81,7 +81,8 @@ async fn until_heard(engine: &Engine, id: TopicId) {
 
 /// Two members who are connected.
 async fn two(hub: &Hub) -> ((TestNode, TopicHandle), (TestNode, TopicHandle)) {
-    let (a, b) = (finding(hub, 1, &[]), finding(hub, 2, &[1]));
+    let a = finding(hub, 1, &[]);
+    let b = finding(hub, 2, &[1]);
     let at_a = a.engine.found(home()).await.expect("founds");
     let ticket = invite(&at_a, false).await;
     let at_b = b.engine.accept(ticket).await.expect("is noted");
@@ -96,7 +97,8 @@ async fn two(hub: &Hub) -> ((TestNode, TopicHandle), (TestNode, TopicHandle)) {
 #[tokio::test(start_paused = true)]
 async fn the_others_learn_the_name_of_a_newcomer() {
     let hub = Hub::new();
-    let (a, b) = (finding(&hub, 1, &[]), finding(&hub, 2, &[1]));
+    let a = finding(&hub, 1, &[]);
+    let b = finding(&hub, 2, &[1]);
     b.engine.join(lobby()).await.expect("joins");
     let profile = Profile::new("ken", None).expect("a name");
     b.engine.set_profile(profile).await.expect("tells");
@@ -138,7 +140,8 @@ async fn a_post_that_overtakes_a_removal_is_not_sent_to_the_removed() {
 async fn an_invited_person_talks_until_they_are_removed() {
     let hub = Hub::new();
     let ((a, at_a), (b, at_b)) = two(&hub).await;
-    let (mut events_a, mut events_b) = (at_a.subscribe(), at_b.subscribe());
+    let mut events_a = at_a.subscribe();
+    let mut events_b = at_b.subscribe();
     at_b.post("hello").await.expect("posts");
     hears(&mut events_a, "hello").await;
     at_a.post("welcome").await.expect("posts");
@@ -192,7 +195,8 @@ async fn an_invited_person_talks_until_they_are_removed() {
 async fn posts_leave_and_come_back_with_who_wrote_them() {
     let hub = Hub::new();
     let ((_a, at_a), (_b, at_b)) = two(&hub).await;
-    let (mut events_a, mut events_b) = (at_a.subscribe(), at_b.subscribe());
+    let mut events_a = at_a.subscribe();
+    let mut events_b = at_b.subscribe();
     let name_admin = Command::NameAdmin(person(2));
     group(&at_a).command(name_admin).await.expect("names");
     let is_admin = |event: &TopicEvent| match event {
@@ -235,11 +239,9 @@ async fn posts_leave_and_come_back_with_who_wrote_them() {
 #[tokio::test(start_paused = true)]
 async fn a_ticket_for_one_person_lets_one_in() {
     let hub = Hub::new();
-    let (a, b, c) = (
-        finding(&hub, 1, &[]),
-        finding(&hub, 2, &[1]),
-        finding(&hub, 3, &[1]),
-    );
+    let a = finding(&hub, 1, &[]);
+    let b = finding(&hub, 2, &[1]);
+    let c = finding(&hub, 3, &[1]);
     let at_a = a.engine.found(home()).await.expect("founds");
     let ticket = invite(&at_a, true).await;
     let at_b = b.engine.accept(ticket.clone()).await.expect("is noted");
@@ -259,7 +261,8 @@ async fn a_ticket_for_one_person_lets_one_in() {
 #[tokio::test(start_paused = true)]
 async fn a_newcomer_waits_for_somebody_who_is_away() {
     let hub = Hub::new();
-    let (a, b) = (finding(&hub, 1, &[]), finding(&hub, 2, &[1]));
+    let a = finding(&hub, 1, &[]);
+    let b = finding(&hub, 2, &[1]);
     let at_a = a.engine.found(home()).await.expect("founds");
     let ticket = invite(&at_a, false).await;
     hub.set_reach(a.id, Reach::Dead);
@@ -279,7 +282,8 @@ async fn a_restart_finds_the_topic_with_its_members_and_posts() {
     let mut events = at_b.subscribe();
     at_a.post("before").await.expect("posts");
     hears(&mut events, "before").await;
-    let (ports, id) = (a.engine.inner.ports.clone(), at_a.keys().id);
+    let ports = a.engine.inner.ports.clone();
+    let id = at_a.keys().id;
     a.engine.shutdown().await;
     drop(at_a);
 
@@ -303,8 +307,10 @@ async fn after_a_restart_posts_of_others_come_at_once_and_own_posts_wait() {
     let ticket = invite(&at_a, false).await;
     let at_c = c.engine.accept(ticket).await.expect("is noted");
     assert_eq!(group(&at_c).settled().await.expect("stored"), Standing::In);
-    let (mut events_b, mut events_c) = (at_b.subscribe(), at_c.subscribe());
-    let (ports, id) = (a.engine.inner.ports.clone(), at_a.keys().id);
+    let mut events_b = at_b.subscribe();
+    let mut events_c = at_c.subscribe();
+    let ports = a.engine.inner.ports.clone();
+    let id = at_a.keys().id;
     at_a.post("before").await.expect("posts");
     hears(&mut events_b, "before").await;
     hears(&mut events_c, "before").await;
@@ -349,7 +355,8 @@ async fn a_topic_whose_note_was_lost_is_noted_at_the_next_start() {
     let hub = Hub::new();
     let a = finding(&hub, 1, &[]);
     let at_a = a.engine.found(home()).await.expect("founds");
-    let (ports, id) = (a.engine.inner.ports.clone(), at_a.keys().id);
+    let ports = a.engine.inner.ports.clone();
+    let id = at_a.keys().id;
     a.engine.shutdown().await;
     // As if the process had ended between the two writes.
     assert!(a.book.leave(id).await.expect("written"));
@@ -410,7 +417,8 @@ async fn a_ticket_changes_nothing_in_a_topic_that_is_stored_but_not_running() {
         let a = finding(&hub, 1, &[]);
         let at_a = a.engine.found(home()).await.expect("founds");
         let ticket = invite(&at_a, false).await;
-        let (ports, id) = (a.engine.inner.ports.clone(), at_a.keys().id);
+        let ports = a.engine.inner.ports.clone();
+        let id = at_a.keys().id;
         a.engine.shutdown().await;
         if !is_noted {
             // As if the process had ended between the two writes.

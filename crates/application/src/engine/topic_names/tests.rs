@@ -81,7 +81,8 @@ fn only_another_private_topic_takes_a_name() {
 
 #[test]
 fn a_shared_name_means_the_private_topic_and_the_id_the_public_one() {
-    let (ours, open) = (private(1, "family"), public(2, "＃family"));
+    let ours = private(1, "family");
+    let open = public(2, "＃family");
     let check = |text: &str, expected: &JoinedTopic| {
         let topic: TopicRef = text.parse().expect("a topic");
         let joined = vec![ours.clone(), open.clone()];

@@ -103,7 +103,8 @@ impl AutoBackups {
             choose_folder(folders.as_ref(), &parent, &passphrase()?, since)
         });
         let (settings, key) = preparing.await.map_err(Failure::unexpected)??;
-        let (name, secret) = (SecretName::Backup, key.secret.clone());
+        let name = SecretName::Backup;
+        let secret = key.secret.clone();
         let failed = |error| of_vault(vault.kind(), &error);
         match vault.load(name).await.map_err(failed)? {
             Some(earlier) if earlier == secret => {}
@@ -127,7 +128,8 @@ impl AutoBackups {
     /// # Errors
     /// [`Failure`]; then they may be on still, and the call can be repeated.
     pub async fn switch_off(&self) -> Result<Option<String>, Failure> {
-        let (vault, name) = (self.profile.vault()?, SecretName::Backup);
+        let vault = self.profile.vault()?;
+        let name = SecretName::Backup;
         let failed = |error| of_vault(vault.kind(), &error);
         let key = vault.load(name).await.map_err(failed)?;
         // Damaged settings are removed like any others.
@@ -179,7 +181,8 @@ impl AutoBackups {
         unlocked: &Unlocked,
         progress: &Progress,
     ) -> Result<BackupView, Failure> {
-        let (folders, opened) = (self.folders.clone(), unlocked.clone());
+        let folders = self.folders.clone();
+        let opened = unlocked.clone();
         let opening = move |_: &Progress| {
             let mut folder = folders.open(&opened.settings.folder, &opened.key)?;
             folder.lock().map(|()| folder)
@@ -191,11 +194,13 @@ impl AutoBackups {
         drop(book);
         let Topics { missing_keys, .. } =
             Topics::read(self.profile.as_ref(), &unlocked.keys).await?;
-        let (made_at, keys) = (self.clock.now().unix, unlocked.keys.clone());
+        let made_at = self.clock.now().unix;
+        let keys = unlocked.keys.clone();
         let author = AuthorId(self.profile.public_key(&keys.identity_secret)?);
 
         // The keys come first: the files may take hours, or not fit.
-        let (profile, open) = (self.profile.clone(), folder.clone());
+        let profile = self.profile.clone();
+        let open = folder.clone();
         let writing = progress.blocking(move |progress| {
             write_archive(profile.as_ref(), &keys, open.as_ref(), made_at, progress)
         });

@@ -141,7 +141,8 @@ impl Read for Packer<'_> {
             return Ok(read);
         }
         if let Some((body, _)) = self.current.take_if(|(body, _)| body.left == 0) {
-            let (file, is_intact) = (body.file, body.has_its_hash());
+            let file = body.file;
+            let is_intact = body.has_its_hash();
             self.intact.extend(is_intact.then_some(file));
             self.has_failed |= !is_intact;
             if self.is_strict && !is_intact {
@@ -268,7 +269,8 @@ mod tests {
 
     /// Reads the whole stream, `step` bytes at a time.
     fn pack(mut packer: Packer<'_>, step: u64) -> (Vec<u8>, BTreeSet<FileId>) {
-        let (expected, mut stream) = (Packer::bytes(&packer), Vec::new());
+        let expected = Packer::bytes(&packer);
+        let mut stream = Vec::new();
         let mut read = || packer.by_ref().take(step).read_to_end(&mut stream);
         while read().expect("read") > 0 {}
         assert_eq!(stream.len() as u64, expected);

@@ -235,7 +235,8 @@ pub(super) fn changes_after_staging(
     let mut changes = changes_after_restore(&census.records, staged);
     for record in restorable(census) {
         if !record.is_whole() && staged.contains(&record.key.file) {
-            let (at, is_own) = (record.used_at, false);
+            let at = record.used_at;
+            let is_own = false;
             changes.push((record.key, FileChange::Complete { at, is_own }));
         }
     }

@@ -45,7 +45,8 @@ async fn back_up(
     archives: &FakeArchives,
     progress: &Progress,
 ) -> Result<BackupView, Failure> {
-    let (archive, clock) = (archives.create(FILE, PASSPHRASE)?, profile.clock.clone());
+    let archive = archives.create(FILE, PASSPHRASE)?;
+    let clock = profile.clock.clone();
     let options = Options::default();
     make(Arc::new(profile.clone()), archive, options, clock, progress).await
 }
@@ -57,7 +58,8 @@ async fn restore(
     replace: Replace,
 ) -> Result<RestoredView, Failure> {
     let archive = archives.on(profile).open(FILE, PASSPHRASE)?;
-    let (clock, progress) = (profile.clock.clone(), Progress::default());
+    let clock = profile.clock.clone();
+    let progress = Progress::default();
     let profile = Arc::new(profile.clone());
     let restore = Restore::open(profile, replace, archive, clock, &progress).await?;
     let lost = restore.view().await?.devices;
@@ -214,7 +216,8 @@ async fn own_and_kept_files_come_back_and_the_others_are_counted() {
     let mut records = new.store().all_file_records(None).await.expect("read");
     records.sort_by_key(|one| one.key.file.size());
     let found = records.iter().map(|one| (one.key.file, one.status));
-    let (whole, wanted) = (FileStatus::Whole, FileStatus::Wanted);
+    let whole = FileStatus::Whole;
+    let wanted = FileStatus::Wanted;
     assert_eq!(
         Vec::from_iter(found),
         [
@@ -240,13 +243,16 @@ async fn a_backup_with_fewer_files_replaces_another_only_if_that_is_allowed() {
             all_files,
             allow_fewer_files,
         };
-        let (archive, clock) = (archives.replace(FILE, PASSPHRASE), profile.clock.clone());
-        let (profile, progress) = (Arc::new(profile.clone()), Progress::default());
+        let archive = archives.replace(FILE, PASSPHRASE);
+        let clock = profile.clock.clone();
+        let profile = Arc::new(profile.clone());
+        let progress = Progress::default();
         let made = make(profile, archive, options, clock, &progress).await;
         made.map(|made| made.files.expect("it has files"))
     };
     let lacks = |count| {
-        let (file, size) = (FILE.to_owned(), "1 KiB".to_owned());
+        let file = FILE.to_owned();
+        let size = "1 KiB".to_owned();
         Err(BackupProblem::BackupHasMoreFiles { file, count, size }.into())
     };
     assert_eq!(replace(false, false).await.expect("made").others, None);
@@ -295,7 +301,8 @@ async fn a_backup_names_an_owner_key_that_is_elsewhere() {
     assert_eq!(missing().await, []);
     let forgotten = node.client.forget_owner_key(family()).await;
     forgotten.expect("it is here");
-    let (topic, key) = (family(), KeyKind::Owner);
+    let topic = family();
+    let key = KeyKind::Owner;
     assert_eq!(missing().await, [MissingKeyView { topic, key }]);
 }
 
@@ -332,7 +339,8 @@ async fn a_backup_that_fails_leaves_no_file(#[case] fault: Fault, #[case] expect
 
 #[tokio::test]
 async fn a_backup_needs_keys_an_open_vault_and_consent() {
-    let (empty, progress) = (FakeProfile::default(), Progress::default());
+    let empty = FakeProfile::default();
+    let progress = Progress::default();
     let made = back_up(&empty, &empty.archives(), &progress).await;
     assert_eq!(code(made), Some(Code::NoIdentity));
 
@@ -361,7 +369,8 @@ async fn a_restore_that_fails_leaves_no_database_and_can_be_repeated(
     )]
     fault: Fault,
 ) {
-    let (archives, new) = (backup().await, FakeProfile::default());
+    let archives = backup().await;
+    let new = FakeProfile::default();
     new.set_fault(Some(fault));
     let failed = restore(&new, &archives, Replace::Never).await;
     assert_eq!(code(failed), Some(Code::DiskFull));

@@ -74,7 +74,8 @@ impl Offers {
         if self.reaches().count() >= OFFERS_MAX {
             return Err(BrowserProblem::TooManyCodes { limit: OFFERS_MAX });
         }
-        let (long, short) = (secret::long(), secret::short());
+        let long = secret::long();
+        let short = secret::short();
         self.last_id += 1;
         let offer = self.all.push_mut(Offer {
             id: self.last_id,

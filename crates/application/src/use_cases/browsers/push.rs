@@ -145,7 +145,8 @@ impl Browsers {
     }
 
     async fn follow_alerts(&self, alerts: PendingAlerts) -> Result<(), Failure> {
-        let (mut alerts, mut unread) = (alerts.await?, 0);
+        let mut alerts = alerts.await?;
+        let mut unread = 0;
         loop {
             // A confirmation only postpones this, so it need not wake the loop.
             let due = self.state().await?.next_due();

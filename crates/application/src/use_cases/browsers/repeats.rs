@@ -81,7 +81,8 @@ impl Browsers {
         event: EventId,
     ) -> Result<(), Failure> {
         self.update_record(&key.browser, |record| {
-            let (journal, request) = (&mut record.journal, key.request.clone());
+            let journal = &mut record.journal;
+            let request = key.request.clone();
             journal.retain(|entry| entry.request != request);
             journal.drain(..journal.len().saturating_sub(REQUESTS_MAX - 1));
             journal.push(JournalEntry {

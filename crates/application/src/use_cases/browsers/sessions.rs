@@ -112,7 +112,8 @@ impl Browsers {
         cookie: &str,
         token: Option<&str>,
     ) -> Result<BrowserId, Failure> {
-        let (cookie_hash, token_hash) = (secret::hash(cookie), token.map(secret::hash));
+        let cookie_hash = secret::hash(cookie);
+        let token_hash = token.map(secret::hash);
         let is_meant = |record: &&BrowserRecord| {
             let has_token = |hash: &String| *hash == record.token_hash;
             record.cookie_hash == cookie_hash && token_hash.as_ref().is_none_or(has_token)
@@ -120,7 +121,8 @@ impl Browsers {
         let mut state = self.state().await?;
         let index = state.records.iter().position(|record| is_meant(&record));
         let record = &mut state.records[index.ok_or(BrowserProblem::SignedOut)?];
-        let (id, now) = (record.id.clone(), self.clock.now().unix);
+        let id = record.id.clone();
+        let now = self.clock.now().unix;
         let before = std::mem::replace(&mut record.last_used_at, now);
         if before.0 / LAST_USE_MS != now.0 / LAST_USE_MS {
             // A full disk must not keep a browser from reading.
@@ -261,7 +263,8 @@ fn is_named(record: &BrowserRecord, name: &str) -> bool {
 
 /// A name that the user typed.
 pub(super) fn checked_name(name: &str, others: &[BrowserRecord]) -> Result<String, Failure> {
-    let (name, limit) = (name.trim().to_owned(), NAME_CHARS_MAX);
+    let name = name.trim().to_owned();
+    let limit = NAME_CHARS_MAX;
     if !(1..=limit).contains(&name.chars().count()) || name.contains(char::is_control) {
         return Err(BrowserProblem::BrowserNameInvalid { limit }.into());
     }

@@ -75,7 +75,8 @@ impl Browsers {
         mut reach: WebReach,
         asks: bool,
     ) -> Result<BrowserOffer, Failure> {
-        let (listener, mut why_not) = (self.listener()?, None);
+        let listener = self.listener()?;
+        let mut why_not = None;
         if reach == WebReach::Anywhere {
             // Both checks take seconds, so they hold no lock: each request of a browser needs that.
             let problem = match listener.check_host().await {
@@ -113,7 +114,8 @@ impl Browsers {
         let name = name.map(|name| checked_name(name, &state.records));
         let now = self.clock.now().unix;
         let (offer, long, short) = state.offers.add(name.transpose()?, reach, asks, now)?;
-        let (id, expires_at) = (offer.id, offer.ends_at);
+        let id = offer.id;
+        let expires_at = offer.ends_at;
         let opened = match reach {
             WebReach::Anywhere => self.adjust_tunnel(&state).await,
             WebReach::Machine | WebReach::Network => self.adjust_port(&state).await,
@@ -184,7 +186,8 @@ impl Browsers {
     ) -> Result<SignInStep, Failure> {
         let mut state = self.state().await?;
         let offer = state.offers.by_code(code, is_tunnel, self.clock.now().unix);
-        let (offer, agent) = (offer.ok_or(BrowserProblem::WrongCode)?, shown_agent(agent));
+        let offer = offer.ok_or(BrowserProblem::WrongCode)?;
+        let agent = shown_agent(agent);
         if !offer.asks {
             let id = offer.id;
             let credentials = self.create_session(&mut state, id, agent).await?;
@@ -202,7 +205,8 @@ impl Browsers {
 
     /// Waits a while for the user's answer.
     pub(crate) async fn await_answer(&self, claim: &str) -> Result<SignInStep, Failure> {
-        let (mut changes, until) = (self.changes.subscribe(), Instant::now() + WAIT_MAX);
+        let mut changes = self.changes.subscribe();
+        let until = Instant::now() + WAIT_MAX;
         loop {
             let stage = {
                 let mut state = self.state().await?;

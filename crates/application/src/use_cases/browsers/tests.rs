@@ -47,7 +47,8 @@ impl Home {
     }
 
     async fn of(hub: Hub, mut profile: FakeProfile, store: Arc<MemoryBrowsers>) -> Self {
-        let (listener, push) = (Arc::<FakeListener>::default(), Arc::<FakePush>::default());
+        let listener = Arc::<FakeListener>::default();
+        let push = Arc::<FakePush>::default();
         profile.browsers = Some(BrowserServices {
             store: store.clone(),
             listener: Some(listener.clone()),
@@ -188,7 +189,8 @@ async fn a_browser_is_let_in_only_after_the_user_has_allowed_it() {
 #[tokio::test(start_paused = true)]
 async fn a_session_needs_both_secrets_and_the_disk_has_neither() {
     let home = Home::start().await;
-    let ((phone, ours), (_, theirs)) = (home.sign_in().await, home.sign_in().await);
+    let (phone, ours) = home.sign_in().await;
+    let (_, theirs) = home.sign_in().await;
     let home = home.restart().await;
     let client = &home.client;
     let both = client.authenticate(&ours.cookie, Some(&ours.token)).await;
@@ -290,7 +292,8 @@ async fn the_port_is_open_only_as_far_and_as_long_as_somebody_needs_it() {
 #[tokio::test(start_paused = true)]
 async fn signing_out_ends_the_session_and_closes_its_invites_and_no_others() {
     let home = Home::start().await;
-    let (client, (phone, credentials)) = (&home.client, home.sign_in().await);
+    let client = &home.client;
+    let (phone, credentials) = home.sign_in().await;
     let at_desk = client.invite(family(), true, None).await.expect("invited");
     home.call(&phone, "1", invite()).await.expect("invited");
     let mut signed_out = Box::pin(client.signed_out(&phone));
@@ -349,7 +352,8 @@ async fn a_signed_out_browser_is_listed_while_it_has_open_invites_and_has_no_oth
 #[tokio::test(start_paused = true)]
 async fn signing_out_names_who_joined_while_the_node_was_off() {
     let home = Home::start().await;
-    let ((phone, _), _ken) = (home.sign_in().await, home.with_ken().await);
+    let (phone, _) = home.sign_in().await;
+    let _ken = home.with_ken().await;
     sleep(MINUTE).await;
     let made = home.call(&phone, "1", invite()).await.expect("invited");
     sleep(MINUTE).await;
@@ -433,7 +437,8 @@ async fn without_a_node_a_browser_is_signed_out_but_none_is_added() {
 #[tokio::test(start_paused = true)]
 async fn a_repeated_request_gets_its_first_answer() {
     let home = Home::start().await;
-    let ((phone, _), (tablet, _)) = (home.sign_in().await, home.sign_in().await);
+    let (phone, _) = home.sign_in().await;
+    let (tablet, _) = home.sign_in().await;
     for request in [invite, post] {
         let id = request().method();
         let twice = tokio::join!(
@@ -483,7 +488,8 @@ async fn a_post_leaves_once_wherever_the_node_has_crashed() {
 #[tokio::test(start_paused = true)]
 async fn codes_browsers_streams_and_names_have_limits() {
     let home = Home::start().await;
-    let (client, (phone, _)) = (&home.client, home.sign_in().await);
+    let client = &home.client;
+    let (phone, _) = home.sign_in().await;
     let add = async |name| {
         let added = client.add_browser(name, WebReach::Network, false).await;
         added.map(drop).map_err(|failure| failure.code)
@@ -559,7 +565,8 @@ async fn only_a_browser_that_asked_and_is_away_is_notified() {
 #[tokio::test(start_paused = true)]
 async fn a_silent_page_is_sent_what_it_has_not_seen() {
     let home = Home::start().await;
-    let ((ken, topic), phone) = (home.with_ken().await, home.subscribed().await);
+    let (ken, topic) = home.with_ken().await;
+    let phone = home.subscribed().await;
     let _dead = home.client.attend(&phone).await.expect("a stream");
     let is_online = async || {
         home.client
@@ -585,7 +592,8 @@ async fn a_silent_page_is_sent_what_it_has_not_seen() {
 #[tokio::test(start_paused = true)]
 async fn a_busy_service_is_tried_again_and_a_refusal_is_kept() {
     let home = Home::start().await;
-    let ((ken, topic), phone) = (home.with_ken().await, home.subscribed().await);
+    let (ken, topic) = home.with_ken().await;
+    let phone = home.subscribed().await;
     let busy = |retry_after| PushError::Unavailable {
         cause: "503".to_owned(),
         retry_after,
@@ -617,7 +625,8 @@ async fn a_busy_service_is_tried_again_and_a_refusal_is_kept() {
 #[tokio::test(start_paused = true)]
 async fn deleting_or_reading_a_post_withdraws_its_notification() {
     let home = Home::start().await;
-    let ((ken, topic), _) = (home.with_ken().await, home.subscribed().await);
+    let (ken, topic) = home.with_ken().await;
+    let _ = home.subscribed().await;
     let mut posts = Vec::new();
     for text in ["first", "second"] {
         posts.push(ken.client.post(&topic, text).await.expect("posted").event);
@@ -628,7 +637,8 @@ async fn deleting_or_reading_a_post_withdraws_its_notification() {
         let (_, message) = home.push.sent().pop().expect("a message");
         json!([message["withdraws"], message["post"], message["unread"]])
     };
-    let (first, second) = (posts[0].id(), posts[1].id());
+    let first = posts[0].id();
+    let second = posts[1].id();
     ken.client.delete(&topic, second).await.expect("deleted");
     assert_eq!(last().await, json!([second, first, 1]));
     home.client.mark_read(family(), second).await.expect("read");

@@ -79,7 +79,8 @@ impl Devices {
             ];
         }
         // The record comes first: this node must know of every device that may have the key.
-        let (now, is_full) = (self.ports.clock.now().unix, !writes.is_empty());
+        let now = self.ports.clock.now().unix;
+        let is_full = !writes.is_empty();
         let updated = self.update(|record| {
             record.paired_at = Some(now);
             if is_full {

@@ -227,7 +227,8 @@ mod tests {
 
         /// Returns the status, and whether `OTHER` counts as removed.
         fn review(&mut self) -> (Status, bool) {
-            let (shared, family) = (keys([self.shared.clone()]), keys([self.family.clone()]));
+            let shared = keys([self.shared.clone()]);
+            let family = keys([self.family.clone()]);
             let kinds = self.kind.map(|kind| (device(OTHER), kind));
             let compared = self.is_compared.then_some(EventId([OTHER; 32]));
             let evidence = Evidence {

@@ -96,7 +96,8 @@ impl Devices {
         topics: &[&PrivateTopic],
         lines: Vec<ChecklistLine>,
     ) -> Result<(), Failure> {
-        let (me, written) = (self.me(), entries.description(self.me()));
+        let me = self.me();
+        let written = entries.description(self.me());
         let kind = match shared.roster.has_member_key {
             true => DeviceKind::Full,
             // The host calls it full before it has opened the key.

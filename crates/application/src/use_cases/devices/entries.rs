@@ -102,7 +102,8 @@ impl Entries {
 
 impl Devices {
     pub(super) async fn entries(&self, shared: &PrivateTopic) -> Result<Entries, Failure> {
-        let (mut all, mut after) = (Entries::default(), None);
+        let mut all = Entries::default();
+        let mut after = None;
         loop {
             let page = EntryPage {
                 prefix: String::new(),

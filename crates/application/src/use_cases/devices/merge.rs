@@ -167,7 +167,9 @@ mod tests {
 
     #[test]
     fn a_new_device_gets_everything_and_later_changes_go_both_ways() {
-        let (mut a, mut b, mut shared) = (Device::default(), Device::default(), Items::new());
+        let mut a = Device::default();
+        let mut b = Device::default();
+        let mut shared = Items::new();
         for n in [1, 2, 3] {
             a.change(n, true);
         }
@@ -203,7 +205,8 @@ mod tests {
         fn devices_agree_once_each_has_synced_twice(
             changes in prop::collection::vec((0_usize..3, 0_u8..6, any::<bool>(), any::<bool>()), 0..40)
         ) {
-            let (mut devices, mut shared) = (vec![Device::default(); 3], Items::new());
+            let mut devices = vec![Device::default(); 3];
+            let mut shared = Items::new();
             for (device, n, is_there, syncs) in changes {
                 devices[device].change(n, is_there);
                 if syncs {

@@ -131,7 +131,8 @@ impl Devices {
         let Some(request) = topic.group.roster().await?.key_request else {
             return Ok(());
         };
-        let (id, key) = (topic.id(), request.key());
+        let id = topic.id();
+        let key = request.key();
         if let Some(sent) = record.key_requests.get(&id).filter(|sent| sent.key == key) {
             let held = self.ports.store.get_live(id, vec![sent.event]).await?;
             let now = self.ports.clock.now().unix;

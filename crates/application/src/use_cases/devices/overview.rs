@@ -27,7 +27,8 @@ use crate::{
 impl Devices {
     /// The devices that have a place in a private topic, this one first.
     pub(crate) async fn list(&self) -> Result<OwnDevicesView, Failure> {
-        let (topics, record) = (self.private_topics().await, self.record().await?);
+        let topics = self.private_topics().await;
+        let record = self.record().await?;
         let current = self
             .position_of_current(&record, &topics)
             .map(|at| &topics[at]);
@@ -37,10 +38,8 @@ impl Devices {
             None => Entries::default(),
         };
         let (missing, shared_topics) = missing_topics(&entries);
-        let (me, can_add) = (
-            self.me(),
-            open.is_none_or(|shared| shared.roster.has_member_key),
-        );
+        let me = self.me();
+        let can_add = open.is_none_or(|shared| shared.roster.has_member_key);
         let kind_of = |device: DeviceId| match current {
             Some(topic) if device == me && !topic.roster.has_member_key => {
                 Some(DeviceKind::Limited)

@@ -57,11 +57,13 @@ impl OwnKeys {
         let written_at = |id: EventId| roster.written_at.get(&id).copied().unwrap_or_default();
         // A key's `Join` precedes its other statements.
         for statement in log.statements() {
-            let (by, id) = (MemberKey(statement.by().0), statement.id());
+            let by = MemberKey(statement.by().0);
+            let id = statement.id();
             let at = written_at(id);
             match (statement.act(), keys.get_mut(&by)) {
                 (Act::Join(join), None) if join.claim.person == person => {
-                    let (device, endpoint) = (join.claim.device, join.claim.endpoint);
+                    let device = join.claim.device;
+                    let endpoint = join.claim.endpoint;
                     keys.insert(by, OwnKey::new(by, device, Added { endpoint, at }));
                 }
                 (&Act::Device { device, endpoint }, Some(key)) => {

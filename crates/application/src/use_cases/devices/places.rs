@@ -81,8 +81,10 @@ impl Devices {
             });
         };
         let shared = others.remove(at);
-        let (id, entries) = (shared.id(), self.entries(&shared).await?);
-        let (mut logs, mut compared) = (Vec::new(), compared.clone());
+        let id = shared.id();
+        let entries = self.entries(&shared).await?;
+        let mut logs = Vec::new();
+        let mut compared = compared.clone();
         for topic in others.iter().filter(|topic| !topic.is_of_devices()) {
             let mut own = topic.own.clone();
             if !topic.is_in() {

@@ -52,7 +52,8 @@ impl Devices {
         &self,
         theirs: &BTreeMap<EventId, UnixMs>,
     ) -> Result<Vec<EntryWrite>, Failure> {
-        let (notes, now) = (self.engine.notes(), self.ports.clock.now().unix);
+        let notes = self.engine.notes();
+        let now = self.ports.clock.now().unix;
         let mut writes = Vec::new();
         for request in all_received(self.ports.store.as_ref()).await? {
             match (request.answer, theirs.get(&request.id)) {

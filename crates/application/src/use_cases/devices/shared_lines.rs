@@ -69,7 +69,8 @@ impl Devices {
     ) -> Vec<PairedLinesView> {
         let known = topics.iter().filter(|topic| !topic.own.keys.is_empty());
         let mut shown: BTreeSet<TopicId> = known.map(PrivateTopic::id).collect();
-        let (places, mut views) = (shared.own.places(), Vec::new());
+        let places = shared.own.places();
+        let mut views = Vec::new();
         for device in self.paired_with(record, shared) {
             let description = entries.description(device);
             let removals = description.removed.values().chain(record.removed.values());

@@ -22,7 +22,8 @@ pub(super) fn still_in(topics: &[PrivateTopic], me: AuthorId) -> Vec<StillInView
     }
     let named = named_in_removals(topics);
     for topic in topics.iter().filter(|topic| topic.is_in()) {
-        let (state, mut warned) = (&topic.roster.state, BTreeSet::new());
+        let state = &topic.roster.state;
+        let mut warned = BTreeSet::new();
         for place in &state.places {
             let Some(candidates) = named.get(&place.device) else {
                 continue;

@@ -64,7 +64,8 @@ pub(crate) async fn check_devices_topic(
     book: &dyn TopicBook,
     roster: &Roster,
 ) -> Result<(), Failure> {
-    let (record, id) = (Record::load(book).await?, id_of(roster)?);
+    let record = Record::load(book).await?;
+    let id = id_of(roster)?;
     for (device, removal) in &record.removed {
         let mut places = roster.state.places.iter();
         if places.any(|place| place.device == *device)
@@ -83,7 +84,8 @@ pub(crate) async fn change_devices_topic(
     roster: &Roster,
     now: UnixMs,
 ) -> Result<(), Failure> {
-    let (id, joined) = (id_of(roster)?, devices_topics(book).await?);
+    let id = id_of(roster)?;
+    let joined = devices_topics(book).await?;
     let changed = Record::update(book, |record| {
         for topic in joined {
             record.topic_mut(topic.id);
@@ -107,7 +109,8 @@ pub(crate) async fn missing_keys(
     book: &dyn TopicBook,
     person: AuthorId,
 ) -> Result<Vec<MissingKeyView>, Failure> {
-    let (mut groups, mut missing) = (book.groups().await?, Vec::new());
+    let mut groups = book.groups().await?;
+    let mut missing = Vec::new();
     for topic in book.list_joined().await? {
         let at = groups
             .iter()

@@ -100,10 +100,12 @@ impl Device {
     }
 
     async fn pair_profile(&self, profile: FakeProfile, kind: DeviceKind) -> Result<Self, Code> {
-        let (client, link) = (&self.client, &self.link);
+        let client = &self.client;
+        let link = &self.link;
         let offer = client.start_pairing(Some(kind)).await.expect("a ticket");
         let ticket = parse_ticket(&offer.ticket, link, client.now()).expect("a ticket");
-        let (clock, progress) = (profile.clock.as_ref(), Progress::default());
+        let clock = profile.clock.as_ref();
+        let progress = Progress::default();
         let accepted = accept(&profile, Replace::Never, link, &ticket, clock, &progress).await;
         let finished = async || client.operation_result(offer.operation).await.transpose();
         let result = eventually("the pairing has finished", finished).await;
@@ -302,7 +304,8 @@ async fn a_device_whose_admission_fails_at_any_write_can_be_removed() {
     let mut was_in_a_topic = false;
     for writes in 0..30 {
         let laptop = Device::first().await;
-        let (book, before) = (laptop.profile.book(), laptop.state().await);
+        let book = laptop.profile.book();
+        let before = laptop.state().await;
         book.set_fault_after(writes, FULL);
         let Err(code) = laptop.pair().await else {
             assert!(was_in_a_topic, "no admission failed halfway");
@@ -325,7 +328,8 @@ async fn a_device_whose_admission_fails_at_any_write_can_be_removed() {
 
         let phone = laptop.pair().await.expect("the second try works");
         phone.wait_for(&before).await;
-        let (peer, topics) = (phone.client.peer_id(), ["club", "family"].map(name));
+        let peer = phone.client.peer_id();
+        let topics = ["club", "family"].map(name);
         assert_eq!(laptop.others().await, [(peer, topics.into())]);
     }
     panic!("no pairing succeeded");
@@ -360,10 +364,8 @@ async fn a_failed_write_after_following_a_change_does_not_undo_the_next_one(
     set_joined(is_joined_at_first).await;
     sleep(OUTAGE).await;
     let shared = laptop.client.topic(TopicName::of_devices()).await;
-    let (shared, id) = (
-        shared.expect("paired").id,
-        TopicKeys::public(name(topic)).id,
-    );
+    let shared = shared.expect("paired").id;
+    let id = TopicKeys::public(name(topic)).id;
     let key = format!("topic/{id}").parse().expect("a key");
     let entry = laptop.profile.store().entries_of(shared, vec![key]).await;
     let entry = entry

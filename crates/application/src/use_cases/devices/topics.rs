@@ -94,7 +94,8 @@ impl Devices {
         entries: &Entries,
         shared: &PrivateTopic,
     ) -> Result<bool, Failure> {
-        let (me, mut is_done) = (self.me(), true);
+        let me = self.me();
+        let mut is_done = true;
         for id in out {
             let entry = entries.items.get(&Item::Topic(*id));
             // A later version may have written another form.

@@ -76,11 +76,13 @@ pub(super) fn cause_of(code: Code) -> Option<Cause> {
 /// Whether files can be fetched; `None` if they can and there are none. Posts do not depend on it, so it
 /// names no cause.
 pub(super) fn files(room: &FileRoom) -> Option<Outcome> {
-    let (size, ceiling) = (size_text(room.usage.bytes), room.usage.ceiling_bytes);
+    let size = size_text(room.usage.bytes);
+    let ceiling = room.usage.ceiling_bytes;
     let wanted = room.wanted_bytes.max(1);
     let is_low = |free: &u64| *free < room.free_bytes_min.saturating_add(wanted);
     if let Some(free) = room.free_bytes.filter(is_low) {
-        let (free, least) = (size_text(free), size_text(room.free_bytes_min));
+        let free = size_text(free);
+        let least = size_text(room.free_bytes_min);
         return Some(Outcome::warn(Finding::FilesDiskLow { size, free, least }));
     }
     if let Some(finding) = room.usage.warning() {
@@ -143,7 +145,8 @@ pub(super) fn clock(view: &ClockView) -> Outcome {
         };
     };
     let time = short(dispute.ahead_ms.unsigned_abs());
-    let (members, of) = (dispute.members, view.members);
+    let members = dispute.members;
+    let of = view.members;
     let is_wrong = dispute.suspect == Suspect::Ours;
     let finding = match (dispute.suspect, dispute.ahead_ms > 0) {
         (Suspect::Theirs, _) => Finding::ClocksOfOthers { time, members, of },
@@ -172,7 +175,8 @@ pub(super) fn clock(view: &ClockView) -> Outcome {
 pub(super) fn private_topics<'a>(
     topics: impl Iterator<Item = (&'a TopicName, Standing, Epoch)>,
 ) -> Option<Outcome> {
-    let (mut joined, mut without_secret) = (0, None);
+    let mut joined = 0;
+    let mut without_secret = None;
     for (topic, standing, epoch) in topics {
         if standing != Standing::In {
             let topic = topic.clone();
@@ -250,7 +254,8 @@ mod tests {
 
     #[test]
     fn what_keeps_a_device_out_of_a_private_topic_is_named() {
-        let (family, team) = ("family".parse().expect("a name"), "team".parse());
+        let family = "family".parse().expect("a name");
+        let team = "team".parse();
         let team = team.expect("a name");
         let check =
             |topics: &[(&TopicName, Standing, u64)], detail: &str, expected: Option<Cause>| {
@@ -369,7 +374,8 @@ mod tests {
             let expected = expected.map(|(result, detail)| (result, detail.to_owned()));
             assert_eq!(found, expected, "{dht:?} {is_configured}");
         };
-        let (ok, fails) = (CheckResult::Ok, CheckResult::Fails);
+        let ok = CheckResult::Ok;
+        let fails = CheckResult::Fails;
         let internet = "packets go to the internet and come back";
         check(ok, false, Some((CheckResult::Ok, internet)));
         let private = "packets go to the configured DHT nodes and come back";
@@ -388,7 +394,8 @@ mod tests {
         const MIN: i64 = 60_000;
         let check = |ahead_of_us_ms: &[i64], is_synchronised, expected: (CheckResult, &str)| {
             let outcome = clock(&ClockView::of(ahead_of_us_ms.to_vec(), is_synchronised));
-            let (result, detail) = (outcome.result, outcome.finding.to_string());
+            let result = outcome.result;
+            let detail = outcome.finding.to_string();
             assert_eq!((result, detail.as_str()), expected);
         };
         use CheckResult::{Fails, Ok, Skipped, Warn};

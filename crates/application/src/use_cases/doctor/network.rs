@@ -73,7 +73,8 @@ pub(super) async fn dht(Doctor { setup, probe }: &Doctor, node: Option<&Node>) -
     match probe.dht(&setup.dht_bootstrap, DHT_MAX).await {
         Ok(nodes) => Outcome::ok(Finding::DhtAnswers { nodes }),
         Err(why) => {
-            let (asked, secs) = (setup.dht_bootstrap.len(), DHT_MAX.as_secs());
+            let asked = setup.dht_bootstrap.len();
+            let secs = DHT_MAX.as_secs();
             Outcome::fails(Finding::DhtSilent { asked, secs, why }).with_cause(Cause::Dht)
         }
     }

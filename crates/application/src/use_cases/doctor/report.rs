@@ -108,7 +108,8 @@ impl Report {
             for peer in self.peers.clone() {
                 self.placeholders.of(Kind::Peer, &[&peer.id.to_string()]);
                 if let Some(author) = peer.author {
-                    let (key, npub) = (author.pubkey.to_string(), author.pubkey.npub());
+                    let key = author.pubkey.to_string();
+                    let npub = author.pubkey.npub();
                     self.know_person(&key, &npub, author.name.or(peer.name));
                 }
             }
@@ -124,11 +125,13 @@ impl Report {
     /// Notes what things are called before any text names them.
     fn know(&mut self, status: &StatusView) {
         for topic in &status.topics {
-            let (name, id) = (topic.name.to_string(), topic.id.to_string());
+            let name = topic.name.to_string();
+            let id = topic.id.to_string();
             self.placeholders.of(Kind::Topic, &[&name, &id]);
         }
         let author = &status.author;
-        let (key, npub) = (author.pubkey.to_string(), author.pubkey.npub());
+        let key = author.pubkey.to_string();
+        let npub = author.pubkey.npub();
         self.know_person(&key, &npub, author.name.clone());
         self.placeholders
             .of(Kind::Peer, &[&status.peer_id.to_string()]);
@@ -223,7 +226,8 @@ impl Report {
     }
 
     fn topic_name(&mut self, topic: &TopicView) -> String {
-        let (name, id) = (topic.name.to_string(), topic.id.to_string());
+        let name = topic.name.to_string();
+        let id = topic.id.to_string();
         self.placeholders.of(Kind::Topic, &[&name, &id])
     }
 
@@ -258,7 +262,8 @@ impl Report {
     fn explained(&mut self, explained: &ExplainView) -> Vec<String> {
         let mut lines = self.conclusion(&explained.conclusion);
         for source in &explained.sources {
-            let (state, result) = (&source.state, &source.result);
+            let state = &source.state;
+            let result = &source.result;
             lines.push(format!(
                 "{:<9} {}; {}",
                 source.source.code(),

@@ -37,7 +37,8 @@ impl WebObservation {
 }
 
 fn closed(failure: &Failure) -> Outcome {
-    let (code, text) = (failure.code.as_str().to_owned(), failure.in_one_line());
+    let code = failure.code.as_str().to_owned();
+    let text = failure.in_one_line();
     Outcome::fails(Finding::Failed { code, text }).with_cause(Cause::WebClosed)
 }
 

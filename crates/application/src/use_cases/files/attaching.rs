@@ -141,10 +141,8 @@ impl Prepared {
 
     fn picture(file: Opened, picture: Picture) -> Self {
         let media = MediaType::sniff(&picture.bytes);
-        let (name, size) = (
-            with_ending(&file.name, media.ending),
-            picture.bytes.len() as u64,
-        );
+        let name = with_ending(&file.name, media.ending);
+        let size = picture.bytes.len() as u64;
         Self {
             file: Opened {
                 name,
@@ -170,7 +168,8 @@ impl Library {
     ) -> Result<InspectedFile, Failure> {
         let file = self.open(path).await?;
         let found = self.examine(&file).await?;
-        let (mut preview, mut no_picture) = (None, None);
+        let mut preview = None;
+        let mut no_picture = None;
         if let Some(bytes) = self.image_bytes(&file).await? {
             match whole(&file, bytes) {
                 Ok(bytes) => match self.pictures.preview(bytes, PreviewSize::Small).await {
@@ -456,7 +455,8 @@ impl Files {
     ) -> Result<T, Failure> {
         let mut keys = Vec::new();
         let published = async {
-            let (mut attachments, mut pins) = (Vec::<Attachment>::new(), Vec::new());
+            let mut attachments = Vec::<Attachment>::new();
+            let mut pins = Vec::new();
             for file in files {
                 let poster_of = file.poster_of;
                 let (attachment, pin) = self.library.import(topic, file).await?;

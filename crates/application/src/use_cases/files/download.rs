@@ -318,7 +318,8 @@ impl Download {
     }
 
     fn sort_by_rarity(&mut self) {
-        let (pieces, start) = (self.file.pieces(), self.start);
+        let pieces = self.file.pieces();
+        let start = self.start;
         let partial = Vec::from_iter(self.peers.values().filter(|peer| !peer.has_all()));
         self.order = self.have.missing().collect();
         self.order.make_contiguous().sort_by_cached_key(|index| {
@@ -409,7 +410,8 @@ impl Download {
     }
 
     fn request_states(&mut self, requests: &mut Vec<(PeerId, Request)>, now_ms: u64) {
-        let (mut sources, mut asks) = (0, 0);
+        let mut sources = 0;
+        let mut asks = 0;
         for (id, peer) in self.peers.iter_mut().filter(|(_, peer)| !peer.has_failed) {
             let waited_ms = now_ms - peer.asked_ms;
             sources += usize::from(peer.has_all() && peer.is_provider(now_ms));

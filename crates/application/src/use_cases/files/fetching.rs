@@ -62,13 +62,15 @@ impl Files {
     pub(super) async fn run_queue(self: &Arc<Self>) {
         let mut attempts = JoinSet::new();
         loop {
-            let (turn, files) = (self.queue.next().await, self.clone());
+            let turn = self.queue.next().await;
+            let files = self.clone();
             while let Some(ended) = attempts.try_join_next() {
                 if let Err(error) = ended {
                     tracing::error!(%error, "fetching a file failed");
                 }
             }
-            let (topic, file) = (turn.key.topic.short(), turn.key.file.hash().short());
+            let topic = turn.key.topic.short();
+            let file = turn.key.file.hash().short();
             let span = error_span!(parent: None, "transfer", %topic, %file);
             let transfer = async move {
                 let ended = files.attempt(&turn).await;
@@ -92,7 +94,8 @@ impl Files {
     }
 
     async fn attempt(&self, turn: &Turn) -> Result<Outcome, Failure> {
-        let (key, index) = (turn.key, &self.ports.store);
+        let key = turn.key;
+        let index = &self.ports.store;
         let record = self.library.record(key).await?;
         let Some(record) = record.filter(|record| record.status == FileStatus::Wanted) else {
             return Ok(Outcome::Over);
@@ -324,7 +327,9 @@ impl Attempt<'_> {
     }
 
     fn handle(&mut self, input: Input) {
-        let (files, topic, file) = (self.files, self.topic, self.key.file);
+        let files = self.files;
+        let topic = self.topic;
+        let file = self.key.file;
         for (peer, request) in self.download.handle(input, self.now_ms()) {
             let generation = self.generation(peer);
             self.requests.push(Box::pin(async move {
@@ -355,10 +360,8 @@ impl Attempt<'_> {
                 }
                 self.handle(Input::Piece { peer, index });
                 self.is_relayed = false;
-                let (pieces, providers) = (
-                    self.download.have().clone(),
-                    self.download.providers(self.now_ms()),
-                );
+                let pieces = self.download.have().clone();
+                let providers = self.download.providers(self.now_ms());
                 self.files
                     .queue
                     .progress(&self.key, (outline, pieces), providers);
@@ -399,7 +402,9 @@ impl Attempt<'_> {
         let is_due = unsaved >= UNSAVED_BYTES_MAX / 2
             || unsaved > 0 && self.saved.1.elapsed() >= CHECKPOINT_PERIOD;
         if is_due && self.checkpoint.is_empty() && !have.is_full() {
-            let (library, key, pieces) = (self.files.library.clone(), self.key, have.clone());
+            let library = self.files.library.clone();
+            let key = self.key;
+            let pieces = have.clone();
             self.checkpoint.spawn(async move {
                 let bytes = pieces.bytes();
                 library.checkpoint(key, pieces).await?;

@@ -18,7 +18,8 @@ impl Files {
         with_location: bool,
         publish: impl FnOnce(Vec<Attachment>) -> F,
     ) -> Result<T, Failure> {
-        let (library, mut keys) = (&self.library, Vec::new());
+        let library = &self.library;
+        let mut keys = Vec::new();
         for file in &files {
             let key = FileKey {
                 topic: from,

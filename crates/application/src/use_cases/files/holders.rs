@@ -125,9 +125,11 @@ impl Files {
             &self.holders.changed,
         );
         let mut followed = BTreeMap::<(TopicId, PeerId), (Option<UnixMs>, AbortHandle)>::new();
-        let (mut tasks, mut old) = (JoinSet::new(), None);
+        let mut tasks = JoinSet::new();
+        let mut old = None;
         loop {
-            let (topics, mut present) = (self.holders.topics(), BTreeMap::new());
+            let topics = self.holders.topics();
+            let mut present = BTreeMap::new();
             for topic in topics.iter().filter_map(|id| self.engine.topic(id)) {
                 // A node that cannot read its records cannot store what it would learn.
                 for (peer, since) in self.reachable(&topic).await.unwrap_or_default() {
@@ -145,7 +147,8 @@ impl Files {
             while tasks.try_join_next().is_some() {}
             for (key, (topic, since)) in present {
                 followed.entry(key).or_insert_with(|| {
-                    let (files, member) = (self.clone(), Arc::<Member>::default());
+                    let files = self.clone();
+                    let member = Arc::<Member>::default();
                     lock(&self.holders.members).insert(key, member.clone());
                     let follow = async move {
                         Box::pin(files.follow_member(&topic, key.1, since.is_some(), &member)).await
@@ -179,7 +182,8 @@ impl Files {
         let mut peers = BTreeMap::new();
         if let Some(group) = topic.group() {
             let people = self.engine.presence().view().await?.people;
-            let (endpoints, local) = (group.endpoints(), self.ports.network.local_peer());
+            let endpoints = group.endpoints();
+            let local = self.ports.network.local_peer();
             let online = people.into_iter().flat_map(|person| person.online_devices);
             let online = online.filter(|peer| *peer != local && endpoints.contains(peer));
             peers.extend(online.map(|peer| (peer, None)));
@@ -199,7 +203,8 @@ impl Files {
     ) {
         // When the member last answered about all files, and how long that holds unless it tells what it drops.
         let mut checked: Option<(Instant, Duration)> = None;
-        let (mut retry, mut is_first) = (SECOND, true);
+        let mut retry = SECOND;
+        let mut is_first = true;
         loop {
             let began = self.library.now();
             // Only of a neighbour does this node notice a restart, which loses what it had yet to tell.
@@ -290,7 +295,8 @@ impl Files {
         };
         let mut holders = record.holders;
         holders.retain(|peer| lock(&self.holders.members).contains_key(&(key.topic, *peer)));
-        let (topic, keys) = (&topic, &[key]);
+        let topic = &topic;
+        let keys = &[key];
         let asked = holders.into_iter().map(|peer| async move {
             // The claim of a member who does not answer becomes old.
             let asked = timeout(ANSWER_TIMEOUT, self.ask_about(topic, peer, keys)).await;

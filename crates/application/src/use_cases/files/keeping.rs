@@ -12,7 +12,8 @@ impl Library {
     /// Wants and keeps those of the files that are not forgotten, and returns them.
     pub(crate) async fn keep_all(&self, mut keys: Vec<FileKey>) -> Result<Vec<FileKey>, Failure> {
         let _adding = self.gate.read().await;
-        let (forgotten, now) = (self.forgotten_among(&keys).await?, self.now());
+        let forgotten = self.forgotten_among(&keys).await?;
+        let now = self.now();
         keys.retain(|key| !forgotten.contains(&key.file.hash()));
         let keep =
             |key: &FileKey| [FileChange::Want(now), FileChange::Keep(true)].map(|it| (*key, it));

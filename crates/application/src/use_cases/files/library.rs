@@ -122,7 +122,8 @@ impl Library {
         let forgotten = self
             .forgotten_among(&Vec::from_iter(unknown.copied()))
             .await?;
-        let (claims, now) = (self.claims().await?, self.now());
+        let claims = self.claims().await?;
+        let now = self.now();
         let of = |key: &FileKey| match records.get(key) {
             Some(record) => Availability {
                 unconfirmed_since: (record.holders.iter())
@@ -187,7 +188,8 @@ impl Library {
         &self,
         files: Vec<(FileId, String)>,
     ) -> Result<Vec<FileKey>, Failure> {
-        let (_removing, at) = (self.gate.write().await, self.now());
+        let _removing = self.gate.write().await;
+        let at = self.now();
         let mut keys = Vec::new();
         for (file, _) in &files {
             let records = self.index.all_file_records(Some(file.hash())).await?;
@@ -219,7 +221,9 @@ impl Library {
         &self,
         grace_ms: impl Fn(TopicId) -> Option<u64>,
     ) -> Result<Sweep, Failure> {
-        let (now, mut due, mut noticed) = (self.now(), Vec::new(), Vec::new());
+        let now = self.now();
+        let mut due = Vec::new();
+        let mut noticed = Vec::new();
         let mut is_waiting = false;
         for FileRecord {
             key,
@@ -358,12 +362,11 @@ impl Library {
         let recover = async || {
             let _removing = self.gate.write().await;
             let stored = self.store.clean_up().await?;
-            let (whole, parts) = (
-                BTreeSet::from_iter(stored.whole),
-                BTreeSet::from_iter(stored.parts),
-            );
-            let (mut needed, mut begun, mut changes) =
-                (BTreeSet::new(), BTreeSet::new(), Vec::new());
+            let whole = BTreeSet::from_iter(stored.whole);
+            let parts = BTreeSet::from_iter(stored.parts);
+            let mut needed = BTreeSet::new();
+            let mut begun = BTreeSet::new();
+            let mut changes = Vec::new();
             for record in self.index.all_file_records(None).await? {
                 let key = record.key;
                 if record.is_whole() {
@@ -552,7 +555,8 @@ impl Library {
 
     /// Records that somebody looks at a file, which must be here.
     async fn touch(&self, key: FileKey) -> Result<(), Failure> {
-        let (record, now) = (self.whole_record(key).await?, self.now());
+        let record = self.whole_record(key).await?;
+        let now = self.now();
         if now.0.abs_diff(record.used_at.0) >= USE_RESOLUTION_MS {
             // A database that cannot be written only makes eviction less fair.
             let _ = self.change(vec![(key, FileChange::Use(now))]).await;

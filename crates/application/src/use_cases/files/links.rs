@@ -138,7 +138,8 @@ impl Links {
 
     /// Ends the stream of a member who has sent wrong bytes of a file.
     pub(super) fn distrust(&self, topic: TopicId, peer: PeerId, file: FileId) {
-        let (mut state, now) = (lock(&self.state), Instant::now());
+        let mut state = lock(&self.state);
+        let now = Instant::now();
         state.lies.retain(|_, (_, at)| now < *at + DISTRUST_PERIOD);
         let (files, at) = state.lies.entry(peer).or_insert((HashSet::new(), now));
         files.insert(file);
@@ -158,7 +159,8 @@ impl Links {
     /// `None` for who is not in the topic: even a request tells a hash.
     fn link(&self, topic: &TopicHandle, peer: PeerId) -> Option<mpsc::Sender<Call>> {
         let swarm = topic.swarm().filter(|_| topic.admits(peer))?;
-        let (key, mut state) = ((topic.keys().id, peer), lock(&self.state));
+        let key = (topic.keys().id, peer);
+        let mut state = lock(&self.state);
         if let Some((calls, _)) = state.open.get(&key).filter(|(calls, _)| !calls.is_closed()) {
             return Some(calls.clone());
         }
@@ -190,8 +192,10 @@ async fn run(
 
 /// Sends requests and hands out their answers, until the stream is idle or fails.
 async fn exchange(mut stream: FileStream, mut calls: mpsc::Receiver<Call>) {
-    let (mut waiting, mut replies) = (VecDeque::new(), VecDeque::<Callers>::new());
-    let (mut since, mut is_open) = (Instant::now(), true);
+    let mut waiting = VecDeque::new();
+    let mut replies = VecDeque::<Callers>::new();
+    let mut since = Instant::now();
+    let mut is_open = true;
     while is_open || !waiting.is_empty() || !replies.is_empty() {
         let limit = if replies.is_empty() {
             IDLE_TIMEOUT

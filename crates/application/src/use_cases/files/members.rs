@@ -95,7 +95,8 @@ impl Directory {
 
     /// What cannot be read is left out: a topic that was left has no members.
     async fn read(&self, topic: &TopicHandle) -> Arc<Members> {
-        let (id, peers) = (topic.keys().id, topic.peers().await.unwrap_or_default());
+        let id = topic.keys().id;
+        let peers = topic.peers().await.unwrap_or_default();
         let mut members = Members {
             neighbours: peers
                 .iter()

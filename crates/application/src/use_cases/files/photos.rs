@@ -67,7 +67,8 @@ impl Photo {
 impl Files {
     /// The photos that count and are here.
     pub(crate) async fn photos(&self) -> Result<PhotosView, Failure> {
-        let (events, muted) = (self.photo_events().await?, self.ports.store.muted().await?);
+        let events = self.photo_events().await?;
+        let muted = self.ports.store.muted().await?;
         let mut people = BTreeMap::<AuthorId, Vec<Photo>>::new();
         let mut topics = BTreeMap::<TopicId, Vec<Photo>>::new();
         people.insert(
@@ -129,7 +130,8 @@ impl Files {
         topic: &TopicHandle,
         picture: Option<(&str, Crop)>,
     ) -> Result<(), Failure> {
-        let (_one_at_a_time, id) = (self.publishing_photos.lock().await, topic.keys().id);
+        let _one_at_a_time = self.publishing_photos.lock().await;
+        let id = topic.keys().id;
         if !admins(topic).await.contains(&self.ports.identity.author()) {
             return Err(AttachmentProblem::PhotoOnlyByAdmin.into());
         }
@@ -326,7 +328,8 @@ impl Files {
         at: UnixMs,
         earlier: &[(TopicId, SignedEvent)],
     ) -> Result<(), Failure> {
-        let (id, me) = (topic.keys().id, self.ports.identity.author());
+        let id = topic.keys().id;
+        let me = self.ports.identity.author();
         topic.set_photo(of, file, at).await?;
         let kept = file.map(|file| {
             (

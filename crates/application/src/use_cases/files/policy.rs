@@ -148,8 +148,10 @@ mod tests {
 
     #[test]
     fn the_rule_depends_on_topic_author_and_connection() {
-        let (video, glance) = ([100 * MIB; 3], [0, 256 * KIB, 0]);
-        let (seen, carried) = ([0, 4 * MIB, 0], [0, 4 * MIB, 5 * MIB]);
+        let video = [100 * MIB; 3];
+        let glance = [0, 256 * KIB, 0];
+        let seen = [0, 4 * MIB, 0];
+        let carried = [0, 4 * MIB, 5 * MIB];
         for (fetch, carry, is_costly, expected) in [
             (
                 Fetch::Auto,

@@ -420,7 +420,8 @@ mod tests {
 
     /// How many photos run in each of four rounds that take this long.
     async fn rounds(time: Duration) -> Vec<usize> {
-        let (queue, mut counts) = (Queue::default(), Vec::new());
+        let queue = Queue::default();
+        let mut counts = Vec::new();
         (0..200).for_each(|n| queue.push(key(n), Priority::Background));
         let outline = Digest::of(&[0]).expect("a file").outline;
         for _ in 0..4 {

@@ -57,7 +57,8 @@ struct Topic {
 impl Replication {
     /// Adds a file that was just posted, or that a new member lacks, and begins the rounds anew.
     pub(super) fn add(&self, key: FileKey) {
-        let (mut topics, due) = (lock(&self.topics), Instant::now() + FIRST_DELAY);
+        let mut topics = lock(&self.topics);
+        let due = Instant::now() + FIRST_DELAY;
         let topic = topics.entry(key.topic).or_insert(Topic {
             files: VecDeque::new(),
             due,
@@ -76,7 +77,8 @@ impl Replication {
     async fn due(&self) -> Vec<(TopicId, u32)> {
         loop {
             let next = {
-                let (mut topics, now) = (lock(&self.topics), Instant::now());
+                let mut topics = lock(&self.topics);
+                let now = Instant::now();
                 topics.retain(|_, topic| !topic.files.is_empty() && topic.round < ROUNDS_MAX);
                 let mut due = Vec::new();
                 for (id, topic) in topics.iter_mut().filter(|(_, topic)| topic.due <= now) {

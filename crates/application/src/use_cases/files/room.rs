@@ -154,7 +154,8 @@ impl Library {
     pub(super) async fn reserve(&self, need: Need) -> Result<Reservation<'_>, Failure> {
         let _one_at_a_time = self.room.making.lock().await;
         let (reservation, used) = {
-            let (mut state, reserved) = (lock(&self.room.state), (need.key, need.bytes));
+            let mut state = lock(&self.room.state);
+            let reserved = (need.key, need.bytes);
             state.reservations.push(reserved);
             state.used = state.used.map(|used| used + need.bytes);
             (Reservation(&self.room, reserved), state.used)
@@ -199,10 +200,8 @@ impl Library {
             victims.retain(|item| item.rank <= Rank::Public);
         }
         let evictable = inventory.preview_bytes + victims.iter().map(Item::bytes).sum::<u64>();
-        let (fits, obtainable) = (
-            used - evictable <= ceiling,
-            (ceiling + evictable + need.bytes).saturating_sub(used),
-        );
+        let fits = used - evictable <= ceiling;
+        let obtainable = (ceiling + evictable + need.bytes).saturating_sub(used);
         if used > ceiling && (fits || need.is_own) {
             self.store.clear_previews().await?;
             used -= inventory.preview_bytes;

@@ -113,9 +113,11 @@ impl Files {
             let Some(topic) = self.engine.topic(&topic) else {
                 continue;
             };
-            let (files, server) = (self.clone(), server.clone());
+            let files = self.clone();
+            let server = server.clone();
             sessions.spawn(async move {
-                let (files, server) = (&*files, &*server);
+                let files = &*files;
+                let server = &*server;
                 let session = Session {
                     files,
                     server,

@@ -98,7 +98,8 @@ mod tests {
             Vec::from_iter(wanted.filter_map(|peer| slots.take(peer, is_public)))
         };
         let one = take(0..1, true);
-        let (strangers, family) = (take(1..9, true), take(9..19, false));
+        let strangers = take(1..9, true);
+        let family = take(9..19, false);
         assert_eq!([one.len(), strangers.len(), family.len()], [4, 8, 4]);
         drop(one);
         assert_eq!(take(20..29, true).len(), 4);

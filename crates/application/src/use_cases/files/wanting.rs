@@ -76,7 +76,8 @@ impl Files {
     /// Shows the hidden files that are not only a stranger's.
     async fn unhide(&self, keys: &[FileKey], uses: &[FileUse]) -> Result<(), Failure> {
         let records = self.ports.store.file_records(keys.to_vec()).await?;
-        let (origins, mut shown) = (Origins::default(), Vec::new());
+        let origins = Origins::default();
+        let mut shown = Vec::new();
         for record in records.iter().filter(|record| record.is_hidden) {
             for named in uses.iter().filter(|named| named.key == record.key) {
                 let origin = self.origin(named, false, &origins).await?;
@@ -212,11 +213,15 @@ impl Files {
         let records = self.ports.store.file_records(keys.clone()).await?;
         let records = BTreeMap::from_iter(records.iter().map(|record| (record.key, record)));
         let forgotten = self.library.forgotten_among(&keys).await?;
-        let (me, origins) = (self.ports.identity.author(), Origins::default());
-        let (mut topics, mut considered) = (BTreeMap::new(), Considered::default());
-        let (mut changes, mut queued) = (Vec::new(), Vec::new());
+        let me = self.ports.identity.author();
+        let origins = Origins::default();
+        let mut topics = BTreeMap::new();
+        let mut considered = Considered::default();
+        let mut changes = Vec::new();
+        let mut queued = Vec::new();
         for named in uses {
-            let (key, record) = (named.key, records.get(&named.key));
+            let key = named.key;
+            let record = records.get(&named.key);
             let is_own = named.author == me;
             let is_new = match record.map(|record| record.status) {
                 None => !forgotten.contains(&key.file.hash()),
@@ -297,7 +302,8 @@ impl Files {
         topic: Conditions,
         origins: &Origins,
     ) -> Result<Admission, Failure> {
-        let (settings, size) = (&self.library.settings, named.key.file.size());
+        let settings = &self.library.settings;
+        let size = named.key.file.size();
         // A photo is always in view.
         let trigger = match named.by {
             UsedBy::Photo if topic.is_private => Trigger::View,
@@ -337,7 +343,8 @@ impl Files {
         is_private: bool,
         origins: &Origins,
     ) -> Result<Origin, Failure> {
-        let (author, me) = (named.author, self.ports.identity.author());
+        let author = named.author;
+        let me = self.ports.identity.author();
         if author == me {
             return Ok(Origin::Own);
         }
@@ -352,7 +359,8 @@ impl Files {
             });
         }
         let read = async || {
-            let (store, book) = (self.ports.store.as_ref(), self.ports.book.as_ref());
+            let store = self.ports.store.as_ref();
+            let book = self.ports.book.as_ref();
             let reader = Reader::open(store, book, me, self.library.now()).await?;
             let shown = reader.shown_authors().await?;
             let shown = shown.into_iter().map(|author| (author, Origin::Shown));
@@ -365,7 +373,8 @@ impl Files {
     }
 
     async fn circles(&self) -> Result<BTreeMap<TopicId, Arc<Circle>>, Failure> {
-        let (store, book) = (self.ports.store.as_ref(), self.ports.book.as_ref());
+        let store = self.ports.store.as_ref();
+        let book = self.ports.book.as_ref();
         let mut circles = BTreeMap::new();
         for (id, founders) in Founders::all(book).await? {
             if let Some(circle) = self.engine.topic(&id).and_then(|topic| topic.circle()) {

@@ -85,7 +85,8 @@ mod tests {
 
     #[test]
     fn a_burst_waits_and_comes_as_one() {
-        let (mut pacer, start) = (Pacer::default(), Instant::now());
+        let mut pacer = Pacer::default();
+        let start = Instant::now();
         let first = notice(NoticeKind::Talk, "one");
         pacer.pause(Subject::of(&first), start);
         pacer.push(first, start);
@@ -102,7 +103,8 @@ mod tests {
 
     #[test]
     fn a_busy_topic_delays_no_other_subject() {
-        let (mut pacer, now) = (Pacer::default(), Instant::now());
+        let mut pacer = Pacer::default();
+        let now = Instant::now();
         let busy = notice(NoticeKind::Post, "busy");
         pacer.pause(Subject::of(&busy), now);
         let mut other = notice(NoticeKind::Post, "other");

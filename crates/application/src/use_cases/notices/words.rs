@@ -27,7 +27,8 @@ pub struct NoticeText {
 impl NoticeText {
     /// Words a notice; `with_text` shows the start of its post.
     pub fn of(notice: &Notice, language: Language, with_text: bool) -> Self {
-        let (author, topic) = (author(notice, language), name(&notice.topic));
+        let author = author(notice, language);
+        let topic = name(&notice.topic);
         let text = files(&notice.files, language).or_else(|| notice.text.clone());
         let text = text.filter(|_| with_text);
         let (summary, mut body) = match (text, notice.kind) {
@@ -49,7 +50,8 @@ impl NoticeText {
 /// The author's name with its mark. A warning comes first, because systems cut a long heading.
 fn author(notice: &Notice, language: Language) -> String {
     use {Language::*, NameMark::*};
-    let (name, npub) = (name(&notice.author), notice.pubkey.npub());
+    let name = name(&notice.author);
+    let npub = notice.pubkey.npub();
     let end = &npub[npub.len() - KEY_END_CHARS..];
     match (notice.mark, language) {
         (Plain, _) => name,

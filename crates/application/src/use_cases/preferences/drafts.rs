@@ -75,7 +75,8 @@ impl Reader<'_> {
             return Ok(None);
         };
         let (id, thread) = draft.split_at(draft.find('\n').unwrap_or(draft.len()));
-        let (id, joined) = (id.parse::<TopicId>().ok(), self.book.list_joined().await?);
+        let id = id.parse::<TopicId>().ok();
+        let joined = self.book.list_joined().await?;
         let topic = joined.iter().find(|topic| Some(topic.id) == id);
         let name = topic.map(|topic| &topic.name);
         let name = name.filter(|name| joined.iter().filter(|any| any.name == **name).count() == 1);

@@ -107,7 +107,8 @@ impl Marks {
 impl Reader<'_> {
     /// Sets `is_new` of the items that no device has read.
     pub(crate) async fn flag_new(&self, items: &mut [InboxItemView]) -> Result<(), Failure> {
-        let (marks, shared) = (self.marks().await?, self.read_list().await?);
+        let marks = self.marks().await?;
+        let shared = self.read_list().await?;
         for item in items {
             item.is_new = !marks.covers(item, self.now) && !shared.covers(&item.id, item.at);
         }
@@ -116,7 +117,8 @@ impl Reader<'_> {
 
     /// The same for the news of communities. They are marked only by their ids.
     pub(crate) async fn flag_new_news(&self, items: &mut [CommunityNews]) -> Result<(), Failure> {
-        let (marks, shared) = (self.marks().await?, self.read_list().await?);
+        let marks = self.marks().await?;
+        let shared = self.read_list().await?;
         for item in items {
             item.is_new = !marks.read.contains(&item.id) && !shared.0.contains_key(&item.id);
         }
@@ -212,7 +214,8 @@ mod tests {
 
     #[test]
     fn two_lists_merge_into_the_newest_hundred_in_either_order() {
-        let (one, other) = (list(1..81), list(60..150));
+        let one = list(1..81);
+        let other = list(60..150);
         let both = one.merged(other.0.clone());
         assert_eq!(both, list(50..150));
         assert_eq!(other.merged(one.0.clone()), both);

@@ -40,7 +40,8 @@ pub(crate) struct Nickname<'a>(&'a str);
 impl<'a> Nickname<'a> {
     /// Trims the text. Returns `None` if nothing is left.
     pub(crate) fn new(text: Option<&'a str>) -> Result<Option<Self>, Failure> {
-        let (text, limit) = (text.unwrap_or_default().trim(), NICKNAME_CHARS_MAX);
+        let text = text.unwrap_or_default().trim();
+        let limit = NICKNAME_CHARS_MAX;
         if text.chars().nth(limit).is_some() || text.contains(char::is_control) {
             return Err(PostProblem::BadNickname { limit }.into());
         }

@@ -80,7 +80,8 @@ impl Device {
             peer_id: ports.network.local_peer(),
             key_store: KeyStore::Memory,
         };
-        let (services, mut tasks) = (Services::default(), JoinSet::new());
+        let services = Services::default();
+        let mut tasks = JoinSet::new();
         Self {
             client: Client::start(engine.clone(), &ports, profile, services, &mut tasks),
             engine,
@@ -199,7 +200,8 @@ async fn changed(events: &mut NodeEvents, what: Changed) {
 /// Has another person post these texts, and waits until Ann's device has them.
 async fn posts_of_bob(hub: &Hub, ann: &Device, texts: &[&str]) -> (Device, Vec<EventId>) {
     ann.client.set_profile("Ann", None).await.expect("named");
-    let (bob, mut ids) = (Device::new(hub, 3, 3).await, Vec::new());
+    let bob = Device::new(hub, 3, 3).await;
+    let mut ids = Vec::new();
     for text in texts {
         let post = bob.client.post(lobby(), text).await.expect("posted");
         ids.push(post.event.id());
@@ -451,7 +453,8 @@ async fn no_request_of_the_window_reaches_the_topic_of_the_devices() {
     let ann = Device::new(&hub, 1, 1).await;
     let _second = ann.pair(&hub).await;
     let shared = ann.client.topic(TopicName::of_devices()).await;
-    let (id, other) = (shared.expect("joined").id.to_string(), "ab".repeat(32));
+    let id = shared.expect("joined").id.to_string();
+    let other = "ab".repeat(32);
     let spellings = [
         "kukuri/devices".to_owned(),
         " #Kukuri/Devices".to_owned(),
@@ -459,7 +462,8 @@ async fn no_request_of_the_window_reaches_the_topic_of_the_devices() {
         format!("id:{id}"),
         format!("id:{}", id[..8].to_uppercase()),
     ];
-    let (refusal, mut refused) = (Failure::from(FrontEndProblem::DevicesTopic), Vec::new());
+    let refusal = Failure::from(FrontEndProblem::DevicesTopic);
+    let mut refused = Vec::new();
     for method in Request::METHODS {
         let fields: Vec<&str> = match method.params {
             Params::Fields(fields) => {
@@ -540,7 +544,8 @@ async fn a_toggle_adds_the_own_reaction_and_removes_only_that() {
 #[tokio::test(start_paused = true)]
 async fn the_preview_of_a_ticket_has_the_words_of_its_inviter_and_joins_nothing() {
     let hub = Hub::new();
-    let (ann, bob) = (Device::new(&hub, 1, 1).await, Device::new(&hub, 3, 3).await);
+    let ann = Device::new(&hub, 1, 1).await;
+    let bob = Device::new(&hub, 3, 3).await;
     let family: TopicName = "family".parse().expect("a name");
     let founded = ann.client.create_private(family.clone()).await;
     founded.expect("founded");

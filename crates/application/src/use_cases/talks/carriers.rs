@@ -157,7 +157,8 @@ impl Carriers {
         if carrier.members.is_some() {
             return Ok(carrier.has_member(person));
         }
-        let (store, id) = (&self.store, carrier.topic.keys().id);
+        let store = &self.store;
+        let id = carrier.topic.keys().id;
         if carrier.connected.contains(&person) || store.profile_in(id, person).await?.is_some() {
             return Ok(true);
         }

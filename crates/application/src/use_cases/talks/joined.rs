@@ -75,7 +75,8 @@ pub(super) fn reaction(joined: &[JoinedTalk], request: &ReceivedRequest, me: Aut
         return Reaction::Offer;
     };
     // Both times are the other person's, in whole seconds.
-    let (sent_at, came_at) = (request.sent_at(), current.other_came_at());
+    let sent_at = request.sent_at();
+    let came_at = current.other_came_at();
     match current.phase {
         _ if came_at.is_some_and(|came_at| sent_at < came_at) => Reaction::Dismiss,
         Phase::Live if came_at == Some(sent_at) => Reaction::Ignore,

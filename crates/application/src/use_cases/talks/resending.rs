@@ -58,7 +58,8 @@ impl Talks {
     async fn review_sent(&self) -> Result<Option<Duration>, Failure> {
         self.engine.all_topics().await;
         let mut rosters: BTreeMap<TopicId, Roster> = BTreeMap::new();
-        let (mut waits, mut outcome) = (Vec::new(), Ok(()));
+        let mut waits = Vec::new();
+        let mut outcome = Ok(());
         for sent in all_sent(self.ports.store.as_ref()).await? {
             let topic = self.engine.topic(&sent.topic);
             let group = topic.as_ref().and_then(|topic| topic.group().cloned());
@@ -148,7 +149,8 @@ impl Talks {
     /// Whether the person has confirmed the request. Asks their connected devices, which send no receipt
     /// for what another member gave them.
     async fn has_arrived(&self, sent: &SentRequest) -> Result<bool, Failure> {
-        let (store, mut known) = (self.ports.store.as_ref(), sent.clone());
+        let store = self.ports.store.as_ref();
+        let mut known = sent.clone();
         if sent.has_receipt(store).await? {
             return Ok(true);
         }

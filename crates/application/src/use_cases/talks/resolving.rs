@@ -66,8 +66,10 @@ impl Talks {
         self.engine.all_topics().await;
         Box::pin(self.free_talk_names()).await?;
         Box::pin(self.note_lost_devices(devices)).await?;
-        let (store, now) = (self.ports.store.as_ref(), self.now());
-        let (received, talks) = (all_received(store).await?, all_talks(store).await?);
+        let store = self.ports.store.as_ref();
+        let now = self.now();
+        let received = all_received(store).await?;
+        let talks = all_talks(store).await?;
         let senders: BTreeSet<AuthorId> = received.iter().map(|one| one.by).collect();
         for person in senders {
             let request = newest_request(&received, &talks, person, now);

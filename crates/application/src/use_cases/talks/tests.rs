@@ -74,7 +74,8 @@ impl Person {
         let node = profile.start(hub, &link).await;
         let client = node.client.clone();
         if let Some(peer) = known.map(|other| other.client.peer_id()) {
-            let (book, id) = (profile.book(), TopicKeys::public(lobby()).id);
+            let book = profile.book();
+            let id = TopicKeys::public(lobby()).id;
             let contact = PeerContact::Reached(vec![address_of(peer)]);
             let stored = book.note_contact(id, peer, contact, client.now()).await;
             stored.expect("stored");
@@ -89,11 +90,14 @@ impl Person {
 
     /// Pairs a limited device, which meets `known` in the lobby.
     async fn pair(&self, hub: &Hub, known: &Person) -> Self {
-        let (client, link, mut profile) = (&self.client, &self.link, FakeProfile::default());
+        let client = &self.client;
+        let link = &self.link;
+        let mut profile = FakeProfile::default();
         profile.clock = self.profile.clock.clone();
         let offer = client.start_pairing(None).await.expect("a ticket");
         let ticket = parse_ticket(&offer.ticket, link, client.now()).expect("a ticket");
-        let (clock, progress) = (profile.clock.as_ref(), Progress::default());
+        let clock = profile.clock.as_ref();
+        let progress = Progress::default();
         let accepted = accept(&profile, Replace::Never, link, &ticket, clock, &progress).await;
         accepted.expect("paired");
         let device = Self::start(profile, hub, Some(known)).await;
@@ -173,7 +177,8 @@ impl Person {
 
     /// The requests that the lobby holds.
     async fn requests_in_lobby(&self) -> Vec<SignedEvent> {
-        let (store, id) = (self.profile.store(), TopicKeys::public(lobby()).id);
+        let store = self.profile.store();
+        let id = TopicKeys::public(lobby()).id;
         let stored = store.newest(id, 100, None).await.expect("read");
         let sent = stored.iter().map(|stored| &stored.event);
         let sent = sent.filter(|event| event.kind() == INVITATION_KIND);
@@ -240,7 +245,8 @@ async fn with_bob(hub: &Hub, ann: Person) -> (Person, Person) {
 
 /// Checks that both have the same single talk, that it carries a post, and that no request is open.
 async fn check_one_talk(ann: &Person, bob: &Person) {
-    let (at_ann, at_bob) = (ann.talks().await, bob.talks().await);
+    let at_ann = ann.talks().await;
+    let at_bob = bob.talks().await;
     let ([at_ann], [at_bob]) = (&at_ann[..], &at_bob[..]) else {
         panic!("not one talk each: {at_ann:?}, {at_bob:?}");
     };
@@ -256,7 +262,8 @@ async fn check_one_talk(ann: &Person, bob: &Person) {
 #[tokio::test(start_paused = true)]
 async fn a_request_names_nobody_and_leads_to_one_talk() {
     let (ann, bob) = two(&Hub::new()).await;
-    let (ann_id, bob_id) = (ann.client.author(), bob.client.author());
+    let ann_id = ann.client.author();
+    let bob_id = bob.client.author();
     let talk = ann.client.talk(bob_id).await.expect("asks");
     let with = talk.talk.expect("it is a talk");
     assert_eq!((with.with.pubkey, with.has_come), (bob_id, Some(false)));
@@ -285,7 +292,8 @@ async fn a_request_names_nobody_and_leads_to_one_talk() {
 async fn if_both_ask_at_the_same_time_they_have_one_talk_with_all_posts() {
     let hub = Hub::new();
     let (ann, bob) = two(&hub).await;
-    let (one, other) = (ann.client.peer_id(), bob.client.peer_id());
+    let one = ann.client.peer_id();
+    let other = bob.client.peer_id();
     hub.set_connected(one, other, false);
     let mut ids = Vec::new();
     for (from, to, text) in [(&ann, &bob, "from ann"), (&bob, &ann, "from bob")] {
@@ -635,7 +643,8 @@ impl Person {
 async fn a_request_is_sent_again_until_it_has_a_receipt() {
     let hub = Hub::new();
     let (ann, bob) = two(&hub).await;
-    let (bobs, bob) = (bob.client.author(), bob.stop());
+    let bobs = bob.client.author();
+    let bob = bob.stop();
     sleep(SETTLE).await;
     ann.client.talk(bobs).await.expect("a talk");
     let ann = ann.after(&hub, 45).await;

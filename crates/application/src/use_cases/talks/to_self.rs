@@ -45,7 +45,8 @@ impl Talks {
         let over = joined.iter().map(|old| old.talk.topic).collect();
         self.leave_all(over).await?;
         let me = self.me();
-        let (founded, naming) = (TopicName::of_talk(me), Naming::Like(notes_name(me)));
+        let founded = TopicName::of_talk(me);
+        let naming = Naming::Like(notes_name(me));
         let topic = Box::pin(self.engine.found_as(&founded, naming)).await?;
         let talk = Talk {
             topic: topic.keys().id,

@@ -57,7 +57,8 @@ impl Generator {
     fn post_file(&mut self, model: &Model) -> Option<String> {
         let (device, place) = self.place(model)?;
         let size = self.pick(["small", "photo", "photo", "photo", "video"])?;
-        let (mode, file) = (self.crash(), self.new_file(device, place));
+        let mode = self.crash();
+        let file = self.new_file(device, place);
         Some(match self.chance(55) {
             true => format!("{device} {mode}attach {place} {file} {size}"),
             false => {

@@ -69,8 +69,10 @@ impl Generator {
 
     /// One person or everybody loses all devices, and restores some backup.
     pub(super) fn lose_everything(&mut self, model: &Model) -> Option<String> {
-        let (is_everybody, victim) = (self.chance(35), self.pick(PEOPLE)?);
-        let (mut losses, mut restores) = (Vec::new(), Vec::new());
+        let is_everybody = self.chance(35);
+        let victim = self.pick(PEOPLE)?;
+        let mut losses = Vec::new();
+        let mut restores = Vec::new();
         for person in PEOPLE
             .into_iter()
             .filter(|one| is_everybody || *one == victim)

@@ -328,7 +328,8 @@ impl Model {
     }
 
     pub fn remove_device(&mut self, by: Device, device: Device, is_complete: bool) {
-        let (remover, lost) = (self.devices[&by].clone(), self.devices[&device].clone());
+        let remover = self.devices[&by].clone();
+        let lost = self.devices[&device].clone();
         let is_sound = is_complete && remover.is_honest();
         let is_paired = remover.circle.is_some() && remover.circle == lost.circle;
         let is_limited = lost.full.is_none() && lost.sponsor.is_none();
@@ -405,7 +406,8 @@ impl Model {
         let state = self.state(by);
         state.keys.insert(key, Certain);
         state.places.insert(key, Certain);
-        let (hidden_from, is_stolen) = (state.has_removed.clone(), state.is_stolen);
+        let hidden_from = state.has_removed.clone();
+        let is_stolen = state.is_stolen;
         let mut reports = self.devices_of(by.person);
         let is_by_known_thief =
             is_stolen && reports.any(|(_, one)| one.is_honest() && !one.has_removed.is_empty());

@@ -205,7 +205,8 @@ impl Model {
     }
 
     pub fn sync_together(&self, one: Device, other: Device) -> bool {
-        let (one, other) = (&self.devices[&one], &self.devices[&other]);
+        let one = &self.devices[&one];
+        let other = &self.devices[&other];
         let syncs = |state: &DeviceState| state.is_syncing && state.is_reliable();
         syncs(one) && syncs(other) && one.circle == other.circle
     }
@@ -303,10 +304,8 @@ impl Model {
         for (by, lost) in removals {
             let told = self.devices_of(by.person).map(|(device, _)| device);
             let told: Vec<Device> = told.filter(|one| self.hears_of(*one, by, lost)).collect();
-            let (circle, is_full) = (
-                self.devices[&lost].circle,
-                self.devices[&lost].full.is_some(),
-            );
+            let circle = self.devices[&lost].circle;
+            let is_full = self.devices[&lost].full.is_some();
             for device in told {
                 if self.sync_together(by, device) && self.devices[&by].circle == circle {
                     self.state(lost).receives.retain(|one| Some(*one) != circle);
@@ -333,7 +332,8 @@ impl Model {
 
     /// Whether `device` has heard that `by` removed `lost`: in their circle, or through a shared topic.
     fn hears_of(&self, device: Device, by: Device, lost: Device) -> bool {
-        let (state, removed) = (&self.devices[&device], &self.devices[&lost]);
+        let state = &self.devices[&device];
+        let removed = &self.devices[&lost];
         let is_paired = state.circle.is_some() && state.circle == removed.circle;
         let mut keys = self.usable_keys(by).into_iter();
         let shares_topic = keys.any(|key| state.current.contains(self.keys[key].topic));

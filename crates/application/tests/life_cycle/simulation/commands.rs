@@ -131,7 +131,8 @@ impl Simulation {
     ) -> Checked<Outcome> {
         let store = self.world.machines[&device].profile.store();
         finish_ready_work().await;
-        let (disk, standings) = (self.read_disk(device).await, self.standings(device).await);
+        let disk = self.read_disk(device).await;
+        let standings = self.standings(device).await;
         let files = self.files.clone();
         if let Mode::Crash(writes) = mode {
             store.crash_after(writes);
@@ -230,7 +231,8 @@ impl Simulation {
 
     /// Whether the device has the key that signed a statement, or may have: the owner key has no name here.
     fn is_signed_on(&self, device: Device, id: EventId) -> bool {
-        let (signer, disk) = (self.statements.get(id).by(), &self.disks[&device]);
+        let signer = self.statements.get(id).by();
+        let disk = &self.disks[&device];
         let mut others = self
             .disks
             .iter()
@@ -249,7 +251,8 @@ impl Simulation {
         before: &Disk,
         standings: &BTreeMap<TopicId, Option<Standing>>,
     ) -> Checked {
-        let (now, disk) = (self.standings(device).await, self.read_disk(device).await);
+        let now = self.standings(device).await;
+        let disk = self.read_disk(device).await;
         for id in standings.keys().chain(now.keys()) {
             let mut new = (&disk.log(*id) - &before.log(*id)).into_iter();
             ensure!(
@@ -298,7 +301,8 @@ impl Simulation {
                 ));
             }
             Command::CreateFrom(topic, from) => {
-                let (name, nobody) = (topic_name(topic), Vec::new());
+                let name = topic_name(topic);
+                let nobody = Vec::new();
                 let founded = client
                     .create_from(name, id(from), nobody, None, None)
                     .await?;
@@ -511,7 +515,8 @@ impl Simulation {
         answer: Option<Answer>,
         before: &Disk,
     ) {
-        let (is_complete, now) = (answer.is_some(), self.world.minutes());
+        let is_complete = answer.is_some();
+        let now = self.world.minutes();
         match (command, answer) {
             (Command::Create(topic), Some(Answer::Topic(id))) => {
                 self.record_topic(by, topic, id).await;
@@ -577,7 +582,8 @@ impl Simulation {
             (Command::Erase(topic), _) => {
                 self.model.erase_topic(by, topic);
                 self.news.remove(&(by, topic));
-                let (id, disk) = (self.ids[topic], self.disks.entry(by).or_default());
+                let id = self.ids[topic];
+                let disk = self.disks.entry(by).or_default();
                 disk.keys.retain(|(of, _)| *of != id);
                 disk.posts.remove(&id);
                 self.reading.forget_topic(by, id);

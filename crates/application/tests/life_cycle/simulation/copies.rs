@@ -73,7 +73,8 @@ impl Simulation {
         let Ok(shown) = client.file(by_id(file.topic), file.id).await else {
             return Ok(());
         };
-        let (availability, holders) = (shown.file.availability, self.other_holders(device, file));
+        let availability = shown.file.availability;
+        let holders = self.other_holders(device, file);
         for named in shown.holders {
             let is_theirs = |holder: &Device| self.world.authors[holder.person] == named.pubkey;
             ensure!(

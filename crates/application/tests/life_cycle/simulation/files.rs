@@ -42,8 +42,10 @@ pub(super) struct Write {
 
 impl fmt::Display for PostedFile {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (kind, event) = (self.key.unwrap_or("post"), self.event.short());
-        let (by, topic) = (self.by, self.topic.short());
+        let kind = self.key.unwrap_or("post");
+        let event = self.event.short();
+        let by = self.by;
+        let topic = self.topic.short();
         write!(f, "the file of {by}'s {kind} {event} in {topic}")
     }
 }
@@ -201,11 +203,9 @@ impl Simulation {
         device: Device,
         earlier: &BTreeMap<Device, Disk>,
     ) -> Checked {
-        let (before, now, peer) = (
-            &earlier[&device],
-            &self.disks[&device],
-            self.world.peers[&device],
-        );
+        let before = &earlier[&device];
+        let now = &self.disks[&device];
+        let peer = self.world.peers[&device];
         // A restored device has the files of its backup.
         let is_new = |file: &&PostedFile| {
             !before.logs.is_empty()

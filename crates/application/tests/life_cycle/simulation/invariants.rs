@@ -14,7 +14,8 @@ impl Simulation {
     pub(super) async fn check_disks(&mut self) -> Checked {
         self.check_files_exist()?;
         self.record_copies();
-        let (devices, mut earlier) = (self.world.devices(), BTreeMap::new());
+        let devices = self.world.devices();
+        let mut earlier = BTreeMap::new();
         for &device in &devices {
             let disk = self.read_disk(device).await;
             let before = self.disks.remove(&device).unwrap_or_default();
@@ -166,8 +167,10 @@ impl Simulation {
     /// replaced must refuse (invariant 22).
     async fn post_to_group(&mut self, index: usize) -> Checked<Vec<EventId>> {
         let group = &self.meetings.groups[index];
-        let (id, devices) = (group.topic, group.devices.clone());
-        let (topic, mut posts) = (self.topic_with(id), Vec::new());
+        let id = group.topic;
+        let devices = group.devices.clone();
+        let topic = self.topic_with(id);
+        let mut posts = Vec::new();
         for device in devices {
             let client = self.world.start(device).await;
             let post = match topic.is_some() && posts.is_empty() {
@@ -283,7 +286,8 @@ impl Simulation {
             let mut readers = self.world.devices();
             readers.retain(|device| self.model.verdict(*device, topic) == Verdict::Must);
             for pair in readers.windows(2) {
-                let (one, other) = (&self.disks[&pair[0]], &self.disks[&pair[1]]);
+                let one = &self.disks[&pair[0]];
+                let other = &self.disks[&pair[1]];
                 ensure!(
                     4,
                     one.log(*id) == other.log(*id),

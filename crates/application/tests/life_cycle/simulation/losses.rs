@@ -40,9 +40,11 @@ impl Simulation {
     }
 
     fn check_tick(&self, device: Device, line: &ChecklistLine, lost: Device) -> Checked {
-        let (id, peer) = (line.topic_id, self.world.peers[&lost]);
+        let id = line.topic_id;
+        let peer = self.world.peers[&lost];
         let roster = self.disks[&device].roster(id, &self.statements);
-        let (roster, title) = (roster.expect("it has a line"), self.title(id));
+        let roster = roster.expect("it has a line");
+        let title = self.title(id);
         let has_place = roster.state.has_place(peer);
         let mut keys = self.disks[&lost].member_keys(id);
         let has_key = !self.model.devices[&lost].is_gone && keys.any(|key| roster.counts(key));
@@ -183,7 +185,8 @@ impl Simulation {
 
     /// Returns how many devices of other members had to warn.
     async fn check_warnings(&self, thief: Device, group: &Group) -> Checked<usize> {
-        let (peer, mut shown) = (self.world.peers[&thief], 0);
+        let peer = self.world.peers[&thief];
+        let mut shown = 0;
         for &device in group
             .devices
             .iter()

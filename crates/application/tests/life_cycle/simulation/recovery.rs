@@ -314,7 +314,8 @@ impl Simulation {
     }
 
     async fn cure(&mut self, device: Device, line: ChecklistLine) -> Checked {
-        let (id, person) = (line.topic_id, device.person);
+        let id = line.topic_id;
+        let person = device.person;
         let topic = self.topic_with(id);
         if let Some(Replacement::Phone { words, .. }) = &line.replacement
             && let Some(admin) = self.remover(device, id)

@@ -71,7 +71,8 @@ impl Simulation {
                 if !is_cut_off {
                     talk.barred.remove(&device);
                 }
-                let (has_log, people) = (self.disks[&device].logs.contains_key(id), talk.people);
+                let has_log = self.disks[&device].logs.contains_key(id);
+                let people = talk.people;
                 ensure!(
                     2,
                     !has_log || people.contains(&device.person),
@@ -89,7 +90,8 @@ impl Simulation {
 
     /// The talks with a person of which the device says that the other is there, and that nothing is amiss.
     pub(super) async fn working_talks(&self, device: Device, with: Person) -> BTreeSet<TopicId> {
-        let (live, mut working) = (self.live_talks(device, with).await, BTreeSet::new());
+        let live = self.live_talks(device, with).await;
+        let mut working = BTreeSet::new();
         let client = self.world.client(device).expect("it runs");
         for view in self.topics(device).await {
             let talk = view.talk.filter(|_| live.contains(&view.id));

@@ -53,7 +53,8 @@ impl Log {
 
 /// Whether these statements of one key put out every device that they bring.
 fn leaves_no_device<'a>(statements: impl Iterator<Item = &'a Statement>) -> bool {
-    let (mut brought, mut put_out) = (HashSet::new(), HashSet::new());
+    let mut brought = HashSet::new();
+    let mut put_out = HashSet::new();
     for statement in statements {
         brought.extend(device_of(statement));
         if let Act::RemoveDevice(device) = statement.act() {

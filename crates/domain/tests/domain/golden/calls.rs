@@ -11,7 +11,8 @@ use kukuri_domain::{
 use super::{ACCEPTER, HOUR, OPENER, Vectors, put};
 
 pub fn vectors(vectors: &mut Vectors) {
-    let (group, now) = (GroupId([0x11; 32]), UnixMs(HOUR * 3_600_000));
+    let group = GroupId([0x11; 32]);
+    let now = UnixMs(HOUR * 3_600_000);
     let owner = OwnerSecret::new([1; 32]).expect("a key");
     let member = MemberSecret::new([2; 32]).expect("a key");
     let keys = TopicKeys::of_calls(group, &owner.key().0);

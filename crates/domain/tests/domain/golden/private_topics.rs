@@ -104,7 +104,8 @@ fn statements(vectors: &mut Vectors) {
 
 fn keys(vectors: &mut Vectors) {
     let mut put = |what: &str, bytes: &[u8]| put(vectors, format!("private/{what}"), bytes);
-    let (secret, group) = (EpochSecret::from_bytes(range(0)), GroupId(range(0x40)));
+    let secret = EpochSecret::from_bytes(range(0));
+    let group = GroupId(range(0x40));
     put("epoch_check", &secret.check());
     let epoch = GoodEpoch {
         id: EventId(range(0x20)),

@@ -66,7 +66,8 @@ fn blake3_in_its_three_modes() {
 /// From appendix A.1 of draft-arciszewski-xchacha-03.
 #[test]
 fn xchacha20_poly1305() {
-    let (key, nonce) = (range::<32>(0x80), range::<24>(0x40));
+    let key = range::<32>(0x80);
+    let nonce = range::<24>(0x40);
     let msg = b"Ladies and Gentlemen of the class of '99: \
                 If I could offer you only one tip for the future, sunscreen would be it.";
     let aad = &bytes::<12>("50515253c0c1c2c3c4c5c6c7");

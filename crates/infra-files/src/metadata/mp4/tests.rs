@@ -29,7 +29,8 @@ fn boxed(kind: &[u8; 4], parts: &[&[u8]]) -> Vec<u8> {
 
 fn read_in_steps(bytes: &[u8], step: usize) -> Vec<u8> {
     let mut reader = cleaned(Cursor::new(bytes), bytes.len() as u64).expect("readable");
-    let (mut read, mut buffer) = (Vec::new(), vec![0; step]);
+    let mut read = Vec::new();
+    let mut buffer = vec![0; step];
     loop {
         match reader.read(&mut buffer).expect("readable") {
             0 => return read,

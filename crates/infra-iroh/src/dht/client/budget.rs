@@ -146,7 +146,8 @@ mod tests {
         is_foreground: bool,
         node: impl Fn(usize) -> usize,
     ) -> Vec<Instant> {
-        let (start, mut sent) = (budget.refilled_at, Vec::new());
+        let start = budget.refilled_at;
+        let mut sent = Vec::new();
         for now in (0..=seconds * 100).map(|tick| start + TICK * tick) {
             let address = |n| SocketAddrV4::new((node(n) as u32).into(), 1);
             while budget

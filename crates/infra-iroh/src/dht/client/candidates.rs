@@ -211,7 +211,8 @@ impl Candidates {
     /// nodes with secure ids join until they are half of `width`: others can choose their ids, and
     /// so surround a target.
     fn nearest_of(&self, is_eligible: fn(&Candidate) -> bool) -> impl Iterator<Item = &Candidate> {
-        let (mut all, mut secure) = (0, 0);
+        let mut all = 0;
+        let mut secure = 0;
         self.list.iter().filter(move |candidate| {
             let is_secure = candidate.contact.is_secure;
             let has_room = all < self.width || (is_secure && secure < self.width / 2);

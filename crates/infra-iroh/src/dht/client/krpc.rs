@@ -197,10 +197,8 @@ fn may_name(sender: Ipv4Addr, named: Ipv4Addr) -> bool {
 fn decode_node(compact: &[u8]) -> Option<Contact> {
     let (id, rest) = compact.split_first_chunk::<20>()?;
     let (ip, port) = rest.split_first_chunk::<4>()?;
-    let (ip, port) = (
-        Ipv4Addr::from(*ip),
-        u16::from_be_bytes(*port.first_chunk()?),
-    );
+    let ip = Ipv4Addr::from(*ip);
+    let port = u16::from_be_bytes(*port.first_chunk()?);
     let is_unicast = !(ip.is_unspecified() || ip.is_multicast() || ip.is_broadcast());
     (is_unicast && port != 0).then(|| Contact::new((*id).into(), SocketAddrV4::new(ip, port)))
 }

@@ -198,7 +198,8 @@ impl Lookup {
                 continue;
             }
             self.candidates.on_sent(node, now);
-            let (shared, socket) = (shared.clone(), self.connection.socket.clone());
+            let shared = shared.clone();
+            let socket = self.connection.socket.clone();
             let query = Query::Get(self.target);
             let request = async move { (node, shared.request(&socket, node, &query).await) };
             self.requests.push(request.boxed());
@@ -221,7 +222,8 @@ impl Lookup {
             self.candidates.on_error(node);
             return None;
         };
-        let (mut seq, mut new) = (None, None);
+        let mut seq = None;
+        let mut new = None;
         if let Some(item) = response.item {
             if self.items.contains(&item) {
                 seq = Some(item.seq);

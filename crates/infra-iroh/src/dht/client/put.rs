@@ -77,7 +77,9 @@ impl Replicas {
             }
         });
         let mut requests: FuturesUnordered<_> = requests.collect();
-        let (mut stored, mut conflicts, mut refusal) = (0, 0, None);
+        let mut stored = 0;
+        let mut conflicts = 0;
+        let mut refusal = None;
         let mut patience = Duration::MAX;
         while let Ok(Some(reply)) = timeout(patience, requests.next()).await {
             match reply.map(|reply| reply.body) {

@@ -129,11 +129,9 @@ mod tests {
 
     #[test]
     fn a_topic_that_somebody_opens_overtakes_the_background() {
-        let (queue, opened, idle) = (
-            Queue::default(),
-            Priority::background(),
-            Priority::background(),
-        );
+        let queue = Queue::default();
+        let opened = Priority::background();
+        let idle = Priority::background();
         let mut running = fill(&queue, &idle);
         assert_eq!(running.len(), BACKGROUND_BELOW);
         let mut first = pin!(queue.acquire(contact(1).id, &idle));
@@ -150,7 +148,8 @@ mod tests {
 
     #[test]
     fn the_latest_in_the_foreground_goes_first() {
-        let (queue, priority) = (Queue::default(), Priority::foreground());
+        let queue = Queue::default();
+        let priority = Priority::foreground();
         let mut running = fill(&queue, &priority);
         assert_eq!(running.len(), RUNNING_MAX);
         let mut waiting = [1, 2].map(|n| Box::pin(queue.acquire(contact(n).id, &priority)));
@@ -162,7 +161,8 @@ mod tests {
 
     #[test]
     fn the_background_waits_for_a_lookup_of_the_same_target() {
-        let (queue, priority) = (Queue::default(), Priority::background());
+        let queue = Queue::default();
+        let priority = Priority::background();
         let running = queue.acquire(contact(1).id, &priority).now_or_never();
         let mut same = pin!(queue.acquire(contact(1).id, &priority));
         assert!((&mut same).now_or_never().is_none());

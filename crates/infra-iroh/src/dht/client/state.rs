@@ -96,7 +96,8 @@ impl SharedState {
         node: SocketAddrV4,
         query: &Query,
     ) -> Option<Reply> {
-        let (sent_at, limit) = (Instant::now(), self.lock().round_trip.lost_after());
+        let sent_at = Instant::now();
+        let limit = self.lock().round_trip.lost_after();
         let reply = socket.request(node, query, limit).await?;
         self.lock().record_reply(node, &reply, sent_at);
         Some(reply)

@@ -124,7 +124,9 @@ fn absurd_work_is_refused_before_any_is_done() {
     let with_cost = |offset: usize, number: u32| {
         altered(|v| v[offset..offset + 4].copy_from_slice(&number.to_be_bytes()))
     };
-    let (memory, passes, lanes) = (9, 13, 17);
+    let memory = 9;
+    let passes = 13;
+    let lanes = 17;
     for (offset, number) in [
         (memory, 0),
         (memory, 7),

@@ -92,9 +92,13 @@ impl Bits<'_> {
     /// Reads an entropy-coded image. Returns the greatest number that red and green of a pixel spell.
     fn image(&mut self, pixels: u32) -> Option<u32> {
         let greens = CACHE_START + self.cache_size()?;
-        let (green, red) = (self.code(greens)?, self.code(LITERALS)?);
-        let (blue, alpha, distance) = (self.code(LITERALS)?, self.code(LITERALS)?, self.code(40)?);
-        let (mut done, mut greatest) = (0, 0);
+        let green = self.code(greens)?;
+        let red = self.code(LITERALS)?;
+        let blue = self.code(LITERALS)?;
+        let alpha = self.code(LITERALS)?;
+        let distance = self.code(40)?;
+        let mut done = 0;
+        let mut greatest = 0;
         while done < pixels {
             done += match self.symbol(&green)? {
                 literal @ ..LITERALS => {
@@ -130,7 +134,8 @@ impl Bits<'_> {
                 .code_lengths(alphabet as usize)
                 .map(|lengths| Code::new(&lengths));
         }
-        let (has_second, first_bits) = (self.read(1)? == 1, 1 + 7 * self.read(1)?);
+        let has_second = self.read(1)? == 1;
+        let first_bits = 1 + 7 * self.read(1)?;
         let mut code = Code {
             counts: [0; 16],
             symbols: vec![self.read(first_bits)?],
@@ -156,7 +161,8 @@ impl Bits<'_> {
             let bits = 2 + 2 * self.read(3)?;
             symbols_left = 2 + self.read(bits)? as usize;
         }
-        let (mut lengths, mut previous) = (Vec::new(), 8);
+        let mut lengths = Vec::new();
+        let mut previous = 8;
         while lengths.len() < alphabet && symbols_left > 0 {
             symbols_left -= 1;
             let (length, times) = match self.symbol(&code)? {
@@ -178,7 +184,8 @@ impl Bits<'_> {
             return Some(only);
         }
         // `rank` counts from the first codeword of the current length.
-        let (mut rank, mut shorter) = (0, 0);
+        let mut rank = 0;
+        let mut shorter = 0;
         for count in &code.counts[1..] {
             rank = rank << 1 | self.read(1)?;
             if rank < *count {

@@ -39,7 +39,8 @@ impl Tap {
         let folder = tempfile::tempdir().expect("a temporary folder");
         let home = home_in(folder.path());
         let listener = UnixListener::bind(home.control_socket()).expect("bound");
-        let (place, said) = (SocketPlace::of_running(node), Arc::default());
+        let place = SocketPlace::of_running(node);
+        let said = Arc::default();
         let mut tasks = JoinSet::new();
         let noted = Arc::clone(&said);
         tasks.spawn(async move {
@@ -226,7 +227,8 @@ async fn ask_about_entries(client: &Client) -> Result<(), Failure> {
 
 /// What is refused, and how.
 async fn ask_in_vain(client: &Client) {
-    let (nowhere, nothing) = (kukuri_domain::TopicRef::from(&lobby()), EventId([9; 32]));
+    let nowhere = kukuri_domain::TopicRef::from(&lobby());
+    let nothing = EventId([9; 32]);
     for error in [
         client.post(&nowhere, "x").await.map(drop),
         client.subscribe(&nowhere).await.map(drop),
@@ -239,7 +241,9 @@ async fn ask_in_vain(client: &Client) {
 /// A public topic has no members, and each says so.
 async fn ask_about_members(client: &Client) {
     client.join(&lobby()).await.expect("joined");
-    let (topic, person, line) = (&lobby(), AuthorId([3; 32]), EventId([9; 32]));
+    let topic = &lobby();
+    let person = AuthorId([3; 32]);
+    let line = EventId([9; 32]);
     let in_ten = UnixMs(START.0 + 10_000);
     for error in [
         client.invite(topic, true, Some(in_ten)).await.map(drop),
@@ -276,7 +280,8 @@ async fn ask_about_members(client: &Client) {
 /// Nobody else is there, and nobody has asked.
 async fn ask_about_talks(client: &Client) {
     assert_eq!(client.requests().await, Ok(Vec::new()));
-    let (stranger, nothing) = (AuthorId([3; 32]), EventId([9; 32]));
+    let stranger = AuthorId([3; 32]);
+    let nothing = EventId([9; 32]);
     let name = "den".parse().expect("a name");
     for error in [
         client.talk(stranger).await.map(drop),

@@ -121,8 +121,11 @@ async fn topics_are_joined_once_and_left(book: &impl TopicBook) {
 }
 
 async fn private_names_outlast_renaming_and_leaving(book: &impl TopicBook) {
-    let (public, family, home) = (topic(1, "lobby"), topic(2, "family"), topic(2, "home"));
-    let (id, unjoined) = (family.id, topic(4, "team"));
+    let public = topic(1, "lobby");
+    let family = topic(2, "family");
+    let home = topic(2, "home");
+    let id = family.id;
+    let unjoined = topic(4, "team");
     for topic in [&public, &family] {
         book.join(topic.clone()).await.expect("join");
     }

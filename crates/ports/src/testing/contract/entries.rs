@@ -168,7 +168,8 @@ where
 {
     let ranked = contest();
     let expected: Vec<EventId> = ranked.iter().map(VerifiedEvent::id).collect();
-    let (mut rng, mut sets) = (StdRng::seed_from_u64(6), Vec::new());
+    let mut rng = StdRng::seed_from_u64(6);
+    let mut sets = Vec::new();
     for round in 0..12 {
         let store = make().await;
         let mut events = ranked.clone();
@@ -312,10 +313,8 @@ async fn many_at_once_are_merged(store: &impl EventStore) {
 }
 
 async fn entries_of_topics_are_apart(store: &impl EventStore) {
-    let (here, there) = (
-        write(1, "k", Some(b"here"), (1, 0)),
-        write(1, "k", Some(b"there"), (2, 0)),
-    );
+    let here = write(1, "k", Some(b"here"), (1, 0));
+    let there = write(1, "k", Some(b"there"), (2, 0));
     put(store, TOPIC, from_ref(&here), Origin::Peer).await;
     put(store, OTHER, from_ref(&there), Origin::Peer).await;
     for (topic, event) in [(TOPIC, here), (OTHER, there)] {
@@ -343,11 +342,10 @@ where
         write(1, "alone", Some(b"only"), (AHEAD + 2, 0)),
         write(1, "overwritten", Some(b"early"), (AHEAD + 3, 0)),
     ];
-    let (held, since) = (
-        write(1, "held", Some(b"v"), (AHEAD + 4, 0)),
-        write(2, "overwritten", Some(b"since"), (30, 0)),
-    );
-    let (store, never) = (make().await, make().await);
+    let held = write(1, "held", Some(b"v"), (AHEAD + 4, 0));
+    let since = write(2, "overwritten", Some(b"since"), (30, 0));
+    let store = make().await;
+    let never = make().await;
     for store in [&*store, &*never] {
         put(store, TOPIC, &before, Origin::Peer).await;
     }

@@ -98,7 +98,8 @@ fn post(pictures: &[u8], at: UnixMs) -> Draft {
 }
 
 fn write(n: u8, at: UnixMs, expires_at: Option<UnixMs>) -> Draft {
-    let (key, file) = (EntryKey::new("manual").expect("a key"), picture(n));
+    let key = EntryKey::new("manual").expect("a key");
+    let file = picture(n);
     let value = EntryValue::Text(file.url.as_str().into());
     let clock = Hlc {
         ms: at.0,
@@ -314,7 +315,8 @@ async fn a_later_write_overwrites_or_deletes_a_value(store: &impl EventStore) {
         let draft = match picture {
             Some(n) => write(n, at(second), None),
             None => {
-                let (key, ms) = (EntryKey::new("manual").expect("a key"), at(second).0);
+                let key = EntryKey::new("manual").expect("a key");
+                let ms = at(second).0;
                 Draft::entry(&lobby(), &key, None, Hlc { ms, counter: 0 }, None)
             }
         };
@@ -338,7 +340,8 @@ async fn a_later_write_overwrites_or_deletes_a_value(store: &impl EventStore) {
     assert_eq!(write_at(Some(4), 5).await, [(file(4), false)]);
     assert_used(store, TOPIC, &[4]).await;
     assert_eq!(unused().await, 1);
-    let (sequence, limit) = (0, 1);
+    let sequence = 0;
+    let limit = 1;
     let page = uses(store, FileUseQuery::After { sequence, limit }).await;
     assert_eq!(page.len(), 1, "deleted values do not count towards a page");
 }

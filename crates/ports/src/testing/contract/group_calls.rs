@@ -36,7 +36,8 @@ impl<N: TopicNetwork> Pair<'_, N> {
         group: GroupId,
         question: GroupQuestion,
     ) -> Result<GroupAnswer, GroupError> {
-        let (peer, at) = (self.accepter.local_peer(), self.at.clone());
+        let peer = self.accepter.local_peer();
+        let at = self.at.clone();
         self.opener.ask_group(group, peer, at, question).await
     }
 

@@ -277,7 +277,8 @@ async fn own_events_count_where_they_are(store: &impl EventLog) {
     let events = events(3);
     put(store, TOPIC, &events[..2], Origin::Local).await;
     put(store, TOPIC, &events[2..], Origin::Peer).await;
-    let (own, peers) = (events[0].id(), [PeerId([3; 32]), PeerId([4; 32])]);
+    let own = events[0].id();
+    let peers = [PeerId([3; 32]), PeerId([4; 32])];
     let state = |sent_to, held_by| PostState { sent_to, held_by };
 
     store
@@ -320,7 +321,8 @@ async fn receipts_name_the_holders_of_own_events(store: &impl EventLog) {
     let events = events(4);
     put(store, TOPIC, &events[..3], Origin::Local).await;
     put(store, TOPIC, &events[3..], Origin::Peer).await;
-    let (all, [first, second]) = (ids(&events), [PeerId([3; 32]), PeerId([4; 32])]);
+    let all = ids(&events);
+    let [first, second] = [PeerId([3; 32]), PeerId([4; 32])];
     let held = store.record_held(TOPIC, second, vec![all[0], all[3]]);
     held.await.expect("record_held");
     let synced = store.record_synced(TOPIC, first, BASE..UnixMs(BASE.0 + 2));
@@ -335,7 +337,8 @@ async fn receipts_name_the_holders_of_own_events(store: &impl EventLog) {
         Vec::from_iter(all.iter().map(peers))
     };
     let both = Some(vec![first, second]);
-    let (one, nobody) = (Some(vec![first]), Some(vec![]));
+    let one = Some(vec![first]);
+    let nobody = Some(vec![]);
     let expected = [both, one.clone(), nobody.clone(), None];
     assert_eq!(holders(TOPIC, 9).await, expected);
     assert_eq!(holders(TOPIC, 1).await, [one.clone(), one, nobody, None]);

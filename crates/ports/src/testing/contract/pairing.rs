@@ -19,7 +19,8 @@ pub async fn check_pairing_link(link: &dyn PairingLink) {
         secret: [2; 32].into(),
         ..ticket.clone()
     };
-    let (key, device) = (SecretBytes::new([3; 32]), DeviceId([4; 32]));
+    let key = SecretBytes::new([3; 32]);
+    let device = DeviceId([4; 32]);
     let reply = PairingReply {
         identity: [5; 32],
         statements: Vec::new(),

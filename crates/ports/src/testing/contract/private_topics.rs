@@ -143,7 +143,8 @@ async fn check(book: &impl TopicBook, expected: &GroupChange) {
 
 async fn what_is_kept_comes_back(book: &impl TopicBook) {
     assert_eq!(book.groups().await.expect("readable"), []);
-    let (mut home, other) = (founding(1), founding(2));
+    let mut home = founding(1);
+    let other = founding(2);
     change(book, &home).await;
     change(book, &other).await;
 
@@ -191,7 +192,8 @@ async fn a_second_time_changes_nothing(book: &impl TopicBook) {
 }
 
 async fn forgotten_secrets_are_gone(book: &impl TopicBook) {
-    let (mut home, other) = (founding(1), founding(2));
+    let mut home = founding(1);
+    let other = founding(2);
     change(book, &home).await;
     change(book, &other).await;
     let epoch = home.learned[2].name;
@@ -217,7 +219,8 @@ async fn forgotten_secrets_are_gone(book: &impl TopicBook) {
 
 async fn no_secret_is_without_its_statement(book: &impl TopicBook) {
     let home = founding(1);
-    let (owner, epoch) = (home.learned[0].clone(), home.learned[2].clone());
+    let owner = home.learned[0].clone();
+    let epoch = home.learned[2].clone();
     let [found, begun] = [0, 1].map(|place| home.statements[place].clone());
     for lone in [&owner, &epoch] {
         let lacking = GroupChange {
@@ -311,7 +314,8 @@ fn signed(author: u64, draft: Draft) -> VerifiedEvent {
 
 async fn posts_are_as_in_public_topics(store: &impl EventStore) {
     let (group, _) = founded(1, BASE);
-    let (topic, tag) = (group.local_id(), TopicTag::Private(group));
+    let topic = group.local_id();
+    let tag = TopicTag::Private(group);
     let at = |second: u64| UnixMs(BASE.0 + 1_000 * second);
     let post = signed(1, Draft::post(tag, "who brings the tea?", at(0)));
     let to = post.clone().into_signed();
@@ -350,7 +354,8 @@ async fn events_of_people_who_never_came_in_leave_the_topic(
 ) {
     let home = founding(1);
     change(book, &home).await;
-    let (topic, tag) = (home.group.local_id(), TopicTag::Private(home.group));
+    let topic = home.group.local_id();
+    let tag = TopicTag::Private(home.group);
     let at = |second: u64| UnixMs(BASE.0 + 1_000 * second);
     let kept = signed(1, Draft::post(tag, "hello", at(0)));
     let to = kept.clone().into_signed();
@@ -361,7 +366,8 @@ async fn events_of_people_who_never_came_in_leave_the_topic(
     ];
     let all = [std::slice::from_ref(&kept), &gone[..]].concat();
     put(store, topic, &all, Origin::Peer).await;
-    let (owner, other) = (kept.author(), gone[0].author());
+    let owner = kept.author();
+    let other = gone[0].author();
     let seen = async || {
         let posts = store.posts(topic, Page::newest(9), owner).await;
         let posts = posts.expect("posts");

@@ -225,7 +225,8 @@ async fn a_search_is_newest_first_and_pages(store: &impl EventStore) {
     expected.sort();
     expected.reverse();
     for (query, limit) in [("cat", 4), ("猫", 7), ("猫 cat", 31), ("cat", 100)] {
-        let (mut seen, mut before) = (Vec::new(), None);
+        let mut seen = Vec::new();
+        let mut before = None;
         loop {
             let page = search(store, &[TOPIC], query, limit, before).await;
             assert!(page.len() <= limit as usize);
@@ -255,7 +256,8 @@ async fn a_search_sees_its_topics_only(store: &impl EventStore) {
         };
         found.iter().map(place).collect()
     };
-    let (one, two) = ("one cat".to_owned(), "two cat".to_owned());
+    let one = "one cat".to_owned();
+    let two = "two cat".to_owned();
     let found = search(store, &[OTHER], "cat", 10, None).await;
     let in_other = [(OTHER, two, 5), (OTHER, one.clone(), 0)];
     assert_eq!(places(&found), in_other);

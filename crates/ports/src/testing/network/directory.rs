@@ -120,7 +120,8 @@ impl PeerSource for Source {
     }
 
     async fn write_call(&self, query: Query, call: Call) -> Result<(), SourceError> {
-        let (keys, now) = (query.topic.swarm, query.now);
+        let keys = query.topic.swarm;
+        let now = query.now;
         let mut calls = lock(&self.directory.calls);
         for slot in slots_to_write(now) {
             let record = CallRecord::merge(calls.record(keys, slot, now).calls, call, now);

@@ -48,8 +48,8 @@ impl Hub {
                 state.file_servers.get(&to)?.clone(),
             )
         };
-        let ((requests, asked), (answers, answered)) =
-            (mpsc::channel(CAPACITY), mpsc::channel(CAPACITY));
+        let (requests, asked) = mpsc::channel(CAPACITY);
+        let (answers, answered) = mpsc::channel(CAPACITY);
         let end = |frames, mut incoming: mpsc::Receiver<FileFrame>, from, to| FileStream {
             incoming: stream::poll_fn(move |context| incoming.poll_recv(context)).boxed(),
             outgoing: Box::new(Sender {

@@ -113,8 +113,8 @@ fn compared(
     Vec<kukuri_domain::SignedEvent>,
     Vec<kukuri_domain::SignedEvent>,
 ) {
-    let (theirs, ours): (HashSet<_>, HashSet<_>) =
-        (opener.ids().collect(), accepter.ids().collect());
+    let theirs: HashSet<_> = opener.ids().collect();
+    let ours: HashSet<_> = accepter.ids().collect();
     let lacked = accepter.beyond(&theirs).cloned().collect();
     (lacked, opener.beyond(&ours).cloned().collect())
 }

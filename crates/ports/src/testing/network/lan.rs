@@ -71,7 +71,8 @@ impl PeerSource for Lan {
     fn calls(&self, query: Query) -> CallStream {
         let mut changes = self.hub.lock().offers.subscribe();
         changes.mark_changed();
-        let (lan, keys) = (self.clone(), query.topic.swarm);
+        let lan = self.clone();
+        let keys = query.topic.swarm;
         let mut before = Vec::new();
         let changes = stream::unfold(changes, |mut changes| async move {
             changes.changed().await.ok().map(|()| ((), changes))

@@ -23,8 +23,11 @@ async fn next(link: &mut TopicLink) -> NetworkEvent {
 
 #[tokio::test]
 async fn dialling_links_members_and_messages_cross_others() {
-    let (hub, keys) = (Hub::new(), lobby());
-    let (a, b, c) = (hub.network(A), hub.network(B), hub.network(C));
+    let hub = Hub::new();
+    let keys = lobby();
+    let a = hub.network(A);
+    let b = hub.network(B);
+    let c = hub.network(C);
     let mut at_a = a.join(keys.clone()).await.expect("open");
     assert_eq!(
         b.dial(keys.swarm, A, vec![], true)
@@ -84,8 +87,10 @@ async fn dialling_links_members_and_messages_cross_others() {
 
 #[tokio::test(start_paused = true)]
 async fn the_dead_fail_and_strangers_say_so() {
-    let (hub, keys) = (Hub::new(), lobby());
-    let (a, _b) = (hub.network(A), hub.network(B));
+    let hub = Hub::new();
+    let keys = lobby();
+    let a = hub.network(A);
+    let _b = hub.network(B);
     let _link = a.join(keys.clone()).await.expect("open");
     hub.set_unreachable_after(Duration::from_secs(10));
     let started = tokio::time::Instant::now();
@@ -105,8 +110,10 @@ async fn the_dead_fail_and_strangers_say_so() {
 
 #[tokio::test]
 async fn calls_are_answered_by_the_member_and_refused_by_others() {
-    let (hub, keys) = (Hub::new(), lobby());
-    let (a, b) = (hub.network(A), hub.network(B));
+    let hub = Hub::new();
+    let keys = lobby();
+    let a = hub.network(A);
+    let b = hub.network(B);
     let _at_a = a.join(keys.clone()).await.expect("open");
     let ask = || a.call(keys.swarm, B, SyncRequest::Get(vec![]), UnixMs(0));
     assert!(matches!(ask().await, Err(NetworkError::Refused { .. })));
@@ -129,9 +136,11 @@ async fn calls_are_answered_by_the_member_and_refused_by_others() {
 
 #[tokio::test]
 async fn a_full_channel_loses_messages_but_no_neighbour() {
-    let (hub, keys) = (Hub::new(), lobby());
+    let hub = Hub::new();
+    let keys = lobby();
     hub.set_channel_capacity(1);
-    let (a, b) = (hub.network(A), hub.network(B));
+    let a = hub.network(A);
+    let b = hub.network(B);
     let mut at_a = a.join(keys.clone()).await.expect("open");
     let _at_b = b.join(keys.clone()).await.expect("open");
     hub.inject(keys.swarm, A, C, Bytes::from_static(b"1"));
@@ -156,13 +165,15 @@ async fn a_full_channel_loses_messages_but_no_neighbour() {
 #[tokio::test(start_paused = true)]
 async fn private_topics_are_asked_about() {
     let hub = Hub::new();
-    let (a, b) = (hub.network(A), hub.network(B));
+    let a = hub.network(A);
+    let b = hub.network(B);
     group_calls(&*a, &*b, vec![address_of(B)]).await;
 }
 
 #[tokio::test(start_paused = true)]
 async fn calls_are_carried_by_the_directory_and_by_the_lan() {
-    let (hub, directory) = (Hub::new(), FakeDirectory::default());
+    let hub = Hub::new();
+    let directory = FakeDirectory::default();
     let peers = [A, B, C].map(|peer| hub.network(peer).local_peer());
     let in_directory = peers.map(|peer| directory.source(peer));
     for [a, b, c] in [in_directory, peers.map(|peer| hub.lan(peer))] {
@@ -187,7 +198,8 @@ fn query(minute: u64) -> Query {
 #[tokio::test]
 async fn a_call_in_the_directory_expires_and_an_earlier_version_reads_none() {
     let directory = FakeDirectory::default();
-    let (a, b) = (directory.source(A), directory.source(B));
+    let a = directory.source(A);
+    let b = directory.source(B);
     let written = a.write_call(query(0), call_of_a()).await;
     written.expect("it is written");
     assert_eq!(b.calls(query(119)).count().await, 1);
@@ -200,7 +212,8 @@ async fn a_call_in_the_directory_expires_and_an_earlier_version_reads_none() {
 async fn a_call_on_the_lan_crosses_no_cut_link_and_ends_with_its_offer() {
     let hub = Hub::new();
     let _node = hub.network(A);
-    let (a, b) = (hub.lan(A), hub.lan(B));
+    let a = hub.lan(A);
+    let b = hub.lan(B);
     hub.set_connected(A, B, false);
     let mut offer = a.offer_call(query(0).topic, call_of_a());
     assert_eq!((&mut offer).now_or_never(), None);

@@ -322,7 +322,8 @@ impl State {
 impl Topic {
     /// See [`crate::EventLog::get_live`].
     pub(super) fn is_live(&self, row: &Row) -> bool {
-        let (id, author) = (row.event.id(), row.event.author());
+        let id = row.event.id();
+        let author = row.event.author();
         let deletes = |other: &Row| {
             other.event.author() == author
                 && other.event.order().at() >= row.event.order().at()

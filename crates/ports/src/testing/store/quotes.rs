@@ -41,7 +41,8 @@ impl State {
     }
 
     fn bare(&self, event: SignedEvent, received_at: UnixMs) -> StoredPost {
-        let (id, author): (EventId, AuthorId) = (event.id(), event.author());
+        let id: EventId = event.id();
+        let author: AuthorId = event.author();
         let deletions = self.topics.values();
         let deletions = deletions.filter_map(|t| t.deleted_at(id, author));
         StoredPost {

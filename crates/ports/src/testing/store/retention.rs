@@ -96,7 +96,8 @@ impl State {
 
     /// Whether an event stays behind the horizon whoever is spared.
     fn stays(&self, id: TopicId, row: &Row, user: AuthorId) -> bool {
-        let (topic, author) = (&self.topics[&id], row.event.author());
+        let topic = &self.topics[&id];
+        let author = row.event.author();
         let post = match row.event.meaning() {
             Meaning::Edit { target, .. } => topic.row(&target),
             _ => Some(row),
@@ -120,7 +121,8 @@ impl State {
 impl Topic {
     /// A summary that has only the sizes.
     pub(super) fn sizes(&self) -> TopicSummary {
-        let (mut sizes, horizon) = (TopicSummary::default(), self.horizon());
+        let mut sizes = TopicSummary::default();
+        let horizon = self.horizon();
         for row in self.rows.values() {
             let bytes = bytes_of(row);
             sizes.bytes += bytes;
@@ -135,7 +137,8 @@ impl Topic {
 
     /// The earliest horizon that leaves no more recent events than a full topic keeps.
     fn next_horizon(&self, ceiling: u64) -> UnixMs {
-        let (mut bytes, mut horizon) = (self.sizes().recent_bytes(), self.horizon());
+        let mut bytes = self.sizes().recent_bytes();
+        let mut horizon = self.horizon();
         let recent = self.rows.values().filter_map(|row| {
             let member = self.member(row);
             let until = member.needed_until()?;

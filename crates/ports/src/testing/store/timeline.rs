@@ -141,7 +141,8 @@ impl Timeline for MemoryStore {
         self.read_all(|state| {
             let mut writers: BTreeMap<AuthorId, Writer> = BTreeMap::new();
             for row in state.shown(topic) {
-                let (author, last) = (row.event.author(), row.event.order());
+                let author = row.event.author();
+                let last = row.event.order();
                 let held = state.topics.get(&topic);
                 if held.is_some_and(|t| t.deleted_at(last.id, author).is_none()) {
                     let first = Writer {
@@ -274,13 +275,15 @@ impl Topic {
     }
 
     fn is_deleted(&self, row: &Row) -> bool {
-        let (id, author) = (row.event.id(), row.event.author());
+        let id = row.event.id();
+        let author = row.event.author();
         self.deleted_at(id, author).is_some()
     }
 
     /// What the author of a post made of it, the latest first.
     fn edits(&self, post: &Row) -> impl Iterator<Item = Edited> {
-        let (id, author) = (post.event.id(), post.event.author());
+        let id = post.event.id();
+        let author = post.event.author();
         let rows = self.rows.values().rev();
         let own = rows.filter(move |row| {
             row.event.author() == author && !row.has_expired(self.now) && !self.is_deleted(row)
@@ -556,7 +559,8 @@ impl State {
 
     /// Without what it quotes.
     pub(super) fn seen_alone(&self, t: &Topic, row: &Row, reader: AuthorId) -> StoredPost {
-        let (id, author) = (row.event.id(), row.event.author());
+        let id = row.event.id();
+        let author = row.event.author();
         let stored = row.stored();
         StoredPost {
             event: stored.event,

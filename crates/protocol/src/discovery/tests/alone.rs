@@ -26,7 +26,8 @@ fn a_lone_node_stays_alone_while_it_dials_peers_that_have_gone() {
         let is_state = |effect: &Effect| matches!(effect, Effect::Emit(Event::State { .. }));
         world.times(is_state).len()
     };
-    let (told, dials) = (states(&world), world.dials_to(1));
+    let told = states(&world);
+    let dials = world.dials_to(1);
     world.run_until(30 * 60_000);
     assert!(world.dials_to(1) > dials, "it goes on dialling");
     assert_eq!(states(&world), told);
@@ -82,7 +83,8 @@ fn a_node_whose_last_neighbour_leaves_looks_again_at_once() {
     world.run_until(10_000);
     world.joins.clear();
     world.tell(Input::NeighborDown(peer(1)));
-    let (known, dht) = (world.searches(Known), world.searches(Dht));
+    let known = world.searches(Known);
+    let dht = world.searches(Dht);
     assert_eq!((known.last(), dht.last()), (Some(&10_000), Some(&10_000)));
     let left = world.times(|e| *e == Effect::Emit(Event::PeerLeft { peer: peer(1) }));
     assert_eq!(left, [10_000]);

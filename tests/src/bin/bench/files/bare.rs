@@ -101,7 +101,8 @@ impl Bare {
             });
         let addr = EndpointAddr::from_parts(EndpointId::from_bytes(&provider.peer.0)?, addresses);
         let connection = self.endpoint.connect(addr, ALPN).await?;
-        let (mut stream, mut received) = (connection.accept_uni().await?, 0);
+        let mut stream = connection.accept_uni().await?;
+        let mut received = 0;
         while let Some(chunk) = stream.read_chunk(usize::MAX).await? {
             received += chunk.len();
         }

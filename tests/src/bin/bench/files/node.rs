@@ -57,7 +57,8 @@ impl Node {
     }
 
     pub(super) async fn obey(&mut self, request: Request) -> anyhow::Result<Value> {
-        let (client, topic) = (self.node.client().clone(), self.topic.clone());
+        let client = self.node.client().clone();
+        let topic = self.topic.clone();
         match request {
             Request::Add(paths) => return Ok(json!(self.add(&paths).await?)),
             Request::Prepare(ids) => {
@@ -112,7 +113,8 @@ impl Node {
     }
 
     async fn fetch(&self, id: &str) -> anyhow::Result<()> {
-        let (client, file) = (self.node.client(), id.parse::<FileId>()?);
+        let client = self.node.client();
+        let file = id.parse::<FileId>()?;
         let ended = client
             .wait_for_file(&self.topic, file, |_| ControlFlow::Continue(()))
             .await?;

@@ -36,7 +36,8 @@ pub(super) async fn measure(stage: &Stage, sizes: &[usize]) -> anyhow::Result<Re
 
 async fn one(stage: &Stage, events: usize) -> anyhow::Result<Cost> {
     let machines = Machines::new().await?;
-    let (home, others) = (tempfile::tempdir()?, tempfile::tempdir()?);
+    let home = tempfile::tempdir()?;
+    let others = tempfile::tempdir()?;
     let topic = fresh_topic();
     let database = home.path().join(DATABASE);
     let writers = Arc::new(Writers::new(topic.clone()));

@@ -46,7 +46,8 @@ pub(super) async fn measure(stage: &Stage, sizes: &[usize]) -> anyhow::Result<Re
     if let [first, .., last] = costs.as_slice() {
         report.check(at_most(last, SOCKETS, first.of(SOCKETS)));
         report.check(at_most(last, THREADS, first.of(THREADS) + READERS));
-        let (each, stock) = (per_one(first, last, TRAFFIC), stock::traffic(stage).await?);
+        let each = per_one(first, last, TRAFFIC);
+        let stock = stock::traffic(stage).await?;
         report.check(Check::new(
             format!(
                 "one more topic: {} bytes/s, the stock driver alone in one: {} (target: {TIMES_LESS} \
@@ -66,7 +67,8 @@ pub(super) async fn measure(stage: &Stage, sizes: &[usize]) -> anyhow::Result<Re
 
 async fn one(stage: &Stage, topics: usize) -> anyhow::Result<Cost> {
     let machines = Machines::new().await?;
-    let (home, others) = (tempfile::tempdir()?, tempfile::tempdir()?);
+    let home = tempfile::tempdir()?;
+    let others = tempfile::tempdir()?;
     let prefix = fresh_topic();
     let names = (0..topics).map(|number| format!("{prefix}-{number}").parse());
     let names: Vec<TopicName> = names.collect::<Result<_, _>>()?;

@@ -48,7 +48,8 @@ struct Session {
 impl Session {
     async fn new() -> anyhow::Result<Self> {
         let folder = tempfile::Builder::new().prefix("kukuri-bus-").tempdir()?;
-        let (config, socket) = (folder.path().join("bus.conf"), folder.path().join("bus"));
+        let config = folder.path().join("bus.conf");
+        let socket = folder.path().join("bus");
         let address = format!("unix:path={}", socket.display());
         fs::write(
             &config,

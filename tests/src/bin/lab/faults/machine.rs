@@ -41,7 +41,8 @@ pub(super) fn offline(machine: &Namespace) -> anyhow::Result<Kukuri> {
 
 pub(super) async fn port_taken() -> anyhow::Result<Scene> {
     let machine = Namespace::new("machine")?;
-    let (mut first, mut second) = (offline(&machine)?, offline(&machine)?);
+    let mut first = offline(&machine)?;
+    let mut second = offline(&machine)?;
     for node in [&mut first, &mut second] {
         node.set("network.bind", "127.0.0.1:4001");
     }

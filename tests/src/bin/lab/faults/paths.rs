@@ -108,7 +108,8 @@ pub(super) async fn both_behind_nat(relay: Option<&str>) -> anyhow::Result<Scene
     let mut net = Net::new()?;
     let dht = net.start_dht(0).await?;
     let topic = fresh_topic();
-    let (mut homes, mut nodes) = (Vec::new(), Vec::new());
+    let mut homes = Vec::new();
+    let mut nodes = Vec::new();
     for _ in 0..2 {
         let home = net.home(1)?;
         let mut node = net.profile(&home.lan.machines[0])?;

@@ -33,7 +33,8 @@ fn newcomer(net: &mut Net, peers: &[String]) -> anyhow::Result<(Machine, Kukuri)
 
 /// Three members, whose clocks differ by this from that of the machine. The first two are up.
 async fn clocks(of_second: Option<&str>, of_third: Option<&str>) -> anyhow::Result<Scene> {
-    let (mut net, topic) = (Net::new()?, fresh_topic());
+    let mut net = Net::new()?;
+    let topic = fresh_topic();
     let (first_machine, first, first_spec) = member(&mut net).await?;
     first.join(&topic).await?;
     let (second_machine, mut second) = newcomer(&mut net, std::slice::from_ref(&first_spec))?;
@@ -76,7 +77,8 @@ async fn let_in(net: &mut Net, topic: &TopicName) -> anyhow::Result<[(Machine, K
 }
 
 pub(super) async fn removed() -> anyhow::Result<Scene> {
-    let (mut net, topic) = (Net::new()?, fresh_topic());
+    let mut net = Net::new()?;
+    let topic = fresh_topic();
     let [(founders_machine, founder), (machine, node)] = let_in(&mut net, &topic).await?;
     let author: AuthorId = node.client()?.author();
     let client = founder.client()?;
@@ -93,7 +95,8 @@ pub(super) async fn removed() -> anyhow::Result<Scene> {
 
 /// Both made a private topic of the same name, so each has a secret of its own.
 pub(super) async fn other_secret() -> anyhow::Result<Scene> {
-    let (mut net, topic) = (Net::new()?, fresh_topic());
+    let mut net = Net::new()?;
+    let topic = fresh_topic();
     let (founders_machine, founder, spec) = member(&mut net).await?;
     founder.client()?.create_private(topic.clone()).await?;
     let (machine, mut node) = newcomer(&mut net, &[spec])?;
@@ -127,7 +130,8 @@ pub(super) async fn invite_withdrawn() -> anyhow::Result<Scene> {
 async fn ticket_after(
     deed: impl AsyncFnOnce(&mut Kukuri, &TopicName) -> anyhow::Result<()>,
 ) -> anyhow::Result<Scene> {
-    let (mut net, topic) = (Net::new()?, fresh_topic());
+    let mut net = Net::new()?;
+    let topic = fresh_topic();
     let (founders_machine, mut founder, spec) = member(&mut net).await?;
     founder.client()?.create_private(topic.clone()).await?;
     let ticket = founder.client()?.invite(&topic, false, None).await?.ticket;
@@ -140,7 +144,8 @@ async fn ticket_after(
 }
 
 pub(super) async fn elsewhere() -> anyhow::Result<Scene> {
-    let (mut net, topic) = (Net::new()?, fresh_topic());
+    let mut net = Net::new()?;
+    let topic = fresh_topic();
     let (others_machine, other, spec) = member(&mut net).await?;
     other.join(&fresh_topic()).await?;
     let (machine, mut node) = newcomer(&mut net, &[spec])?;
@@ -151,7 +156,8 @@ pub(super) async fn elsewhere() -> anyhow::Result<Scene> {
 }
 
 pub(super) async fn other_name() -> anyhow::Result<Scene> {
-    let (lan, topic) = (Lan::new(2)?, fresh_topic());
+    let lan = Lan::new(2)?;
+    let topic = fresh_topic();
     let mut nodes = Vec::new();
     for (machine, topic) in lan.machines.iter().zip([&topic, &fresh_topic()]) {
         let mut node = Kukuri::new(machine, &[("network.mode", "lan")])?;
@@ -165,7 +171,8 @@ pub(super) async fn other_name() -> anyhow::Result<Scene> {
 }
 
 pub(super) async fn all_off() -> anyhow::Result<Scene> {
-    let (mut net, topic) = (Net::new()?, fresh_topic());
+    let mut net = Net::new()?;
+    let topic = fresh_topic();
     let machine = net.machine("host")?;
     let mut node = net.profile(&machine.namespace)?;
     node.set("discovery.dht.enabled", "false");
@@ -175,7 +182,8 @@ pub(super) async fn all_off() -> anyhow::Result<Scene> {
 }
 
 pub(super) async fn nobody() -> anyhow::Result<Scene> {
-    let (mut net, topic) = (Net::new()?, fresh_topic());
+    let mut net = Net::new()?;
+    let topic = fresh_topic();
     let dht = net.start_dht(0).await?;
     let machine = net.machine("host")?;
     let mut node = net.profile(&machine.namespace)?;
@@ -188,10 +196,12 @@ pub(super) async fn nobody() -> anyhow::Result<Scene> {
 
 /// Two members with everything that a node uses by default, a relay too.
 pub(super) async fn healthy() -> anyhow::Result<Scene> {
-    let (mut net, topic) = (Net::new()?, fresh_topic());
+    let mut net = Net::new()?;
+    let topic = fresh_topic();
     let dht = net.start_dht(0).await?;
     let relay = net.start_relay().await?;
-    let (mut machines, mut nodes) = (Vec::new(), Vec::new());
+    let mut machines = Vec::new();
+    let mut nodes = Vec::new();
     for machine in net.machines(2)? {
         let mut node = net.profile(&machine.namespace)?;
         node.set("discovery.mdns.enabled", "true");

@@ -52,7 +52,8 @@ async fn let_in_by_a_member(
     report: &mut Report,
 ) -> anyhow::Result<TopicName> {
     up(nodes).await?;
-    let (topic, inviter) = (fresh_topic(), nodes[0].client()?);
+    let topic = fresh_topic();
+    let inviter = nodes[0].client()?;
     inviter.create_private(topic.clone()).await?;
     let until = Some(UnixMs(inviter.now().0 + WEEK_MS));
     let ticket = inviter.invite(&topic, false, until).await?.ticket;

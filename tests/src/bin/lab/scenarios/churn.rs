@@ -44,7 +44,9 @@ pub(super) async fn churn(seconds: u64, seed: u64) -> anyhow::Result<Report> {
 
     let end = Instant::now() + Duration::from_secs(seconds);
     let mut ids: Vec<EventId> = Vec::new();
-    let (mut stopped, mut killed, mut started) = (0, 0, 0);
+    let mut stopped = 0;
+    let mut killed = 0;
+    let mut started = 0;
     while Instant::now() < end {
         let (running, gone): (Vec<_>, Vec<_>) =
             (0..MACHINES).partition(|place| nodes[*place].is_up());

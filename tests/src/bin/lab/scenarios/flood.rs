@@ -68,10 +68,8 @@ pub(super) async fn flood(options: Options) -> anyhow::Result<Report> {
     }
     report.trials("a post to another member, before the flood", &quiet);
 
-    let (founder, topic) = (
-        community.members[0].client()?.clone(),
-        community.topic.clone(),
-    );
+    let founder = community.members[0].client()?.clone();
+    let topic = community.topic.clone();
     let mut alerts = founder.alerts().await?;
     let flood = Flood {
         address: lan.address(count),
@@ -157,7 +155,8 @@ impl Community {
 
     /// The next member posts. Returns how long it took until another one showed it in the circle.
     async fn post(&mut self) -> anyhow::Result<Duration> {
-        let (number, count) = (self.posts.len(), self.members.len());
+        let number = self.posts.len();
+        let count = self.members.len();
         let started = Instant::now();
         let id = self.members[number % count]
             .post(&self.topic, "a heron")
@@ -170,7 +169,8 @@ impl Community {
 
     /// Posts once a second until every member has reached both limits.
     async fn talk_through_flood(&mut self, report: &mut Report) -> anyhow::Result<()> {
-        let (started, mut delays) = (Instant::now(), Trials::default());
+        let started = Instant::now();
+        let mut delays = Trials::default();
         let mut reached = 0;
         while reached < self.members.len() && started.elapsed() < FLOOD_MAX {
             let next = Instant::now() + Duration::from_secs(1);
@@ -204,7 +204,8 @@ impl Community {
         };
         let mut node = profile(machine)?;
         node.up().await?;
-        let (link, started) = (link.to_string(), Instant::now());
+        let link = link.to_string();
+        let started = Instant::now();
         let said = node.run(&["topic", "join", "--yes", &link]).await?;
         ensure!(said.code == Some(0), "{said:?}");
         shows(&node, &self.topic, &self.posts[self.posts.len() - NEWEST..]).await?;

@@ -29,7 +29,8 @@ pub(super) async fn hybrid() -> anyhow::Result<Report> {
     let mut net = Net::new()?;
     let _dht = net.start_dht(0).await?;
     let relay = net.start_relay().await?;
-    let (home, beyond) = (net.home(2)?, net.machine("beyond")?);
+    let home = net.home(2)?;
+    let beyond = net.machine("beyond")?;
     let mut nodes = Vec::new();
     for machine in std::iter::once(&beyond.namespace).chain(&home.lan.machines) {
         let mut node = net.profile(machine)?;
@@ -102,11 +103,13 @@ pub(super) async fn video_by_relay() -> anyhow::Result<Report> {
     nodes[0].set("files.relay_bytes_max", "10 MiB");
     let mut report = Report::begin("two homes that reach each other only by a configured relay");
     up(&mut nodes).await?;
-    let (topic, sender) = (fresh_topic(), nodes[0].client()?);
+    let topic = fresh_topic();
+    let sender = nodes[0].client()?;
     sender.create_private(topic.clone()).await?;
     let ticket = sender.invite(&topic, false, None).await?.ticket;
     enter(&nodes[1], &topic, &ticket).await?;
-    let (folder, receiver) = (tempfile::tempdir()?, nodes[1].client()?);
+    let folder = tempfile::tempdir()?;
+    let receiver = nodes[1].client()?;
     for (mib, expected) in [(9, FileState::Here), (11, FileState::Relayed)] {
         let path = folder.path().join("video.bin");
         std::fs::write(&path, vec![0_u8; mib << 20])?;
@@ -138,7 +141,8 @@ pub(super) async fn by_port_mapping() -> anyhow::Result<Report> {
     nodes[0].set("network.port_mapping", "true");
     let mut report = Report::begin("two homes behind NAT, one router opens ports, no relay");
     up(&mut nodes).await?;
-    let (client, outer) = (nodes[0].client()?, homes[0].router.address.to_string());
+    let client = nodes[0].client()?;
+    let outer = homes[0].router.address.to_string();
     let is_open = || async {
         let addresses = client.status().await?.addresses;
         let is_outer = |address: &kukuri_domain::PeerAddress| {

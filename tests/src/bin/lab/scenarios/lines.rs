@@ -113,7 +113,8 @@ struct Download {
 impl Ends {
     async fn new(line: Line, program: Option<PathBuf>) -> anyhow::Result<Self> {
         let mut net = Net::new()?;
-        let (near, far) = (net.machine_behind(line).await?, net.machine("far")?);
+        let near = net.machine_behind(line).await?;
+        let far = net.machine("far")?;
         let words = [TCP_SCRIPT.to_owned(), "serve".to_owned()];
         Ok(Self {
             line,

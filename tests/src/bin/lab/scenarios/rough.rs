@@ -62,7 +62,8 @@ pub(super) async fn loss() -> anyhow::Result<Report> {
 pub(super) async fn delay() -> anyhow::Result<Report> {
     let mut net = Net::new()?;
     let _dht = net.start_dht(0).await?;
-    let (mut machines, mut nodes) = (Vec::new(), Vec::new());
+    let mut machines = Vec::new();
+    let mut nodes = Vec::new();
     for _ in 0..4 {
         let late = net.late_machine(DELAY / 2).await?;
         nodes.push(net.profile(&late.machine.namespace)?);

@@ -83,7 +83,8 @@ pub(super) async fn bridges() -> anyhow::Result<Report> {
     let device = Kukuri::new(&lan.machines[1], &settings)?;
     let mut report = Report::begin("machines on a switch, each with four bridges, no multicast");
     up(&mut nodes).await?;
-    let (topic, inviter) = (fresh_topic(), nodes[0].client()?);
+    let topic = fresh_topic();
+    let inviter = nodes[0].client()?;
     inviter.create_private(topic.clone()).await?;
     let ticket = inviter.invite(&topic, false, None).await?.ticket;
     let is_first = |addresses: &[PeerAddress]| matches!(addresses.first(), Some(PeerAddress::Ip(at)) if at.ip() == lan.address(0));
@@ -174,7 +175,8 @@ pub(super) async fn https_only() -> anyhow::Result<Report> {
     let mut net = Net::new()?;
     let servers = Servers::start(&mut net).await?;
     let machines = net.machines(2)?;
-    let (proxied, direct) = (&machines[0].namespace, &machines[1].namespace);
+    let proxied = &machines[0].namespace;
+    let direct = &machines[1].namespace;
     let _names = servers.start_name_server(direct).await?;
     // Here iroh's default would turn to public name servers at once.
     proxied.without_name_server()?;
@@ -197,7 +199,8 @@ pub(super) async fn https_only() -> anyhow::Result<Report> {
     up(&mut nodes).await?;
 
     // At once: the node has not chosen its relay yet.
-    let (private, public) = (fresh_topic(), fresh_topic());
+    let private = fresh_topic();
+    let public = fresh_topic();
     nodes[0].client()?.create_private(private.clone()).await?;
     let ticket = nodes[0]
         .client()?
@@ -275,13 +278,16 @@ async fn https_advice(
 ) -> anyhow::Result<Vec<Check>> {
     let machine = net.machine("host")?;
     let profile = || servers.behind_proxy(&machine.namespace);
-    let (mut refused, mut socks, mut untrusted) = (profile()?, profile()?, profile()?);
+    let mut refused = profile()?;
+    let mut socks = profile()?;
+    let mut untrusted = profile()?;
     refused.set_variable("HTTPS_PROXY", &servers.proxy_url("wrong"));
     let url = servers.proxy_url(PROXY_PASSWORD);
     socks.set_variable("HTTPS_PROXY", &url.replace("http", "socks5"));
     untrusted.unset("network.ca_file");
 
-    let (waiting, lonely) = (fresh_topic(), fresh_topic());
+    let waiting = fresh_topic();
+    let lonely = fresh_topic();
     working[1].join(&lonely).await?;
     let inviter = working[0].client()?;
     inviter.create_private(waiting.clone()).await?;
@@ -289,7 +295,8 @@ async fn https_advice(
     refused.up().await?;
     refused.client()?.accept(&ticket).await?;
 
-    let (doctor, explain) = (["doctor"], ["explain", waiting.as_str()]);
+    let doctor = ["doctor"];
+    let explain = ["explain", waiting.as_str()];
     let alone = async {
         // Until the search has ended, `explain` names no cause.
         let has_cause = || async {

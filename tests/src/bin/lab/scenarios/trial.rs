@@ -27,7 +27,8 @@ async fn with_servers() -> anyhow::Result<Vec<Check>> {
     let home = net.home(1)?;
     let mut node = net.profile(&home.lan.machines[0])?;
     relay.help(&mut node);
-    let (unasked, said) = (node.run(&COMMAND[..2]).await?, node.run(&COMMAND).await?);
+    let unasked = node.run(&COMMAND[..2]).await?;
+    let said = node.run(&COMMAND).await?;
     let names_servers = unasked.err.contains(&net.bootstrap()) && unasked.err.contains(":3340");
     let has = |text: &str| said.out.contains(text);
     Ok(vec![

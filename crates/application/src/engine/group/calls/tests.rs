@@ -69,7 +69,8 @@ fn own_call() -> OwnCall {
 /// A node that is in so many topics.
 fn start(source: Arc<dyn PeerSource>, topics: u8) -> Vec<Calls> {
     let clock: Arc<dyn Clock> = Arc::new(TokioClock::new(BASE));
-    let (sources, schedule) = ([source], Arc::<Mutex<Schedule>>::default());
+    let sources = [source];
+    let schedule = Arc::<Mutex<Schedule>>::default();
     let open = |n| {
         let mut calls = Calls::new(&sources, clock.clone(), schedule.clone());
         calls.open(keys(n));
@@ -125,8 +126,10 @@ async fn a_caller_writes_every_ten_minutes_for_a_day_and_then_hourly() {
 
 #[tokio::test(start_paused = true)]
 async fn a_call_on_the_lan_comes_at_once_and_again_with_each_reading() {
-    let (hub, own) = (Hub::new(), own_call());
-    let (caller, reader) = (own.call.endpoint, PeerId([2; 32]));
+    let hub = Hub::new();
+    let own = own_call();
+    let caller = own.call.endpoint;
+    let reader = PeerId([2; 32]);
     let _networks = [caller, reader].map(|peer| hub.network(peer));
     let mut calling = start(hub.lan(caller), 1);
     let mut reading = start(hub.lan(reader), 1);

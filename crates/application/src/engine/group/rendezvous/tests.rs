@@ -147,7 +147,9 @@ fn invite(n: u8, minutes: u64) -> Invite {
 #[tokio::test(start_paused = true)]
 async fn a_member_lists_itself_every_ten_minutes_while_the_invite_is_open() {
     let shared = Shared::default();
-    let (ending, revoked, ended) = (invite(1, 35), invite(2, 600), invite(3, 0));
+    let ending = invite(1, 35);
+    let revoked = invite(2, 600);
+    let ended = invite(3, 0);
     let mut member = device(1, SourceKind::Dht, &shared);
     member.attend([ending, revoked, ended], None);
     sleep(Duration::from_secs(15 * 60)).await;
@@ -162,7 +164,8 @@ async fn a_member_lists_itself_every_ten_minutes_while_the_invite_is_open() {
 
 #[tokio::test(start_paused = true)]
 async fn a_failed_listing_is_repeated_with_backoff_and_at_once_on_another_network() {
-    let (shared, open) = (Shared::default(), invite(1, 600));
+    let shared = Shared::default();
+    let open = invite(1, 600);
     shared.lock().failures = 2;
     let mut member = device(1, SourceKind::Dht, &shared);
     member.attend([open], None);
@@ -178,7 +181,8 @@ async fn a_failed_listing_is_repeated_with_backoff_and_at_once_on_another_networ
 #[tokio::test(start_paused = true)]
 async fn an_advert_on_the_lan_ends_with_its_invite() {
     let shared = Shared::default();
-    let (ending, revoked) = (invite(1, 35), invite(2, 600));
+    let ending = invite(1, 35);
+    let revoked = invite(2, 600);
     let mut member = device(1, SourceKind::Mdns, &shared);
     let counts = || [ending, revoked].map(|one| shared.count(one));
     for (open, expected) in [
@@ -196,7 +200,8 @@ async fn an_advert_on_the_lan_ends_with_its_invite() {
 async fn a_newcomer_finds_only_peers_that_are_listed_for_its_invite() {
     let shared = Shared::default();
     shared.lock().unproved.push(peer(9));
-    let (own, other) = (invite(1, 600), invite(2, 600));
+    let own = invite(1, 600);
+    let other = invite(2, 600);
     let [mut newcomer, mut member, mut elsewhere] =
         [1, 2, 3].map(|n| device(n, SourceKind::Dht, &shared));
     elsewhere.attend([other], None);
@@ -212,7 +217,8 @@ async fn a_newcomer_finds_only_peers_that_are_listed_for_its_invite() {
 
 #[tokio::test(start_paused = true)]
 async fn a_flooded_meeting_place_yields_a_limited_number_of_peers() {
-    let (shared, own) = (Shared::default(), invite(1, 5));
+    let shared = Shared::default();
+    let own = invite(1, 5);
     let place = TopicKeys::of_invite(GROUP, &own.0.0).swarm;
     shared.lock().listed = (0..=255).map(|n| (place, peer(n))).collect();
     let mut newcomer = device(1, SourceKind::Dht, &shared);
@@ -234,7 +240,8 @@ async fn a_member_whom_the_ticket_does_not_name_lets_a_newcomer_in(
     #[case] kind: SourceKind,
     #[case] has_end: bool,
 ) {
-    let (hub, shared) = (Hub::new(), Shared::default());
+    let hub = Hub::new();
+    let shared = Shared::default();
     let [ann, bob, oma] =
         [1, 2, 3].map(|n| Engine::start(ports(&hub, n, kind, &shared), Settings::default()));
     let name: TopicName = "family".parse().expect("a name");

@@ -35,7 +35,8 @@ async fn add_phone(hub: &Hub, topic: &TopicHandle) -> Engine {
         identity: Arc::new(FakeIdentity::from_seed(2)),
         ..finding(hub, 3, &[1]).engine.inner.ports.clone()
     };
-    let (device, endpoint) = (DeviceId(ports.device.author().0), peer(3));
+    let device = DeviceId(ports.device.author().0);
+    let endpoint = peer(3);
     let added = group(topic).command(Command::AddDevice { device, endpoint });
     added.await.expect("adds");
     Engine::start(ports, Settings::default())
@@ -116,9 +117,11 @@ async fn a_person_who_left_comes_back_with_both_keys() {
 #[tokio::test(start_paused = true)]
 async fn a_waiting_join_survives_a_repeated_accept_and_a_restart() {
     let hub = Hub::new();
-    let (a, b) = (finding(&hub, 1, &[]), finding(&hub, 2, &[]));
+    let a = finding(&hub, 1, &[]);
+    let b = finding(&hub, 2, &[]);
     let at_a = a.engine.found(home()).await.expect("founds");
-    let (id, ticket) = (at_a.keys().id, invite(&at_a, true).await);
+    let id = at_a.keys().id;
+    let ticket = invite(&at_a, true).await;
     hub.set_reach(a.id, Reach::Dead);
     b.engine.accept(ticket.clone()).await.expect("is noted");
     let keys = roster(&b.engine, id).await.member_keys;
@@ -165,8 +168,10 @@ async fn a_founding_is_stored_whole_or_not_at_all() {
 async fn a_device_that_is_out_stops_the_topic_only_for_itself() {
     let hub = Hub::new();
     let (_a, (b, at_b)) = two(&hub).await;
-    let (id, phone) = (at_b.keys().id, add_phone(&hub, &at_b).await);
-    let (log, keys) = (log_of(&b, id).await, member_keys(&at_b).await);
+    let id = at_b.keys().id;
+    let phone = add_phone(&hub, &at_b).await;
+    let log = log_of(&b, id).await;
+    let keys = member_keys(&at_b).await;
     let entered = phone.enter_with_keys(group(&at_b).id(), home(), log, keys);
     entered.await.expect("enters");
     assert!(roster(&phone, id).await.has_member_key);
@@ -192,7 +197,8 @@ async fn a_device_that_is_out_stops_the_topic_only_for_itself() {
 async fn a_log_from_another_device_joins_the_topic_only_if_it_gives_a_place() {
     let hub = Hub::new();
     let (_a, (b, at_b)) = two(&hub).await;
-    let (id, keys) = (at_b.keys().id, member_keys(&at_b).await);
+    let id = at_b.keys().id;
+    let keys = member_keys(&at_b).await;
     let early = log_of(&b, id).await;
     let phone = add_phone(&hub, &at_b).await;
     let entered = phone.enter_with_keys(group(&at_b).id(), home(), early, keys);

@@ -120,10 +120,8 @@ impl Schedule {
         run: &mut Run,
     ) -> Result<Duration, Failure> {
         let fingerprint = fingerprint(&settings, self.book.as_ref()).await?;
-        let (state, now) = (
-            self.backups.folders.recorded_state(),
-            self.backups.clock.now().unix,
-        );
+        let state = self.backups.folders.recorded_state();
+        let now = self.backups.clock.now().unix;
         if state.is_of_day(now) && state.fingerprint.as_ref() == Some(&fingerprint) {
             return Ok(Duration::from_millis(DAY_MS - now.0 % DAY_MS));
         }

@@ -82,7 +82,8 @@ async fn back_up_again(profile: &FakeProfile, node: &FakeNode) {
 async fn restored(profile: &FakeProfile) -> (FakeProfile, Vec<TopicName>) {
     let new = FakeProfile::with_clock(profile.clock.clone());
     let archive = profile.newest_auto_backup(&new).expect("there is one");
-    let (into, clock) = (Arc::new(new.clone()), new.clock.clone());
+    let into = Arc::new(new.clone());
+    let clock = new.clock.clone();
     let progress = Progress::default();
     let restore = Restore::open(into, Replace::Never, archive, clock, &progress).await;
     let finished = restore.expect("opened").finish(&[], Loss::default()).await;
@@ -137,7 +138,8 @@ async fn a_new_key_is_in_the_backup_within_a_minute_and_a_post_waits_for_the_nex
 
 #[tokio::test(start_paused = true)]
 async fn a_member_who_is_let_in_late_gets_a_backup_with_her_place() {
-    let (hub, link) = (Hub::new(), FakeLink::default());
+    let hub = Hub::new();
+    let link = FakeLink::default();
     let mika = FakeProfile::default();
     let node = mika.start(&hub, &link).await;
     let founded = node.client.create_private(name("family")).await;
@@ -288,7 +290,8 @@ async fn files_that_do_not_fit_leave_a_backup_of_the_keys_and_are_tried_again() 
 async fn no_backup_is_sealed_with_a_key_that_the_passphrase_does_not_give() {
     let (profile, node) = laptop().await;
     node.stop().await;
-    let (vault, name) = (&profile.vault, SecretName::Backup);
+    let vault = &profile.vault;
+    let name = SecretName::Backup;
     let key = vault.entry(name).expect("it is there");
     let replaced = vault.replace(name, key, SecretBytes::new([1; 32])).await;
     replaced.expect("replaced");

@@ -23,13 +23,19 @@ fn keys(people: &[AuthorView]) -> Vec<AuthorId> {
 #[tokio::test(start_paused = true)]
 async fn a_line_names_who_has_heard_and_stops_naming_after_a_month() {
     let laptop = Device::first().await;
-    let (hub, link) = (laptop.hub.clone(), laptop.link.clone());
-    let (ken, baba) = (laptop.neighbour().await, laptop.neighbour().await);
+    let hub = laptop.hub.clone();
+    let link = laptop.link.clone();
+    let ken = laptop.neighbour().await;
+    let baba = laptop.neighbour().await;
     laptop.invite(&ken, "family").await;
     laptop.invite(&baba, "family").await;
     let server = laptop.paired(DeviceKind::Limited).await;
-    let (lost, kens, babas) = (server.peer(), ken.client.author(), baba.client.author());
-    let (ken, _baba, _server) = (ken.stop(), baba.stop(), server.stop());
+    let lost = server.peer();
+    let kens = ken.client.author();
+    let babas = baba.client.author();
+    let ken = ken.stop();
+    let _baba = baba.stop();
+    let _server = server.stop();
     sleep(OUTAGE).await;
 
     let removed = laptop.client.remove_device(lost, STOLEN).await;
@@ -65,7 +71,8 @@ async fn a_line_names_who_has_heard_and_stops_naming_after_a_month() {
 #[tokio::test(start_paused = true)]
 async fn a_backup_that_knows_nobody_ticks_nothing_and_warns_for_a_month() {
     let old = Device::first().await;
-    let (hub, link) = (old.hub.clone(), old.link.clone());
+    let hub = old.hub.clone();
+    let link = old.link.clone();
     let restored = old.replace(&old.back_up().await).await;
     restored.remove(&old, WIPED).await;
     drop(old);

@@ -24,9 +24,11 @@ pub(super) const WIPED: Loss = Loss {
 
 impl Device {
     pub(super) async fn back_up(&self) -> FakeArchives {
-        let (archives, profile) = (self.profile.archives(), self.profile.clone());
+        let archives = self.profile.archives();
+        let profile = self.profile.clone();
         let archive = archives.create(FILE, PASSPHRASE).expect("created");
-        let (clock, progress) = (profile.clock.clone(), Progress::default());
+        let clock = profile.clock.clone();
+        let progress = Progress::default();
         make(
             Arc::new(profile),
             archive,
@@ -64,7 +66,8 @@ impl Device {
             .on(&profile)
             .open(FILE, PASSPHRASE)
             .expect("opened");
-        let (files, clock) = (Arc::new(profile.clone()), profile.clock.clone());
+        let files = Arc::new(profile.clone());
+        let clock = profile.clock.clone();
         let progress = Progress::default();
         let restore = Restore::open(files, Replace::Never, archive, clock, &progress).await;
         let restore = restore.expect("staged");

@@ -62,7 +62,8 @@ async fn her_words_confirm_only_her_request(
     #[values(None, Some(Safeguard::ConfirmByWords))] off: Option<Safeguard>,
 ) {
     let [jun, laptop, phone] = family().await;
-    let (topic, hana) = (name("family"), laptop.client.author());
+    let topic = name("family");
+    let hana = laptop.client.author();
     let mut alerts = jun.client.alerts().await.expect("subscribed");
     let early = jun.client.confirm_key(&topic, hana, "able").await;
     assert_eq!(early.err().map(|it| it.code), Some(Code::NotFound));
@@ -85,7 +86,8 @@ async fn her_words_confirm_only_her_request(
     let notified = tokio::time::timeout(OUTAGE, notified).await;
     notified.expect("Jun is notified");
 
-    let (hub, link) = (laptop.hub.clone(), laptop.link.clone());
+    let hub = laptop.hub.clone();
+    let link = laptop.link.clone();
     let laptop = Device::start(laptop.stop(), &hub, &link).await;
     assert_eq!(laptop.words_for(&jun, &topic).await, words);
 
@@ -179,7 +181,8 @@ async fn the_owner_returns_by_herself_once_the_owner_key_is_here() {
     let bob = laptop.neighbour().await;
     laptop.invite(&bob, "family").await;
     let phone = laptop.paired(DeviceKind::Full).await;
-    let (client, topic) = (&laptop.client, name("family"));
+    let client = &laptop.client;
+    let topic = name("family");
     let key = client.owner_key(&topic).await.expect("it is here");
     client.forget_owner_key(&topic).await.expect("moved");
 
@@ -196,7 +199,8 @@ async fn the_owner_returns_by_herself_once_the_owner_key_is_here() {
 #[tokio::test(start_paused = true)]
 async fn a_topic_that_is_made_anew_keeps_its_line_until_each_has_come_or_is_skipped() {
     let laptop = Device::first().await;
-    let (bob, oma) = (laptop.neighbour().await, laptop.neighbour().await);
+    let bob = laptop.neighbour().await;
+    let oma = laptop.neighbour().await;
     for guest in [&bob, &oma] {
         laptop.invite(guest, "family").await;
     }
@@ -206,7 +210,8 @@ async fn a_topic_that_is_made_anew_keeps_its_line_until_each_has_come_or_is_skip
         ..STOLEN
     };
     laptop.remove(&phone, loss).await;
-    let (client, topic) = (&laptop.client, name("family"));
+    let client = &laptop.client;
+    let topic = name("family");
     let unmade = Some(Replacement::Remake { remade: None });
     assert_eq!(laptop.replacement("family").await, unmade);
     let early = client.skip_member(&topic, oma.client.author()).await;

@@ -20,17 +20,16 @@ pub(super) fn line(line: &str, placeholders: &mut Placeholders) -> String {
     let (level, mut rest) = rest.trim_start().split_once(' ').unwrap_or((rest, ""));
     let mut spans = String::new();
     while let Some((name, values, after)) = span_of(rest) {
-        let (name, values) = (placeholders.text(name), fields(values, placeholders));
+        let name = placeholders.text(name);
+        let values = fields(values, placeholders);
         spans.push_str(&format!("{name}{{{values}}}:"));
         rest = after;
     }
     if !spans.is_empty() && rest.starts_with(' ') {
         spans.push(' ');
     }
-    let (level, rest) = (
-        placeholders.text(level),
-        fields(rest.trim_start(), placeholders),
-    );
+    let level = placeholders.text(level);
+    let rest = fields(rest.trim_start(), placeholders);
     format!("{time} {level} {spans}{rest}")
 }
 

@@ -162,7 +162,8 @@ impl Placeholders {
         let Some(at) = part.find(core).filter(|_| !core.is_empty()) else {
             return edges(part);
         };
-        let (before, after) = (edges(&part[..at]), edges(&part[at + core.len()..]));
+        let before = edges(&part[..at]);
+        let after = edges(&part[at + core.len()..]);
         let is_named = part[..at].ends_with('#');
         format!("{before}{}{after}", self.core(core, is_named))
     }
@@ -207,10 +208,8 @@ fn address_in(run: &str) -> Option<&str> {
         has_digits && (text.parse::<SocketAddr>().is_ok() || text.parse::<IpAddr>().is_ok())
     };
     let sentence = run.trim_end_matches([':', '.']);
-    let (open, closed) = (
-        sentence.trim_start_matches('['),
-        sentence.trim_end_matches(']'),
-    );
+    let open = sentence.trim_start_matches('[');
+    let closed = sentence.trim_end_matches(']');
     let inner = open.trim_end_matches(']');
     [run, sentence, open, closed, inner]
         .into_iter()
@@ -265,7 +264,8 @@ fn replaced(text: &str, name: &str, placeholder: &str) -> String {
         };
     }
     let is_letter = |c: Option<char>| c.is_some_and(|c| c.is_ascii_alphanumeric());
-    let (mut shown, mut from) = (String::new(), 0);
+    let mut shown = String::new();
+    let mut from = 0;
     for (at, _) in lower.match_indices(name) {
         let end = at + name.len();
         if at < from

@@ -111,7 +111,8 @@ impl SecretVault for Mortal<'_> {
 /// Moves until the fuse is through; whether the move came to its end.
 async fn move_until(profile: &Profile, moments: usize) -> bool {
     let fuse = Fuse(AtomicUsize::new(moments));
-    let (old, new) = (&profile.old, &profile.new);
+    let old = &profile.old;
+    let new = &profile.new;
     let from = Mortal {
         vault: old,
         fuse: &fuse,
@@ -261,7 +262,8 @@ async fn a_copy_that_cannot_be_removed_is_told() {
 
 #[tokio::test]
 async fn secrets_of_another_profile_are_no_leftovers() {
-    let (kept, other) = (FakeVault::with_secrets(1, 2), FakeVault::with_secrets(3, 4));
+    let kept = FakeVault::with_secrets(1, 2);
+    let other = FakeVault::with_secrets(3, 4);
     let cleared = clear_leftovers(&kept, &other).await;
     assert!(
         matches!(
@@ -310,7 +312,8 @@ async fn a_store_that_forgets_is_found_out() {
 
 #[tokio::test]
 async fn the_key_of_automatic_backups_moves_along() {
-    let (profile, key) = (Profile::new(), SecretBytes::new([3; 32]));
+    let profile = Profile::new();
+    let key = SecretBytes::new([3; 32]);
     let created = profile.old.create(SecretName::Backup, key.clone()).await;
     created.expect("created");
     profile.move_plainly().await.expect("moved");

@@ -19,7 +19,8 @@ fn circle() -> TopicKeys {
 }
 
 pub(super) async fn the_latest_labels_are_read_and_move_aside(store: &impl EventStore) {
-    let (id, aside) = (circle().id, circle().id.aside());
+    let id = circle().id;
+    let aside = circle().id.aside();
     let label = |who, word, about, second| {
         let subject = Subject::Key(author(about));
         signed(who, Draft::label(id, word, subject, at(second)))
@@ -43,7 +44,8 @@ pub(super) async fn the_latest_labels_are_read_and_move_aside(store: &impl Event
     assert_eq!(by, [events[1].id(), events[3].id()]);
 
     let set = async || store.sync_summary(id, BASE, UnixMs(0)).await.expect("read");
-    let (whole, moved) = (set().await, [0, 1, 3].map(|n| events[n].clone()));
+    let whole = set().await;
+    let moved = [0, 1, 3].map(|n| events[n].clone());
     // The second move finds nothing to remove.
     for _ in 0..2 {
         let transfer = store.transfer(id, aside, moved.to_vec(), true);
@@ -62,7 +64,8 @@ pub(super) async fn both_topics_share_receipts_and_files(
     store: &impl EventStore,
     book: &impl TopicBook,
 ) {
-    let (plain, circle) = (TopicKeys::public(lobby()).id, circle().id);
+    let plain = TopicKeys::public(lobby()).id;
+    let circle = circle().id;
     let choose = async |founder| {
         record_founder(book, &lobby(), founder)
             .await

@@ -95,7 +95,9 @@ pub(super) async fn records_are_found_by_key_hash_and_use(store: &impl EventStor
         topic: TOPIC,
         file: with_another_size(file(1)),
     };
-    let (used, elsewhere, expired) = (key(TOPIC, 1), key(OTHER, 1), key(TOPIC, 2));
+    let used = key(TOPIC, 1);
+    let elsewhere = key(OTHER, 1);
+    let expired = key(TOPIC, 2);
     let sorted = |keys: &[FileKey]| {
         let mut keys = keys.to_vec();
         keys.sort();

@@ -80,7 +80,8 @@ where
     the_oldest_go_with_all_that_hangs_on_them(&*make(Some(CEILING)).await).await;
     for asked_before in [false, true] {
         for newest_first in [false, true] {
-            let (all, some) = (make(None).await, make(Some(CEILING)).await);
+            let all = make(None).await;
+            let some = make(Some(CEILING)).await;
             the_set_is_a_matter_of_the_horizon(&*all, &*some, asked_before, newest_first).await;
         }
     }
@@ -172,7 +173,8 @@ async fn the_oldest_go_with_all_that_hangs_on_them(store: &impl EventStore) {
 
     let reader = event(9, "", BASE).author();
     let summary = store.summary(*HOME, reader).await.expect("summary");
-    let (events, shown) = (summary.events, summary.posts);
+    let events = summary.events;
+    let shown = summary.posts;
     assert_eq!(events, store.count(*HOME).await.expect("count"));
     let left = kept.iter().filter(|kept| **kept).count() as u64;
     assert_eq!(
@@ -218,7 +220,8 @@ async fn the_set_is_a_matter_of_the_horizon(
     let mut events: Vec<VerifiedEvent> = (0..300).map(post).collect();
     for n in [5_u64, 60, 150, 290] {
         let target = &events[usize::try_from(n - 1).expect("small")];
-        let (id, author) = (target.id().to_string(), (n - 1) % 3);
+        let id = target.id().to_string();
+        let author = (n - 1) % 3;
         events.push(old(author, 5, &[&["e", &id]], "", n));
         let name = format!(r#"{{"name":"name at {n}"}}"#);
         events.push(old(n % 2, 0, &[], &name, n));

@@ -40,11 +40,9 @@ impl Corpus {
         let too_early = delete(3, &future, 39);
         let again = delete(3, &future, 50);
         let deleted_deletion = delete(1, &deletion, 60);
-        let (old_name, name, other_name) = (
-            profile(1, "Aya", 12),
-            profile(1, "Aya K.", 20),
-            profile(2, "Ren", 13),
-        );
+        let old_name = profile(1, "Aya", 12);
+        let name = profile(1, "Aya K.", 20);
+        let other_name = profile(2, "Ren", 13);
         let deleted_name = delete(2, &other_name, 61);
         let end = (BASE.secs() + 35).to_string();
         let short = tagged(2, 1, &[&["expiration", &end]], "until 35", 14);
@@ -207,7 +205,8 @@ async fn two_stores_find_out_what_they_lack(ours: &impl EventStore, theirs: &imp
     put(ours, TOPIC, &events[..250], Origin::Peer).await;
     put(theirs, TOPIC, &events[20..], Origin::Peer).await;
     let since = UnixMs(BASE.0 - 1_000_000 + 10_000);
-    let (mut have, mut need) = (Vec::new(), Vec::new());
+    let mut have = Vec::new();
+    let mut need = Vec::new();
     let mut answer = None;
     loop {
         let step = ours.reconcile(TOPIC, since, answer).await.expect("a step");

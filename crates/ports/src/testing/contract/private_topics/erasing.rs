@@ -19,7 +19,8 @@ pub(super) async fn only_the_name_of_an_erased_topic_stays(
     store: &impl EventStore,
     book: &impl TopicBook,
 ) {
-    let (home, club) = (founding(1).group, founding(2).group);
+    let home = founding(1).group;
+    let club = founding(2).group;
     let reader = signed(1, Draft::post(TopicTag::Private(home), "", BASE)).author();
     let stranger = signed(3, Draft::post(TopicTag::Private(home), "", BASE)).author();
     let fill = async |owner: u64| {
@@ -31,7 +32,8 @@ pub(super) async fn only_the_name_of_an_erased_topic_stays(
             ..founding(owner)
         };
         change(book, &founded).await;
-        let (topic, tag) = (group.local_id(), TopicTag::Private(group));
+        let topic = group.local_id();
+        let tag = TopicTag::Private(group);
         let post = signed(1, Draft::post(tag, "cake at noon", BASE));
         let reply = Draft::reply(
             tag,

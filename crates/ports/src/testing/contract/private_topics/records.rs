@@ -33,7 +33,8 @@ pub(super) fn joined(group: GroupId) -> JoinedTopic {
 }
 
 pub(super) async fn records_belong_to_their_topic_or_the_profile(book: &impl TopicBook) {
-    let (home, club) = (founding(1).group, founding(2).group);
+    let home = founding(1).group;
+    let club = founding(2).group;
     let of = async |group: GroupId| {
         let records = book.group_records(group.local_id()).await;
         records.expect("readable")

@@ -366,11 +366,9 @@ async fn what_was_taken_back_goes_after_a_day(store: &impl EventStore) {
     let days_ago = |days: u64, second: u64| UnixMs(BASE.0 - days * 86_400_000 + second * 1_000);
     let post =
         |who, tags: &[&[&str]], text, second| tagged_at(who, 1, tags, text, days_ago(3, second));
-    let (old, answered, recent) = (
-        post(1, &[], "old", 0),
-        post(1, &[], "answered", 1),
-        post(1, &[], "recent", 2),
-    );
+    let old = post(1, &[], "old", 0);
+    let answered = post(1, &[], "answered", 1);
+    let recent = post(1, &[], "recent", 2);
     let delete = |post: &VerifiedEvent, days| {
         tagged_at(
             1,
@@ -434,7 +432,8 @@ async fn muted_authors_are_not_counted(store: &impl EventStore) {
     let posts = store.posts(TOPIC, Page::newest(99), author(1)).await;
     let mut expected: Vec<crate::Writer> = Vec::new();
     for post in posts.expect("posts") {
-        let (author, last) = (post.event.author(), post.event.order());
+        let author = post.event.author();
+        let last = post.event.order();
         match expected.iter_mut().find(|it| it.author == author) {
             _ if post.deleted_at.is_some() => {}
             Some(writer) => writer.posts += 1,
@@ -551,7 +550,8 @@ async fn a_long_thread_shows_its_end(store: &impl EventStore) {
 
 async fn a_closed_store_tells_nothing(store: &impl EventStore) {
     store.close().await.expect("close");
-    let (who, profile) = (author(0), Profile::new("Aya", None).expect("fine"));
+    let who = author(0);
+    let profile = Profile::new("Aya", None).expect("fine");
     assert_closed(store.thread(TOPIC, LOST, 1, who).await);
     assert_closed(store.posts_by_id(TOPIC, vec![LOST], who).await);
     assert_closed(store.posts_within(TOPIC, LOST..=LOST, 1, who).await);

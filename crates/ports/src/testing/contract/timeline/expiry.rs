@@ -21,13 +21,15 @@ fn texts(posts: Vec<StoredPost>) -> Vec<String> {
 }
 
 pub(super) async fn what_expired_is_not_seen(store: &impl EventStore) {
-    let (reader, now) = (author(9), BASE.secs());
+    let reader = author(9);
+    let now = BASE.secs();
     let [ended, later] = [now, now + 1].map(|end| end.to_string());
     let gone: &[&str] = &["expiration", &ended];
     let stays: &[&str] = &["expiration", &later];
     let gone_root = said(0, 1, &[gone], "gone root", 90);
     let root = said(0, 1, &[stays], "root", 80);
-    let (id, gone_id) = (root.id().to_string(), gone_root.id().to_string());
+    let id = root.id().to_string();
+    let gone_id = gone_root.id().to_string();
     let to_root: &[&str] = &["e", &id, "", "root"];
     let to_gone: &[&str] = &["e", &gone_id, "", "root"];
     let events = [

@@ -17,7 +17,8 @@ use crate::scenarios::{find_limit, tickets::pair};
 
 /// Mika's backup is older than every member.
 pub(super) async fn old_backup(stage: &mut Stage) -> anyhow::Result<()> {
-    let (mut laptop, mut ken) = (stage.person("mika").await?, stage.person("ken").await?);
+    let mut laptop = stage.person("mika").await?;
+    let mut ken = stage.person("ken").await?;
     let family = found(&laptop, "family").await?;
     let backup = back_up(&laptop).await?;
     let_in(&laptop, &ken, family).await?;
@@ -40,7 +41,8 @@ pub(super) async fn old_backup(stage: &mut Stage) -> anyhow::Result<()> {
 
 /// Her server is newer than the backup. It runs all the time.
 pub(super) async fn newer_device(stage: &mut Stage) -> anyhow::Result<()> {
-    let (mut laptop, mut server) = (stage.person("mika").await?, stage.device()?);
+    let mut laptop = stage.person("mika").await?;
+    let mut server = stage.device()?;
     let notes = found(&laptop, "notes").await?;
     let backup = back_up(&laptop).await?;
     pair(&laptop, &server).await?;
@@ -49,7 +51,8 @@ pub(super) async fn newer_device(stage: &mut Stage) -> anyhow::Result<()> {
     pass(&laptop, &server, notes).await?;
     laptop.stop().await?;
 
-    let (since, mut mika) = (Instant::now(), stage.device()?);
+    let since = Instant::now();
+    let mut mika = stage.device()?;
     restore(&mut mika, &backup, Fate::Wiped).await?;
     pass(&server, &mika, notes).await?;
     stage
@@ -64,7 +67,8 @@ pub(super) async fn newer_device(stage: &mut Stage) -> anyhow::Result<()> {
 
 /// The disk with both profiles dies. Each backup names only devices that are gone.
 pub(super) async fn everybody(stage: &mut Stage) -> anyhow::Result<()> {
-    let (mut old_mika, mut old_ken) = (stage.person("mika").await?, stage.person("ken").await?);
+    let mut old_mika = stage.person("mika").await?;
+    let mut old_ken = stage.person("ken").await?;
     let family = found(&old_mika, "family").await?;
     let_in(&old_mika, &old_ken, family).await?;
     let their_talk = talk(&old_mika, &old_ken).await?;
@@ -72,7 +76,8 @@ pub(super) async fn everybody(stage: &mut Stage) -> anyhow::Result<()> {
     old_mika.kill();
     old_ken.kill();
 
-    let (mut mika, mut ken) = (stage.device()?, stage.device()?);
+    let mut mika = stage.device()?;
+    let mut ken = stage.device()?;
     tokio::try_join!(
         restore(&mut mika, &backups.0, Fate::Wiped),
         restore(&mut ken, &backups.1, Fate::Wiped)
@@ -136,7 +141,8 @@ async fn has_removal(node: &Kukuri, topic: TopicId) -> anyhow::Result<bool> {
 
 /// Nobody is online when Mika restores, and invites everybody to a new topic. Baba comes 45 days later.
 pub(super) async fn long_absence(stage: &mut Stage) -> anyhow::Result<()> {
-    let (mut laptop, mut baba) = (stage.person("mika").await?, stage.person("baba").await?);
+    let mut laptop = stage.person("mika").await?;
+    let mut baba = stage.person("baba").await?;
     let family = found(&laptop, "family").await?;
     let_in(&laptop, &baba, family).await?;
     let backup = back_up(&laptop).await?;

@@ -34,7 +34,8 @@ pub(crate) async fn run(node: &Kukuri, args: &[&str]) -> anyhow::Result<String> 
 }
 
 pub(crate) async fn back_up(node: &Kukuri) -> anyhow::Result<Backup> {
-    let (file, passphrase) = (node.file("kukuri.backup"), node.passphrase_file());
+    let file = node.file("kukuri.backup");
+    let passphrase = node.passphrase_file();
     run(node, &["backup", &file, "--passphrase-file", &passphrase]).await?;
     let of = node.client()?.peer_id();
     Ok(Backup { file, of })
@@ -42,7 +43,8 @@ pub(crate) async fn back_up(node: &Kukuri) -> anyhow::Result<Backup> {
 
 /// Restores a backup into an empty profile, removes the device that made it, and starts the node.
 pub(crate) async fn restore(node: &mut Kukuri, backup: &Backup, fate: Fate) -> anyhow::Result<()> {
-    let (lost, passphrase) = (backup.of.to_string(), node.passphrase_file());
+    let lost = backup.of.to_string();
+    let passphrase = node.passphrase_file();
     let mut args = vec!["restore", backup.file.as_str(), "--lost", lost.as_str()];
     args.extend(["--passphrase-file", passphrase.as_str()]);
     args.extend((fate == Fate::Wiped).then_some("--wiped"));
@@ -163,7 +165,8 @@ pub(crate) async fn confirm(admin: &Kukuri, member: &Kukuri, topic: TopicId) -> 
     };
     let request = eventually(find_limit(), look).await;
     let request = request.context("the admin sees no request")?;
-    let (client, person) = (admin.client()?, request.person.pubkey);
+    let client = admin.client()?;
+    let person = request.person.pubkey;
     client.confirm_key(&request.topic, person, &words).await?;
     Ok(())
 }

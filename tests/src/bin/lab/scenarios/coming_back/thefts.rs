@@ -17,7 +17,8 @@ use crate::scenarios::{find_limit, tickets::pair};
 
 /// A talk is newer than the backup. Mika's server and Ken know it.
 pub(super) async fn newer_talk(stage: &mut Stage) -> anyhow::Result<()> {
-    let (mut laptop, mut ken) = (stage.person("mika").await?, stage.person("ken").await?);
+    let mut laptop = stage.person("mika").await?;
+    let mut ken = stage.person("ken").await?;
     let mut server = stage.device()?;
     let family = found(&ken, "family").await?;
     let_in(&ken, &laptop, family).await?;
@@ -63,7 +64,8 @@ pub(super) async fn newer_talk(stage: &mut Stage) -> anyhow::Result<()> {
 /// The thief has the owner key, so Mika moves to a new topic. Baba is away.
 pub(super) async fn left_behind(stage: &mut Stage) -> anyhow::Result<()> {
     let mut laptop = stage.person("mika").await?;
-    let (mut ken, mut baba) = (stage.person("ken").await?, stage.person("baba").await?);
+    let mut ken = stage.person("ken").await?;
+    let mut baba = stage.person("baba").await?;
     let family = found(&laptop, "family").await?;
     let_in(&laptop, &ken, family).await?;
     let_in(&laptop, &baba, family).await?;
@@ -94,11 +96,10 @@ pub(super) async fn left_behind(stage: &mut Stage) -> anyhow::Result<()> {
 
 /// Hana restores today's automatic backup. Jun founded a topic and their talk, and she another topic.
 pub(super) async fn five_words(stage: &mut Stage) -> anyhow::Result<()> {
-    let (mut laptop, mut jun) = (stage.person("hana").await?, stage.person("jun").await?);
-    let (school, family) = (
-        found(&jun, "school").await?,
-        found(&laptop, "family").await?,
-    );
+    let mut laptop = stage.person("hana").await?;
+    let mut jun = stage.person("jun").await?;
+    let school = found(&jun, "school").await?;
+    let family = found(&laptop, "family").await?;
     let_in(&jun, &laptop, school).await?;
     let_in(&laptop, &jun, family).await?;
     let their_talk = talk(&jun, &laptop).await?;
@@ -132,7 +133,8 @@ pub(super) async fn five_words(stage: &mut Stage) -> anyhow::Result<()> {
 
 /// Switches automatic backups on, and waits for the first.
 async fn automatic_backup(node: &Kukuri) -> anyhow::Result<Backup> {
-    let (folder, passphrase) = (node.file("backups"), node.passphrase_file());
+    let folder = node.file("backups");
+    let passphrase = node.passphrase_file();
     fs::create_dir(&folder)?;
     run(
         node,

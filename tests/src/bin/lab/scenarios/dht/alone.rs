@@ -247,7 +247,8 @@ async fn send_newcomers(
         node.up().await?;
         let mut outcomes = Vec::new();
         for index in share {
-            let (topic, started) = (&topics[*index], Instant::now());
+            let topic = &topics[*index];
+            let started = Instant::now();
             node.join(topic).await?;
             let met = node.meets(topic, 1, deadline() / 2).await;
             outcomes.push(met.map(|_| started.elapsed()).map_err(|error| {
@@ -267,10 +268,8 @@ async fn send_newcomers(
 
 impl Figures {
     fn add_start(&mut self, start: &str, traffic: Traffic) {
-        let (span, hosts) = (
-            format!("within {} s of {start}", START_MS / 1_000),
-            traffic.hosts,
-        );
+        let span = format!("within {} s of {start}", START_MS / 1_000);
+        let hosts = traffic.hosts;
         self.notes.push(format!("{span}: {traffic}"));
         self.checks.push(Check::new(
             format!("{hosts} hosts asked {span} (at most {START_HOSTS_MAX})"),
@@ -300,7 +299,8 @@ impl Figures {
             self.notes
                 .push(format!("not found in {}", missed.join(", ")));
         }
-        let (met, tried) = (found.times().len(), found.len());
+        let met = found.times().len();
+        let tried = found.len();
         self.checks.push(Check::new(
             format!("{after_s} s after its start, newcomers find it in {met} of {tried} topics tried (all)"),
             missed.is_empty(),

@@ -89,7 +89,8 @@ async fn cost(net: &LargeNet, is_restored: bool, steady_ms: u64) -> anyhow::Resu
         keys.push(key.verifying_key().to_bytes());
     }
     if is_restored {
-        let (backup, mut restored) = (back_up(&node).await?, profile(&machine, None)?);
+        let backup = back_up(&node).await?;
+        let mut restored = profile(&machine, None)?;
         node.stop().await?;
         restore(&mut restored, &backup, Fate::Wiped).await?;
         node = restored;
@@ -100,10 +101,8 @@ async fn cost(net: &LargeNet, is_restored: bool, steady_ms: u64) -> anyhow::Resu
     node.up().await?;
     sleep(Duration::from_millis(SETTLE_MS + steady_ms)).await;
     let settled_ms = started_ms + SETTLE_MS;
-    let (start, steady) = (
-        started_ms..started_ms + START_MS,
-        settled_ms..settled_ms + steady_ms,
-    );
+    let start = started_ms..started_ms + START_MS;
+    let steady = settled_ms..settled_ms + steady_ms;
     Ok(Cost {
         start: net.traffic_at(&machine, start, Some(keys.clone())).await?,
         steady: net.traffic_at(&machine, steady, Some(keys)).await?,

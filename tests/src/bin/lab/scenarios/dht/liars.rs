@@ -118,7 +118,8 @@ async fn measure(net: &LargeNet, program: Option<&Path>, idle_ms: u64) -> anyhow
 /// How long a newcomer takes to reach a member that waits for it.
 async fn newcomer(program: Option<&Path>, pair: &[Machine; 2]) -> anyhow::Result<Duration> {
     let topic = fresh_topic();
-    let (mut member, mut newcomer) = (profile(&pair[0], program)?, profile(&pair[1], program)?);
+    let mut member = profile(&pair[0], program)?;
+    let mut newcomer = profile(&pair[1], program)?;
     member.up().await.context("the member did not start")?;
     member.join(&topic).await?;
     sleep(HEAD_START).await;
@@ -145,7 +146,8 @@ async fn idle(
 
 impl Figures {
     fn checks(&self) -> [Check; 4] {
-        let (reached, limit_s) = (self.newcomers.times().len(), REACH_MAX.as_secs());
+        let reached = self.newcomers.times().len();
+        let limit_s = REACH_MAX.as_secs();
         let bans: usize = self.machines.iter().map(|traffic| traffic.bans).sum();
         let strays: usize = self.machines.iter().map(|traffic| traffic.strays).sum();
         let mb_a_day = self.idle.mb_a_day(self.idle_ms);

@@ -83,7 +83,8 @@ impl Case<'_> {
 
     /// Returns the time from the newcomer's join to its first neighbour.
     async fn run(&self, net: &LargeNet) -> anyhow::Result<Duration> {
-        let (finder, found) = (net.hidden_machine().await?, net.machine().await?);
+        let finder = net.hidden_machine().await?;
+        let found = net.machine().await?;
         let (first, second) = match self.finder {
             Finder::Newcomer => (&found, &finder),
             Finder::Member => (&finder, &found),

@@ -47,7 +47,8 @@ pub(super) struct Pair {
 }
 
 pub(super) async fn measure(ends: &Ends, report: &mut Report) -> anyhow::Result<()> {
-    let (line, pair) = (ends.line, Pair::meet(ends).await?);
+    let line = ends.line;
+    let pair = Pair::meet(ends).await?;
     let bytes = (line.mbit * 1e6 / 8.0 * FILE_SECONDS) as usize;
     let file = pair.post_file(bytes).await?;
     let tcp = ends.download(bytes).await?.last_byte;
@@ -67,7 +68,8 @@ pub(super) async fn measure(ends: &Ends, report: &mut Report) -> anyhow::Result<
         report.trials(&format!("{line}: posts {way} the file, before it"), &idle);
         report.trials(&format!("{line}: posts {way} the file"), &busy);
         let median = |trials: &Trials| trials.percentile(50).context("no post was timed");
-        let (idle, busy) = (median(&idle)?, median(&busy)?);
+        let idle = median(&idle)?;
+        let busy = median(&busy)?;
         let times = busy.div_duration_f64(idle);
         let what = format!("{line}: a post {way} the file, {times:.2} times its idle time");
         report.check(Check::time(&what, busy, SLOWDOWN_MAX * idle));
@@ -101,7 +103,8 @@ impl Pair {
         hasher.finalize_xof().fill(&mut noise);
         fs::write(&path, noise)?;
         let files = vec![FileForm::new(path.display().to_string())];
-        let (sender, receiver) = (self.sender.client()?, self.receiver.client()?);
+        let sender = self.sender.client()?;
+        let receiver = self.receiver.client()?;
         let post = sender.publish(&self.topic, "", None, files).await?;
         let file = post.files.first().context("the post has no file")?.id;
         // It fails until the post is there.
@@ -112,7 +115,8 @@ impl Pair {
 
     /// The receiver asks for a file. Returns how long it took until the file was whole.
     pub(super) async fn fetch(&self, file: FileId) -> anyhow::Result<Duration> {
-        let (client, started) = (self.receiver.client()?, Instant::now());
+        let client = self.receiver.client()?;
+        let started = Instant::now();
         let fetched = client.wait_for_file(&self.topic, file, |_| ControlFlow::Continue(()));
         let fetched = timeout(post_limit(), fetched).await;
         let state = fetched.context("the file does not come")??.state;

@@ -47,7 +47,8 @@ impl History {
         // A node makes no keys beside a database that is not its own.
         member.up().await?;
         member.stop().await?;
-        let (path, clock) = (member.home().join("kukuri.db"), SystemClock::start());
+        let path = member.home().join("kukuri.db");
+        let clock = SystemClock::start();
         let database = Database::open(&path, OpenOptions::default(), Arc::new(clock)).await?;
         let id = TopicKeys::public(self.topic.clone()).id;
         database
@@ -67,7 +68,8 @@ impl History {
         newcomer.up().await?;
         let tcp = ends.download(self.bytes).await?;
 
-        let (client, started) = (newcomer.client()?, Instant::now());
+        let client = newcomer.client()?;
+        let started = Instant::now();
         let has = async |least: u64| {
             let look = || async {
                 let posts = client.topic(&self.topic).await?.posts;
@@ -76,7 +78,8 @@ impl History {
             eventually(post_limit(), look).await
         };
         newcomer.join(&self.topic).await?;
-        let (first, last) = (has(1).await?, has(POSTS).await?);
+        let first = has(1).await?;
+        let last = has(POSTS).await?;
         report.note(format!(
             "{}: a newcomer has its first post after {}, and all after {}; TCP {} and {}",
             ends.line,

@@ -26,7 +26,8 @@ const SLOWDOWN_MAX: f64 = 1.5;
 pub(super) async fn measure(ends: &Ends, report: &mut Report) -> anyhow::Result<()> {
     let one = fetch(ends, 1, PHOTOS * PHOTO_BYTES).await?;
     let many = fetch(ends, PHOTOS, PHOTO_BYTES).await?;
-    let (line, times) = (ends.line, many.div_duration_f64(one));
+    let line = ends.line;
+    let times = many.div_duration_f64(one);
     let what = format!("{line}: {PHOTOS} photos, {times:.2} times as long as one file");
     report.check(Check::time(&what, many, one.mul_f64(SLOWDOWN_MAX)));
     Ok(())
@@ -37,7 +38,8 @@ async fn fetch(ends: &Ends, count: usize, bytes: usize) -> anyhow::Result<Durati
     let pair = Pair::meet(ends).await?;
     let posts = stream::iter(0..count).map(|_| pair.post_file(bytes));
     let files: Vec<FileId> = posts.buffered(POSTING_MAX).try_collect().await?;
-    let (client, started) = (pair.receiver.client()?, Instant::now());
+    let client = pair.receiver.client()?;
+    let started = Instant::now();
     client.keep_topic_files(&pair.topic, true).await?;
     // Asking about a file would cost a round trip to its holder.
     let look = || async {

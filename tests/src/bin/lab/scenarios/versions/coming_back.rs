@@ -35,7 +35,8 @@ pub(super) async fn pass_by(older: &Path, report: &mut Report) -> anyhow::Result
     restore(&mut hana, &backup, Fate::Stolen).await?;
     let passed = pass(&ken, &hana, topic).await;
     passed.context("from the older program to a restored device")?;
-    let (school, nodes) = (name(&jun, topic).await?, [jun, ken, hana]);
+    let school = name(&jun, topic).await?;
+    let nodes = [jun, ken, hana];
     let before = equal_logs(&nodes, &school).await?;
 
     let [jun, ken, hana] = &nodes;

@@ -19,7 +19,8 @@ use crate::{flooder::post_and_profile, scenarios::post_limit};
 const POSTS: u64 = 50;
 
 pub(super) async fn pass(older: &Path, report: &mut Report) -> anyhow::Result<()> {
-    let (lan, topic) = (Lan::new(2)?, fresh_topic());
+    let lan = Lan::new(2)?;
+    let topic = fresh_topic();
     let settings = [
         ("network.mode", "lan"),
         ("storage.topic_bytes_max", "1048576"),
@@ -32,7 +33,8 @@ pub(super) async fn pass(older: &Path, report: &mut Report) -> anyhow::Result<()
     let write = |seed| post_and_profile(&topic, seed, AuthorId([1; 32]));
     let [_, profile] = write(1)?;
     let profiles = TOPIC_LIMIT_BYTES_LEAST / profile.encoded_len() as u64 + 1;
-    let (mut ours, mut theirs) = (Vec::new(), vec![profile.verify()?]);
+    let mut ours = Vec::new();
+    let mut theirs = vec![profile.verify()?];
     for seed in 2..2 + profiles {
         let [post, profile] = write(seed)?;
         ours.push(profile.verify()?);
@@ -68,10 +70,8 @@ pub(super) async fn pass(older: &Path, report: &mut Report) -> anyhow::Result<()
 
     nodes[0].up().await?;
     nodes[0].join(&topic).await?;
-    let (ours, theirs) = (
-        has(&nodes[0], 2 * POSTS, POSTS).await?,
-        has(&nodes[1], 2 * POSTS, 2 * POSTS + 1).await?,
-    );
+    let ours = has(&nodes[0], 2 * POSTS, POSTS).await?;
+    let theirs = has(&nodes[1], 2 * POSTS, 2 * POSTS + 1).await?;
     report.note(format!(
         "a full topic: it stored {} events and refused {}, the older node stored {}",
         ours.counters.stored, ours.counters.refused, theirs.counters.stored
@@ -86,7 +86,8 @@ pub(super) async fn pass(older: &Path, report: &mut Report) -> anyhow::Result<()
 }
 
 async fn store(node: &Kukuri, topic: TopicId, events: Vec<VerifiedEvent>) -> anyhow::Result<()> {
-    let (path, clock) = (node.home().join("kukuri.db"), SystemClock::start());
+    let path = node.home().join("kukuri.db");
+    let clock = SystemClock::start();
     let database = Database::open(&path, OpenOptions::default(), Arc::new(clock)).await?;
     database.commit(topic, events, Origin::Peer).await?;
     Ok(database.close().await?)
