@@ -68,9 +68,10 @@ fn main() -> ExitCode {
             args.sabotage,
         ),
     };
-    match all_whole {
-        true => ExitCode::SUCCESS,
-        false => ExitCode::FAILURE,
+    if all_whole {
+        ExitCode::SUCCESS
+    } else {
+        ExitCode::FAILURE
     }
 }
 

@@ -103,9 +103,10 @@ impl Connection {
     }
 
     pub(crate) fn other(&self, node: usize) -> usize {
-        match node == self.acceptor {
-            true => self.dialler,
-            false => self.acceptor,
+        if node == self.acceptor {
+            self.dialler
+        } else {
+            self.acceptor
         }
     }
 }

@@ -214,12 +214,11 @@ fn cut(seed: u64, nodes: usize, until: u64, rng: &mut StdRng, steps: &mut Vec<(u
     part.truncate(rng.random_range(1..=nodes / 2));
     part.sort_unstable();
     let lasts = rng.random_range(3 * SECOND_US..150 * SECOND_US);
-    let (from, with_dht) = match seed.is_multiple_of(4) {
-        true => (0, true),
-        false => {
-            let from = rng.random_range(30 * SECOND_US..until - lasts);
-            (from, rng.random_bool(0.5))
-        }
+    let (from, with_dht) = if seed.is_multiple_of(4) {
+        (0, true)
+    } else {
+        let from = rng.random_range(30 * SECOND_US..until - lasts);
+        (from, rng.random_bool(0.5))
     };
     steps.push((from, Step::Cut { part, with_dht }));
     steps.push((from + lasts, Step::Mend));

@@ -281,9 +281,10 @@ impl Lan {
         let namespace = &self.machines[machine];
         namespace.ip(&format!("addr add {}/24 dev lan0", self.address(machine)))?;
         namespace.ip("link set lan0 up")?;
-        match self.is_routed {
-            true => namespace.ip(&format!("route add default via 10.{}.0.254", self.network)),
-            false => namespace.ip("route add default dev lan0"),
+        if self.is_routed {
+            namespace.ip(&format!("route add default via 10.{}.0.254", self.network))
+        } else {
+            namespace.ip("route add default dev lan0")
         }
     }
 

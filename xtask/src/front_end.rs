@@ -66,9 +66,10 @@ pub fn build(workspace: &Workspace) -> anyhow::Result<()> {
         }
         Err(_) => false,
     };
-    match is_fresh {
-        true => Ok(()),
-        false => workspace::run(npm(workspace, &["run", "build"])),
+    if is_fresh {
+        Ok(())
+    } else {
+        workspace::run(npm(workspace, &["run", "build"]))
     }
 }
 
@@ -83,9 +84,10 @@ fn newest_below(folder: &Path, without: &[&str]) -> anyhow::Result<SystemTime> {
             continue;
         }
         let found = entry.metadata()?;
-        newest = newest.max(match found.is_dir() {
-            true => newest_below(&entry.path(), &[])?,
-            false => found.modified()?,
+        newest = newest.max(if found.is_dir() {
+            newest_below(&entry.path(), &[])?
+        } else {
+            found.modified()?
         });
     }
     Ok(newest)

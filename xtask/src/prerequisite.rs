@@ -86,9 +86,12 @@ pub const CLIPPY: Prerequisite = Prerequisite {
 /// A C compiler: it links Rust, and builds SQLite and ring.
 pub const C_COMPILER: Prerequisite = Prerequisite {
     name: "C compiler",
-    check: |workspace| match cfg!(target_env = "msvc") {
-        true => Ok("that of Visual Studio, which has linked xtask".to_owned()),
-        false => version(workspace, "cc", &["--version"]),
+    check: |workspace| {
+        if cfg!(target_env = "msvc") {
+            Ok("that of Visual Studio, which has linked xtask".to_owned())
+        } else {
+            version(workspace, "cc", &["--version"])
+        }
     },
     install: Install::Apt(&["build-essential"]),
 };
@@ -370,9 +373,12 @@ pub const NODE: Prerequisite = Prerequisite {
 /// The web view of the desktop app, to build with.
 pub const WEBKITGTK: Prerequisite = Prerequisite {
     name: "WebKitGTK",
-    check: |workspace| match cfg!(target_os = "linux") {
-        true => version(workspace, "pkg-config", &["--modversion", "webkit2gtk-4.1"]),
-        false => Ok("the system has a web view of its own".to_owned()),
+    check: |workspace| {
+        if cfg!(target_os = "linux") {
+            version(workspace, "pkg-config", &["--modversion", "webkit2gtk-4.1"])
+        } else {
+            Ok("the system has a web view of its own".to_owned())
+        }
     },
     install: Install::Apt(&["pkg-config", "libwebkit2gtk-4.1-dev"]),
 };
@@ -462,9 +468,10 @@ fn version(workspace: &Workspace, program: &str, args: &[&str]) -> Result<String
 
 fn has_std(workspace: &Workspace, target: &str) -> Result<String, String> {
     let question = ["--print", "target-libdir", "--target", target];
-    match Path::new(&version(workspace, "rustc", &question)?).is_dir() {
-        true => Ok(target.to_owned()),
-        false => Err("not installed".to_owned()),
+    if Path::new(&version(workspace, "rustc", &question)?).is_dir() {
+        Ok(target.to_owned())
+    } else {
+        Err("not installed".to_owned())
     }
 }
 

@@ -138,12 +138,13 @@ impl Suite {
         }
         println!("{}\n{report}", workspace.timings);
         let minutes = started.elapsed().as_secs_f64() / 60.0;
-        match is_good {
-            true => println!("took {minutes:.1} minutes"),
-            false => println!(
+        if is_good {
+            println!("took {minutes:.1} minutes")
+        } else {
+            println!(
                 "took {minutes:.1} minutes; go on with cargo xtask {} --failed",
                 self.name
-            ),
+            )
         }
         Ok(is_good)
     }
@@ -301,13 +302,15 @@ mod tests {
         };
         let report = suite.run_groups(&Workspace::here(), &groups, &args, pending, save);
         let text = report.expect("it runs").to_string();
-        let lines = text.lines().map(|line| match line.ends_with(" s") {
-            true => line
-                .split_whitespace()
-                .take(2)
-                .collect::<Vec<_>>()
-                .join(" "),
-            false => line.to_owned(),
+        let lines = text.lines().map(|line| {
+            if line.ends_with(" s") {
+                line.split_whitespace()
+                    .take(2)
+                    .collect::<Vec<_>>()
+                    .join(" ")
+            } else {
+                line.to_owned()
+            }
         });
         (lines.collect(), left)
     }

@@ -75,9 +75,10 @@ pub async fn open(args: &ProfileArgs, need: Need, screen: &LogScreen) -> Result<
         suggest_topics(&place.settings.topics.default);
     }
     // Scripts see every post.
-    Ok(access.in_scope(match args.json {
-        true => Scope::Plain,
-        false => Scope::Circle,
+    Ok(access.in_scope(if args.json {
+        Scope::Plain
+    } else {
+        Scope::Circle
     }))
 }
 

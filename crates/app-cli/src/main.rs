@@ -136,9 +136,10 @@ async fn run(cli: Cli) -> Result<(), Failure> {
             wait,
         } => {
             let about = AboutPost::new(&topic, &id, wait);
-            match undo {
-                false => conversation::react(args, about, sign.as_deref()).await,
-                true => conversation::undo(args, about, sign.as_deref()).await,
+            if undo {
+                conversation::undo(args, about, sign.as_deref()).await
+            } else {
+                conversation::react(args, about, sign.as_deref()).await
             }
         }
         Command::Quote { options, text } => quotes::quote(args, &options, text.as_deref()).await,
@@ -164,9 +165,10 @@ async fn run(cli: Cli) -> Result<(), Failure> {
                 before: before.as_deref(),
                 author: author.as_deref(),
                 follow,
-                scope: match all || (args.json && !circle) {
-                    true => Scope::Plain,
-                    false => Scope::Circle,
+                scope: if all || (args.json && !circle) {
+                    Scope::Plain
+                } else {
+                    Scope::Circle
                 },
             };
             reading::read(args, options).await

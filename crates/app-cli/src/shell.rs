@@ -39,9 +39,10 @@ use line::Parsed;
 pub async fn run(args: &ProfileArgs, topic: Option<&str>, wait: Duration) -> Result<(), Failure> {
     let topic: Option<TopicRef> = topic.map(str::parse).transpose()?;
     let is_typed = io::stdin().is_terminal() && io::stdout().is_terminal();
-    let need = match is_typed {
-        true => Need::LastingNode,
-        false => Need::Node,
+    let need = if is_typed {
+        Need::LastingNode
+    } else {
+        Need::Node
     };
     with_guard(args, need, async |access, console, guard| {
         let opened = Shell::open(args, access, console, topic.as_ref(), wait);
@@ -49,12 +50,11 @@ pub async fn run(args: &ProfileArgs, topic: Option<&str>, wait: Duration) -> Res
             opened = opened => opened?,
             () = guard.asked() => return Err(Failure::interrupted()),
         };
-        match is_typed {
-            true => {
-                let history = home_of(args)?.shell_history()?;
-                interactive::run(&mut shell, guard, history).await
-            }
-            false => piped::run(&mut shell, guard, wait).await,
+        if is_typed {
+            let history = home_of(args)?.shell_history()?;
+            interactive::run(&mut shell, guard, history).await
+        } else {
+            piped::run(&mut shell, guard, wait).await
         }
     })
     .await

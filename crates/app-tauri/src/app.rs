@@ -341,9 +341,10 @@ impl App {
 
     /// Refuses a profile that somebody has begun to use.
     async fn refuse_begun(&self, client: &Client) -> Result<(), AppError> {
-        match self.is_first_start(&client.status().await?).await {
-            true => Ok(()),
-            false => Err(AppError::of(FrontEndProblem::ProfileBegun)),
+        if self.is_first_start(&client.status().await?).await {
+            Ok(())
+        } else {
+            Err(AppError::of(FrontEndProblem::ProfileBegun))
         }
     }
 

@@ -59,11 +59,11 @@ impl AtLogin {
     /// # Errors
     /// `read_only` or `disk_full`.
     pub fn set(&self, is_on: bool) -> Result<(), AppError> {
-        let done = match is_on {
-            true => self
-                .command()
-                .and_then(|command| self.entry.write(&command)),
-            false => self.entry.remove(),
+        let done = if is_on {
+            self.command()
+                .and_then(|command| self.entry.write(&command))
+        } else {
+            self.entry.remove()
         };
         done.map_err(|error| not_written(self.entry.place(), &error))
     }

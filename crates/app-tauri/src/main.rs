@@ -412,10 +412,11 @@ fn check_toolkit() -> Result<(), &'static str> {
 /// Whether there is a web view. Without one, Tauri would panic while the node runs.
 #[cfg(not(target_os = "linux"))]
 fn check_toolkit() -> Result<(), &'static str> {
-    match cfg!(windows) && tauri::webview_version().is_err() {
-        true => Err("Microsoft's WebView2 Runtime is not installed\n  \
-             do: install it, or use kukuri in your browser: kukuri web --open"),
-        false => Ok(()),
+    if cfg!(windows) && tauri::webview_version().is_err() {
+        Err("Microsoft's WebView2 Runtime is not installed\n  \
+             do: install it, or use kukuri in your browser: kukuri web --open")
+    } else {
+        Ok(())
     }
 }
 

@@ -47,10 +47,11 @@ pub fn has_focus(handle: &AppHandle) -> bool {
 
 /// The user asks to close the window. The first time that this matters, the page asks what they want.
 pub async fn request_close(handle: AppHandle) {
-    match handle.state::<App>().ask_before_closing().await {
+    if handle.state::<App>().ask_before_closing().await {
         // A taskbar can close a minimised window.
-        true => show(&handle),
-        false => close(&handle).await,
+        show(&handle)
+    } else {
+        close(&handle).await
     }
 }
 
@@ -60,9 +61,10 @@ pub async fn close(handle: &AppHandle) {
         return;
     };
     let app = handle.state::<App>();
-    let gone = match app.window_settings().await.keep_running && app.tray.is_seen().await {
-        true => window.hide(),
-        false => window.destroy(),
+    let gone = if app.window_settings().await.keep_running && app.tray.is_seen().await {
+        window.hide()
+    } else {
+        window.destroy()
     };
     if let Err(error) = gone {
         tracing::warn!(%error, "the window does not close");

@@ -400,9 +400,10 @@ impl Engine {
             least_bytes: self.inner.settings.limit_bytes_least,
             can_be_full: keeper.is_none(),
         };
-        let is_full = match group.is_none() {
-            true => ports.store.set_limits(keys.id, limits).await?,
-            false => watch::channel(false).1,
+        let is_full = if group.is_none() {
+            ports.store.set_limits(keys.id, limits).await?
+        } else {
+            watch::channel(false).1
         };
         let mut discovery = self.inner.settings.discovery.clone();
         if group.is_some() {

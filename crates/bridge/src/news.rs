@@ -154,9 +154,10 @@ impl Batches {
         };
         self.due = Instant::now() + pace;
         let has_gap = batch.iter().any(|event| event.event == TopicEvent::Resync);
-        Some(match has_gap {
-            true => NewsBatch::resync(),
-            false => NewsBatch::of(batch),
+        Some(if has_gap {
+            NewsBatch::resync()
+        } else {
+            NewsBatch::of(batch)
         })
     }
 }

@@ -140,9 +140,12 @@ impl Circle {
         let labels = self.labels.get(&subject)?.values();
         labels
             .filter(|label| self.is_host(label.by))
-            .reduce(|last, next| match is_later(next.order, last.order) {
-                true => next,
-                false => last,
+            .reduce(|last, next| {
+                if is_later(next.order, last.order) {
+                    next
+                } else {
+                    last
+                }
             })
     }
 

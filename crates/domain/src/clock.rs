@@ -99,10 +99,12 @@ fn dispute(group: &[i64], agreeing: usize, is_synchronised: Option<bool>) -> Clo
         std::cmp::Ordering::Equal if is_synchronised == Some(true) => Suspect::Theirs,
         std::cmp::Ordering::Equal => Suspect::Unclear,
     };
-    let effect = match ahead_ms.unsigned_abs() > EVENT_FUTURE_MS_MAX {
-        true if ahead_ms > 0 => ClockEffect::Refused,
-        true => ClockEffect::Unseen,
-        false => ClockEffect::Misplaced,
+    let effect = if ahead_ms.unsigned_abs() <= EVENT_FUTURE_MS_MAX {
+        ClockEffect::Misplaced
+    } else if ahead_ms > 0 {
+        ClockEffect::Refused
+    } else {
+        ClockEffect::Unseen
     };
     ClockDispute {
         members: count(group.len()),

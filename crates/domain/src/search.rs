@@ -78,9 +78,10 @@ impl SearchQuery {
                 phrases.push(phrase);
             }
         }
-        match phrases.is_empty() {
-            true => Err(SearchQueryError::NoWord),
-            false => Ok(Self { phrases }),
+        if phrases.is_empty() {
+            Err(SearchQueryError::NoWord)
+        } else {
+            Ok(Self { phrases })
         }
     }
 
@@ -226,9 +227,10 @@ pub fn comparable_name(name: &str) -> String {
     // Hangul's fillers count as letters, and show nothing.
     let is_seen = |c: &char| c.is_alphanumeric() && !matches!(c, '\u{115F}' | '\u{1160}');
     let letters: String = fold(name).chars.into_iter().filter(is_seen).collect();
-    match letters.is_empty() {
-        true => name.to_owned(),
-        false => letters,
+    if letters.is_empty() {
+        name.to_owned()
+    } else {
+        letters
     }
 }
 

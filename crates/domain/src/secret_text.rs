@@ -122,18 +122,18 @@ pub(crate) fn find(kind: SecretKind, text: &str) -> Result<Zeroizing<Vec<u8>>, F
     let mut whole = wanted().filter_map(|found| found.decode());
     if let Some(first) = whole.next() {
         // A reply may quote the same secret again.
-        return match whole.all(|other| other == first) {
-            true => Ok(first),
-            false => Err(FindError::Several),
+        return if whole.all(|other| other == first) {
+            Ok(first)
+        } else {
+            Err(FindError::Several)
         };
     }
     if let Some(damaged) = wanted().find(Candidate::has_long_run) {
-        return Err(
-            match damaged.run_lengths().next() > Some(kind.chars_max()) {
-                true => FindError::TooLong,
-                false => FindError::Damaged,
-            },
-        );
+        return Err(if damaged.run_lengths().next() > Some(kind.chars_max()) {
+            FindError::TooLong
+        } else {
+            FindError::Damaged
+        });
     }
     Err(match letters.candidates().find(Candidate::is_secret) {
         Some(other) => FindError::OtherKind(other.kind),

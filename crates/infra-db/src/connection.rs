@@ -143,9 +143,10 @@ pub(crate) fn cut_off_uncommitted(conn: &Connection, path: &Path) -> rusqlite::R
         let log = fs::OpenOptions::new()
             .write(true)
             .open(beside(path, "-wal"))?;
-        match log.metadata()?.len() > committed {
-            true => log.set_len(committed),
-            false => Ok(()),
+        if log.metadata()?.len() > committed {
+            log.set_len(committed)
+        } else {
+            Ok(())
         }
     };
     cut().map_err(|error: io::Error| rusqlite::Error::ToSqlConversionFailure(Box::new(error)))
@@ -172,12 +173,11 @@ pub(crate) fn empty_log(conn: &Connection) -> rusqlite::Result<bool> {
 pub(crate) fn reader(path: &Path, is_immutable: bool) -> rusqlite::Result<Connection> {
     // One thread at a time has it.
     let flags = OpenFlags::SQLITE_OPEN_READ_ONLY | OpenFlags::SQLITE_OPEN_NO_MUTEX;
-    let conn = match is_immutable {
-        true => {
-            let flags = flags | OpenFlags::SQLITE_OPEN_URI;
-            Connection::open_with_flags(immutable_uri(path), flags)?
-        }
-        false => Connection::open_with_flags(path, flags)?,
+    let conn = if is_immutable {
+        let flags = flags | OpenFlags::SQLITE_OPEN_URI;
+        Connection::open_with_flags(immutable_uri(path), flags)?
+    } else {
+        Connection::open_with_flags(path, flags)?
     };
     conn.busy_timeout(BUSY_TIMEOUT)?;
     keep_statements(&conn)?;
@@ -197,9 +197,10 @@ fn keep_statements(conn: &Connection) -> rusqlite::Result<()> {
 fn immutable_uri(path: &Path) -> String {
     let mut uri = String::from("file:");
     for byte in path.as_os_str().as_encoded_bytes() {
-        match byte.is_ascii_alphanumeric() {
-            true => uri.push(char::from(*byte)),
-            false => write!(uri, "%{byte:02X}").expect("a text takes all that is written"),
+        if byte.is_ascii_alphanumeric() {
+            uri.push(char::from(*byte))
+        } else {
+            write!(uri, "%{byte:02X}").expect("a text takes all that is written")
         }
     }
     uri.push_str("?immutable=1");

@@ -66,9 +66,10 @@ impl DatabaseCopy {
         let copy = Self::begin(path)?;
         copy.fill(&conn, go_on)?;
         drop(conn);
-        let secrets = match schema < SCHEMA_WITH_SECRETS {
-            true => Vec::new(),
-            false => copy.take_secrets(key)?,
+        let secrets = if schema < SCHEMA_WITH_SECRETS {
+            Vec::new()
+        } else {
+            copy.take_secrets(key)?
         };
         Ok((copy, secrets))
     }
@@ -225,8 +226,9 @@ fn bytes_of(conn: &Connection) -> rusqlite::Result<u64> {
 pub fn bring_up_to_date(path: &Path) -> Result<(), StoreError> {
     let mut conn = connection::writer(path).map_err(sqlite_error)?;
     let found = migrations::check(migrations::header(&conn).map_err(sqlite_error)?)?;
-    match found < migrations::known() {
-        true => migrations::migrate(&mut conn),
-        false => Ok(()),
+    if found < migrations::known() {
+        migrations::migrate(&mut conn)
+    } else {
+        Ok(())
     }
 }

@@ -84,9 +84,10 @@ impl Database {
         options: OpenOptions,
         clock: Arc<dyn Clock>,
     ) -> Result<Self, StoreError> {
-        match options.read_only {
-            true => Self::open_read_only(path, options.topic_bytes_max, clock).await,
-            false => Self::open_writable(path, options.topic_bytes_max, clock).await,
+        if options.read_only {
+            Self::open_read_only(path, options.topic_bytes_max, clock).await
+        } else {
+            Self::open_writable(path, options.topic_bytes_max, clock).await
         }
     }
 

@@ -59,9 +59,10 @@ pub(crate) struct WriteError {
 impl WriteError {
     /// As one of the callers is told.
     pub(crate) fn told(&self) -> StoreError {
-        match self.is_full {
-            true => StoreError::DiskFull(Box::new(self.error.clone())),
-            false => sqlite_error(self.error.clone()),
+        if self.is_full {
+            StoreError::DiskFull(Box::new(self.error.clone()))
+        } else {
+            sqlite_error(self.error.clone())
         }
     }
 }

@@ -82,9 +82,10 @@ impl NamesFile {
                 known.push(named);
             }
         }
-        match lines.is_empty() {
-            true => self.begin(false),
-            false => self.append(&lines),
+        if lines.is_empty() {
+            self.begin(false)
+        } else {
+            self.append(&lines)
         }
     }
 

@@ -107,9 +107,10 @@ impl Readers {
 
     /// Fails if they were closed.
     pub(crate) fn check_open(&self) -> Result<(), StoreError> {
-        match self.room.is_closed() {
-            true => Err(StoreError::Closed),
-            false => Ok(()),
+        if self.room.is_closed() {
+            Err(StoreError::Closed)
+        } else {
+            Ok(())
         }
     }
 

@@ -63,9 +63,10 @@ pub(crate) fn make_folder(root: &Path, folder: &Path) -> io::Result<()> {
 
 /// Makes the names in a folder survive a power cut. Other systems cannot open a folder.
 pub(crate) fn sync_folder(folder: &Path) -> io::Result<()> {
-    match cfg!(unix) {
-        true => File::open(folder)?.sync_all(),
-        false => Ok(()),
+    if cfg!(unix) {
+        File::open(folder)?.sync_all()
+    } else {
+        Ok(())
     }
 }
 
@@ -116,9 +117,10 @@ pub(crate) fn read_piece(path: &Path, file: FileId, index: u32) -> Result<Vec<u8
 
 /// Fails unless there is a file with the size of `file`.
 pub(crate) fn check_size(path: &Path, file: FileId) -> Result<(), FileError> {
-    match fs::metadata(path).map_err(stored_error)?.len() == file.size() {
-        true => Ok(()),
-        false => Err(FileError::Missing),
+    if fs::metadata(path).map_err(stored_error)?.len() == file.size() {
+        Ok(())
+    } else {
+        Err(FileError::Missing)
     }
 }
 

@@ -68,9 +68,10 @@ fn make_read_only(file: &File) -> io::Result<()> {
 /// # Errors
 /// The system's; a FAT stick, for one, keeps no such mark.
 pub fn mark_as_download(path: &Path) -> io::Result<()> {
-    match cfg!(windows) {
-        true => write_zone(path),
-        false => quarantine(path),
+    if cfg!(windows) {
+        write_zone(path)
+    } else {
+        quarantine(path)
     }
 }
 

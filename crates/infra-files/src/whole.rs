@@ -84,9 +84,10 @@ pub(crate) fn read_checked(
 ) -> Result<(), FileError> {
     let outline = outline(layout, file, caller)?;
     for_each_piece(layout, file, caller, |index, piece| {
-        match outline.is_piece(index, piece) {
-            true => take(piece),
-            false => Err(FileError::Missing),
+        if outline.is_piece(index, piece) {
+            take(piece)
+        } else {
+            Err(FileError::Missing)
         }
     })
 }

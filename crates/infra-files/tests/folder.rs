@@ -164,10 +164,12 @@ async fn files_lie_where_the_layout_says_and_only_their_user_reads_them() {
     #[cfg(unix)]
     for path in tree(store.profile.path()) {
         let mode = std::os::unix::fs::MetadataExt::mode(&path.metadata().expect("there"));
-        let expected = match path.is_dir() {
-            true => 0o700,
-            false if path == copy => 0o400,
-            false => 0o600,
+        let expected = if path.is_dir() {
+            0o700
+        } else if path == copy {
+            0o400
+        } else {
+            0o600
         };
         assert_eq!(mode & 0o777, expected, "{path:?}");
     }

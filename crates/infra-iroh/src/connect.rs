@@ -230,14 +230,15 @@ fn no_address(failure: &AddressLookupFailed) -> Reason {
         return Reason::NoAddress;
     };
     let mut sources = errors.iter().filter_map(|error| error.source());
-    match sources.any(|source| {
+    if sources.any(|source| {
         matches!(
             source.downcast_ref::<DhtError>(),
             Some(DhtError::TimedOut(_))
         )
     }) {
-        true => Reason::AddressTimedOut,
-        false => Reason::NoAddress,
+        Reason::AddressTimedOut
+    } else {
+        Reason::NoAddress
     }
 }
 

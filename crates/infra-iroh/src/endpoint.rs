@@ -149,9 +149,10 @@ pub(crate) async fn bind(
     known: &KnownAddresses,
     connections: &Connections,
 ) -> Result<Endpoint, NetworkError> {
-    let port_mapping = match config.port_mapping {
-        true => PortmapperConfig::default(),
-        false => PortmapperConfig::Disabled,
+    let port_mapping = if config.port_mapping {
+        PortmapperConfig::default()
+    } else {
+        PortmapperConfig::Disabled
     };
     let mut builder = builder(secret, config)?
         .transport_config(congestion::transport().build())
@@ -165,15 +166,15 @@ pub(crate) async fn bind(
     }
     builder = with_pkarr_relays(builder, config, known.dials())?;
     builder = with_sockets(builder, &config.bind)?;
-    builder
-        .bind()
-        .await
-        .map_err(|error| match is_address_in_use(&error) {
-            true => NetworkError::PortTaken {
+    builder.bind().await.map_err(|error| {
+        if is_address_in_use(&error) {
+            NetworkError::PortTaken {
                 port: wanted_port(&config.bind),
-            },
-            false => other(error),
-        })
+            }
+        } else {
+            other(error)
+        }
+    })
 }
 
 fn with_sockets(mut builder: Builder, bind: &[SocketAddr]) -> Result<Builder, NetworkError> {
@@ -201,9 +202,10 @@ fn with_pkarr_relays(
         let resolver = PkarrResolver::builder(url.clone().into());
         builder = builder.address_lookup(dials.observe_builder(resolver));
         if let Some(filter) = config.published.filter() {
-            let filter = match is_of_private_network(&url) {
-                true => filter,
-                false => without_private(filter),
+            let filter = if is_of_private_network(&url) {
+                filter
+            } else {
+                without_private(filter)
             };
             let publisher = PkarrPublisher::builder(url.into()).addr_filter(filter);
             builder = builder.address_lookup(publisher);

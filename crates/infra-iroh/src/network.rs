@@ -269,9 +269,10 @@ impl Network {
     }
 
     fn check_open(&self) -> Result<(), NetworkError> {
-        match self.0.is_closed.load(Ordering::Acquire) {
-            true => Err(NetworkError::Closed),
-            false => Ok(()),
+        if self.0.is_closed.load(Ordering::Acquire) {
+            Err(NetworkError::Closed)
+        } else {
+            Ok(())
         }
     }
 
@@ -302,9 +303,10 @@ impl Network {
     /// Checks what goes to gossip: a longer message would make receivers drop the topic's stream.
     fn outgoing(&self, topic: SwarmId, payload: &Bytes) -> Result<Arc<Topic>, NetworkError> {
         let topic = self.topic(topic)?;
-        match payload.len() > GOSSIP_PAYLOAD_BYTES_MAX {
-            true => Err(NetworkError::TooLarge(payload.len())),
-            false => Ok(topic),
+        if payload.len() > GOSSIP_PAYLOAD_BYTES_MAX {
+            Err(NetworkError::TooLarge(payload.len()))
+        } else {
+            Ok(topic)
         }
     }
 

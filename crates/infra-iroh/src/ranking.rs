@@ -105,9 +105,10 @@ pub async fn local_addresses() -> Vec<IpAddr> {
 /// the LAN, also when a VPN has that route.
 fn for_phones(mut found: Vec<(IpAddr, Rank, bool)>) -> Vec<IpAddr> {
     found.sort_by_key(|&(ip, kind, is_default)| {
-        let rank = match is_default && kind != Rank::Tunnel {
-            true => Rank::DefaultRoute,
-            false => kind,
+        let rank = if is_default && kind != Rank::Tunnel {
+            Rank::DefaultRoute
+        } else {
+            kind
         };
         match ip {
             IpAddr::V4(v4) => (v4.is_link_local(), rank, 0, ip),
@@ -125,9 +126,10 @@ fn for_phones(mut found: Vec<(IpAddr, Rank, bool)>) -> Vec<IpAddr> {
 
 /// A bridge with the default route is how a host of virtual machines is on its LAN.
 fn rank_of(interface: &str, default_route: Option<&str>) -> Rank {
-    match default_route == Some(interface) {
-        true => Rank::DefaultRoute,
-        false => kind_of(interface),
+    if default_route == Some(interface) {
+        Rank::DefaultRoute
+    } else {
+        kind_of(interface)
     }
 }
 

@@ -95,9 +95,10 @@ async fn serve_stream<S: Service>(
     account: Arc<Account>,
 ) {
     let mut stream = Exchange::accepted(send, recv, account.clone());
-    let place = match service.is_stranger(peer) {
-        true => service.shares().place_for_stranger(&account).await,
-        false => service.shares().place(&account).await,
+    let place = if service.is_stranger(peer) {
+        service.shares().place_for_stranger(&account).await
+    } else {
+        service.shares().place(&account).await
     };
     let served = async {
         if place.is_none() {

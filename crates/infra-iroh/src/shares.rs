@@ -136,9 +136,10 @@ impl Shares {
     async fn acquire(&self, account: &Account, is_stranger: bool) -> Option<Place> {
         let of_peer = permit(&account.places).await?;
         account.wait_for_credit().await;
-        let of_strangers = match is_stranger {
-            true => Some(permit(&self.strangers).await?),
-            false => None,
+        let of_strangers = if is_stranger {
+            Some(permit(&self.strangers).await?)
+        } else {
+            None
         };
         Some(Place {
             _of_peer: of_peer,

@@ -68,9 +68,10 @@ struct Node {
 
 impl Node {
     async fn new(dht: Dht, config: &PrivateDhtConfig) -> io::Result<Self> {
-        let tasks = match config.keeps_first {
-            true => first_stays::keep_first(&dht).await?,
-            false => JoinSet::new(),
+        let tasks = if config.keeps_first {
+            first_stays::keep_first(&dht).await?
+        } else {
+            JoinSet::new()
         };
         Ok(Self { dht, _tasks: tasks })
     }

@@ -53,9 +53,10 @@ impl Tunnel for RelayTunnel {
         TunnelAddress {
             peer: peer_id(self.secret.public()),
             are_relays_public: own.is_empty(),
-            relays: match own.is_empty() {
-                true => default_relay_urls(),
-                false => own,
+            relays: if own.is_empty() {
+                default_relay_urls()
+            } else {
+                own
             },
         }
     }

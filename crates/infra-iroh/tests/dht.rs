@@ -561,9 +561,10 @@ async fn of_two_first_writers_neither_removes_the_other() {
         let mut left = steps;
         let paused = poll_fn(|context| {
             left -= 1;
-            match slowly.poll_unpin(context).is_ready() || left == 0 {
-                true => Poll::Ready(()),
-                false => Poll::Pending,
+            if slowly.poll_unpin(context).is_ready() || left == 0 {
+                Poll::Ready(())
+            } else {
+                Poll::Pending
             }
         });
         paused.await;

@@ -191,10 +191,11 @@ fn open_by(
     sealed: &Sealed<'_>,
     passphrase: &Passphrase,
 ) -> Result<(PassphraseKey, Entries), VaultError> {
-    let forms = match sealed.has_plain_form() {
-        true => vec![passphrase.expose().to_vec().into()],
+    let forms = if sealed.has_plain_form() {
+        vec![passphrase.expose().to_vec().into()]
+    } else {
         // Each form costs as much as a passphrase, so a wrong one takes longer here.
-        false => passphrase.earlier_forms(),
+        passphrase.earlier_forms()
     };
     for form in forms {
         match open_with(sealed, &form) {

@@ -181,21 +181,21 @@ fn format_for(request: &Request<Incoming>) -> Format {
         let value = value.to_str().unwrap_or_default();
         value.contains("application/openmetrics-text")
     });
-    match reads_open_metrics {
-        true => Format::OpenMetrics,
-        false => Format::Prometheus,
+    if reads_open_metrics {
+        Format::OpenMetrics
+    } else {
+        Format::Prometheus
     }
 }
 
 /// A node is ready when it stores what members send it.
 fn readiness(status: &StatusView) -> Response<Full<Bytes>> {
     let is_stalled = status.topics.iter().any(|topic| topic.stalled.is_some());
-    match is_stalled {
-        false => text(StatusCode::OK, "ready\n"),
-        true => {
-            let why = "the database does not take what members send: kukuri status\n";
-            text(StatusCode::SERVICE_UNAVAILABLE, why)
-        }
+    if is_stalled {
+        let why = "the database does not take what members send: kukuri status\n";
+        text(StatusCode::SERVICE_UNAVAILABLE, why)
+    } else {
+        text(StatusCode::OK, "ready\n")
     }
 }
 

@@ -45,9 +45,10 @@ fn check_all(
     allows_loopback: bool,
 ) -> Result<(), PushError> {
     let is_allowed = |ip: IpAddr| is_public(ip) || (allows_loopback && ip.is_loopback());
-    match ips.into_iter().all(is_allowed) {
-        true => Ok(()),
-        false => Err(PushError::Refused("its address is private".to_owned())),
+    if ips.into_iter().all(is_allowed) {
+        Ok(())
+    } else {
+        Err(PushError::Refused("its address is private".to_owned()))
     }
 }
 

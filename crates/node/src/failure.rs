@@ -25,9 +25,10 @@ pub fn in_use(error: AttachError, home: &Home) -> Failure {
 pub fn not_written(path: &Path, error: &io::Error) -> Failure {
     let path = path.display().to_string();
     let cause = error.to_string();
-    match is_full(error) {
-        true => FileProblem::PathFull { path, cause }.into(),
-        false => FileProblem::PathReadOnly { path, cause }.into(),
+    if is_full(error) {
+        FileProblem::PathFull { path, cause }.into()
+    } else {
+        FileProblem::PathReadOnly { path, cause }.into()
     }
 }
 

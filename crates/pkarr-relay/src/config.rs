@@ -203,9 +203,10 @@ impl Config {
     fn parse(text: &str) -> Result<Loaded, toml::de::Error> {
         let text = text.trim_start_matches('\u{feff}');
         let is_older = older::is_older(&toml::from_str(text)?);
-        let config = match is_older {
-            true => toml::from_str::<older::Older>(text)?.into(),
-            false => toml::from_str(text)?,
+        let config = if is_older {
+            toml::from_str::<older::Older>(text)?.into()
+        } else {
+            toml::from_str(text)?
         };
         Ok(Loaded { config, is_older })
     }

@@ -70,9 +70,10 @@ impl Dht {
     pub(crate) fn bind(
         config: DhtConfig,
     ) -> std::io::Result<(Self, impl Future<Output = ()> + Send + 'static)> {
-        let place = match config.enabled {
-            true => Some(UdpSocket::bind(config.bind)?),
-            false => None,
+        let place = if config.enabled {
+            Some(UdpSocket::bind(config.bind)?)
+        } else {
+            None
         };
         let dht = Self(Arc::new(Inner {
             config,

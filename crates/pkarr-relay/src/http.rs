@@ -45,9 +45,10 @@ const PAUSE: Duration = Duration::from_millis(200);
 /// Serves until `stop`, and then until the requests under way have their answers.
 pub(crate) async fn serve(listener: TcpListener, answers: Arc<Answers>, stop: CancellationToken) {
     let room = Arc::new(Semaphore::new(CONNECTIONS_MAX));
-    let each = match answers.is_behind_proxy() {
-        true => CONNECTIONS_MAX,
-        false => CONNECTIONS_OF_CLIENT_MAX,
+    let each = if answers.is_behind_proxy() {
+        CONNECTIONS_MAX
+    } else {
+        CONNECTIONS_OF_CLIENT_MAX
     };
     let clients = Connections::new(each);
     let mut connections = JoinSet::new();

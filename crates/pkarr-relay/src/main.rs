@@ -111,9 +111,10 @@ fn run(args: Args) -> Result<ExitCode, Failure> {
 }
 
 async fn serve(config: Config) -> Result<ExitCode, Failure> {
-    let dht = match config.dht.enabled {
-        true => format!("DHT on UDP {}", config.dht.bind),
-        false => "no DHT".to_owned(),
+    let dht = if config.dht.enabled {
+        format!("DHT on UDP {}", config.dht.bind)
+    } else {
+        "no DHT".to_owned()
     };
     let max = config.packets.max;
     // Before the start, so that a signal during it ends the program in order too.
@@ -181,12 +182,11 @@ fn ask_health(bind: SocketAddr) -> Result<ExitCode, Failure> {
         exit: NETWORK,
     };
     let answer = ask(address).map_err(|error| failed(error.to_string()))?;
-    match answer.starts_with("HTTP/1.1 200 ") {
-        true => Ok(ExitCode::SUCCESS),
-        false => {
-            let body = answer.split("\r\n\r\n").nth(1).unwrap_or_default();
-            Err(failed(body.trim().to_owned()))
-        }
+    if answer.starts_with("HTTP/1.1 200 ") {
+        Ok(ExitCode::SUCCESS)
+    } else {
+        let body = answer.split("\r\n\r\n").nth(1).unwrap_or_default();
+        Err(failed(body.trim().to_owned()))
     }
 }
 

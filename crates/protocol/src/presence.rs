@@ -224,9 +224,10 @@ impl Presence {
             self.reading.repeat(|reader, author| {
                 let is_own = self.people.contains(&(self.local, reader));
                 let is_theirs = self.people.contains(&(device, author));
-                match is_neighbour {
-                    true => is_own || is_theirs,
-                    false => is_own && is_theirs,
+                if is_neighbour {
+                    is_own || is_theirs
+                } else {
+                    is_own && is_theirs
                 }
             });
         }

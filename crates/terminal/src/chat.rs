@@ -134,9 +134,10 @@ impl Chat {
             has_colours: output.has_colours(),
             // Where nobody types commands there is nothing to name a post for.
             has_ids: has_commands,
-            seen: match has_commands {
-                true => Seen::with_labels(),
-                false => Seen::default(),
+            seen: if has_commands {
+                Seen::with_labels()
+            } else {
+                Seen::default()
             },
             layout: Layout {
                 wraps: output.is_terminal(),

@@ -110,9 +110,10 @@ impl Console {
 
     /// Waits until nobody reads the output any more. A terminal that is gone is told by a signal.
     pub async fn reader_gone(&self) {
-        match self.is_terminal {
-            true => std::future::pending().await,
-            false => kukuri_node::platform::output_gone().await,
+        if self.is_terminal {
+            std::future::pending().await
+        } else {
+            kukuri_node::platform::output_gone().await
         }
     }
 }

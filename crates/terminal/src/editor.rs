@@ -121,9 +121,10 @@ fn reedline(completer: LineCompleter, history: PathBuf, has_colours: bool) -> Re
         .with_ansi_colors(has_colours)
         .use_bracketed_paste(true);
     // Without colours a hint would look like what was typed.
-    let editor = match has_colours {
-        true => editor.with_hinter(Box::new(DefaultHinter::default())),
-        false => editor,
+    let editor = if has_colours {
+        editor.with_hinter(Box::new(DefaultHinter::default()))
+    } else {
+        editor
     };
     match FileBackedHistory::with_file(HISTORY_MAX, history) {
         Ok(history) => editor.with_history(Box::new(history)),

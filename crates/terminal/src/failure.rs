@@ -80,9 +80,10 @@ fn flag_note(failure: &Failure) -> Option<Words> {
 
 /// Says it on standard error, for people or for programs.
 pub fn print(failure: &Failure, is_json: bool) {
-    match is_json {
-        true => console::aside(&json(failure)),
-        false => console::aside(shown(failure).trim_end()),
+    if is_json {
+        console::aside(&json(failure))
+    } else {
+        console::aside(shown(failure).trim_end())
     }
 }
 

@@ -33,9 +33,10 @@ pub fn path_for_node(path: &Path) -> Result<String, Failure> {
     let file = text::one_line(&path.display().to_string());
     let absolute = std::path::absolute(in_home_folder(path)).and_then(|path| {
         // In the node's process, /dev/stdin is the node's own.
-        match path.starts_with("/dev") || path.starts_with("/proc") {
-            true => path.canonicalize(),
-            false => Ok(path),
+        if path.starts_with("/dev") || path.starts_with("/proc") {
+            path.canonicalize()
+        } else {
+            Ok(path)
         }
     });
     let absolute = match absolute {

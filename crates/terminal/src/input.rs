@@ -86,9 +86,10 @@ fn typed(line: &Line) -> Typed {
 /// The error for a line of standard input that is no text. It speaks of the whole input where that
 /// is in another encoding.
 pub fn not_text(line: u64, why: NotText) -> Failure {
-    match why.is_whole_input() {
-        true => not_text_in(STANDARD_INPUT, why),
-        false => not_text_in(&format!("line {line} of {STANDARD_INPUT}"), why),
+    if why.is_whole_input() {
+        not_text_in(STANDARD_INPUT, why)
+    } else {
+        not_text_in(&format!("line {line} of {STANDARD_INPUT}"), why)
     }
 }
 
@@ -104,13 +105,14 @@ pub fn tell_of_unasked(bytes: usize, is_json: bool) {
         return;
     }
     let n = render::grouped(bytes as u64);
-    let told = match is_json {
-        true => serde_json::json!({ "read_from_stdin": { "bytes": bytes } }).to_string(),
-        false => say!(
+    let told = if is_json {
+        serde_json::json!({ "read_from_stdin": { "bytes": bytes } }).to_string()
+    } else {
+        say!(
             "kukuri has read {n} bytes from standard input; if you meant this, add - to the command",
             "標準入力から {n} バイトを読みました。そのつもりなら、コマンドに - を付けてください",
             n = n
-        ),
+        )
     };
     console::aside(&told);
 }

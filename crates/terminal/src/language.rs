@@ -26,9 +26,10 @@ macro_rules! say {
     ($en:literal, $ja:literal $(, $name:ident = $value:expr)* $(,)?) => {{
         // `format!` checks the placeholders and puts them back, because the flags come before the
         // values. `concat!` keeps a text from capturing a variable that the other could leave out.
-        let text = match $crate::language::is_japanese() {
-            false => format!(concat!($en) $(, $name = concat!("{", stringify!($name), "}"))*),
-            true => format!(concat!($ja) $(, $name = concat!("{", stringify!($name), "}"))*),
+        let text = if $crate::language::is_japanese() {
+            format!(concat!($ja) $(, $name = concat!("{", stringify!($name), "}"))*)
+        } else {
+            format!(concat!($en) $(, $name = concat!("{", stringify!($name), "}"))*)
         };
         $crate::language::filled(&text, &[
             $((stringify!($name), &$value as &dyn std::fmt::Display)),*
@@ -43,9 +44,10 @@ pub use views::{
 
 /// What the user has chosen for all programs.
 pub fn of_environment() -> Language {
-    match kukuri_node::platform::prefers_japanese() {
-        true => Language::Japanese,
-        false => Language::English,
+    if kukuri_node::platform::prefers_japanese() {
+        Language::Japanese
+    } else {
+        Language::English
     }
 }
 
@@ -90,10 +92,7 @@ pub fn in_english<T>(work: impl FnOnce() -> T) -> T {
 
 /// Words of the catalogue in the user's language.
 pub fn chosen(words: Words) -> String {
-    match is_japanese() {
-        true => words.ja,
-        false => words.en,
-    }
+    if is_japanese() { words.ja } else { words.en }
 }
 
 /// One of two fixed texts, as it is. The help uses it, since it is the same for every profile.

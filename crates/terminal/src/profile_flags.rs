@@ -57,9 +57,10 @@ impl ProfileFlags {
 
     /// `kukuri` with the flags and these arguments. Arguments that name a profile themselves get none.
     pub fn command(&self, arguments: &str) -> String {
-        match self.is_command(arguments) {
-            true => format!("{PROGRAM}{}{arguments}", self.flags),
-            false => format!("{PROGRAM}{arguments}"),
+        if self.is_command(arguments) {
+            format!("{PROGRAM}{}{arguments}", self.flags)
+        } else {
+            format!("{PROGRAM}{arguments}")
         }
     }
 

@@ -179,18 +179,20 @@ pub fn name_or_id(topic: &TopicView) -> String {
 pub fn column(name: &TopicName, id: TopicId) -> String {
     let is_usual = |c: char| is_plain(c) || c == ' ' || !c.is_ascii();
     let name = name.as_str();
-    match name.chars().all(is_usual) {
-        true => name.to_owned(),
-        false => literal(name).unwrap_or_else(|| format!("{} id:{}", quoted(name), id.short())),
+    if name.chars().all(is_usual) {
+        name.to_owned()
+    } else {
+        literal(name).unwrap_or_else(|| format!("{} id:{}", quoted(name), id.short()))
     }
 }
 
 fn topic_literal(topic: &TopicName) -> Option<String> {
     let name = topic.as_str();
     // After a '#', a name is neither a flag nor an id, and keeps a '#' of its own.
-    match name.starts_with(['-', '#']) || name.starts_with("id:") {
-        true => literal(&format!("#{name}")),
-        false => literal(name),
+    if name.starts_with(['-', '#']) || name.starts_with("id:") {
+        literal(&format!("#{name}"))
+    } else {
+        literal(name)
     }
 }
 

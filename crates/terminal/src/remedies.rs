@@ -16,9 +16,10 @@ use crate::{profile_flags::ProfileFlags, quoting::argument};
 
 /// The hint for a remedy, with these flags in its commands.
 pub fn hint(remedy: &Remedy, flags: &ProfileFlags) -> Words {
-    let flags = match is_for_another_device(remedy) {
-        true => ProfileFlags::NONE,
-        false => flags,
+    let flags = if is_for_another_device(remedy) {
+        ProfileFlags::NONE
+    } else {
+        flags
     };
     let words = remedy.words();
     let (en, ja) = match spelling(remedy) {

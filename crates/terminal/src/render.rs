@@ -197,9 +197,10 @@ impl<Tz: TimeZone> Render<Tz> {
             return key;
         }
         let label = text::shortened(&name, columns);
-        match self.seen.is_shared(author) || (label != name && self.seen.is_stranger(author)) {
-            true => format!("{label} {key}"),
-            false => label,
+        if self.seen.is_shared(author) || (label != name && self.seen.is_stranger(author)) {
+            format!("{label} {key}")
+        } else {
+            label
         }
     }
 
@@ -233,9 +234,10 @@ impl<Tz: TimeZone> Render<Tz> {
             || "--:--".to_owned(),
             |at| at.naive_local().format("%H:%M").to_string(),
         );
-        match self.has_ids {
-            true => format!("{}  {time}", self.seen.id_of(post.event.id())),
-            false => time,
+        if self.has_ids {
+            format!("{}  {time}", self.seen.id_of(post.event.id()))
+        } else {
+            time
         }
     }
 

@@ -155,9 +155,10 @@ impl Screen {
     /// nothing is certain they are listed.
     pub fn complete(&self, typed: &str, start: usize, found: &[String]) {
         let mut state = self.state();
-        let listed = match state.line.complete(typed, start, found) {
-            true => String::new(),
-            false => text::wrapped(&found.join("  "), state.columns, state.columns).join("\n"),
+        let listed = if state.line.complete(typed, start, found) {
+            String::new()
+        } else {
+            text::wrapped(&found.join("  "), state.columns, state.columns).join("\n")
         };
         if !listed.is_empty() {
             state.replaceable = None;

@@ -86,9 +86,10 @@ impl Figures {
         let per_second = |now: u64, before: Option<u64>| {
             // A node that was started anew counts from the beginning.
             let more = now.saturating_sub(before.unwrap_or(now));
-            match since.is_zero() {
-                true => 0.0,
-                false => more as f64 / since.as_secs_f64(),
+            if since.is_zero() {
+                0.0
+            } else {
+                more as f64 / since.as_secs_f64()
             }
         };
         let cpu_ms = status.process.cpu_ms;
@@ -199,10 +200,7 @@ impl Order {
                 Order::Size => b.stored_bytes.cmp(&a.stored_bytes),
             };
             let by = by.then_with(|| a.name.cmp(&b.name));
-            match is_reversed {
-                true => by.reverse(),
-                false => by,
-            }
+            if is_reversed { by.reverse() } else { by }
         });
     }
 }

@@ -209,17 +209,18 @@ async fn run(
 
 async fn state(site: &Site) -> Result<AppState, Failure> {
     let status = site.client.status().await?;
-    Ok(match start::is_unused(&status) {
-        true => AppState::FirstStart {
+    Ok(if start::is_unused(&status) {
+        AppState::FirstStart {
             author: status.author,
             key_store: status.key_store,
             suggested: site.config.suggested_topics.clone(),
-        },
-        false => AppState::Ready {
+        }
+    } else {
+        AppState::Ready {
             status: Box::new(status),
             attached_to: None,
             topic: None,
-        },
+        }
     })
 }
 

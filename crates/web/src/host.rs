@@ -91,9 +91,10 @@ fn replace_site(folder: &Path, files: &[(PathBuf, Vec<u8>)]) -> Result<usize, Fa
     let failure = |error: io::Error| {
         let file = folder.display().to_string();
         let cause = error.to_string();
-        match is_full(&error) {
-            true => UserFileProblem::NoRoomForFile { file, cause },
-            false => UserFileProblem::FileNotWritten { file, cause },
+        if is_full(&error) {
+            UserFileProblem::NoRoomForFile { file, cause }
+        } else {
+            UserFileProblem::FileNotWritten { file, cause }
         }
     };
     fs::create_dir_all(folder).map_err(failure)?;
@@ -169,9 +170,10 @@ impl Host {
         // Some hosts redirect from `/index.html` to `/`.
         let own = url.origin();
         let redirects = Policy::custom(move |attempt| {
-            match attempt.url().origin() == own && attempt.previous().len() <= 2 {
-                true => attempt.follow(),
-                false => attempt.stop(),
+            if attempt.url().origin() == own && attempt.previous().len() <= 2 {
+                attempt.follow()
+            } else {
+                attempt.stop()
             }
         });
         let builder = reqwest::Client::builder()
@@ -210,9 +212,10 @@ impl Host {
         let digest = Sha256::digest(self.fetch(&path, FILE_MAX).await?);
         let found = String::from_iter(digest.iter().map(|byte| format!("{byte:02x}")));
         let url = format!("{}/{path}", self.origin);
-        match found == hash {
-            true => Ok(()),
-            false => Err(BrowserProblem::HostFileChanged { url }),
+        if found == hash {
+            Ok(())
+        } else {
+            Err(BrowserProblem::HostFileChanged { url })
         }
     }
 

@@ -55,9 +55,10 @@ impl Page {
             return StatusCode::NOT_FOUND.into_response();
         };
         // The name of an asset has the hash of its content.
-        let cache = match path.starts_with("/assets/") {
-            true => "public, max-age=31536000, immutable",
-            false => "no-cache",
+        let cache = if path.starts_with("/assets/") {
+            "public, max-age=31536000, immutable"
+        } else {
+            "no-cache"
         };
         let headers = [
             (header::CONTENT_TYPE, media_type(path)),

@@ -56,9 +56,10 @@ pub(crate) async fn leads_to(
     {
         body.extend(chunk);
     }
-    match body == instance.as_bytes() {
-        true => Ok(Found::ThisServer),
-        false => Err("another server answers there".to_owned()),
+    if body == instance.as_bytes() {
+        Ok(Found::ThisServer)
+    } else {
+        Err("another server answers there".to_owned())
     }
 }
 

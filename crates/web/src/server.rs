@@ -221,9 +221,10 @@ impl Server {
                 others = (self.config.local_addresses)().await;
                 others.retain(|ip| ip.is_ipv4() || port.has_ipv6);
                 others.truncate(ADDRESSES_MAX);
-                match others.is_empty() {
-                    true => loopback_like(bound),
-                    false => others.remove(0),
+                if others.is_empty() {
+                    loopback_like(bound)
+                } else {
+                    others.remove(0)
                 }
             }
             _ => bound,

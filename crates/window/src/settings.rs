@@ -41,9 +41,10 @@ pub enum Theme {
 
 /// The language of the environment, as the terminal takes it.
 fn language_of_environment() -> Language {
-    match kukuri_node::platform::prefers_japanese() {
-        true => Language::Japanese,
-        false => Language::English,
+    if kukuri_node::platform::prefers_japanese() {
+        Language::Japanese
+    } else {
+        Language::English
     }
 }
 
@@ -467,9 +468,10 @@ impl Drop for Part {
 pub fn not_written(path: &Path, error: &io::Error) -> AppError {
     let path = path.display().to_string();
     let cause = error.to_string();
-    AppError::of(match is_full(error) {
-        true => FileProblem::PathFull { path, cause },
-        false => FileProblem::PathReadOnly { path, cause },
+    AppError::of(if is_full(error) {
+        FileProblem::PathFull { path, cause }
+    } else {
+        FileProblem::PathReadOnly { path, cause }
     })
 }
 

@@ -78,9 +78,10 @@ impl SessionsFile {
     fn failure(&self, error: &io::Error) -> Failure {
         let path = self.0.display().to_string();
         let cause = error.to_string();
-        match is_full(error) {
-            true => FileProblem::PathFull { path, cause }.into(),
-            false => FileProblem::PathReadOnly { path, cause }.into(),
+        if is_full(error) {
+            FileProblem::PathFull { path, cause }.into()
+        } else {
+            FileProblem::PathReadOnly { path, cause }.into()
         }
     }
 }

@@ -62,9 +62,10 @@ pub fn setup(settings: &Settings) -> Setup {
         peers: peers.collect(),
         mdns_enabled: settings.discovery.mdns_enabled,
         dht_enabled: settings.dht_enabled(),
-        dht_bootstrap: match bootstrap.is_empty() {
-            true => PUBLIC_BOOTSTRAP.map(str::to_owned).into(),
-            false => bootstrap.clone(),
+        dht_bootstrap: if bootstrap.is_empty() {
+            PUBLIC_BOOTSTRAP.map(str::to_owned).into()
+        } else {
+            bootstrap.clone()
         },
         is_dht_configured: !bootstrap.is_empty(),
         relays_enabled: network.mode == NetworkMode::Internet,

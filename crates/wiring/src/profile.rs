@@ -234,8 +234,9 @@ impl Read for OpenCopy {
 }
 
 fn store_error(error: io::Error) -> StoreError {
-    match home::is_full(&error) {
-        true => StoreError::DiskFull(Box::new(error)),
-        false => StoreError::Other(Box::new(error)),
+    if home::is_full(&error) {
+        StoreError::DiskFull(Box::new(error))
+    } else {
+        StoreError::Other(Box::new(error))
     }
 }

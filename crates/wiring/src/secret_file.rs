@@ -30,9 +30,10 @@ use crate::user_file;
 /// # Errors
 /// When the file exists, or its folder cannot be written.
 pub fn check_new(path: &Path) -> Result<(), Failure> {
-    match user_file::is_occupied(path) {
-        true => Err(exists(path)),
-        false => user_file::check_writable(path),
+    if user_file::is_occupied(path) {
+        Err(exists(path))
+    } else {
+        user_file::check_writable(path)
     }
 }
 
@@ -125,9 +126,10 @@ fn read_key_text(path: &Path) -> Result<Zeroizing<String>, Failure> {
     if user_file::is_open_database(path) {
         return Err(OwnerKeyError::Invalid.into());
     }
-    let text = match path == Path::new("-") {
-        true => read_text(io::stdin().lock()),
-        false => File::open(path).and_then(read_text),
+    let text = if path == Path::new("-") {
+        read_text(io::stdin().lock())
+    } else {
+        File::open(path).and_then(read_text)
     };
     text.map_err(|error| user_file::not_read(path, &error))
 }

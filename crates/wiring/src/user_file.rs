@@ -30,9 +30,10 @@ const LINKS_MAX: usize = 40;
 
 /// Returns [`STANDARD_OUTPUT`] for `-`, and any other path as it is.
 pub fn dash_as_output(path: &Path) -> &Path {
-    match path == Path::new("-") {
-        true => Path::new(STANDARD_OUTPUT),
-        false => path,
+    if path == Path::new("-") {
+        Path::new(STANDARD_OUTPUT)
+    } else {
+        path
     }
 }
 
@@ -85,17 +86,19 @@ pub fn write(path: &Path, text: &str, may_replace: bool) -> io::Result<()> {
         file.write_all(text.as_bytes())?;
         if_supported(file.sync_all())
     };
-    match is_occupied(path) {
-        true if may_replace => fill(File::create(path)?),
-        true => Err(io::ErrorKind::AlreadyExists.into()),
-        false if is_stream(path) => fill(open_stream(path)?),
-        false => {
-            let path = follow_links(path)?;
-            let file = create_new_private(&path)?;
-            let written = fill(file).and_then(|()| if_supported(sync_folder(&path)));
-            written.inspect_err(|_| discard(&path))
+    if is_occupied(path) {
+        if !may_replace {
+            return Err(io::ErrorKind::AlreadyExists.into());
         }
+        return fill(File::create(path)?);
     }
+    if is_stream(path) {
+        return fill(open_stream(path)?);
+    }
+    let path = follow_links(path)?;
+    let file = create_new_private(&path)?;
+    let written = fill(file).and_then(|()| if_supported(sync_folder(&path)));
+    written.inspect_err(|_| discard(&path))
 }
 
 /// Copies `source` to `path`, and reports the bytes that are done. A file appears only when it is whole,

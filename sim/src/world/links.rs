@@ -129,9 +129,10 @@ impl World {
         if !self.connections[connection].is_open_at(node) {
             return;
         }
-        let noticed_us = match self.reaches(node, other) {
-            true => self.delay_us(node, other),
-            false => IDLE_US,
+        let noticed_us = if self.reaches(node, other) {
+            self.delay_us(node, other)
+        } else {
+            IDLE_US
         };
         self.after(noticed_us, other, Inside::Ended(connection));
         self.end_of(node, connection);
@@ -194,12 +195,11 @@ impl World {
             return self.ask(node, to);
         }
         // Meeting takes a connection of its own.
-        match self.reaches(node, to) && self.lives(to).is_some() {
-            true => {
-                let us = 4 * self.way_us(node, to);
-                self.after(us, node, Inside::Ask(to));
-            }
-            false => self.after(DIAL_US, node, Inside::NotConnected { to, why: Why::Ask }),
+        if self.reaches(node, to) && self.lives(to).is_some() {
+            let us = 4 * self.way_us(node, to);
+            self.after(us, node, Inside::Ask(to));
+        } else {
+            self.after(DIAL_US, node, Inside::NotConnected { to, why: Why::Ask })
         }
     }
 

@@ -80,13 +80,12 @@ impl World {
             Effect::Commit { commit, events, .. } => {
                 let us = self.some_us(COMMIT_US.0, COMMIT_US.1);
                 let fails = self.rng.random_bool(self.plan.weather.failing_commits);
-                let outcome = match fails {
-                    true => {
-                        let trouble = StoreTrouble::Database;
-                        Input::CommitFailed { commit, trouble }
-                    }
+                let outcome = if fails {
+                    let trouble = StoreTrouble::Database;
+                    Input::CommitFailed { commit, trouble }
+                } else {
                     // The commit is made with its answer: a node that dies before stores nothing.
-                    false => return self.after(us, node, Inside::Commit { commit, events }),
+                    return self.after(us, node, Inside::Commit { commit, events });
                 };
                 self.after(us, node, Inside::Session(outcome));
             }

@@ -189,9 +189,10 @@ async fn members_with_different_ceilings_agree_on_what_both_keep_and_rest() -> a
         let mut spared = 0;
         for event in &events {
             let is_held = small.holds(&topic, event.id()).await?;
-            match event.order().at() >= since {
-                true => anyhow::ensure!(is_held),
-                false => spared += u64::from(is_held),
+            if event.order().at() >= since {
+                anyhow::ensure!(is_held)
+            } else {
+                spared += u64::from(is_held);
             }
         }
         Ok((spared * 512 <= 600_000 / 4).then_some(()))

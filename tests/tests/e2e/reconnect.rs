@@ -45,9 +45,10 @@ impl Pair {
     async fn wait_until_connected(&mut self) -> anyhow::Result<Duration> {
         let started = Instant::now();
         for is_back in [false, true] {
-            let (from, to) = match is_back {
-                false => (&mut self.stays, &mut self.moves),
-                true => (&mut self.moves, &mut self.stays),
+            let (from, to) = if is_back {
+                (&mut self.moves, &mut self.stays)
+            } else {
+                (&mut self.stays, &mut self.moves)
             };
             if let Err(error) = hears(&self.topic, from, to).await {
                 let a = from.story(&self.topic).await?;

@@ -147,9 +147,10 @@ impl Source<'_> {
         let package = self
             .folder
             .join(format!("{name}_{VERSION}_{architecture}.deb"));
-        let compression: &[&str] = match self.is_quick {
-            true => &["-Zgzip", "-z1"],
-            false => &["-Zxz"],
+        let compression: &[&str] = if self.is_quick {
+            &["-Zgzip", "-z1"]
+        } else {
+            &["-Zxz"]
         };
         let mut build = self.workspace.program("dpkg-deb");
         build

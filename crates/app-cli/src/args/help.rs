@@ -41,9 +41,10 @@ const FIXED_WORDS: [(&str, &str); 9] = [
 pub fn in_users_language(mut command: Command) -> Command {
     // The parser adds them only now.
     command.build();
-    match is_japanese() {
-        true => translated(command),
-        false => command,
+    if is_japanese() {
+        translated(command)
+    } else {
+        command
     }
 }
 

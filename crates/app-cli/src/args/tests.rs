@@ -67,9 +67,12 @@ impl HideGlobalOptions for clap::Command {
         if !hide {
             return self;
         }
-        self.mut_args(|arg| match arg.is_global_set() {
-            true => arg.hide(true),
-            false => arg,
+        self.mut_args(|arg| {
+            if arg.is_global_set() {
+                arg.hide(true)
+            } else {
+                arg
+            }
         })
     }
 }

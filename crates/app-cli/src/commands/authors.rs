@@ -23,17 +23,18 @@ pub async fn mute(
         let author = author_of(client, who).await?;
         let changed = client.mute(author.pubkey).await?;
         let mut answer = json!({ "muted": true, "changed": changed });
-        let mut lines = vec![match changed {
-            true => say!(
+        let mut lines = vec![if changed {
+            say!(
                 "{author} is muted",
                 "{author} をミュートしました",
                 author = named(&author)
-            ),
-            false => say!(
+            )
+        } else {
+            say!(
                 "{author} was muted already",
                 "{author} はすでにミュートしています",
                 author = named(&author)
-            ),
+            )
         }];
         if forgets_files {
             let files = client.forget_files_of(author.pubkey).await?;
@@ -64,21 +65,21 @@ pub async fn unmute(args: &ProfileArgs, who: &str) -> Result<(), Failure> {
     with_client(args, Need::Note, async |access, console| {
         let author = author_of(access.client(), who).await?;
         let changed = access.client().unmute(author.pubkey).await?;
-        console.answer(
-            &json!({ "muted": false, "changed": changed }),
-            |_| match changed {
-                true => say!(
+        console.answer(&json!({ "muted": false, "changed": changed }), |_| {
+            if changed {
+                say!(
                     "you see the posts of {author} again",
                     "{author} をまた表示します",
                     author = named(&author)
-                ),
-                false => say!(
+                )
+            } else {
+                say!(
                     "{author} was not muted",
                     "{author} はミュートしていません",
                     author = named(&author)
-                ),
-            },
-        )
+                )
+            }
+        })
     })
     .await
 }

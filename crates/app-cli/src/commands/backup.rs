@@ -88,13 +88,14 @@ pub async fn backup(args: &ProfileArgs, options: &BackupArgs) -> Result<(), Fail
     })
     .await?;
     let words = |made: &BackupView| {
-        let mut lines = vec![match is_stream {
-            true => say!(
+        let mut lines = vec![if is_stream {
+            say!(
                 "the backup went to {file}; kukuri cannot read it back from there",
                 "バックアップを {file} に送りました。ここからは読み返して確かめることができません",
                 file = text::one_line(&made.file)
-            ),
-            false => render::backup(made),
+            )
+        } else {
+            render::backup(made)
         }];
         lines.extend(render::backup_files(made.files.as_ref()));
         lines.join("\n")
@@ -135,12 +136,13 @@ async fn may_replace(file: &Path) -> Result<bool, Failure> {
         "{file} はもうあります。置き換えますか? [y/N] ",
         file = file.display()
     );
-    match is_yes(&ask(question).await?) {
-        true => Ok(true),
-        false => Err(
+    if is_yes(&ask(question).await?) {
+        Ok(true)
+    } else {
+        Err(
             Failure::new(Code::NotConfirmed, "the file was not replaced")
                 .detail("nothing was changed"),
-        ),
+        )
     }
 }
 
@@ -151,17 +153,16 @@ pub async fn restore(args: &ProfileArgs, options: &RestoreArgs) -> Result<(), Fa
     let file = in_home_folder(&options.file);
     // Before anything is made for the profile.
     backup::check_restorable(&place, Replace::Never).await?;
-    let input = match file == Path::new("-") {
-        true => {
-            let stream = take_standard_input().map_err(|error| {
-                Failure::new(
-                    Code::Usage,
-                    format!("failed to read {STANDARD_INPUT}: {error}"),
-                )
-            })?;
-            BackupInput::from_stream(STANDARD_INPUT, stream)?
-        }
-        false => BackupInput::open(&file)?,
+    let input = if file == Path::new("-") {
+        let stream = take_standard_input().map_err(|error| {
+            Failure::new(
+                Code::Usage,
+                format!("failed to read {STANDARD_INPUT}: {error}"),
+            )
+        })?;
+        BackupInput::from_stream(STANDARD_INPUT, stream)?
+    } else {
+        BackupInput::open(&file)?
     };
     let _lock = hold(args, &place).await?;
     let source = passphrase_from(options.passphrase_file.as_deref(), &file, Reason::Backup);
@@ -174,16 +175,15 @@ pub async fn restore(args: &ProfileArgs, options: &RestoreArgs) -> Result<(), Fa
     .await?;
     let devices = restore.devices().await?;
     let lost = lost(&options.lost, &devices, console).await?;
-    let loss = match lost.is_empty() {
-        true => Loss::default(),
-        false => {
-            ask_loss(
-                options.wiped,
-                options.no_owner_keys.then_some(false),
-                has_terminal(),
-            )
-            .await?
-        }
+    let loss = if lost.is_empty() {
+        Loss::default()
+    } else {
+        ask_loss(
+            options.wiped,
+            options.no_owner_keys.then_some(false),
+            has_terminal(),
+        )
+        .await?
     };
     let restored = restore.finish(&lost, loss).await?;
     if file.is_dir() {

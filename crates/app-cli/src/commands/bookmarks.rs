@@ -29,17 +29,20 @@ async fn add(args: &ProfileArgs, topic: &str, id: &str) -> Result<(), Failure> {
         let id = id.found(client, &topic, None).await?.event.id();
         let changed = client.add_bookmark(&topic, id).await?;
         let answer = json!({ "bookmarked": true, "changed": changed, "id": id });
-        console.answer(&answer, |_| match changed {
-            true => say!(
-                "{id} is bookmarked",
-                "{id} をブックマークしました",
-                id = id.short()
-            ),
-            false => say!(
-                "{id} was bookmarked already",
-                "{id} はすでにブックマークにあります",
-                id = id.short()
-            ),
+        console.answer(&answer, |_| {
+            if changed {
+                say!(
+                    "{id} is bookmarked",
+                    "{id} をブックマークしました",
+                    id = id.short()
+                )
+            } else {
+                say!(
+                    "{id} was bookmarked already",
+                    "{id} はすでにブックマークにあります",
+                    id = id.short()
+                )
+            }
         })
     })
     .await

@@ -199,9 +199,10 @@ pub async fn react(
     with_target(args, about, false, async |target, console| {
         let id = target.id();
         let is_given = target.post.own_reactions().contains_key(sign);
-        let sent = match is_given {
-            true => None,
-            false => Some(target.client.react(&target.topic, id, sign).await?),
+        let sent = if is_given {
+            None
+        } else {
+            Some(target.client.react(&target.topic, id, sign).await?)
         };
         let (sent, delivery) = target.follow(console, sent).await;
         let answer = json!({ "reacted": true, "changed": sent.is_some(), "sent": sent });
@@ -246,9 +247,10 @@ pub async fn edit(args: &ProfileArgs, about: AboutPost<'_>, text: &str) -> Resul
     with_target(args, about, true, async |target, console| {
         let id = target.id();
         let is_same = target.post.deleted_at.is_none() && target.post.text() == text;
-        let sent = match is_same {
-            true => None,
-            false => Some(target.client.edit(&target.topic, id, text).await?),
+        let sent = if is_same {
+            None
+        } else {
+            Some(target.client.edit(&target.topic, id, text).await?)
         };
         let (sent, delivery) = target.follow(console, sent).await;
         let answer = json!({ "edited": true, "changed": sent.is_some(), "sent": sent });

@@ -106,9 +106,10 @@ async fn ask_kind(is_full: bool, is_limited: bool) -> Result<DeviceKind, Failure
          読み書きと招待された人の受け入れだけができ、サーバーに向いています。全機能の端末にしますか? [Y/n] "
     ))
     .await?;
-    Ok(match answer.is_empty() || is_yes(&answer) {
-        true => DeviceKind::Full,
-        false => DeviceKind::Limited,
+    Ok(if answer.is_empty() || is_yes(&answer) {
+        DeviceKind::Full
+    } else {
+        DeviceKind::Limited
     })
 }
 
@@ -187,9 +188,12 @@ async fn with_answers(client: &Client, heard: &Heard) -> Result<OwnDevicesView, 
         let lines = own.checklist.lines.iter();
         let waits = lines.filter(|line| !line.unheard.is_empty());
         // A member who was given the removal confirms it in a second comparison.
-        let waits = waits.map(|line| match line.is_open() && *heard == Heard::ByMember {
-            true => CONFIRMED_WITHIN,
-            false => CONNECTED_WITHIN,
+        let waits = waits.map(|line| {
+            if line.is_open() && *heard == Heard::ByMember {
+                CONFIRMED_WITHIN
+            } else {
+                CONNECTED_WITHIN
+            }
         });
         if start.elapsed() >= waits.max().unwrap_or_default() {
             return Ok(own);

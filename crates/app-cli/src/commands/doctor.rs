@@ -52,9 +52,12 @@ pub async fn run(args: &ProfileArgs, bundle: Option<Bundle>) -> Result<(), Failu
         .as_ref()
         .is_some_and(|bundle| user_file::is_standard_output(&bundle.path));
     let is_quiet = console.is_json || is_report_only;
-    let show = |check: &CheckView| match is_quiet {
-        true => Ok(()),
-        false => console.text(&render::check(check)),
+    let show = |check: &CheckView| {
+        if is_quiet {
+            Ok(())
+        } else {
+            console.text(&render::check(check))
+        }
     };
     let mut found = checks::run(&place, show).await?;
     language::add_command(&mut found.conclusion);
@@ -88,9 +91,10 @@ pub async fn run(args: &ProfileArgs, bundle: Option<Bundle>) -> Result<(), Failu
         (None, false) => {}
     }
     let is_bad = |check: &CheckView| check.result == CheckResult::Fails;
-    match found.checks.iter().any(is_bad) {
-        false => Ok(()),
-        true => Err(Failure::said()),
+    if found.checks.iter().any(is_bad) {
+        Err(Failure::said())
+    } else {
+        Ok(())
     }
 }
 

@@ -273,13 +273,12 @@ impl<'a> KvTopic<'a> {
 
     /// Says what was written, and how far it has come.
     pub async fn answer_written(&self, entry: &EntryView) -> Result<(), Failure> {
-        match self.console.is_json {
-            true => self.console.json(&self.with_topic(entry)),
-            false => {
-                let delivery =
-                    Delivery::of(self.client, &self.topic, entry.revision, entry.state).await;
-                self.console.text(&render::entry_written(entry, delivery))
-            }
+        if self.console.is_json {
+            self.console.json(&self.with_topic(entry))
+        } else {
+            let delivery =
+                Delivery::of(self.client, &self.topic, entry.revision, entry.state).await;
+            self.console.text(&render::entry_written(entry, delivery))
         }
     }
 

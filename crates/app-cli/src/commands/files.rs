@@ -304,18 +304,19 @@ async fn keep_topic(args: &ProfileArgs, topic: &str, is_kept: bool) -> Result<()
         })?;
         if is_kept && kept.missing > 0 && !console.is_json {
             let n = render::grouped(kept.missing);
-            console.remark(&match is_joined {
-                true => say!(
+            console.remark(&if is_joined {
+say!(
                     "not here yet: {n}; your node fetches them while it runs, as far as there is room",
                     "{n} 件はまだこの端末にありません。ノードが動いている間に、空きがある限り取得します",
                     n = n
-                ),
-                false => say!(
+                )
+} else {
+say!(
                     "not here: {n}; your node fetches nothing in a topic that you have left",
                     "{n} 件はこの端末にありません。退出したトピックのファイルは取得できません",
                     n = n
-                ),
-            });
+                )
+});
         }
         Ok(())
     })
@@ -363,9 +364,10 @@ async fn confirm_loss(file: &FileView) -> Result<(), Failure> {
         "{name} はほかに誰も持っていないため、破棄するとメンバーには届きません。破棄しますか？ [y/N] ",
         name = name
     );
-    match has_terminal() && is_yes(&ask(question).await?) {
-        true => Ok(()),
-        false => Err(refusal),
+    if has_terminal() && is_yes(&ask(question).await?) {
+        Ok(())
+    } else {
+        Err(refusal)
     }
 }
 
@@ -380,13 +382,16 @@ async fn unforget(args: &ProfileArgs, which: &WhichFiles) -> Result<(), Failure>
             }
             file.availability = client.file(&chosen.topic, file.id).await?.file.availability;
         }
-        chosen.answer(console, |file, name| match allowed.contains(&file.id) {
-            true => allowed_again(&name),
-            false => say!(
-                "{name} was not forgotten",
-                "{name} は破棄していません",
-                name = name
-            ),
+        chosen.answer(console, |file, name| {
+            if allowed.contains(&file.id) {
+                allowed_again(&name)
+            } else {
+                say!(
+                    "{name} was not forgotten",
+                    "{name} は破棄していません",
+                    name = name
+                )
+            }
         })
     })
     .await
@@ -431,9 +436,12 @@ fn answer_forgotten(
     files: &[ForgottenView],
     words: impl FnOnce() -> String,
 ) -> Result<(), Failure> {
-    console.answer(&json!({ "files": files }), |_| match files.is_empty() {
-        true => say!("no file is forgotten", "破棄したファイルはありません"),
-        false => words(),
+    console.answer(&json!({ "files": files }), |_| {
+        if files.is_empty() {
+            say!("no file is forgotten", "破棄したファイルはありません")
+        } else {
+            words()
+        }
     })
 }
 

@@ -20,18 +20,20 @@ pub async fn inbox(args: &ProfileArgs, limit: u32, requests_only: bool) -> Resul
     };
     with_client(args, Need::Read, async |access, console| {
         let client = access.client();
-        let items = match requests_only {
-            false => client.inbox(query).await?,
-            true => Vec::new(),
+        let items = if requests_only {
+            Vec::new()
+        } else {
+            client.inbox(query).await?
         };
         let requests = client.requests().await?;
         if console.is_json {
             return console.json(&json!({ "items": items, "requests": requests }));
         }
-        let news = match requests_only {
+        let news = if requests_only {
+            Vec::new()
+        } else {
             // The node of an earlier release knows no founders.
-            false => client.community_news().await.unwrap_or_default(),
-            true => Vec::new(),
+            client.community_news().await.unwrap_or_default()
         };
         if items.is_empty() && requests.is_empty() && news.is_empty() {
             console.remark(&say!(

@@ -188,9 +188,10 @@ async fn confirm(client: &Client, ticket: &str, is_agreed: bool) -> Result<(), F
         say!("Join? [y/N] ", "参加しますか? [y/N] ")
     ))
     .await?;
-    match is_yes(&answer) {
-        true => Ok(()),
-        false => Err(Failure::new(Code::Refused, "you did not join")),
+    if is_yes(&answer) {
+        Ok(())
+    } else {
+        Err(Failure::new(Code::Refused, "you did not join"))
     }
 }
 
@@ -332,18 +333,19 @@ pub(super) async fn remove(args: &ProfileArgs, options: &RemoveArgs) -> Result<(
         waiting::announced(console, waiting::comparing_logs(), removed).await?;
         let heard = waiting::heard(access, console, topic).await;
         console.answer(&json!({ "removed": person, "heard": heard.json() }), |_| {
-            heard.below(match heard.is_pending() {
-                false => say!(
-                    "{who} is removed; all invites are revoked, and the others get a new secret",
-                    "{who} を外しました。招待はすべて取り消され、ほかのメンバーに新しい秘密が渡ります",
-                    who = who
-                ),
-                true => say!(
+            heard.below(if heard.is_pending() {
+say!(
                     "{who} is removed on this device, but still gets posts from members who have not heard of it",
                     "この端末では {who} を外しました。まだ知らないメンバーからは、引き続き投稿が届きます",
                     who = who
-                ),
-            })
+                )
+} else {
+say!(
+                    "{who} is removed; all invites are revoked, and the others get a new secret",
+                    "{who} を外しました。招待はすべて取り消され、ほかのメンバーに新しい秘密が渡ります",
+                    who = who
+                )
+})
         })
     })
     .await
@@ -416,18 +418,19 @@ pub(super) async fn owner(args: &ProfileArgs, options: &OwnerArgs) -> Result<(),
         let is_here = options.copy || options.from.is_some();
         console.answer(
             &json!({ "file": file, "is_here": is_here }),
-            |_| match is_here {
-                true => say!(
+            |_| if is_here {
+say!(
                     "the owner key is on this device and in {file}",
                     "所有者の鍵はこの端末と {file} にあります",
                     file = file.display()
-                ),
-                false => say!(
+                )
+} else {
+say!(
                     "the owner key is in {file} and not on this device any more",
                     "所有者の鍵は {file} に移り、この端末にはもうありません",
                     file = file.display()
-                ),
-            },
+                )
+},
         )
     })
     .await

@@ -49,9 +49,10 @@ pub async fn read(args: &ProfileArgs, options: ReadOptions<'_>) -> Result<(), Fa
         roots: false,
     };
     let before = options.before.map(before).transpose()?;
-    let need = match options.follow {
-        true => Need::LastingNode,
-        false => Need::Read,
+    let need = if options.follow {
+        Need::LastingNode
+    } else {
+        Need::Read
     };
     with_client(args, need, async |access, console| {
         if let Some(node) = access.own_node() {
@@ -72,12 +73,13 @@ pub async fn read(args: &ProfileArgs, options: ReadOptions<'_>) -> Result<(), Fa
             None => None,
             Some(before) => Some(before.found(client, &query.topic).await?),
         };
-        match options.follow {
-            true => tokio::select! {
+        if options.follow {
+            tokio::select! {
                 done = follow(client, console, &query) => done,
                 () = console.reader_gone() => Err(Failure::output_gone()),
-            },
-            false => print_page(client, console, &query).await,
+            }
+        } else {
+            print_page(client, console, &query).await
         }
     })
     .await

@@ -35,9 +35,10 @@ const CLOCK_EVERY: Duration = Duration::from_secs(1);
 
 /// The time of `--wait`, or its default.
 pub fn wait_of(secs: Option<u64>, has_files: bool) -> Duration {
-    Duration::from_secs(secs.unwrap_or(match has_files {
-        true => FILE_WAIT_SECS,
-        false => EVENT_WAIT_SECS,
+    Duration::from_secs(secs.unwrap_or(if has_files {
+        FILE_WAIT_SECS
+    } else {
+        EVENT_WAIT_SECS
     }))
 }
 
@@ -104,9 +105,10 @@ impl<'a> Sending<'a> {
             client,
             topic: topic.clone(),
             events,
-            wait: match access.own_node().is_some() && has_receiver {
-                true => wait,
-                false => Duration::ZERO,
+            wait: if access.own_node().is_some() && has_receiver {
+                wait
+            } else {
+                Duration::ZERO
             },
             notes,
         })

@@ -55,9 +55,10 @@ pub async fn show_status(
         form["sent_requests"] = json!(sent);
         return console.json(&form);
     }
-    let peers = match client.has_node() {
-        true => client.all_peers().await?,
-        false => Vec::new(),
+    let peers = if client.has_node() {
+        client.all_peers().await?
+    } else {
+        Vec::new()
     };
     let mut lines = vec![render::node_status(&status, &peers, client.now())];
     lines.extend(files.as_ref().and_then(render::files_warning));

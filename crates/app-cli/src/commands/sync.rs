@@ -75,15 +75,13 @@ pub async fn show(
     }
     console.answer(&json!({ "met": met, "topics": topics }), |_| {
         let lines: Vec<String> = topics.iter().map(render::synced).collect();
-        match lines.is_empty() {
-            true => render::topics(&[], client.now()),
-            false => lines.join("\n"),
+        if lines.is_empty() {
+            render::topics(&[], client.now())
+        } else {
+            lines.join("\n")
         }
     })?;
-    match met {
-        true => Ok(()),
-        false => Err(nobody_answered()),
-    }
+    if met { Ok(()) } else { Err(nobody_answered()) }
 }
 
 /// Syncs a topic for `--fresh`. Fails if no member answers.
@@ -161,9 +159,10 @@ async fn sync(
     let timeout_ms = u64::try_from(wait.as_millis()).unwrap_or(u64::MAX);
     let synced = client.sync_topics(topic, timeout_ms, extent == Extent::Events);
     // Cron mails whatever a job prints on standard error.
-    match console.is_terminal {
-        true => waiting::announced(console, waiting::looking_for_member(wait), synced).await,
-        false => synced.await,
+    if console.is_terminal {
+        waiting::announced(console, waiting::looking_for_member(wait), synced).await
+    } else {
+        synced.await
     }
 }
 

@@ -78,15 +78,16 @@ async fn confirm_new_talk(
         console.remark(&warning);
         return Ok(());
     }
-    match is_yes(
+    if is_yes(
         &ask(format!(
             "{warning}\n{}",
             say!("Restart the talk? [y/N] ", "新しく始めますか？ [y/N] ")
         ))
         .await?,
     ) {
-        true => Ok(()),
-        false => Err(Failure::new(Code::NotConfirmed, "you keep the old talk")),
+        Ok(())
+    } else {
+        Err(Failure::new(Code::NotConfirmed, "you keep the old talk"))
     }
 }
 

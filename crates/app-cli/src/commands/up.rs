@@ -44,9 +44,10 @@ pub async fn run(
         }
         tokio::select! {
             ended = print_events(access, console) => ended,
-            () = guard.asked() => match console.is_json {
-                true => Ok(()),
-                false => console.text(&say!("stopping", "停止しています")),
+            () = guard.asked() => if console.is_json {
+                Ok(())
+            } else {
+                console.text(&say!("stopping", "停止しています"))
             },
         }
     })

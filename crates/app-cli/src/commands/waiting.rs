@@ -69,9 +69,10 @@ pub async fn until_other_is_connected(access: &Access, console: Console, topic: 
     let other = async {
         let members = client.members(topic).await.ok()?.members;
         let mut authors = members.iter().map(|member| member.author.pubkey);
-        match authors.all(|author| author == client.author()) {
-            true => Some(()),
-            false => connected(client, topic).await,
+        if authors.all(|author| author == client.author()) {
+            Some(())
+        } else {
+            connected(client, topic).await
         }
     };
     for_member(access, console, other).await;

@@ -93,9 +93,10 @@ async fn add(
 ) -> Result<(), Failure> {
     with_guard(args, Need::Note, async |access, console, guard| {
         let client = access.client();
-        let reach = match is_lan {
-            true => WebReach::Network,
-            false => WebReach::Anywhere,
+        let reach = if is_lan {
+            WebReach::Network
+        } else {
+            WebReach::Anywhere
         };
         let offer = match client.add_browser(name, reach, !is_agreed).await {
             // The node of an earlier release has no tunnel.
@@ -246,9 +247,10 @@ async fn remove(args: &ProfileArgs, typed: Option<&str>, closes: bool) -> Result
         }
         console.answer(&answer, |_| lines.join("\n"))
     };
-    match meant.iter().any(|browser| browser.open_invites > 0) {
-        true => with_node(args, work).await,
-        false => with_client(args, Need::Note, work).await,
+    if meant.iter().any(|browser| browser.open_invites > 0) {
+        with_node(args, work).await
+    } else {
+        with_client(args, Need::Note, work).await
     }
 }
 

@@ -109,9 +109,10 @@ async fn confirm(is_agreed: bool) -> Result<(), Failure> {
         ));
     }
     let answer = ask(say!("Go on? [y/N] ", "続けますか? [y/N] ")).await?;
-    match is_yes(&answer) {
-        true => Ok(()),
-        false => Err(Failure::new(Code::Refused, "nobody was asked")),
+    if is_yes(&answer) {
+        Ok(())
+    } else {
+        Err(Failure::new(Code::Refused, "nobody was asked"))
     }
 }
 

@@ -362,9 +362,10 @@ fn authors_have_the_names_that_they_give_themselves() {
         let error = scene.error(&["identity", "name", " "], 9);
         assert_eq!(error["code"], "profile");
         let said = words(&scene, &["identity", "name", "Mika"]);
-        let told = match scene.has_node() {
-            true => "kukuri has told the members of your topics",
-            false => "no node is running; the next one tells the members of your topics",
+        let told = if scene.has_node() {
+            "kukuri has told the members of your topics"
+        } else {
+            "no node is running; the next one tells the members of your topics"
         };
         assert_eq!(said, format!("your name is Mika\n{told}"));
     }

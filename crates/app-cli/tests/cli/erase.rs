@@ -43,9 +43,10 @@ fn a_forgotten_passphrase_or_an_interruption_does_not_keep_a_profile() {
     for is_interrupted in [false, true] {
         let home = Home::new();
         says(&home, &["topic", "create", "family", "--private"]).check(0, &[]);
-        match is_interrupted {
-            true => fs::remove_file(home.path().join("vault")).expect("removed"),
-            false => write_private(&home.passphrase(), "wrong\n"),
+        if is_interrupted {
+            fs::remove_file(home.path().join("vault")).expect("removed")
+        } else {
+            write_private(&home.passphrase(), "wrong\n")
         }
         says(&home, &["erase", "--yes"]).check(0, &["owner keys of #family"]);
         assert_eq!(names(&home), [""; 0]);

@@ -123,9 +123,10 @@ fn of_block(block: &[&str]) -> Vec<Example> {
     let mut examples: Vec<Example> = Vec::new();
     let mut goes_on = false;
     for line in block {
-        let command = match is_session {
-            true => line.strip_prefix("$ "),
-            false => Some(*line),
+        let command = if is_session {
+            line.strip_prefix("$ ")
+        } else {
+            Some(*line)
         };
         match (examples.last_mut(), command) {
             (Some(last), _) if goes_on => {

@@ -93,12 +93,11 @@ impl Shell {
         let hint = terminal.wait_for("> FILE");
         assert_eq!(terminal.end(), Some(0));
         let said = self.paste(&scene.home, &hint);
-        match is_spelt {
-            true => {
-                let saved = fs::read(scene.home.beside("FILE")).expect("saved");
-                assert_eq!(saved, value, "{hint}: {said:#?}");
-            }
-            false => assert!(hint.ends_with("kv get lobby KEY > FILE"), "{hint}"),
+        if is_spelt {
+            let saved = fs::read(scene.home.beside("FILE")).expect("saved");
+            assert_eq!(saved, value, "{hint}: {said:#?}");
+        } else {
+            assert!(hint.ends_with("kv get lobby KEY > FILE"), "{hint}")
         }
     }
 

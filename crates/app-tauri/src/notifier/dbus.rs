@@ -141,9 +141,10 @@ impl Notifier {
     async fn notify(&self, bus: &Connection, notification: Notification) -> zbus::Result<Shown> {
         let reply = bus.call_method(Some(SERVICE), PATH, Some(SERVICE), "GetCapabilities", &());
         let capabilities: Vec<String> = reply.await?.body().deserialize()?;
-        let body = match capabilities.iter().any(|name| name == "body-markup") {
-            true => escaped(&notification.body),
-            false => notification.body,
+        let body = if capabilities.iter().any(|name| name == "body-markup") {
+            escaped(&notification.body)
+        } else {
+            notification.body
         };
         let mut hints = HashMap::from([
             ("category", Value::from("im.received")),

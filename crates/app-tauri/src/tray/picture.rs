@@ -40,17 +40,18 @@ impl Picture {
     pub fn new(width: u32, height: u32, points: &[u8]) -> Self {
         let width = width as usize;
         let height = height as usize;
-        match width * height > 0 && points.len() == width * height * 4 {
-            true => Self {
+        if width * height > 0 && points.len() == width * height * 4 {
+            Self {
                 width,
                 height,
                 points: points.to_vec(),
-            },
-            false => Self {
+            }
+        } else {
+            Self {
                 width: 1,
                 height: 1,
                 points: vec![0; 4],
-            },
+            }
         }
     }
 

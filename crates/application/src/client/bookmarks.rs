@@ -123,9 +123,10 @@ impl Stored {
         let posts: BTreeSet<EventId> = records.iter().map(|record| record.post).collect();
         let posts: Vec<EventId> = posts.into_iter().collect();
         let [post] = posts.as_slice() else {
-            return Err(match posts.is_empty() {
-                true => PostProblem::NoBookmark { post: id }.into(),
-                false => Failure::ambiguous_post(id, &posts),
+            return Err(if posts.is_empty() {
+                PostProblem::NoBookmark { post: id }.into()
+            } else {
+                Failure::ambiguous_post(id, &posts)
             });
         };
         for record in &mut records {

@@ -102,9 +102,10 @@ impl Running {
     }
 
     fn refuse_this_device(&self, peer_id: PeerId) -> Result<(), Failure> {
-        match peer_id == self.stored.profile.peer_id {
-            true => Err(DeviceProblem::OwnDevice.into()),
-            false => Ok(()),
+        if peer_id == self.stored.profile.peer_id {
+            Err(DeviceProblem::OwnDevice.into())
+        } else {
+            Ok(())
         }
     }
 }

@@ -205,9 +205,10 @@ impl Local {
     ) -> Result<FileProgress, Failure> {
         let (key, _) = self.stored().find_file(topic, file).await?;
         let library = self.stored().library()?;
-        match is_kept {
-            true => library.want(key, true).await?,
-            false => library.change(vec![(key, FileChange::Keep(false))]).await?,
+        if is_kept {
+            library.want(key, true).await?
+        } else {
+            library.change(vec![(key, FileChange::Keep(false))]).await?
         }
         match self.files() {
             Some(files) if is_kept => files.fetch(key).await,

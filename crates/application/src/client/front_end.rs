@@ -122,9 +122,10 @@ impl Client {
                 Err(failure) => return Err(failure),
             },
         };
-        match is_meant {
-            true => Err(FrontEndProblem::DevicesTopic.into()),
-            false => Ok(()),
+        if is_meant {
+            Err(FrontEndProblem::DevicesTopic.into())
+        } else {
+            Ok(())
         }
     }
 }

@@ -99,9 +99,10 @@ impl Running {
             match (word, circle.role(person)) {
                 (Word::Hide, CircleRole::Host) => {
                     let topic = community.topic.name.clone();
-                    return Err(match person == circle.founder() {
-                        true => CommunityProblem::FounderStays { topic }.into(),
-                        false => CommunityProblem::ModeratorStays { topic }.into(),
+                    return Err(if person == circle.founder() {
+                        CommunityProblem::FounderStays { topic }.into()
+                    } else {
+                        CommunityProblem::ModeratorStays { topic }.into()
                     });
                 }
                 (_, CircleRole::Host)

@@ -157,9 +157,10 @@ impl Stored {
 /// Refuses kukuri's own names: that of the topic that the devices of a person share, and those under
 /// which talks are founded.
 pub(super) fn check_name(name: &TopicName) -> Result<(), Failure> {
-    match name.is_of_devices() || name.invited_to_talk().is_some() {
-        true => Err(TopicProblem::ReservedName { name: name.clone() }.into()),
-        false => Ok(()),
+    if name.is_of_devices() || name.invited_to_talk().is_some() {
+        Err(TopicProblem::ReservedName { name: name.clone() }.into())
+    } else {
+        Ok(())
     }
 }
 

@@ -38,9 +38,12 @@ fn redact_post(post: &mut Map<String, Value>) {
     };
     event.insert("content".to_owned(), content);
     if let Some(Value::Array(tags)) = event.get_mut("tags") {
-        tags.retain(|tag| match is_deleted {
-            true => tag[0] == PLACE_TAG,
-            false => tag[0] != QUOTED_TAG,
+        tags.retain(|tag| {
+            if is_deleted {
+                tag[0] == PLACE_TAG
+            } else {
+                tag[0] != QUOTED_TAG
+            }
         });
     }
     if is_deleted {

@@ -106,9 +106,10 @@ impl Audience {
     /// Mutes an author or shows it again.
     pub(super) fn set_muted(&self, author: AuthorId, is_muted: bool) {
         let mut muted = self.muted.write().unwrap_or_else(PoisonError::into_inner);
-        match is_muted {
-            true => muted.insert(author),
-            false => muted.remove(&author),
+        if is_muted {
+            muted.insert(author)
+        } else {
+            muted.remove(&author)
         };
     }
 

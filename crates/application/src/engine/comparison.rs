@@ -121,9 +121,10 @@ impl TopicHandle {
             return Ok(Comparison::Equal);
         }
         let is_full = self.limits().await.is_some_and(|limits| limits.is_full);
-        match is_full && self.has_same_posts(peer, ours.since).await? {
-            true => Ok(Comparison::SamePosts),
-            false => Ok(Comparison::Different),
+        if is_full && self.has_same_posts(peer, ours.since).await? {
+            Ok(Comparison::SamePosts)
+        } else {
+            Ok(Comparison::Different)
         }
     }
 

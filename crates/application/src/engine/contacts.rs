@@ -92,14 +92,21 @@ impl Namesakes {
             return NameMark::Plain;
         };
         let is_among = |bearers: &Bearers| bearers.has_other(&name, key);
-        match contact.is_some_and(|contact| contact.is_known) {
-            true if is_among(&self.shown) => NameMark::Namesake,
-            true => NameMark::Plain,
-            false if is_among(&self.shown) || is_among(&self.renamed) => NameMark::Lookalike,
-            false if self.hosts.has(&name, key) && !is_among(&self.hosts) => NameMark::Stranger,
-            false if !self.hosts.has(&name, key) && is_among(&self.hosts) => NameMark::Lookalike,
-            false if is_among(&self.strangers) => NameMark::StrangerWithNamesake,
-            false => NameMark::Stranger,
+        if contact.is_some_and(|contact| contact.is_known) {
+            return if is_among(&self.shown) {
+                NameMark::Namesake
+            } else {
+                NameMark::Plain
+            };
+        }
+        if is_among(&self.shown) || is_among(&self.renamed) {
+            return NameMark::Lookalike;
+        }
+        match (self.hosts.has(&name, key), is_among(&self.hosts)) {
+            (true, false) => NameMark::Stranger,
+            (false, true) => NameMark::Lookalike,
+            _ if is_among(&self.strangers) => NameMark::StrangerWithNamesake,
+            _ => NameMark::Stranger,
         }
     }
 }

@@ -37,9 +37,12 @@ pub fn of_topic(
         .or_else(|| standing(topic.standing?, topic.epoch, put_off_as))
         .or_else(|| own_clock(&topic.clock))
         .or((topic.dated_ahead > 0).then_some(Cause::DatedAhead))
-        .or_else(|| match explained.peers.is_empty() {
-            true => absence(explained, network.relay),
-            false => None,
+        .or_else(|| {
+            if explained.peers.is_empty() {
+                absence(explained, network.relay)
+            } else {
+                None
+            }
         })
         .or_else(|| of_others(topic))
 }
@@ -109,9 +112,10 @@ fn absence(explained: &ExplainView, relay: RelayView) -> Option<Cause> {
     }
     let answers = Answers::of(&explained.attempts);
     let is_private = explained.topic.visibility == Visibility::Private;
-    let elsewhere = match is_private {
-        true => Cause::OtherSecret,
-        false => Cause::PeerElsewhere,
+    let elsewhere = if is_private {
+        Cause::OtherSecret
+    } else {
+        Cause::PeerElsewhere
     };
     let found = match answers {
         Answers {

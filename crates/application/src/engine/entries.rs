@@ -96,9 +96,10 @@ impl TopicHandle {
         let topic = self.keys.id;
         let seen = store.entry_clock(topic).await?;
         let is_ahead = members.refuse(seen);
-        let current = match is_conditional || is_ahead {
-            true => store.entries_of(topic, keys).await?,
-            false => Vec::new(),
+        let current = if is_conditional || is_ahead {
+            store.entries_of(topic, keys).await?
+        } else {
+            Vec::new()
         };
         for change in &changes {
             check(change, &current, now)?;

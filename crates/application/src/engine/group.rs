@@ -523,16 +523,18 @@ impl GroupActor {
         let NeighbourNews { epoch, peer, is_up } = news;
         self.see(peer);
         self.meet(epoch, peer);
-        match is_up {
-            true => self.links.insert((peer, epoch)),
-            false => self.links.remove(&(peer, epoch)),
+        if is_up {
+            self.links.insert((peer, epoch))
+        } else {
+            self.links.remove(&(peer, epoch))
         };
         if self.links.is_empty() {
             self.calls.read_soon();
         }
-        self.drive(match is_up {
-            true => Input::NeighbourUp { epoch, peer },
-            false => Input::NeighbourDown { epoch, peer },
+        self.drive(if is_up {
+            Input::NeighbourUp { epoch, peer }
+        } else {
+            Input::NeighbourDown { epoch, peer }
         });
     }
 
@@ -855,13 +857,14 @@ fn shown(membership: &Membership) -> (Writers, BTreeSet<PeerId>) {
 }
 
 fn heard(from: PeerId, events: Vec<VerifiedEvent>) -> Ended {
-    match events.is_empty() {
-        true => Ended::Nothing,
-        false => Ended::Input(Input::Heard {
+    if events.is_empty() {
+        Ended::Nothing
+    } else {
+        Ended::Input(Input::Heard {
             from,
             way: Way::Stream,
             events,
-        }),
+        })
     }
 }
 

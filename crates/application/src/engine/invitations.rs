@@ -157,9 +157,10 @@ pub fn judge(kept: &[ReceivedRequest], new: &ReceivedRequest, now: UnixMs) -> Ve
         return Verdict::Ignore;
     }
     if let Some(same) = kept.iter().find(is_same) {
-        return match same.is_open(now) {
-            true => Verdict::Renew,
-            false => Verdict::Keep,
+        return if same.is_open(now) {
+            Verdict::Renew
+        } else {
+            Verdict::Keep
         };
     }
     let strangers = kept.iter().filter(|one| !one.is_known);
@@ -167,9 +168,10 @@ pub fn judge(kept: &[ReceivedRequest], new: &ReceivedRequest, now: UnixMs) -> Ve
     let is_full = of_author().filter(|one| one.is_open(now)).count() >= INVITATIONS_OF_ONE_MAX
         || (!new.is_known && today.count() >= STRANGERS_PER_DAY_MAX)
         || kept.len() >= INVITATIONS_MAX;
-    match is_full {
-        true => Verdict::Ignore,
-        false => Verdict::Keep,
+    if is_full {
+        Verdict::Ignore
+    } else {
+        Verdict::Keep
     }
 }
 

@@ -150,10 +150,12 @@ pub fn members(roster: &Roster) -> MembersView {
         };
         let since = keys.written_at(statement.id());
         for person in &member.people {
-            let role = match member.is_admin {
-                true if keys.founder == Some(*person) => Role::Owner,
-                true => Role::Admin,
-                false => Role::Member,
+            let role = if !member.is_admin {
+                Role::Member
+            } else if keys.founder == Some(*person) {
+                Role::Owner
+            } else {
+                Role::Admin
             };
             let shown = members.entry(*person).or_insert_with(|| MemberView {
                 author: AuthorView::from(*person),

@@ -342,9 +342,12 @@ impl TopicHandle {
             return Err(PostError::NotYours);
         }
         let topic = self.half_with(id).await?;
-        let edits = async || match is_post(event.kind()) {
-            true => self.ports.store.edits_of(topic, id).await,
-            false => Ok(Vec::new()),
+        let edits = async || {
+            if is_post(event.kind()) {
+                self.ports.store.edits_of(topic, id).await
+            } else {
+                Ok(Vec::new())
+            }
         };
         let mut deleted = edits().await?;
         let posted = self.publish_deletion(&event, &deleted).await?;
@@ -446,9 +449,10 @@ impl TopicHandle {
     async fn post_of(&self, id: EventId) -> Result<SignedEvent, PostError> {
         let event = self.event_of(id).await?;
         let now = self.ports.clock.now().unix;
-        match is_post(event.kind()) && !event.has_expired(now) {
-            true => Ok(event),
-            false => Err(PostError::NoEvent(id)),
+        if is_post(event.kind()) && !event.has_expired(now) {
+            Ok(event)
+        } else {
+            Err(PostError::NoEvent(id))
         }
     }
 
@@ -461,9 +465,10 @@ impl TopicHandle {
         let topic = self.half_with(reply.root).await?;
         let root = self.ports.store.get(topic, vec![reply.root]).await?;
         let is_note = |root: &StoredEvent| root.event.kind() == post.kind();
-        Ok(match root.first().is_none_or(is_note) {
-            true => reply.root,
-            false => post.id(),
+        Ok(if root.first().is_none_or(is_note) {
+            reply.root
+        } else {
+            post.id()
         })
     }
 
@@ -772,9 +777,10 @@ fn check_text(text: &str) -> Result<(), PostError> {
     if text.trim().is_empty() {
         return Err(PostError::Empty);
     }
-    match text.len() > EVENT_BYTES_MAX {
-        true => Err(ShapeError::TooLarge(text.len()).into()),
-        false => Ok(()),
+    if text.len() > EVENT_BYTES_MAX {
+        Err(ShapeError::TooLarge(text.len()).into())
+    } else {
+        Ok(())
     }
 }
 

@@ -176,9 +176,10 @@ pub async fn reserved(
     };
     // The database forgets the founder's name of a topic that is erased, but none of its own names.
     let mut known = book.private_names().await?.into_iter();
-    Ok(Some(match known.any(|(known, _)| known == *id) {
-        true => Reserved::Private,
-        false => Reserved::Lost,
+    Ok(Some(if known.any(|(known, _)| known == *id) {
+        Reserved::Private
+    } else {
+        Reserved::Lost
     }))
 }
 

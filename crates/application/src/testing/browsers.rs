@@ -156,9 +156,10 @@ impl PushService for FakePush {
     }
 
     fn check(&self, subscription: &PushForm) -> Result<(), PushError> {
-        match subscription.endpoint.starts_with("https://") {
-            true => Ok(()),
-            false => Err(PushError::Refused("no https".to_owned())),
+        if subscription.endpoint.starts_with("https://") {
+            Ok(())
+        } else {
+            Err(PushError::Refused("no https".to_owned()))
         }
     }
 

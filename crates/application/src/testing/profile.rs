@@ -395,9 +395,10 @@ impl FakeProfile {
     }
 
     fn pass(&self, step: Fault) -> Result<(), Failure> {
-        match lock(&self.folder).fault == Some(step) {
-            true => Err(StoreError::DiskFull(format!("at {step:?}").into()).into()),
-            false => Ok(()),
+        if lock(&self.folder).fault == Some(step) {
+            Err(StoreError::DiskFull(format!("at {step:?}").into()).into())
+        } else {
+            Ok(())
         }
     }
 }

@@ -85,9 +85,10 @@ pub async fn make(
     };
     let steps = move |progress: &Progress| {
         archive.begin()?;
-        let required = match options.allow_fewer_files {
-            true => BTreeSet::new(),
-            false => replaced_files(archive.as_ref(), progress)?,
+        let required = if options.allow_fewer_files {
+            BTreeSet::new()
+        } else {
+            replaced_files(archive.as_ref(), progress)?
         };
         let plan = Plan {
             made_at: clock.now().unix,
@@ -134,9 +135,10 @@ fn replaced_files(
 ) -> Result<BTreeSet<FileId>, Failure> {
     let mut unpacker = Unpacker::checking();
     // Nobody can restore a damaged backup, so it has no file to lose.
-    Ok(match archive.read_replaced(&mut unpacker, progress)? {
-        true => unpacker.finish().unwrap_or_default(),
-        false => BTreeSet::new(),
+    Ok(if archive.read_replaced(&mut unpacker, progress)? {
+        unpacker.finish().unwrap_or_default()
+    } else {
+        BTreeSet::new()
     })
 }
 

@@ -164,9 +164,10 @@ impl Devices {
                 false
             });
             let is_synced = self.try_to_replace_keys().await && is_synced;
-            delay = match is_synced {
-                true => RETRY_DELAY,
-                false => RETRY_DELAY_MAX.min(delay * 2),
+            delay = if is_synced {
+                RETRY_DELAY
+            } else {
+                RETRY_DELAY_MAX.min(delay * 2)
             };
             tokio::select! {
                 biased;

@@ -43,9 +43,10 @@ pub struct ErasedView {
 pub async fn preview(profile: &dyn ProfileFiles) -> Result<ErasePreview, Failure> {
     check_exists(profile).await?;
     let state = profile.state()?;
-    let (owner_keys, records) = match state.has_database {
-        true => (owner_keys(profile).await, profile.file_records().await),
-        false => (Ok(Vec::new()), Ok(Vec::new())),
+    let (owner_keys, records) = if state.has_database {
+        (owner_keys(profile).await, profile.file_records().await)
+    } else {
+        (Ok(Vec::new()), Ok(Vec::new()))
     };
     Ok(ErasePreview {
         author: state.author,

@@ -163,9 +163,10 @@ pub async fn load_identity(vault: &dyn SecretVault) -> Result<SecretBytes, Failu
 /// [`KeyProblem::WeakPassphrase`].
 pub fn check_new_passphrase(passphrase: &str) -> Result<(), Failure> {
     let chars_min = PASSPHRASE_CHARS_MIN;
-    match passphrase.chars().count() < chars_min {
-        true => Err(KeyProblem::WeakPassphrase { chars_min }.into()),
-        false => Ok(()),
+    if passphrase.chars().count() < chars_min {
+        Err(KeyProblem::WeakPassphrase { chars_min }.into())
+    } else {
+        Ok(())
     }
 }
 

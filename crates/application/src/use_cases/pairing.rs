@@ -34,9 +34,10 @@ use crate::{
 /// # Errors
 /// [`Code::ProfileExists`](crate::Code::ProfileExists).
 pub async fn check_pairable(profile: &dyn ProfileFiles, replace: Replace) -> Result<(), Failure> {
-    match profile.state()?.author.is_some() || is_new(profile, replace).await? {
-        true => Ok(()),
-        false => Err(has_identity(profile)),
+    if profile.state()?.author.is_some() || is_new(profile, replace).await? {
+        Ok(())
+    } else {
+        Err(has_identity(profile))
     }
 }
 
@@ -50,9 +51,10 @@ pub async fn check_ticket(
     ticket: &PairingTicket,
 ) -> Result<(), Failure> {
     let author = profile.state()?.author;
-    match author.is_some_and(|author| ticket.is_from(author)) || is_new(profile, replace).await? {
-        true => Ok(()),
-        false => Err(has_identity(profile)),
+    if author.is_some_and(|author| ticket.is_from(author)) || is_new(profile, replace).await? {
+        Ok(())
+    } else {
+        Err(has_identity(profile))
     }
 }
 
@@ -77,9 +79,10 @@ pub fn parse_ticket(
     now: UnixMs,
 ) -> Result<PairingTicket, Failure> {
     let ticket = PairingTicket::parse(text, link.is_on_loopback())?;
-    match ticket.until < now.secs() {
-        true => Err(PairingProblem::DeviceTicketExpired.into()),
-        false => Ok(ticket),
+    if ticket.until < now.secs() {
+        Err(PairingProblem::DeviceTicketExpired.into())
+    } else {
+        Ok(ticket)
     }
 }
 
@@ -108,9 +111,10 @@ pub async fn accept(
         clock,
         progress,
     };
-    match is_new(profile, replace).await? {
-        true => guest.pair_new().await,
-        false => guest.pair_again().await,
+    if is_new(profile, replace).await? {
+        guest.pair_new().await
+    } else {
+        guest.pair_again().await
     }
 }
 

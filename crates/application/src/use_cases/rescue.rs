@@ -300,9 +300,10 @@ fn topics_view(salvage: &Salvage, groups: &BTreeMap<TopicId, Group>) -> RescuedV
             view.owner_keys.push(name.clone());
         }
         if may_be_joined && !group.is_stopped {
-            match group.is_in {
-                true => view.topics.push(name),
-                false => view.closed.push(name),
+            if group.is_in {
+                view.topics.push(name)
+            } else {
+                view.closed.push(name)
             }
         }
     }

@@ -45,9 +45,10 @@ impl DeliveryView {
     /// The delivery in a public topic, whose members nobody can count.
     pub fn public(is_confirmed: bool) -> Self {
         Self {
-            reach: match is_confirmed {
-                true => Reach::Somebody,
-                false => Reach::Waiting,
+            reach: if is_confirmed {
+                Reach::Somebody
+            } else {
+                Reach::Waiting
             },
             confirmed: None,
             people: None,

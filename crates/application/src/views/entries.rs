@@ -70,9 +70,10 @@ impl EntryView {
     /// The write that counts of its key, as of `now`; `None` for an event that is no write.
     pub fn counting(stored: StoredEntry, now: UnixMs) -> Option<Self> {
         let is_live = stored.event.entry()?.is_live(now);
-        let outcome = match is_live {
-            true => Outcome::Won,
-            false => Outcome::Deleted,
+        let outcome = if is_live {
+            Outcome::Won
+        } else {
+            Outcome::Deleted
         };
         Self::of(stored, outcome)
     }

@@ -261,10 +261,11 @@ pub struct RemovalView {
 impl RemovalView {
     /// Whether this is a post of the person that came after the removal, whatever time it claims.
     pub fn is_before(&self, post: &PostView) -> bool {
-        let came_at = match self.was_here {
-            true => post.received_at,
+        let came_at = if self.was_here {
+            post.received_at
+        } else {
             // This device received every post after the removal.
-            false => post.event.order().at(),
+            post.event.order().at()
         };
         // A statement has only whole seconds.
         post.event.author() == self.person && came_at.secs() > self.at.secs()

@@ -235,9 +235,10 @@ impl Generator {
             self.planned.extend(acts);
             return Some(format!("{person} away"));
         }
-        Some(match self.chance(85) {
-            true => format!("{device} {}talk {person}", self.mode()),
-            false => format!("{device} leave-talk {person}"),
+        Some(if self.chance(85) {
+            format!("{device} {}talk {person}", self.mode())
+        } else {
+            format!("{device} leave-talk {person}")
         })
     }
 
@@ -262,9 +263,10 @@ impl Generator {
             self.planned.extend([post, "wait 1".to_owned()]);
             return Some(format!("{other} fetches asked"));
         }
-        Some(match self.chance(65) {
-            true => format!("{device} {}remove {topic} {person}", self.mode()),
-            false => format!("{device} admin {topic} {person}"),
+        Some(if self.chance(65) {
+            format!("{device} {}remove {topic} {person}", self.mode())
+        } else {
+            format!("{device} admin {topic} {person}")
         })
     }
 
@@ -292,18 +294,20 @@ impl Generator {
         if self.chance(25) {
             self.planned.push(format!("{device} post {topic}"));
         }
-        Some(match self.chance(if is_out { 50 } else { 10 }) {
-            true => format!("{device} erase {topic}"),
-            false => format!("{device} {}leave {topic}", self.mode()),
+        Some(if self.chance(if is_out { 50 } else { 10 }) {
+            format!("{device} erase {topic}")
+        } else {
+            format!("{device} {}leave {topic}", self.mode())
         })
     }
 
     fn use_owner_key(&mut self, model: &Model) -> Option<String> {
         let topic = self.topic(model)?;
         let device = self.device(model, |one, _| one.person == model.topics[topic].founder)?;
-        let verb = match model.devices[&device].owner_keys.contains(topic) {
-            true => self.pick(["export-owner", "return"])?,
-            false => "import-owner",
+        let verb = if model.devices[&device].owner_keys.contains(topic) {
+            self.pick(["export-owner", "return"])?
+        } else {
+            "import-owner"
         };
         Some(format!("{device} {verb} {topic}"))
     }

@@ -365,15 +365,14 @@ impl World {
     }
 
     async fn add(&mut self, device: Device, profile: FakeProfile) -> Client {
-        let peer = match profile.state().is_ok_and(|state| state.has_database) {
-            true => profile.offline().peer_id(),
+        let peer = if profile.state().is_ok_and(|state| state.has_database) {
+            profile.offline().peer_id()
+        } else {
             // The first start makes the keys.
-            false => {
-                let node = profile.start(&Hub::new(), &self.link).await;
-                let peer = node.client.peer_id();
-                node.stop().await;
-                peer
-            }
+            let node = profile.start(&Hub::new(), &self.link).await;
+            let peer = node.client.peer_id();
+            node.stop().await;
+            peer
         };
         self.peers.insert(device, peer);
         let machine = Machine {

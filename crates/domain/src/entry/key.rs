@@ -61,10 +61,11 @@ impl EntryKey {
     /// first character that may be written in another way.
     pub fn look_prefix(&self) -> &str {
         let plain = self.0.bytes().take_while(u8::is_ascii_graphic).count();
-        match plain == self.0.len() {
-            true => &self.0,
+        if plain == self.0.len() {
+            &self.0
+        } else {
             // The character before may be the letter of an accent.
-            false => &self.0[..plain.saturating_sub(1)],
+            &self.0[..plain.saturating_sub(1)]
         }
     }
 }

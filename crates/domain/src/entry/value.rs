@@ -79,8 +79,9 @@ impl<'a> EntryValue<'a> {
 }
 
 fn check(bytes: usize) -> Result<(), ValueError> {
-    match bytes > ENTRY_VALUE_BYTES_MAX {
-        true => Err(ValueError::TooLong(bytes)),
-        false => Ok(()),
+    if bytes > ENTRY_VALUE_BYTES_MAX {
+        Err(ValueError::TooLong(bytes))
+    } else {
+        Ok(())
     }
 }

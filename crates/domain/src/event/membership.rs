@@ -55,9 +55,10 @@ impl Member {
         let is_entry =
             || event.kind.as_u16() == ENTRY_KIND && entry_tags::read(event, order).is_some();
         // Nothing else stands in the place of a statement, so no horizon removes it.
-        let standing = match place(event).is_some() || is_entry() || is_statement(event) {
-            true => Standing::Greatest,
-            false => Standing::Free,
+        let standing = if place(event).is_some() || is_entry() || is_statement(event) {
+            Standing::Greatest
+        } else {
+            Standing::Free
         };
         let stays = standing != Standing::Free || event.kind.as_u16() == DELETION_KIND;
         Self {

@@ -122,10 +122,11 @@ pub fn own_words(text: &str) -> &str {
             break;
         }
     }
-    match has_excerpt {
-        true => words.trim_end(),
+    if has_excerpt {
+        words.trim_end()
+    } else {
         // A link that somebody wrote.
-        false => text,
+        text
     }
 }
 

@@ -90,21 +90,21 @@ impl FromStr for FileId {
 
 impl Serialize for FileId {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        match serializer.is_human_readable() {
-            true => serializer.collect_str(self),
-            false => (self.hash, self.size).serialize(serializer),
+        if serializer.is_human_readable() {
+            serializer.collect_str(self)
+        } else {
+            (self.hash, self.size).serialize(serializer)
         }
     }
 }
 
 impl<'de> Deserialize<'de> for FileId {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        let id = match deserializer.is_human_readable() {
-            true => String::deserialize(deserializer)?.parse(),
-            false => {
-                let (hash, size) = Deserialize::deserialize(deserializer)?;
-                Self::new(hash, size).ok_or(FileIdError)
-            }
+        let id = if deserializer.is_human_readable() {
+            String::deserialize(deserializer)?.parse()
+        } else {
+            let (hash, size) = Deserialize::deserialize(deserializer)?;
+            Self::new(hash, size).ok_or(FileIdError)
         };
         id.map_err(D::Error::custom)
     }

@@ -77,9 +77,10 @@ impl PieceSet {
         let last = self.file.pieces() - 1;
         let full_len = self.file.piece_len(0) as u64;
         let last_len = self.file.piece_len(last) as u64;
-        match self.contains(last) {
-            true => u64::from(self.len - 1) * full_len + last_len,
-            false => u64::from(self.len) * full_len,
+        if self.contains(last) {
+            u64::from(self.len - 1) * full_len + last_len
+        } else {
+            u64::from(self.len) * full_len
         }
     }
 }

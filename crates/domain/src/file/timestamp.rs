@@ -17,9 +17,10 @@ pub fn replace_timestamps(name: &str, replacement: &str) -> String {
         let (before, from_digit) = rest.split_at(start);
         let (number, after_number) = split_digits(from_digit);
         let is_unix_ms = number.len() == 13 && number.starts_with('1');
-        let after_stamp = match is_unix_ms {
-            true => Some(after_number),
-            false => skip_date(from_digit).and_then(skip_time),
+        let after_stamp = if is_unix_ms {
+            Some(after_number)
+        } else {
+            skip_date(from_digit).and_then(skip_time)
         };
         replaced.push_str(before);
         replaced.push_str(after_stamp.map_or(number, |_| replacement));

@@ -63,12 +63,11 @@ impl Graph {
         for parent in &parents {
             self.heads.remove(parent);
         }
-        let knows_before = match self.heads.is_empty() {
-            true => place,
-            false => {
-                let known = parents.iter().map(|parent| self.known_before(*parent));
-                known.max().unwrap_or(0)
-            }
+        let knows_before = if self.heads.is_empty() {
+            place
+        } else {
+            let known = parents.iter().map(|parent| self.known_before(*parent));
+            known.max().unwrap_or(0)
         };
         self.heads.insert(place);
         self.places.insert(statement.id(), place);

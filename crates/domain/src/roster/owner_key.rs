@@ -123,9 +123,10 @@ impl OwnerKey {
             secret: OwnerSecret::new(*secret).ok_or(OwnerKeyError::Invalid)?,
             way_back: WayBack::decode(rest),
         };
-        match rest.is_empty() || key.name().is_some() {
-            true => Ok(key),
-            false => Err(OwnerKeyError::Invalid),
+        if rest.is_empty() || key.name().is_some() {
+            Ok(key)
+        } else {
+            Err(OwnerKeyError::Invalid)
         }
     }
 }

@@ -150,9 +150,10 @@ impl Quotas {
             Pool::Device(device) => (self.admins_devices.contains(&device), DEVICE_STATEMENTS_MAX),
             Pool::Joins(_) => (false, INVITE_JOINS_MAX),
         };
-        match is_admins {
-            true => ADMIN_STATEMENTS_MAX,
-            false => most,
+        if is_admins {
+            ADMIN_STATEMENTS_MAX
+        } else {
+            most
         }
     }
 }

@@ -237,20 +237,23 @@ fn decode(content: &str) -> Result<(Vec<EventId>, Act), StatementError> {
         Act::Found { name, .. } => name.current() == *name,
         _ => true,
     };
-    match is_only_form && is_name_current {
-        true => Ok((parents, act)),
-        false => Err(StatementError::Malformed),
+    if is_only_form && is_name_current {
+        Ok((parents, act))
+    } else {
+        Err(StatementError::Malformed)
     }
 }
 
 fn check_parents(parents: &[EventId], act: &Act) -> Result<(), StatementError> {
     let is_ascending = parents.is_sorted_by(|first, second| first < second);
-    let is_right_number = match act.is_root() {
-        true => parents.is_empty(),
-        false => (1..=STATEMENT_PARENTS_MAX).contains(&parents.len()),
+    let is_right_number = if act.is_root() {
+        parents.is_empty()
+    } else {
+        (1..=STATEMENT_PARENTS_MAX).contains(&parents.len())
     };
-    match is_ascending && is_right_number {
-        true => Ok(()),
-        false => Err(StatementError::Parents),
+    if is_ascending && is_right_number {
+        Ok(())
+    } else {
+        Err(StatementError::Parents)
     }
 }

@@ -192,9 +192,10 @@ pub(super) fn check_address(
         PeerAddress::Ip(address) => {
             let ip = address.ip().to_canonical();
             let is_allowed = is_on_loopback && ip.is_loopback();
-            match is_allowed || is_of_another_machine(ip) {
-                true => Ok(()),
-                false => Err(TicketError::Address(ip)),
+            if is_allowed || is_of_another_machine(ip) {
+                Ok(())
+            } else {
+                Err(TicketError::Address(ip))
             }
         }
         // What cannot be written in the configuration is no relay either.
@@ -269,9 +270,10 @@ mod tests {
         for at in 0..text.len() {
             let other = if &text[at..=at] == "a" { "b" } else { "a" };
             let changed = format!("{}{other}{}", &text[..at], &text[at + 1..]);
-            let expected = match at < TICKET_PREFIX.len() {
-                true => TicketError::Prefix,
-                false => TicketError::Damaged,
+            let expected = if at < TICKET_PREFIX.len() {
+                TicketError::Prefix
+            } else {
+                TicketError::Damaged
             };
             assert_eq!(Ticket::parse(&changed, false), Err(expected), "{changed}");
             assert!(Ticket::parse(&text[..at], false).is_err());

@@ -71,9 +71,10 @@ impl PairFrame {
     /// # Errors
     /// [`FrameError`], never `Foreign`.
     pub fn decode(bytes: &[u8]) -> Result<Self, FrameError> {
-        match bytes.len() > PAIR_FRAME_BYTES_MAX {
-            true => Err(FrameError::TooLarge(bytes.len())),
-            false => decode_versioned(PAIR_VERSION, bytes),
+        if bytes.len() > PAIR_FRAME_BYTES_MAX {
+            Err(FrameError::TooLarge(bytes.len()))
+        } else {
+            decode_versioned(PAIR_VERSION, bytes)
         }
     }
 }

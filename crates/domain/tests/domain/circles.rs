@@ -174,9 +174,10 @@ proptest! {
             0..3,
         ),
     ) {
-        let mut draft = match is_page {
-            true => Draft::page(&topic(), &Page::default(), AT),
-            false => label(Word::Hide, b'a', AT),
+        let mut draft = if is_page {
+            Draft::page(&topic(), &Page::default(), AT)
+        } else {
+            label(Word::Hide, b'a', AT)
         };
         if gone < draft.tags.len() {
             draft.tags.remove(gone);

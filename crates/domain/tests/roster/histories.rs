@@ -181,9 +181,10 @@ fn listed(names: impl Iterator<Item = String>) -> String {
         names.sort();
         names.dedup();
     }
-    match names.is_empty() {
-        true => "-".to_owned(),
-        false => names.join(" "),
+    if names.is_empty() {
+        "-".to_owned()
+    } else {
+        names.join(" ")
     }
 }
 

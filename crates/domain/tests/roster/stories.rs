@@ -37,9 +37,10 @@ fn told(story: &str) -> (String, bool) {
             panic!("{act:?} is not an act");
         };
         let known: Vec<String> = (0..known).map(|number| number.to_string()).collect();
-        let parents = match op == "join" || known.is_empty() {
-            true => "-".to_owned(),
-            false => known.join(","),
+        let parents = if op == "join" || known.is_empty() {
+            "-".to_owned()
+        } else {
+            known.join(",")
         };
         history.add(by, op, what, &parents);
     }

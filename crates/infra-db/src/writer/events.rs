@@ -128,17 +128,19 @@ fn candidates<'a>(
             _ => continue,
         };
         let is_promised = write.is_promised();
-        let horizon = match is_promised {
-            true => UnixMs(0),
-            false => sets.horizon(topic),
+        let horizon = if is_promised {
+            UnixMs(0)
+        } else {
+            sets.horizon(topic)
         };
         // The time first: what stands in a place is not looked for in every event.
         let is_behind = |event: &VerifiedEvent| {
             event.order().at() < horizon && event.member().is_behind(horizon)
         };
-        let removed_until = match is_promised {
-            true => UnixMs(0),
-            false => UnixMs(received_at.0.saturating_sub(LEFT_REMEMBERED_MS)),
+        let removed_until = if is_promised {
+            UnixMs(0)
+        } else {
+            UnixMs(received_at.0.saturating_sub(LEFT_REMEMBERED_MS))
         };
         let is_gone =
             |event: &VerifiedEvent| is_post(event.kind()) && event.has_expired(removed_until);
@@ -147,10 +149,7 @@ fn candidates<'a>(
             .filter(|event| !is_behind(event) && !is_gone(event))
         {
             let is_aside = !shut_out.is_empty() && shut_out.contains(&(*topic, event.author()));
-            let topic = match is_aside {
-                true => topic.aside(),
-                false => *topic,
-            };
+            let topic = if is_aside { topic.aside() } else { *topic };
             seen.entry((topic, event.id())).or_insert_with(|| {
                 candidates.push(Candidate {
                     topic,

@@ -215,9 +215,10 @@ pub(super) fn set_muted(
     author: &AuthorId,
     is_muted: bool,
 ) -> rusqlite::Result<bool> {
-    let text = match is_muted {
-        true => "INSERT OR IGNORE INTO muted (author) VALUES (?1)",
-        false => "DELETE FROM muted WHERE author = ?1",
+    let text = if is_muted {
+        "INSERT OR IGNORE INTO muted (author) VALUES (?1)"
+    } else {
+        "DELETE FROM muted WHERE author = ?1"
     };
     let has_changed = sql::execute(conn, text, [author.0])? > 0;
     if has_changed && is_muted {

@@ -103,9 +103,10 @@ impl Sweep {
                 first_seen: optional_time(row, 2)?,
             })
         };
-        let spared = match is_private {
-            true => BTreeSet::new(),
-            false => spared_authors(sql::rows(conn, AUTHORS, [topic.0], read)?, user, ceiling),
+        let spared = if is_private {
+            BTreeSet::new()
+        } else {
+            spared_authors(sql::rows(conn, AUTHORS, [topic.0], read)?, user, ceiling)
         };
         Ok(Self {
             topic,

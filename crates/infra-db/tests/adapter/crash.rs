@@ -226,12 +226,13 @@ async fn strace_a_post_reaches_the_disk_before_its_ok() {
         let ok = place("ok");
         let is_sync = |line: &&str| line.contains("sync") && line.trim_end().ends_with("= 0");
         let syncs = log[start..ok].lines().filter(is_sync).count();
-        match i < TRACED {
-            true => assert!(
+        if i < TRACED {
+            assert!(
                 syncs > 0,
                 "post {i} was acknowledged before it was on the disk"
-            ),
-            false => assert_eq!(syncs, 0, "a peer's event {i} waited for the disk"),
+            )
+        } else {
+            assert_eq!(syncs, 0, "a peer's event {i} waited for the disk")
         }
     }
 }

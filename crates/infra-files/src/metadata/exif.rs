@@ -91,11 +91,12 @@ struct Entry {
 
 impl Tiff {
     fn number(&self, bytes: &[u8]) -> u64 {
-        match self.is_big_endian {
-            true => big_endian(bytes),
-            false => bytes
+        if self.is_big_endian {
+            big_endian(bytes)
+        } else {
+            bytes
                 .iter()
-                .rfold(0, |number, byte| (number << 8) | u64::from(*byte)),
+                .rfold(0, |number, byte| (number << 8) | u64::from(*byte))
         }
     }
 
@@ -125,9 +126,10 @@ impl Tiff {
             let offset = self.number(&entry[4 + word..]);
             let len = count.saturating_mul(bytes_of_type(kind));
             // A short value stands in place of the offset.
-            let at = match len <= word as u64 {
-                true => end - word as u64,
-                false => self.position(file, offset),
+            let at = if len <= word as u64 {
+                end - word as u64
+            } else {
+                self.position(file, offset)
             };
             entries.push(Entry {
                 tag: self.number(&entry[..2]),

@@ -41,9 +41,10 @@ fn text_of(chunk: &[u8]) -> Option<Vec<u8>> {
         (b"iTXt", [flag, _method, rest @ ..]) => (*flag != 0, after_nul(after_nul(rest)?)?),
         _ => (false, rest),
     };
-    let text = match is_compressed {
-        true => fdeflate::decompress_to_vec_bounded(text, BYTES_MAX).ok()?,
-        false => text.to_vec(),
+    let text = if is_compressed {
+        fdeflate::decompress_to_vec_bounded(text, BYTES_MAX).ok()?
+    } else {
+        text.to_vec()
     };
     if !data.starts_with(b"Raw profile type") {
         return Some(text);

@@ -25,9 +25,10 @@ pub(crate) fn route_of(connection: &Connection) -> Route {
 
 fn route_over(relay: &RelayUrl) -> Route {
     let host = relay.host_str().unwrap_or_default().trim_end_matches('.');
-    match PUBLIC_DOMAINS.iter().any(|domain| host.ends_with(domain)) {
-        true => Route::PublicRelay,
-        false => Route::OwnRelay,
+    if PUBLIC_DOMAINS.iter().any(|domain| host.ends_with(domain)) {
+        Route::PublicRelay
+    } else {
+        Route::OwnRelay
     }
 }
 

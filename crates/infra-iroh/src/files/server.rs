@@ -149,9 +149,10 @@ impl Inner {
         account: Arc<Account>,
     ) -> Option<impl Future<Output = ()> + Send + 'static> {
         let peer = peer_id(connection.remote_id());
-        let place = match self.topics.have_neighbour(connection.remote_id()) {
-            true => self.shares.place(&account).await,
-            false => self.shares.place_for_stranger(&account).await,
+        let place = if self.topics.have_neighbour(connection.remote_id()) {
+            self.shares.place(&account).await
+        } else {
+            self.shares.place_for_stranger(&account).await
         };
         let outcome = match place {
             Some(_place) => self.greet(peer, &mut exchange).await,

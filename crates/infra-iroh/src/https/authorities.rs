@@ -67,9 +67,10 @@ impl CertificateAuthorities {
                 Ok(_) | Err(_) => return Err(CaFileError::Damaged(index + 1)),
             }
         }
-        match certificates.is_empty() {
-            true => Err(CaFileError::NoCertificate),
-            false => Ok(Self(certificates)),
+        if certificates.is_empty() {
+            Err(CaFileError::NoCertificate)
+        } else {
+            Ok(Self(certificates))
         }
     }
 

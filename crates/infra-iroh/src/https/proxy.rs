@@ -55,9 +55,10 @@ impl Proxy {
 
     fn parse(text: &str) -> Option<Self> {
         let text = text.trim();
-        let url = match text.contains("://") {
-            true => Url::parse(text),
-            false => Url::parse(&format!("http://{text}")),
+        let url = if text.contains("://") {
+            Url::parse(text)
+        } else {
+            Url::parse(&format!("http://{text}"))
         };
         // The caller names the variable and the expected form.
         let url = url.ok()?;

@@ -256,12 +256,13 @@ impl Service {
     /// Says in the table whether anything can be sent.
     fn judge(&mut self, now: Instant) {
         let lanes = || self.links.iter().flat_map(|link| &link.lanes);
-        let trouble = match lanes().any(|one| one.trouble.is_none()) {
-            true => None,
-            false => lanes()
+        let trouble = if lanes().any(|one| one.trouble.is_none()) {
+            None
+        } else {
+            lanes()
                 .find_map(|one| one.trouble.clone())
                 .or_else(|| self.refused.clone())
-                .or_else(|| Some("no network interface is up".to_owned())),
+                .or_else(|| Some("no network interface is up".to_owned()))
         };
         if trouble.is_some() {
             let latest = now + TROUBLE_PAUSE;
@@ -388,12 +389,11 @@ impl Service {
                 debug!(%error, "an answer that cannot be written");
                 (Vec::new(), calls)
             });
-            match one.send(&packet).await {
-                true => {
-                    one.answers.shown(now);
-                    one.answers.called(carried, calls, now);
-                }
-                false => one.answers.failed(now),
+            if one.send(&packet).await {
+                one.answers.shown(now);
+                one.answers.called(carried, calls, now);
+            } else {
+                one.answers.failed(now)
             }
         }
     }

@@ -63,9 +63,10 @@ async fn reached(place: &UdpTarget, limit: Duration) -> io::Result<()> {
         }
         UdpTarget::Node(address) => (*address, quic_question()),
     };
-    let local: SocketAddr = match address.is_ipv4() {
-        true => ([0, 0, 0, 0], 0).into(),
-        false => ([0_u16; 8], 0).into(),
+    let local: SocketAddr = if address.is_ipv4() {
+        ([0, 0, 0, 0], 0).into()
+    } else {
+        ([0_u16; 8], 0).into()
     };
     let socket = UdpSocket::bind(local).await?;
     // The system tells a connected socket what routers and machines say about its packets.

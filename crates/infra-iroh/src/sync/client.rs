@@ -103,9 +103,10 @@ impl SyncClient {
         let hello = self.handshake.hello(keys, peer, now);
         write(&mut stream, &SyncFrame::Hello(hello.clone())).await?;
         // A peer that refuses stops the stream, so its answer is read before this error counts.
-        let asked = match self.proofs.contains(peer, keys.swarm) {
-            true => Some(ask(&mut stream, request).await),
-            false => None,
+        let asked = if self.proofs.contains(peer, keys.swarm) {
+            Some(ask(&mut stream, request).await)
+        } else {
+            None
         };
         match SyncFrame::decode(&read(&mut stream).await?)? {
             SyncFrame::Welcome(welcome)

@@ -209,10 +209,11 @@ async fn accepted(liar: &Endpoint, asker: PeerId, is_proved: bool) -> (Connectio
     let own = raw_id(liar).0;
     let opener = (&asker, &opener);
     let accepter = (&own, &nonce);
-    let side = match is_proved {
-        true => Side::Accepter,
+    let side = if is_proved {
+        Side::Accepter
+    } else {
         // Sent back what was shown.
-        false => Side::Opener,
+        Side::Opener
     };
     let proof = group_proof(&GROUP.recognition_key(), side, opener, accepter);
     stream.send(&GroupFrame::Here { proof }).await;

@@ -67,9 +67,10 @@ pub(super) fn decode(
 ) -> Option<(BackupContents, Zeroizing<[u8; 32]>, u64)> {
     // There is nothing to say about why: the sealing was right, and the content is not.
     let (form, rest) = postcard::take_from_bytes::<Form>(plain).ok()?;
-    let files_bytes = match has_files {
-        true => u64::from_be_bytes(rest.try_into().ok()?),
-        false => 0,
+    let files_bytes = if has_files {
+        u64::from_be_bytes(rest.try_into().ok()?)
+    } else {
+        0
     };
     let contents = BackupContents {
         made_at: UnixMs(form.made_at_ms),

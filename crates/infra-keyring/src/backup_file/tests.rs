@@ -181,9 +181,12 @@ fn the_progress_can_end_it() {
     let sealed = SealedBackup::read(&file[..], Some(file.len() as u64)).expect("in order");
     let open = sealed.unlock(&passphrase("swordfish")).expect("right");
     let mut out = Vec::new();
-    let mut end = |done| match done > 100_000 {
-        true => Err(io::ErrorKind::ConnectionAborted.into()),
-        false => Ok(()),
+    let mut end = |done| {
+        if done > 100_000 {
+            Err(io::ErrorKind::ConnectionAborted.into())
+        } else {
+            Ok(())
+        }
     };
     let ended = open.copy_data(&mut io::sink(), &mut out, &mut end);
     assert!(matches!(ended, Err(BackupError::Access(_))));

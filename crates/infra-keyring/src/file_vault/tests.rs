@@ -410,14 +410,13 @@ async fn a_wrong_passphrase_in_another_encoding_is_told_from_a_mistyped_one() {
         fs::set_permissions(&file, fs::Permissions::from_mode(0o600)).expect("ours");
         let vault = vault_at(&path, PassphraseSource::File(file.clone()));
         let wrong = vault.load(SecretName::Root).await;
-        match is_text {
-            true => assert!(matches!(wrong, Err(VaultError::WrongPassphrase))),
-            false => {
-                let Err(VaultError::Locked(why)) = wrong else {
-                    panic!("{wrong:?}")
-                };
-                assert!(why.to_string().ends_with("save the file as UTF-8"), "{why}");
-            }
+        if is_text {
+            assert!(matches!(wrong, Err(VaultError::WrongPassphrase)))
+        } else {
+            let Err(VaultError::Locked(why)) = wrong else {
+                panic!("{wrong:?}")
+            };
+            assert!(why.to_string().ends_with("save the file as UTF-8"), "{why}");
         }
     }
 }

@@ -138,17 +138,18 @@ impl Answers {
         let forwarded = forwarded_for(headers);
         let is_behind_proxy = self.config.behind_proxy;
         if forwarded.is_some() != is_behind_proxy && !self.is_warned.swap(true, Ordering::Relaxed) {
-            match is_behind_proxy {
-                true => tracing::warn!(
+            if is_behind_proxy {
+                tracing::warn!(
                     "behind_proxy is set, but a request came without X-Forwarded-For: all such \
                      requests share the limit of {}",
                     peer.ip()
-                ),
-                false => tracing::warn!(
+                )
+            } else {
+                tracing::warn!(
                     "a request came with X-Forwarded-For: if {} is your proxy, set behind_proxy, or \
                      all its clients share one limit",
                     peer.ip()
-                ),
+                )
             }
         }
         let address = forwarded.filter(|_| is_behind_proxy);
@@ -156,14 +157,13 @@ impl Answers {
     }
 
     fn health(&self) -> Answer {
-        match self.stats.is_disk_failing() {
-            false => json(StatusCode::OK, &json!({ "status": "ok" })),
-            true => {
-                // The cause may name folders of this machine, and anyone may ask.
-                let problem = "packets cannot be written to the disk; the log has the cause";
-                let failing = json!({ "status": "failing", "problem": problem });
-                json(StatusCode::SERVICE_UNAVAILABLE, &failing)
-            }
+        if self.stats.is_disk_failing() {
+            // The cause may name folders of this machine, and anyone may ask.
+            let problem = "packets cannot be written to the disk; the log has the cause";
+            let failing = json!({ "status": "failing", "problem": problem });
+            json(StatusCode::SERVICE_UNAVAILABLE, &failing)
+        } else {
+            json(StatusCode::OK, &json!({ "status": "ok" }))
         }
     }
 
@@ -275,9 +275,10 @@ fn policy(query: Option<&str>) -> Result<ResolvePolicy, String> {
 }
 
 fn payload(packet: &SignedPacket, ttl: u32, is_known: bool) -> Answer {
-    let mut answer = match is_known {
-        true => Response::new(Full::default()),
-        false => Response::new(Full::new(packet.to_relay_payload())),
+    let mut answer = if is_known {
+        Response::new(Full::default())
+    } else {
+        Response::new(Full::new(packet.to_relay_payload()))
     };
     if is_known {
         *answer.status_mut() = StatusCode::NOT_MODIFIED;

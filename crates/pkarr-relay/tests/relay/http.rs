@@ -46,9 +46,10 @@ pub fn try_ask(
     headers: &str,
     body: &[u8],
 ) -> io::Result<Answer> {
-    let length = match headers.contains("transfer-encoding") {
-        true => String::new(),
-        false => format!("content-length: {}\r\n", body.len()),
+    let length = if headers.contains("transfer-encoding") {
+        String::new()
+    } else {
+        format!("content-length: {}\r\n", body.len())
     };
     let head = format!("{method} {path} HTTP/1.1\r\nhost: relay\r\nconnection: close\r\n{length}");
     let mut stream = TcpStream::connect(relay)?;

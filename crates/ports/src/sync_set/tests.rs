@@ -74,9 +74,10 @@ proptest! {
     ) {
         let cut = UnixMs(cut);
         let since = UnixMs(since);
-        let mut set = match at_once {
-            true => SyncSet::new(members.iter().copied(), NOW),
-            false => SyncSet::default(),
+        let mut set = if at_once {
+            SyncSet::new(members.iter().copied(), NOW)
+        } else {
+            SyncSet::default()
         };
         for member in &members {
             set.insert(*member, NOW);
@@ -101,9 +102,10 @@ proptest! {
             for (index, surpasses, at) in ends {
                 let member = index.get_mut(&mut model);
                 let was = *member;
-                match surpasses && was.is_keyed() {
-                    true => member.surpass(was.order.at().max(UnixMs(at))),
-                    false => member.end(UnixMs(at)),
+                if surpasses && was.is_keyed() {
+                    member.surpass(was.order.at().max(UnixMs(at)))
+                } else {
+                    member.end(UnixMs(at))
                 }
                 set.change(*member, was, NOW);
             }

@@ -205,9 +205,10 @@ impl TopicBook for MemoryBook {
         at: UnixMs,
     ) -> Result<(), StoreError> {
         // A node can learn this again, so a crash here shows nothing.
-        let mut state = match self.store.has_crashed() {
-            true => self.writable()?,
-            false => self.unless_faulty()?,
+        let mut state = if self.store.has_crashed() {
+            self.writable()?
+        } else {
+            self.unless_faulty()?
         };
         let peers = state.peers.entry(topic).or_default();
         let place = peers.iter().position(|p| p.known.peer == peer);

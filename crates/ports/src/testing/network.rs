@@ -549,9 +549,10 @@ impl FakeNetwork {
         if payload.len() > GOSSIP_PAYLOAD_BYTES_MAX {
             return Err(NetworkError::TooLarge(payload.len()));
         }
-        let request = match is_neighbours_only {
-            true => Request::BroadcastNeighbours(topic, payload.clone()),
-            false => Request::Broadcast(topic, payload.clone()),
+        let request = if is_neighbours_only {
+            Request::BroadcastNeighbours(topic, payload.clone())
+        } else {
+            Request::Broadcast(topic, payload.clone())
         };
         state.record(self.peer, request);
         if state.loses_messages {
@@ -577,9 +578,10 @@ impl FakeNetwork {
         if state.is_closed(self.peer) {
             return Err(NetworkError::Closed);
         }
-        match state.members.contains_key(&(topic, self.peer)) {
-            true => Ok(()),
-            false => Err(NetworkError::NotJoined),
+        if state.members.contains_key(&(topic, self.peer)) {
+            Ok(())
+        } else {
+            Err(NetworkError::NotJoined)
         }
     }
 }
@@ -746,24 +748,27 @@ impl TopicNetwork for FakeNetwork {
             mine.into_iter()
                 .any(|(_, member)| member.neighbours.contains(peer))
         };
-        let path = |peer| match is_neighbour(&peer) && !state.is_unplugged(self.peer) {
-            true => PeerPath {
-                peer,
-                kind: match state.route([self.peer, peer]) {
-                    crate::Route::Direct => PathKind::Lan,
-                    _ => PathKind::Relay,
-                },
-                rtt_ms: Some(1),
-                clock_skew_ms: None,
-                addresses: vec![address_of(peer)],
-            },
-            false => PeerPath {
-                peer,
-                kind: PathKind::None,
-                rtt_ms: None,
-                clock_skew_ms: None,
-                addresses: Vec::new(),
-            },
+        let path = |peer| {
+            if is_neighbour(&peer) && !state.is_unplugged(self.peer) {
+                PeerPath {
+                    peer,
+                    kind: match state.route([self.peer, peer]) {
+                        crate::Route::Direct => PathKind::Lan,
+                        _ => PathKind::Relay,
+                    },
+                    rtt_ms: Some(1),
+                    clock_skew_ms: None,
+                    addresses: vec![address_of(peer)],
+                }
+            } else {
+                PeerPath {
+                    peer,
+                    kind: PathKind::None,
+                    rtt_ms: None,
+                    clock_skew_ms: None,
+                    addresses: Vec::new(),
+                }
+            }
         };
         peers.into_iter().map(path).collect()
     }

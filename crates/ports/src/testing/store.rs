@@ -431,9 +431,10 @@ impl MemoryStore {
 
     fn read_all<T>(&self, read: impl FnOnce(&State) -> T) -> Result<T, StoreError> {
         let state = self.state();
-        match state.is_closed {
-            true => Err(StoreError::Closed),
-            false => Ok(read(&state)),
+        if state.is_closed {
+            Err(StoreError::Closed)
+        } else {
+            Ok(read(&state))
         }
     }
 

@@ -153,9 +153,10 @@ impl Discovery {
 
     /// The next look of a lonely topic at the DHT.
     pub(super) fn await_seldom_look(&mut self, out: &mut Vec<Effect>) {
-        let longest_ms = match std::mem::take(&mut self.attention.is_first_look) {
-            true => SELDOM_AT_FIRST_MS,
-            false => SELDOM_MS,
+        let longest_ms = if std::mem::take(&mut self.attention.is_first_look) {
+            SELDOM_AT_FIRST_MS
+        } else {
+            SELDOM_MS
         };
         out.push(Effect::AwaitTurn {
             timer: Timer::Search(SourceKind::Dht),

@@ -56,10 +56,13 @@ impl Discovery {
         }
         match (source, search.running) {
             (SourceKind::Mdns, true) => SourceState::Listening,
-            (SourceKind::Bootstrap, false) if !search.tried => match self.is_alone() {
-                true => SourceState::Waits,
-                false => SourceState::NotNeeded,
-            },
+            (SourceKind::Bootstrap, false) if !search.tried => {
+                if self.is_alone() {
+                    SourceState::Waits
+                } else {
+                    SourceState::NotNeeded
+                }
+            }
             (_, true) => match self.last_start(source) {
                 Some(after_ms) => SourceState::AskingSince { after_ms },
                 None => SourceState::Asking,

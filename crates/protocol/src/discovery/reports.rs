@@ -137,9 +137,10 @@ impl SourceView {
             source,
             enabled,
             state: reasons.state.to_string(),
-            result: match result.is_empty() {
-                true => "-".to_owned(),
-                false => result.join("; "),
+            result: if result.is_empty() {
+                "-".to_owned()
+            } else {
+                result.join("; ")
             },
             reasons: Some(reasons),
         }

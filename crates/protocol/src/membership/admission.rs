@@ -68,10 +68,13 @@ impl Membership {
         }
         let answer = match question {
             _ if !self.is_in() => Err(GroupRefusal::Unknown),
-            Question::Log(held) => match self.state.has_place(peer) {
-                true => Ok(self.log_beyond(&held)),
-                false => Err(GroupRefusal::Unknown),
-            },
+            Question::Log(held) => {
+                if self.state.has_place(peer) {
+                    Ok(self.log_beyond(&held))
+                } else {
+                    Err(GroupRefusal::Unknown)
+                }
+            }
             Question::Show(events) => self.shown_by(peer, events, now),
             Question::Enter(event) => self
                 .let_through(peer, event, now)
@@ -240,10 +243,11 @@ impl Membership {
         let id = event.id();
         self.hear(Some(peer), Way::Stream, vec![event]);
         let is_taken = self.log.as_ref().is_some_and(|log| log.contains(id));
-        match is_taken && self.state.has_place(peer) {
-            true => Ok(()),
+        if is_taken && self.state.has_place(peer) {
+            Ok(())
+        } else {
             // As many came by it as can, or the device came by this `Join` before and was put out.
-            false => Err(GroupRefusal::Used),
+            Err(GroupRefusal::Used)
         }
     }
 

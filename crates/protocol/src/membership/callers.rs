@@ -266,9 +266,10 @@ impl Membership {
 
     fn store_refusals(&mut self) {
         let refusals = &self.callers.refusals;
-        match refusals.is_empty() {
-            true => self.ledger.delete_record(records::REFUSALS),
-            false => self.ledger.set_record(records::REFUSALS, refusals),
+        if refusals.is_empty() {
+            self.ledger.delete_record(records::REFUSALS)
+        } else {
+            self.ledger.set_record(records::REFUSALS, refusals)
         }
     }
 }

@@ -111,10 +111,7 @@ impl Membership {
                 self.closing.used_twice.push(*key);
                 self.ledger.push(Effect::Tell(News::UsedTwice(*key)));
             }
-            let patience_ms = match statement.by().0 == own.0 {
-                true => 0,
-                false => DAY_MS,
-            };
+            let patience_ms = if statement.by().0 == own.0 { 0 } else { DAY_MS };
             let is_used = count >= if *once { 1 } else { INVITE_JOINS_MAX };
             if !is_used || !is_open_invite(statement, &self.state, now.unix) {
                 continue;

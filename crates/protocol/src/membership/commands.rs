@@ -155,9 +155,10 @@ impl Membership {
     ) -> Result<(), Refused> {
         self.admin().ok_or_else(|| self.why_no_admin())?;
         self.check_there(since)?;
-        match invite.is_some_and(|id| !self.state.open_invites.contains(&id)) {
-            true => Err(Refused::NoSuchThing),
-            false => Ok(()),
+        if invite.is_some_and(|id| !self.state.open_invites.contains(&id)) {
+            Err(Refused::NoSuchThing)
+        } else {
+            Ok(())
         }
     }
 
@@ -201,9 +202,10 @@ impl Membership {
         let parents = since.as_ref().map(std::slice::from_ref);
         for key in keys {
             let remove = Act::Remove(key);
-            let id = match by_owner {
-                true => self.write_as_owner(&remove, parents, now)?,
-                false => self.write_as_member(&remove, parents, now)?,
+            let id = if by_owner {
+                self.write_as_owner(&remove, parents, now)?
+            } else {
+                self.write_as_member(&remove, parents, now)?
             };
             self.await_hearing(id);
         }
@@ -234,9 +236,10 @@ impl Membership {
 
     /// Why this device cannot sign as an admin.
     fn why_no_admin(&self) -> Refused {
-        match self.own_places().any(|place| self.is_admin(place.member)) {
-            true => Refused::NotTheFirstDevice,
-            false => Refused::NotAnAdmin,
+        if self.own_places().any(|place| self.is_admin(place.member)) {
+            Refused::NotTheFirstDevice
+        } else {
+            Refused::NotAnAdmin
         }
     }
 
@@ -245,16 +248,18 @@ impl Membership {
         let members = self.state.members.iter();
         let keys = members.filter(|(_, member)| member.people.contains(&person));
         let keys: Vec<MemberKey> = keys.map(|(key, _)| *key).collect();
-        match keys.is_empty() {
-            true => Err(Refused::NoSuchPerson),
-            false => Ok(keys),
+        if keys.is_empty() {
+            Err(Refused::NoSuchPerson)
+        } else {
+            Ok(keys)
         }
     }
 
     fn check_there(&self, statement: Option<EventId>) -> Result<(), Refused> {
-        match statement.is_some_and(|id| !self.events.contains_key(&id)) {
-            true => Err(Refused::NoSuchThing),
-            false => Ok(()),
+        if statement.is_some_and(|id| !self.events.contains_key(&id)) {
+            Err(Refused::NoSuchThing)
+        } else {
+            Ok(())
         }
     }
 }

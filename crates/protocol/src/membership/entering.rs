@@ -148,9 +148,10 @@ impl Wait {
     }
 
     fn record_answer(&mut self, peer: PeerId, has_answered: bool) {
-        let (to, from) = match has_answered {
-            true => (&mut self.answering, &mut self.silent),
-            false => (&mut self.silent, &mut self.answering),
+        let (to, from) = if has_answered {
+            (&mut self.answering, &mut self.silent)
+        } else {
+            (&mut self.silent, &mut self.answering)
         };
         from.remove(&peer);
         if self.peers.contains(peer) {
@@ -162,9 +163,10 @@ impl Wait {
 impl Entering {
     pub(super) fn stored(stored: &Records, me: Me, group: GroupId) -> Self {
         let stored: Vec<Record> = records::read(stored, records::JOINS).unwrap_or_default();
-        let shown = match stored.last().is_some_and(|last| last.is_hidden) {
-            true => Shown::No,
-            false => Shown::Yes,
+        let shown = if stored.last().is_some_and(|last| last.is_hidden) {
+            Shown::No
+        } else {
+            Shown::Yes
         };
         let attempts = stored.into_iter().filter_map(|record| {
             Some(Attempt {
@@ -428,9 +430,10 @@ impl Membership {
         busy.extend(&due);
         let next_ms = peers.next_ms_except(&busy);
         for peer in due {
-            match is_checking && self.state.has_place(peer) {
-                true => self.show_log(peer),
-                false => self.ask(peer, About::Enter(invite), Question::Enter(join.clone())),
+            if is_checking && self.state.has_place(peer) {
+                self.show_log(peer)
+            } else {
+                self.ask(peer, About::Enter(invite), Question::Enter(join.clone()))
             }
         }
         // Peers that are due already have their turn when another one has answered.

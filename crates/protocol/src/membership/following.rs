@@ -59,13 +59,12 @@ impl Membership {
     }
 
     pub(super) fn follow_epochs(&mut self, now: Now) -> Option<u64> {
-        let usable: Vec<GoodEpoch> = match self.is_in() {
-            true => {
-                let good = self.state.epochs.iter().copied();
-                good.filter(|epoch| self.secrets.contains_key(&epoch.id))
-                    .collect()
-            }
-            false => Vec::new(),
+        let usable: Vec<GoodEpoch> = if self.is_in() {
+            let good = self.state.epochs.iter().copied();
+            good.filter(|epoch| self.secrets.contains_key(&epoch.id))
+                .collect()
+        } else {
+            Vec::new()
         };
         self.listen(&usable, now);
         self.leave(&usable, now);

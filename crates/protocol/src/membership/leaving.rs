@@ -21,9 +21,10 @@ pub fn is_left(stored: &StoredGroup) -> bool {
 
 /// The member keys of `log` that have left.
 pub(super) fn departed(log: &Log) -> BTreeSet<MemberKey> {
-    match Safeguard::RefuseLeftKeys.is_on() {
-        true => log.departures().into_keys().collect(),
-        false => BTreeSet::new(),
+    if Safeguard::RefuseLeftKeys.is_on() {
+        log.departures().into_keys().collect()
+    } else {
+        BTreeSet::new()
     }
 }
 

@@ -105,9 +105,10 @@ impl Membership {
                 self.write_as_owner(&Act::Admin(request.key()), None, now)?;
             }
             for key in old_keys {
-                let id = match by_owner {
-                    true => self.write_as_owner(&Act::Remove(key), None, now)?,
-                    false => self.write_as(own, &Act::Remove(key), None, now)?,
+                let id = if by_owner {
+                    self.write_as_owner(&Act::Remove(key), None, now)?
+                } else {
+                    self.write_as(own, &Act::Remove(key), None, now)?
                 };
                 self.await_hearing(id);
             }

@@ -155,12 +155,11 @@ impl Membership {
 
     fn catch_up(&mut self, now: Now) -> Option<u64> {
         let is_alone = self.presence.neighbours().is_empty();
-        let alone_since_ms = match is_alone {
-            true => *self.returning.alone_since_ms.get_or_insert(now.mono_ms),
-            false => {
-                self.returning.alone_since_ms = None;
-                now.mono_ms
-            }
+        let alone_since_ms = if is_alone {
+            *self.returning.alone_since_ms.get_or_insert(now.mono_ms)
+        } else {
+            self.returning.alone_since_ms = None;
+            now.mono_ms
         };
         if self.returning.catching_up.is_none() && now.mono_ms - alone_since_ms >= ALONE_MS {
             self.returning.catching_up = Some(CatchingUp::default());
@@ -188,14 +187,14 @@ impl Membership {
         // Who was around before the start is not known, so a removal may have split off any member.
         let removed_at_ms = self.returning.removed_at_ms;
         let has_removed = removed_at_ms.is_some_and(|at_ms| now.mono_ms - at_ms < MISSED_MS);
-        let missed: BTreeSet<PeerId> = match looks_for_all || has_removed {
-            true => self
-                .state
+        let missed: BTreeSet<PeerId> = if looks_for_all || has_removed {
+            self.state
                 .places
                 .iter()
                 .map(|place| place.endpoint)
-                .collect(),
-            false => self.presence.seen_within(MISSED_MS, now).collect(),
+                .collect()
+        } else {
+            self.presence.seen_within(MISSED_MS, now).collect()
         };
         let is_missed = |peer: &PeerId| {
             let is_away = !neighbours.contains(peer) || looks_for_all;

@@ -50,9 +50,10 @@ impl Membership {
     pub(super) fn seek_secrets(&mut self, now: Now) -> Option<u64> {
         let best = self.state.epochs.iter().take(LISTENED_MAX);
         let better = best.take_while(|epoch| !self.secrets.contains_key(&epoch.id));
-        let wanted: Vec<EventId> = match self.is_in() {
-            true => better.map(|epoch| epoch.id).collect(),
-            false => Vec::new(),
+        let wanted: Vec<EventId> = if self.is_in() {
+            better.map(|epoch| epoch.id).collect()
+        } else {
+            Vec::new()
         };
         let good = self.state.epochs.iter();
         if wanted.is_empty()

@@ -80,9 +80,10 @@ impl Membership {
 
     fn store_unmet(&mut self) {
         let peers: Vec<PeerId> = self.unmet.all().collect();
-        match peers.is_empty() {
-            true => self.ledger.delete_record(records::UNMET),
-            false => self.ledger.set_record(records::UNMET, &peers),
+        if peers.is_empty() {
+            self.ledger.delete_record(records::UNMET)
+        } else {
+            self.ledger.set_record(records::UNMET, &peers)
         }
     }
 }

@@ -37,9 +37,10 @@ impl Lease {
 
     /// Sets when this user's state ends. A time that has passed ends it now.
     pub(super) fn set_end(&mut self, ends_ms: u64, now_ms: u64) {
-        self.ends_ms = match ends_ms > now_ms {
-            true => ends_ms,
-            false => self.ends_ms.min(self.sent_end_ms).min(now_ms),
+        self.ends_ms = if ends_ms > now_ms {
+            ends_ms
+        } else {
+            self.ends_ms.min(self.sent_end_ms).min(now_ms)
         };
     }
 
@@ -81,10 +82,13 @@ impl Lease {
             return None;
         }
         Some(match self.sent_at_ms {
-            Some(at_ms) if self.ends_ms > self.sent_end_ms => match self.sent_end_ms > at_ms {
-                true => at_ms + self.extend_after_ms,
-                false => at_ms + RESTART_AFTER_MS,
-            },
+            Some(at_ms) if self.ends_ms > self.sent_end_ms => {
+                if self.sent_end_ms > at_ms {
+                    at_ms + self.extend_after_ms
+                } else {
+                    at_ms + RESTART_AFTER_MS
+                }
+            }
             // The first frame and a stop go at once.
             _ => 0,
         })

@@ -60,9 +60,10 @@ impl Swarm {
 
     fn set_link(&mut self, a: u8, b: u8, is_up: bool) {
         for link in [(a, b), (b, a)] {
-            match is_up {
-                true => self.links.insert(link),
-                false => self.links.remove(&link),
+            if is_up {
+                self.links.insert(link)
+            } else {
+                self.links.remove(&link)
             };
         }
         let now = self.now();

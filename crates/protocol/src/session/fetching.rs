@@ -333,9 +333,10 @@ impl Session {
         let Some(supplier) = self.suppliers.get_mut(&peer) else {
             return;
         };
-        let at_once = match supplier.is_quick {
-            true => GETS_PER_QUICK_PEER,
-            false => GETS_PER_PEER,
+        let at_once = if supplier.is_quick {
+            GETS_PER_QUICK_PEER
+        } else {
+            GETS_PER_PEER
         };
         while supplier.gets.len() < at_once && !supplier.wanted.is_empty() {
             let count = supplier.wanted.len().min(IDS_PER_REQUEST_MAX);

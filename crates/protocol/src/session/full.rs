@@ -45,10 +45,11 @@ impl Session {
         }
         let runs = BTreeMap::new();
         self.fullness = Fullness { is_full, runs };
-        match is_full {
-            true => self.stop_fetching(),
+        if is_full {
+            self.stop_fetching()
+        } else {
             // It has the ids that were refused.
-            false => self.seen = SeenSet::new(SEEN_EVENTS_MAX),
+            self.seen = SeenSet::new(SEEN_EVENTS_MAX);
         }
         for peer in self.neighbours() {
             self.sync_with(peer, now);

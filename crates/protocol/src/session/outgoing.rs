@@ -172,9 +172,10 @@ impl Session {
             Visibility::Private => SEALABLE_BYTES_MAX,
         };
         let bytes = GossipFrame::Event(event.to_wire()).encode();
-        match bytes.len() <= longest {
-            true => bytes.into(),
-            false => GossipFrame::Have(vec![event.id()]).encode().into(),
+        if bytes.len() <= longest {
+            bytes.into()
+        } else {
+            GossipFrame::Have(vec![event.id()]).encode().into()
         }
     }
 }

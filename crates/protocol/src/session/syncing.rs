@@ -301,9 +301,10 @@ impl Session {
             }
             Reconciled::NoAnswer => return self.run_failed(peer, now),
         };
-        run.idle_rounds = match have.is_empty() && need.is_empty() {
-            true => run.idle_rounds + 1,
-            false => 0,
+        run.idle_rounds = if have.is_empty() && need.is_empty() {
+            run.idle_rounds + 1
+        } else {
+            0
         };
         run.next = next;
         let room = IDS_PER_REQUEST_MAX - run.have.len();

@@ -102,14 +102,16 @@ fn members_that_keep_different_times_agree_and_rest() {
     for swapped in [false, true] {
         let horizon = all[200].order().at();
         let few: Vec<_> = all.iter().step_by(2).cloned().collect();
-        let mut pair = match swapped {
-            false => Pair::of(&few, &all[10..]),
-            true => Pair::of(&all[10..], &few),
+        let mut pair = if swapped {
+            Pair::of(&all[10..], &few)
+        } else {
+            Pair::of(&few, &all[10..])
         };
         forgetful(
-            match swapped {
-                false => &mut pair.ours,
-                true => &mut pair.theirs,
+            if swapped {
+                &mut pair.theirs
+            } else {
+                &mut pair.ours
             },
             horizon,
         );

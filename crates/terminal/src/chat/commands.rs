@@ -197,9 +197,10 @@ impl Chat {
             }
             _ => return,
         };
-        let (start, begin) = match is_command {
-            true => (typed.len() - command.len(), command),
-            false => (start, rest),
+        let (start, begin) = if is_command {
+            (typed.len() - command.len(), command)
+        } else {
+            (start, rest)
         };
         let found = all.into_iter().filter(|word| word.starts_with(begin));
         let mut found: Vec<String> = found.collect();
@@ -392,15 +393,14 @@ fn split(text: &str) -> (&str, &str) {
 }
 
 fn needed<'a>(command: &str, rest: &'a str) -> Result<&'a str, Failure> {
-    match rest.is_empty() {
-        false => Ok(rest),
-        true => {
-            let message = format!("{command} needs more words after it");
-            Err(Failure::new(Code::Usage, message).hint(
-                "see how to use each command: /help",
-                "各コマンドの使い方は /help で見られます",
-            ))
-        }
+    if rest.is_empty() {
+        let message = format!("{command} needs more words after it");
+        Err(Failure::new(Code::Usage, message).hint(
+            "see how to use each command: /help",
+            "各コマンドの使い方は /help で見られます",
+        ))
+    } else {
+        Ok(rest)
     }
 }
 

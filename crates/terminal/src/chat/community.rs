@@ -116,16 +116,17 @@ impl Chat {
             if !is_yes(answer) && answer != "alone" {
                 let before = topic.founder.as_ref();
                 self.remark_plainly(&lines::consequences(&topic.name, &me.into(), before, me));
-                self.remark_plainly(&match offered.people.is_empty() {
-                    true => say!(
+                self.remark_plainly(&if offered.people.is_empty() {
+                    say!(
                         "To found it and post its link: /found yes",
                         "創設してリンクを投稿するには: /found yes"
-                    ),
-                    false => say!(
+                    )
+                } else {
+                    say!(
                         "To found it, welcome {people} and post its link: /found yes",
                         "創設して、{people}を承認し、リンクを投稿するには: /found yes",
                         people = lines::candidates(&offered)
-                    ),
+                    )
                 });
                 self.remark_plainly(&say!(
                     "Only to found it: /found alone",
@@ -165,9 +166,10 @@ impl Chat {
         let is_pinned = pins.iter().all(|post| post.event.id() != id);
         self.client.set_pin(&self.topic, id, is_pinned).await?;
         let id = self.render.seen.id_of(id);
-        self.remark(&match is_pinned {
-            true => say!("pinned {id}", "{id} をピン留めしました", id = id),
-            false => say!("unpinned {id}", "{id} のピン留めを外しました", id = id),
+        self.remark(&if is_pinned {
+            say!("pinned {id}", "{id} をピン留めしました", id = id)
+        } else {
+            say!("unpinned {id}", "{id} のピン留めを外しました", id = id)
         });
         Ok(())
     }

@@ -62,10 +62,10 @@ impl OwnPosts {
         if has_same_mark {
             return;
         }
-        post.settled_at = match is_shown {
-            true => None,
-            false if post.is_told => None,
-            false => post.settled_at.or(Some(now + SETTLE)),
+        post.settled_at = if is_shown || post.is_told {
+            None
+        } else {
+            post.settled_at.or(Some(now + SETTLE))
         };
     }
 

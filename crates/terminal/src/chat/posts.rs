@@ -86,18 +86,19 @@ impl Chat {
         let due = self.arrivals.take(Instant::now());
         if due.older > 0 {
             let posts = render::counted::older_posts(due.older);
-            self.remark(&match self.has_commands {
-                true => say!(
+            self.remark(&if self.has_commands {
+                say!(
                     "{posts} came as well; /older shows them",
                     "{posts}も届きました。/older で表示します",
                     posts = posts
-                ),
-                false => say!(
+                )
+            } else {
+                say!(
                     "{posts} came as well: kukuri read {topic}",
                     "{posts}も届きました: kukuri read {topic}",
                     posts = posts,
                     topic = argument(&self.topic.name)
-                ),
+                )
             });
         }
         let mut posts = due.posts;

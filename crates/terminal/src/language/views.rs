@@ -29,9 +29,10 @@ pub fn source_state(source: &SourceView) -> String {
 pub fn source_result(source: &SourceView) -> String {
     said(&source.result, source.reasons.as_ref(), |reasons| {
         let result: Vec<String> = reasons.result.iter().map(|why| why.words().ja).collect();
-        match result.is_empty() {
-            true => source.result.clone(),
-            false => result.join("; "),
+        if result.is_empty() {
+            source.result.clone()
+        } else {
+            result.join("; ")
         }
     })
 }
@@ -84,9 +85,10 @@ pub fn add_command(found: &mut Conclusion) {
 
 /// Whether this device belongs to a private topic.
 pub fn standing(standing: Standing) -> String {
-    match is_japanese() {
-        true => standing.words().ja,
-        false => standing.to_string(),
+    if is_japanese() {
+        standing.words().ja
+    } else {
+        standing.to_string()
     }
 }
 

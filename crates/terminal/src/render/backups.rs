@@ -273,9 +273,10 @@ pub fn earlier_devices(devices: &[EarlierDeviceView]) -> String {
         String::new(),
     ]];
     rows.extend(devices.iter().map(|device| {
-        let note = match device.made_backup {
-            true => say!("made this backup", "このバックアップを作った端末"),
-            false => String::new(),
+        let note = if device.made_backup {
+            say!("made this backup", "このバックアップを作った端末")
+        } else {
+            String::new()
         };
         let name = text::one_line(device.name.as_deref().unwrap_or("-"));
         [device.peer_id.short(), name, named(&device.topics), note]

@@ -13,18 +13,19 @@ use crate::{
 pub fn browser_offer(offer: &BrowserOffer) -> String {
     let mut lines = vec![
         offer.url.clone(),
-        match offer.is_anywhere {
-            true => say!(
+        if offer.is_anywhere {
+            say!(
                 "Open this link on the phone. It works from anywhere.\nThe app comes from {address}. Whoever controls that address could read and write as you.",
                 "このリンクをスマートフォンで開いてください。どこからでも使えます。\nアプリは {address} から配信されます。このアドレスを管理する人は、あなたとして読み書きできてしまいます。",
                 address = offer.address
-            ),
-            false => say!(
+            )
+        } else {
+            say!(
                 "Open this link in the browser, or open {address} and type {code}.",
                 "このリンクをブラウザーで開くか、{address} を開いて {code} と入力してください。",
                 address = offer.address,
                 code = offer.code
-            ),
+            )
         },
         say!(
             "A browser that you allow reads and writes as you. Show the code to nobody.",
@@ -116,23 +117,28 @@ pub fn browsers(list: &BrowsersView, now: UnixMs) -> String {
         [
             browser.id.0.clone(),
             text::one_line(&browser.name),
-            match browser.is_anywhere {
-                true => say!(
+            if browser.is_anywhere {
+                say!(
                     "{agent}, anywhere",
                     "{agent}、どこからでも",
                     agent = text::one_line(&browser.agent)
-                ),
-                false => text::one_line(&browser.agent),
+                )
+            } else {
+                text::one_line(&browser.agent)
             },
-            match browser.is_online {
-                true => say!("shows the page now", "いま表示中"),
-                false if browser.is_signed_out => say!("signed out", "サインアウト済み"),
-                false => say!("last used {time} ago", "最後の利用は {time} 前", time = ago),
+            if browser.is_online {
+                say!("shows the page now", "いま表示中")
+            } else if browser.is_signed_out {
+                say!("signed out", "サインアウト済み")
+            } else {
+                say!("last used {time} ago", "最後の利用は {time} 前", time = ago)
             },
-            match browser.has_push {
-                _ if push_error(browser).is_some() => say!("notifications fail", "通知に失敗"),
-                true => say!("gets notifications", "通知あり"),
-                false => String::new(),
+            if push_error(browser).is_some() {
+                say!("notifications fail", "通知に失敗")
+            } else if browser.has_push {
+                say!("gets notifications", "通知あり")
+            } else {
+                String::new()
             },
         ]
     };
@@ -250,18 +256,19 @@ pub fn browsers_removed(
         ));
     }
     if closed > 0 {
-        lines.push(match is_heard {
-            true => say!(
+        lines.push(if is_heard {
+say!(
                 "invites that were made there and are closed now: {count}",
                 "そこで作った招待を {count} 件取り消しました",
                 count = closed
-            ),
-            false => say!(
+            )
+} else {
+say!(
                 "invites that were made there and are closed on this device: {count}; members who have not heard of it still let people in",
                 "そこで作った招待を、この端末で {count} 件取り消しました。まだ知らないメンバーは、その招待で人を入れてしまいます",
                 count = closed
-            ),
-        });
+            )
+});
     }
     if open > 0 {
         lines.push(say!(

@@ -33,13 +33,15 @@ pub fn check(check: &CheckView) -> String {
 pub fn conclusion(found: &ChecksView) -> Vec<String> {
     let lines = cause(&found.conclusion);
     let has_warning = found.checks.iter().any(|it| it.result == CheckResult::Warn);
-    match lines.is_empty() {
-        true if has_warning => vec![say!(
+    if !lines.is_empty() {
+        lines
+    } else if has_warning {
+        vec![say!(
             "nothing fails, but see the warnings above",
             "異常はありませんが、上の注意を確認してください"
-        )],
-        true => vec![say!("nothing is wrong", "問題はありません")],
-        false => lines,
+        )]
+    } else {
+        vec![say!("nothing is wrong", "問題はありません")]
     }
 }
 

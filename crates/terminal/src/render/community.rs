@@ -40,14 +40,15 @@ pub fn name_and_key(author: &AuthorView) -> String {
 fn names(people: &[AuthorView], name: fn(&AuthorView) -> String) -> String {
     let mut names = Vec::from_iter(people.iter().map(name));
     let last = names.pop().unwrap_or_default();
-    match names.is_empty() {
-        true => last,
-        false => say!(
+    if names.is_empty() {
+        last
+    } else {
+        say!(
             "{others} and {last}",
             "{others}、{last}",
             others = names.join(&say!(", ", "、")),
             last = last
-        ),
+        )
     }
 }
 
@@ -67,9 +68,10 @@ fn kept_by(topic: &TopicName, view: &CommunityView) -> String {
 
 /// The lines above the posts: the hosts, the start of the description, and the pinned posts.
 pub fn intro(topic: &TopicName, view: &CommunityView) -> String {
-    let mut lines = vec![match view.about.is_empty() {
-        true => kept_by(topic, view),
-        false => format!("{}: {}", kept_by(topic, view), excerpt(&view.about)),
+    let mut lines = vec![if view.about.is_empty() {
+        kept_by(topic, view)
+    } else {
+        format!("{}: {}", kept_by(topic, view), excerpt(&view.about))
     }];
     lines.extend(view.pinned.iter().map(pinned));
     lines.join("\n")
@@ -270,18 +272,19 @@ pub fn consequences(
     before: Option<&AuthorView>,
     own: AuthorId,
 ) -> String {
-    let mut line = match founder.pubkey == own {
-        true => say!(
+    let mut line = if founder.pubkey == own {
+        say!(
             "With you as its founder, #{topic} shows only the people whom you or your moderators welcome.",
             "あなたが創設者になると、#{topic} には、あなたかモデレーターが承認した人だけが表示されます。",
             topic = topic
-        ),
-        false => say!(
+        )
+    } else {
+        say!(
             "With {founder} as its founder, #{topic} shows only the people whom they or their moderators welcome.",
             "{founder} さんを創設者に選ぶと、#{topic} には、その人かモデレーターが承認した人だけが表示されます。",
             topic = topic,
             founder = name_and_key(founder)
-        ),
+        )
     };
     if let Some(before) = before {
         line.push('\n');
@@ -357,17 +360,18 @@ pub fn labelled(people: &[AuthorView], word: Word, changed: usize) -> String {
 
 /// The same for a post.
 pub fn post_labelled(post: EventId, is_hidden: bool) -> String {
-    match is_hidden {
-        true => say!(
+    if is_hidden {
+        say!(
             "Everybody can see that you hid the post {id}.",
             "投稿 {id} を非表示にしました。あなたが非表示にしたことは誰でも確認できます。",
             id = post.short()
-        ),
-        false => say!(
+        )
+    } else {
+        say!(
             "The post {id} is not hidden.",
             "投稿 {id} の非表示を解除しました。",
             id = post.short()
-        ),
+        )
     }
 }
 

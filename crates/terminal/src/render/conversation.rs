@@ -33,9 +33,10 @@ impl<Tz: TimeZone> Render<Tz> {
         columns: usize,
     ) -> String {
         let is_direct = post.reply.is_some_and(|reply| reply.parent == root);
-        let whom = match is_direct {
-            true => String::new(),
-            false => self.whom(post),
+        let whom = if is_direct {
+            String::new()
+        } else {
+            self.whom(post)
         };
         let columns = columns.saturating_sub(ANSWER_INDENT.len());
         let answer = self.whole(post, &whom, delivery, columns);

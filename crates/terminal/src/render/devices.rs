@@ -158,9 +158,10 @@ fn device_table(devices: &[OwnDeviceView], now: UnixMs) -> String {
             DeviceKind::Full => say!("full", "全機能"),
             DeviceKind::Limited => say!("limited", "制限付き"),
         });
-        let (seen, note) = match device.is_this {
-            true => (say!("now", "今"), say!("this device", "この端末")),
-            false => (device.last_seen.map_or_else(unknown, ago), String::new()),
+        let (seen, note) = if device.is_this {
+            (say!("now", "今"), say!("this device", "この端末"))
+        } else {
+            (device.last_seen.map_or_else(unknown, ago), String::new())
         };
         let topics = named(&device.topics);
         [device.peer_id.short(), name, kind, seen, topics, note]
@@ -192,16 +193,17 @@ fn checklist(own: &OwnDevicesView) -> Option<String> {
     }
     let removed = list.removed.iter();
     let removed = Vec::from_iter(removed.map(|one| device_name(one.peer_id, one.name.as_deref())));
-    let mut lines = vec![match removed.is_empty() {
-        true => say!(
+    let mut lines = vec![if removed.is_empty() {
+        say!(
             "Checklist after the removal of a device:",
             "端末を外した後のチェックリスト:"
-        ),
-        false => say!(
+        )
+    } else {
+        say!(
             "Checklist after the removal of {devices}:",
             "{devices} を外した後のチェックリスト:",
             devices = removed.join(", ")
-        ),
+        )
     }];
     let name_of = |peer: PeerId| {
         let known = own.devices.iter().find(|device| device.peer_id == peer);

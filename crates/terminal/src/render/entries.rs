@@ -200,9 +200,10 @@ impl<Tz: TimeZone> Render<Tz> {
         };
         let at = at.naive_local();
         let is_same_day = before.and_then(|before| self.date(before)) == Some(at.date());
-        let form = match is_same_day {
-            true => "%H:%M:%S%.3f",
-            false => "%Y-%m-%d %H:%M:%S%.3f",
+        let form = if is_same_day {
+            "%H:%M:%S%.3f"
+        } else {
+            "%Y-%m-%d %H:%M:%S%.3f"
         };
         format!("{} +{}", at.format(form), clock.counter)
     }
@@ -212,9 +213,10 @@ impl<Tz: TimeZone> Render<Tz> {
         let Some(local) = self.local(at) else {
             return "--:--:--".to_owned();
         };
-        let form = match self.date(at) == self.date(now) {
-            true => "%H:%M:%S",
-            false => "%Y-%m-%d %H:%M",
+        let form = if self.date(at) == self.date(now) {
+            "%H:%M:%S"
+        } else {
+            "%Y-%m-%d %H:%M"
         };
         local.naive_local().format(form).to_string()
     }

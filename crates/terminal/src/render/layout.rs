@@ -79,9 +79,10 @@ impl Layout {
                 0 => columns.saturating_sub(place.used),
                 _ => room,
             };
-            match wraps {
-                true => rows.extend(text::wrapped(line, first, room)),
-                false => rows.push(line.clone()),
+            if wraps {
+                rows.extend(text::wrapped(line, first, room))
+            } else {
+                rows.push(line.clone())
             }
         }
         let most = match self.rest {
@@ -105,9 +106,10 @@ impl Layout {
 
     /// A line of the program in its rows.
     pub(super) fn rows(&self, line: &str, room: usize) -> Vec<String> {
-        match self.wraps && room >= COLUMNS_MIN {
-            true => text::wrapped(line, room, room),
-            false => vec![line.to_owned()],
+        if self.wraps && room >= COLUMNS_MIN {
+            text::wrapped(line, room, room)
+        } else {
+            vec![line.to_owned()]
         }
     }
 

@@ -32,17 +32,18 @@ pub fn consequences(topic: &TopicView, preview: &LeavePreview) -> String {
 
 /// What the owner or the last admin hears before leaving.
 pub fn losses(topic: &TopicName, preview: &LeavePreview) -> String {
-    let mut lines = vec![match preview.is_owner {
-        true => say!(
+    let mut lines = vec![if preview.is_owner {
+        say!(
             "You own #{topic}.",
             "あなたは #{topic} の所有者です。",
             topic = topic
-        ),
-        false => say!(
+        )
+    } else {
+        say!(
             "You are the last admin of #{topic}.",
             "あなたは #{topic} の最後の管理者です。",
             topic = topic
-        ),
+        )
     }];
     lines.push(if preview.others == 0 && preview.has_owner_key {
         say!(
@@ -140,13 +141,14 @@ pub fn list(left: &[LeftTopicView]) -> String {
                 topic = named
             );
         }
-        match topic.has_owner_key {
-            true => say!(
+        if topic.has_owner_key {
+            say!(
                 "{topic}  (the owner key is on this device)",
                 "{topic}  （所有者の鍵がこの端末にあります）",
                 topic = named
-            ),
-            false => named,
+            )
+        } else {
+            named
         }
     };
     left.iter().map(line).collect::<Vec<_>>().join("\n")

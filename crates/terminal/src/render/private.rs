@@ -39,15 +39,16 @@ pub fn created(topic: &TopicView) -> String {
 
 /// What stands beside a new ticket.
 pub fn ticket_intro(ticket: &TicketView, now: UnixMs) -> String {
-    let whom = match ticket.once {
-        true => say!(
+    let whom = if ticket.once {
+        say!(
             "This invite is for one person.",
             "この招待は一人だけのものです。"
-        ),
-        false => say!(
+        )
+    } else {
+        say!(
             "Everybody who has this invite can join.",
             "この招待を持つ人は誰でも参加できます。"
-        ),
+        )
     };
     let end = match ticket.expires_at {
         Some(at) => say!(
@@ -285,9 +286,10 @@ impl<Tz: TimeZone> Render<Tz> {
             [
                 invite.id.short(),
                 self.who(&invite.by),
-                match invite.once {
-                    true => say!("one person", "一人"),
-                    false => say!("everybody with the invite", "招待を持つ全員"),
+                if invite.once {
+                    say!("one person", "一人")
+                } else {
+                    say!("everybody with the invite", "招待を持つ全員")
                 },
                 match invite.expires_at {
                     Some(at) if at <= now => say!("has ended", "期限切れ"),
@@ -299,9 +301,10 @@ impl<Tz: TimeZone> Render<Tz> {
                     ),
                     None => say!("never", "なし"),
                 },
-                match used_by.is_empty() {
-                    true => "-".to_owned(),
-                    false => used_by.join(", "),
+                if used_by.is_empty() {
+                    "-".to_owned()
+                } else {
+                    used_by.join(", ")
                 },
                 invite
                     .label
@@ -473,9 +476,10 @@ impl<Tz: TimeZone> Render<Tz> {
     }
 
     fn who(&self, author: &AuthorView) -> String {
-        match author.pubkey == self.own {
-            true => say!("you", "自分"),
-            false => self.name_within(author, super::PERSON_COLUMNS),
+        if author.pubkey == self.own {
+            say!("you", "自分")
+        } else {
+            self.name_within(author, super::PERSON_COLUMNS)
         }
     }
 }

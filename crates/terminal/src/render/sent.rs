@@ -9,39 +9,41 @@ use crate::{language::say, quoting::argument};
 pub fn not_delivered(sent: &SentRequestView) -> String {
     let person = person_name(&sent.to);
     let key = sent.to.pubkey.npub();
-    match sent.is_talk {
-        true => say!(
+    if sent.is_talk {
+        say!(
             "your request to talk with {person} was not delivered. To send it again: kukuri talk {key}; to give up: kukuri topic leave {name}",
             "{person} への会話のリクエストは届きませんでした。もう一度送るには: kukuri talk {key}、やめるには: kukuri topic leave {name}",
             person = person,
             key = key,
             name = argument(&sent.topic)
-        ),
-        false => say!(
+        )
+    } else {
+        say!(
             "the invite of {person} to #{topic} was not delivered. Send them one outside kukuri instead: kukuri topic invite {name}; or revoke it: kukuri topic invites {name} --all",
             "{person} への #{topic} の招待は届きませんでした。kukuri 以外の方法で招待を渡すには: kukuri topic invite {name}、取り消すには: kukuri topic invites {name} --all",
             person = person,
             topic = sent.topic,
             name = argument(&sent.topic)
-        ),
+        )
     }
 }
 
 /// The warning of `kukuri topic leave` for a request that waits in that topic.
 pub fn still_waits(sent: &SentRequestView) -> String {
     let person = person_name(&sent.to);
-    match sent.is_talk {
-        true => say!(
+    if sent.is_talk {
+        say!(
             "{person} lacks your request to talk, which waits in this topic. After you leave, it may never arrive.",
             "{person} は、このトピックで送った会話のリクエストをまだ受け取っていません。退出すると届かないことがあります。",
             person = person
-        ),
-        false => say!(
+        )
+    } else {
+        say!(
             "{person} lacks the invite to #{topic}, which waits in this topic. After you leave, it may never arrive; send one outside kukuri: kukuri topic invite {name}",
             "{person} は、このトピックで送った #{topic} への招待をまだ受け取っていません。退出すると届かないことがあるので、kukuri 以外の方法で招待を渡してください: kukuri topic invite {name}",
             person = person,
             topic = sent.topic,
             name = argument(&sent.topic)
-        ),
+        )
     }
 }

@@ -53,9 +53,10 @@ impl Look {
     }
 
     fn colour(&self, colour: Color) -> Style {
-        match self.has_colours {
-            true => Style::new().fg(colour),
-            false => Style::new(),
+        if self.has_colours {
+            Style::new().fg(colour)
+        } else {
+            Style::new()
         }
     }
 }
@@ -189,9 +190,10 @@ fn node_parts(figures: &Figures) -> Vec<String> {
     });
     let relay = figures.relay;
     if relay.enabled {
-        parts.push(match relay.connected {
-            true => say!("relay connected", "リレー接続中"),
-            false => say!("no relay", "リレーなし"),
+        parts.push(if relay.connected {
+            say!("relay connected", "リレー接続中")
+        } else {
+            say!("no relay", "リレーなし")
         });
     }
     parts.push(say!(

@@ -151,9 +151,10 @@ impl Examples {
 }
 
 fn error(has_problem: bool) -> AppError {
-    match has_problem {
-        true => Failure::from(StoreError::Corrupt("a cause".into())).into(),
-        false => Failure::new(Code::Busy, "a message").into(),
+    if has_problem {
+        Failure::from(StoreError::Corrupt("a cause".into())).into()
+    } else {
+        Failure::new(Code::Busy, "a message").into()
     }
 }
 

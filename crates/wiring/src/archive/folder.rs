@@ -382,9 +382,10 @@ impl SealedFiles for FilesBeside {
 
 fn check_folder(path: &Path) -> Result<(), Failure> {
     let folder = path.display().to_string();
-    match path.is_dir() {
-        true => Ok(()),
-        false => Err(BackupProblem::NoBackupFolder { folder }.into()),
+    if path.is_dir() {
+        Ok(())
+    } else {
+        Err(BackupProblem::NoBackupFolder { folder }.into())
     }
 }
 

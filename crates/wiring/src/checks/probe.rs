@@ -62,9 +62,12 @@ impl Probe for SystemProbe {
 
     async fn room(&self) -> Result<(), Failure> {
         let home = self.0.home.clone();
-        let written = tokio::task::spawn_blocking(move || match home.folder().is_dir() {
-            true => check_room(&home.database()),
-            false => Ok(()),
+        let written = tokio::task::spawn_blocking(move || {
+            if home.folder().is_dir() {
+                check_room(&home.database())
+            } else {
+                Ok(())
+            }
         });
         let written = written
             .await

@@ -160,12 +160,13 @@ pub(super) fn entries(folder: &Path) -> Vec<PathBuf> {
 
 /// Removes a file or a socket. kukuri makes no link, and no folder by the name of a file.
 fn remove_file(path: &Path) -> Result<(), Failure> {
-    let removed =
-        path.symlink_metadata()
-            .and_then(|found| match found.is_symlink() || found.is_dir() {
-                true => Ok(()),
-                false => fs::remove_file(path),
-            });
+    let removed = path.symlink_metadata().and_then(|found| {
+        if found.is_symlink() || found.is_dir() {
+            Ok(())
+        } else {
+            fs::remove_file(path)
+        }
+    });
     let absent = [io::ErrorKind::NotFound, io::ErrorKind::NotADirectory];
     match removed {
         Err(error) if !absent.contains(&error.kind()) => Err(not_erased(path, &error)),

@@ -41,9 +41,10 @@ pub(super) fn lacks_database(place: &Place) -> bool {
 
 /// Comes before anything that would create the profile's database. The caller holds the lock.
 pub(crate) fn before_creating_database(place: &Place) -> Result<(), Failure> {
-    match lacks_database(place) {
-        true => record_loss(&place.home),
-        false => Ok(()),
+    if lacks_database(place) {
+        record_loss(&place.home)
+    } else {
+        Ok(())
     }
 }
 

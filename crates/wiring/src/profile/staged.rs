@@ -139,9 +139,10 @@ impl Drop for Staged {
 /// The failure when the disk of the new profile does not take the database or a file.
 pub(crate) fn not_restored(error: &io::Error) -> Failure {
     let cause = error.to_string();
-    match home::is_full(error) {
-        true => BackupProblem::NoRoomToRestore { cause }.into(),
-        false => BackupProblem::RestoreNotWritten { cause }.into(),
+    if home::is_full(error) {
+        BackupProblem::NoRoomToRestore { cause }.into()
+    } else {
+        BackupProblem::RestoreNotWritten { cause }.into()
     }
 }
 

@@ -100,9 +100,10 @@ impl Write for SyncedOnFlush {
 /// Opens a whole file, if it has its length.
 pub(super) fn open(profile: &Path, file: FileId) -> io::Result<File> {
     let path = Folder::new(profile).path_of(file);
-    match path.metadata()?.len() == file.size() {
-        true => File::open(path),
-        false => Err(io::Error::other("it has another length")),
+    if path.metadata()?.len() == file.size() {
+        File::open(path)
+    } else {
+        Err(io::Error::other("it has another length"))
     }
 }
 

@@ -28,9 +28,10 @@ impl Person for User {
     }
 
     fn passphrase(&self, _: &Path, _: Reason) -> PassphraseSource {
-        match self.types {
-            true => PassphraseSource::Prompt(Box::new(|_| Ok("secret".to_owned()))),
-            false => PassphraseSource::Given(Passphrase::new("secret").expect("not empty")),
+        if self.types {
+            PassphraseSource::Prompt(Box::new(|_| Ok("secret".to_owned())))
+        } else {
+            PassphraseSource::Given(Passphrase::new("secret").expect("not empty"))
         }
     }
 

@@ -69,12 +69,13 @@ impl Archive {
             anyhow::bail!("the topic is not joined");
         };
         // A node that missed messages compares its set with a neighbour, as with a new one.
-        let event = match std::mem::replace(&mut *lock(&self.is_up), true) {
-            true => NetworkEvent::Lagged,
-            false => NetworkEvent::NeighborUp {
+        let event = if std::mem::replace(&mut *lock(&self.is_up), true) {
+            NetworkEvent::Lagged
+        } else {
+            NetworkEvent::NeighborUp {
                 peer: NEIGHBOUR,
                 inbound: true,
-            },
+            }
         };
         Ok(topic.send(event).await?)
     }

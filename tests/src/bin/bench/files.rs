@@ -110,9 +110,10 @@ struct Peer {
 
 /// Prints each row when it is measured. Returns whether all targets were met.
 pub(crate) async fn measure(args: &FilesArgs) -> anyhow::Result<bool> {
-    let blobs = match args.without_blobs {
-        true => None,
-        false => Some(crate::outside::build("iroh-blobs").await?),
+    let blobs = if args.without_blobs {
+        None
+    } else {
+        Some(crate::outside::build("iroh-blobs").await?)
     };
     let row = |name, files, file_bytes, providers| Row {
         name,

@@ -67,9 +67,12 @@ async fn one(report: &mut Report, topics: usize, period: Duration) -> anyhow::Re
     let percent = cpu_percent(pid, period).await?;
     let resident = memory_mb(pid, "VmRSS")?;
     let has_target = topics == TOPICS;
-    let target = |text: String| match has_target {
-        true => format!(" (target: at most {text})"),
-        false => String::new(),
+    let target = |text: String| {
+        if has_target {
+            format!(" (target: at most {text})")
+        } else {
+            String::new()
+        }
     };
     report.check(Check::new(
         format!(

@@ -90,9 +90,10 @@ impl FromStr for Line {
                 _ => return Err(format!("{key} needs a number from 0 to 1000000")),
             };
         }
-        match line.mbit >= 0.01 {
-            true => Ok(line),
-            false => Err("a line needs a rate, such as mbit=20".to_owned()),
+        if line.mbit >= 0.01 {
+            Ok(line)
+        } else {
+            Err("a line needs a rate, such as mbit=20".to_owned())
         }
     }
 }
@@ -145,9 +146,10 @@ fn carry(line: Line, mut from: &File, to: &Arc<File>, mut dice: Dice) -> io::Res
         due = due.max(sent + delay + millis(dice.roll() * line.jitter));
         let frame = buffer[..bytes].to_vec();
         // A full lane loses the frame, as any line would.
-        let _ = match dice.roll() * 100.0 < line.reorder {
-            true => detour.try_send((due + DETOUR, frame)),
-            false => straight.try_send((due, frame)),
+        let _ = if dice.roll() * 100.0 < line.reorder {
+            detour.try_send((due + DETOUR, frame))
+        } else {
+            straight.try_send((due, frame))
         };
     }
 }

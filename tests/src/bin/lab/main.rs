@@ -240,9 +240,10 @@ async fn run(args: &Args) -> anyhow::Result<bool> {
     let is_test = args.eventually || args.names.iter().any(|name| name == CI);
     for chosen in chosen(args) {
         let name = chosen.name;
-        match one(chosen, is_test).await {
-            true => passed += 1,
-            false => failed.push(name),
+        if one(chosen, is_test).await {
+            passed += 1;
+        } else {
+            failed.push(name)
         }
     }
     match failed.as_slice() {

@@ -50,9 +50,10 @@ impl DarkPortal {
         let sender = header.sender().expect("a call has one").to_owned();
         let bus = fdo::DBusProxy::new(bus).await?;
         let process = bus.get_connection_unix_process_id(sender.into()).await?;
-        match core_limit(process) == core_limit(std::process::id()) {
-            true => Ok(Value::Value(Box::new(Value::U32(1)))),
-            false => Err(fdo::Error::AccessDenied("not dumpable".to_owned())),
+        if core_limit(process) == core_limit(std::process::id()) {
+            Ok(Value::Value(Box::new(Value::U32(1))))
+        } else {
+            Err(fdo::Error::AccessDenied("not dumpable".to_owned()))
         }
     }
 }

@@ -90,14 +90,18 @@ fn spelt(key: &EntryKey) -> String {
     let numbers: String = key
         .as_str()
         .chars()
-        .map(|c| match is_inert(c) {
-            true => c.to_string(),
-            false => format!("\\u{{{:x}}}", u32::from(c)),
+        .map(|c| {
+            if is_inert(c) {
+                c.to_string()
+            } else {
+                format!("\\u{{{:x}}}", u32::from(c))
+            }
         })
         .collect();
-    match key.as_str().chars().all(is_plain) {
-        true => quoted(key.as_str()),
-        false => format!("\"{numbers}\""),
+    if key.as_str().chars().all(is_plain) {
+        quoted(key.as_str())
+    } else {
+        format!("\"{numbers}\"")
     }
 }
 

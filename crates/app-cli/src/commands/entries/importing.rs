@@ -170,9 +170,10 @@ impl<'a> Import<'a> {
             }
             let batch = self.batch(client.now())?;
             if batch.is_empty() {
-                match unless_interrupted(guard, self.write_file()).await? {
-                    true => continue,
-                    false => return Ok(()),
+                if unless_interrupted(guard, self.write_file()).await? {
+                    continue;
+                } else {
+                    return Ok(());
                 }
             }
             let count = batch.len() as u64;
@@ -293,11 +294,11 @@ impl<'a> Import<'a> {
             "expired": self.expired,
             "left": left,
         });
-        match is_done {
-            true => console.answer(&form, |_| words),
-            false if console.is_json => console.json(&form),
-            false => Ok(()),
-        }?;
+        if is_done {
+            console.answer(&form, |_| words)?;
+        } else if console.is_json {
+            console.json(&form)?;
+        }
         result
     }
 }

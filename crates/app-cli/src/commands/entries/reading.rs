@@ -103,9 +103,10 @@ impl KvTopic<'_> {
             after: page.after.as_deref().map(key_of).transpose()?,
             limit: page.limit.unwrap_or(TERMINAL_ENTRIES),
         };
-        let page = match page.limit.is_none() && !console.is_terminal {
-            true => self.all(&query).await?,
-            false => self.client.entries(&query).await?,
+        let page = if page.limit.is_none() && !console.is_terminal {
+            self.all(&query).await?
+        } else {
+            self.client.entries(&query).await?
         };
         if console.is_json {
             let mut form = json!(page);
@@ -205,9 +206,10 @@ impl KvTopic<'_> {
     async fn writes(&self, key: &EntryKey, limit: u32) -> Result<Vec<EntryView>, Failure> {
         let writes = self.client.entry_history(&self.topic, key.clone(), limit);
         let writes = writes.await?;
-        match writes.is_empty() {
-            true => Err(Failure::no_entry(key)),
-            false => Ok(writes),
+        if writes.is_empty() {
+            Err(Failure::no_entry(key))
+        } else {
+            Ok(writes)
         }
     }
 

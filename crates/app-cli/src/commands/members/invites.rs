@@ -85,18 +85,19 @@ pub async fn revoke(args: &ProfileArgs, topic: &str, invite: &str) -> Result<(),
         let heard = waiting::heard(access, console, topic).await;
         let closed = meant.map_or(open.len(), |_| 1);
         console.answer(&json!({ "closed": closed, "heard": heard.json() }), |_| {
-            heard.below(match heard.is_pending() {
-                false => say!(
-                    "closed: {n}; nobody can join by them",
-                    "取り消した招待: {n}。もう誰もそれで参加できません",
-                    n = closed
-                ),
-                true => say!(
+            heard.below(if heard.is_pending() {
+say!(
                     "closed on this device: {n}; members who have not heard of it still let people in",
                     "この端末で取り消した招待: {n}。まだ知らないメンバーは、引き続き参加を受け付けます",
                     n = closed
-                ),
-            })
+                )
+} else {
+say!(
+                    "closed: {n}; nobody can join by them",
+                    "取り消した招待: {n}。もう誰もそれで参加できません",
+                    n = closed
+                )
+})
         })
     })
     .await

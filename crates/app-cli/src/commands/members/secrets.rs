@@ -69,12 +69,13 @@ pub fn read_ticket(from: Option<&Path>, what: &str) -> Result<Zeroizing<String>,
         }
     };
     let text = text.map_err(|error| unreadable(&name, &error))?;
-    match text.trim().is_empty() {
-        true => Err(Failure::new(
+    if text.trim().is_empty() {
+        Err(Failure::new(
             Code::Usage,
             format!("there is no invite or pairing code in {name}"),
-        )),
-        false => Ok(text),
+        ))
+    } else {
+        Ok(text)
     }
 }
 

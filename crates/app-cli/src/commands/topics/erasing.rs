@@ -72,17 +72,20 @@ pub(super) async fn erase(args: &ProfileArgs, topic: &str, is_agreed: bool) -> R
             "had_owner_key": has_owner_key,
             "files_only_here": only_here,
         });
-        console.answer(&erased, |_| match has_owner_key {
-            true => say!(
-                "#{topic} and its owner key are erased from this device",
-                "#{topic} とその所有者の鍵をこの端末から消去しました",
-                topic = topic
-            ),
-            false => say!(
-                "#{topic} is erased from this device",
-                "#{topic} をこの端末から消去しました",
-                topic = topic
-            ),
+        console.answer(&erased, |_| {
+            if has_owner_key {
+                say!(
+                    "#{topic} and its owner key are erased from this device",
+                    "#{topic} とその所有者の鍵をこの端末から消去しました",
+                    topic = topic
+                )
+            } else {
+                say!(
+                    "#{topic} is erased from this device",
+                    "#{topic} をこの端末から消去しました",
+                    topic = topic
+                )
+            }
         })
     })
     .await
@@ -180,8 +183,9 @@ async fn confirm(
         "#{topic} を消去しますか？ [y/N] ",
         topic = topic.name
     );
-    match is_yes(&ask(format!("{warning}\n{question}")).await?) {
-        true => Ok(()),
-        false => Err(Failure::new(Code::NotConfirmed, "nothing was erased")),
+    if is_yes(&ask(format!("{warning}\n{question}")).await?) {
+        Ok(())
+    } else {
+        Err(Failure::new(Code::NotConfirmed, "nothing was erased"))
     }
 }

@@ -51,9 +51,10 @@ async fn leave_now(
     let view = client.topic(topic).await?;
     let topic = view.named();
     let is_private = view.visibility == Visibility::Private;
-    let preview = match is_private {
-        true => client.leave_preview(&topic).await?,
-        false => Default::default(),
+    let preview = if is_private {
+        client.leave_preview(&topic).await?
+    } else {
+        Default::default()
     };
     // A node of an earlier release cannot tell.
     let mut requests = client.sent_requests().await.unwrap_or_default();
@@ -77,9 +78,10 @@ async fn leave_now(
         console.remark(&render::leaving::losses(&topic.name, &preview));
     }
     let left = client.leave(&topic).await?;
-    let heard = match is_in {
-        true => waiting::heard(access, console, &(&topic).into()).await,
-        false => Heard::NobodyToTell,
+    let heard = if is_in {
+        waiting::heard(access, console, &(&topic).into()).await
+    } else {
+        Heard::NobodyToTell
     };
     let mut answer = json!({ "left": left, "heard": heard.json() });
     if !requests.is_empty() {

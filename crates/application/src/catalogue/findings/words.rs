@@ -393,8 +393,9 @@ fn in_topic(topic: &TopicName, Words { en, ja }: Words) -> Words {
 
 /// The suffix for two clocks that differ, unless ours is known to be the wrong one.
 fn doubt(is_wrong: bool) -> Words {
-    match is_wrong {
-        true => Words::new("", ""),
-        false => words!("; one of both is wrong", "。どちらかがずれています"),
+    if is_wrong {
+        Words::new("", "")
+    } else {
+        words!("; one of both is wrong", "。どちらかがずれています")
     }
 }

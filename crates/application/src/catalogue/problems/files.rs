@@ -158,9 +158,10 @@ remedies! {
 impl FileRemedy {
     /// The remedy for input that is not UTF-8 text.
     pub fn for_encoding(error: &NotText) -> Self {
-        match error.is_whole_input() {
-            true => Self::SaveAsUtf8,
-            false => Self::ConvertToUtf8,
+        if error.is_whole_input() {
+            Self::SaveAsUtf8
+        } else {
+            Self::ConvertToUtf8
         }
     }
 }

@@ -64,9 +64,10 @@ impl Host {
         host.addresses = best_addresses(host.addresses, is_on_loopback, PAIRING_ADDRESSES_MAX);
         let until = client.now().secs() + VALID_FOR.as_secs();
         let ticket = PairingTicket::new(client.author(), secret.expose(), host, until);
-        let text = match ticket.host.addresses.is_empty() {
-            true => Err(PairingProblem::NoAddress.into()),
-            false => ticket.encode(is_on_loopback).map_err(Failure::from),
+        let text = if ticket.host.addresses.is_empty() {
+            Err(PairingProblem::NoAddress.into())
+        } else {
+            ticket.encode(is_on_loopback).map_err(Failure::from)
         };
         if text.is_err() {
             listener.close().await;

@@ -191,9 +191,10 @@ impl Actor {
                 finder,
             };
             // The limit is that of one attempt, and the source repeats it by itself.
-            let limit = match port.queues() {
-                true => Duration::MAX,
-                false => Duration::from_millis(timeout_ms) * ANNOUNCE_ATTEMPTS,
+            let limit = if port.queues() {
+                Duration::MAX
+            } else {
+                Duration::from_millis(timeout_ms) * ANNOUNCE_ATTEMPTS
             };
             let outcome = match timeout(limit, port.announce(announcement)).await {
                 Ok(result) => result.map_err(failure),

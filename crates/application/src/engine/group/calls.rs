@@ -244,9 +244,10 @@ impl Board {
     async fn keep_written(self, sources: Vec<Arc<dyn PeerSource>>, own: OwnCall) {
         let board = &self;
         join_all(sources.iter().map(|source| async move {
-            match source.watches() {
-                true => source.offer_call(board.keys.clone(), own.call).await,
-                false => board.write_regularly(source.as_ref(), own).await,
+            if source.watches() {
+                source.offer_call(board.keys.clone(), own.call).await
+            } else {
+                board.write_regularly(source.as_ref(), own).await
             }
         }))
         .await;
@@ -258,9 +259,10 @@ impl Board {
         let mut retry = WRITE_RETRY;
         loop {
             let query = self.query(priority.clone());
-            let period = match query.now.0.saturating_sub(own.since.0) < DAY_MS {
-                true => FIRST_DAY_PERIOD,
-                false => LATER_PERIOD,
+            let period = if query.now.0.saturating_sub(own.since.0) < DAY_MS {
+                FIRST_DAY_PERIOD
+            } else {
+                LATER_PERIOD
             };
             let pause = match within_limit(source, source.write_call(query, own.call)).await {
                 Ok(()) => {

@@ -189,17 +189,19 @@ impl Epochs {
             NetworkEvent::NeighborUp { peer, inbound } => {
                 joined.neighbours.insert(peer, inbound);
                 self.tell_of_neighbour(id, peer, true).await?;
-                match is_present {
-                    true => self.notify(event).await,
-                    false => Ok(()),
+                if is_present {
+                    self.notify(event).await
+                } else {
+                    Ok(())
                 }
             }
             NetworkEvent::NeighborDown(peer) => {
                 joined.neighbours.remove(&peer);
                 self.tell_of_neighbour(id, peer, false).await?;
-                match is_present {
-                    true => self.notify(event).await,
-                    false => Ok(()),
+                if is_present {
+                    self.notify(event).await
+                } else {
+                    Ok(())
                 }
             }
             NetworkEvent::Message {

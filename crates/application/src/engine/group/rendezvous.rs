@@ -259,9 +259,10 @@ impl MeetingPlace {
     async fn keep_searching(&self, source: &dyn PeerSource) {
         let mut seen = BTreeSet::new();
         for count in 0.. {
-            let priority = match count < FOREGROUND_SEARCHES {
-                true => Priority::foreground(),
-                false => Priority::background(),
+            let priority = if count < FOREGROUND_SEARCHES {
+                Priority::foreground()
+            } else {
+                Priority::background()
             };
             let search = self.search(source, priority, &mut seen);
             if let Err(error) = within_limit(source, search).await {

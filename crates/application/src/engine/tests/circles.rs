@@ -129,9 +129,10 @@ impl Community {
     async fn add(&mut self) {
         let who = self.members.len() as u8 + 1;
         let store = MemoryStore::new(self.clock.clone());
-        let store = Arc::new(match RELEASED.contains(&who) {
-            true => store,
-            false => store.with_ceiling(CEILING),
+        let store = Arc::new(if RELEASED.contains(&who) {
+            store
+        } else {
+            store.with_ceiling(CEILING)
         });
         let ports = Ports {
             store: store.clone(),

@@ -39,9 +39,10 @@ impl Inventory {
 
     /// The files that belong into a backup.
     pub(super) fn to_back_up(&self, all_files: bool) -> BTreeSet<FileId> {
-        match all_files {
-            true => self.whole.clone(),
-            false => &self.whole & &self.own_or_kept,
+        if all_files {
+            self.whole.clone()
+        } else {
+            &self.whole & &self.own_or_kept
         }
     }
 

@@ -59,9 +59,10 @@ impl Replace {
 /// # Errors
 /// [`Code::ProfileExists`](crate::Code::ProfileExists).
 pub async fn check_restorable(profile: &dyn ProfileFiles, replace: Replace) -> Result<(), Failure> {
-    match replace.allows(profile).await? {
-        true => Ok(()),
-        false => Err(exists(profile)),
+    if replace.allows(profile).await? {
+        Ok(())
+    } else {
+        Err(exists(profile))
     }
 }
 
@@ -290,9 +291,10 @@ impl Restore {
                     tracing::info!(%refused, "the backup does not open a private topic")
                 }
             }
-            match membership.is_in() {
-                true => restored.topics.extend(shown(name)),
-                false => restored.closed.extend(shown(name)),
+            if membership.is_in() {
+                restored.topics.extend(shown(name))
+            } else {
+                restored.closed.extend(shown(name))
             }
         }
         restored.topics.sort();

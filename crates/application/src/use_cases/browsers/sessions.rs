@@ -268,9 +268,10 @@ pub(super) fn checked_name(name: &str, others: &[BrowserRecord]) -> Result<Strin
     if !(1..=limit).contains(&name.chars().count()) || name.contains(char::is_control) {
         return Err(BrowserProblem::BrowserNameInvalid { limit }.into());
     }
-    match signed_in(others).any(|other| is_named(other, &name)) {
-        true => Err(BrowserProblem::BrowserNameTaken { name }.into()),
-        false => Ok(name),
+    if signed_in(others).any(|other| is_named(other, &name)) {
+        Err(BrowserProblem::BrowserNameTaken { name }.into())
+    } else {
+        Ok(name)
     }
 }
 
@@ -285,8 +286,9 @@ pub(super) fn unused_name(name: &str, others: &[BrowserRecord]) -> String {
 /// What a browser calls itself, as one short line.
 pub(super) fn shown_agent(agent: &str) -> String {
     let agent: String = one_line(agent).chars().take(NAME_CHARS_MAX).collect();
-    match agent.is_empty() {
-        true => "Browser".to_owned(),
-        false => agent,
+    if agent.is_empty() {
+        "Browser".to_owned()
+    } else {
+        agent
     }
 }

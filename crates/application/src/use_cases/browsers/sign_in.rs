@@ -270,8 +270,9 @@ impl Browsers {
 
 fn check_room(records: &[BrowserRecord]) -> Result<(), BrowserProblem> {
     let limit = BROWSERS_MAX;
-    match super::signed_in(records).count() < limit {
-        true => Ok(()),
-        false => Err(BrowserProblem::TooManyBrowsers { limit }),
+    if super::signed_in(records).count() < limit {
+        Ok(())
+    } else {
+        Err(BrowserProblem::TooManyBrowsers { limit })
     }
 }

@@ -92,9 +92,10 @@ fn cure_for(record: &Record, device: DeviceId, removal: &Removal, topic: &TopicF
             };
         }
     }
-    match topic.own.has_place(device) {
-        true => Cure::UseFullDevice,
-        false => Cure::ShutOut,
+    if topic.own.has_place(device) {
+        Cure::UseFullDevice
+    } else {
+        Cure::ShutOut
     }
 }
 

@@ -55,9 +55,10 @@ pub(super) fn review(record: &mut Record, evidence: &Evidence<'_>) -> Doubts {
         }
     }
     let doubts = review_other_topics(record, evidence);
-    let mut status = match doubts.is_empty() {
-        true => Status::Open,
-        false => Status::Suspended,
+    let mut status = if doubts.is_empty() {
+        Status::Open
+    } else {
+        Status::Suspended
     };
     for (device, removal) in &record.removed {
         if shared.added(*device).is_none() {

@@ -98,10 +98,11 @@ impl Devices {
     ) -> Result<(), Failure> {
         let me = self.me();
         let written = entries.description(self.me());
-        let kind = match shared.roster.has_member_key {
-            true => DeviceKind::Full,
+        let kind = if shared.roster.has_member_key {
+            DeviceKind::Full
+        } else {
             // The host calls it full before it has opened the key.
-            false => written.kind.unwrap_or(DeviceKind::Limited),
+            written.kind.unwrap_or(DeviceKind::Limited)
         };
         let talks = all_talks(self.ports.store.as_ref()).await?;
         let has_owner_key = topics.iter().any(|topic| {

@@ -98,9 +98,12 @@ pub(super) fn steps(local: &Items, shared: &Items, last: &BTreeSet<String>) -> V
     let differ = all
         .into_iter()
         .filter(|item| local.contains_key(item) != shared.contains_key(item));
-    let step = |item: &Item| match local.contains_key(item) == last.contains(&item.short()) {
-        true => Step::Apply,
-        false => Step::Publish,
+    let step = |item: &Item| {
+        if local.contains_key(item) == last.contains(&item.short()) {
+            Step::Apply
+        } else {
+            Step::Publish
+        }
     };
     differ.map(|item| (*item, step(item))).collect()
 }
@@ -158,9 +161,10 @@ mod tests {
         }
 
         fn change(&mut self, n: u8, is_there: bool) {
-            match is_there {
-                true => self.local.insert(item(n), n.to_string()),
-                false => self.local.remove(&item(n)),
+            if is_there {
+                self.local.insert(item(n), n.to_string())
+            } else {
+                self.local.remove(&item(n))
             };
         }
     }

@@ -199,9 +199,10 @@ fn case(record: &Record, topic: &PrivateTopic, is_talk: bool, me: AuthorId) -> O
     if own.founder().is_some() {
         return Some(Case::FetchOwnerKey);
     }
-    let least = match keys().any(|key| key.is_admin) {
-        true => Role::Owner,
-        false => Role::Admin,
+    let least = if keys().any(|key| key.is_admin) {
+        Role::Owner
+    } else {
+        Role::Admin
     };
     let people = members(roster).members.into_iter();
     let people = people.filter(|member| member.role <= least && member.author.pubkey != me);

@@ -85,9 +85,10 @@ impl OwnKeys {
                 _ => None,
             });
         let founder = namings.min().map(|(_, _, key)| key);
-        let departures = match keys.values().any(|key| !key.device_removals.is_empty()) {
-            true => log.departures(),
-            false => BTreeMap::new(),
+        let departures = if keys.values().any(|key| !key.device_removals.is_empty()) {
+            log.departures()
+        } else {
+            BTreeMap::new()
         };
         for (id, key) in &mut keys {
             let member = roster.state.members.get(id);

@@ -347,9 +347,12 @@ async fn a_failed_write_after_following_a_change_does_not_undo_the_next_one(
     let phone = laptop.paired(DeviceKind::Limited).await;
     sleep(OUTAGE).await;
     let at_first = laptop.state().await;
-    let set_joined = async |is_joined: bool| match is_joined {
-        true => drop(laptop.client.join(name(topic)).await.expect("joined")),
-        false => drop(laptop.client.leave(name(topic)).await.expect("left")),
+    let set_joined = async |is_joined: bool| {
+        if is_joined {
+            laptop.client.join(name(topic)).await.expect("joined");
+        } else {
+            laptop.client.leave(name(topic)).await.expect("left");
+        }
     };
 
     // The phone stores the laptop's entry, and follows it when it can no longer write its own.

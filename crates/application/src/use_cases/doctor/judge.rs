@@ -222,14 +222,15 @@ pub(super) fn udp_by_dht(dht: CheckResult, is_configured: bool) -> Option<Outcom
 /// reached.
 pub(super) fn udp_by_tcp(error: Option<io::Error>, is_configured: bool) -> Outcome {
     match error {
-        Some(error) if error.kind() != io::ErrorKind::ConnectionRefused => match is_configured {
-            // Nothing follows about the internet, so that it is not said to be blocked.
-            true => Outcome::skipped(Finding::ConfiguredSilent),
-            false => {
+        Some(error) if error.kind() != io::ErrorKind::ConnectionRefused => {
+            if is_configured {
+                // Nothing follows about the internet, so that it is not said to be blocked.
+                Outcome::skipped(Finding::ConfiguredSilent)
+            } else {
                 let why = error.to_string();
                 Outcome::fails(Finding::NoInternet { why }).with_cause(Cause::NoInternet)
             }
-        },
+        }
         _ => Outcome::fails(Finding::UdpBlocked).with_cause(Cause::UdpBlocked),
     }
 }

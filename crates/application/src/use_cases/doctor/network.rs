@@ -48,10 +48,11 @@ pub(super) async fn clock(doctor: &Doctor, node: Option<&Node>) -> Outcome {
 pub(super) async fn port(Doctor { setup, probe }: &Doctor, node: Option<&Node>) -> Outcome {
     if let Some(Node { status, .. }) = node {
         let is_alone = status.topics.iter().all(|topic| topic.neighbours == 0);
-        let usual = match is_alone && !status.topics.is_empty() {
-            true => probe.usual_address().await,
+        let usual = if is_alone && !status.topics.is_empty() {
+            probe.usual_address().await
+        } else {
             // With a neighbour, the interface is not the wrong one.
-            false => None,
+            None
         };
         return judge::listening(&status.listen, usual);
     }

@@ -201,9 +201,10 @@ impl Download {
         self.apply(input, now_ms);
         let mut requests = Vec::new();
         if !self.is_complete() {
-            match self.has_outline {
-                true => self.request_pieces(&mut requests, now_ms),
-                false => self.request_outline(&mut requests, now_ms),
+            if self.has_outline {
+                self.request_pieces(&mut requests, now_ms)
+            } else {
+                self.request_outline(&mut requests, now_ms)
             }
             self.request_states(&mut requests, now_ms);
         }
@@ -282,9 +283,10 @@ impl Download {
                     self.progressed_ms = now_ms;
                 }
                 if let Some(peer) = self.peer(peer) {
-                    peer.window = match now_ms - peer.waiting_ms < QUICK_MS {
-                        true => WINDOW_MAX.min(peer.window * 2),
-                        false => WINDOW_MIN.max(peer.window / 2),
+                    peer.window = if now_ms - peer.waiting_ms < QUICK_MS {
+                        WINDOW_MAX.min(peer.window * 2)
+                    } else {
+                        WINDOW_MIN.max(peer.window / 2)
                     };
                     peer.answered(Request::Piece(index), now_ms);
                 }

@@ -118,9 +118,10 @@ impl Files {
         }
         let Some(topic) = self.engine.topic(&key.topic) else {
             // A node that has just started comes to its topics one by one.
-            return Ok(match self.is_left(key.topic).await? {
-                true => Outcome::Over,
-                false => Outcome::Later(FileState::Nobody),
+            return Ok(if self.is_left(key.topic).await? {
+                Outcome::Over
+            } else {
+                Outcome::Later(FileState::Nobody)
             });
         };
         self.holders.watch(key.topic);

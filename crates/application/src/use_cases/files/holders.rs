@@ -333,9 +333,12 @@ impl Files {
     ) -> Result<(), Failure> {
         let keys = has.keys().copied().collect();
         let mut records = self.ports.store.file_records(keys).await?;
-        let change = |record: &FileRecord| match has[&record.key] {
-            true => FileChange::Holder(peer),
-            false => FileChange::Dropped(peer),
+        let change = |record: &FileRecord| {
+            if has[&record.key] {
+                FileChange::Holder(peer)
+            } else {
+                FileChange::Dropped(peer)
+            }
         };
         records.retain(|record| {
             FileRecord::changed(Some(record.clone()), record.key, &change(record)).as_ref()

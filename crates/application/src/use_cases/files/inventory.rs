@@ -236,14 +236,22 @@ impl Inventory {
 
     fn rank(&self, record: &FileRecord) -> Rank {
         let is_overwritten = self.overwritten.contains(&record.key);
-        match self.is_private(record.key.topic) {
-            _ if record.is_own && !is_overwritten => Rank::Own,
-            _ if record.is_kept => Rank::Kept,
-            true if is_overwritten => Rank::Overwritten,
-            true if record.is_whole() && self.last_copies.contains(&record.key) => Rank::LastCopy,
-            true => Rank::Private,
-            false if is_overwritten || record.is_hidden => Rank::Unseen,
-            false => Rank::Public,
+        if record.is_own && !is_overwritten {
+            Rank::Own
+        } else if record.is_kept {
+            Rank::Kept
+        } else if !self.is_private(record.key.topic) {
+            if is_overwritten || record.is_hidden {
+                Rank::Unseen
+            } else {
+                Rank::Public
+            }
+        } else if is_overwritten {
+            Rank::Overwritten
+        } else if record.is_whole() && self.last_copies.contains(&record.key) {
+            Rank::LastCopy
+        } else {
+            Rank::Private
         }
     }
 }

@@ -227,10 +227,11 @@ async fn exchange(mut stream: FileStream, mut calls: mpsc::Receiver<Call>) {
                 since = Instant::now();
                 callers.answer(Answer { frame, route: stream.outgoing.route() });
             }
-            () = sleep_until(since + limit) => match replies.is_empty() {
+            () = sleep_until(since + limit) => if replies.is_empty() {
                 // Requests that have just come are still served.
-                true => calls.close(),
-                false => return,
+                calls.close()
+            } else {
+                return;
             },
         }
     }

@@ -338,11 +338,13 @@ impl State {
 
     fn adjust_window(&mut self, ended: FileKey, was_quick: bool) {
         let bytes = self.window_bytes.unwrap_or(WINDOW_FIRST_BYTES);
-        self.window_bytes = match was_quick {
+        self.window_bytes = if self.running.is_empty() && self.ready.is_empty() {
             // The next files may come over another line.
-            _ if self.running.is_empty() && self.ready.is_empty() => None,
-            true => Some(WINDOW_BYTES_MAX.min(bytes + ended.file.size())),
-            false => Some(bytes.saturating_sub(ended.file.size())),
+            None
+        } else if was_quick {
+            Some(WINDOW_BYTES_MAX.min(bytes + ended.file.size()))
+        } else {
+            Some(bytes.saturating_sub(ended.file.size()))
         };
     }
 

@@ -297,9 +297,10 @@ impl<'a> Session<'a> {
         let keys = self.keys(files);
         let uses = self.files.unmuted_uses(&keys).await?;
         let heeded = self.files.consider(uses, Trigger::Keep).await?.heeded;
-        Ok(match keys.iter().all(|key| heeded.contains(key)) {
-            true => FileFrame::Done,
-            false => NOT_HERE,
+        Ok(if keys.iter().all(|key| heeded.contains(key)) {
+            FileFrame::Done
+        } else {
+            NOT_HERE
         })
     }
 

@@ -283,9 +283,10 @@ impl Files {
             Trigger::View => self.library.now(),
             Trigger::Arrival | Trigger::Keep => self.library.now().min(named.event.at()),
         };
-        let want = match topic.is_private || named.author == self.ports.identity.author() {
-            true => FileChange::Want(at),
-            false => FileChange::WantHidden(at),
+        let want = if topic.is_private || named.author == self.ports.identity.author() {
+            FileChange::Want(at)
+        } else {
+            FileChange::WantHidden(at)
         };
         // Nobody could ask for an evicted photo again.
         let keep = (named.by == UsedBy::Photo).then_some(FileChange::Keep(true));
@@ -353,9 +354,10 @@ impl Files {
         }
         let circles = origins.circles.get_or_try_init(|| self.circles()).await?;
         if let Some(circle) = circles.get(&named.key.topic) {
-            return Ok(match circle.is_in(author) {
-                true => Origin::Contact,
-                false => Origin::Outsider,
+            return Ok(if circle.is_in(author) {
+                Origin::Contact
+            } else {
+                Origin::Outsider
             });
         }
         let read = async || {

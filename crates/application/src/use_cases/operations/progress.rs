@@ -34,9 +34,10 @@ impl Progress {
     /// Once it is cancelled, so that a loop that copies ends between two pieces.
     pub fn report(&self, step: Step, done: u64, total: u64) -> io::Result<()> {
         self.set(step, done, total);
-        match self.cancel.is_cancelled() {
-            true => Err(io::Error::other("the operation was cancelled")),
-            false => Ok(()),
+        if self.cancel.is_cancelled() {
+            Err(io::Error::other("the operation was cancelled"))
+        } else {
+            Ok(())
         }
     }
 
@@ -65,9 +66,12 @@ impl Progress {
         let progress = self.clone();
         let done = tokio::task::spawn_blocking(move || work(&progress)).await;
         let done = done.map_err(Failure::unexpected)?;
-        done.map_err(|failure| match self.cancel.is_cancelled() {
-            true => Failure::interrupted(),
-            false => failure,
+        done.map_err(|failure| {
+            if self.cancel.is_cancelled() {
+                Failure::interrupted()
+            } else {
+                failure
+            }
         })
     }
 }

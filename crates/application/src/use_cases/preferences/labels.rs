@@ -18,12 +18,13 @@ impl<'a> InviteLabel<'a> {
     pub(crate) fn new(text: &'a str) -> Result<Self, Failure> {
         let text = text.trim();
         let fits = text.chars().nth(LABEL_CHARS_MAX).is_none();
-        match fits && !text.is_empty() && !text.contains(char::is_control) {
-            true => Ok(Self(text)),
-            false => Err(PostProblem::BadLabel {
+        if fits && !text.is_empty() && !text.contains(char::is_control) {
+            Ok(Self(text))
+        } else {
+            Err(PostProblem::BadLabel {
                 limit: LABEL_CHARS_MAX,
             }
-            .into()),
+            .into())
         }
     }
 }

@@ -41,9 +41,10 @@ impl Choices {
 
     /// Which posts of a topic notify: none while it is muted.
     pub(crate) fn notifying(&self, topic: &JoinedTopic) -> NotifyLevel {
-        match self.is_muted(topic.id) {
-            true => NotifyLevel::None,
-            false => self.level(topic.id, topic.visibility),
+        if self.is_muted(topic.id) {
+            NotifyLevel::None
+        } else {
+            self.level(topic.id, topic.visibility)
         }
     }
 }

@@ -128,9 +128,10 @@ impl Carriers {
     /// The carriers of an invite to somebody who is known from the topic `from`.
     pub(super) fn for_invite(&self, person: AuthorId, from: &Carrier) -> Vec<Carrier> {
         let private = self.private(person);
-        match from.members.is_some() || private.is_empty() {
-            true => vec![from.clone()],
-            false => best(private, person),
+        if from.members.is_some() || private.is_empty() {
+            vec![from.clone()]
+        } else {
+            best(private, person)
         }
     }
 

@@ -118,9 +118,10 @@ impl Talks {
                 .get(&place.member)
                 .is_some_and(|it| it.is_admin)
         });
-        match has_other_admin && !roster.has_compared {
-            true => Ok(()),
-            false => self.send_again(sent, topic).await,
+        if has_other_admin && !roster.has_compared {
+            Ok(())
+        } else {
+            self.send_again(sent, topic).await
         }
     }
 

@@ -46,9 +46,10 @@ impl Generator {
     /// Now and then, an act about files.
     pub(super) fn use_files(&mut self, model: &Model) -> Option<String> {
         mem::swap(&mut self.rng, &mut self.files.rng);
-        let line = match self.files.planned.is_empty() && self.chance(25) {
-            true => self.weighted(&CHOICES)(self, model),
-            false => self.files.planned.pop(),
+        let line = if self.files.planned.is_empty() && self.chance(25) {
+            self.weighted(&CHOICES)(self, model)
+        } else {
+            self.files.planned.pop()
         };
         mem::swap(&mut self.rng, &mut self.files.rng);
         line
@@ -59,12 +60,11 @@ impl Generator {
         let size = self.pick(["small", "photo", "photo", "photo", "video"])?;
         let mode = self.crash();
         let file = self.new_file(device, place);
-        Some(match self.chance(55) {
-            true => format!("{device} {mode}attach {place} {file} {size}"),
-            false => {
-                let key = self.pick([KEYS[0], KEYS[0], KEYS[1]])?;
-                format!("{device} {mode}put {place} {key} {file} {size}")
-            }
+        Some(if self.chance(55) {
+            format!("{device} {mode}attach {place} {file} {size}")
+        } else {
+            let key = self.pick([KEYS[0], KEYS[0], KEYS[1]])?;
+            format!("{device} {mode}put {place} {key} {file} {size}")
         })
     }
 
@@ -137,9 +137,12 @@ impl Generator {
         }
         let topic = self.topic(model)?;
         let is_careful = self.chance(80);
-        let device = self.device(model, |one, _| match is_careful {
-            true => model.is_current(one, topic),
-            false => model.has_come(one.person, topic),
+        let device = self.device(model, |one, _| {
+            if is_careful {
+                model.is_current(one, topic)
+            } else {
+                model.has_come(one.person, topic)
+            }
         })?;
         Some((device, topic))
     }
@@ -151,9 +154,10 @@ impl Generator {
     }
 
     pub(super) fn crash(&mut self) -> String {
-        match self.chance(8) {
-            true => format!("crash {} ", self.rng.random_range(0..4)),
-            false => String::new(),
+        if self.chance(8) {
+            format!("crash {} ", self.rng.random_range(0..4))
+        } else {
+            String::new()
         }
     }
 }

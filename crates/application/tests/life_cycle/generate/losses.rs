@@ -21,9 +21,10 @@ impl Generator {
         }
         let mode = self.crash();
         // A thief who calls a device lost asks for a new key too.
-        Some(match is_lost && (!state.is_stolen || self.chance(50)) {
-            true => format!("{device} {mode}restore {id} lost {}", maker.name),
-            false => format!("{device} {mode}restore {id}"),
+        Some(if is_lost && (!state.is_stolen || self.chance(50)) {
+            format!("{device} {mode}restore {id} lost {}", maker.name)
+        } else {
+            format!("{device} {mode}restore {id}")
         })
     }
 
@@ -120,9 +121,10 @@ impl Generator {
             return Some(format!("{person} back"));
         }
         let device = self.device(model, |one, _| is_member(model, one))?;
-        Some(match self.chance(85) {
-            true => format!("{} away", device.person),
-            false => format!("{device} ignores-calls"),
+        Some(if self.chance(85) {
+            format!("{} away", device.person)
+        } else {
+            format!("{device} ignores-calls")
         })
     }
 }

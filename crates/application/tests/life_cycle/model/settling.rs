@@ -287,9 +287,10 @@ impl Model {
             reached.insert(*next);
         }
         for (device, state) in &mut self.devices {
-            match reached.contains(device) {
-                true => state.current.insert(topic),
-                false => state.current.remove(topic),
+            if reached.contains(device) {
+                state.current.insert(topic)
+            } else {
+                state.current.remove(topic)
             };
         }
     }

@@ -129,11 +129,10 @@ impl Simulation {
                 "{device} says {view:?}, and no other device has its events"
             );
             for file in self.staying_files().filter(|it| events.contains(&it.event)) {
-                let is_told = match self.has_file(device, file.id) {
-                    true => {
-                        file.by != device || file.was_copied || view.missing.files_only_here > 0
-                    }
-                    false => !self.fetches(device, &now, file) || view.missing.files_not_here > 0,
+                let is_told = if self.has_file(device, file.id) {
+                    file.by != device || file.was_copied || view.missing.files_only_here > 0
+                } else {
+                    !self.fetches(device, &now, file) || view.missing.files_not_here > 0
                 };
                 ensure!(
                     15,

@@ -173,12 +173,11 @@ impl Simulation {
         let mut posts = Vec::new();
         for device in devices {
             let client = self.world.start(device).await;
-            let post = match topic.is_some() && posts.is_empty() {
-                true => self.post_file(device, &client, id, None, Size::Small).await,
-                false => {
-                    let post = client.post(by_id(id), USUAL_TEXT).await;
-                    post.map(|post| post.event.id())
-                }
+            let post = if topic.is_some() && posts.is_empty() {
+                self.post_file(device, &client, id, None, Size::Small).await
+            } else {
+                let post = client.post(by_id(id), USUAL_TEXT).await;
+                post.map(|post| post.event.id())
             };
             let title = self.title(id);
             if self.knows_replaced(device, id) {

@@ -158,9 +158,10 @@ impl Simulation {
             let has_topic =
                 disk.joined.contains(&group.topic) && disk.logs.contains_key(&group.topic);
             let mut paired = knowing.iter().filter(|one| is_inside(one));
-            let can_know = match has_topic {
-                true => is_inside(&device) || !(is_elsewhere || has_thief_joined),
-                false => paired.any(|one| self.model.sync_together(device, *one)),
+            let can_know = if has_topic {
+                is_inside(&device) || !(is_elsewhere || has_thief_joined)
+            } else {
+                paired.any(|one| self.model.sync_together(device, *one))
             };
             if !can_know && !self.has_moved_from(device, group.topic) {
                 continue;

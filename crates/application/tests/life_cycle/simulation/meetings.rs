@@ -172,9 +172,10 @@ impl Simulation {
     }
 
     fn dials(&self, opener: &Member, accepter: &Member) -> Result<(), Limit> {
-        match opener.roster.serves(accepter.peer) {
-            true => Ok(()),
-            false => self.answers_call(opener, accepter),
+        if opener.roster.serves(accepter.peer) {
+            Ok(())
+        } else {
+            self.answers_call(opener, accepter)
         }
     }
 
@@ -185,9 +186,10 @@ impl Simulation {
         let is_vouched = self.disks[&caller.device].has_owner_key(caller.topic)
             || call.keys.iter().all(|key| reader.roster.counts(*key));
         let is_new = !reader.roster.names(caller.peer);
-        match reader.roster.serves(caller.peer) || (is_new && is_vouched) {
-            true => Ok(()),
-            false => Err(Limit::UnknownCaller),
+        if reader.roster.serves(caller.peer) || (is_new && is_vouched) {
+            Ok(())
+        } else {
+            Err(Limit::UnknownCaller)
         }
     }
 

@@ -292,9 +292,10 @@ impl Simulation {
             let Some(other) = self.world.device_at(peer) else {
                 continue;
             };
-            let line = match self.model.devices[&other].is_honest() {
-                true => format!("{device} pair {} full", other.name),
-                false => format!("{device} remove-device {}", other.name),
+            let line = if self.model.devices[&other].is_honest() {
+                format!("{device} pair {} full", other.name)
+            } else {
+                format!("{device} remove-device {}", other.name)
             };
             self.step(line).await?;
         }

@@ -46,9 +46,12 @@ fn video(start: &[u8], size: Size, is_blanked: bool) -> Vec<u8> {
 }
 
 fn video_at(start: &[u8], size: Size, is_blanked: bool, place: &[u8]) -> Vec<u8> {
-    let metadata = |size, kind, body: &[u8]| match is_blanked {
-        true => sized(size, b"free", &vec![0; body.len()]),
-        false => sized(size, kind, body),
+    let metadata = |size, kind, body: &[u8]| {
+        if is_blanked {
+            sized(size, b"free", &vec![0; body.len()])
+        } else {
+            sized(size, kind, body)
+        }
     };
     let place = metadata(Size::Short, b"udta", place);
     let camera = metadata(Size::Long, b"meta", b"com.apple.quicktime.model");

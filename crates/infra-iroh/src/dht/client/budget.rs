@@ -67,9 +67,10 @@ impl Budget {
         now: Instant,
     ) -> Result<(), Duration> {
         self.refill(now);
-        let (reserve, per_node) = match is_foreground {
-            true => (0.0, PER_NODE_MAX),
-            false => (FOREGROUND_RESERVE, PER_NODE_BACKGROUND_MAX),
+        let (reserve, per_node) = if is_foreground {
+            (0.0, PER_NODE_MAX)
+        } else {
+            (FOREGROUND_RESERVE, PER_NODE_BACKGROUND_MAX)
         };
         let missing = reserve + self.cost() - self.tokens;
         if missing > 0.0 {

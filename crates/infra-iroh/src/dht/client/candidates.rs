@@ -92,9 +92,10 @@ impl Candidates {
             queries: 0,
         };
         for seed in seeds {
-            let status = match seed.silences == 0 || seed.silences % RETRY_ONCE_IN == 1 {
-                true => Status::Unasked,
-                false => Status::Stalled,
+            let status = if seed.silences == 0 || seed.silences % RETRY_ONCE_IN == 1 {
+                Status::Unasked
+            } else {
+                Status::Stalled
             };
             candidates.insert(seed.contact, status, seed.silences);
         }
@@ -118,9 +119,10 @@ impl Candidates {
     pub(super) fn on_sent(&mut self, address: SocketAddrV4, now: Instant) {
         self.queries += 1;
         if let Some(candidate) = self.find(address) {
-            candidate.status = match candidate.was_silent() {
-                true => Status::Stalled,
-                false => Status::Awaited(now),
+            candidate.status = if candidate.was_silent() {
+                Status::Stalled
+            } else {
+                Status::Awaited(now)
             };
         }
     }

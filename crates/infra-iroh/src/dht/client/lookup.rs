@@ -186,10 +186,11 @@ impl Lookup {
         let is_foreground = self.options.priority.is_foreground();
         let shared = &self.client.shared.state;
         let mut state = shared.lock();
-        let parallelism = match is_foreground && !state.budget.is_tight(now) {
-            true => usize::MAX,
-            false => ((FRUGAL_ANSWERS / state.budget.answered_share()) as usize)
-                .clamp(FRUGAL_PARALLELISM_MIN, FRUGAL_PARALLELISM_MAX),
+        let parallelism = if is_foreground && !state.budget.is_tight(now) {
+            usize::MAX
+        } else {
+            ((FRUGAL_ANSWERS / state.budget.answered_share()) as usize)
+                .clamp(FRUGAL_PARALLELISM_MIN, FRUGAL_PARALLELISM_MAX)
         };
         let mut retry = None;
         for node in self.candidates.next_to_ask(parallelism) {

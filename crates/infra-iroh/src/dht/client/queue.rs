@@ -56,9 +56,10 @@ impl Queue {
 
     /// Whether a look-up of this priority would have to wait.
     pub(super) fn is_full_for(&self, priority: &Priority) -> bool {
-        let limit = match priority.is_foreground() {
-            true => RUNNING_MAX,
-            false => BACKGROUND_BELOW,
+        let limit = if priority.is_foreground() {
+            RUNNING_MAX
+        } else {
+            BACKGROUND_BELOW
         };
         self.state().running.len() >= limit
     }

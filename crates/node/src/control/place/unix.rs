@@ -22,9 +22,10 @@ const PATH_BYTES_MAX: usize = 103;
 
 pub(super) fn path_of(home: &Home) -> PathBuf {
     let path = home.control_socket();
-    match path.as_os_str().len() <= PATH_BYTES_MAX {
-        true => path,
-        false => runtime_folder().join(short_name(&path) + ".sock"),
+    if path.as_os_str().len() <= PATH_BYTES_MAX {
+        path
+    } else {
+        runtime_folder().join(short_name(&path) + ".sock")
     }
 }
 

@@ -100,9 +100,12 @@ fn still(value: &Value) -> String {
         Value::Object(fields) => {
             let mut shown: Vec<String> = fields
                 .iter()
-                .map(|(name, value)| match RESTLESS.contains(&name.as_str()) {
-                    true => format!("{name:?}:\"...\""),
-                    false => format!("{name:?}:{}", still(value)),
+                .map(|(name, value)| {
+                    if RESTLESS.contains(&name.as_str()) {
+                        format!("{name:?}:\"...\"")
+                    } else {
+                        format!("{name:?}:{}", still(value))
+                    }
                 })
                 .collect();
             shown.sort();

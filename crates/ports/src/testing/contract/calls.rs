@@ -67,8 +67,9 @@ async fn assert_found(source: &dyn PeerSource, query: Query, expected: &[Call]) 
     let mut stream = source.calls(query).map(|call| call.expect("it is read"));
     let found: Vec<Call> = within(stream.by_ref().take(expected.len()).collect()).await;
     assert!(expected.iter().all(|one| found.contains(one)), "{found:?}");
-    match source.watches() {
-        true => assert_eq!(stream.next().now_or_never(), None, "it goes on watching"),
-        false => assert_eq!(within(stream.next()).await, None),
+    if source.watches() {
+        assert_eq!(stream.next().now_or_never(), None, "it goes on watching")
+    } else {
+        assert_eq!(within(stream.next()).await, None)
     }
 }

@@ -39,9 +39,10 @@ pub async fn check_pairing_link(link: &dyn PairingLink) {
             assert!(matches!(refused, Err(NetworkError::Refused { .. })));
             let (got, host) = link.connect(&key, &ticket, device).await.expect("a reply");
             assert_eq!(got, reply);
-            match confirms {
-                true => host.confirm().await.expect("the host waits"),
-                false => host.abort().await,
+            if confirms {
+                host.confirm().await.expect("the host waits")
+            } else {
+                host.abort().await
             }
         };
         let (replied, ()) = within(futures_util::future::join(host, guests)).await;

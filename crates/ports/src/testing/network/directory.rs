@@ -57,9 +57,10 @@ impl FakeDirectory {
     /// Whether `peer` reads calls from now on. Earlier versions read none.
     pub fn set_reads_calls(&self, peer: PeerId, reads: bool) {
         let mut calls = lock(&self.calls);
-        match reads {
-            true => calls.deaf.remove(&peer),
-            false => calls.deaf.insert(peer),
+        if reads {
+            calls.deaf.remove(&peer)
+        } else {
+            calls.deaf.insert(peer)
         };
     }
 

@@ -117,13 +117,13 @@ impl FrameSender for Sender {
                 || state.nodes.contains_key(&self.to)
                     && state.reach(self.from, self.to) != Reach::Open
         };
-        match is_cut {
-            true => Err(NetworkError::Closed),
-            false => self
-                .frames
+        if is_cut {
+            Err(NetworkError::Closed)
+        } else {
+            self.frames
                 .send(frame)
                 .await
-                .map_err(|_| NetworkError::Closed),
+                .map_err(|_| NetworkError::Closed)
         }
     }
 

@@ -55,12 +55,15 @@ impl EventLog for MemoryStore {
         let is_full = self.state().is_full(topic);
         let received_at = self.clock.now().unix;
         let commits = self.write(topic, |t| {
-            let put = |e: VerifiedEvent| match is_full && is_limited(&e) && e.member().is_keyed() {
-                true => Commit {
-                    id: e.id(),
-                    is_new: false,
-                },
-                false => t.put(e, origin, received_at),
+            let put = |e: VerifiedEvent| {
+                if is_full && is_limited(&e) && e.member().is_keyed() {
+                    Commit {
+                        id: e.id(),
+                        is_new: false,
+                    }
+                } else {
+                    t.put(e, origin, received_at)
+                }
             };
             events.into_iter().map(put).collect()
         })?;
@@ -256,9 +259,10 @@ impl EventLog for MemoryStore {
 
     async fn horizon(&self, topic: TopicId) -> Result<watch::Receiver<UnixMs>, StoreError> {
         let mut state = self.state();
-        match state.is_closed {
-            true => Err(StoreError::Closed),
-            false => Ok(state.topics.entry(topic).or_default().horizon.subscribe()),
+        if state.is_closed {
+            Err(StoreError::Closed)
+        } else {
+            Ok(state.topics.entry(topic).or_default().horizon.subscribe())
         }
     }
 

@@ -307,9 +307,12 @@ impl Topic {
         let key = reader.to_string();
         let is_named = row.event.tags().flatten().any(|part| *part == key);
         let is_theirs = is_begun || (has_written && is_named);
-        is_theirs.then(|| match is_own(&reply.parent) {
-            true => InboxReason::Answer,
-            false => InboxReason::Thread,
+        is_theirs.then(|| {
+            if is_own(&reply.parent) {
+                InboxReason::Answer
+            } else {
+                InboxReason::Thread
+            }
         })
     }
 

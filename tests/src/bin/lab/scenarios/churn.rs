@@ -56,9 +56,10 @@ pub(super) async fn churn(seconds: u64, seed: u64) -> anyhow::Result<Report> {
         }
         if chance.random_ratio(1, POSTS_TO_CHANGE) {
             let goes = running.len() > RUNNING_MIN && (gone.is_empty() || chance.random());
-            let place = match goes {
-                true => running.choose(&mut chance),
-                false => gone.choose(&mut chance),
+            let place = if goes {
+                running.choose(&mut chance)
+            } else {
+                gone.choose(&mut chance)
             };
             match place.map(|place| &mut nodes[*place]) {
                 Some(node) if !goes => {

@@ -74,9 +74,10 @@ pub(super) async fn lines(options: Options, lines: &[Line]) -> anyhow::Result<Re
     };
     let is_wanted = |part| options.only.is_none_or(|only| only == part);
     let mut report = Report::begin("two machines at the ends of a line, beside TCP with BBR");
-    let history = match is_wanted(Part::History) {
-        true => Some(history::History::write().await?),
-        false => None,
+    let history = if is_wanted(Part::History) {
+        Some(history::History::write().await?)
+    } else {
+        None
     };
     for line in lines {
         let ends = Ends::new(*line, options.program.clone()).await?;

@@ -165,9 +165,10 @@ async fn names(
     let (code, printed) = cause(node, command).await?;
     let is_met = code == expected && !printed.contains(PROXY_PASSWORD);
     let text = format!("{when}, {} says {expected}", command[0]);
-    Ok(match is_met {
-        true => Check::new(text, true),
-        false => Check::new(format!("{text}: {printed}"), false),
+    Ok(if is_met {
+        Check::new(text, true)
+    } else {
+        Check::new(format!("{text}: {printed}"), false)
     })
 }
 

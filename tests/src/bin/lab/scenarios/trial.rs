@@ -62,9 +62,10 @@ async fn without_servers() -> anyhow::Result<Vec<Check>> {
 }
 
 fn check(what: &str, is_met: bool, said: &Said) -> Check {
-    match is_met {
-        true => Check::new(what, true),
-        false => Check::new(format!("{what}: {said:#?}"), false),
+    if is_met {
+        Check::new(what, true)
+    } else {
+        Check::new(format!("{what}: {said:#?}"), false)
     }
 }
 

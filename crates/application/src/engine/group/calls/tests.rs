@@ -49,9 +49,10 @@ impl PeerSource for Recorder {
     async fn write_call(&self, query: Query, _call: Call) -> Result<(), SourceError> {
         let mut writes = self.writes.lock().expect("nobody panicked");
         writes.push(query.now.secs() - BASE.secs());
-        match writes.len() <= self.failures {
-            true => Err(SourceError::Timeout(1)),
-            false => Ok(()),
+        if writes.len() <= self.failures {
+            Err(SourceError::Timeout(1))
+        } else {
+            Ok(())
         }
     }
 }

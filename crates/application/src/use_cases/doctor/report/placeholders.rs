@@ -121,10 +121,11 @@ impl Placeholders {
             }
             let mut words = name.split(|c: char| !c.is_alphanumeric());
             let is_telling = words.any(|word| !word.is_empty() && !is_plain(word));
-            text = match is_telling {
-                true => replaced(&text, name, placeholder),
+            text = if is_telling {
+                replaced(&text, name, placeholder)
+            } else {
                 // Such a word may as well be one of a message.
-                false => replaced(&text, &format!("#{name}"), &format!("#{placeholder}")),
+                replaced(&text, &format!("#{name}"), &format!("#{placeholder}"))
             };
             lower = text.to_lowercase();
         }
@@ -193,9 +194,10 @@ impl Placeholders {
         if words.all(is_plain) && core.chars().all(|c| c.is_ascii() || c == '…' || c == 'µ') {
             return core.to_owned();
         }
-        match core.contains(['/', '\\']) {
-            true => self.of(Kind::Path, &[core]),
-            false => LEFT_OUT.to_owned(),
+        if core.contains(['/', '\\']) {
+            self.of(Kind::Path, &[core])
+        } else {
+            LEFT_OUT.to_owned()
         }
     }
 }
@@ -258,9 +260,10 @@ fn replaced(text: &str, name: &str, placeholder: &str) -> String {
     let lower = text.to_lowercase();
     // Some letters change their length with their case; then the places are not the same.
     if lower.len() != text.len() || !lower.contains(name) {
-        return match lower.contains(name) {
-            true => lower.replace(name, placeholder),
-            false => text.to_owned(),
+        return if lower.contains(name) {
+            lower.replace(name, placeholder)
+        } else {
+            text.to_owned()
         };
     }
     let is_letter = |c: Option<char>| c.is_some_and(|c| c.is_ascii_alphanumeric());
