@@ -223,7 +223,8 @@ pub struct Posts {
 ///
 /// # #[tokio::main(flavor = "current_thread")]
 /// # async fn main() -> Result<(), kukuri_application::Failure> {
-/// let (profile, network) = (FakeProfile::default(), Hub::new());
+/// let profile = FakeProfile::default();
+/// let network = Hub::new();
 /// let node = profile.start(&network, &FakeLink::default()).await;
 /// let lobby: TopicName = "lobby".parse().expect("a valid name");
 ///

@@ -91,7 +91,8 @@ pub async fn check_exists(profile: &dyn ProfileFiles) -> Result<(), Failure> {
     if profile.exists().await? {
         return Ok(());
     }
-    let (profile, folder) = (profile.name(), profile.folder());
+    let folder = profile.folder();
+    let profile = profile.name();
     Err(BackupProblem::NothingToErase { profile, folder }.into())
 }
 

@@ -65,7 +65,8 @@ async fn is_new(profile: &dyn ProfileFiles, replace: Replace) -> Result<bool, Fa
 }
 
 fn has_identity(profile: &dyn ProfileFiles) -> Failure {
-    let (profile, folder) = (profile.name(), profile.folder());
+    let folder = profile.folder();
+    let profile = profile.name();
     PairingProblem::HasIdentity { profile, folder }.into()
 }
 

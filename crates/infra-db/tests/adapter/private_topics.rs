@@ -177,7 +177,8 @@ async fn a_reader_of_an_older_state_holds_up_nobody() {
 
 #[tokio::test]
 async fn what_a_crash_left_in_the_log_goes_at_the_next_start() {
-    let (home, other) = (home(), home());
+    let other = home();
+    let home = home();
     let db = unlocked(home.path()).await;
     let change = change();
     db.change_group(change.clone()).await.expect("stored");

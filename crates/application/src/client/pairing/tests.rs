@@ -116,7 +116,8 @@ async fn a_new_device_becomes_the_person_and_gets_the_posts() {
     let paired = pair(&profile, Replace::Never, &home.link, &offer).await;
     assert_eq!(paired, Ok(()));
     let phone = profile.start(&home.hub, &home.link).await;
-    let (phone, peer_id) = (&phone.client, phone.client.peer_id());
+    let phone = &phone.client;
+    let peer_id = phone.peer_id();
     let added = OperationResult::Pairing { peer_id };
     assert_eq!(home.result(&offer).await, Ok(added));
     assert_eq!(phone.author(), home.laptop.client.author());

@@ -67,7 +67,8 @@ pub async fn check_restorable(profile: &dyn ProfileFiles, replace: Replace) -> R
 }
 
 fn exists(profile: &dyn ProfileFiles) -> Failure {
-    let (profile, folder) = (profile.name(), profile.folder());
+    let folder = profile.folder();
+    let profile = profile.name();
     BackupProblem::ProfileExists { profile, folder }.into()
 }
 

@@ -211,11 +211,9 @@ where
 
 async fn what_lost_leaves_the_set_after_its_time(store: &impl EventStore) {
     let kept = |ms| UnixMs(BASE.0 + LOST_KEPT_MS + ms);
-    let (old, new) = (
-        write(1, "k", Some(b"old"), (10, 0)),
-        // Long after: until then the old one is the greatest.
-        write(2, "k", Some(b"new"), (LOST_KEPT_MS + 500, 0)),
-    );
+    let old = write(1, "k", Some(b"old"), (10, 0));
+    // Long after: until then the old one is the greatest.
+    let new = write(2, "k", Some(b"new"), (LOST_KEPT_MS + 500, 0));
     put(store, TOPIC, &[new, old], Origin::Peer).await;
     for (cut, count) in [(0, 1), (11, 1), (500, 1), (501, 1), (9_999, 1)] {
         let set = store.sync_summary(TOPIC, kept(cut), UnixMs(0)).await;

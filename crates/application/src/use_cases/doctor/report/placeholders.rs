@@ -114,7 +114,8 @@ impl Placeholders {
         let mut names: Vec<(&String, &String)> = self.by_name.iter().collect();
         // The longest first: it may contain another one.
         names.sort_by_key(|(name, _)| (std::cmp::Reverse(name.len()), *name));
-        let (mut text, mut lower) = (text.to_owned(), text.to_lowercase());
+        let mut lower = text.to_lowercase();
+        let mut text = text.to_owned();
         for (name, placeholder) in names {
             if !lower.contains(name.as_str()) {
                 continue;
