@@ -46,7 +46,13 @@ struct Bbr {
     round_trip: Duration,
 }
 
+// A method that noq adds with a default body would otherwise never reach BBR.
+#[deny(clippy::missing_trait_methods)]
 impl Controller for Bbr {
+    fn on_sent(&mut self, now: Instant, bytes: u64, largest_pn: u64) {
+        self.inner.on_sent(now, bytes, largest_pn);
+    }
+
     fn on_packet_sent(&mut self, now: Instant, bytes: u16, pn: u64) {
         self.inner.on_packet_sent(now, bytes, pn);
     }
