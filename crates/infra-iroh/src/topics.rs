@@ -12,7 +12,7 @@ use std::{
 use iroh::{EndpointId, endpoint::Connection};
 use iroh_gossip::api::GossipSender;
 use kukuri_domain::{SwarmId, TopicKeys};
-use kukuri_ports::NetworkEvent;
+use kukuri_ports::PeerEvent;
 use tokio::sync::{mpsc, watch};
 use tokio_util::sync::CancellationToken;
 
@@ -25,7 +25,7 @@ const ASKED_MAX: usize = 1_024;
 pub(crate) struct Topic {
     pub(crate) keys: Arc<TopicKeys>,
     pub(crate) sender: GossipSender,
-    pub(crate) events: mpsc::Sender<NetworkEvent>,
+    pub(crate) events: mpsc::Sender<PeerEvent>,
     /// Cancelled when the topic is left.
     pub(crate) left: CancellationToken,
     links: Mutex<LinkNotes>,
@@ -35,7 +35,7 @@ impl Topic {
     pub(crate) fn new(
         keys: Arc<TopicKeys>,
         sender: GossipSender,
-        events: mpsc::Sender<NetworkEvent>,
+        events: mpsc::Sender<PeerEvent>,
         left: CancellationToken,
     ) -> Self {
         Self {

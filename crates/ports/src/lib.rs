@@ -46,7 +46,7 @@ pub use groups::{
     apply_records, founded_name,
 };
 pub use network::{
-    DialReport, NetworkChanges, NetworkError, NetworkEvent, NetworkStatus, OtherCopy, PeerPath,
+    DialReport, NetworkChanges, NetworkError, NetworkStatus, OtherCopy, PeerEvent, PeerPath,
     SyncAnswer, SyncCall, SyncRequest, TopicLink, TopicNetwork,
 };
 pub use pairing::{PairingGuest, PairingHost, PairingLink, PairingListener};

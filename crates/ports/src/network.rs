@@ -17,7 +17,7 @@ use crate::{Reason, RelayView, TrafficView};
 
 /// What happens in a joined topic.
 #[derive(Debug)]
-pub enum NetworkEvent {
+pub enum PeerEvent {
     /// A peer became a neighbour.
     NeighborUp {
         /// Who.
@@ -137,7 +137,7 @@ impl SyncAnswer {
 #[derive(Debug)]
 pub struct TopicLink {
     /// What happens, in order.
-    pub events: mpsc::Receiver<NetworkEvent>,
+    pub events: mpsc::Receiver<PeerEvent>,
 }
 
 /// How a dial ended.

@@ -11,7 +11,7 @@ use futures_util::{StreamExt as _, future::join_all};
 use kukuri_application::{
     ports::{
         Announcement, Clock as _, DialReport, GroupAnswer, GroupError, GroupLog, GroupQuestion,
-        GroupSecretName, NetworkError, NetworkEvent, PeerSource as _, Priority, Query, StoredGroup,
+        GroupSecretName, NetworkError, PeerEvent, PeerSource as _, Priority, Query, StoredGroup,
         SyncRequest, TopicBook as _, TopicNetwork as _,
     },
     testing::deadline,
@@ -92,9 +92,9 @@ impl Changed {
         listening.spawn(async move {
             while let Some(event) = link.events.recv().await {
                 notes.send_modify(|heard| match event {
-                    NetworkEvent::NeighborUp { peer, .. } => _ = heard.neighbours.insert(peer),
-                    NetworkEvent::NeighborDown(peer) => _ = heard.neighbours.remove(&peer),
-                    NetworkEvent::Message { payload, .. } => heard.frames.push(payload),
+                    PeerEvent::NeighborUp { peer, .. } => _ = heard.neighbours.insert(peer),
+                    PeerEvent::NeighborDown(peer) => _ = heard.neighbours.remove(&peer),
+                    PeerEvent::Message { payload, .. } => heard.frames.push(payload),
                     _ => {}
                 });
             }

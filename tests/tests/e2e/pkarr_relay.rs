@@ -3,7 +3,7 @@
 use std::{net::SocketAddr, sync::Arc};
 
 use kukuri_application::{
-    ports::{NetworkEvent, TopicNetwork as _},
+    ports::{PeerEvent, TopicNetwork as _},
     testing::deadline,
 };
 use kukuri_domain::TopicKeys;
@@ -51,7 +51,7 @@ async fn a_member_is_reached_by_its_id_through_our_pkarr_relay() {
     dialled.await.expect("the relay knows where");
     let met = timeout(deadline(), async {
         while let Some(event) = at_alice.events.recv().await {
-            if matches!(event, NetworkEvent::NeighborUp { peer, .. } if peer == bob.local_peer()) {
+            if matches!(event, PeerEvent::NeighborUp { peer, .. } if peer == bob.local_peer()) {
                 return;
             }
         }

@@ -49,8 +49,7 @@ use super::{
 use crate::{
     engine::{attempts::AttemptMeter, invitations::Notes, reserve::DiskReserve},
     ports::{
-        Candidate, NetworkEvent, PostState, Priority, StoreError, StoreTrouble, SyncRequest,
-        TopicLink,
+        Candidate, PeerEvent, PostState, Priority, StoreError, StoreTrouble, SyncRequest, TopicLink,
     },
     views::{Arrival, LimitsView, Standing, TopicEvent},
 };
@@ -410,7 +409,7 @@ impl Actor {
         }
     }
 
-    fn on_network_events(&mut self, events: Vec<NetworkEvent>) {
+    fn on_network_events(&mut self, events: Vec<PeerEvent>) {
         for event in events {
             // The events of a link end with it.
             if self.is_rejoining {
@@ -420,19 +419,19 @@ impl Actor {
         }
     }
 
-    fn on_network(&mut self, event: NetworkEvent) {
+    fn on_network(&mut self, event: PeerEvent) {
         match event {
-            NetworkEvent::NeighborUp { peer, inbound } => {
+            PeerEvent::NeighborUp { peer, inbound } => {
                 self.tell_discovery(discovery::Input::NeighborUp { peer, inbound });
                 self.tell_session(session::Input::NeighborUp(peer));
                 self.identify_neighbour(peer);
                 self.mend_entries();
             }
-            NetworkEvent::NeighborDown(peer) => {
+            PeerEvent::NeighborDown(peer) => {
                 self.tell_discovery(discovery::Input::NeighborDown(peer));
                 self.tell_session(session::Input::NeighborDown(peer));
             }
-            NetworkEvent::Message {
+            PeerEvent::Message {
                 from,
                 is_direct,
                 payload,
@@ -441,7 +440,7 @@ impl Actor {
                 is_direct,
                 payload,
             }),
-            NetworkEvent::Call(call) => {
+            PeerEvent::Call(call) => {
                 let peer = call.peer;
                 let ahead_ms = call.clock_skew_ms;
                 self.tell_session(session::Input::ClockTold { peer, ahead_ms });
@@ -456,9 +455,9 @@ impl Actor {
                         .spawn(answer(self.ports.clone(), self.keys.id, call, may_talk));
                 }
             }
-            NetworkEvent::Lagged => self.tell_session(session::Input::Lagged),
-            NetworkEvent::Epoch(keys) => self.on_epoch(keys),
-            NetworkEvent::MayTalk(may_talk) => {
+            PeerEvent::Lagged => self.tell_session(session::Input::Lagged),
+            PeerEvent::Epoch(keys) => self.on_epoch(keys),
+            PeerEvent::MayTalk(may_talk) => {
                 self.tell_session(session::Input::MayTalk(may_talk));
             }
         }

@@ -27,7 +27,7 @@ use super::*;
 use crate::{
     ports::{
         Announced, Announcement, Candidate, CandidateStream, EntryStore as _, EventLog as _,
-        NetworkEvent, PeerContact, PreferenceStore as _, Query, Reason, SourceError, SyncAnswer,
+        PeerContact, PeerEvent, PreferenceStore as _, Query, Reason, SourceError, SyncAnswer,
         SyncRequest, Timeline as _,
     },
     testing::{
@@ -657,7 +657,7 @@ async fn told_by_a_liar(answer: Vec<kukuri_domain::SignedEvent>) -> Option<Autho
     let at_a = a.engine.join(lobby()).await.expect("joins");
     let asked = async {
         while let Some(event) = link.events.recv().await {
-            let NetworkEvent::Call(call) = event else {
+            let PeerEvent::Call(call) = event else {
                 continue;
             };
             let is_it = call.request == SyncRequest::Author;

@@ -11,7 +11,7 @@ use std::{collections::BTreeSet, time::Duration};
 use futures_util::{Stream, StreamExt as _};
 use iroh::EndpointId;
 use iroh_gossip::api::{ApiError, Event};
-use kukuri_ports::NetworkEvent;
+use kukuri_ports::PeerEvent;
 use tokio::{
     sync::mpsc::error::TrySendError,
     time::{Instant, sleep_until},
@@ -79,7 +79,7 @@ impl<'a> Forwarding<'a> {
                 room = topic.events.reserve(), if self.has_lagged => {
                     // The topic was left.
                     let Ok(room) = room else { return };
-                    room.send(NetworkEvent::Lagged);
+                    room.send(PeerEvent::Lagged);
                     self.has_lagged = false;
                     continue;
                 }
@@ -107,7 +107,7 @@ impl<'a> Forwarding<'a> {
             Event::NeighborDown(peer) => self.neighbour_down(peer).await,
             Event::Received(message) => {
                 let from = peer_id(message.delivered_from);
-                self.message(NetworkEvent::Message {
+                self.message(PeerEvent::Message {
                     from,
                     is_direct: message.scope.is_direct(),
                     payload: message.content,
@@ -135,7 +135,7 @@ impl<'a> Forwarding<'a> {
         self.topic.note_neighbour(peer);
         self.connections.note_joined(peer);
         let inbound = self.connections.is_gossip_inbound(peer);
-        self.notice(NetworkEvent::NeighborUp {
+        self.notice(PeerEvent::NeighborUp {
             peer: peer_id(peer),
             inbound,
         })
@@ -145,7 +145,7 @@ impl<'a> Forwarding<'a> {
     async fn neighbour_down(&mut self, peer: EndpointId) {
         self.topic.note_gone(peer);
         self.distrust(peer);
-        self.notice(NetworkEvent::NeighborDown(peer_id(peer))).await;
+        self.notice(PeerEvent::NeighborDown(peer_id(peer))).await;
     }
 
     /// Gossip may have let go of the connection to a neighbour that is gone, though it still
@@ -156,7 +156,7 @@ impl<'a> Forwarding<'a> {
         }
     }
 
-    fn message(&mut self, event: NetworkEvent) {
+    fn message(&mut self, event: PeerEvent) {
         match self.topic.events.try_send(event) {
             Ok(()) => {}
             Err(TrySendError::Full(_)) => self.has_lagged = true,
@@ -167,11 +167,11 @@ impl<'a> Forwarding<'a> {
 
     /// Neighbour notices wait for room: gossip's own buffer takes what comes meanwhile. A loss
     /// before one is told before it.
-    async fn notice(&mut self, event: NetworkEvent) {
+    async fn notice(&mut self, event: PeerEvent) {
         let events = &self.topic.events;
         let told = async {
             if self.has_lagged {
-                events.send(NetworkEvent::Lagged).await?;
+                events.send(PeerEvent::Lagged).await?;
             }
             events.send(event).await
         };
@@ -272,8 +272,8 @@ mod tests {
         let mut notices = Vec::new();
         while let Ok(event) = engine.try_recv() {
             match event {
-                NetworkEvent::NeighborUp { peer, .. } => notices.push((true, peer)),
-                NetworkEvent::NeighborDown(peer) => notices.push((false, peer)),
+                PeerEvent::NeighborUp { peer, .. } => notices.push((true, peer)),
+                PeerEvent::NeighborDown(peer) => notices.push((false, peer)),
                 _ => {}
             }
         }

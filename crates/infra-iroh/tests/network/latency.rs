@@ -4,7 +4,7 @@
 use std::time::{Duration, Instant};
 
 use bytes::Bytes;
-use kukuri_ports::{NetworkEvent, SyncAnswer, SyncRequest, TopicNetwork as _};
+use kukuri_ports::{PeerEvent, SyncAnswer, SyncRequest, TopicNetwork as _};
 
 use crate::support::{answer_one, dial, neighbour_up, next, node, now, pair, topic};
 
@@ -33,7 +33,7 @@ async fn messages_cross_one_after_the_other() {
             .await
             .expect("fits");
         loop {
-            if let NetworkEvent::Message { payload, .. } = next(&mut at_b).await {
+            if let PeerEvent::Message { payload, .. } = next(&mut at_b).await {
                 assert_eq!(payload[..4], n.to_be_bytes());
                 break;
             }

@@ -7,7 +7,7 @@ use futures_util::FutureExt as _;
 use kukuri_domain::{PeerAddress, PeerId, limits::GOSSIP_PAYLOAD_BYTES_MAX, peer::PathKind};
 use kukuri_infra_iroh::{Network, NetworkConfig};
 use kukuri_ports::{
-    DialReport, NetworkError, NetworkEvent, TopicNetwork as _,
+    DialReport, NetworkError, PeerEvent, TopicNetwork as _,
     testing::{deadline, within},
 };
 use tokio::time::timeout;
@@ -101,7 +101,7 @@ async fn a_dial_before_the_other_joined_is_lost_and_works_when_repeated() {
     dial(&marker, &keys, &b).await.expect("reachable");
     let first = next(&mut at_b).await;
     assert!(
-        matches!(first, NetworkEvent::NeighborUp { peer, .. } if peer == marker.local_peer()),
+        matches!(first, PeerEvent::NeighborUp { peer, .. } if peer == marker.local_peer()),
         "{first:?}"
     );
     marker.shutdown().await;
@@ -267,9 +267,9 @@ async fn a_slow_engine_loses_messages_but_no_neighbour() {
     let mut lagged = 0;
     loop {
         match next(&mut at_b).await {
-            NetworkEvent::Message { .. } => messages += 1,
-            NetworkEvent::Lagged => lagged += 1,
-            NetworkEvent::NeighborUp { peer, .. } if peer == c.local_peer() => break,
+            PeerEvent::Message { .. } => messages += 1,
+            PeerEvent::Lagged => lagged += 1,
+            PeerEvent::NeighborUp { peer, .. } if peer == c.local_peer() => break,
             other => panic!("unexpected: {other:?}"),
         }
     }
@@ -280,7 +280,7 @@ async fn a_slow_engine_loses_messages_but_no_neighbour() {
         .expect("fits");
     loop {
         match next(&mut at_b).await {
-            NetworkEvent::Message { payload, .. } if &payload[..] == b"after" => break,
+            PeerEvent::Message { payload, .. } if &payload[..] == b"after" => break,
             other => drop(other),
         }
     }
@@ -312,7 +312,7 @@ async fn a_stock_peer_that_does_not_meet_is_dialled_in_a_public_topic() {
         .expect("open");
     assert!(matches!(
         next(&mut at_a).await,
-        NetworkEvent::NeighborUp { inbound: false, .. }
+        PeerEvent::NeighborUp { inbound: false, .. }
     ));
     at_stock
         .broadcast(Bytes::from_static(b"from stock"))

@@ -27,7 +27,7 @@ use kukuri_domain::{
 };
 use kukuri_infra_iroh::{Network, NetworkConfig, NetworkMode, probe};
 use kukuri_ports::{
-    Clock, NetworkEvent, PeerSource as _, Priority, Query, TopicLink, TopicNetwork as _,
+    Clock, PeerEvent, PeerSource as _, Priority, Query, TopicLink, TopicNetwork as _,
     testing::{contract, deadline, eventually},
 };
 use tokio::time::{Instant, timeout};
@@ -909,7 +909,7 @@ async fn first_neighbour(mut link: TopicLink, started: Instant) {
     let found = timeout(deadline(), async {
         loop {
             match link.events.recv().await {
-                Some(NetworkEvent::NeighborUp { .. }) | None => return,
+                Some(PeerEvent::NeighborUp { .. }) | None => return,
                 Some(_) => {}
             }
         }

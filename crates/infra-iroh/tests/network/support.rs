@@ -17,7 +17,7 @@ use kukuri_domain::{
 };
 use kukuri_infra_iroh::{Network, NetworkConfig};
 use kukuri_ports::{
-    Clock, NetworkError, NetworkEvent, SyncAnswer, SyncCall, TopicLink, TopicNetwork as _,
+    Clock, NetworkError, PeerEvent, SyncAnswer, SyncCall, TopicLink, TopicNetwork as _,
     testing::deadline,
 };
 use tokio::{io::AsyncReadExt as _, time::timeout};
@@ -89,7 +89,7 @@ pub async fn dial(
         .await
 }
 
-pub async fn next(link: &mut TopicLink) -> NetworkEvent {
+pub async fn next(link: &mut TopicLink) -> PeerEvent {
     let event = timeout(deadline(), link.events.recv()).await;
     event
         .expect("something happens in time")
@@ -100,10 +100,10 @@ pub async fn next(link: &mut TopicLink) -> NetworkEvent {
 pub async fn neighbour_up(link: &mut TopicLink, peer: &Network) -> bool {
     loop {
         match next(link).await {
-            NetworkEvent::NeighborUp { peer: up, inbound } if up == peer.local_peer() => {
+            PeerEvent::NeighborUp { peer: up, inbound } if up == peer.local_peer() => {
                 return inbound;
             }
-            NetworkEvent::NeighborUp { .. } | NetworkEvent::Message { .. } => {}
+            PeerEvent::NeighborUp { .. } | PeerEvent::Message { .. } => {}
             other => panic!("unexpected: {other:?}"),
         }
     }
@@ -112,7 +112,7 @@ pub async fn neighbour_up(link: &mut TopicLink, peer: &Network) -> bool {
 pub async fn neighbour_down(link: &mut TopicLink, peer: &Network) {
     loop {
         match next(link).await {
-            NetworkEvent::NeighborDown(down) if down == peer.local_peer() => return,
+            PeerEvent::NeighborDown(down) if down == peer.local_peer() => return,
             other => drop(other),
         }
     }
@@ -121,8 +121,8 @@ pub async fn neighbour_down(link: &mut TopicLink, peer: &Network) {
 pub async fn message(link: &mut TopicLink) -> (PeerId, Vec<u8>) {
     loop {
         match next(link).await {
-            NetworkEvent::Message { from, payload, .. } => return (from, payload.to_vec()),
-            NetworkEvent::NeighborUp { .. } => {}
+            PeerEvent::Message { from, payload, .. } => return (from, payload.to_vec()),
+            PeerEvent::NeighborUp { .. } => {}
             other => panic!("unexpected: {other:?}"),
         }
     }
@@ -130,7 +130,7 @@ pub async fn message(link: &mut TopicLink) -> (PeerId, Vec<u8>) {
 
 pub async fn call(link: &mut TopicLink) -> SyncCall {
     loop {
-        if let NetworkEvent::Call(call) = next(link).await {
+        if let PeerEvent::Call(call) = next(link).await {
             return call;
         }
     }

@@ -36,8 +36,8 @@ use tokio::{
 
 use crate::{
     AcceptedFileStream, DialReport, GroupAnswer, GroupCall, GroupError, GroupQuestion,
-    NetworkChanges, NetworkError, NetworkEvent, NetworkStatus, PeerPath, Reason, SyncAnswer,
-    SyncCall, SyncRequest, TopicLink, TopicNetwork,
+    NetworkChanges, NetworkError, NetworkStatus, PeerEvent, PeerPath, Reason, SyncAnswer, SyncCall,
+    SyncRequest, TopicLink, TopicNetwork,
 };
 
 pub use directory::FakeDirectory;
@@ -173,16 +173,16 @@ struct Node {
 struct Member {
     membership: u64,
     topic: TopicId,
-    events: mpsc::Sender<NetworkEvent>,
+    events: mpsc::Sender<PeerEvent>,
     neighbours: BTreeSet<PeerId>,
     /// Neighbour notices and a `Lagged` that found the channel full; they follow with the next
     /// event for this member.
-    held_back: VecDeque<NetworkEvent>,
+    held_back: VecDeque<PeerEvent>,
     has_lagged: bool,
 }
 
 impl Member {
-    fn notice(&mut self, event: NetworkEvent) {
+    fn notice(&mut self, event: PeerEvent) {
         self.held_back.push_back(event);
         self.flush();
     }
@@ -192,7 +192,7 @@ impl Member {
         let is_lost = !self.held_back.is_empty()
             || self
                 .events
-                .try_send(NetworkEvent::Message {
+                .try_send(PeerEvent::Message {
                     from,
                     is_direct: true,
                     payload,
@@ -202,7 +202,7 @@ impl Member {
             self.has_lagged = false;
         } else if !self.has_lagged {
             self.has_lagged = true;
-            self.held_back.push_back(NetworkEvent::Lagged);
+            self.held_back.push_back(PeerEvent::Lagged);
         }
     }
 
@@ -373,7 +373,7 @@ fn pair(a: PeerId, b: PeerId) -> (PeerId, PeerId) {
 }
 
 async fn forward_call(
-    events: &mpsc::Sender<NetworkEvent>,
+    events: &mpsc::Sender<PeerEvent>,
     peer: PeerId,
     clock_skew_ms: i64,
     request: SyncRequest,
@@ -386,7 +386,7 @@ async fn forward_call(
         reply,
     };
     // A peer that has left, or goes while it is asked, gives no answer; the caller says so.
-    events.send(NetworkEvent::Call(call)).await.ok()?;
+    events.send(PeerEvent::Call(call)).await.ok()?;
     answer.await.ok()
 }
 
@@ -423,7 +423,7 @@ impl State {
             if let Some(member) = self.members.get_mut(&(topic, at))
                 && member.neighbours.insert(other)
             {
-                member.notice(NetworkEvent::NeighborUp {
+                member.notice(PeerEvent::NeighborUp {
                     peer: other,
                     inbound,
                 });
@@ -436,7 +436,7 @@ impl State {
             if let Some(member) = self.members.get_mut(&(topic, at))
                 && member.neighbours.remove(&other)
             {
-                member.notice(NetworkEvent::NeighborDown(other));
+                member.notice(PeerEvent::NeighborDown(other));
             }
         }
     }
@@ -450,7 +450,7 @@ impl State {
             if let Some(left) = self.members.get_mut(&(topic, other))
                 && left.neighbours.remove(&peer)
             {
-                left.notice(NetworkEvent::NeighborDown(peer));
+                left.notice(PeerEvent::NeighborDown(peer));
             }
         }
     }
@@ -489,7 +489,7 @@ impl State {
         topic: SwarmId,
         from: PeerId,
         to: PeerId,
-    ) -> Option<(mpsc::Sender<NetworkEvent>, i64)> {
+    ) -> Option<(mpsc::Sender<PeerEvent>, i64)> {
         let member = self.members.get(&(topic, to))?;
         Some((
             member.events.clone(),

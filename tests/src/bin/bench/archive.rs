@@ -15,7 +15,7 @@ use bytes::Bytes;
 use futures_util::StreamExt as _;
 use kukuri_application::ports::{
     DialReport, GroupAnswer, GroupCall, GroupError, GroupQuestion, NetworkChanges, NetworkError,
-    NetworkEvent, NetworkStatus, PeerPath, SyncAnswer, SyncRequest, TopicLink, TopicNetwork,
+    NetworkStatus, PeerEvent, PeerPath, SyncAnswer, SyncRequest, TopicLink, TopicNetwork,
     sync_set::SyncSet,
 };
 use kukuri_domain::{
@@ -35,7 +35,7 @@ const NEIGHBOUR: PeerId = PeerId([1; 32]);
 pub(crate) struct Archive {
     held: Mutex<Held>,
     is_up: Mutex<bool>,
-    topic: Mutex<Option<mpsc::Sender<NetworkEvent>>>,
+    topic: Mutex<Option<mpsc::Sender<PeerEvent>>>,
 }
 
 /// What the neighbour has.
@@ -70,9 +70,9 @@ impl Archive {
         };
         // A node that missed messages compares its set with a neighbour, as with a new one.
         let event = if std::mem::replace(&mut *lock(&self.is_up), true) {
-            NetworkEvent::Lagged
+            PeerEvent::Lagged
         } else {
-            NetworkEvent::NeighborUp {
+            PeerEvent::NeighborUp {
                 peer: NEIGHBOUR,
                 inbound: true,
             }
@@ -87,7 +87,7 @@ impl Archive {
         };
         for payload in events.iter().cloned() {
             let from = NEIGHBOUR;
-            let message = NetworkEvent::Message {
+            let message = PeerEvent::Message {
                 from,
                 is_direct: true,
                 payload,

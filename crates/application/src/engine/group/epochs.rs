@@ -22,7 +22,7 @@ use tokio::sync::{mpsc, watch};
 use tokio_util::sync::CancellationToken;
 
 use super::{network::Current, presence};
-use crate::ports::{NetworkEvent, TopicLink, TopicNetwork};
+use crate::ports::{PeerEvent, TopicLink, TopicNetwork};
 
 /// The epochs that a membership wants to be followed.
 #[derive(Debug, Clone, Default)]
@@ -50,7 +50,7 @@ pub(super) struct Epochs {
     /// The endpoints that have a place.
     pub(super) places: watch::Receiver<Arc<BTreeSet<PeerId>>>,
     pub(super) current: Current,
-    pub(super) topic: mpsc::Sender<NetworkEvent>,
+    pub(super) topic: mpsc::Sender<PeerEvent>,
     pub(super) neighbours: mpsc::Sender<NeighbourNews>,
     pub(super) presence: mpsc::Sender<presence::Input>,
 }
@@ -120,11 +120,11 @@ impl Epochs {
         let has_moved = present != followed.present;
         if followed.may_talk && !may_talk {
             followed.may_talk = false;
-            self.notify(NetworkEvent::MayTalk(false)).await?;
+            self.notify(PeerEvent::MayTalk(false)).await?;
         }
         if has_moved || is_anew {
             for peer in followed.present_neighbours().into_keys() {
-                self.notify(NetworkEvent::NeighborDown(peer)).await?;
+                self.notify(PeerEvent::NeighborDown(peer)).await?;
             }
         }
 
@@ -162,31 +162,25 @@ impl Epochs {
             let keys = followed.present().map(|joined| joined.keys.clone());
             self.current.set(present.zip(keys.clone()));
             let keys = keys.map(|keys| Arc::new(keys.topic.clone()));
-            self.notify(NetworkEvent::Epoch(keys)).await?;
+            self.notify(PeerEvent::Epoch(keys)).await?;
             for (peer, inbound) in followed.present_neighbours() {
-                self.notify(NetworkEvent::NeighborUp { peer, inbound })
-                    .await?;
+                self.notify(PeerEvent::NeighborUp { peer, inbound }).await?;
             }
         }
         if may_talk && !followed.may_talk {
             followed.may_talk = true;
-            self.notify(NetworkEvent::MayTalk(true)).await?;
+            self.notify(PeerEvent::MayTalk(true)).await?;
         }
         Ok(())
     }
 
-    async fn take(
-        &self,
-        followed: &mut Joint,
-        id: EventId,
-        event: NetworkEvent,
-    ) -> Result<(), Ended> {
+    async fn take(&self, followed: &mut Joint, id: EventId, event: PeerEvent) -> Result<(), Ended> {
         let is_present = followed.present == Some(id);
         let Some(joined) = followed.joined.iter_mut().find(|joined| joined.id == id) else {
             return Ok(());
         };
         match event {
-            NetworkEvent::NeighborUp { peer, inbound } => {
+            PeerEvent::NeighborUp { peer, inbound } => {
                 joined.neighbours.insert(peer, inbound);
                 self.tell_of_neighbour(id, peer, true).await?;
                 if is_present {
@@ -195,7 +189,7 @@ impl Epochs {
                     Ok(())
                 }
             }
-            NetworkEvent::NeighborDown(peer) => {
+            PeerEvent::NeighborDown(peer) => {
                 joined.neighbours.remove(&peer);
                 self.tell_of_neighbour(id, peer, false).await?;
                 if is_present {
@@ -204,7 +198,7 @@ impl Epochs {
                     Ok(())
                 }
             }
-            NetworkEvent::Message {
+            PeerEvent::Message {
                 from,
                 is_direct,
                 payload,
@@ -225,7 +219,7 @@ impl Epochs {
                 if joined.is_over && !is_statement(&payload) {
                     return Ok(());
                 }
-                self.notify(NetworkEvent::Message {
+                self.notify(PeerEvent::Message {
                     from,
                     is_direct,
                     payload,
@@ -233,17 +227,17 @@ impl Epochs {
                 .await
             }
             // Dropping it refuses.
-            NetworkEvent::Call(call) if !self.places.borrow().contains(&call.peer) => {
+            PeerEvent::Call(call) if !self.places.borrow().contains(&call.peer) => {
                 tracing::debug!(peer = %call.peer.short(), "somebody without a place asks");
                 Ok(())
             }
-            NetworkEvent::Call(_) | NetworkEvent::Lagged => self.notify(event).await,
+            PeerEvent::Call(_) | PeerEvent::Lagged => self.notify(event).await,
             // No network says so.
-            NetworkEvent::Epoch(_) | NetworkEvent::MayTalk(_) => Ok(()),
+            PeerEvent::Epoch(_) | PeerEvent::MayTalk(_) => Ok(()),
         }
     }
 
-    async fn notify(&self, event: NetworkEvent) -> Result<(), Ended> {
+    async fn notify(&self, event: PeerEvent) -> Result<(), Ended> {
         self.topic.send(event).await.map_err(|_| Ended)
     }
 
@@ -295,7 +289,7 @@ async fn leave(network: &dyn TopicNetwork, joined: &Joined) {
 }
 
 /// What happens next in any of them.
-async fn next_event(joined: &mut [Joined]) -> (EventId, Option<NetworkEvent>) {
+async fn next_event(joined: &mut [Joined]) -> (EventId, Option<PeerEvent>) {
     poll_fn(|context| {
         for joined in joined.iter_mut() {
             if let Poll::Ready(event) = joined.link.events.poll_recv(context) {
@@ -366,7 +360,7 @@ mod tests {
             assert!(epochs.follow(&mut followed, wanted).await.is_ok());
             while session.try_recv().is_ok() {}
             let sealed = GossipFrame::Event(event.to_wire()).seal(&keys, rand::random());
-            let message = NetworkEvent::Message {
+            let message = PeerEvent::Message {
                 from: PeerId([2; 32]),
                 is_direct: true,
                 payload: sealed.expect("a short frame").into(),
@@ -380,7 +374,7 @@ mod tests {
                 body: wire::PresenceBody::Typing { for_ms: 1 },
             };
             let sealed = typing.seal(&keys, rand::random());
-            let message = NetworkEvent::Message {
+            let message = PeerEvent::Message {
                 from: typing.device,
                 is_direct: true,
                 payload: sealed.expect("a short frame").into(),

@@ -17,7 +17,7 @@ fn lobby() -> Arc<TopicKeys> {
     Arc::new(TopicKeys::public("lobby".parse().expect("a valid name")))
 }
 
-async fn next(link: &mut TopicLink) -> NetworkEvent {
+async fn next(link: &mut TopicLink) -> PeerEvent {
     link.events.recv().await.expect("the link is open")
 }
 
@@ -46,14 +46,14 @@ async fn dialling_links_members_and_messages_cross_others() {
         .expect("reachable");
     assert!(matches!(
         next(&mut at_a).await,
-        NetworkEvent::NeighborUp {
+        PeerEvent::NeighborUp {
             peer: B,
             inbound: true
         }
     ));
     assert!(matches!(
         next(&mut at_c).await,
-        NetworkEvent::NeighborUp {
+        PeerEvent::NeighborUp {
             peer: B,
             inbound: false
         }
@@ -61,27 +61,21 @@ async fn dialling_links_members_and_messages_cross_others() {
     a.broadcast(keys.swarm, Bytes::from_static(b"hi"))
         .await
         .expect("fits");
-    let NetworkEvent::Message { from, payload, .. } = next(&mut at_c).await else {
+    let PeerEvent::Message { from, payload, .. } = next(&mut at_c).await else {
         panic!("a message was expected");
     };
     assert_eq!((from, &payload[..]), (B, &b"hi"[..]));
     drop(at_a);
     assert!(matches!(
         next(&mut at_b).await,
-        NetworkEvent::NeighborUp { peer: A, .. }
+        PeerEvent::NeighborUp { peer: A, .. }
     ));
     assert!(matches!(
         next(&mut at_b).await,
-        NetworkEvent::NeighborUp { peer: C, .. }
+        PeerEvent::NeighborUp { peer: C, .. }
     ));
-    assert!(matches!(
-        next(&mut at_b).await,
-        NetworkEvent::Message { .. }
-    ));
-    assert!(matches!(
-        next(&mut at_b).await,
-        NetworkEvent::NeighborDown(A)
-    ));
+    assert!(matches!(next(&mut at_b).await, PeerEvent::Message { .. }));
+    assert!(matches!(next(&mut at_b).await, PeerEvent::NeighborDown(A)));
     assert!(!hub.is_joined(keys.swarm, A));
 }
 
@@ -119,7 +113,7 @@ async fn calls_are_answered_by_the_member_and_refused_by_others() {
     assert!(matches!(ask().await, Err(NetworkError::Refused { .. })));
     let mut at_b = b.join(keys.clone()).await.expect("open");
     let serve = async {
-        let NetworkEvent::Call(call) = next(&mut at_b).await else {
+        let PeerEvent::Call(call) = next(&mut at_b).await else {
             panic!("a call was expected");
         };
         assert_eq!((call.peer, call.request), (A, SyncRequest::Get(vec![])));
@@ -149,16 +143,13 @@ async fn a_full_channel_loses_messages_but_no_neighbour() {
     b.dial(keys.swarm, A, vec![], true)
         .await
         .expect("reachable");
-    assert!(matches!(
-        next(&mut at_a).await,
-        NetworkEvent::Message { .. }
-    ));
+    assert!(matches!(next(&mut at_a).await, PeerEvent::Message { .. }));
     hub.inject(keys.swarm, A, C, Bytes::from_static(b"4"));
-    assert!(matches!(next(&mut at_a).await, NetworkEvent::Lagged));
+    assert!(matches!(next(&mut at_a).await, PeerEvent::Lagged));
     hub.inject(keys.swarm, A, C, Bytes::from_static(b"5"));
     assert!(matches!(
         next(&mut at_a).await,
-        NetworkEvent::NeighborUp { peer: B, .. }
+        PeerEvent::NeighborUp { peer: B, .. }
     ));
 }
 
