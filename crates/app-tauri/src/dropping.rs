@@ -85,7 +85,7 @@ fn announce(handle: &AppHandle, name: &'static str) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use kukuri_bridge::requests::Secret;
+    use kukuri_bridge::requests::FoundSecret;
 
     #[test]
     fn nothing_is_attached_if_one_file_holds_a_secret() {
@@ -103,7 +103,7 @@ mod tests {
         let mut with_key = Dropped::read(paths.to_vec());
         assert!(with_key.take_paths().is_empty());
         let content = with_key.content.expect("a drop");
-        assert_eq!(content.secret, Some(Secret::OwnerKey));
+        assert_eq!(content.secret, Some(FoundSecret::OwnerKey));
     }
 
     #[test]

@@ -52,8 +52,8 @@ pub use backups::{
 };
 pub use bookmarks::BookmarkView;
 pub use browsers::{
-    BrowserId, BrowserOffer, BrowserView, BrowsersView, HostObservation, NewcomerView, OfferState,
-    PushForm, PushObservation, PushOutcome, WebObservation, WebReach,
+    BrowserId, BrowserOffer, BrowserView, BrowsersView, NewcomerView, OfferState, PushForm,
+    PushObservation, PushOutcome, SiteObservation, WebObservation, WebReach,
 };
 pub use checklist::{
     ChecklistLine, ChecklistView, Cure, LineState, OpenInvites, PairedLinesView, RemovedDeviceView,

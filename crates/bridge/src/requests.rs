@@ -9,7 +9,7 @@ use serde_json::Value;
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
-pub enum Secret {
+pub enum FoundSecret {
     /// An invite to a private topic.
     Ticket,
     /// The text that adds a device.
@@ -18,7 +18,7 @@ pub enum Secret {
     OwnerKey,
 }
 
-impl Secret {
+impl FoundSecret {
     /// The kind of the first secret in a text, even if it is damaged.
     pub fn in_text(text: &str) -> Option<Self> {
         SecretKind::in_text(text).map(|kind| match kind {

@@ -5,9 +5,9 @@ use std::sync::{Arc, Weak};
 use kukuri_ports::FileError;
 
 /// The future that waits for some work.
-pub(crate) struct Caller(Weak<()>);
+pub(crate) struct Waiter(Weak<()>);
 
-impl Caller {
+impl Waiter {
     /// Fails once the future was dropped. Long work asks between its steps.
     pub(crate) fn check_waiting(&self) -> Result<(), FileError> {
         match self.0.strong_count() {
@@ -19,10 +19,10 @@ impl Caller {
 
 /// Runs `work` on a thread where it may wait for the disk.
 pub(crate) async fn run<T: Send + 'static>(
-    work: impl FnOnce(&Caller) -> Result<T, FileError> + Send + 'static,
+    work: impl FnOnce(&Waiter) -> Result<T, FileError> + Send + 'static,
 ) -> Result<T, FileError> {
     let waiting = Arc::new(());
-    let caller = Caller(Arc::downgrade(&waiting));
+    let caller = Waiter(Arc::downgrade(&waiting));
     let done = tokio::task::spawn_blocking(move || work(&caller)).await;
     done.map_err(|panic| FileError::Other(Box::new(panic)))?
 }

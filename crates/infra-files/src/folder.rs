@@ -11,7 +11,7 @@ use kukuri_ports::{
 };
 
 use crate::{
-    blocking::{self, Caller},
+    blocking::{self, Waiter},
     disk::{self, write_error},
     layout::Layout,
     metadata, opened, parts, previews, staging, user_file, whole,
@@ -40,7 +40,7 @@ impl Folder {
 
     async fn run<T: Send + 'static>(
         &self,
-        work: impl FnOnce(&Layout, &Caller) -> Result<T, FileError> + Send + 'static,
+        work: impl FnOnce(&Layout, &Waiter) -> Result<T, FileError> + Send + 'static,
     ) -> Result<T, FileError> {
         let layout = self.layout.clone();
         blocking::run(move |caller| work(&layout, caller)).await

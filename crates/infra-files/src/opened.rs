@@ -12,7 +12,7 @@ use kukuri_domain::{FileId, file::safe_name};
 use kukuri_ports::FileError;
 
 use crate::{
-    blocking::Caller,
+    blocking::Waiter,
     disk::{self, write_error},
     layout::Layout,
     whole,
@@ -23,7 +23,7 @@ pub(crate) fn copy(
     layout: &Layout,
     file: FileId,
     name: &str,
-    caller: &Caller,
+    caller: &Waiter,
 ) -> Result<PathBuf, FileError> {
     disk::check_size(&layout.whole(file), file)?;
     let folder = layout.copies(file);

@@ -20,7 +20,7 @@ use kukuri_ports::{FileError, FileSource, StagedFile};
 use tempfile::TempPath;
 
 use crate::{
-    blocking::{self, Caller},
+    blocking::{self, Waiter},
     disk::{self, write_error},
     layout::Layout,
     metadata,
@@ -69,7 +69,7 @@ impl StagedFile for Staged {
 pub(crate) fn stage(
     layout: &Layout,
     source: FileSource,
-    caller: &Caller,
+    caller: &Waiter,
 ) -> Result<Staged, FileError> {
     let (source, size) = open(source)?;
     if size > FILE_BYTES_MAX {
@@ -111,7 +111,7 @@ fn open(source: FileSource) -> Result<(Box<dyn Read>, u64), FileError> {
 fn copy_and_hash(
     source: impl Read,
     target: &File,
-    caller: &Caller,
+    caller: &Waiter,
 ) -> Result<Option<Digest>, FileError> {
     let (to_hash, chunks) = mpsc::sync_channel(CHUNKS_WAITING_MAX);
     // Its bound is the number of buffers.
@@ -147,7 +147,7 @@ fn copy(
     mut source: impl Read,
     mut target: &File,
     channels: Channels,
-    caller: &Caller,
+    caller: &Waiter,
 ) -> Result<(), FileError> {
     for count in 1_u64.. {
         caller.check_waiting()?;

@@ -17,7 +17,7 @@ use kukuri_domain::{
 use kukuri_ports::FileError;
 
 use crate::{
-    blocking::Caller,
+    blocking::Waiter,
     disk::{self, parent, stored_error, write_error},
     layout::Layout,
 };
@@ -54,7 +54,7 @@ pub(crate) fn read_piece(layout: &Layout, file: FileId, index: u32) -> Result<Ve
 pub(crate) fn outline(
     layout: &Layout,
     file: FileId,
-    caller: &Caller,
+    caller: &Waiter,
 ) -> Result<Outline, FileError> {
     disk::check_size(&layout.whole(file), file)?;
     if let Some(outline) = load_outline(layout, file) {
@@ -79,7 +79,7 @@ pub(crate) fn outline(
 pub(crate) fn read_checked(
     layout: &Layout,
     file: FileId,
-    caller: &Caller,
+    caller: &Waiter,
     mut take: impl FnMut(&[u8]) -> Result<(), FileError>,
 ) -> Result<(), FileError> {
     let outline = outline(layout, file, caller)?;
@@ -124,7 +124,7 @@ pub(crate) fn clean_up(layout: &Layout) -> io::Result<Vec<FileId>> {
 fn for_each_piece(
     layout: &Layout,
     file: FileId,
-    caller: &Caller,
+    caller: &Waiter,
     mut take: impl FnMut(u32, &[u8]) -> Result<(), FileError>,
 ) -> Result<(), FileError> {
     let mut stored = File::open(layout.whole(file)).map_err(stored_error)?;

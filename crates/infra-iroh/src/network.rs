@@ -30,8 +30,8 @@ use kukuri_domain::{
     wire::{FILES_ALPN, GROUP_ALPN, MEET_ALPN, SYNC_ALPN},
 };
 use kukuri_ports::{
-    AcceptedFileStream, Clock, DialReport, FileNetwork, FileStream, GroupAnswer, GroupCall,
-    GroupError, GroupQuestion, NetworkChanges, NetworkError, NetworkStatus, PeerPath, Reason,
+    AcceptedFileStream, Clock, DialReport, FileNetwork, FileStream, GroupAnswer, GroupError,
+    GroupQuestion, IncomingQuestion, NetworkChanges, NetworkError, NetworkStatus, PeerPath, Reason,
     RelayView, Route, SyncAnswer, SyncRequest, TopicLink, TopicNetwork,
 };
 use tokio::{sync::mpsc, time::timeout};
@@ -490,7 +490,7 @@ impl TopicNetwork for Network {
             .map_err(|_| NetworkError::NotJoined)
     }
 
-    async fn call(
+    async fn request_sync(
         &self,
         topic: SwarmId,
         peer: PeerId,
@@ -500,10 +500,13 @@ impl TopicNetwork for Network {
         let topic = self.topic(topic)?;
         let id = endpoint_id(peer)?;
         let addr = endpoint_addr(id, &self.0.known.of(id));
-        self.0.sync.call(&topic.keys, addr, request, now).await
+        self.0
+            .sync
+            .request_sync(&topic.keys, addr, request, now)
+            .await
     }
 
-    fn serve_group(&self, group: GroupId) -> mpsc::Receiver<GroupCall> {
+    fn serve_group(&self, group: GroupId) -> mpsc::Receiver<IncomingQuestion> {
         let calls = self.0.groups.serve(group);
         // Closing comes first or sees this one.
         if self.check_open().is_err() {

@@ -18,7 +18,7 @@ use kukuri_domain::{
     wire::{PAIR_ALPN, PairFrame, PairingReply},
 };
 use kukuri_ports::{
-    NetworkError, PairingGuest, PairingHost, PairingLink, PairingListener, Reason, SecretBytes,
+    NetworkError, PairingGuest, PairingLink, PairingListener, PairingProvider, Reason, SecretBytes,
 };
 use tokio::time::timeout;
 use zeroize::Zeroizing;
@@ -37,7 +37,7 @@ use crate::{
 /// How long a guest may take to say what it wants.
 const HELLO_TIMEOUT: Duration = Duration::from_secs(10);
 
-/// How long the host may take to add the device to all private topics, and the guest to make its profile:
+/// How long the provider may take to add the device to all private topics, and the guest to make its profile:
 /// a keyring may ask for a password.
 const WORK_TIMEOUT: Duration = Duration::from_secs(120);
 
@@ -71,17 +71,17 @@ impl PairingLink for QuicPairing {
         endpoint_key: &SecretBytes,
         ticket: &PairingTicket,
         device: DeviceId,
-    ) -> Result<(PairingReply, Box<dyn PairingHost>), NetworkError> {
+    ) -> Result<(PairingReply, Box<dyn PairingProvider>), NetworkError> {
         let secret = SecretKey::from_bytes(endpoint_key.expose());
         let (endpoint, dialler) = open(secret, &self.0).await?;
         match ask(&dialler, ticket, device).await {
             Ok((reply, connection, send)) => {
-                let host = Host {
+                let provider = Provider {
                     endpoint,
                     connection,
                     send,
                 };
-                Ok((reply, Box::new(host)))
+                Ok((reply, Box::new(provider)))
             }
             Err(error) => {
                 endpoint.close().await;
@@ -194,8 +194,8 @@ async fn ask(
     ticket: &PairingTicket,
     device: DeviceId,
 ) -> Result<(PairingReply, Connection, SendStream), NetworkError> {
-    let peer = ticket.host.peer;
-    let addr = endpoint_addr(endpoint_id(peer)?, &ticket.host.addresses);
+    let peer = ticket.provider.peer;
+    let addr = endpoint_addr(endpoint_id(peer)?, &ticket.provider.addresses);
     let connection = dialler.connect(addr, PAIR_ALPN).await;
     let connection = connection.map_err(|failure| failure.into_error(peer))?;
     let streams = connection.open_bi().await;
@@ -218,19 +218,19 @@ async fn ask(
     }
 }
 
-struct Host {
+struct Provider {
     endpoint: Endpoint,
     connection: Connection,
     send: SendStream,
 }
 
 #[async_trait]
-impl PairingHost for Host {
+impl PairingProvider for Provider {
     async fn confirm(mut self: Box<Self>) -> Result<(), NetworkError> {
         let peer = peer_id(self.connection.remote_id());
         let sent = write_frame(&mut self.send, &[]).await;
         if sent.is_ok() {
-            // The host hangs up once it has the frame. If that is late, the frame is still on its way.
+            // The provider hangs up once it has the frame. If that is late, the frame is still on its way.
             let _ = timeout(GOODBYE_TIMEOUT, self.connection.closed()).await;
         }
         self.endpoint.close().await;

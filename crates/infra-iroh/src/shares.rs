@@ -83,7 +83,7 @@ impl Used {
 
 /// The place of one exchange.
 #[derive(Debug)]
-pub(crate) struct Place {
+pub(crate) struct Permit {
     _of_peer: OwnedSemaphorePermit,
     _of_strangers: Option<OwnedSemaphorePermit>,
     _of_all: OwnedSemaphorePermit,
@@ -124,16 +124,16 @@ impl Shares {
 
     /// A place for an exchange of this peer, once it may have one; `None` when there is none for
     /// too long. A peer that waits for bytes takes no place from others meanwhile.
-    pub(crate) async fn place(&self, account: &Account) -> Option<Place> {
+    pub(crate) async fn place(&self, account: &Account) -> Option<Permit> {
         self.acquire(account, false).await
     }
 
     /// Like [`place`](Self::place), within the strangers' half.
-    pub(crate) async fn place_for_stranger(&self, account: &Account) -> Option<Place> {
+    pub(crate) async fn place_for_stranger(&self, account: &Account) -> Option<Permit> {
         self.acquire(account, true).await
     }
 
-    async fn acquire(&self, account: &Account, is_stranger: bool) -> Option<Place> {
+    async fn acquire(&self, account: &Account, is_stranger: bool) -> Option<Permit> {
         let of_peer = permit(&account.places).await?;
         account.wait_for_credit().await;
         let of_strangers = if is_stranger {
@@ -141,7 +141,7 @@ impl Shares {
         } else {
             None
         };
-        Some(Place {
+        Some(Permit {
             _of_peer: of_peer,
             _of_strangers: of_strangers,
             _of_all: permit(&self.places).await?,

@@ -10,7 +10,7 @@ mod book;
 pub mod circles;
 mod file_network;
 mod file_store;
-mod group_calls;
+mod group_questions;
 mod groups;
 pub mod meters;
 mod network;
@@ -38,18 +38,18 @@ pub use file_network::{AcceptedFileStream, FileNetwork, FileStream, FrameSender,
 pub use file_store::{
     Cleaning, Examined, FileError, FileSource, FileStore, StagedFile, StoredFiles, UserFile,
 };
-pub use group_calls::{
-    GroupAnswer, GroupAsked, GroupCall, GroupError, GroupLog, GroupQuestion, GroupReply,
+pub use group_questions::{
+    GroupAnswer, GroupAsked, GroupError, GroupLog, GroupQuestion, GroupReply, IncomingQuestion,
 };
 pub use groups::{
     BookChange, GroupChange, GroupSecret, GroupSecretName, RecordChanges, Records, StoredGroup,
     apply_records, founded_name,
 };
 pub use network::{
-    DialReport, NetworkChanges, NetworkError, NetworkStatus, OtherCopy, PeerEvent, PeerPath,
-    SyncAnswer, SyncCall, SyncRequest, TopicLink, TopicNetwork,
+    DialReport, IncomingSync, NetworkChanges, NetworkError, NetworkStatus, OtherCopy, PeerEvent,
+    PeerPath, SyncAnswer, SyncRequest, TopicLink, TopicNetwork,
 };
-pub use pairing::{PairingGuest, PairingHost, PairingLink, PairingListener};
+pub use pairing::{PairingGuest, PairingLink, PairingListener, PairingProvider};
 pub use pictures::{Crop, NoPicture, Picture, Pictures, PreviewSize, Treatment};
 pub use probe::{RelayKind, UdpTarget};
 pub use reason::Reason;

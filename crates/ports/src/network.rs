@@ -12,7 +12,7 @@ use kukuri_domain::{
 use thiserror::Error;
 use tokio::sync::{mpsc, oneshot};
 
-use super::{GroupAnswer, GroupCall, GroupError, GroupQuestion, Source};
+use super::{GroupAnswer, GroupError, GroupQuestion, IncomingQuestion, Source};
 use crate::{Reason, RelayView, TrafficView};
 
 /// What happens in a joined topic.
@@ -37,7 +37,7 @@ pub enum PeerEvent {
         payload: Bytes,
     },
     /// A member asks for events over a stream and waits for the answer.
-    Call(SyncCall),
+    Request(IncomingSync),
     /// Messages were lost because they were not taken in time.
     Lagged,
     /// A private topic goes on under these keys; `None` while this device knows none that are good.
@@ -49,7 +49,7 @@ pub enum PeerEvent {
 
 /// A request of a member, to be answered.
 #[derive(Debug)]
-pub struct SyncCall {
+pub struct IncomingSync {
     /// Who asks; it has proved the topic's handshake key.
     pub peer: PeerId,
     /// The peer's clock minus ours, in milliseconds, as its greeting said.
@@ -325,7 +325,7 @@ pub trait TopicNetwork: Send + Sync {
     /// # Errors
     /// [`NetworkError::Unreachable`], [`NetworkError::Protocol`], [`NetworkError::Refused`],
     /// [`NetworkError::NotJoined`], [`NetworkError::Closed`].
-    async fn call(
+    async fn request_sync(
         &self,
         topic: SwarmId,
         peer: PeerId,
@@ -336,7 +336,7 @@ pub trait TopicNetwork: Send + Sync {
     /// Answers questions about a private topic from now on, in whatever epoch it is. The receiver
     /// gets those of peers that know the group id. Dropping it ends that, and so does serving the
     /// topic again; on a closed network it has ended already.
-    fn serve_group(&self, group: GroupId) -> mpsc::Receiver<GroupCall>;
+    fn serve_group(&self, group: GroupId) -> mpsc::Receiver<IncomingQuestion>;
 
     /// Tells the network which endpoints have a place in a served topic. It keeps half of its group streams
     /// for them. A network without such a limit does nothing.
@@ -371,7 +371,7 @@ pub trait TopicNetwork: Send + Sync {
     /// The node's own sockets and addresses.
     async fn status(&self) -> NetworkStatus;
 
-    /// Notes where a peer was reached before, for calls: dials are told.
+    /// Notes where a peer was reached before, for sync requests: dials are told.
     fn remember(&self, peer: PeerId, addresses: Vec<PeerAddress>);
 
     /// Changes of the machine's network, from now on. What the network itself does about them it

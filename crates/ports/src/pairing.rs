@@ -1,4 +1,4 @@
-//! The connection over which a person's full device (the host) adds another one (the guest).
+//! The connection over which a person's full device (the provider) adds another one (the guest).
 
 use async_trait::async_trait;
 use kukuri_domain::{DeviceId, PeerId, peer::PeerSpec, roster::PairingTicket, wire::PairingReply};
@@ -11,26 +11,26 @@ pub trait PairingLink: Send + Sync {
     /// Whether the profile talks within this machine only, so that a ticket may name loopback addresses.
     fn is_on_loopback(&self) -> bool;
 
-    /// Opens the host's endpoint.
+    /// Opens the provider's endpoint.
     ///
     /// # Errors
     /// If no socket can be bound.
     async fn listen(&self) -> Result<Box<dyn PairingListener>, NetworkError>;
 
-    /// Proves the ticket to its host as `device`, and waits for the reply.
+    /// Proves the ticket to its provider as `device`, and waits for the reply.
     ///
     /// # Errors
-    /// [`NetworkError::Unreachable`]; [`NetworkError::Refused`] if the host rejects the ticket or the
+    /// [`NetworkError::Unreachable`]; [`NetworkError::Refused`] if the provider rejects the ticket or the
     /// device.
     async fn connect(
         &self,
         endpoint_key: &SecretBytes,
         ticket: &PairingTicket,
         device: DeviceId,
-    ) -> Result<(PairingReply, Box<dyn PairingHost>), NetworkError>;
+    ) -> Result<(PairingReply, Box<dyn PairingProvider>), NetworkError>;
 }
 
-/// The host's endpoint.
+/// The provider's endpoint.
 #[async_trait]
 pub trait PairingListener: Send + Sync {
     /// Its id and addresses, the best address first.
@@ -46,7 +46,7 @@ pub trait PairingListener: Send + Sync {
     async fn close(&self);
 }
 
-/// The host's connection to a guest that proved the ticket.
+/// The provider's connection to a guest that proved the ticket.
 #[async_trait]
 pub trait PairingGuest: Send {
     /// The guest's endpoint.
@@ -65,13 +65,13 @@ pub trait PairingGuest: Send {
     async fn refuse(self: Box<Self>);
 }
 
-/// The guest's connection to a host that has replied.
+/// The guest's connection to a provider that has replied.
 #[async_trait]
-pub trait PairingHost: Send {
+pub trait PairingProvider: Send {
     /// Confirms that the reply is stored, and hangs up.
     ///
     /// # Errors
-    /// [`NetworkError::Unreachable`] if the host is gone. It then removes a device that was new to it.
+    /// [`NetworkError::Unreachable`] if the provider is gone. It then removes a device that was new to it.
     async fn confirm(self: Box<Self>) -> Result<(), NetworkError>;
 
     /// Hangs up without confirming.

@@ -5,8 +5,8 @@ use kukuri_application::{
         Remedy, Words,
         problems::{
             AttachmentRemedy, BackupRemedy, BrowserRemedy, CommunityRemedy, FileRemedy, KeyRemedy,
-            MemberRemedy, MoveRemedy, NodeRemedy, PairingRemedy, PostRemedy, Secret, TalkRemedy,
-            TopicRemedy, UserFileRemedy,
+            MemberRemedy, MisplacedSecret, MoveRemedy, NodeRemedy, PairingRemedy, PostRemedy,
+            TalkRemedy, TopicRemedy, UserFileRemedy,
         },
     },
     ports::KeyStore,
@@ -144,15 +144,15 @@ fn user_file(remedy: &UserFileRemedy) -> Spelling {
             "。--copy を付けると、鍵をこの端末にも残します",
         ),
         NameFileWith { secret } => match secret {
-            Secret::Ticket => Instead(
+            MisplacedSecret::Ticket => Instead(
                 "run `kukuri topic accept` alone and paste it, or give the name of a file",
                 "`kukuri topic accept` だけを実行して貼り付けるか、ファイルの名前を指定してください",
             ),
-            Secret::DeviceTicket => Instead(
+            MisplacedSecret::DeviceTicket => Instead(
                 "run `kukuri device accept` alone and paste it, or give the name of a file",
                 "`kukuri device accept` だけを実行して貼り付けるか、ファイルの名前を指定してください",
             ),
-            Secret::OwnerKey => Append(
+            MisplacedSecret::OwnerKey => Append(
                 ": kukuri topic owner NAME --from FILE",
                 ": kukuri topic owner NAME --from FILE",
             ),

@@ -217,7 +217,7 @@ impl<Tz: TimeZone> Render<Tz> {
         let name = text::padded(&self.name_of(&post.author), NAME_COLUMNS);
         let begin = text::width(&head) + 2 + text::width(&name) + 2;
         let whom_columns = text::width(&screen::without_colours(whom));
-        let place = layout::Place {
+        let place = layout::TextArea {
             below: head.len() + 2 + NAME_COLUMNS + 2,
             used: begin + whom_columns,
             columns,

@@ -54,7 +54,7 @@ pub async fn bind(node: String, relays: Vec<String>) -> Result<Endpoint, JsError
         endpoint: endpoint.bind().await?,
         node,
         connection: Rc::default(),
-        calls: Calls::default(),
+        calls: PendingPromises::default(),
     })
 }
 
@@ -64,7 +64,7 @@ pub struct Endpoint {
     endpoint: iroh::Endpoint,
     node: EndpointAddr,
     connection: Rc<OnceCell<endpoint::Connection>>,
-    calls: Calls,
+    calls: PendingPromises,
 }
 
 #[wasm_bindgen]
@@ -80,7 +80,7 @@ impl Endpoint {
             let stream = Stream {
                 send: Rc::new(Mutex::new(send)),
                 receive: Rc::new(Mutex::new(receive)),
-                calls: Calls::default(),
+                calls: PendingPromises::default(),
             };
             Ok(stream.into())
         })
@@ -106,7 +106,7 @@ impl Drop for Endpoint {
 pub struct Stream {
     send: Rc<Mutex<SendStream>>,
     receive: Rc<Mutex<RecvStream>>,
-    calls: Calls,
+    calls: PendingPromises,
 }
 
 #[wasm_bindgen]
@@ -133,9 +133,9 @@ impl Stream {
 
 /// The calls that wait on an object. They fail when it is dropped.
 #[derive(Default)]
-struct Calls(CancellationToken);
+struct PendingPromises(CancellationToken);
 
-impl Calls {
+impl PendingPromises {
     fn start(&self, call: impl Future<Output = Result<JsValue, JsError>> + 'static) -> Promise {
         let dropped = self.0.clone();
         future_to_promise(async move {
@@ -145,7 +145,7 @@ impl Calls {
     }
 }
 
-impl Drop for Calls {
+impl Drop for PendingPromises {
     fn drop(&mut self) {
         self.0.cancel();
     }

@@ -13,7 +13,7 @@ use kukuri_application::{
 use kukuri_bridge::{
     AppError,
     draft_files::FileChoice,
-    requests::{self, Secret},
+    requests::{self, FoundSecret},
     start::{self, AppState},
 };
 use kukuri_domain::{EventId, FileId, TopicRef};
@@ -42,7 +42,7 @@ pub struct BrowserSession {
 }
 
 #[derive(Deserialize)]
-struct Call {
+struct RawRequest {
     method: String,
     #[serde(default)]
     params: Value,
@@ -103,7 +103,7 @@ pub(crate) async fn call(
     headers: HeaderMap,
     body: Body,
 ) -> Result<Response, Refusal> {
-    let call: Call = read_json(body, LINE_BYTES_MAX).await?;
+    let call: RawRequest = read_json(body, LINE_BYTES_MAX).await?;
     let Session(browser) = Session::of(&site, &headers).await?;
     let shared = site.clone();
     let answer = site.finish(async move { dispatch(&shared, &browser, call).await });
@@ -113,8 +113,8 @@ pub(crate) async fn call(
     ))
 }
 
-async fn dispatch(site: &Site, browser: &BrowserId, call: Call) -> Result<Value, AppError> {
-    let Call { method, params, id } = call;
+async fn dispatch(site: &Site, browser: &BrowserId, call: RawRequest) -> Result<Value, AppError> {
+    let RawRequest { method, params, id } = call;
     let params = if params.is_null() { json!({}) } else { params };
     let key = id.map(|id| RequestKey::new(browser.clone(), id));
     let key = key.transpose()?;
@@ -158,7 +158,7 @@ async fn run(
                     .await?
             )
         }
-        Command::FindSecret { text } => json!(Secret::in_text(&text)),
+        Command::FindSecret { text } => json!(FoundSecret::in_text(&text)),
         Command::FinishFirstStart { name, topics } => {
             start::begin(client, &name, &topics).await?;
             json!(state(site).await?)

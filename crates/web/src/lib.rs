@@ -10,7 +10,6 @@ mod connections;
 mod events;
 mod files;
 mod guard;
-mod host;
 mod page;
 mod probe;
 mod rate;
@@ -18,12 +17,13 @@ mod reply;
 mod routes;
 mod server;
 mod session;
+mod site;
 mod tunnel;
 
 pub use commands::{BrowserSession, COMMANDS};
-pub use host::{check_host, write_site};
 pub use server::{Server, ServerConfig, check_settings};
 pub use session::SignIn;
+pub use site::{check_site, write_site};
 
 /// The number of the API between page and node. It rises when the page needs something new of the node.
 pub const INTERFACE: u32 = 1;

@@ -34,11 +34,11 @@ use tokio_util::{
 use crate::{
     PORT_FILE,
     certificate::Certificate,
-    connections, host,
+    connections,
     page::Page,
     probe,
     routes::{self, Site},
-    tunnel,
+    site, tunnel,
 };
 
 /// The ports of which a profile draws its own. They lie below those that systems hand out.
@@ -254,13 +254,13 @@ impl WebListener for Server {
     }
 
     fn app_url(&self) -> Result<String, BrowserProblem> {
-        let url = host::app_url(&self.config.settings, self.config.tunnel.is_some())?;
+        let url = site::app_url(&self.config.settings, self.config.tunnel.is_some())?;
         Ok(url.origin().ascii_serialization())
     }
 
-    async fn check_host(&self) -> Result<(), BrowserProblem> {
-        let url = host::app_url(&self.config.settings, self.config.tunnel.is_some())?;
-        host::check_fit(url, &self.config.client_tls).await
+    async fn check_site(&self) -> Result<(), BrowserProblem> {
+        let url = site::app_url(&self.config.settings, self.config.tunnel.is_some())?;
+        site::check_fit(url, &self.config.client_tls).await
     }
 
     async fn set_tunnel(&self, is_open: bool) -> Result<(), Failure> {

@@ -19,7 +19,7 @@ use crate::{
     guard::IsSecure,
     reply::{Refusal, header_text, read_json, reply},
     routes::Site,
-    tunnel::Caller,
+    tunnel::TunnelPeer,
 };
 
 const BODY_BYTES_MAX: usize = 1_024;
@@ -161,7 +161,7 @@ struct Wait {
 pub(crate) async fn sign_in(
     State(site): State<Arc<Site>>,
     Extension(is_secure): Extension<IsSecure>,
-    caller: Option<Extension<Caller>>,
+    caller: Option<Extension<TunnelPeer>>,
     body: Body,
 ) -> Result<Response, Refusal> {
     let Redeem { code, agent } = read_json(body, BODY_BYTES_MAX).await?;

@@ -49,7 +49,7 @@ const CLOSING_MAX: Duration = Duration::from_millis(300);
 
 /// One connection of the tunnel. Each of its requests has this extension.
 #[derive(Clone, Default)]
-pub(crate) struct Caller {
+pub(crate) struct TunnelPeer {
     has_session: Arc<AtomicBool>,
     /// Cancelled to end the connection, and when it has ended.
     end: CancellationToken,
@@ -68,7 +68,7 @@ pub(crate) async fn accept(
         if !make_room(&mut callers) {
             continue;
         }
-        let caller = Caller::default();
+        let caller = TunnelPeer::default();
         callers.push(caller.clone());
         let end = caller.end.clone();
         let stop = stop.clone();
@@ -86,8 +86,8 @@ pub(crate) async fn accept(
 }
 
 /// Ends the oldest connections without a session until one more fits. Returns whether it does.
-fn make_room(callers: &mut Vec<Caller>) -> bool {
-    let is_stranger = |caller: &Caller| !caller.has_session.load(Ordering::Relaxed);
+fn make_room(callers: &mut Vec<TunnelPeer>) -> bool {
+    let is_stranger = |caller: &TunnelPeer| !caller.has_session.load(Ordering::Relaxed);
     callers.retain(|caller| !caller.end.is_cancelled());
     while callers.len() >= CONNECTIONS_MAX
         || callers.iter().filter(|it| is_stranger(it)).count() >= STRANGERS_MAX
@@ -126,7 +126,7 @@ fn router(site: &Arc<Site>, relays: &[String]) -> Router {
 /// `Host` and `Origin` mean nothing here: a script writes them.
 async fn guard(
     State((site, rates)): State<(Arc<Site>, Arc<Rates>)>,
-    Extension(caller): Extension<Caller>,
+    Extension(caller): Extension<TunnelPeer>,
     mut request: Request,
     next: Next,
 ) -> Response {
@@ -156,7 +156,7 @@ mod tests {
     fn the_oldest_stranger_yields_and_a_session_never_does() {
         let mut callers = Vec::new();
         let mut dial = |has_session: bool| {
-            let caller = make_room(&mut callers).then(Caller::default)?;
+            let caller = make_room(&mut callers).then(TunnelPeer::default)?;
             caller.has_session.store(has_session, Ordering::Relaxed);
             callers.push(caller.clone());
             Some(caller.end)

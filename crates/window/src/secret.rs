@@ -8,7 +8,7 @@ use std::{
     path::Path,
 };
 
-use kukuri_bridge::requests::Secret;
+use kukuri_bridge::requests::FoundSecret;
 use serde::Serialize;
 use zeroize::Zeroizing;
 
@@ -20,7 +20,7 @@ const FILE_BYTES_MAX: u64 = 1024 * 1024;
 #[cfg_attr(test, derive(ts_rs::TS))]
 pub struct DroppedFile {
     /// The secret in it, if any.
-    pub secret: Option<Secret>,
+    pub secret: Option<FoundSecret>,
     /// Its text, if the secret is an invite.
     pub ticket: Option<String>,
 }
@@ -40,8 +40,8 @@ impl DroppedFile {
             .take(FILE_BYTES_MAX)
             .read_to_end(&mut bytes)?;
         let text = Zeroizing::new(String::from_utf8_lossy(&bytes).into_owned());
-        let secret = Secret::in_text(&text);
-        let ticket = (secret == Some(Secret::Ticket)).then(|| text.to_string());
+        let secret = FoundSecret::in_text(&text);
+        let ticket = (secret == Some(FoundSecret::Ticket)).then(|| text.to_string());
         Ok(Self { secret, ticket })
     }
 }
@@ -57,9 +57,12 @@ mod tests {
         let data = "a2b3c4d5".repeat(20);
         let padding = " ".repeat(FILE_BYTES_MAX as usize);
         for (text, secret) in [
-            (format!("Hi!\n> kukuri1{data}\nKen"), Some(Secret::Ticket)),
-            (format!("kukuridevice1{data}"), Some(Secret::Pairing)),
-            (format!("kukuriowner1{data}"), Some(Secret::OwnerKey)),
+            (
+                format!("Hi!\n> kukuri1{data}\nKen"),
+                Some(FoundSecret::Ticket),
+            ),
+            (format!("kukuridevice1{data}"), Some(FoundSecret::Pairing)),
+            (format!("kukuriowner1{data}"), Some(FoundSecret::OwnerKey)),
             (format!("kukuri1{data}{padding}"), None),
             ("my diary".to_owned(), None),
         ] {
@@ -68,7 +71,7 @@ mod tests {
             assert_eq!(dropped.secret, secret);
             assert_eq!(
                 dropped.ticket,
-                (secret == Some(Secret::Ticket)).then_some(text)
+                (secret == Some(FoundSecret::Ticket)).then_some(text)
             );
         }
         let dropped = DroppedFile::read(folder.path()).expect("a folder is no error");

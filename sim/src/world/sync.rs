@@ -112,7 +112,7 @@ impl World {
                 ids.retain(|id| !self.nodes[node].store.holds(id));
                 self.read(node, Input::Missing { from, ids });
             }
-            Effect::Call { peer, request } => self.call(node, peer, request),
+            Effect::Request { peer, request } => self.request_sync(node, peer, request),
             Effect::Summarise {
                 purpose,
                 cut,
@@ -305,7 +305,7 @@ impl World {
 
     // --- streams ---------------------------------------------------------------------------
 
-    fn call(&mut self, node: usize, peer: PeerId, request: SyncRequest) {
+    fn request_sync(&mut self, node: usize, peer: PeerId, request: SyncRequest) {
         let to = self.number(&peer);
         *self.report.calls.entry(name(&request)).or_default() += 1;
         let is_lost = self.rng.random_bool(self.plan.weather.loss);

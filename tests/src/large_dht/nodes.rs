@@ -74,7 +74,7 @@ struct Rate {
 
 /// Who asks whom, and when.
 #[derive(Clone, Copy)]
-struct Call {
+struct Inquiry {
     node: Node,
     client: SocketAddrV4,
     now_ms: u64,
@@ -116,7 +116,7 @@ impl Nodes {
         let is_heard = count.is_some_and(|count| count < BAN_DATAGRAMS);
         let query = is_heard.then(|| Dict::decode(datagram)).flatten();
         let is_put = query.as_ref().and_then(|query| query.bytes("q")) == Some(b"put");
-        let call = Call {
+        let call = Inquiry {
             node,
             client,
             now_ms,
@@ -169,7 +169,7 @@ impl Nodes {
         rate.datagrams
     }
 
-    fn respond(&mut self, call: Call, mut query: Dict) -> Option<Vec<u8>> {
+    fn respond(&mut self, call: Inquiry, mut query: Dict) -> Option<Vec<u8>> {
         let is_bep44 = matches!(query.bytes("q")?, b"get" | b"put");
         if query.bytes("y")? != b"q" || (is_bep44 && call.node.ignores_bep44(self.population)) {
             return None;
@@ -189,7 +189,7 @@ impl Nodes {
         Some(encode(&message.into()))
     }
 
-    fn execute(&mut self, call: Call, method: &[u8], args: &Dict) -> Result<Dict, Refusal> {
+    fn execute(&mut self, call: Inquiry, method: &[u8], args: &Dict) -> Result<Dict, Refusal> {
         let _sender: Id = args.array("id").ok_or(MALFORMED)?;
         let result = Dict::default()
             .with_bytes("id", &call.node.claimed_id(self.population))
@@ -218,7 +218,7 @@ impl Nodes {
         })
     }
 
-    fn put(&mut self, call: Call, args: &Dict) -> Result<(), Refusal> {
+    fn put(&mut self, call: Inquiry, args: &Dict) -> Result<(), Refusal> {
         let token = args.bytes("token").ok_or(MALFORMED)?;
         let value = args.get("v").ok_or(MALFORMED)?.clone();
         let encoded = encode(&value);
@@ -262,7 +262,7 @@ impl Nodes {
     }
 
     /// The write token for this node, client address and target, `age` secrets ago.
-    fn token(&self, call: Call, target: &Id, age: u64) -> [u8; 4] {
+    fn token(&self, call: Inquiry, target: &Id, age: u64) -> [u8; 4] {
         let period = (call.now_ms + call.node.phase_ms(TOKEN_PERIOD_MS)) / TOKEN_PERIOD_MS;
         let bound = (
             call.node,

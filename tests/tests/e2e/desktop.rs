@@ -183,14 +183,14 @@ async fn post_with(window: &Window, text: &str) -> anyhow::Result<Element> {
 }
 
 /// Two profiles on one private DHT, the second in Japanese, and a screen for their windows.
-struct Place {
+struct Setup {
     _dht: PrivateDht,
     screen: Screen,
     aya: AppProfile,
     ren: AppProfile,
 }
 
-impl Place {
+impl Setup {
     /// Both have made their identities, joined one topic and found each other by its name.
     async fn with_two() -> anyhow::Result<(Self, Window, Window)> {
         let dht = PrivateDht::start(10, None).await?;
@@ -218,7 +218,7 @@ impl Place {
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "needs a screen: cargo xtask test desktop"]
 async fn desktop_two_people_in_two_windows() -> anyhow::Result<()> {
-    let (place, aya, ren) = Place::with_two().await?;
+    let (place, aya, ren) = Setup::with_two().await?;
 
     // A post, an answer to it, a reaction to the answer: each is seen on the other side.
     write(&aya, ".timeline textarea", "Does anybody have the antenna?").await?;
@@ -305,7 +305,7 @@ async fn entry_with(window: &Window, key: &str, value: &str) -> anyhow::Result<E
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "needs a screen: cargo xtask test desktop"]
 async fn desktop_entries_in_two_windows() -> anyhow::Result<()> {
-    let (place, aya, ren) = Place::with_two().await?;
+    let (place, aya, ren) = Setup::with_two().await?;
     for window in [&aya, &ren] {
         open_entries(window).await?;
     }

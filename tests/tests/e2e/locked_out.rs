@@ -155,7 +155,7 @@ impl Changed {
         let network = &self.node.network;
         let spec = member.spec().await;
         network.remember(spec.peer, spec.addresses);
-        let answer = network.call(self.keys.topic.swarm, spec.peer, request, now());
+        let answer = network.request_sync(self.keys.topic.swarm, spec.peer, request, now());
         let (events, _) = answer.await?.into_events();
         Ok(events.iter().map(|event| event.id()).collect())
     }

@@ -81,13 +81,13 @@ impl PeerSource for Broken {
 }
 
 /// A member that every source leads to, and a net.
-struct Place {
+struct Setup {
     dht: PrivateDht,
     member: TestNode,
     topic: TopicName,
 }
 
-impl Place {
+impl Setup {
     async fn new() -> anyhow::Result<Self> {
         let dht = PrivateDht::start(10, None).await?;
         let member = TestNode::start(NodeOptions::on(&dht)).await?;
@@ -158,7 +158,7 @@ fn is_named(told: &str, kind: SourceKind, fault: Fault) -> bool {
     }
 }
 
-async fn check(place: &Place, broken: &[SourceKind], fault: Fault) -> anyhow::Result<()> {
+async fn check(place: &Setup, broken: &[SourceKind], fault: Fault) -> anyhow::Result<()> {
     let what = format!("{broken:?} {fault:?}");
     let joiner = place.joiner(broken, fault).await?;
     let took = joiner.join_and_meet(&place.topic, deadline()).await?;
@@ -186,7 +186,7 @@ async fn check(place: &Place, broken: &[SourceKind], fault: Fault) -> anyhow::Re
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_node_joins_although_one_source_is_broken() -> anyhow::Result<()> {
-    let place = Place::new().await?;
+    let place = Setup::new().await?;
     for fault in FAULTS {
         for kind in SOURCES {
             check(&place, &[kind], fault).await?;
@@ -197,7 +197,7 @@ async fn a_node_joins_although_one_source_is_broken() -> anyhow::Result<()> {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn a_node_joins_by_the_only_source_that_works() -> anyhow::Result<()> {
-    let place = Place::new().await?;
+    let place = Setup::new().await?;
     for fault in FAULTS {
         // mDNS as the only one needs a LAN: `netns_a_member_is_found_by_mdns_alone`.
         for works in SOURCES.into_iter().filter(|kind| *kind != SourceKind::Mdns) {

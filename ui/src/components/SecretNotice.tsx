@@ -1,12 +1,12 @@
 // Says that a text holds a secret and where the window takes that kind, with the choices that remain.
 import { X } from "lucide-react";
 import { useText } from "../i18n";
-import type { Secret } from "../ipc/bindings";
+import type { FoundSecret } from "../ipc/bindings";
 import { Button, IconButton } from "./Button";
 import { Notice } from "./Notice";
 
 type SecretNoticeProps = {
-  secret: Secret;
+  secret: FoundSecret;
   /** Offered for an invite only, as is `onPaste`. */
   onOpen?: () => void;
   onPaste?: () => void;

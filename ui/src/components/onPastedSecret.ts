@@ -2,10 +2,10 @@
 // drops line ends and may cut the text short.
 import type { ClipboardEvent } from "react";
 import * as ipc from "../ipc";
-import type { Secret } from "../ipc/bindings";
+import type { FoundSecret } from "../ipc/bindings";
 
 /** A paste handler that calls `found` if Rust finds a secret in the pasted text. */
-export function onPastedSecret(found: (secret: Secret, text: string) => void) {
+export function onPastedSecret(found: (secret: FoundSecret, text: string) => void) {
   return (event: ClipboardEvent): void => {
     const text = event.clipboardData.getData("text");
     ipc.findSecret(text).then(

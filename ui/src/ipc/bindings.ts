@@ -682,7 +682,7 @@ export type DraftFile = {
 /** The content of a file that was dropped on the window. */
 export type DroppedFile = {
   /** The secret in it, if any. */
-  secret: Secret | null;
+  secret: FoundSecret | null;
   /** Its text, if the secret is an invite. */
   ticket: string | null;
 };
@@ -2893,7 +2893,7 @@ export type RoleChange = {
 };
 
 /** The kind of a secret. */
-export type Secret = "ticket" | "pairing" | "owner_key";
+export type FoundSecret = "ticket" | "pairing" | "owner_key";
 
 /** A request of this person of which the other has not confirmed the receipt. */
 export type SentRequestView = {
@@ -3469,7 +3469,7 @@ export type Commands = {
   /** The author's key, sealed with this passphrase (ncryptsec). */
   export_key: { args: { passphrase: string }; result: string };
   /** The kind of the first secret in a text, even if it is damaged. It needs no open profile. */
-  find_secret: { args: { text: string }; result: Secret | null };
+  find_secret: { args: { text: string }; result: FoundSecret | null };
   /** Gives the new author a name and joins the first topics. */
   finish_first_start: { args: { name: string; topics: Array<string> }; result: AppState };
   /** How many peers are connected in one topic, or in any. */

@@ -369,16 +369,16 @@ pub async fn search(
 
 /// A place in a topic, as it was named.
 #[derive(Debug, Clone, Copy)]
-enum Place {
+enum Position {
     Time(UnixMs),
     Post(EventRef),
 }
 
-impl Place {
+impl Position {
     async fn found(self, client: &Client, topic: &TopicRef) -> Result<Before, Failure> {
         let post = match self {
-            Place::Time(at) => return Ok(Before::Time(at)),
-            Place::Post(post) => post,
+            Position::Time(at) => return Ok(Before::Time(at)),
+            Position::Post(post) => post,
         };
         // A whole id may be that of an event of any kind.
         let id = match post.whole() {
@@ -390,10 +390,10 @@ impl Place {
 }
 
 /// A post or a time.
-fn before(text: &str) -> Result<Place, Failure> {
+fn before(text: &str) -> Result<Position, Failure> {
     if let Some(at) = kukuri_terminal::input::parse_time(text) {
         let ms = u64::try_from(at.timestamp_millis()).unwrap_or(0);
-        return Ok(Place::Time(UnixMs(ms)));
+        return Ok(Position::Time(UnixMs(ms)));
     }
     let post = text.parse().map_err(|_| {
         let message = format!("--before: '{text}' is neither the id of a post nor a time");
@@ -402,5 +402,5 @@ fn before(text: &str) -> Result<Place, Failure> {
             "`kukuri read` で投稿の前に表示される桁か、2026-11-21T09:00:00Z のような時刻を指定してください",
         )
     })?;
-    Ok(Place::Post(post))
+    Ok(Position::Post(post))
 }

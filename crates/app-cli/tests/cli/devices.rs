@@ -23,8 +23,8 @@ fn accept(home: &Home, ticket: &str) -> Said {
 }
 
 /// Pairs `guest`, whose node does not run, with `--full` or `--limited`.
-fn pair(host: &Home, guest: &Home, kind: &str) {
-    let mut adding = Running::start(&mut host.kukuri(&["device", "add", kind]));
+fn pair(provider: &Home, guest: &Home, kind: &str) {
+    let mut adding = Running::start(&mut provider.kukuri(&["device", "add", kind]));
     accept(guest, &adding.wait_for("kukuridevice1")).check(0, &[]);
     adding.end().check(0, &["make a new backup"]);
 }

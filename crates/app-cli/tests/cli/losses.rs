@@ -10,16 +10,16 @@ use crate::{
     program::{Home, Running, json_of, says, until, up},
 };
 
-/// Pairs a device called "phone", and waits until it is in #family and `host` knows its name.
-fn phone_of(host: &Home, kind: &str) -> (Home, Running) {
+/// Pairs a device called "phone", and waits until it is in #family and `provider` knows its name.
+fn phone_of(provider: &Home, kind: &str) -> (Home, Running) {
     let phone = Home::new();
-    pair_with(host, &phone, &[kind]);
+    pair_with(provider, &phone, &[kind]);
     let node = up(&phone);
     ok(&phone, &["device", "rename", "phone"]);
     until("the phone is in, and known by its name", || {
         topics(&phone).contains(&"family private".to_owned())
             && standing(&phone) == "in"
-            && ok(host, &["device", "list"]).out.contains("phone")
+            && ok(provider, &["device", "list"]).out.contains("phone")
     });
     (phone, node)
 }

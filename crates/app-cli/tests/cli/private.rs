@@ -321,7 +321,7 @@ fn a_post_that_arrives_after_the_removal_of_its_author_is_marked() {
     let mika = mika.down();
     ken.says(&["post", "family", "too late"]).check(0, &[]);
     until("aoi has both posts", || aoi.texts().len() == 2);
-    let _ = ken.down();
+    ken.down();
     let aoi = aoi.down();
 
     // Aoi knows only this address.

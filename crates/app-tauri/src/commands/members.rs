@@ -9,7 +9,7 @@ use std::{
 };
 
 use kukuri_application::catalogue::problems::FrontEndProblem;
-use kukuri_bridge::{AppError, requests::Secret};
+use kukuri_bridge::{AppError, requests::FoundSecret};
 use kukuri_domain::{TopicName, TopicRef, roster::Ticket};
 use kukuri_node::Failure;
 use kukuri_window::secret::DroppedFile;
@@ -66,8 +66,8 @@ fn write_new(folder: &Path, name: &str, text: &str) -> io::Result<PathBuf> {
 
 /// The kind of the first secret in a text, even if it is damaged. It needs no open profile.
 #[tauri::command(async)]
-pub fn find_secret(text: String) -> Answer<Option<Secret>> {
-    Ok(Secret::in_text(&Zeroizing::new(text)))
+pub fn find_secret(text: String) -> Answer<Option<FoundSecret>> {
+    Ok(FoundSecret::in_text(&Zeroizing::new(text)))
 }
 
 /// The secret in the files that were dropped on the window, once.

@@ -52,7 +52,7 @@ pub use backups::{BackupProblem, BackupRemedy};
 pub use browsers::{BrowserProblem, BrowserRemedy};
 pub use communities::{CommunityProblem, CommunityRemedy};
 pub use devices::DeviceProblem;
-pub use fields::Secret;
+pub use fields::MisplacedSecret;
 pub use files::{FileProblem, FileRemedy};
 pub use front_ends::FrontEndProblem;
 pub use keys::{KeyProblem, KeyRemedy};

@@ -108,7 +108,7 @@ impl Local {
         let services = &node.services;
         let ports = services.profile.as_deref().zip(services.pairing.as_deref());
         let (profile, link) = ports.ok_or(OperationProblem::ThrowAwayProfile)?;
-        let host = pairing::Host::start(self.client(), profile, link, kind).await?;
+        let host = pairing::Provider::start(self.client(), profile, link, kind).await?;
         let ticket = host.ticket().to_owned();
         let expires_at = host.expires_at();
         let work = |progress| async move {

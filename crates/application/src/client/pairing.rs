@@ -1,9 +1,9 @@
-//! The parts of a pairing that need a running node: the host, and the wait for the new device's topics.
+//! The parts of a pairing that need a running node: the provider, and the wait for the new device's topics.
 //!
 //! The identity travels over the pairing link and no other way. Must never send it before the guest is in the
 //! private topics, and never give the guest a member key before it has confirmed.
 
-mod host;
+mod provider;
 #[cfg(test)]
 mod tests;
 
@@ -19,7 +19,7 @@ use crate::{
     views::Step,
 };
 
-pub use host::Host;
+pub use provider::Provider;
 
 /// How long a new device is given to get its topics. The rest follows whenever both nodes run.
 const TOPICS_WITHIN: Duration = Duration::from_secs(60);

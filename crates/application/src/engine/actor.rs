@@ -39,9 +39,9 @@ use super::{
     listeners::Listeners,
     task_set::TaskSet,
     tasks::{
-        Done, Outgoing, answer, ask_author, call, failed_note, find_partner, load_unsent, none_of,
-        note_key_request, open_invitation, reconcile, rejoin, send_in_order, show_entries,
-        show_profile, show_taken_back, summarise,
+        Done, Outgoing, answer, ask_author, failed_note, find_partner, load_unsent, none_of,
+        note_key_request, open_invitation, reconcile, rejoin, request_sync, send_in_order,
+        show_entries, show_profile, show_taken_back, summarise,
     },
     timers::{Timer, Timers},
     topic::{Command, PostError, Snapshot, TopicHandle},
@@ -440,19 +440,19 @@ impl Actor {
                 is_direct,
                 payload,
             }),
-            PeerEvent::Call(call) => {
-                let peer = call.peer;
-                let ahead_ms = call.clock_skew_ms;
+            PeerEvent::Request(incoming) => {
+                let peer = incoming.peer;
+                let ahead_ms = incoming.clock_skew_ms;
                 self.tell_session(session::Input::ClockTold { peer, ahead_ms });
-                if matches!(call.request, SyncRequest::Receipt(_)) {
+                if matches!(incoming.request, SyncRequest::Receipt(_)) {
                     self.tell_session(session::Input::Receipt(peer));
                 }
                 self.mend_entries();
                 let may_talk = self.session.is_allowed_to_talk();
-                // A call that is dropped is answered as "unavailable".
-                if !self.session.refuses(&call.request) {
+                // A request that is dropped is answered as "unavailable".
+                if !self.session.refuses(&incoming.request) {
                     self.tasks
-                        .spawn(answer(self.ports.clone(), self.keys.id, call, may_talk));
+                        .spawn(answer(self.ports.clone(), self.keys.id, incoming, may_talk));
                 }
             }
             PeerEvent::Lagged => self.tell_session(session::Input::Lagged),
@@ -478,7 +478,7 @@ impl Actor {
         }
     }
 
-    /// Now and then, and as soon as the first neighbour has told its time. Its call may come before it is one.
+    /// Now and then, and as soon as the first neighbour has told its time. Its request may come before it is one.
     fn mend_entries(&mut self) {
         let now = self.ports.clock.now();
         let is_due = self
@@ -707,14 +707,14 @@ impl Actor {
                     Done::Session(session::Input::Missing { from, ids })
                 });
             }
-            Effect::Call {
+            Effect::Request {
                 peer,
                 request: SyncRequest::Get(ids),
             } => {
                 self.intake.queue_fetch(peer, ids);
                 self.advance_intake();
             }
-            Effect::Call { peer, request } => self.call(peer, request),
+            Effect::Request { peer, request } => self.request_sync(peer, request),
             Effect::Summarise {
                 purpose,
                 cut,
@@ -919,13 +919,17 @@ impl Actor {
             };
         }
         while let Some((peer, ids)) = self.intake.next_fetch() {
-            self.call(peer, SyncRequest::Get(ids));
+            self.request_sync(peer, SyncRequest::Get(ids));
         }
     }
 
-    fn call(&mut self, peer: PeerId, request: SyncRequest) {
-        self.tasks
-            .spawn(call(self.ports.clone(), self.keys.clone(), peer, request));
+    fn request_sync(&mut self, peer: PeerId, request: SyncRequest) {
+        self.tasks.spawn(request_sync(
+            self.ports.clone(),
+            self.keys.clone(),
+            peer,
+            request,
+        ));
     }
 
     fn finish_post(&mut self, token: PostToken, result: Result<PostState, PostRefused>) {

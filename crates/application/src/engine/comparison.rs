@@ -103,8 +103,10 @@ impl TopicHandle {
         let horizon = *ports.store.horizon(id).await?.borrow();
         let mut ours = ports.store.sync_summary(id, cut, horizon).await?;
         let request = SyncRequest::Summary(ours);
-        let call = ports.network.call(self.keys.swarm, peer, request, now);
-        let Ok(Ok(SyncAnswer::Summary(theirs))) = timeout(ANSWER_TIMEOUT, call).await else {
+        let exchange = ports
+            .network
+            .request_sync(self.keys.swarm, peer, request, now);
+        let Ok(Ok(SyncAnswer::Summary(theirs))) = timeout(ANSWER_TIMEOUT, exchange).await else {
             return Ok(Comparison::Unanswered);
         };
         if theirs.since > ours.since {
@@ -133,9 +135,10 @@ impl TopicHandle {
         let ports = &self.ports;
         let message = SKIP_CURRENT.to_vec();
         let request = SyncRequest::Reconcile { since, message };
-        let call = ports
-            .network
-            .call(self.keys.swarm, peer, request, ports.clock.now().unix);
+        let call =
+            ports
+                .network
+                .request_sync(self.keys.swarm, peer, request, ports.clock.now().unix);
         let Ok(Ok(SyncAnswer::Reconciled(answer))) = timeout(ANSWER_TIMEOUT, call).await else {
             return Ok(false);
         };
@@ -158,9 +161,10 @@ impl TopicHandle {
     ) -> Result<(), StoreError> {
         let ports = &self.ports;
         let request = SyncRequest::Get(ids.clone());
-        let call = ports
-            .network
-            .call(self.keys.swarm, peer, request, ports.clock.now().unix);
+        let call =
+            ports
+                .network
+                .request_sync(self.keys.swarm, peer, request, ports.clock.now().unix);
         let Ok(Ok(SyncAnswer::Events { events, .. })) = timeout(ANSWER_TIMEOUT, call).await else {
             return Ok(());
         };

@@ -50,7 +50,7 @@ use super::{
 };
 use crate::{
     ports::{
-        GroupCall, GroupChange, GroupReply, JoinedTopic, KnownPeer, PeerContact, PeerSource,
+        GroupChange, GroupReply, IncomingQuestion, JoinedTopic, KnownPeer, PeerContact, PeerSource,
         Priority, Query, SecretBytes, StoreTrouble, TopicLink, TopicNetwork,
     },
     views::{Arrival, MemberChange, Standing, TopicEvent},
@@ -318,7 +318,7 @@ struct GroupActor {
     requests: mpsc::Receiver<Request>,
     heard: mpsc::Receiver<FromTopic>,
     neighbours: mpsc::Receiver<NeighbourNews>,
-    questions: mpsc::Receiver<GroupCall>,
+    questions: mpsc::Receiver<IncomingQuestion>,
     calls: Calls,
     rendezvous: Rendezvous,
     following: watch::Sender<Following>,
@@ -565,8 +565,8 @@ impl GroupActor {
         }
     }
 
-    fn on_question(&mut self, call: GroupCall) {
-        let GroupCall { peer, asked, reply } = call;
+    fn on_question(&mut self, question: IncomingQuestion) {
+        let IncomingQuestion { peer, asked, reply } = question;
         self.tasks.spawn(async move {
             match questions::question_of(asked).await {
                 Some(question) => Ended::Asked(peer, question, reply),

@@ -27,8 +27,8 @@ use super::{Ports, audience::Audience};
 use crate::{
     engine::invitations::Notes,
     ports::{
-        Candidate, Commit, EventLog, NetworkError, PeerContact, PeerSource, Query, Reason,
-        ReconcileError, SourceError, StoreError, StoredEvent, SyncAnswer, SyncCall, SyncRequest,
+        Candidate, Commit, EventLog, IncomingSync, NetworkError, PeerContact, PeerSource, Query,
+        Reason, ReconcileError, SourceError, StoreError, StoredEvent, SyncAnswer, SyncRequest,
         Timeline, TopicLink,
     },
     views::{AuthorView, Changed, EntryView, NodeEvent, TopicEvent},
@@ -142,14 +142,16 @@ pub(super) fn failure(error: SourceError) -> SourceFailure {
     }
 }
 
-pub(super) async fn call(
+pub(super) async fn request_sync(
     ports: Ports,
     keys: Arc<TopicKeys>,
     peer: PeerId,
     request: SyncRequest,
 ) -> Done {
     let now = ports.clock.now().unix;
-    let exchange = ports.network.call(keys.swarm, peer, request.clone(), now);
+    let exchange = ports
+        .network
+        .request_sync(keys.swarm, peer, request.clone(), now);
     let answer = match timeout(CALL_TIMEOUT, exchange).await {
         Ok(Ok(answer)) => Some(answer),
         Ok(Err(error)) => {
@@ -181,7 +183,7 @@ pub(super) async fn ask_author(
         let now = ports.clock.now().unix;
         let called = ports
             .network
-            .call(keys.swarm, peer, SyncRequest::Author, now);
+            .request_sync(keys.swarm, peer, SyncRequest::Author, now);
         let answer = match timeout(CALL_TIMEOUT, called).await {
             Ok(Ok(answer)) => answer,
             // It may be busy, or the connection may be a moment old.
@@ -210,13 +212,18 @@ pub(super) async fn ask_author(
 }
 
 /// Answers a member from the store. While own posts wait there, it is not shown to anybody.
-pub(super) async fn answer(ports: Ports, topic: TopicId, call: SyncCall, may_talk: bool) -> Done {
-    let SyncCall {
+pub(super) async fn answer(
+    ports: Ports,
+    topic: TopicId,
+    incoming: IncomingSync,
+    may_talk: bool,
+) -> Done {
+    let IncomingSync {
         peer,
         request,
         reply,
         clock_skew_ms,
-    } = call;
+    } = incoming;
     tracing::trace!(peer = %peer.short(), clock_skew_ms, "a member asks");
     if !may_talk && shows_events(&request) && has_waiting_posts(&ports, topic).await {
         tracing::debug!(peer = %peer.short(), "a member is not answered yet");

@@ -657,7 +657,7 @@ async fn told_by_a_liar(answer: Vec<kukuri_domain::SignedEvent>) -> Option<Autho
     let at_a = a.engine.join(lobby()).await.expect("joins");
     let asked = async {
         while let Some(event) = link.events.recv().await {
-            let PeerEvent::Call(call) = event else {
+            let PeerEvent::Request(call) = event else {
                 continue;
             };
             let is_it = call.request == SyncRequest::Author;

@@ -84,7 +84,7 @@ impl WebListener for FakeListener {
         Ok("https://app.test".to_owned())
     }
 
-    async fn check_host(&self) -> Result<(), BrowserProblem> {
+    async fn check_site(&self) -> Result<(), BrowserProblem> {
         Ok(())
     }
 

@@ -13,7 +13,7 @@ const SHORT: Duration = Duration::from_millis(200);
 
 /// Ports that the caller has set up.
 #[derive(Debug, Clone, Copy)]
-pub struct Hosts {
+pub struct TestAddresses {
     /// Accepts TCP connections.
     pub listening_tcp: SocketAddr,
     /// Is bound for UDP, and never answers.
@@ -40,8 +40,8 @@ pub async fn new_profile(probe: &dyn Probe) {
 ///
 /// # Panics
 /// If the probe breaks a promise.
-pub async fn network(probe: &dyn Probe, hosts: Hosts) {
-    let Hosts {
+pub async fn network(probe: &dyn Probe, hosts: TestAddresses) {
+    let TestAddresses {
         listening_tcp,
         silent_udp,
         closed,

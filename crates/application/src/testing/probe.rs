@@ -18,7 +18,7 @@ use crate::{
     catalogue::problems::BrowserProblem,
     ports::{Reason, RelayKind, UdpTarget},
     use_cases::doctor::{DatabaseFile, FileRoom, NodeState, Probe, RelayError, VaultState},
-    views::{AutoBackupView, HostObservation},
+    views::{AutoBackupView, SiteObservation},
 };
 
 /// The number of nodes in the fake DHT.
@@ -174,7 +174,7 @@ impl Probe for FakeProbe {
         Ok(())
     }
 
-    async fn app_host(&self) -> Result<HostObservation, BrowserProblem> {
+    async fn app_host(&self) -> Result<SiteObservation, BrowserProblem> {
         Err(BrowserProblem::NoAppUrl)
     }
 
@@ -254,7 +254,7 @@ impl Probe for FakeProbe {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::testing::contract_probe::{self, Hosts};
+    use crate::testing::contract_probe::{self, TestAddresses};
 
     #[tokio::test(start_paused = true)]
     async fn keeps_the_contract() {
@@ -266,7 +266,7 @@ mod tests {
             ..FakeProbe::default()
         };
         contract_probe::new_profile(&probe).await;
-        let hosts = Hosts {
+        let hosts = TestAddresses {
             listening_tcp: address(1),
             silent_udp: address(2),
             closed: address(3),

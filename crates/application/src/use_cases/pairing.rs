@@ -1,6 +1,6 @@
-//! Pairing, on the new device: it becomes the same person as the host.
+//! Pairing, on the new device: it becomes the same person as the provider.
 //!
-//! Must never replace a profile that was used. The host's side needs a node, and is in `client::pairing`.
+//! Must never replace a profile that was used. The provider's side needs a node, and is in `client::pairing`.
 
 use kukuri_domain::{
     DeviceId, Epoch, SignedEvent, TopicName, UnixMs,
@@ -13,7 +13,7 @@ use crate::{
     catalogue::{failure::Failure, problems::PairingProblem},
     engine::Roster,
     ports::{
-        Clock, GroupChange, JoinedTopic, NetworkError, PairingHost, PairingLink, PeerContact,
+        Clock, GroupChange, JoinedTopic, NetworkError, PairingLink, PairingProvider, PeerContact,
         SecretBytes, SecretName, SecretVault, StoredGroup, TopicBook,
     },
     use_cases::{
@@ -88,10 +88,10 @@ pub fn parse_ticket(
 }
 
 /// Makes a new profile the person who made the ticket. A used profile of that person keeps all its data,
-/// and changes to the host's devices' topic. The caller holds the profile's lock.
+/// and changes to the provider's devices' topic. The caller holds the profile's lock.
 ///
-/// Cancelling `progress` has an effect only until the host replies. From then on, at [`Step::Adding`],
-/// do not drop this future: the host counts on this device.
+/// Cancelling `progress` has an effect only until the provider replies. From then on, at [`Step::Adding`],
+/// do not drop this future: the provider counts on this device.
 ///
 /// # Errors
 /// [`Failure`]; then the profile has the identity and the database that it had. Only if the disk fails
@@ -146,7 +146,7 @@ impl Guest<'_> {
                 self.profile.record_keys(&keys).map(drop)
             }
             Err(failure) => {
-                // The host may have removed these keys, and would refuse them for ever.
+                // The provider may have removed these keys, and would refuse them for ever.
                 if let Err(error) = renew_device_keys(vault.as_ref()).await {
                     tracing::warn!(%error, "failed to renew the device keys");
                 }
@@ -163,11 +163,11 @@ impl Guest<'_> {
         endpoint_key: &SecretBytes,
         device: DeviceId,
     ) -> Result<(Box<dyn StagedDatabase>, ProfileKeys), Failure> {
-        let (reply, host) = self.connect(endpoint_key, device).await?;
+        let (reply, provider) = self.connect(endpoint_key, device).await?;
         let identity = SecretBytes::new(reply.identity);
         let now = self.clock.now().unix;
         let storing = async {
-            let topic = HostTopic::read(&reply, device, now)?;
+            let topic = ProviderTopic::read(&reply, device, now)?;
             let mut database = self.profile.stage_database();
             let (store, book) = database.open().await?;
             topic.join(book.as_ref(), &reply, now).await?;
@@ -181,12 +181,12 @@ impl Guest<'_> {
         let (database, before, keys) = match storing.await {
             Ok(stored) => stored,
             Err(failure) => {
-                host.abort().await;
+                provider.abort().await;
                 return Err(failure);
             }
         };
-        if let Err(error) = host.confirm().await {
-            // The host has removed this device again, so the identity must not stay.
+        if let Err(error) = provider.confirm().await {
+            // The provider has removed this device again, so the identity must not stay.
             let undone = match before {
                 Some(before) => vault.replace(SecretName::Identity, identity, before).await,
                 None => vault.remove(SecretName::Identity, identity).await,
@@ -208,28 +208,28 @@ impl Guest<'_> {
         Ok(closed?)
     }
 
-    /// Checks the host's devices' topic, confirms, and only then changes to it.
+    /// Checks the provider's devices' topic, confirms, and only then changes to it.
     async fn change_topic(&self, keys: &ProfileKeys, book: &dyn TopicBook) -> Result<(), Failure> {
         let device = DeviceId(self.profile.public_key(&keys.device_key)?);
-        let (reply, host) = self.connect(&keys.endpoint_key, device).await?;
+        let (reply, provider) = self.connect(&keys.endpoint_key, device).await?;
         let now = self.clock.now().unix;
         let checking = async {
             // Anybody can make a ticket that claims to be from this person.
             if SecretBytes::new(reply.identity) != keys.identity_secret {
                 return Err(has_identity(self.profile));
             }
-            let topic = HostTopic::read(&reply, device, now)?;
+            let topic = ProviderTopic::read(&reply, device, now)?;
             check_devices_topic(book, &topic.roster).await?;
             Ok(topic)
         };
         let topic = match checking.await {
             Ok(topic) => topic,
             Err(failure) => {
-                host.abort().await;
+                provider.abort().await;
                 return Err(failure);
             }
         };
-        host.confirm().await?;
+        provider.confirm().await?;
         topic.join(book, &reply, now).await
     }
 
@@ -237,7 +237,7 @@ impl Guest<'_> {
         &self,
         endpoint_key: &SecretBytes,
         device: DeviceId,
-    ) -> Result<(PairingReply, Box<dyn PairingHost>), Failure> {
+    ) -> Result<(PairingReply, Box<dyn PairingProvider>), Failure> {
         let connecting = async {
             let connected = self.link.connect(endpoint_key, self.ticket, device).await;
             connected.map_err(|error| match error {
@@ -251,14 +251,14 @@ impl Guest<'_> {
     }
 }
 
-/// The host's devices' topic, as its reply has it.
-struct HostTopic {
+/// The provider's devices' topic, as its reply has it.
+struct ProviderTopic {
     group: GroupId,
     statements: Vec<SignedEvent>,
     roster: Roster,
 }
 
-impl HostTopic {
+impl ProviderTopic {
     /// Verifies the log, which has to admit `device`.
     fn read(reply: &PairingReply, device: DeviceId, now: UnixMs) -> Result<Self, Failure> {
         let statements = reply.statements.iter().cloned().map(WireEvent::into_signed);
@@ -271,7 +271,7 @@ impl HostTopic {
             ..StoredGroup::new(group)
         };
         let roster = Roster::stored(stored, now).ok_or_else(invalid)?;
-        // A host of an earlier release replies also to a device that it has removed.
+        // A provider of an earlier release replies also to a device that it has removed.
         if !roster.state.places.iter().any(|one| one.device == device) {
             return Err(PairingProblem::HostRefused.into());
         }
@@ -282,7 +282,7 @@ impl HostTopic {
         })
     }
 
-    /// Stores the log and the host's addresses, and makes this the topic through which the profile syncs.
+    /// Stores the log and the provider's addresses, and makes this the topic through which the profile syncs.
     async fn join(
         self,
         book: &dyn TopicBook,

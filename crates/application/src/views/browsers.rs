@@ -204,7 +204,7 @@ pub struct PushObservation {
 
 /// The host of the app, whose files are all as its list says.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct HostObservation {
+pub struct SiteObservation {
     /// Its origin.
     pub url: String,
     /// How many files it has.

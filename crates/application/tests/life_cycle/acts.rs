@@ -154,9 +154,9 @@ pub enum Command {
         days: u64,
     },
     /// `revoke PLACE`: revokes all its invites.
-    Revoke(Place),
+    Revoke(Destination),
     /// `share PLACE TICKET`: posts the ticket. With the own name as the place, it becomes a note.
-    Share(Place, u32),
+    Share(Destination, u32),
     /// `use TICKET`: accepts it, if the device has a post or a note with it.
     Use(u32),
     /// `remove-browser`: signs the device's browser out, and closes its invites.
@@ -174,17 +174,17 @@ pub enum Command {
     /// `resend TOPIC`: sends the posts again that are dated ahead.
     Resend(Topic),
     /// `read PLACE`: marks its newest post as read.
-    Read(Place),
+    Read(Destination),
     /// `attach PLACE FILE SIZE`: posts a new file.
-    Attach(Place, u32, Size),
+    Attach(Destination, u32, Size),
     /// `put PLACE KEY FILE SIZE`: makes a new file the value of an entry.
-    Put(Place, &'static str, u32, Size),
+    Put(Destination, &'static str, u32, Size),
     /// `delete FILE`: deletes its post, or its entry.
     Delete(u32),
     /// `forget FILE`
     Forget(u32),
     /// `sync PLACE`
-    Sync(Place),
+    Sync(Destination),
     /// `fetch FILE`
     Fetch(u32),
     /// `keep FILE`
@@ -198,7 +198,7 @@ pub enum Command {
     /// `remove TOPIC PERSON`
     Remove(Topic, Person),
     /// `confirm PLACE DEVICE`: types the words that the checklist of that device shows.
-    Confirm(Place, Device),
+    Confirm(Destination, Device),
     /// `leave TOPIC`
     Leave(Topic),
     /// `erase TOPIC`
@@ -239,7 +239,7 @@ pub enum Switch {
 
 /// Where a file is posted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Place {
+pub enum Destination {
     /// `TOPIC`
     Topic(Topic),
     /// `PERSON`: the talk with them.
@@ -273,7 +273,7 @@ pub enum Expectation {
     /// `expect DEVICE talks PERSON`, or `no-talk`: whether it is in a talk with that person.
     Talks(Device, Person, bool),
     /// `expect DEVICE ticks PLACE`, or `open`: whether the line of its checklist is ticked, fully or partly.
-    Ticks(Device, Place, bool),
+    Ticks(Device, Destination, bool),
 }
 
 /// The lines of a script, without comments. `repeat N: A; B` stands for N times these acts.
@@ -340,10 +340,10 @@ impl<'a> Words<'a> {
         known(&TOPICS, self.next()?)
     }
 
-    fn place(&mut self) -> Option<Place> {
+    fn place(&mut self) -> Option<Destination> {
         let word = self.next()?;
-        let topic = known(&TOPICS, word).map(Place::Topic);
-        topic.or_else(|| known(&PEOPLE, word).map(Place::Talk))
+        let topic = known(&TOPICS, word).map(Destination::Topic);
+        topic.or_else(|| known(&PEOPLE, word).map(Destination::Talk))
     }
 
     fn size(&mut self) -> Option<Size> {

@@ -41,7 +41,7 @@ use tokio::time::{Instant, sleep};
 use zeroize::Zeroizing;
 
 use crate::{
-    acts::{Act, COPY, Device, Expectation, Person, Place, Topic},
+    acts::{Act, COPY, Destination, Device, Expectation, Person, Topic},
     disk::{Disk, Statements, USUAL_TEXT},
     model::Model,
     tally::{Finding, Limit, Tally},

@@ -239,10 +239,10 @@ impl World {
         }
     }
 
-    /// Lets a new or a used device accept the offer of `host`. Returns how it ended for guest and host.
+    /// Lets a new or a used device accept the offer of `provider`. Returns how it ended for guest and provider.
     pub async fn pair(
         &mut self,
-        host: &Client,
+        provider: &Client,
         offer: &PairingOffer,
         guest: Device,
         kind: Option<DeviceKind>,
@@ -264,11 +264,11 @@ impl World {
         let accepted = pairing::accept(&profile, Replace::Never, &link, &ticket, clock, &progress);
         let accepted = accepted.await;
         if accepted.is_err() {
-            let cancelled = host.cancel_operation(offer.operation).await;
-            cancelled.expect("the host runs");
+            let cancelled = provider.cancel_operation(offer.operation).await;
+            cancelled.expect("the provider runs");
         }
         let hosted = loop {
-            match host.operation_result(offer.operation).await {
+            match provider.operation_result(offer.operation).await {
                 Ok(None) => sleep(Duration::from_millis(200)).await,
                 ended => break ended.map(drop),
             }

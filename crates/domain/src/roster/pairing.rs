@@ -14,7 +14,7 @@ use crate::{
     secret_text::{PAIRING_PREFIX, SecretKind},
 };
 
-/// The random bytes of a ticket's secret. The other bytes are a tag of the host's identity.
+/// The random bytes of a ticket's secret. The other bytes are a tag of the provider's identity.
 const RANDOM_BYTES: usize = 24;
 
 /// Context of that tag for BLAKE3 `derive_key`.
@@ -26,7 +26,7 @@ pub struct PairingTicket {
     /// Proves that a device has the ticket.
     pub secret: Zeroizing<[u8; 32]>,
     /// Who waits for the device.
-    pub host: PeerSpec,
+    pub provider: PeerSpec,
     /// When it ends, in seconds since the Unix epoch.
     pub until: u64,
 }
@@ -49,7 +49,7 @@ impl Drop for Body {
 impl std::fmt::Debug for PairingTicket {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         f.debug_struct("PairingTicket")
-            .field("host", &self.host)
+            .field("provider", &self.provider)
             .field("until", &self.until)
             .finish_non_exhaustive()
     }
@@ -58,19 +58,19 @@ impl std::fmt::Debug for PairingTicket {
 impl PairingTicket {
     /// A ticket of `person`. Its secret is the first 24 bytes of `random`, and a tag for
     /// [`is_from`](Self::is_from).
-    pub fn new(person: AuthorId, random: &[u8; 32], host: PeerSpec, until: u64) -> Self {
+    pub fn new(person: AuthorId, random: &[u8; 32], provider: PeerSpec, until: u64) -> Self {
         let mut secret = Zeroizing::new(*random);
         let tag = person_tag(person, random);
         secret[RANDOM_BYTES..].copy_from_slice(&tag[RANDOM_BYTES..]);
         Self {
             secret,
-            host,
+            provider,
             until,
         }
     }
 
-    /// Whether the host says that it is this person. So a used profile refuses a stranger's ticket before
-    /// the host adds it. The tickets of earlier versions are from nobody.
+    /// Whether the provider says that it is this person. So a used profile refuses a stranger's ticket before
+    /// the provider adds it. The tickets of earlier versions are from nobody.
     pub fn is_from(&self, person: AuthorId) -> bool {
         self.secret[RANDOM_BYTES..] == person_tag(person, &self.secret)[RANDOM_BYTES..]
     }
@@ -83,8 +83,8 @@ impl PairingTicket {
         self.check(is_on_loopback)?;
         let body = Body {
             secret: *self.secret,
-            peer: self.host.peer,
-            addresses: self.host.addresses.clone(),
+            peer: self.provider.peer,
+            addresses: self.provider.addresses.clone(),
             until: self.until,
         };
         ticket::write(PAIRING_PREFIX, &body)
@@ -99,7 +99,7 @@ impl PairingTicket {
         let mut body: Body = ticket::read(SecretKind::Pairing, text)?;
         let ticket = Self {
             secret: body.secret.into(),
-            host: PeerSpec {
+            provider: PeerSpec {
                 peer: body.peer,
                 addresses: std::mem::take(&mut body.addresses),
             },
@@ -110,7 +110,7 @@ impl PairingTicket {
     }
 
     fn check(&self, is_on_loopback: bool) -> Result<(), TicketError> {
-        let addresses = &self.host.addresses;
+        let addresses = &self.provider.addresses;
         if addresses.len() > PAIRING_ADDRESSES_MAX {
             return Err(TicketError::TooLong);
         }
@@ -118,9 +118,9 @@ impl PairingTicket {
         addresses.try_for_each(|address| check_address(address, is_on_loopback))
     }
 
-    /// What the guest shows the host. It is bound to both endpoints, so nobody can pass it on.
+    /// What the guest shows the provider. It is bound to both endpoints, so nobody can pass it on.
     pub fn proof(&self, guest: PeerId) -> [u8; 32] {
-        let ends = [&b"pair"[..], &guest.0, &self.host.peer.0].concat();
+        let ends = [&b"pair"[..], &guest.0, &self.provider.peer.0].concat();
         *blake3::keyed_hash(&self.secret, &ends).as_bytes()
     }
 
@@ -145,7 +145,7 @@ mod tests {
     fn ticket() -> PairingTicket {
         PairingTicket {
             secret: [7; 32].into(),
-            host: PeerSpec {
+            provider: PeerSpec {
                 peer: PeerId([8; 32]),
                 addresses: vec!["192.168.1.4:4001".parse().expect("an address")],
             },
@@ -173,7 +173,7 @@ mod tests {
     #[test]
     fn an_address_on_the_own_machine_is_for_trials() {
         let mut ticket = ticket();
-        ticket.host.addresses = vec!["127.0.0.1:1".parse().expect("an address")];
+        ticket.provider.addresses = vec!["127.0.0.1:1".parse().expect("an address")];
         assert!(ticket.encode(false).is_err());
         let text = ticket.encode(true).expect("a trial");
         assert!(PairingTicket::parse(&text, false).is_err());
@@ -184,7 +184,7 @@ mod tests {
     fn a_proof_is_for_one_guest_and_one_host() {
         let ticket = ticket();
         let mut other = ticket.clone();
-        other.host.peer = PeerId([9; 32]);
+        other.provider.peer = PeerId([9; 32]);
         let [a, b] = [1, 2].map(|n| PeerId([n; 32]));
         assert!(ticket.is_proved(a, ticket.proof(a)));
         assert!(!ticket.is_proved(b, ticket.proof(a)));
@@ -194,7 +194,7 @@ mod tests {
     #[test]
     fn a_ticket_tells_whether_it_is_from_a_person() {
         let [mika, ken] = [1, 2].map(|n| AuthorId([n; 32]));
-        let made = PairingTicket::new(mika, &[7; 32], ticket().host, 1);
+        let made = PairingTicket::new(mika, &[7; 32], ticket().provider, 1);
         let text = made.encode(false).expect("it fits");
         let read = PairingTicket::parse(&text, false).expect("a ticket");
         assert!(read.is_from(mika) && !read.is_from(ken));

@@ -23,7 +23,7 @@ use crate::{
 };
 
 /// An event in a topic.
-type Place = (TopicId, EventId);
+type EventKey = (TopicId, EventId);
 
 /// An event of the group where it appears for the first time.
 pub(super) struct Candidate<'a> {
@@ -103,7 +103,7 @@ fn candidates<'a>(
     sets: &SyncSets,
     shut_out: &BTreeSet<(TopicId, AuthorId)>,
 ) -> Vec<Candidate<'a>> {
-    let mut seen: HashMap<Place, usize> = HashMap::new();
+    let mut seen: HashMap<EventKey, usize> = HashMap::new();
     let mut candidates: Vec<Candidate<'_>> = Vec::new();
     for write in writes {
         let (topic, events, received_at) = match write {
@@ -166,7 +166,7 @@ fn candidates<'a>(
 }
 
 /// Of several appearances in a group, the first is the new one.
-fn outcomes(writes: &[Write], mut new: HashSet<Place>) -> Vec<Vec<Commit>> {
+fn outcomes(writes: &[Write], mut new: HashSet<EventKey>) -> Vec<Vec<Commit>> {
     let mut outcomes = Vec::new();
     for write in writes {
         let Write::Commit { topic, events, .. } = write else {

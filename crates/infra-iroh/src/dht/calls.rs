@@ -18,7 +18,7 @@ use tokio::time::sleep;
 use tracing::debug;
 
 use super::client::{DhtError, Lookup, Overwrite, Width, put_timeout};
-use super::directory::{PUTS_MAX, Place, VALUES_PER_LOOKUP_MAX, is_key, next_seq};
+use super::directory::{KeyedSlot, PUTS_MAX, VALUES_PER_LOOKUP_MAX, is_key, next_seq};
 use super::put_queue::Kind;
 use super::tracker::{PublishError, SlotTracker};
 
@@ -48,7 +48,7 @@ impl Found {
 
 /// The calls of others in today's slot, each once.
 pub(super) async fn read(tracker: SlotTracker, query: Query) -> Result<Vec<Call>, DhtError> {
-    let place = Place::new(&query.topic, slot_to_read(query.now));
+    let place = KeyedSlot::new(&query.topic, slot_to_read(query.now));
     let timeout = Duration::from_millis(query.timeout_ms);
     let (found, _) = look(&tracker, &place, Width::Narrow, timeout).await?;
     let own = PeerId(*tracker.own().as_bytes());
@@ -79,7 +79,7 @@ async fn write_slot(
     slot: Slot,
     call: Call,
 ) -> Result<(), PublishError> {
-    let place = Place::new(&query.topic, slot);
+    let place = KeyedSlot::new(&query.topic, slot);
     let timeout = Duration::from_millis(query.timeout_ms);
     let mut outcome = PublishError::NotShown;
     let mut known = Vec::new();
@@ -123,7 +123,7 @@ async fn write_slot(
 /// What a slot holds, and the look-up, which knows where to put.
 async fn look(
     tracker: &SlotTracker,
-    place: &Place,
+    place: &KeyedSlot,
     width: Width,
     timeout: Duration,
 ) -> Result<(Found, Lookup), DhtError> {

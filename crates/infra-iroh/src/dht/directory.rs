@@ -82,12 +82,12 @@ impl Drop for Enlisting<'_> {
 }
 
 /// A slot with its keys.
-pub(super) struct Place {
+pub(super) struct KeyedSlot {
     pub(super) keys: SlotKeys,
     pub(super) signing: SigningKey,
 }
 
-impl Place {
+impl KeyedSlot {
     pub(super) fn new(topic: &TopicKeys, slot: Slot) -> Self {
         let keys = SlotKeys::derive(&topic.directory_key, slot);
         Self {
@@ -104,7 +104,7 @@ impl Place {
 
 /// A look into one slot.
 struct Look {
-    place: Place,
+    place: KeyedSlot,
     values: Lookup,
     opened: usize,
 }
@@ -256,7 +256,7 @@ impl Directories {
         width: Width,
         timeout: Duration,
     ) -> Result<Look, DhtError> {
-        let place = Place::new(topic, slot);
+        let place = KeyedSlot::new(topic, slot);
         let key = place.signing.verifying_key().to_bytes();
         Ok(Look {
             values: self.tracker.look(&key, None, width, timeout).await?,

@@ -10,7 +10,7 @@ use std::{
 };
 
 use kukuri_domain::{PeerId, roster::RecognitionKey, topic::GroupId};
-use kukuri_ports::{GroupAsked, GroupCall, GroupReply};
+use kukuri_ports::{GroupAsked, GroupReply, IncomingQuestion};
 use tokio::{
     sync::{OwnedSemaphorePermit, Semaphore, mpsc, oneshot},
     time::Instant,
@@ -30,7 +30,7 @@ const MINUTE: Duration = Duration::from_secs(60);
 #[derive(Debug)]
 pub(crate) struct Served {
     key: RecognitionKey,
-    calls: mpsc::Sender<GroupCall>,
+    calls: mpsc::Sender<IncomingQuestion>,
     /// The endpoints that have a place.
     members: Mutex<Arc<BTreeSet<PeerId>>>,
     showing: Arc<Semaphore>,
@@ -39,7 +39,7 @@ pub(crate) struct Served {
 }
 
 impl Served {
-    fn new(key: RecognitionKey, calls: mpsc::Sender<GroupCall>) -> Self {
+    fn new(key: RecognitionKey, calls: mpsc::Sender<IncomingQuestion>) -> Self {
         Self {
             key,
             calls,
@@ -61,7 +61,7 @@ impl Served {
     /// Has a question decided; `None` if nobody does.
     pub(super) async fn decide(&self, peer: PeerId, asked: GroupAsked) -> Option<GroupReply> {
         let (reply, decision) = oneshot::channel();
-        let call = GroupCall { peer, asked, reply };
+        let call = IncomingQuestion { peer, asked, reply };
         // The topic's server may stop at any moment.
         self.calls.send(call).await.ok()?;
         decision.await.ok()
@@ -87,7 +87,7 @@ pub(crate) struct ServedGroups(Arc<Mutex<HashMap<GroupId, Arc<Served>>>>);
 
 impl ServedGroups {
     /// Serves a topic from now on; its earlier server hears nothing more.
-    pub(crate) fn serve(&self, group: GroupId) -> mpsc::Receiver<GroupCall> {
+    pub(crate) fn serve(&self, group: GroupId) -> mpsc::Receiver<IncomingQuestion> {
         let (calls, taken) = mpsc::channel(CALLS_CAPACITY);
         let served = Served::new(group.recognition_key(), calls);
         let mut table = self.lock();

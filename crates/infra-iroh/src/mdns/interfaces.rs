@@ -37,7 +37,7 @@ pub(crate) enum Way {
 
 /// An interface that may carry multicast.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct Place {
+pub(crate) struct LanInterface {
     pub(crate) name: String,
     /// Its own addresses. A link-local one of IPv6 is there only if no other is: iroh 1.4 forgets on
     /// which interface it heard such an address, and so cannot answer there.
@@ -49,7 +49,7 @@ pub(crate) struct Place {
     interface: Interface,
 }
 
-impl Place {
+impl LanInterface {
     /// Whether the same neighbours are to be expected as before.
     pub(crate) fn is_same_link(&self, now: &Self) -> bool {
         self.interface == now.interface && self.ways.iter().all(|way| now.ways.contains(way))
@@ -86,7 +86,7 @@ impl Place {
 pub(crate) struct Interfaces {
     /// Those that are up. Loopback is among them only if there is no other: then it still joins the
     /// programs of this machine.
-    pub(crate) places: Vec<Place>,
+    pub(crate) places: Vec<LanInterface>,
     /// The system still checks that no other machine has one of its IPv6 addresses (RFC 4862, 5.4).
     /// The monitor of the network does not report the end of that check.
     pub(super) has_tentative: bool,
@@ -99,7 +99,7 @@ pub(crate) async fn interfaces() -> Interfaces {
     let has_tentative = up()
         .flat_map(Interface::addrs)
         .any(|net| is_tentative(&net));
-    let mut places: Vec<Place> = up()
+    let mut places: Vec<LanInterface> = up()
         .map(|interface| place(interface.clone(), &interface.addrs().collect::<Vec<_>>()))
         .filter(|place| !place.ways.is_empty())
         .collect();
@@ -107,7 +107,7 @@ pub(crate) async fn interfaces() -> Interfaces {
         places.retain(|place| !place.is_loopback);
     }
     // Where there are too many, those with addresses beyond the link are no containers' cables.
-    let is_lesser = |place: &Place| !place.ways.iter().any(|way| matches!(way, Way::V4(_)));
+    let is_lesser = |place: &LanInterface| !place.ways.iter().any(|way| matches!(way, Way::V4(_)));
     places.sort_by(|a, b| (is_lesser(a), &a.name).cmp(&(is_lesser(b), &b.name)));
     places.truncate(INTERFACES_MAX);
     Interfaces {
@@ -120,7 +120,7 @@ fn is_tentative(net: &IpNet) -> bool {
     matches!(net, IpNet::V6 { flags, .. } if flags.tentative && !flags.duplicated)
 }
 
-fn place(interface: Interface, nets: &[IpNet]) -> Place {
+fn place(interface: Interface, nets: &[IpNet]) -> LanInterface {
     let mut addresses = Vec::new();
     let mut link_local = Vec::new();
     let mut ways = Vec::new();
@@ -153,7 +153,7 @@ fn place(interface: Interface, nets: &[IpNet]) -> Place {
         (true, false) => addresses.extend(link_local),
         (false, _) => {}
     }
-    Place {
+    LanInterface {
         name: interface.name().to_owned(),
         is_loopback: addresses.iter().any(IpAddr::is_loopback),
         addresses,

@@ -18,7 +18,7 @@ use tracing::{debug, info};
 
 use super::{
     Learnt, Mdns,
-    interfaces::{Lane, MDNS_PORT, Place, Way, interfaces},
+    interfaces::{LanInterface, Lane, MDNS_PORT, Way, interfaces},
     message::{self, Heard, Shown},
     pace::{Answers, News, Questions},
     table::LanTable,
@@ -56,7 +56,7 @@ pub(super) struct Service {
 
 /// One interface.
 struct Link {
-    place: Place,
+    place: LanInterface,
     lanes: Vec<Speaking>,
     questions: Questions,
     /// The last question as it was sent, since we hear it too.
@@ -199,7 +199,7 @@ impl Service {
     }
 
     /// The link of an interface as it is now; `None` if it cannot be used.
-    fn follow(&mut self, known: Option<Link>, place: Place, now: Instant) -> Option<Link> {
+    fn follow(&mut self, known: Option<Link>, place: LanInterface, now: Instant) -> Option<Link> {
         let mut link = match known {
             Some(mut link) if link.place.is_same_link(&place) => {
                 link.place = place;
@@ -239,7 +239,7 @@ impl Service {
         (!link.lanes.is_empty()).then_some(link)
     }
 
-    fn forget(&self, place: &Place) {
+    fn forget(&self, place: &LanInterface) {
         let forget = |table: &mut LanTable| table.forget_place(&place.name);
         self.mdns.0.table.send_modify(forget);
     }

@@ -56,7 +56,7 @@ impl SyncClient {
     }
 
     /// Asks a member and returns its answer, unverified.
-    pub(crate) async fn call(
+    pub(crate) async fn request_sync(
         &self,
         keys: &TopicKeys,
         addr: EndpointAddr,

@@ -14,7 +14,7 @@ use kukuri_domain::{
     limits::{SYNC_ANSWER_BYTES_MAX, SYNC_FRAME_BYTES_MAX},
     wire::{RefuseReason, SyncFrame},
 };
-use kukuri_ports::{Clock, PeerEvent, SyncAnswer, SyncCall, SyncRequest};
+use kukuri_ports::{Clock, IncomingSync, PeerEvent, SyncAnswer, SyncRequest};
 use tokio::sync::oneshot;
 
 use super::{EXCHANGE_TIMEOUT, PeerClocks, write};
@@ -117,7 +117,7 @@ impl Service for Inner {
             stream.charge(SET_COST);
         }
         let (reply, answer) = oneshot::channel();
-        let call = SyncCall {
+        let call = IncomingSync {
             peer,
             clock_skew_ms,
             request,
@@ -125,7 +125,7 @@ impl Service for Inner {
         };
         // Either error means that nobody is there to answer: the topic was left meanwhile, or
         // the store failed.
-        let answer = match topic.events.send(PeerEvent::Call(call)).await {
+        let answer = match topic.events.send(PeerEvent::Request(call)).await {
             Ok(()) => answer.await.ok(),
             Err(_) => None,
         };

@@ -17,12 +17,12 @@ use crate::dht::bencode::{entry, integer, string};
 const ANSWERS_CAPACITY: usize = 256;
 
 /// The place of an item: its key and salt.
-type Place = (Vec<u8>, Vec<u8>);
+type ItemKey = (Vec<u8>, Vec<u8>);
 
 /// Makes `node` keep first values. The returned set holds the task that answers for it.
 pub(super) async fn keep_first(node: &Dht) -> std::io::Result<JoinSet<()>> {
     let (answers, mut waiting) = mpsc::channel::<(Vec<u8>, SocketAddrV4)>(ANSWERS_CAPACITY);
-    let mut stored: HashMap<Place, i64> = HashMap::new();
+    let mut stored: HashMap<ItemKey, i64> = HashMap::new();
     let hook = DatagramHook::new(
         move |datagram, from| match repeated(datagram, &mut stored) {
             // A full channel drops the answer, like a full network.
@@ -45,7 +45,7 @@ pub(super) async fn keep_first(node: &Dht) -> std::io::Result<JoinSet<()>> {
 
 /// The answer to a put whose sequence number is that of the stored item. Notes every other put that
 /// the node is going to take.
-fn repeated(datagram: &[u8], stored: &mut HashMap<Place, i64>) -> Option<Vec<u8>> {
+fn repeated(datagram: &[u8], stored: &mut HashMap<ItemKey, i64>) -> Option<Vec<u8>> {
     let text = |dictionary, key: &[u8]| entry(dictionary, key).and_then(string);
     let number = |dictionary, key: &[u8]| entry(dictionary, key).and_then(integer);
     if text(datagram, b"q")?.0 != b"put" {

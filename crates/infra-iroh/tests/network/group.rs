@@ -11,8 +11,8 @@ use kukuri_domain::{
 };
 use kukuri_infra_iroh::Network;
 use kukuri_ports::{
-    GroupAnswer, GroupCall, GroupError, GroupLog, GroupQuestion, GroupReply, TopicNetwork as _,
-    testing::contract::group_calls,
+    GroupAnswer, GroupError, GroupLog, GroupQuestion, GroupReply, IncomingQuestion,
+    TopicNetwork as _, testing::contract::group_questions,
 };
 use tokio::{
     sync::{mpsc, oneshot},
@@ -64,7 +64,7 @@ fn served_with(log: GroupLog) -> (GroupReply, oneshot::Receiver<Vec<SignedEvent>
 }
 
 /// Serves everybody with this log.
-pub async fn serve_all(mut calls: mpsc::Receiver<GroupCall>, log: GroupLog) {
+pub async fn serve_all(mut calls: mpsc::Receiver<IncomingQuestion>, log: GroupLog) {
     while let Some(call) = calls.recv().await {
         // The asker may have gone.
         let _ = call.reply.send(served_with(log.clone()).0);
@@ -76,7 +76,7 @@ async fn the_promises_about_private_topics_hold() {
     let opener = node().await;
     let accepter = node().await;
     let at = addresses(&accepter).await;
-    group_calls(&opener, &accepter, at).await;
+    group_questions(&opener, &accepter, at).await;
 }
 
 #[tokio::test]

@@ -83,7 +83,7 @@ async fn calls_are_answered_one_after_the_other() {
     for _ in 0..50 {
         let started = Instant::now();
         let request = SyncRequest::Newest { n: 1, before: None };
-        let ask = b.call(keys.swarm, a.local_peer(), request, now());
+        let ask = b.request_sync(keys.swarm, a.local_peer(), request, now());
         let (answer, _) = tokio::join!(ask, answer_one(&mut at_a, SyncAnswer::nothing()));
         answer.expect("answered");
         times.push(started.elapsed());

@@ -320,7 +320,7 @@ async fn a_stock_peer_that_does_not_meet_is_dialled_in_a_public_topic() {
         .expect("open");
     assert_eq!(message(&mut at_a).await.1, b"from stock");
     let error = a
-        .call(keys.swarm, peer, newest(), crate::support::now())
+        .request_sync(keys.swarm, peer, newest(), crate::support::now())
         .await;
     assert!(
         matches!(error, Err(NetworkError::Protocol { .. })),

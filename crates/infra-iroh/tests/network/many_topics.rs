@@ -150,7 +150,7 @@ async fn a_slow_member_that_is_asked_in_many_topics_sends_nobody_away() {
     a.remember(b.local_peer(), addresses(&b).await);
     let calls = topics
         .iter()
-        .map(|keys| a.call(keys.swarm, b.local_peer(), SyncRequest::Author, now()));
+        .map(|keys| a.request_sync(keys.swarm, b.local_peer(), SyncRequest::Author, now()));
     for answer in join_all(calls).await {
         answer.expect("it has its turn");
     }

@@ -17,7 +17,7 @@ use kukuri_domain::{
 };
 use kukuri_infra_iroh::{Network, NetworkConfig};
 use kukuri_ports::{
-    Clock, NetworkError, PeerEvent, SyncAnswer, SyncCall, TopicLink, TopicNetwork as _,
+    Clock, IncomingSync, NetworkError, PeerEvent, SyncAnswer, TopicLink, TopicNetwork as _,
     testing::deadline,
 };
 use tokio::{io::AsyncReadExt as _, time::timeout};
@@ -128,16 +128,16 @@ pub async fn message(link: &mut TopicLink) -> (PeerId, Vec<u8>) {
     }
 }
 
-pub async fn call(link: &mut TopicLink) -> SyncCall {
+pub async fn call(link: &mut TopicLink) -> IncomingSync {
     loop {
-        if let PeerEvent::Call(call) = next(link).await {
+        if let PeerEvent::Request(call) = next(link).await {
             return call;
         }
     }
 }
 
 /// Answers every call on a link from a fixed list.
-pub async fn answer_one(link: &mut TopicLink, answer: SyncAnswer) -> SyncCall {
+pub async fn answer_one(link: &mut TopicLink, answer: SyncAnswer) -> IncomingSync {
     let mut taken = call(link).await;
     let (unused, _) = tokio::sync::oneshot::channel();
     let reply = std::mem::replace(&mut taken.reply, unused);

@@ -32,7 +32,7 @@ async fn each_request_is_answered_by_the_member() {
         events: events.clone(),
         more: false,
     };
-    let ask = b.call(keys.swarm, a.local_peer(), get.clone(), now());
+    let ask = b.request_sync(keys.swarm, a.local_peer(), get.clone(), now());
     let (got, asked) = tokio::join!(ask, answer_one(&mut at_a, answer.clone()));
     assert_eq!(got.expect("answered"), answer);
     assert_eq!((asked.peer, asked.request), (b.local_peer(), get));
@@ -43,7 +43,7 @@ async fn each_request_is_answered_by_the_member() {
         before: Some(event(9, 1).order()),
     };
     let answer = SyncAnswer::Events { events, more: true };
-    let ask = b.call(
+    let ask = b.request_sync(
         keys.swarm,
         a.local_peer(),
         newest.clone(),
@@ -62,7 +62,7 @@ async fn each_request_is_answered_by_the_member() {
         events: vec![event(4, 10)],
         more: false,
     };
-    let ask = b.call(keys.swarm, a.local_peer(), SyncRequest::Author, now());
+    let ask = b.request_sync(keys.swarm, a.local_peer(), SyncRequest::Author, now());
     let (got, asked) = tokio::join!(ask, answer_one(&mut at_a, statement.clone()));
     assert_eq!(got.expect("answered"), statement);
     assert_eq!(asked.request, SyncRequest::Author);
@@ -71,12 +71,12 @@ async fn each_request_is_answered_by_the_member() {
         events: vec![event(4, 10), event(5, 10)],
         more: false,
     };
-    let ask = b.call(keys.swarm, a.local_peer(), SyncRequest::Author, now());
+    let ask = b.request_sync(keys.swarm, a.local_peer(), SyncRequest::Author, now());
     let (got, _) = tokio::join!(ask, answer_one(&mut at_a, two));
     assert!(matches!(got, Err(NetworkError::Protocol { .. })), "{got:?}");
 
     let receipt = SyncRequest::Receipt(vec![EventId([1; 32])]);
-    let ask = b.call(keys.swarm, a.local_peer(), receipt.clone(), now());
+    let ask = b.request_sync(keys.swarm, a.local_peer(), receipt.clone(), now());
     let (got, asked) = tokio::join!(ask, answer_one(&mut at_a, SyncAnswer::nothing()));
     assert_eq!(got.expect("answered"), SyncAnswer::nothing());
     assert_eq!(asked.request, receipt);
@@ -106,7 +106,7 @@ async fn sets_are_compared_over_streams() {
         (offer.clone(), SyncAnswer::nothing()),
     ];
     for (request, answer) in &exchanges {
-        let ask = b.call(keys.swarm, a.local_peer(), request.clone(), now());
+        let ask = b.request_sync(keys.swarm, a.local_peer(), request.clone(), now());
         let (got, asked) = tokio::join!(ask, answer_one(&mut at_a, answer.clone()));
         assert_eq!(got.expect("answered"), *answer);
         assert_eq!((asked.peer, &asked.request), (b.local_peer(), request));
@@ -120,7 +120,7 @@ async fn sets_are_compared_over_streams() {
         (offer, SyncAnswer::all(vec![event(1, 10)])),
     ];
     for (request, answer) in wrong {
-        let ask = b.call(keys.swarm, a.local_peer(), request, now());
+        let ask = b.request_sync(keys.swarm, a.local_peer(), request, now());
         let (got, _) = tokio::join!(ask, answer_one(&mut at_a, answer));
         assert!(matches!(got, Err(NetworkError::Protocol { .. })), "{got:?}");
     }
@@ -138,7 +138,7 @@ async fn a_long_answer_is_cut_and_says_that_there_is_more() {
         n: 200,
         before: None,
     };
-    let ask = b.call(keys.swarm, a.local_peer(), request, now());
+    let ask = b.request_sync(keys.swarm, a.local_peer(), request, now());
     let (got, _) = tokio::join!(ask, answer_one(&mut at_a, answer));
     let got = got.expect("answered");
     let expected = SyncAnswer::Events {
@@ -154,19 +154,21 @@ async fn a_wrong_topic_is_refused_and_so_is_a_store_that_does_not_answer() {
     let other = topic("other");
     let _other_at_b = b.join(other.clone()).await.expect("open");
     let request = || SyncRequest::Newest { n: 1, before: None };
-    let error = b.call(other.swarm, a.local_peer(), request(), now()).await;
+    let error = b
+        .request_sync(other.swarm, a.local_peer(), request(), now())
+        .await;
     let Err(NetworkError::Refused { reason, .. }) = error else {
         panic!("{error:?}")
     };
     assert_eq!(reason, "it is not in this topic");
-    let ask = b.call(keys.swarm, a.local_peer(), request(), now());
+    let ask = b.request_sync(keys.swarm, a.local_peer(), request(), now());
     let (error, ()) = tokio::join!(ask, async { drop(call(&mut at_a).await) });
     let Err(NetworkError::Refused { reason, .. }) = error else {
         panic!("{error:?}")
     };
     assert_eq!(reason, "its database does not answer");
     let error = b
-        .call(topic("not joined").swarm, a.local_peer(), request(), now())
+        .request_sync(topic("not joined").swarm, a.local_peer(), request(), now())
         .await;
     assert!(matches!(error, Err(NetworkError::NotJoined)), "{error:?}");
 }
@@ -198,11 +200,13 @@ async fn a_peer_has_four_exchanges_at_once_and_the_fifth_is_told_to_wait() {
 async fn a_member_that_restarted_is_asked_over_a_new_connection() {
     let ((a, mut at_a), (b, _at_b), keys) = pair("lobby").await;
     let request = || SyncRequest::Newest { n: 1, before: None };
-    let ask = b.call(keys.swarm, a.local_peer(), request(), now());
+    let ask = b.request_sync(keys.swarm, a.local_peer(), request(), now());
     let (got, _) = tokio::join!(ask, answer_one(&mut at_a, SyncAnswer::nothing()));
     got.expect("answered");
     a.shutdown().await;
-    let error = b.call(keys.swarm, a.local_peer(), request(), now()).await;
+    let error = b
+        .request_sync(keys.swarm, a.local_peer(), request(), now())
+        .await;
     assert!(
         matches!(error, Err(NetworkError::Unreachable { .. })),
         "{error:?}"
@@ -211,7 +215,7 @@ async fn a_member_that_restarted_is_asked_over_a_new_connection() {
     let mut at_c = c.join(keys.clone()).await.expect("open");
     dial(&b, &keys, &c).await.expect("reachable");
     neighbour_up(&mut at_c, &b).await;
-    let ask = b.call(keys.swarm, c.local_peer(), request(), now());
+    let ask = b.request_sync(keys.swarm, c.local_peer(), request(), now());
     let (got, _) = tokio::join!(ask, answer_one(&mut at_c, SyncAnswer::nothing()));
     got.expect("the others are asked as before");
 }
@@ -245,7 +249,7 @@ async fn garbage_from_an_asker_ends_only_its_own_exchange() {
         assert!(answer.is_err() || answer.is_ok_and(|bytes| bytes.is_empty()));
     }
     let request = SyncRequest::Newest { n: 1, before: None };
-    let ask = b.call(keys.swarm, a.local_peer(), request, now());
+    let ask = b.request_sync(keys.swarm, a.local_peer(), request, now());
     let (got, _) = tokio::join!(ask, answer_one(&mut at_a, SyncAnswer::nothing()));
     got.expect("the loop lives");
 }
@@ -296,7 +300,7 @@ async fn a_lying_member_is_a_protocol_error() {
             let (send, recv) = connection.accept_bi().await.expect("a stream");
             tell(&keys, (&b.local_peer(), &peer), (send, recv), &lie).await;
         };
-        let ask = b.call(
+        let ask = b.request_sync(
             keys.swarm,
             peer,
             SyncRequest::Get(vec![EventId([1; 32])]),
@@ -337,7 +341,9 @@ async fn only_a_peer_that_has_proved_the_key_is_asked_before_its_welcome() {
     };
     let ask = async {
         for is_answered in [false, true, false, false] {
-            let answer = b.call(keys.swarm, peer, SyncRequest::Author, now()).await;
+            let answer = b
+                .request_sync(keys.swarm, peer, SyncRequest::Author, now())
+                .await;
             assert_eq!(answer.is_ok(), is_answered, "{answer:?}");
         }
     };
@@ -497,7 +503,7 @@ async fn first_call_after_a_kill_is_answered(bind_again: fn(SocketAddr) -> Vec<S
     dial(&a, &keys, &b).await.expect("reachable");
     neighbour_up(&mut at_b, &a).await;
     let request = || SyncRequest::Newest { n: 1, before: None };
-    let ask = b.call(keys.swarm, a.local_peer(), request(), now());
+    let ask = b.request_sync(keys.swarm, a.local_peer(), request(), now());
     let (got, _) = tokio::join!(ask, answer_one(&mut at_a, SyncAnswer::nothing()));
     got.expect("answered");
 
@@ -507,7 +513,7 @@ async fn first_call_after_a_kill_is_answered(bind_again: fn(SocketAddr) -> Vec<S
     let mut at_a = a.join(keys.clone()).await.expect("open");
     dial(&a, &keys, &b).await.expect("reachable");
     neighbour_up(&mut at_a, &b).await;
-    let ask = b.call(keys.swarm, a.local_peer(), request(), now());
+    let ask = b.request_sync(keys.swarm, a.local_peer(), request(), now());
     let (got, _) = tokio::join!(ask, answer_one(&mut at_a, SyncAnswer::nothing()));
     got.expect("answered");
     drop((a, at_a));
@@ -572,7 +578,9 @@ async fn who_reads_nothing_of_its_answers_loses_them_and_not_a_place() {
             n: 200,
             before: None,
         };
-        let got = b.call(keys.swarm, a.local_peer(), request(), now()).await;
+        let got = b
+            .request_sync(keys.swarm, a.local_peer(), request(), now())
+            .await;
         assert_eq!(got.expect("answered").into_events().0.len(), 10);
         // And once it has lost them, so is this peer: its places are free again.
         let (send, mut recv) = asking(&connection, &keys, ids, &newest).await;
@@ -643,7 +651,9 @@ async fn who_asks_for_everything_for_ever_gets_a_share_and_others_are_served() {
             n: 200,
             before: None,
         };
-        let got = b.call(keys.swarm, a.local_peer(), request, now()).await;
+        let got = b
+            .request_sync(keys.swarm, a.local_peer(), request, now())
+            .await;
         assert_eq!(got.expect("answered").into_events().0.len(), 10);
         assert!(
             *taken.borrow() < 136,

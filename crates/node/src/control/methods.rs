@@ -27,17 +27,17 @@ pub(super) fn parse_request<R: DeserializeOwned>(
     method: &str,
     params: Value,
 ) -> Result<R, RpcError> {
-    R::deserialize(EnumAccessDeserializer::new(Call { method, params }))
+    R::deserialize(EnumAccessDeserializer::new(RawRequest { method, params }))
 }
 
 /// A method with its parameters, as serde reads an enum: the method names the variant, the
 /// parameters are its fields.
-struct Call<'a> {
+struct RawRequest<'a> {
     method: &'a str,
     params: Value,
 }
 
-impl<'de> EnumAccess<'de> for Call<'_> {
+impl<'de> EnumAccess<'de> for RawRequest<'_> {
     type Error = RpcError;
     type Variant = Self;
 
@@ -47,7 +47,7 @@ impl<'de> EnumAccess<'de> for Call<'_> {
     }
 }
 
-impl<'de> VariantAccess<'de> for Call<'_> {
+impl<'de> VariantAccess<'de> for RawRequest<'_> {
     type Error = RpcError;
 
     /// A method without parameters takes whatever comes.
@@ -75,7 +75,7 @@ impl<'de> VariantAccess<'de> for Call<'_> {
     }
 }
 
-/// What serde says about a [`Call`].
+/// What serde says about a [`RawRequest`].
 impl de::Error for RpcError {
     fn custom<T: Display>(why: T) -> Self {
         RpcError::Params(why.to_string())

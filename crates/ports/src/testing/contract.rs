@@ -9,7 +9,7 @@ mod calls;
 mod entries;
 mod file_index;
 mod file_store;
-mod group_calls;
+mod group_questions;
 mod log;
 mod pairing;
 mod preferences;
@@ -29,7 +29,7 @@ pub use file_index::{
     search::{posts_with_files, what_is_found_of_files},
 };
 pub use file_store::{file_bytes, file_store};
-pub use group_calls::group_calls;
+pub use group_questions::group_questions;
 pub use log::{event_log, retention::event_store_with_ceiling};
 pub use pairing::check_pairing_link;
 pub use preferences::preference_store;

@@ -35,9 +35,9 @@ use tokio::{
 };
 
 use crate::{
-    AcceptedFileStream, DialReport, GroupAnswer, GroupCall, GroupError, GroupQuestion,
-    NetworkChanges, NetworkError, NetworkStatus, PeerEvent, PeerPath, Reason, SyncAnswer, SyncCall,
-    SyncRequest, TopicLink, TopicNetwork,
+    AcceptedFileStream, DialReport, GroupAnswer, GroupError, GroupQuestion, IncomingQuestion,
+    IncomingSync, NetworkChanges, NetworkError, NetworkStatus, PeerEvent, PeerPath, Reason,
+    SyncAnswer, SyncRequest, TopicLink, TopicNetwork,
 };
 
 pub use directory::FakeDirectory;
@@ -121,7 +121,7 @@ pub struct Hub {
 struct State {
     nodes: BTreeMap<PeerId, Node>,
     members: BTreeMap<(SwarmId, PeerId), Member>,
-    served: HashMap<(GroupId, PeerId), mpsc::Sender<GroupCall>>,
+    served: HashMap<(GroupId, PeerId), mpsc::Sender<IncomingQuestion>>,
     file_servers: HashMap<PeerId, mpsc::Sender<AcceptedFileStream>>,
     /// The calls on the LAN. Also sent when a link is cut or mended.
     offers: watch::Sender<Vec<(SwarmId, Call)>>,
@@ -379,14 +379,14 @@ async fn forward_call(
     request: SyncRequest,
 ) -> Option<SyncAnswer> {
     let (reply, answer) = oneshot::channel();
-    let call = SyncCall {
+    let call = IncomingSync {
         peer,
         clock_skew_ms,
         request,
         reply,
     };
     // A peer that has left, or goes while it is asked, gives no answer; the caller says so.
-    events.send(PeerEvent::Call(call)).await.ok()?;
+    events.send(PeerEvent::Request(call)).await.ok()?;
     answer.await.ok()
 }
 
@@ -696,7 +696,7 @@ impl TopicNetwork for FakeNetwork {
         self.send(topic, payload, true)
     }
 
-    async fn call(
+    async fn request_sync(
         &self,
         topic: SwarmId,
         peer: PeerId,
@@ -727,7 +727,7 @@ impl TopicNetwork for FakeNetwork {
         answer.ok_or_else(|| refused("its database does not answer"))
     }
 
-    fn serve_group(&self, group: GroupId) -> mpsc::Receiver<GroupCall> {
+    fn serve_group(&self, group: GroupId) -> mpsc::Receiver<IncomingQuestion> {
         self.serve(group)
     }
 

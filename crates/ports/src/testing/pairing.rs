@@ -11,15 +11,15 @@ use tokio::sync::{mpsc, oneshot};
 
 use super::{lock, network::address_of};
 use crate::{
-    NetworkError, PairingGuest, PairingHost, PairingLink, PairingListener, Reason, SecretBytes,
+    NetworkError, PairingGuest, PairingLink, PairingListener, PairingProvider, Reason, SecretBytes,
 };
 
 /// Where a pairing link fails.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum LinkFault {
-    /// The host cannot bind a socket.
+    /// The provider cannot bind a socket.
     Listen,
-    /// The host has no address.
+    /// The provider has no address.
     NoAddress,
     /// The reply is lost.
     Reply,
@@ -71,30 +71,30 @@ impl PairingLink for FakeLink {
         endpoint_key: &SecretBytes,
         ticket: &PairingTicket,
         device: DeviceId,
-    ) -> Result<(PairingReply, Box<dyn PairingHost>), NetworkError> {
+    ) -> Result<(PairingReply, Box<dyn PairingProvider>), NetworkError> {
         let peer = peer_of(endpoint_key);
-        let host = ticket.host.peer;
-        let listener = lock(&self.listeners).get(&host).cloned();
+        let provider = ticket.provider.peer;
+        let listener = lock(&self.listeners).get(&provider).cloned();
         let (reply, replied) = oneshot::channel();
         let (confirm, confirmed) = oneshot::channel();
         let guest = Guest {
-            host,
+            provider,
             peer,
             device,
             proof: ticket.proof(peer),
             reply,
             confirmed,
         };
-        let sent = listener.ok_or_else(|| gone(host))?.send(guest).await;
-        sent.map_err(|_closed| gone(host))?;
-        let mut reply = replied.await.map_err(|_dropped| gone(host))??;
+        let sent = listener.ok_or_else(|| gone(provider))?.send(guest).await;
+        sent.map_err(|_closed| gone(provider))?;
+        let mut reply = replied.await.map_err(|_dropped| gone(provider))??;
         match self.fault {
-            Some(LinkFault::Reply) => return Err(gone(host)),
+            Some(LinkFault::Reply) => return Err(gone(provider)),
             Some(LinkFault::EmptyReply) => reply.statements.clear(),
             _ => {}
         }
         let confirm = (self.fault != Some(LinkFault::Confirm)).then_some(confirm);
-        Ok((reply, Box::new(Host { host, confirm })))
+        Ok((reply, Box::new(Provider { provider, confirm })))
     }
 }
 
@@ -131,7 +131,7 @@ impl PairingListener for Listener {
 }
 
 struct Guest {
-    host: PeerId,
+    provider: PeerId,
     peer: PeerId,
     device: DeviceId,
     proof: [u8; 32],
@@ -156,23 +156,23 @@ impl PairingGuest for Guest {
     }
 
     async fn refuse(self: Box<Self>) {
-        let peer = self.host;
+        let peer = self.provider;
         let reason = "it does not take the ticket".to_owned();
         // The guest may have left.
         let _ = self.reply.send(Err(NetworkError::Refused { peer, reason }));
     }
 }
 
-struct Host {
-    host: PeerId,
+struct Provider {
+    provider: PeerId,
     confirm: Option<oneshot::Sender<()>>,
 }
 
 #[async_trait]
-impl PairingHost for Host {
+impl PairingProvider for Provider {
     async fn confirm(self: Box<Self>) -> Result<(), NetworkError> {
         let sent = self.confirm.and_then(|confirm| confirm.send(()).ok());
-        sent.ok_or_else(|| gone(self.host))
+        sent.ok_or_else(|| gone(self.provider))
     }
 
     async fn abort(self: Box<Self>) {}

@@ -351,7 +351,7 @@ impl Session {
                 .collect::<Vec<_>>();
             if !ids.is_empty() {
                 supplier.gets.push_back(self.mono_ms);
-                self.effects.push(Effect::Call {
+                self.effects.push(Effect::Request {
                     peer,
                     request: SyncRequest::Get(ids),
                 });

@@ -4,7 +4,7 @@
 //! never hold a decision.
 //!
 //! The driver owes an outcome for every [`Effect::Verify`], [`Effect::Commit`],
-//! [`Effect::FindMissing`], [`Effect::Call`], [`Effect::Summarise`], [`Effect::Reconcile`] and
+//! [`Effect::FindMissing`], [`Effect::Request`], [`Effect::Summarise`], [`Effect::Reconcile`] and
 //! [`Effect::LoadUnsent`]: exactly one input each, in any order, also on failure (`CommitFailed`,
 //! an answer of `None`, empty lists). What is under way is bounded, so an outcome that never comes
 //! would block that much for good.
@@ -106,7 +106,7 @@ pub enum Input {
         /// Those that the store does not have; none when it could not say.
         ids: Vec<EventId>,
     },
-    /// Outcome of [`Effect::Call`].
+    /// Outcome of [`Effect::Request`].
     Answered {
         /// Who was asked.
         peer: PeerId,
@@ -312,7 +312,7 @@ pub enum Effect {
         ids: Vec<EventId>,
     },
     /// Ask a member over a stream.
-    Call {
+    Request {
         /// Whom.
         peer: PeerId,
         /// What.

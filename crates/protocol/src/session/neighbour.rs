@@ -107,7 +107,7 @@ impl Session {
             n: NEWEST_MAX,
             before: None,
         };
-        self.push(Effect::Call { peer, request });
+        self.push(Effect::Request { peer, request });
     }
 
     /// A call for the newest events ended.

@@ -124,7 +124,7 @@ impl Session {
         let count = neighbour.receipts.len().min(IDS_PER_FRAME_MAX);
         let ids = neighbour.receipts.drain(..count).collect();
         neighbour.is_receiving = true;
-        self.push(Effect::Call {
+        self.push(Effect::Request {
             peer,
             request: SyncRequest::Receipt(ids),
         });

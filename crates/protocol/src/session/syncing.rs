@@ -218,7 +218,7 @@ impl Session {
             // A newcomer sees what is new before everything is compared.
             self.fetch_newest(peer);
         }
-        self.push(Effect::Call {
+        self.push(Effect::Request {
             peer,
             request: SyncRequest::Summary(ours),
         });
@@ -274,7 +274,7 @@ impl Session {
             run.stage = Stage::Answer;
             let message = SKIP_CURRENT.to_vec();
             let request = SyncRequest::Reconcile { since, message };
-            return self.push(Effect::Call { peer, request });
+            return self.push(Effect::Request { peer, request });
         }
         run.expected = theirs.count.saturating_sub(ours.count);
         run.stage = Stage::Resolving;
@@ -392,7 +392,7 @@ impl Session {
         {
             run.stage = Stage::Answer;
             let since = run.since;
-            self.push(Effect::Call {
+            self.push(Effect::Request {
                 peer,
                 request: SyncRequest::Reconcile { since, message },
             });
@@ -400,7 +400,7 @@ impl Session {
             let have = std::mem::take(&mut run.have);
             let more = run.has_more;
             if !have.is_empty() && self.may_talk {
-                self.push(Effect::Call {
+                self.push(Effect::Request {
                     peer,
                     request: SyncRequest::Offer {
                         ids: have.into_iter().collect(),

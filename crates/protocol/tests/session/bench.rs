@@ -293,7 +293,7 @@ impl Bench {
                 let set = self.store_works.then(|| self.set());
                 Some(of_set(effect, set.as_ref()))
             }
-            Effect::Call {
+            Effect::Request {
                 peer,
                 request: SyncRequest::Summary(ours),
             } if self.others_agree => Some(Input::Answered {
@@ -301,7 +301,7 @@ impl Bench {
                 request: SyncRequest::Summary(ours),
                 answer: Some(SyncAnswer::Summary(ours)),
             }),
-            Effect::Call { peer, request } => {
+            Effect::Request { peer, request } => {
                 self.calls.push_back((peer, request));
                 None
             }
@@ -369,11 +369,11 @@ fn show(effect: &Effect) -> Option<String> {
         Effect::BroadcastNeighbours(payload) => format!("neighbours {}", frame(payload)),
         Effect::NoteSent { ids, neighbours } => format!("note {} sent {neighbours}", ids.len()),
         Effect::NoteHeld { peer, ids } => format!("note {} held by {}", ids.len(), peer.0[0]),
-        Effect::Call {
+        Effect::Request {
             request: SyncRequest::Summary(_),
             ..
         } => return None,
-        Effect::Call { peer, request } => {
+        Effect::Request { peer, request } => {
             let request = match request {
                 SyncRequest::Get(ids) => format!("get {}", ids.len()),
                 SyncRequest::Newest { n, before } => {

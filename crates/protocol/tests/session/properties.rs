@@ -151,7 +151,7 @@ impl Watched {
             effect @ (Effect::Summarise { .. } | Effect::Reconcile { .. }) => {
                 of_set(effect, is_well.then(|| self.stored_set()).as_ref())
             }
-            Effect::Call { peer, request } => {
+            Effect::Request { peer, request } => {
                 let answer = is_well.then(|| self.answer(&request));
                 Input::Answered {
                     peer,
@@ -229,7 +229,7 @@ impl Watched {
                     "sent before it was committed"
                 );
             }
-            Effect::Call {
+            Effect::Request {
                 request: SyncRequest::Receipt(ids),
                 ..
             } => {
@@ -245,7 +245,7 @@ impl Watched {
             Effect::Verify { .. }
                 | Effect::Commit { .. }
                 | Effect::FindMissing { .. }
-                | Effect::Call { .. }
+                | Effect::Request { .. }
                 | Effect::Summarise { .. }
                 | Effect::Reconcile { .. }
                 | Effect::LoadUnsent

@@ -278,7 +278,7 @@ impl Swarm {
                 ids.retain(|id| !self.nodes[node].stored.contains_key(id));
                 Input::Missing { from, ids }
             }
-            Effect::Call {
+            Effect::Request {
                 peer: whom,
                 request,
             } => {

@@ -42,7 +42,7 @@ fn what_an_earlier_process_wrote_is_noted_as_held_once_it_was_surely_compared() 
                     let input = of_set(effect, Some(&pair.ours.set()));
                     all.extend(pair.ours.session.handle(input, pair.ours.now));
                 }
-                Effect::Call {
+                Effect::Request {
                     peer,
                     request: SyncRequest::Summary(ours),
                 } => {

@@ -42,7 +42,7 @@ pub struct Layout {
 
 /// Where a text may stand.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Place {
+pub(super) struct TextArea {
     /// Column at which its further rows begin.
     pub below: usize,
     /// Columns that its first row has in use.
@@ -62,7 +62,7 @@ pub(super) struct Laid {
 
 impl Layout {
     /// Lays out the lines of a text.
-    pub(super) fn laid(&self, lines: &[String], place: Place) -> Laid {
+    pub(super) fn laid(&self, lines: &[String], place: TextArea) -> Laid {
         let columns = place.columns;
         let wraps = self.wraps && columns >= COLUMNS_MIN;
         let is_narrow = wraps && columns < place.below + TEXT_COLUMNS_MIN;
@@ -153,7 +153,7 @@ mod tests {
 
     fn laid(layout: &Layout, text: &str, columns: usize) -> Laid {
         let lines = text::lines(text);
-        let place = Place {
+        let place = TextArea {
             below: 10,
             used: 10,
             columns,

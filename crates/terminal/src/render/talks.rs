@@ -8,7 +8,7 @@ use kukuri_application::views::{
 };
 use kukuri_domain::EventId;
 
-use super::{Layout, NAME_COLUMNS, Render, layout::Place};
+use super::{Layout, NAME_COLUMNS, Render, layout::TextArea};
 use crate::{
     language::say,
     profile_flags::ProfileFlags,
@@ -48,7 +48,7 @@ impl<Tz: TimeZone> Render<Tz> {
             );
         }
         let name = text::padded(&self.name_of(&line.author), NAME_COLUMNS);
-        let place = Place {
+        let place = TextArea {
             below: head.len() + 2 + NAME_COLUMNS + 2,
             used: head.len() + 2 + text::width(&name) + 2,
             columns,

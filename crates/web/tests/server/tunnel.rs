@@ -15,7 +15,7 @@ use kukuri_application::{
 };
 use kukuri_domain::PeerId;
 use kukuri_node::config::WebSettings;
-use kukuri_web::{INTERFACE, OLDEST_INTERFACE, check_host};
+use kukuri_web::{INTERFACE, OLDEST_INTERFACE, check_site};
 use rustls::RootCertStore;
 use serde_json::{Value, json};
 use tokio::{
@@ -171,13 +171,13 @@ async fn a_host_must_have_a_page_that_fits_and_the_files_of_its_list() {
         (OLDEST_INTERFACE - 1, "abc", Some("is too old")),
     ] {
         let (settings, _host) = host(interface, page).await;
-        let checked = check_host(&settings, true, &tls).await;
+        let checked = check_site(&settings, true, &tls).await;
         let said = checked
             .err()
             .map(|it| kukuri_node::Failure::from(it).message);
         let is_said = |part: &str| said.as_ref().is_some_and(|said| said.contains(part));
         assert!(expected.map_or(said.is_none(), is_said), "{said:?}");
-        let unused = check_host(&settings, false, &tls).await;
+        let unused = check_site(&settings, false, &tls).await;
         assert_eq!(unused, Err(BrowserProblem::ModeWithoutRelays));
     }
 }

@@ -36,16 +36,16 @@ pub struct BackupOutput {
     source: PassphraseSource,
     /// The key of an automatic backup, which needs no passphrase.
     key: Option<BackupKey>,
-    open: Option<(Output, Secret)>,
+    open: Option<(Output, Seal)>,
 }
 
 /// What seals the backup.
-enum Secret {
+enum Seal {
     Passphrase(Passphrase),
     Key(BackupKey),
 }
 
-impl Secret {
+impl Seal {
     fn unlock<R: Read>(&self, sealed: SealedBackup<R>) -> Result<OpenBackup<R>, BackupError> {
         match self {
             Self::Passphrase(given) => sealed.unlock(&PassphraseSource::Given(given.clone())),
@@ -113,8 +113,8 @@ impl ArchiveWriter for BackupOutput {
 
     fn begin(&mut self) -> Result<(), Failure> {
         let secret = match self.key.clone() {
-            Some(key) => Ok(Secret::Key(key)),
-            None => self.source.for_creating().map(Secret::Passphrase),
+            Some(key) => Ok(Seal::Key(key)),
+            None => self.source.for_creating().map(Seal::Passphrase),
         };
         let secret =
             secret.map_err(|error| keys::of_passphrase(&error, "the backup needs a passphrase"))?;
@@ -186,11 +186,11 @@ impl ArchiveWriter for BackupOutput {
         let files = (&mut files, files_bytes);
         let report = &mut |done| progress.report(Step::Writing, done, database_bytes + files_bytes);
         let written = match secret {
-            Secret::Passphrase(passphrase) => {
+            Seal::Passphrase(passphrase) => {
                 let sealing = (passphrase, KdfCost::PRODUCTION);
                 write_backup(&mut out, sealing, contents, database, files, report)
             }
-            Secret::Key(key) => {
+            Seal::Key(key) => {
                 write_backup_with_key(&mut out, key, contents, database, files, report)
             }
         };

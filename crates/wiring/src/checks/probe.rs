@@ -17,7 +17,7 @@ use kukuri_application::{
         Clock as _, KeyStore, Reason, RelayKind, StoreError, Timeline as _, TopicBook as _,
         UdpTarget, VaultError,
     },
-    views::{AutoBackupView, HostObservation},
+    views::{AutoBackupView, SiteObservation},
 };
 use kukuri_domain::{AuthorId, TopicName};
 use kukuri_infra_db::{Database, check_room};
@@ -100,7 +100,7 @@ impl Probe for SystemProbe {
         kukuri_web::check_settings(&self.0.settings.web).await
     }
 
-    async fn app_host(&self) -> Result<HostObservation, BrowserProblem> {
+    async fn app_host(&self) -> Result<SiteObservation, BrowserProblem> {
         let settings = &self.0.settings;
         let unusable = |cause: String| BrowserProblem::HostFileMissing {
             url: "web.app_url".to_owned(),
@@ -110,7 +110,7 @@ impl Probe for SystemProbe {
         let https = https.map_err(|failure| unusable(failure.in_one_line()))?;
         let tls = https.client_tls().map_err(|it| unusable(it.to_string()))?;
         let has_relays = settings.network.mode == NetworkMode::Internet;
-        kukuri_web::check_host(&settings.web, has_relays, &tls).await
+        kukuri_web::check_site(&settings.web, has_relays, &tls).await
     }
 
     async fn files(&self) -> Result<Option<FileRoom>, Failure> {
@@ -237,7 +237,7 @@ mod tests {
 
     use kukuri_application::{
         ports::{FileChange, FileIndex as _, FileKey},
-        testing::contract_probe::{self, Hosts},
+        testing::contract_probe::{self, TestAddresses},
     };
     use kukuri_domain::{FileId, TopicId, UnixMs, file::FileHash};
     use kukuri_infra_keyring::PassphraseSource;
@@ -294,7 +294,7 @@ mod tests {
         let listen = || TcpListener::bind("127.0.0.1:0").expect("a free port");
         let tcp = listen();
         let udp = UdpSocket::bind("127.0.0.1:0").expect("a free port");
-        let hosts = Hosts {
+        let hosts = TestAddresses {
             listening_tcp: tcp.local_addr().expect("bound"),
             silent_udp: udp.local_addr().expect("bound"),
             closed: listen().local_addr().expect("bound"),

@@ -14,9 +14,9 @@ use async_trait::async_trait;
 use bytes::Bytes;
 use futures_util::StreamExt as _;
 use kukuri_application::ports::{
-    DialReport, GroupAnswer, GroupCall, GroupError, GroupQuestion, NetworkChanges, NetworkError,
-    NetworkStatus, PeerEvent, PeerPath, SyncAnswer, SyncRequest, TopicLink, TopicNetwork,
-    sync_set::SyncSet,
+    DialReport, GroupAnswer, GroupError, GroupQuestion, IncomingQuestion, NetworkChanges,
+    NetworkError, NetworkStatus, PeerEvent, PeerPath, SyncAnswer, SyncRequest, TopicLink,
+    TopicNetwork, sync_set::SyncSet,
 };
 use kukuri_domain::{
     EventId, PeerAddress, PeerId, SignedEvent, SwarmId, TopicKeys, UnixMs, topic::GroupId,
@@ -150,7 +150,7 @@ impl TopicNetwork for Archive {
         Ok(())
     }
 
-    async fn call(
+    async fn request_sync(
         &self,
         _topic: SwarmId,
         _peer: PeerId,
@@ -177,7 +177,7 @@ impl TopicNetwork for Archive {
         })
     }
 
-    fn serve_group(&self, _group: GroupId) -> mpsc::Receiver<GroupCall> {
+    fn serve_group(&self, _group: GroupId) -> mpsc::Receiver<IncomingQuestion> {
         mpsc::channel(1).1
     }
 

@@ -10,7 +10,7 @@ use kukuri_tests::{
 };
 use serde_json::json;
 
-use super::{Place, RECORD, WATCH, deadline, keep, secrets::got_none};
+use super::{RECORD, Setup, WATCH, deadline, keep, secrets::got_none};
 
 /// Waits until this many images have loaded from addresses that begin so.
 async fn has_images(window: &Window, css: &str, start: &str, count: usize) -> anyhow::Result<()> {
@@ -32,7 +32,7 @@ async fn desktop_pictures_are_pasted_chosen_dropped_and_shown() -> anyhow::Resul
     std::fs::copy(repository.join("docs/images/entries-en.png"), &dropped)?;
     std::fs::write(&copied, "at six")?;
     let pasted = std::fs::read(repository.join("crates/app-tauri/icons/icon.png"))?;
-    let (place, aya, ren) = Place::with_two().await?;
+    let (place, aya, ren) = Setup::with_two().await?;
     let screen = &place.screen;
     let display = place.screen.display();
     for window in [&aya, &ren] {

@@ -10,7 +10,7 @@ import type {
   MemberWarning,
   PeerView,
   Role,
-  Secret,
+  FoundSecret,
   TopicView,
 } from "../bindings";
 import type { Calls } from "../transport";
@@ -223,7 +223,7 @@ const ticketFor = (invite: string) => `${TICKET}${invite.replace(/[^a-f2-7]/g, "
 const WORDS = "harbour maple ticket seven lantern";
 
 /** Stands in for the parser of Rust. */
-function secretIn(text: string): Secret | null {
+function secretIn(text: string): FoundSecret | null {
   const prefix = /kukuri(owner|device|)1[a-z2-7]{24}/.exec(text.toLowerCase())?.[1];
   if (prefix === undefined) return null;
   return prefix === "" ? "ticket" : prefix === "owner" ? "owner_key" : "pairing";

@@ -12,7 +12,7 @@ import { isTopicLink } from "../../domain/link";
 import { isolated } from "../../domain/names";
 import { useText, type Text } from "../../i18n";
 import * as ipc from "../../ipc";
-import type { Secret, TopicView } from "../../ipc/bindings";
+import type { FoundSecret, TopicView } from "../../ipc/bindings";
 import { isTouch } from "../../stores/device";
 import { normalized, openAdded } from "../../stores/joining";
 import { readTopicLink } from "../../stores/topic-links";
@@ -37,7 +37,7 @@ export function JoinDialog({ opened, onClose }: JoinProps) {
   const [ticket, setTicket] = useState("");
   const [error, setError] = useState(opened.error ?? null);
   /** A secret that this dialog does not take. */
-  const [secret, setSecret] = useState<Secret | null>(null);
+  const [secret, setSecret] = useState<FoundSecret | null>(null);
   /** The user's private topic of the typed name. */
   const [own, setOwn] = useState<TopicView | null>(null);
   const [why, setWhy] = useState<string | null>(null);
@@ -59,7 +59,7 @@ export function JoinDialog({ opened, onClose }: JoinProps) {
     forget();
   };
   /** Moves an invite into its own field, and names any other secret. */
-  const takeSecret = (found: Secret, text: string) => {
+  const takeSecret = (found: FoundSecret, text: string) => {
     setName("");
     if (found === "ticket") {
       choose("invite");

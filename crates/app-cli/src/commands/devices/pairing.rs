@@ -6,7 +6,7 @@
 use std::{path::Path, time::Duration};
 
 use kukuri_application::{
-    backup::Replace, client::pairing::Host, pairing, ports::Clock as _, views::DeviceKind,
+    backup::Replace, client::pairing::Provider, pairing, ports::Clock as _, views::DeviceKind,
 };
 use kukuri_domain::{PeerId, TopicName, topic::Visibility};
 use kukuri_node::{Client, Failure, platform::SystemClock};
@@ -50,9 +50,9 @@ pub(super) async fn add(
     with_guard(args, Need::Node, async |access, console, guard| {
         let client = joined(access).await?;
         let link = pairing_link(&place.settings).await?;
-        let host = Host::start(client.clone(), &place, &link, kind).await?;
-        let ticket = host.ticket();
-        let expires_at = host.expires_at();
+        let provider = Provider::start(client.clone(), &place, &link, kind).await?;
+        let ticket = provider.ticket();
+        let expires_at = provider.expires_at();
         console.remark(&say!(
             "On your other device, run '{command}' and paste this pairing code. The first device that uses it gets your account: do not show it to anyone.",
             "もう一方の端末で {command} を実行し、このペアリングコードを貼り付けてください。最初に使った端末で、あなたのアカウントが使えるようになります。ほかの人には見せないでください。", command = "kukuri device accept"
@@ -80,7 +80,7 @@ pub(super) async fn add(
             "waiting for the other device, for 10 minutes (Ctrl-C cancels it)",
             "もう一方の端末を 10 分間待っています (Ctrl-C で中止します)"
         ));
-        let peer = watched(console, guard, async |progress| host.run(progress).await).await?;
+        let peer = watched(console, guard, async |progress| provider.run(progress).await).await?;
         let is_complete = wait_for_topics(client, peer, console, guard).await?;
         if access.own_node().is_some() {
             let line = say!(

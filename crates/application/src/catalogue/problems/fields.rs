@@ -38,7 +38,7 @@ impl Field for Box<Remedy> {
 /// A kind of secret text that a user may paste in the wrong place.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Secret {
+pub enum MisplacedSecret {
     /// A ticket for a private topic.
     Ticket,
     /// A ticket for a device.
@@ -47,7 +47,7 @@ pub enum Secret {
     OwnerKey,
 }
 
-impl From<SecretKind> for Secret {
+impl From<SecretKind> for MisplacedSecret {
     fn from(kind: SecretKind) -> Self {
         match kind {
             SecretKind::Ticket => Self::Ticket,
@@ -57,7 +57,7 @@ impl From<SecretKind> for Secret {
     }
 }
 
-impl Field for Secret {
+impl Field for MisplacedSecret {
     fn text(&self, language: Language) -> String {
         let (kind, japanese) = match self {
             Self::Ticket => (SecretKind::Ticket, "非公開トピックへの招待"),

@@ -1,6 +1,6 @@
 //! What a front end may not ask, and the tasks that only a desktop has.
 
-use super::Secret;
+use super::MisplacedSecret;
 
 problems! {
     /// A problem with a request of a front end, or with a task of the desktop.
@@ -22,7 +22,7 @@ problems! {
         NodeOfOtherProgram => InUse,
             "another program runs the node of this profile",
             "このプロファイルのノードは別のプログラムが動かしています";
-        SecretAsAuthorName { found: Secret } => Usage,
+        SecretAsAuthorName { found: MisplacedSecret } => Usage,
             "this is {found}, not a name",
             "これは{found}で、名前ではありません";
         NoWebAddress => Refused, "this is not a web address", "これはウェブのアドレスではありません";

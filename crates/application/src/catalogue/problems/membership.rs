@@ -5,7 +5,7 @@ use kukuri_domain::{
     roster::{OWNER_KEY_PREFIX, PAIRING_PREFIX, SECRET_TEXT_BYTES_MAX, TICKET_PREFIX},
 };
 
-use super::Secret;
+use super::MisplacedSecret;
 
 problems! {
     /// A problem with the membership of a private topic.
@@ -110,7 +110,7 @@ problems! {
             "a pairing code begins with '{PAIRING_PREFIX}'",
             "ペアリングコードは '{PAIRING_PREFIX}' で始まります",
             remedy = MemberRemedy::CopyWholeTicket;
-        OtherSecret { found: Secret, wanted: Secret } => Ticket,
+        OtherSecret { found: MisplacedSecret, wanted: MisplacedSecret } => Ticket,
             "this is {found}, not {wanted}",
             "これは{found}で、{wanted}ではありません",
             remedy = MemberRemedy::for_secret(*found);
@@ -143,7 +143,7 @@ problems! {
             "this is not an owner key, or it is damaged: it begins with '{OWNER_KEY_PREFIX}'",
             "所有者の鍵ではないか、壊れています。所有者の鍵は '{OWNER_KEY_PREFIX}' で始まります",
             remedy = MemberRemedy::FindOwnerKey;
-        SecretAsOwnerKey { found: Secret } => Ticket,
+        SecretAsOwnerKey { found: MisplacedSecret } => Ticket,
             "this is {found}, not an owner key",
             "これは{found}で、所有者の鍵ではありません",
             remedy = MemberRemedy::for_secret(*found);
@@ -201,11 +201,11 @@ remedies! {
 
 impl MemberRemedy {
     /// Points to where a secret of this kind is used.
-    pub fn for_secret(secret: Secret) -> Self {
+    pub fn for_secret(secret: MisplacedSecret) -> Self {
         match secret {
-            Secret::Ticket => Self::UseTicket,
-            Secret::DeviceTicket => Self::UseDeviceTicket,
-            Secret::OwnerKey => Self::UseOwnerKey,
+            MisplacedSecret::Ticket => Self::UseTicket,
+            MisplacedSecret::DeviceTicket => Self::UseDeviceTicket,
+            MisplacedSecret::OwnerKey => Self::UseOwnerKey,
         }
     }
 }

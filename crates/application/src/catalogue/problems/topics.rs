@@ -2,7 +2,7 @@
 
 use kukuri_domain::{TopicName, TopicRef, limits::TOPIC_NAME_CHARS_MAX};
 
-use super::{MemberRemedy, Secret, TalkRemedy};
+use super::{MemberRemedy, MisplacedSecret, TalkRemedy};
 
 problems! {
     /// A problem with a topic or its name.
@@ -19,7 +19,7 @@ problems! {
             "a topic name must not contain the control character {character}",
             "トピックの名前に制御文字 {character} は使えません",
             remedy = TopicRemedy::NameTopic;
-        SecretAsTopicName { found: Secret } => Usage,
+        SecretAsTopicName { found: MisplacedSecret } => Usage,
             "this is {found}, not a topic name",
             "これは{found}で、トピックの名前ではありません",
             remedy = MemberRemedy::for_secret(*found);

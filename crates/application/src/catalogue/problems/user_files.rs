@@ -1,6 +1,6 @@
 //! Files that a user names: for a ticket, an owner key or a backup.
 
-use super::Secret;
+use super::MisplacedSecret;
 
 problems! {
     /// A problem with a file that a user named.
@@ -55,6 +55,6 @@ remedies! {
             "パイプから読むプログラムを確かめてください";
         NameFileOnDisk => "name a file on a disk", "ディスク上のファイルを指定してください";
         NameFileOnDiskOrCopy => "name a file on a disk", "ディスク上のファイルを指定してください";
-        NameFileWith { secret: Secret } => "give the name of a file", "ファイルの名前を指定してください";
+        NameFileWith { secret: MisplacedSecret } => "give the name of a file", "ファイルの名前を指定してください";
     }
 }

@@ -264,8 +264,8 @@ async fn a_used_profile_refuses_a_stranger_who_claims_its_identity() {
     let other = Home::new().await;
     let listener = home.link.listen().await.expect("it listens");
     let person = home.laptop.client.author();
-    let host = listener.address().await;
-    let ticket = PairingTicket::new(person, &[1; 32], host, u64::MAX);
+    let provider = listener.address().await;
+    let ticket = PairingTicket::new(person, &[1; 32], provider, u64::MAX);
     home.laptop.stop().await;
     let hosting = async {
         let guest = listener.accept(&ticket).await.expect("a guest");
@@ -339,14 +339,14 @@ async fn a_guest_whose_vault_fails_is_not_added() {
 async fn a_host_needs_its_vault_a_socket_and_an_address() {
     let home = Home::new().await;
     let start = async |link: FakeLink| {
-        let host = Host::start(
+        let provider = Provider::start(
             home.laptop.client.clone(),
             &home.profile,
             &link,
             DeviceKind::Full,
         )
         .await;
-        host.err().map(|failure| failure.code)
+        provider.err().map(|failure| failure.code)
     };
     let failing = |fault| start(home.link.failing(fault));
     assert_eq!(failing(LinkFault::Listen).await, Some(Code::PortTaken));

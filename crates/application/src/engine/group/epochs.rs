@@ -227,11 +227,11 @@ impl Epochs {
                 .await
             }
             // Dropping it refuses.
-            PeerEvent::Call(call) if !self.places.borrow().contains(&call.peer) => {
-                tracing::debug!(peer = %call.peer.short(), "somebody without a place asks");
+            PeerEvent::Request(incoming) if !self.places.borrow().contains(&incoming.peer) => {
+                tracing::debug!(peer = %incoming.peer.short(), "somebody without a place asks");
                 Ok(())
             }
-            PeerEvent::Call(_) | PeerEvent::Lagged => self.notify(event).await,
+            PeerEvent::Request(_) | PeerEvent::Lagged => self.notify(event).await,
             // No network says so.
             PeerEvent::Epoch(_) | PeerEvent::MayTalk(_) => Ok(()),
         }

@@ -17,8 +17,8 @@ use kukuri_domain::{
 use tokio::sync::mpsc;
 
 use crate::ports::{
-    DialReport, GroupAnswer, GroupCall, GroupError, GroupQuestion, NetworkChanges, NetworkError,
-    NetworkStatus, PeerPath, SyncAnswer, SyncRequest, TopicLink, TopicNetwork,
+    DialReport, GroupAnswer, GroupError, GroupQuestion, IncomingQuestion, NetworkChanges,
+    NetworkError, NetworkStatus, PeerPath, SyncAnswer, SyncRequest, TopicLink, TopicNetwork,
 };
 
 /// The epoch in which a topic talks.
@@ -115,7 +115,7 @@ impl TopicNetwork for EpochNetwork {
         self.network.broadcast_neighbours(swarm, sealed).await
     }
 
-    async fn call(
+    async fn request_sync(
         &self,
         _: SwarmId,
         peer: PeerId,
@@ -123,10 +123,10 @@ impl TopicNetwork for EpochNetwork {
         now: UnixMs,
     ) -> Result<SyncAnswer, NetworkError> {
         let swarm = self.current.get()?.topic.swarm;
-        self.network.call(swarm, peer, request, now).await
+        self.network.request_sync(swarm, peer, request, now).await
     }
 
-    fn serve_group(&self, group: GroupId) -> mpsc::Receiver<GroupCall> {
+    fn serve_group(&self, group: GroupId) -> mpsc::Receiver<IncomingQuestion> {
         self.network.serve_group(group)
     }
 

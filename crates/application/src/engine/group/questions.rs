@@ -159,7 +159,7 @@ mod tests {
         let peer = PeerId([2; 32]);
         let newcomer = hub.network(PeerId([1; 32]));
         let stranger = hub.network(peer);
-        let mut calls = stranger.serve_group(group);
+        let mut questions = stranger.serve_group(group);
         let [join, old] = [1, 2].map(|n| event(1, "hi", UnixMs(n)));
         let asked = Asked {
             group,
@@ -174,8 +174,8 @@ mod tests {
                 give: Vec::new(),
                 held: Vec::new(),
             });
-            let call = calls.recv().await.expect("it is asked");
-            call.reply.send(reply).expect("it waits");
+            let incoming = questions.recv().await.expect("it is asked");
+            incoming.reply.send(reply).expect("it waits");
         };
         let expected = Answer::Log {
             give: Vec::new(),

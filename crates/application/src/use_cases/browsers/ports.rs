@@ -125,7 +125,7 @@ pub trait WebListener: Send + Sync {
     ///
     /// # Errors
     /// Those of [`app_url`](Self::app_url), or what is wrong with the host.
-    async fn check_host(&self) -> Result<(), BrowserProblem>;
+    async fn check_site(&self) -> Result<(), BrowserProblem>;
 
     /// Opens or closes the tunnel. A node without relays has none, and does nothing.
     ///

@@ -79,7 +79,7 @@ impl Browsers {
         let mut why_not = None;
         if reach == WebReach::Anywhere {
             // Both checks take seconds, so they hold no lock: each request of a browser needs that.
-            let problem = match listener.check_host().await {
+            let problem = match listener.check_site().await {
                 Ok(()) => {
                     let code = self.open_code(name, reach, asks).await?;
                     match listener.tunnel_address().await {

@@ -626,7 +626,7 @@ async fn a_busy_service_is_tried_again_and_a_refusal_is_kept() {
 async fn deleting_or_reading_a_post_withdraws_its_notification() {
     let home = Home::start().await;
     let (ken, topic) = home.with_ken().await;
-    let _ = home.subscribed().await;
+    home.subscribed().await;
     let mut posts = Vec::new();
     for text in ["first", "second"] {
         posts.push(ken.client.post(&topic, text).await.expect("posted").event);

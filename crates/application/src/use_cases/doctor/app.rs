@@ -7,10 +7,10 @@ use crate::{
         findings::Finding,
         problems::{BrowserProblem, Problem},
     },
-    views::HostObservation,
+    views::SiteObservation,
 };
 
-pub(super) fn judge(host: Result<HostObservation, BrowserProblem>, has_relay: bool) -> Outcome {
+pub(super) fn judge(host: Result<SiteObservation, BrowserProblem>, has_relay: bool) -> Outcome {
     let unusable = |problem: BrowserProblem| Finding::AppUnusable {
         why: Problem::from(problem).words(),
     };
@@ -22,7 +22,7 @@ pub(super) fn judge(host: Result<HostObservation, BrowserProblem>, has_relay: bo
         _ if !has_relay => Outcome::fails(unusable(BrowserProblem::NoRelayForPhones)),
         Err(problem) => Outcome::fails(unusable(problem)).with_cause(Cause::WebApp),
         Ok(host) if host.is_behind => Outcome::warn(Finding::AppBehind { url: host.url }),
-        Ok(HostObservation { url, files, .. }) => Outcome::ok(Finding::AppServed { url, files }),
+        Ok(SiteObservation { url, files, .. }) => Outcome::ok(Finding::AppServed { url, files }),
     }
 }
 
@@ -34,7 +34,7 @@ mod tests {
     #[test]
     fn a_host_that_is_behind_still_works_and_none_does_without_a_relay() {
         let url = || "https://app.example".to_owned();
-        let host = |is_behind| HostObservation {
+        let host = |is_behind| SiteObservation {
             url: url(),
             files: 3,
             is_behind,

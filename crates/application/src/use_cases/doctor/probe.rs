@@ -18,8 +18,8 @@ use crate::{
     catalogue::problems::BrowserProblem,
     ports::{Reason, RelayKind, UdpTarget},
     views::{
-        AuthorView, AutoBackupView, ExplainView, FileUsage, HostObservation, OwnDevicesView,
-        PeerView, PushObservation, StatusView, WebObservation,
+        AuthorView, AutoBackupView, ExplainView, FileUsage, OwnDevicesView, PeerView,
+        PushObservation, SiteObservation, StatusView, WebObservation,
     },
 };
 
@@ -83,7 +83,7 @@ pub trait Probe: Send + Sync {
     ///
     /// # Errors
     /// What is wrong with the host, or the setting that leaves it unused.
-    async fn app_host(&self) -> Result<HostObservation, BrowserProblem>;
+    async fn app_host(&self) -> Result<SiteObservation, BrowserProblem>;
 
     /// Whether the system's clock follows a time server; `None` if the system does not say.
     fn is_clock_synchronised(&self) -> Option<bool>;

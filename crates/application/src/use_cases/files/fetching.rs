@@ -199,7 +199,7 @@ impl Files {
         if !self.links.trusts(peer, file) {
             return Reply::Nothing;
         }
-        let call = async |frame| match self.links.call(topic, peer, frame).await {
+        let send = async |frame| match self.links.request(topic, peer, frame).await {
             Some(answer) if answer.is_busy() => Err(Reply::Busy),
             // It has said that it has the piece, so its limit for the relay is lower than ours. If it has dropped the
             // file instead, its next state says so.
@@ -219,10 +219,10 @@ impl Files {
         let reply = async {
             Ok(match request {
                 Request::State => {
-                    let answer = call(FileFrame::Ask(vec![file])).await?;
+                    let answer = send(FileFrame::Ask(vec![file])).await?;
                     state_of(file, answer, &self.library.settings)
                 }
-                Request::Piece(first) => match call(FileFrame::Get {
+                Request::Piece(first) => match send(FileFrame::Get {
                     file,
                     first,
                     count: 1,
@@ -237,7 +237,7 @@ impl Files {
                     let mut values = Vec::new();
                     for first in (0..file.pieces()).step_by(VALUES_PER_FRAME_MAX as usize) {
                         let count = VALUES_PER_FRAME_MAX.min(file.pieces() - first);
-                        match call(FileFrame::Outline { file, first, count }).await?.frame {
+                        match send(FileFrame::Outline { file, first, count }).await?.frame {
                             FileFrame::Values(more) => values.extend(more),
                             _ => return Ok(Reply::Lie),
                         }

@@ -314,7 +314,12 @@ impl Files {
     ) -> Result<bool, Failure> {
         for keys in keys.chunks(FILES_PER_ASK_MAX) {
             let ask = FileFrame::Ask(keys.iter().map(|key| key.file).collect());
-            let states = match self.links.call(topic, peer, ask).await.map(|it| it.frame) {
+            let states = match self
+                .links
+                .request(topic, peer, ask)
+                .await
+                .map(|it| it.frame)
+            {
                 Some(FileFrame::State(states)) if states.len() == keys.len() => states,
                 _ => return Ok(false),
             };

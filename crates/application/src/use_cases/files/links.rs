@@ -29,7 +29,7 @@ use crate::{
     engine::TopicHandle,
     ports::{FileNetwork, FileStream, Route},
 };
-use batch::Callers;
+use batch::Waiters;
 
 /// Requests that may wait for a stream, and again for their turn on it: those of all transfers together.
 const CALLS_CAPACITY: usize = 128;
@@ -54,7 +54,7 @@ pub(super) struct Answer {
 }
 
 /// A request whose answer is one frame. Dropping `reply` says that the member was not reached.
-struct Call {
+struct PendingRequest {
     request: FileFrame,
     reply: oneshot::Sender<Answer>,
 }
@@ -66,7 +66,7 @@ pub(super) struct Links {
 
 #[derive(Default)]
 struct State {
-    open: HashMap<(TopicId, PeerId), (mpsc::Sender<Call>, AbortHandle)>,
+    open: HashMap<(TopicId, PeerId), (mpsc::Sender<PendingRequest>, AbortHandle)>,
     tasks: JoinSet<()>,
     /// The files about which each member has lied, and when it last did.
     lies: HashMap<PeerId, (HashSet<FileId>, Instant)>,
@@ -81,16 +81,16 @@ impl Links {
     }
 
     /// Sends a request, and waits for its answer. `None` if there is none.
-    pub(super) async fn call(
+    pub(super) async fn request(
         &self,
         topic: &TopicHandle,
         peer: PeerId,
         request: FileFrame,
     ) -> Option<Answer> {
         let (reply, answer) = oneshot::channel();
-        let call = Call { request, reply };
+        let pending = PendingRequest { request, reply };
         // The stream may go idle while this waits for its turn.
-        if let Err(closed) = self.link(topic, peer)?.send(call).await {
+        if let Err(closed) = self.link(topic, peer)?.send(pending).await {
             self.link(topic, peer)?.send(closed.0).await.ok()?;
         }
         answer.await.ok()
@@ -100,7 +100,7 @@ impl Links {
     pub(super) fn notify(&self, topic: &TopicHandle, peer: PeerId, request: FileFrame) {
         if let Some(link) = self.link(topic, peer) {
             // The member can ask later.
-            let _ = link.try_send(Call {
+            let _ = link.try_send(PendingRequest {
                 request,
                 reply: oneshot::channel().0,
             });
@@ -157,7 +157,7 @@ impl Links {
     }
 
     /// `None` for who is not in the topic: even a request tells a hash.
-    fn link(&self, topic: &TopicHandle, peer: PeerId) -> Option<mpsc::Sender<Call>> {
+    fn link(&self, topic: &TopicHandle, peer: PeerId) -> Option<mpsc::Sender<PendingRequest>> {
         let swarm = topic.swarm().filter(|_| topic.admits(peer))?;
         let key = (topic.keys().id, peer);
         let mut state = lock(&self.state);
@@ -179,7 +179,7 @@ async fn run(
     network: Arc<dyn FileNetwork>,
     swarm: SwarmId,
     peer: PeerId,
-    mut calls: mpsc::Receiver<Call>,
+    mut calls: mpsc::Receiver<PendingRequest>,
 ) {
     match timeout(FRAME_TIMEOUT, network.open_files(swarm, peer)).await {
         Ok(Ok(stream)) => return exchange(stream, calls).await,
@@ -191,9 +191,9 @@ async fn run(
 }
 
 /// Sends requests and hands out their answers, until the stream is idle or fails.
-async fn exchange(mut stream: FileStream, mut calls: mpsc::Receiver<Call>) {
+async fn exchange(mut stream: FileStream, mut calls: mpsc::Receiver<PendingRequest>) {
     let mut waiting = VecDeque::new();
-    let mut replies = VecDeque::<Callers>::new();
+    let mut replies = VecDeque::<Waiters>::new();
     let mut since = Instant::now();
     let mut is_open = true;
     while is_open || !waiting.is_empty() || !replies.is_empty() {
@@ -204,28 +204,28 @@ async fn exchange(mut stream: FileStream, mut calls: mpsc::Receiver<Call>) {
         };
         tokio::select! {
             biased;
-            call = calls.recv(), if is_open && waiting.len() < CALLS_CAPACITY => match call {
-                Some(call) => waiting.push_back(call),
+            pending = calls.recv(), if is_open && waiting.len() < CALLS_CAPACITY => match pending {
+                Some(pending) => waiting.push_back(pending),
                 None => is_open = false,
             },
             () = ready(()), if !waiting.is_empty() && replies.len() < FILE_REQUESTS_MAX => {
-                let Some((request, callers)) = batch::take(&mut waiting) else {
+                let Some((request, waiters)) = batch::take(&mut waiting) else {
                     continue;
                 };
                 if replies.is_empty() {
                     since = Instant::now();
                 }
-                replies.push_back(callers);
+                replies.push_back(waiters);
                 if !matches!(timeout(FRAME_TIMEOUT, stream.outgoing.send(request)).await, Ok(Ok(()))) {
                     return;
                 }
             }
             frame = stream.incoming.next() => {
-                let (Some(frame), Some(callers)) = (frame, replies.pop_front()) else {
+                let (Some(frame), Some(waiters)) = (frame, replies.pop_front()) else {
                     return;
                 };
                 since = Instant::now();
-                callers.answer(Answer { frame, route: stream.outgoing.route() });
+                waiters.answer(Answer { frame, route: stream.outgoing.route() });
             }
             () = sleep_until(since + limit) => if replies.is_empty() {
                 // Requests that have just come are still served.

@@ -206,7 +206,7 @@ impl Files {
     ) -> bool {
         let call = self
             .links
-            .call(topic, peer, FileFrame::Keep(files.to_vec()));
+            .request(topic, peer, FileFrame::Keep(files.to_vec()));
         matches!(timeout(ANSWER_TIMEOUT, call).await, Ok(Some(answer)) if answer.frame == FileFrame::Done)
     }
 }

@@ -214,13 +214,13 @@ impl Model {
         }
     }
 
-    pub fn pair(&mut self, host: Device, guest: Device, kind: DeviceKind) {
-        self.open_circle(host);
+    pub fn pair(&mut self, provider: Device, guest: Device, kind: DeviceKind) {
+        self.open_circle(provider);
         if self.state(guest).is_doubted {
             // A device that knows of the guest's removal closes the circle.
-            self.doubt_circles(host.person);
+            self.doubt_circles(provider.person);
         }
-        let hosting = self.devices[&host].clone();
+        let hosting = self.devices[&provider].clone();
         let state = self.state(guest);
         let was_full = state
             .full
@@ -228,41 +228,41 @@ impl Model {
         state.full = was_full.or((kind == DeviceKind::Full).then_some(Possible));
         (state.circle, state.is_syncing) = (hosting.circle, hosting.is_syncing);
         state.receives.extend(&hosting.sends);
-        (state.sends, state.sponsor) = (hosting.sends, Some(host));
-        self.record_devices(host, What::AddedDevice);
+        (state.sends, state.sponsor) = (hosting.sends, Some(provider));
+        self.record_devices(provider, What::AddedDevice);
     }
 
-    /// The host has given the guest places, and has put it out again unless they were paired before.
-    pub fn break_off_pairing(&mut self, host: Device, guest: Device) {
-        self.open_circle(host);
-        if self.devices.contains_key(&guest) && !self.sync_together(host, guest) {
-            let sends = self.devices[&host].sends.clone();
+    /// The provider has given the guest places, and has put it out again unless they were paired before.
+    pub fn break_off_pairing(&mut self, provider: Device, guest: Device) {
+        self.open_circle(provider);
+        if self.devices.contains_key(&guest) && !self.sync_together(provider, guest) {
+            let sends = self.devices[&provider].sends.clone();
             self.state(guest).receives.extend(sends);
-            self.remove_device(host, guest, false);
+            self.remove_device(provider, guest, false);
         }
-        self.record_devices(host, What::AddedDevice);
+        self.record_devices(provider, What::AddedDevice);
     }
 
-    /// The guest has paired, and the host may not know that.
+    /// The guest has paired, and the provider may not know that.
     pub fn doubt_pairing(&mut self, guest: Device) {
         self.doubt_circles(guest.person);
         self.state(guest).is_doubted = true;
     }
 
-    /// A host founds a circle unless it has an open one.
-    fn open_circle(&mut self, host: Device) {
-        let is_calm = !self.has_lost_device(host.person) && !self.has_thief(host.person);
+    /// A provider founds a circle unless it has an open one.
+    fn open_circle(&mut self, provider: Device) {
+        let is_calm = !self.has_lost_device(provider.person) && !self.has_thief(provider.person);
         let circle = self.circles.len();
-        if !self.devices[&host].is_syncing {
+        if !self.devices[&provider].is_syncing {
             self.circles.push(BTreeSet::new());
-            let state = self.state(host);
+            let state = self.state(provider);
             // If it went on in an earlier circle instead, it may yet hear of a loss there.
             state.is_syncing = state.sends.is_empty() || is_calm;
             state.circle = Some(circle);
             state.sends.insert(circle);
             state.receives.insert(circle);
         }
-        self.state(host).full = Some(Certain);
+        self.state(provider).full = Some(Certain);
     }
 
     fn doubt_circles(&mut self, person: Person) {

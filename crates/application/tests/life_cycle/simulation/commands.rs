@@ -497,10 +497,14 @@ impl Simulation {
     }
 
     /// Fails if the device is in no talk with that person.
-    pub(super) async fn id_of(&self, device: Device, place: Place) -> Result<TopicId, Failure> {
+    pub(super) async fn id_of(
+        &self,
+        device: Device,
+        place: Destination,
+    ) -> Result<TopicId, Failure> {
         match place {
-            Place::Topic(topic) => Ok(self.ids[topic]),
-            Place::Talk(person) => {
+            Destination::Topic(topic) => Ok(self.ids[topic]),
+            Destination::Talk(person) => {
                 let mut talks = self.live_talks(device, person).await;
                 talks.pop_first().ok_or_else(Failure::closed)
             }
@@ -526,7 +530,7 @@ impl Simulation {
                 self.record_remake(by, old, new);
             }
             (Command::Move(new), _) => self.record_move(by, new),
-            (Command::Revoke(Place::Topic(topic)), _) => {
+            (Command::Revoke(Destination::Topic(topic)), _) => {
                 self.model.revoke(by, topic, None, is_complete);
             }
             (Command::CreateFrom(topic, _), Some(Answer::Founded(id, invited))) => {
@@ -536,7 +540,7 @@ impl Simulation {
                 }
             }
             (Command::AcceptInvite(topic), _) => self.model.accept_invite(by, topic, now),
-            (Command::Confirm(Place::Topic(topic), asker), _) => {
+            (Command::Confirm(Destination::Topic(topic), asker), _) => {
                 self.model.confirm(by, topic, asker, is_complete);
             }
             (
@@ -557,10 +561,10 @@ impl Simulation {
                 self.model.accept(by, ticket, now, said);
             }
             (
-                Command::Post(topic) | Command::Attach(Place::Topic(topic), ..),
+                Command::Post(topic) | Command::Attach(Destination::Topic(topic), ..),
                 Some(Answer::Event(id)),
             ) => self.record_post(by, topic, id),
-            (Command::Put(Place::Topic(topic), ..), Some(Answer::Event(id))) => {
+            (Command::Put(Destination::Topic(topic), ..), Some(Answer::Event(id))) => {
                 self.bar(by, topic, id)
             }
             (Command::Forget(number), _) => {
@@ -699,18 +703,18 @@ fn topic_of(command: Command) -> Option<Topic> {
         | Command::CreateFrom(_, topic)
         | Command::Remake(topic, _)
         | Command::Move(topic)
-        | Command::Revoke(Place::Topic(topic))
-        | Command::Share(Place::Topic(topic), _)
+        | Command::Revoke(Destination::Topic(topic))
+        | Command::Share(Destination::Topic(topic), _)
         | Command::Skip(topic, _)
         | Command::AcceptInvite(topic)
-        | Command::Confirm(Place::Topic(topic), _)
+        | Command::Confirm(Destination::Topic(topic), _)
         | Command::ReturnAlone(topic)
         | Command::Post(topic)
         | Command::Resend(topic)
-        | Command::Attach(Place::Topic(topic), ..)
-        | Command::Put(Place::Topic(topic), ..)
-        | Command::Sync(Place::Topic(topic))
-        | Command::Read(Place::Topic(topic))
+        | Command::Attach(Destination::Topic(topic), ..)
+        | Command::Put(Destination::Topic(topic), ..)
+        | Command::Sync(Destination::Topic(topic))
+        | Command::Read(Destination::Topic(topic))
         | Command::Admin(topic, _)
         | Command::Remove(topic, _)
         | Command::Leave(topic)

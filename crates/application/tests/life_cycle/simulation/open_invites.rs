@@ -10,11 +10,11 @@ impl Simulation {
         &mut self,
         by: Device,
         client: &Client,
-        place: Place,
+        place: Destination,
         ticket: u32,
     ) -> Result<(), Failure> {
         let text = self.tickets[&ticket].text.clone();
-        if place == Place::Talk(by.person) {
+        if place == Destination::Talk(by.person) {
             let note = format!("note {}: {text}", self.trace.len());
             return self.write_note(by, client, note).await;
         }

@@ -238,7 +238,7 @@ fn group_frames(vectors: &mut Vectors) {
 fn pairing(vectors: &mut Vectors) {
     let ticket = PairingTicket {
         secret: range(1).into(),
-        host: PeerSpec {
+        provider: PeerSpec {
             peer: PeerId(range(0x80)),
             addresses: vec!["192.0.2.1:4001".parse().expect("an address")],
         },
@@ -253,7 +253,7 @@ fn pairing(vectors: &mut Vectors) {
         identity: range(0),
         statements: vec![event()],
         peer: PeerId(range(0x80)),
-        addresses: ticket.host.addresses.clone(),
+        addresses: ticket.provider.addresses.clone(),
     };
     for (name, frame) in [
         ("hello", PairFrame::Hello { proof, device }),

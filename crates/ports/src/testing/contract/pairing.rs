@@ -12,7 +12,7 @@ pub async fn check_pairing_link(link: &dyn PairingLink) {
     let listener = link.listen().await.expect("it listens");
     let ticket = PairingTicket {
         secret: [1; 32].into(),
-        host: listener.address().await,
+        provider: listener.address().await,
         until: u64::MAX,
     };
     let forged = PairingTicket {
@@ -28,7 +28,7 @@ pub async fn check_pairing_link(link: &dyn PairingLink) {
         addresses: Vec::new(),
     };
     for confirms in [false, true] {
-        let host = async {
+        let provider = async {
             let guest = listener.accept(&ticket).await.expect("a guest");
             assert_eq!(guest.device(), device);
             guest.reply(reply.clone()).await
@@ -37,23 +37,23 @@ pub async fn check_pairing_link(link: &dyn PairingLink) {
             let stranger = SecretBytes::new([9; 32]);
             let refused = link.connect(&stranger, &forged, DeviceId([9; 32])).await;
             assert!(matches!(refused, Err(NetworkError::Refused { .. })));
-            let (got, host) = link.connect(&key, &ticket, device).await.expect("a reply");
+            let (got, provider) = link.connect(&key, &ticket, device).await.expect("a reply");
             assert_eq!(got, reply);
             if confirms {
-                host.confirm().await.expect("the host waits")
+                provider.confirm().await.expect("the provider waits")
             } else {
-                host.abort().await
+                provider.abort().await
             }
         };
-        let (replied, ()) = within(futures_util::future::join(host, guests)).await;
+        let (replied, ()) = within(futures_util::future::join(provider, guests)).await;
         assert_eq!(replied.is_ok(), confirms, "{replied:?}");
     }
-    let host = async {
+    let provider = async {
         let guest = listener.accept(&ticket).await.expect("a guest");
         guest.refuse().await;
     };
     let guest = link.connect(&key, &ticket, device);
-    let ((), refused) = within(futures_util::future::join(host, guest)).await;
+    let ((), refused) = within(futures_util::future::join(provider, guest)).await;
     assert!(matches!(refused, Err(NetworkError::Refused { .. })));
     listener.close().await;
     let closed = within(listener.accept(&ticket)).await;

@@ -10,7 +10,7 @@ use tokio::sync::{mpsc, oneshot};
 
 use super::{FakeNetwork, Request, pause};
 use crate::{
-    GroupAnswer, GroupAsked, GroupCall, GroupError, GroupLog, GroupQuestion, GroupReply,
+    GroupAnswer, GroupAsked, GroupError, GroupLog, GroupQuestion, GroupReply, IncomingQuestion,
     NetworkError,
 };
 
@@ -21,7 +21,7 @@ const CALLS_CAPACITY: usize = 64;
 const UNKNOWN_AFTER: Duration = Duration::from_secs(1);
 
 impl FakeNetwork {
-    pub(super) fn serve(&self, group: GroupId) -> mpsc::Receiver<GroupCall> {
+    pub(super) fn serve(&self, group: GroupId) -> mpsc::Receiver<IncomingQuestion> {
         let (calls, taken) = mpsc::channel(CALLS_CAPACITY);
         let mut state = self.hub.lock();
         if !state.is_closed(self.peer) {
@@ -80,7 +80,7 @@ impl FakeNetwork {
 
 /// The decision of the node that serves the topic; `None` if no node does.
 async fn decision(
-    calls: &mpsc::Sender<GroupCall>,
+    calls: &mpsc::Sender<IncomingQuestion>,
     peer: PeerId,
     question: &GroupQuestion,
 ) -> Option<GroupReply> {
@@ -91,7 +91,7 @@ async fn decision(
         GroupQuestion::Key(epoch) => GroupAsked::Key(*epoch),
     };
     let (reply, decision) = oneshot::channel();
-    let call = GroupCall { peer, asked, reply };
+    let call = IncomingQuestion { peer, asked, reply };
     // It may have stopped before, or stop while it is asked.
     calls.send(call).await.ok()?;
     decision.await.ok()

@@ -6,7 +6,7 @@ use kukuri_domain::roster::OwnerSecret;
 use super::*;
 use crate::{
     Priority, Query,
-    testing::contract::{calls, group_calls},
+    testing::contract::{calls, group_questions},
 };
 
 const A: PeerId = PeerId([1; 32]);
@@ -109,11 +109,11 @@ async fn calls_are_answered_by_the_member_and_refused_by_others() {
     let a = hub.network(A);
     let b = hub.network(B);
     let _at_a = a.join(keys.clone()).await.expect("open");
-    let ask = || a.call(keys.swarm, B, SyncRequest::Get(vec![]), UnixMs(0));
+    let ask = || a.request_sync(keys.swarm, B, SyncRequest::Get(vec![]), UnixMs(0));
     assert!(matches!(ask().await, Err(NetworkError::Refused { .. })));
     let mut at_b = b.join(keys.clone()).await.expect("open");
     let serve = async {
-        let PeerEvent::Call(call) = next(&mut at_b).await else {
+        let PeerEvent::Request(call) = next(&mut at_b).await else {
             panic!("a call was expected");
         };
         assert_eq!((call.peer, call.request), (A, SyncRequest::Get(vec![])));
@@ -158,7 +158,7 @@ async fn private_topics_are_asked_about() {
     let hub = Hub::new();
     let a = hub.network(A);
     let b = hub.network(B);
-    group_calls(&*a, &*b, vec![address_of(B)]).await;
+    group_questions(&*a, &*b, vec![address_of(B)]).await;
 }
 
 #[tokio::test(start_paused = true)]

@@ -7,47 +7,47 @@ use std::collections::VecDeque;
 use kukuri_domain::{limits::FILES_PER_ASK_MAX, wire::FileFrame};
 use tokio::sync::oneshot;
 
-use super::{Answer, Call};
+use super::{Answer, PendingRequest};
 
 /// Who waits for the answer to one frame, each with the number of files that it has named.
-pub(super) struct Callers(Vec<(oneshot::Sender<Answer>, usize)>);
+pub(super) struct Waiters(Vec<(oneshot::Sender<Answer>, usize)>);
 
 /// Takes the first request. An `Ask` or a `Got` takes the others of its kind along, as far as they fit.
-pub(super) fn take(waiting: &mut VecDeque<Call>) -> Option<(FileFrame, Callers)> {
-    let Call { mut request, reply } = waiting.pop_front()?;
+pub(super) fn take(waiting: &mut VecDeque<PendingRequest>) -> Option<(FileFrame, Waiters)> {
+    let PendingRequest { mut request, reply } = waiting.pop_front()?;
     let named = match &request {
         FileFrame::Ask(files) | FileFrame::Got(files) => files.len(),
-        _ => return Some((request, Callers(vec![(reply, 0)]))),
+        _ => return Some((request, Waiters(vec![(reply, 0)]))),
     };
-    let mut callers = vec![(reply, named)];
-    for call in std::mem::take(waiting) {
-        match (&mut request, &call.request) {
+    let mut waiters = vec![(reply, named)];
+    for pending in std::mem::take(waiting) {
+        match (&mut request, &pending.request) {
             (FileFrame::Ask(files), FileFrame::Ask(more))
             | (FileFrame::Got(files), FileFrame::Got(more))
                 if files.len() + more.len() <= FILES_PER_ASK_MAX =>
             {
                 files.extend_from_slice(more);
-                callers.push((call.reply, more.len()));
+                waiters.push((pending.reply, more.len()));
             }
-            _ => waiting.push_back(call),
+            _ => waiting.push_back(pending),
         }
     }
-    Some((request, Callers(callers)))
+    Some((request, Waiters(waiters)))
 }
 
-impl Callers {
+impl Waiters {
     /// Gives each caller its part of a `State`, and any other answer whole.
     pub(super) fn answer(self, mut answer: Answer) {
-        let Self(mut callers) = self;
-        let named: usize = callers.iter().map(|(_, files)| files).sum();
+        let Self(mut waiters) = self;
+        let named: usize = waiters.iter().map(|(_, files)| files).sum();
         if let FileFrame::State(states) = &mut answer.frame
             && states.len() != named
         {
             // Each caller then sees that the answer is wrong.
             states.clear();
         }
-        while let Some((reply, files)) = callers.pop() {
-            if callers.is_empty() {
+        while let Some((reply, files)) = waiters.pop() {
+            if waiters.is_empty() {
                 // The caller may have been cancelled.
                 let _ = reply.send(answer);
                 return;
@@ -87,12 +87,14 @@ mod tests {
         State(numbers.map(state).collect())
     }
 
-    fn calls(requests: Vec<FileFrame>) -> (VecDeque<Call>, Vec<oneshot::Receiver<Answer>>) {
-        let call = |request| {
+    fn calls(
+        requests: Vec<FileFrame>,
+    ) -> (VecDeque<PendingRequest>, Vec<oneshot::Receiver<Answer>>) {
+        let pending = |request| {
             let (reply, answer) = oneshot::channel();
-            (Call { request, reply }, answer)
+            (PendingRequest { request, reply }, answer)
         };
-        requests.into_iter().map(call).unzip()
+        requests.into_iter().map(pending).unzip()
     }
 
     #[test]
@@ -126,9 +128,9 @@ mod tests {
             (busy.clone(), [busy.clone(), busy.clone()]),
         ] {
             let (mut waiting, answers) = calls(vec![Ask(files(0..1)), Ask(files(1..3))]);
-            let (_, callers) = take(&mut waiting).expect("a request");
+            let (_, waiters) = take(&mut waiting).expect("a request");
             let route = crate::ports::Route::Direct;
-            callers.answer(Answer { frame, route });
+            waiters.answer(Answer { frame, route });
             let answers = answers.into_iter();
             let got = answers.map(|mut answer| answer.try_recv().expect("answered").frame);
             assert_eq!(Vec::from_iter(got), expected);

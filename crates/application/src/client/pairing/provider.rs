@@ -32,7 +32,7 @@ const FAILED_GUEST: Loss = Loss {
 };
 
 /// A device that waits for another one of its person.
-pub struct Host {
+pub struct Provider {
     client: Client,
     kind: DeviceKind,
     identity: SecretBytes,
@@ -41,7 +41,7 @@ pub struct Host {
     text: Zeroizing<String>,
 }
 
-impl Host {
+impl Provider {
     /// Opens the vault and an endpoint, and makes a ticket for a device of this kind. `client` belongs to
     /// the profile's node.
     ///
@@ -59,12 +59,13 @@ impl Host {
         let identity = load_identity(profile.vault()?.as_ref()).await?;
         let secret = random_secret().map_err(|error| Failure::from(&error))?;
         let listener = link.listen().await?;
-        let mut host = listener.address().await;
+        let mut provider = listener.address().await;
         let is_on_loopback = link.is_on_loopback();
-        host.addresses = best_addresses(host.addresses, is_on_loopback, PAIRING_ADDRESSES_MAX);
+        provider.addresses =
+            best_addresses(provider.addresses, is_on_loopback, PAIRING_ADDRESSES_MAX);
         let until = client.now().secs() + VALID_FOR.as_secs();
-        let ticket = PairingTicket::new(client.author(), secret.expose(), host, until);
-        let text = if ticket.host.addresses.is_empty() {
+        let ticket = PairingTicket::new(client.author(), secret.expose(), provider, until);
+        let text = if ticket.provider.addresses.is_empty() {
             Err(PairingProblem::NoAddress.into())
         } else {
             ticket.encode(is_on_loopback).map_err(Failure::from)

@@ -12,7 +12,7 @@ use std::{
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
 use kukuri_application::{
     catalogue::problems::{BrowserProblem, UserFileProblem},
-    views::HostObservation,
+    views::SiteObservation,
 };
 use kukuri_node::{Failure, config::WebSettings, home::is_full};
 use reqwest::redirect::Policy;
@@ -137,18 +137,18 @@ pub(crate) fn app_url(settings: &WebSettings, has_relays: bool) -> Result<&Url, 
 ///
 /// # Errors
 /// The setting that keeps codes from working anywhere, or what is wrong with the host.
-pub async fn check_host(
+pub async fn check_site(
     settings: &WebSettings,
     has_relays: bool,
     tls: &rustls::ClientConfig,
-) -> Result<HostObservation, BrowserProblem> {
-    let host = Host::new(app_url(settings, has_relays)?, tls)?;
+) -> Result<SiteObservation, BrowserProblem> {
+    let host = Site::new(app_url(settings, has_relays)?, tls)?;
     let list = host.fitting_list().await?;
     let checks = list.files.into_iter();
     let checks = Vec::from_iter(checks.map(|(path, hash)| host.check_file(path, hash)));
     let checked = stream::iter(checks).buffered(FETCHES_AT_ONCE);
     let checked: Vec<()> = checked.try_collect().await?;
-    Ok(HostObservation {
+    Ok(SiteObservation {
         url: host.origin.clone(),
         files: checked.len(),
         is_behind: list.interface < INTERFACE,
@@ -157,15 +157,15 @@ pub async fn check_host(
 
 /// Checks that the page on the host works with this node.
 pub(crate) async fn check_fit(url: &Url, tls: &rustls::ClientConfig) -> Result<(), BrowserProblem> {
-    Host::new(url, tls)?.fitting_list().await.map(drop)
+    Site::new(url, tls)?.fitting_list().await.map(drop)
 }
 
-struct Host {
+struct Site {
     origin: String,
     client: reqwest::Client,
 }
 
-impl Host {
+impl Site {
     fn new(url: &Url, tls: &rustls::ClientConfig) -> Result<Self, BrowserProblem> {
         // Some hosts redirect from `/index.html` to `/`.
         let own = url.origin();

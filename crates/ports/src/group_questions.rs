@@ -1,7 +1,7 @@
 //! What devices of a private topic ask each other, with or without a common epoch.
 //!
 //! Owns the questions and the answers, and what one log lacks of another. Must never say who is
-//! served: the taker of the calls decides that by the state of the topic.
+//! served: the taker of the questions decides that by the state of the topic.
 
 use std::{collections::HashSet, sync::Arc};
 
@@ -90,7 +90,7 @@ pub enum GroupError {
 
 /// A question of another device, to be decided.
 #[derive(Debug)]
-pub struct GroupCall {
+pub struct IncomingQuestion {
     /// Who asks. It has proved that it knows the group id, and no more than that.
     pub peer: PeerId,
     /// For what.
@@ -112,7 +112,7 @@ pub enum GroupAsked {
     Key(EventId),
 }
 
-/// The decision about a [`GroupCall`].
+/// The decision about a [`IncomingQuestion`].
 #[derive(Debug)]
 pub enum GroupReply {
     /// It is not served. The asker hears [`GroupRefusal::Unknown`] a second after its question, as

@@ -16,7 +16,7 @@ use tokio::{
 
 use super::event;
 use crate::{
-    GroupAnswer, GroupAsked, GroupCall, GroupError, GroupLog, GroupQuestion, GroupReply,
+    GroupAnswer, GroupAsked, GroupError, GroupLog, GroupQuestion, GroupReply, IncomingQuestion,
     NetworkError, TopicNetwork,
 };
 
@@ -44,7 +44,7 @@ impl<N: TopicNetwork> Pair<'_, N> {
     /// Asks, and decides with `reply`. Returns what was asked there, too.
     async fn decide(
         &self,
-        calls: &mut mpsc::Receiver<GroupCall>,
+        calls: &mut mpsc::Receiver<IncomingQuestion>,
         question: GroupQuestion,
         reply: GroupReply,
     ) -> (GroupAsked, Result<GroupAnswer, GroupError>) {
@@ -70,7 +70,7 @@ impl<N: TopicNetwork> Pair<'_, N> {
 ///
 /// # Panics
 /// When a promise is broken.
-pub async fn group_calls<N: TopicNetwork>(opener: &N, accepter: &N, at: Vec<PeerAddress>) {
+pub async fn group_questions<N: TopicNetwork>(opener: &N, accepter: &N, at: Vec<PeerAddress>) {
     let pair = Pair {
         opener,
         accepter,
