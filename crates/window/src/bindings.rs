@@ -1,5 +1,5 @@
 //! What the window knows of Rust: `ui/src/ipc/bindings.ts`, compared with the types and the
-//! commands themselves, and `bindings.examples.ts` beside it. A part of the tests only.
+//! commands themselves, and the examples that TypeScript checks against it. A part of the tests only.
 //!
 //! Owns how commands look in TypeScript, and the layout of that file; how types look is told by
 //! `ts-rs` and their attributes of serde. Must never hold a list of commands: the sources are
@@ -54,7 +54,7 @@ use crate::{
 /// How the file is written anew.
 const COMMAND: &str = "KUKURI_TEST_WRITE=1 cargo test -p kukuri-window bindings";
 
-/// How each generated file begins.
+/// How the file begins.
 const HEADER: &str =
     "// Generated from the Rust code of kukuri-desktop; do not edit. To write it anew:";
 
@@ -467,13 +467,13 @@ fn the_types_of_the_front_end_are_those_of_the_code() {
     check("ui/src/ipc/bindings.ts", &rendered());
 }
 
+/// The first half of a check; `npm run bindings` in `ui` is the second. The file lies outside `ui`,
+/// where each new file would cause a build of the page.
 #[test]
-fn the_examples_of_the_front_end_are_what_the_code_gives() {
-    let header = format!("{HEADER}\n// {COMMAND}");
-    check(
-        "ui/src/ipc/bindings.examples.ts",
-        &examples::rendered(&header),
-    );
+fn the_examples_are_written_for_the_type_check_of_the_front_end() {
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../target/bindings");
+    fs::create_dir_all(&folder).expect("the folder is made");
+    fs::write(folder.join("examples.ts"), examples::rendered()).expect("the file is written");
 }
 
 /// That the file says this. With `KUKURI_TEST_WRITE` it is written first.

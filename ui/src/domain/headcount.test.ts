@@ -1,15 +1,22 @@
 import { describe, expect, it } from "vitest";
 import { en } from "../i18n/en";
 import { ja } from "../i18n/ja";
-import { peerView } from "../ipc/bindings.examples";
 import type { PeerView } from "../ipc/bindings";
 import { headcountOf, type Headcount } from "./headcount";
 
-const device = (id: string, pubkey: string | null): PeerView => {
-  const example = peerView[0];
-  if (example === undefined) throw new Error("there is no example");
-  return { ...example, id, author: pubkey === null ? null : { pubkey, npub: "", name: null } };
-};
+const device = (id: string, pubkey: string | null): PeerView => ({
+  id,
+  author: pubkey === null ? null : { pubkey, npub: "", name: null },
+  name: null,
+  path: "direct",
+  rtt_ms: null,
+  clock_skew_ms: null,
+  found_by: "ticket",
+  found_after_ms: 1,
+  topics: [],
+  topic_ids: [],
+  connected_at: "2026-11-21T09:26:41.114Z",
+});
 
 const peers = [
   device("phone", "me"),

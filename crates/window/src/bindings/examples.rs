@@ -53,8 +53,8 @@ use crate::{
 
 const AT: UnixMs = UnixMs(1_795_253_201_114);
 
-/// The whole file, which begins with this text.
-pub(super) fn rendered(header: &str) -> String {
+/// The whole file, for `target/bindings/examples.ts`.
+pub(super) fn rendered() -> String {
     let mut file = Examples::default();
     file.add("AppError", error(true));
     file.add("AppState[]", states());
@@ -127,8 +127,8 @@ pub(super) fn rendered(header: &str) -> String {
     file.add("TicketView", ticket());
     let imports = file.imports.join(", ");
     format!(
-        "{header}\n// What Rust gives, held against the types by the compiler; nothing reads it.\n\
-         import type {{ {imports} }} from \"./bindings\";\n{}",
+        "// Rust's JSON, written by the tests of kukuri-window. `npm run bindings` checks its types.\n\
+         import type {{ {imports} }} from \"../../ui/src/ipc/bindings\";\n{}",
         file.text
     )
 }
