@@ -1403,6 +1403,9 @@ export type ForgottenView = {
 /** How a connected peer came to be known. */
 export type FoundBy = "ticket" | "known" | "mdns" | "dht" | "manual" | "bootstrap" | "neighbour" | "inbound";
 
+/** The kind of a secret. */
+export type FoundSecret = "ticket" | "pairing" | "owner_key";
+
 /** A post that a search found. */
 export type FoundView = {
   /** In which topic. */
@@ -2891,9 +2894,6 @@ export type RoleChange = {
   /** Their role then. */
   to: CircleRole;
 };
-
-/** The kind of a secret. */
-export type FoundSecret = "ticket" | "pairing" | "owner_key";
 
 /** A request of this person of which the other has not confirmed the receipt. */
 export type SentRequestView = {

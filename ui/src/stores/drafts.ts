@@ -2,14 +2,14 @@
 // page's storage has each key press until then.
 import { create } from "zustand";
 import * as ipc from "../ipc";
-import type { PostView, Secret, TopicId } from "../ipc/bindings";
+import type { PostView, FoundSecret, TopicId } from "../ipc/bindings";
 import { isStrings, isTexts, keep, kept } from "./storage";
 import { useTopics } from "./topics";
 
 export type Place = { topic: TopicId; root: string | null };
 
 /** A text with a secret, held back until the user decides. */
-export type Question = { secret: Secret; text: string; heldAt: "paste" | "send" };
+export type Question = { secret: FoundSecret; text: string; heldAt: "paste" | "send" };
 
 type ByDraft<T> = Readonly<Record<string, T>>;
 

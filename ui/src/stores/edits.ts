@@ -4,7 +4,7 @@ import { create } from "zustand";
 import { textOf } from "../domain/post";
 import type { Text } from "../i18n/en";
 import * as ipc from "../ipc";
-import type { AppError, PostView, Secret } from "../ipc/bindings";
+import type { AppError, PostView, FoundSecret } from "../ipc/bindings";
 import { showCopies } from "./copies";
 import { enqueue } from "./outbox";
 import { useToasts } from "./toasts";
@@ -15,7 +15,7 @@ export type Edit = {
   text: string;
   error: AppError | null;
   /** Why the text was held back. */
-  secret: Secret | null;
+  secret: FoundSecret | null;
 };
 
 type EditStore = {

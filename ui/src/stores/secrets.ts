@@ -4,7 +4,7 @@ import { create } from "zustand";
 import { isTopicLink } from "../domain/link";
 import type { Text } from "../i18n/en";
 import * as ipc from "../ipc";
-import type { AppError, Secret } from "../ipc/bindings";
+import type { AppError, FoundSecret } from "../ipc/bindings";
 import { activeComposer, attachDropped } from "./attachments";
 import { useToasts } from "./toasts";
 import { openTopicLink } from "./topic-links";
@@ -46,7 +46,7 @@ export async function openInvite(
 }
 
 /** Opens an invite. For another kind of secret, says where the window takes it. */
-export async function receiveSecret(secret: Secret, text: string): Promise<void> {
+export async function receiveSecret(secret: FoundSecret, text: string): Promise<void> {
   if (secret === "ticket") await openInvite(text);
   else fail((t) => t.private.secret.is[secret]);
 }

@@ -4,7 +4,7 @@
 import { filesOf, inPosts } from "../domain/files";
 import { textOf } from "../domain/post";
 import * as ipc from "../ipc";
-import type { AppError, PostView, Secret, TopicId } from "../ipc/bindings";
+import type { AppError, PostView, FoundSecret, TopicId } from "../ipc/bindings";
 import { fileGone, isUnreachable } from "../ipc/browser/errors";
 import {
   addPlayback,
@@ -237,7 +237,7 @@ function refuse(message: Message, error: AppError): void {
 }
 
 /** Makes a message a draft again, where the user is asked about its secret or a file's location. */
-function holdBack(message: Message, secret: Secret | null): void {
+function holdBack(message: Message, secret: FoundSecret | null): void {
   const place = placeShowing(message, useAttachments.getState().composers);
   const undecided = attachmentsOf(message.key).find(needsConsent);
   changeMessage(message.key, { tried: undefined });

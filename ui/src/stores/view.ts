@@ -12,7 +12,7 @@ import type {
   KeyRequestView,
   LinkPreview,
   PostView,
-  Secret,
+  FoundSecret,
   TopicId,
 } from "../ipc/bindings";
 import { keep, kept } from "./storage";
@@ -38,7 +38,7 @@ export type UnsentQuote = {
   words: string;
   into: TopicId;
   error: AppError | null;
-  secret: Secret | null;
+  secret: FoundSecret | null;
 };
 export type CommunityList = "newcomers" | "hidden" | "all";
 /** The dialogs about a joined public topic. */

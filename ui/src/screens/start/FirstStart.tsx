@@ -24,7 +24,7 @@ import { shortNpub } from "../../domain/names";
 import { isTopicLink } from "../../domain/link";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
-import type { AuthorView, KeyStore, Secret } from "../../ipc/bindings";
+import type { AuthorView, KeyStore, FoundSecret } from "../../ipc/bindings";
 import { useApp } from "../../stores/app";
 import { isPhone } from "../../stores/device";
 import { useEarlyInvite } from "../../stores/secrets";
@@ -49,7 +49,7 @@ export function FirstStart({ author, keyStore, suggested }: FirstStartProps) {
   const [topics, setTopics] = useState(() => suggested.map((one) => ({ name: one, isOn: true })));
   const [typed, setTyped] = useState("");
   /** A secret that no field here takes. */
-  const [secret, setSecret] = useState<Secret | null>(null);
+  const [secret, setSecret] = useState<FoundSecret | null>(null);
   const hasInvite = useEarlyInvite((store) => store.ticket !== null);
   const hasLink = useEarlyInvite((store) => isTopicLink(store.ticket ?? ""));
   const [chosenPurpose, setPurpose] = useState<Adding | null>(null);
@@ -83,7 +83,7 @@ export function FirstStart({ author, keyStore, suggested }: FirstStartProps) {
     document.querySelector(".first-form > .notice")?.scrollIntoView({ block: "center" });
   }, [hasInvite, secret, failure]);
 
-  const takeSecret = (found: Secret, text: string) => {
+  const takeSecret = (found: FoundSecret, text: string) => {
     if (found === "ticket") useEarlyInvite.setState({ ticket: text });
     setSecret(found === "ticket" ? null : found);
   };

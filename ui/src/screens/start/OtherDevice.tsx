@@ -5,7 +5,7 @@ import { SecretField } from "../../components/SecretField";
 import { useLanguage, useText } from "../../i18n";
 import { meaningOf } from "../../i18n/errors";
 import * as ipc from "../../ipc";
-import type { Secret } from "../../ipc/bindings";
+import type { FoundSecret } from "../../ipc/bindings";
 import { useApp } from "../../stores/app";
 import { useSetupProgress } from "./useSetupProgress";
 import { WayForm, type WayHandle } from "./WayForm";
@@ -18,7 +18,7 @@ export function OtherDevice({ handle }: { handle: Ref<WayHandle> }) {
   const [ticket, setTicket] = useState("");
   const [isTried, setTried] = useState(false);
   /** The kind of the text, if it is another one than this field takes. */
-  const [other, setOther] = useState<Secret | null>(null);
+  const [other, setOther] = useState<FoundSecret | null>(null);
   const refused = isTried ? failure : null;
   useEffect(
     () => () => {
