@@ -3604,6 +3604,8 @@ export type Requests = {
   "community.dismiss": { args: { topic: TopicRef; person: AuthorId; keeps_labels: boolean }; result: null };
   /** What would change if the founder ended a moderator's role. Nothing changes. */
   "community.dismissal": { args: { topic: TopicRef; person: AuthorId }; result: DismissalView };
+  /** Makes this person the founder of a public topic, welcomes people, sets the description and posts the link. */
+  "community.found": { args: { topic: TopicRef; people: Array<AuthorId>; about: string | null; announcement: string | null }; result: TopicView };
   /** The people and posts that hosts have hidden, the last hidden first. */
   "community.hidden": { args: { topic: TopicRef }; result: Array<HiddenView> };
   /** Hides a post as a host, or shows it again. */
@@ -3964,6 +3966,7 @@ export const METHODS: readonly string[] = [
   "community.candidates",
   "community.dismiss",
   "community.dismissal",
+  "community.found",
   "community.hidden",
   "community.hide_post",
   "community.label",
@@ -4124,6 +4127,7 @@ export const BROWSER_METHODS: readonly string[] = [
   "community.candidates",
   "community.dismiss",
   "community.dismissal",
+  "community.found",
   "community.hidden",
   "community.hide_post",
   "community.label",

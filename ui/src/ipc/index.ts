@@ -99,8 +99,9 @@ export const setFounder = (topic: TopicId, founder: string | null) =>
   call("community.set_founder", { topic: ref(topic), founder });
 export const founderCandidates = (topic: TopicId) =>
   call("community.candidates", { topic: ref(topic) });
-export const welcomeFirst = (topic: TopicId, people: string[]) =>
-  call("community.welcome_first", { topic: ref(topic), people });
+export type Founding = Omit<Args<"community.found">, "topic">;
+export const foundCommunity = (topic: TopicId, founding: Founding) =>
+  call("community.found", { topic: ref(topic), ...founding });
 export const setAbout = (topic: TopicId, about: string) =>
   call("community.set_about", { topic: ref(topic), about });
 export const label = (topic: TopicId, people: string[], word: Args<"community.label">["word"]) =>

@@ -30,6 +30,8 @@ type TopicsStore = {
   joinByLink: (link: string, isPublic: boolean) => Promise<TopicView | AppError>;
   /** Follows the founder with this key in a public topic, or nobody. */
   setFounder: (id: TopicId, founder: string | null) => Promise<TopicView | AppError>;
+  /** Makes the user the founder of a public topic. After a failure, the same call repeats all steps. */
+  foundCommunity: (id: TopicId, founding: ipc.Founding) => Promise<TopicView | AppError>;
   /** Founds a private topic. */
   create: (name: string) => Promise<TopicView | AppError>;
   /** Asks the members of a private topic to let this device in. */
@@ -123,6 +125,12 @@ export const useTopics = create<TopicsStore>((set, get) => {
     join: (name, isPublic) => added(() => ipc.joinTopic(name, isPublic)),
     joinByLink: (link, isPublic) => added(() => ipc.joinByLink(link, isPublic)),
     setFounder: (id, founder) => added(() => ipc.setFounder(id, founder)),
+    foundCommunity: async (id, founding) => {
+      const founded = await added(() => ipc.foundCommunity(id, founding));
+      // The user may be the founder although a later step has failed.
+      if ("code" in founded) refresh();
+      return founded;
+    },
     create: (name) => added(() => ipc.createPrivateTopic(name)),
     accept: (ticket, inviter) =>
       added(async () => {

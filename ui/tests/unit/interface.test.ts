@@ -6,7 +6,7 @@ import { expect, it } from "vitest";
 import { INTERFACE } from "../../src/ipc/bindings";
 
 /** The number, and the hash of the bindings for which it was last considered. */
-const CONSIDERED = { interface: 1, bindings: "23bb45f5d1cb4f08" };
+const CONSIDERED = { interface: 1, bindings: "fac1239859fba2e4" };
 
 const ADVICE =
   "The bindings have changed. Pages of earlier releases must go on working, so only add to them. " +

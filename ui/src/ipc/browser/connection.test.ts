@@ -111,6 +111,16 @@ it("repeats a write with its id, and gives each write another one", async () => 
   expect(others).toEqual([first, first, expect.not.stringContaining(first ?? ""), undefined]);
 });
 
+it("asks for an update of a node that lacks the method, and stays connected", async () => {
+  const refusal = (message: string) => Response.json({ error: { code: "request", message } });
+  const found = () =>
+    request("community.found", { topic: "lobby", people: [], about: null, announcement: null });
+  answers = [refusal("there is no method 'community.found'"), refusal("the parameters do not fit")];
+  await expect(found()).rejects.toThrow("update kukuri on the computer");
+  await expect(found()).rejects.toThrow("the parameters do not fit");
+  expect(isLost()).toBe(false);
+});
+
 it("stays signed in when a proxy answers 401", async () => {
   answers = [new Response("Unauthorized", { status: 401 })];
   const failed = request("status", {}).catch(isUnreachable);

@@ -1,6 +1,6 @@
 // The errors that the page finds itself, and for which Rust therefore has no words.
 import { CommandFailed, errorOf } from "..";
-import type { Words } from "../bindings";
+import type { AppError, Words } from "../bindings";
 
 function failure(code: string, kind: string, words: Words): CommandFailed {
   const problem = { kind, words };
@@ -27,6 +27,16 @@ export const notInBrowser = () =>
   failure("refused", "not_in_browser", {
     en: "this can be done only on the computer that runs kukuri",
     ja: "この操作は、kukuri を動かしているパソコンでのみ行えます",
+  });
+
+/** Whether the node does not know the method. Released nodes tell that only by their message. */
+export const lacksMethod = ({ code, message }: AppError): boolean =>
+  code === "request" && message.startsWith("there is no method ");
+
+export const nodeTooOld = () =>
+  failure("request", "node_too_old", {
+    en: "this needs a newer version: update kukuri on the computer",
+    ja: "この操作には新しいバージョンが必要です。パソコンの kukuri を更新してください",
   });
 
 export const tooLarge = () =>

@@ -4,7 +4,7 @@ import { CommandFailed } from "..";
 import type { AppError, BrowserCommands, SignIn } from "../bindings";
 import { newId } from "../id";
 import type { Calls } from "../transport";
-import { isUnreachable, signedOut, tooLarge, unreachable } from "./errors";
+import { isUnreachable, lacksMethod, nodeTooOld, signedOut, tooLarge, unreachable } from "./errors";
 import { isLost, noteAnswer, noteSilence, otherNode } from "./reach";
 import { dropToken, session, sessionHeaders } from "./token";
 import { fetchNode } from "./tunnel";
@@ -43,6 +43,7 @@ function parsed(text: string): { result?: unknown; error?: AppError; session_end
 export function resultOf(status: number, text: string): unknown {
   const { result, error } = parsed(text);
   if (result !== undefined) return result;
+  if (error !== undefined && lacksMethod(error)) throw nodeTooOld();
   if (error !== undefined && error.code !== "closed") throw new CommandFailed(error);
   throw status === 413 ? tooLarge() : unreachable();
 }

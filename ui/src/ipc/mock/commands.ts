@@ -326,6 +326,7 @@ export function answersOf(world: World): Answers {
     "community.candidates": noFounders,
     "community.dismiss": noFounders,
     "community.dismissal": noFounders,
+    "community.found": noFounders,
     "community.hidden": noFounders,
     "community.hide_post": noFounders,
     "community.label": noFounders,

@@ -7,12 +7,10 @@ import { ErrorNotice } from "../../components/Notice";
 import { Tick } from "../../components/Tick";
 import { useAsking } from "../../components/useAsking";
 import { useRead } from "../../components/useRead";
-import { linkTo } from "../../domain/link";
 import { isolated, titleOf } from "../../domain/names";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { TopicView } from "../../ipc/bindings";
-import { useOwn } from "../../stores/app";
 import { refreshCommunity, useCommunity } from "../../stores/community";
 import { useToasts } from "../../stores/toasts";
 import { useTopics } from "../../stores/topics";
@@ -26,7 +24,6 @@ export function FoundDialog({ topic, onClose }: DialogProps) {
   const t = useText();
   const c = t.community.found;
   const { id } = topic;
-  const own = useOwn();
   const earlier = useCommunity(id);
   const [about, setAbout] = useState(earlier?.about ?? "");
   const [leftOut, setLeftOut] = useState<readonly string[]>([]);
@@ -35,14 +32,15 @@ export function FoundDialog({ topic, onClose }: DialogProps) {
   const { isBusy, error, ask } = useAsking();
   const people = candidates?.people ?? [];
   const chosen = people.map(({ pubkey }) => pubkey).filter((key) => !leftOut.includes(key));
-  // After a failure, the same press repeats all steps; the post is the last.
   const found = async () => {
-    if (own === null || candidates === null) return;
-    const founded = await useTopics.getState().setFounder(id, own.pubkey);
+    if (candidates === null) return;
+    const founded = await useTopics.getState().foundCommunity(id, {
+      people: chosen,
+      about: about.trim(),
+      // An empty announcement posts the link alone.
+      announcement: postsLink ? "" : null,
+    });
     if ("code" in founded) return founded;
-    await ipc.welcomeFirst(id, chosen);
-    if (about.trim() !== "") await ipc.setAbout(id, about.trim());
-    if (postsLink) await ipc.post(id, linkTo(founded), null);
     refreshCommunity(id, true);
     useToasts.getState().show({ kind: "done", text: (t) => t.community.found.done });
     onClose();
