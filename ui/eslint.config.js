@@ -1,6 +1,23 @@
-// The rules of the code. The folder src/ipc alone may talk to Tauri.
+// The rules of the code. The folder src/ipc alone may talk to Tauri, and src/components
+// imports no screen.
 import reactHooks from "eslint-plugin-react-hooks";
 import tseslint from "typescript-eslint";
+
+const NO_MARKUP = {
+    selector: "JSXAttribute[name.name='dangerouslySetInnerHTML']",
+    message: "What others wrote is text, never markup.",
+};
+
+// The rule `no-restricted-imports` would miss `import()` and `import.meta.glob`.
+const SCREENS = String.raw`/\bscreens\b/`;
+const NO_SCREEN = {
+    selector: [
+        `[source.value=${SCREENS}]`,
+        `ImportExpression TemplateElement[value.raw=${SCREENS}]`,
+        `CallExpression[callee.object.type='MetaProperty'] Literal[value=${SCREENS}]`,
+    ].join(", "),
+    message: "A component imports no screen. Move what both need to src/components.",
+};
 
 export default tseslint.config(
     {
@@ -33,14 +50,12 @@ export default tseslint.config(
                     ],
                 },
             ],
-            "no-restricted-syntax": [
-                "error",
-                {
-                    selector: "JSXAttribute[name.name='dangerouslySetInnerHTML']",
-                    message: "What others wrote is text, never markup.",
-                },
-            ],
+            "no-restricted-syntax": ["error", NO_MARKUP],
         },
     },
     { files: ["src/ipc/**"], rules: { "no-restricted-imports": "off" } },
+    {
+        files: ["src/components/**"],
+        rules: { "no-restricted-syntax": ["error", NO_MARKUP, NO_SCREEN] },
+    },
 );

@@ -15,7 +15,6 @@ import { meant, wantedAt } from "../domain/mention";
 import { isolated, nameOf } from "../domain/names";
 import { oneLineOf } from "../domain/post";
 import { useText } from "../i18n";
-import { Recorder, Tiles } from "../screens/deferred";
 import {
   activeComposer,
   attachChosen,
@@ -31,7 +30,6 @@ import {
 } from "../stores/attachments";
 import { isTouch, useIsPhone, useIsTouch } from "../stores/device";
 import { draftKey, useDrafts, type Place } from "../stores/drafts";
-import { useHasFocus } from "../screens/timeline/useMarkRead";
 import { useLink } from "../stores/link";
 import { editMessages, placeShowing, useOutbox, type Message } from "../stores/outbox";
 import { noteTyping } from "../stores/presence";
@@ -39,6 +37,7 @@ import { openInvite } from "../stores/secrets";
 import { sendAgain, sendDraft, sendFile } from "../stores/sending";
 import { useView } from "../stores/view";
 import { IconButton } from "./Button";
+import { Recorder, Tiles } from "./deferred";
 import { EmojiPicker } from "./EmojiPicker";
 import { isComposing } from "./focus";
 import { typeInto } from "./insert";
@@ -47,6 +46,7 @@ import { Outbox } from "./Outbox";
 import { RefusedPosts } from "./RefusedPosts";
 import { SecretNotice } from "./SecretNotice";
 import { useEnterPosts } from "./useEnterPosts";
+import { useHasFocus } from "./useHasFocus";
 
 type ComposerProps = {
   place: Place;

@@ -1,13 +1,10 @@
 // The screens that the first posts do not need. They are a script of their own: see deferred.ts.
-export { Recorder } from "../components/media/Recorder";
-export { PostSheet } from "../components/post/PostSheet";
 export { BookmarksView } from "./bookmarks/BookmarksView";
 export { AdvicePanel } from "./connection/AdvicePanel";
 export { ConnectionView } from "./connection/ConnectionView";
 export { EntriesView } from "./entries/EntriesView";
 export { EntryPanel } from "./entries/EntryPanel";
 export { Gallery } from "./files/Gallery";
-export { Tiles } from "./files/Tiles";
 export { HomeView } from "./home/HomeView";
 export { InboxPanel } from "./inbox/InboxPanel";
 export { Overlays } from "./overlays/Overlays";

@@ -1,6 +1,7 @@
 // Marks a topic as read as far as its posts were on screen, while the window has the focus and somebody
 // is at it. If the reader missed posts above the newest, the timeline goes to the first of them instead.
-import { useCallback, useEffect, useRef, useState } from "react";
+import { useCallback, useEffect, useRef } from "react";
+import { useHasFocus } from "../../components/useHasFocus";
 import { writtenAt } from "../../domain/post";
 import * as ipc from "../../ipc";
 import type { PostView } from "../../ipc/bindings";
@@ -10,22 +11,6 @@ import { useTimeline } from "../../stores/timeline";
 import { useTopics } from "../../stores/topics";
 
 export const SETTLE_MS = 500;
-
-export function useHasFocus(): boolean {
-  const [hasFocus, setFocus] = useState(() => document.hasFocus());
-  useEffect(() => {
-    const update = () => {
-      setFocus(document.hasFocus());
-    };
-    window.addEventListener("focus", update);
-    window.addEventListener("blur", update);
-    return () => {
-      window.removeEventListener("focus", update);
-      window.removeEventListener("blur", update);
-    };
-  }, []);
-  return hasFocus;
-}
 
 /** Whether the window has the focus and somebody is at it. */
 export function useIsWatching(): boolean {

@@ -2,10 +2,10 @@
 // opens its description.
 import { useId, useRef, useState, type KeyboardEvent } from "react";
 import { MapPin, Plus, Text as Lines, X } from "lucide-react";
-import { Button, IconButton } from "../../components/Button";
-import { isComposing, moveFocus } from "../../components/focus";
-import { Notice } from "../../components/Notice";
-import { TileFace } from "../../components/TileFace";
+import { Button, IconButton } from "../Button";
+import { isComposing, moveFocus } from "../focus";
+import { Notice } from "../Notice";
+import { TileFace } from "../TileFace";
 import { inPosts, sizeOf } from "../../domain/files";
 import { isolated } from "../../domain/names";
 import { useLanguage, useText } from "../../i18n";

@@ -1,0 +1,10 @@
+// Stand-ins for the components of secondary.ts. That script is read with the secondary screens.
+import { deferScript } from "./deferScript";
+
+const { load, deferred } = deferScript(() => import("./secondary"));
+
+export const loadComponents = load;
+
+export const PostSheet = deferred((components) => components.PostSheet);
+export const Recorder = deferred((components) => components.Recorder);
+export const Tiles = deferred((components) => components.Tiles);
