@@ -7,8 +7,8 @@ import { isolated } from "./domain/names";
 import { useText } from "./i18n";
 import { Blocked, FirstStart } from "./screens/deferred";
 import { Shell } from "./screens/shell/Shell";
-import { useApp } from "./stores/app";
-import { useSettings } from "./stores/settings";
+import { useApp } from "./stores/app/app";
+import { useSettings } from "./stores/app/settings";
 
 export function App() {
   const t = useText();

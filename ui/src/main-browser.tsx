@@ -19,12 +19,12 @@ import { loadSession } from "./stores/browser/session";
 import { loadShare } from "./stores/browser/share";
 import { forgetSession, signInWith, takeCode, useSignIn } from "./stores/browser/sign-in";
 import { install, lookForNewVersion } from "./stores/browser/worker";
-import { flushDeletions } from "./stores/deletions";
-import { saveDrafts } from "./stores/drafts";
-import { useLink } from "./stores/link";
-import { isOutboxKey, readOutbox } from "./stores/outbox";
-import { sendOutbox } from "./stores/sending";
-import { useSettings } from "./stores/settings";
+import { flushDeletions } from "./stores/writing/deletions";
+import { saveDrafts } from "./stores/writing/drafts";
+import { useLink } from "./stores/app/link";
+import { isOutboxKey, readOutbox } from "./stores/writing/outbox";
+import { sendOutbox } from "./stores/writing/sending";
+import { useSettings } from "./stores/app/settings";
 
 /** The worker's downloads wait until the first posts and their pictures have come. */
 const INSTALL_AFTER_MS = 2000;

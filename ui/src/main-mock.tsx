@@ -15,9 +15,9 @@ import { mount } from "./mount";
 import { loadScreens } from "./screens/deferred";
 import { enterBrowser } from "./screens/shell/browser";
 import { HOSTILE, HOSTILE_NAMES, TWISTED } from "./testing/hostile";
-import { useLink } from "./stores/link";
-import { keep } from "./stores/storage";
-import { rememberSeen } from "./stores/seen";
+import { useLink } from "./stores/app/link";
+import { keep } from "./stores/app/storage";
+import { rememberSeen } from "./stores/posts/seen";
 
 const NAMESAKE = { pubkey: `${"d".repeat(56)}02ba7e05`, npub: "npub1d4m8r2kq7w9z5x8r2c" };
 

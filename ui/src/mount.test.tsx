@@ -2,7 +2,7 @@
 import { expect, it, vi } from "vitest";
 import { connect } from "./ipc";
 import { mount } from "./mount";
-import { useTimeline } from "./stores/timeline";
+import { useTimeline } from "./stores/posts/timeline";
 import { freshMock } from "./testing/app";
 
 /** Whether the first posts were there, each time that the app was drawn. */

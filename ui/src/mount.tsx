@@ -6,9 +6,9 @@ import { App } from "./App";
 import { ErrorBoundary } from "./components/ErrorBoundary";
 import { loadLanguage } from "./i18n/catalogues";
 import { isBrowser } from "./ipc";
-import { useApp } from "./stores/app";
-import { useSettings } from "./stores/settings";
-import { useTimeline } from "./stores/timeline";
+import { useApp } from "./stores/app/app";
+import { useSettings } from "./stores/app/settings";
+import { useTimeline } from "./stores/posts/timeline";
 import "./styles/index.css";
 
 /** Letters that come later than this come into what is shown already. */

@@ -2,7 +2,7 @@
 // readers, who get the name. A cloth is drawn with three elements, because a feed shows many.
 import { memo } from "react";
 import { clothOf, type Cloth, type Form } from "../domain/avatar";
-import { usePhotos } from "../stores/photos";
+import { usePhotos } from "../stores/people/photos";
 import { Photo } from "./Photo";
 
 const MARK = "#F7F4EA";

@@ -27,15 +27,15 @@ import {
   noteComposer,
   prepareDraft,
   useAttachments,
-} from "../stores/attachments";
-import { isTouch, useIsPhone, useIsTouch } from "../stores/device";
-import { draftKey, useDrafts, type Place } from "../stores/drafts";
-import { useLink } from "../stores/link";
-import { editMessages, placeShowing, useOutbox, type Message } from "../stores/outbox";
-import { noteTyping } from "../stores/presence";
-import { openInvite } from "../stores/secrets";
-import { sendAgain, sendDraft, sendFile } from "../stores/sending";
-import { useView } from "../stores/view";
+} from "../stores/files/attachments";
+import { isTouch, useIsPhone, useIsTouch } from "../stores/app/device";
+import { draftKey, useDrafts, type Place } from "../stores/writing/drafts";
+import { useLink } from "../stores/app/link";
+import { editMessages, placeShowing, useOutbox, type Message } from "../stores/writing/outbox";
+import { noteTyping } from "../stores/people/presence";
+import { openInvite } from "../stores/private/secrets";
+import { sendAgain, sendDraft, sendFile } from "../stores/writing/sending";
+import { useView } from "../stores/app/view";
 import { IconButton } from "./Button";
 import { Recorder, Tiles } from "./deferred";
 import { EmojiPicker } from "./EmojiPicker";

@@ -1,7 +1,7 @@
 // A menu where the pointer was pressed, or at what the keyboard has chosen; inside of the window.
 import { useLayoutEffect, useRef } from "react";
 import { createPortal } from "react-dom";
-import { useHasSheets } from "../stores/device";
+import { useHasSheets } from "../stores/app/device";
 import { Menu, MenuItems, type MenuItem } from "./Menu";
 import { Sheet } from "./Sheet";
 

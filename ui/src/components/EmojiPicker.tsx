@@ -15,7 +15,7 @@ import {
 } from "lucide-react";
 import { GROUPS, searchEmoji, withTone, type Emoji, type Group } from "../domain/emoji";
 import { useLanguage, useText } from "../i18n";
-import { useEmoji } from "../stores/emoji";
+import { useEmoji } from "../stores/writing/emoji";
 import { IconButton } from "./Button";
 import { Popover } from "./Popover";
 

@@ -1,5 +1,5 @@
 // The picture of a person, with the dot while they are online.
-import { useIsOnline } from "../stores/presence";
+import { useIsOnline } from "../stores/people/presence";
 import { Avatar } from "./Avatar";
 import { OnlineDot } from "./signs/OnlineDot";
 

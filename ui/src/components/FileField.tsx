@@ -4,7 +4,7 @@ import { File, FolderOpen } from "lucide-react";
 import { useText } from "../i18n";
 import * as ipc from "../ipc";
 import type { FilePurpose } from "../ipc/bindings";
-import { useToasts } from "../stores/toasts";
+import { useToasts } from "../stores/app/toasts";
 import { IconButton } from "./Button";
 import { Field } from "./Field";
 

@@ -2,7 +2,7 @@
 // On a touch screen it is a sheet.
 import { useEffect, useRef, type ReactNode } from "react";
 import { Check } from "lucide-react";
-import { useHasSheets } from "../stores/device";
+import { useHasSheets } from "../stores/app/device";
 import { borrowFocus, moveFocus } from "./focus";
 import { Sheet } from "./Sheet";
 import { useDismiss } from "./useDismiss";

@@ -2,7 +2,7 @@
 import type { AuthorView } from "../ipc/bindings";
 import { langOf } from "../domain/language";
 import { useLanguage } from "../i18n";
-import { useNameOf } from "../stores/contacts";
+import { useNameOf } from "../stores/people/contacts";
 
 export function Name({ author, className }: { author: AuthorView; className?: string }) {
   const name = useNameOf(author);

@@ -2,8 +2,8 @@ import { render, screen } from "@testing-library/react";
 import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
 import type { AppError, Language } from "../ipc/bindings";
-import { useSettings } from "../stores/settings";
-import { useView } from "../stores/view";
+import { useSettings } from "../stores/app/settings";
+import { useView } from "../stores/app/view";
 import { freshMock } from "../testing/app";
 import { ErrorNotice } from "./Notice";
 

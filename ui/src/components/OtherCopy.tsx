@@ -1,7 +1,7 @@
 // Says that a copy of this profile's folder runs on another machine.
 import { moment } from "../domain/time";
 import { useLanguage, useText } from "../i18n";
-import { useOtherCopy } from "../stores/other-copy";
+import { useOtherCopy } from "../stores/devices/other-copy";
 import { Notice } from "./Notice";
 
 export function OtherCopy({ className }: { className: string }) {

@@ -8,7 +8,7 @@ import {
   type ReactNode,
 } from "react";
 import { createPortal } from "react-dom";
-import { useHasSheets } from "../stores/device";
+import { useHasSheets } from "../stores/app/device";
 import { borrowFocus, isComposing, moveFocus, trapTab } from "./focus";
 import { Sheet } from "./Sheet";
 

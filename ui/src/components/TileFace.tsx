@@ -1,7 +1,7 @@
 // What a tile shows of a file that is not posted yet: its preview, or else its kind and its name.
 import { Play } from "lucide-react";
-import type { Attachment } from "../stores/attachments";
-import { usePreview } from "../stores/previews";
+import type { Attachment } from "../stores/files/attachments";
+import { usePreview } from "../stores/files/previews";
 import { FileName, KindIcon } from "./files/FileName";
 
 export function TileFace({ file }: { file: Attachment }) {

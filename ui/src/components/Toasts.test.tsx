@@ -1,8 +1,8 @@
 import { act, render, screen } from "@testing-library/react";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { attempt } from "../stores/files";
-import { useToasts, whileIn } from "../stores/toasts";
-import { useView } from "../stores/view";
+import { attempt } from "../stores/files/files";
+import { useToasts, whileIn } from "../stores/app/toasts";
+import { useView } from "../stores/app/view";
 import { Toasts } from "./Toasts";
 
 const failure = () => "It failed";

@@ -1,7 +1,7 @@
 // The topic of a post that stands among those of others, with a lock if it is private.
 import { titleOf } from "../domain/names";
 import { useText } from "../i18n";
-import { useTopic } from "../stores/topics";
+import { useTopic } from "../stores/topics/topics";
 import { TopicIcon } from "./signs/TopicIcon";
 
 type TopicNameProps = {

@@ -3,7 +3,7 @@ import { NotebookPen } from "lucide-react";
 import { isConversation } from "../domain/groups";
 import { initialOf, isNotes, titleOf } from "../domain/names";
 import type { TopicView } from "../ipc/bindings";
-import { usePhotos } from "../stores/photos";
+import { usePhotos } from "../stores/people/photos";
 import { Face } from "./Face";
 import { Photo } from "./Photo";
 import { TopicIcon } from "./signs/TopicIcon";

@@ -1,5 +1,5 @@
 // Copies text, and says so. Owns no text.
-import { useToasts } from "../stores/toasts";
+import { useToasts } from "../stores/app/toasts";
 
 export async function copyText(text: string): Promise<void> {
   try {

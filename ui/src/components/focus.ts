@@ -1,7 +1,7 @@
 // Where the keys go. The composer has the focus unless something else was chosen by the keyboard or
 // is typed into; Tab stays inside of what is open; and a Japanese word is composed undisturbed.
 import type { KeyboardEvent } from "react";
-import { isTouch } from "../stores/device";
+import { isTouch } from "../stores/app/device";
 
 export const FOCUSABLE =
   'button:not(:disabled), a[href], input:not(:disabled), textarea:not(:disabled), select, [tabindex]:not([tabindex="-1"])';

@@ -1,6 +1,6 @@
 // Whether Enter posts. On a touch screen Return makes a line.
-import { useIsTouch } from "../stores/device";
-import { useSettings } from "../stores/settings";
+import { useIsTouch } from "../stores/app/device";
+import { useSettings } from "../stores/app/settings";
 
 export function useEnterPosts(): boolean {
   const isTouch = useIsTouch();

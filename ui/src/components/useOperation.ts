@@ -2,7 +2,7 @@
 import { useState } from "react";
 import * as ipc from "../ipc";
 import type { OperationResult } from "../ipc/bindings";
-import { resultOf, useOperations } from "../stores/operations";
+import { resultOf, useOperations } from "../stores/devices/operations";
 
 export function useOperation() {
   const [shown, setShown] = useState<number | null>(null);

@@ -1,7 +1,7 @@
 // The button for a remedy that the window can carry out itself.
 import { useText } from "../i18n";
 import type { AppError } from "../ipc/bindings";
-import { useView } from "../stores/view";
+import { useView } from "../stores/app/view";
 
 type Action = { label: string; run: () => void };
 

@@ -1,6 +1,6 @@
 // The language in use. Owns no text; chooses between the catalogues.
 import type { Language } from "../ipc/bindings";
-import { useSettings } from "../stores/settings";
+import { useSettings } from "../stores/app/settings";
 import { textOf } from "./catalogues";
 import type { Text } from "./en";
 

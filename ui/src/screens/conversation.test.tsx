@@ -8,7 +8,7 @@ import { FAMILY, FAMILY_NOW, familyOf, KEN_TALK } from "../ipc/mock/family";
 import { made } from "../ipc/mock/posts";
 import { setOnline, setTyping } from "../ipc/mock/presence";
 import { arrive } from "../ipc/mock/world";
-import { useView } from "../stores/view";
+import { useView } from "../stores/app/view";
 import { argsOf, composer, holdBack, openFamily } from "../testing/app";
 
 beforeEach(() => {

@@ -5,9 +5,9 @@ import { nowName, tickName, tookOf } from "../domain/lanes";
 import { MINATO } from "../ipc/mock/people";
 import { made } from "../ipc/mock/posts";
 import { arrive } from "../ipc/mock/world";
-import { useMembers } from "../stores/members";
-import { useTopics } from "../stores/topics";
-import { useView } from "../stores/view";
+import { useMembers } from "../stores/people/members";
+import { useTopics } from "../stores/topics/topics";
+import { useView } from "../stores/app/view";
 import { composer, openApp, openMeshLab, postWith, topics } from "../testing/app";
 import { topicId } from "../ipc/mock/ids";
 

@@ -2,7 +2,7 @@
 import { act, screen, waitFor, within } from "@testing-library/react";
 import { describe, expect, it } from "vitest";
 import { topicId, type Mock } from "../ipc/mock";
-import { useView } from "../stores/view";
+import { useView } from "../stores/app/view";
 import { argsOf, composer, holdBack, openApp, openMeshLab, postWith } from "../testing/app";
 
 const posted = (mock: Mock) => argsOf(mock, "post").map((args) => (args as { text: string }).text);

@@ -1,8 +1,8 @@
 // What the keyboard does while the user writes: the focus, single letters, dialogs and mentions.
 import { act, fireEvent, screen, waitFor, within } from "@testing-library/react";
 import { describe, expect, it } from "vitest";
-import { useSettings } from "../stores/settings";
-import { useView } from "../stores/view";
+import { useSettings } from "../stores/app/settings";
+import { useView } from "../stores/app/view";
 import { composer, openMeshLab, postWith, topics } from "../testing/app";
 import { topicId } from "../ipc/mock/ids";
 

@@ -9,18 +9,20 @@ import { addFamily, FAMILY } from "../ipc/mock/family";
 import { withIds, type WorldEvent } from "../ipc/mock/world";
 import type { Args, CommandName, Result } from "../ipc/transport";
 import { loadScreens } from "../screens/deferred";
-import { useApp } from "../stores/app";
-import { applyBatch, listenAnew } from "../stores/news";
-import { keep } from "../stores/storage";
+import { useApp } from "../stores/app/app";
+import { applyBatch, listenAnew } from "../stores/app/news";
+import { keep } from "../stores/app/storage";
+import { useView } from "../stores/app/view";
 
 await loadScreens();
 
 type Store = { getInitialState: () => object; setState: (state: object, all: true) => void };
 type Refreshing = { refresh?: { cancel?: () => void } };
 
-const MODULES = import.meta.glob<object>(["../stores/*.ts", "!../stores/*.test.ts"], {
-  eager: true,
-});
+const MODULES = import.meta.glob<object>(
+  ["../stores/**/*.ts", "!../stores/browser/**", "!../stores/**/*.test.ts"],
+  { eager: true },
+);
 
 /** All of them: what one test leaves behind must not be seen in the next. */
 const STORES = Object.values(MODULES).flatMap((module) =>
@@ -31,7 +33,9 @@ const STORES = Object.values(MODULES).flatMap((module) =>
 
 /** A mock that the stores talk to; every store is as at the start. */
 export function freshMock(scene: Partial<Scene> = {}): Mock {
-  for (const store of STORES) {
+  // The view comes last, because a change of the topic would send the deletions that still wait.
+  const others = STORES.filter((store) => store !== (useView as object));
+  for (const store of [...others, useView as Store]) {
     const initial: Refreshing = store.getInitialState();
     store.setState(initial, true);
     initial.refresh?.cancel?.();

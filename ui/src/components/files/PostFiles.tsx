@@ -16,9 +16,9 @@ import {
 import { cleanText } from "../../domain/names";
 import { useText } from "../../i18n";
 import type { FileView, PostView } from "../../ipc/bindings";
-import { availabilityOf, useFiles } from "../../stores/files";
-import { useTopic } from "../../stores/topics";
-import { useView } from "../../stores/view";
+import { availabilityOf, useFiles } from "../../stores/files/files";
+import { useTopic } from "../../stores/topics/topics";
+import { useView } from "../../stores/app/view";
 import { Gif } from "../media/Gif";
 import { Sound } from "../media/Sound";
 import { Video } from "../media/Video";

@@ -20,8 +20,8 @@ import {
   removeAttachment,
   useAttachments,
   type Attachment,
-} from "../../stores/attachments";
-import { isTouch } from "../../stores/device";
+} from "../../stores/files/attachments";
+import { isTouch } from "../../stores/app/device";
 
 /** The most characters of a description. */
 const ALT_MAX = 1000;

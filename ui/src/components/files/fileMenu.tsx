@@ -20,9 +20,9 @@ import {
   openFile,
   saveFile,
   stopFile,
-} from "../../stores/files";
-import { leftTopic } from "../../stores/left";
-import { useView } from "../../stores/view";
+} from "../../stores/files/files";
+import { leftTopic } from "../../stores/topics/left";
+import { useView } from "../../stores/app/view";
 import type { MenuItem } from "../Menu";
 
 export type FileItem = MenuItem & { label: string };

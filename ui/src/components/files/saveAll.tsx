@@ -11,9 +11,9 @@ import {
   refreshFiles,
   useFiles,
   watchFile,
-} from "../../stores/files";
-import { leftTopic } from "../../stores/left";
-import { useToasts } from "../../stores/toasts";
+} from "../../stores/files/files";
+import { leftTopic } from "../../stores/topics/left";
+import { useToasts } from "../../stores/app/toasts";
 import type { MenuItem } from "../Menu";
 
 /** The menu item, for a post with several photos. */

@@ -2,8 +2,8 @@
 import { useEffect, useRef, type RefObject } from "react";
 import { phaseOf } from "../../domain/files";
 import type { FileView } from "../../ipc/bindings";
-import { useAvailability, watchFile } from "../../stores/files";
-import { useLeftTopic } from "../../stores/left";
+import { useAvailability, watchFile } from "../../stores/files/files";
+import { useLeftTopic } from "../../stores/topics/left";
 import { useInView } from "../useInView";
 
 export function useFile(topic: string, file: FileView, element: RefObject<Element | null>) {

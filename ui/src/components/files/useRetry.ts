@@ -1,6 +1,6 @@
 // Loads an image again after its request has failed.
 import { useEffect, useState } from "react";
-import { useLink } from "../../stores/link";
+import { useLink } from "../../stores/app/link";
 
 /** The pauses before each try. They end, because a damaged picture fails for good. */
 const PAUSES_MS = [1000, 2000, 4000, 8000, 15_000, 30_000, 60_000];

@@ -6,7 +6,7 @@ import { cleanText, isolated } from "../../domain/names";
 import { clockOf } from "../../domain/sound";
 import { useText } from "../../i18n";
 import type { FileView, PostView } from "../../ipc/bindings";
-import { isTouch } from "../../stores/device";
+import { isTouch } from "../../stores/app/device";
 import { Picture } from "../files/Picture";
 import { pauseOthers, start, usePlayable } from "./usePlayable";
 

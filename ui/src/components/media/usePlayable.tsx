@@ -6,8 +6,8 @@ import { useLanguage, useText } from "../../i18n";
 import { said } from "../../i18n/errors";
 import * as ipc from "../../ipc";
 import type { AppError, FileView } from "../../ipc/bindings";
-import { fetchFile, openFile, saveFile, stopFile } from "../../stores/files";
-import { useLink } from "../../stores/link";
+import { fetchFile, openFile, saveFile, stopFile } from "../../stores/files/files";
+import { useLink } from "../../stores/app/link";
 import { Button } from "../Button";
 import { useFile } from "../files/useFile";
 

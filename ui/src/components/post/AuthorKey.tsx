@@ -4,8 +4,8 @@ import { isolated, nameOf } from "../../domain/names";
 import { keyShownFor } from "../../domain/strangers";
 import { useText } from "../../i18n";
 import type { AuthorView } from "../../ipc/bindings";
-import { useNameMark } from "../../stores/marks";
-import { useTopics } from "../../stores/topics";
+import { useNameMark } from "../../stores/people/marks";
+import { useTopics } from "../../stores/topics/topics";
 import { NameKey } from "../Name";
 
 type AuthorKeyProps = { author: AuthorView; topic: string; isNamesake?: boolean };

@@ -2,7 +2,7 @@
 import { useEffect, useRef, type KeyboardEvent } from "react";
 import { useLanguage, useText } from "../../i18n";
 import { meaningOf } from "../../i18n/errors";
-import { useEdits, type Edit } from "../../stores/edits";
+import { useEdits, type Edit } from "../../stores/writing/edits";
 import { Button } from "../Button";
 import { focusComposer, isComposing } from "../focus";
 import { SecretNotice } from "../SecretNotice";

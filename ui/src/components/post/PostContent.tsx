@@ -5,7 +5,7 @@ import { cleanText, isolated, nameOf } from "../../domain/names";
 import { firstTextOf, textOf } from "../../domain/post";
 import { useLanguage, useText } from "../../i18n";
 import type { PostView } from "../../ipc/bindings";
-import type { Edit } from "../../stores/edits";
+import type { Edit } from "../../stores/writing/edits";
 import { PostFiles } from "../files/PostFiles";
 import { EditField } from "./EditField";
 import { PostText } from "./PostText";

@@ -9,8 +9,8 @@ import { numberOf } from "../../domain/phone";
 import { isLong, isOnlyEmoji } from "../../domain/post";
 import { segments, type Segment } from "../../domain/segments";
 import { useLanguage, useText } from "../../i18n";
-import { openHashtag, openTopicLink } from "../../stores/topic-links";
-import { useView } from "../../stores/view";
+import { openHashtag, openTopicLink } from "../../stores/topics/topic-links";
+import { useView } from "../../stores/app/view";
 import { FoldButton } from "../Button";
 
 /** What is drawn of a folded text at all, however long it is. */

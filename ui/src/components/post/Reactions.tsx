@@ -6,7 +6,7 @@ import { tallied, type Tally } from "../../domain/reactions";
 import { grouped } from "../../domain/time";
 import { useText, type Text } from "../../i18n";
 import type { ReactionView } from "../../ipc/bindings";
-import { useHasSheets } from "../../stores/device";
+import { useHasSheets } from "../../stores/app/device";
 import { Avatar } from "../Avatar";
 import { Button } from "../Button";
 import { Name } from "../Name";

@@ -2,7 +2,7 @@
 import { isolated, nameOf } from "../../domain/names";
 import { useText } from "../../i18n";
 import type { PostView } from "../../ipc/bindings";
-import { useCommunities } from "../../stores/community";
+import { useCommunities } from "../../stores/topics/community";
 
 type StandingProps = { topic: string; post: PostView };
 

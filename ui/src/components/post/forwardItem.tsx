@@ -3,7 +3,7 @@ import { Forward } from "lucide-react";
 import { isPicture } from "../../domain/files";
 import type { Text } from "../../i18n";
 import type { FileView, PostView } from "../../ipc/bindings";
-import { useView } from "../../stores/view";
+import { useView } from "../../stores/app/view";
 import type { MenuItem } from "../Menu";
 
 export function forwardItem(

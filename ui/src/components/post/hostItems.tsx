@@ -3,9 +3,9 @@ import { Eye, EyeOff, ShieldPlus, UserRoundX } from "lucide-react";
 import { isolated, nameOf } from "../../domain/names";
 import type { Text } from "../../i18n";
 import type { PostView } from "../../ipc/bindings";
-import { ownAuthor, useApp } from "../../stores/app";
-import { useCommunities } from "../../stores/community";
-import { hide, hidePost, makeModerator, showPostAgain } from "../../stores/hosting";
+import { ownAuthor, useApp } from "../../stores/app/app";
+import { useCommunities } from "../../stores/topics/community";
+import { hide, hidePost, makeModerator, showPostAgain } from "../../stores/topics/hosting";
 import type { MenuItem } from "../Menu";
 
 /** Whether the user follows another person as the topic's founder. Only that one pins. */

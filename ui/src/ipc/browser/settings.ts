@@ -1,6 +1,6 @@
 // The settings of a browser. They are in its storage, and the node knows none of them.
-import { DEFAULT_SETTINGS, TEXT_SIZES } from "../../stores/settings";
-import { keep, kept } from "../../stores/storage";
+import { DEFAULT_SETTINGS, TEXT_SIZES } from "../../stores/app/settings";
+import { keep, kept } from "../../stores/app/storage";
 import type { SettingsChange, SettingsView } from "../bindings";
 
 const SWITCH = [true, false];

@@ -1,6 +1,6 @@
 // The token of this browser's session. With the cookie, which no script can read, it opens the API.
 import { createStore } from "zustand";
-import { keep, kept, storageKey } from "../../stores/storage";
+import { keep, kept, storageKey } from "../../stores/app/storage";
 
 const KEY = "token";
 

@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { LEA } from "../../ipc/mock/people";
 import { made } from "../../ipc/mock/posts";
 import { arrive } from "../../ipc/mock/world";
-import { useView } from "../../stores/view";
+import { useView } from "../../stores/app/view";
 import { composer, openMeshLab, postWith, topics } from "../../testing/app";
 import { topicId } from "../../ipc/mock/ids";
 

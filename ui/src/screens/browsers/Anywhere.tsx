@@ -7,7 +7,7 @@ import { KnotSign } from "../../components/signs/KnotSign";
 import { isIos } from "../../domain/agent";
 import { fragmentOf, parseLink, type SignInLink } from "../../domain/sign-in-link";
 import { useText } from "../../i18n";
-import { useApp } from "../../stores/app";
+import { useApp } from "../../stores/app/app";
 import { acceptLink, dismissLink, offerLink, useAnywhere } from "../../stores/browser/anywhere";
 import { signInWith, useSignIn } from "../../stores/browser/sign-in";
 import { Gate } from "./Gate";

@@ -9,7 +9,7 @@ import { useRead } from "../../components/useRead";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { BrowserView } from "../../ipc/bindings";
-import { useSettings } from "../../stores/settings";
+import { useSettings } from "../../stores/app/settings";
 import { Switch } from "../settings/fields";
 import { BrowserList, OpenInLeft, SignOutQuestion } from "./BrowserList";
 import { Offer, Question } from "./Offer";

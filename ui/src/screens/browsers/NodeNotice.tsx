@@ -3,7 +3,7 @@ import { Unplug } from "lucide-react";
 import { Button } from "../../components/Button";
 import { clock, dayOf, shortDay } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
-import { useLink } from "../../stores/link";
+import { useLink } from "../../stores/app/link";
 
 /** "as of 16:41" while the node is away, otherwise null. */
 export function useAsOf(): string | null {

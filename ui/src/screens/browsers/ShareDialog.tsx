@@ -5,10 +5,10 @@ import { useAsking } from "../../components/useAsking";
 import { countOf } from "../../domain/files";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
-import { useOwn } from "../../stores/app";
-import { kindOf } from "../../stores/attachments";
+import { useOwn } from "../../stores/app/app";
+import { kindOf } from "../../stores/files/attachments";
 import { draftShare, dropShare, type Share } from "../../stores/browser/share";
-import { useTopics } from "../../stores/topics";
+import { useTopics } from "../../stores/topics/topics";
 import { NOTES, Targets } from "../overlays/ForwardDialog";
 
 export function ShareDialog({ share }: { share: Share }) {

@@ -4,7 +4,7 @@ import { ErrorNotice } from "../../components/Notice";
 import { useAsking } from "../../components/useAsking";
 import { useText } from "../../i18n";
 import { signOut } from "../../stores/browser/sign-in";
-import { useOutbox } from "../../stores/outbox";
+import { useOutbox } from "../../stores/writing/outbox";
 
 export function SignOut() {
   const t = useText().browsers;

@@ -1,8 +1,8 @@
 // Above the composer of a community: where the user stands, and how many newcomers wait.
 import { isolated, nameOf } from "../../domain/names";
 import { useText } from "../../i18n";
-import { useCommunity } from "../../stores/community";
-import { useView } from "../../stores/view";
+import { useCommunity } from "../../stores/topics/community";
+import { useView } from "../../stores/app/view";
 
 export function CommunityLine({ topic }: { topic: string }) {
   const c = useText().community;

@@ -1,6 +1,6 @@
 // The dialogs about a public topic that is joined.
-import { useTopic } from "../../stores/topics";
-import type { CommunityOverlay as Opened } from "../../stores/view";
+import { useTopic } from "../../stores/topics/topics";
+import type { CommunityOverlay as Opened } from "../../stores/app/view";
 import { AboutDialog, FoundDialog } from "./FoundDialog";
 import { FounderDialog } from "./FounderDialog";
 import { ListsDialog } from "./ListsDialog";

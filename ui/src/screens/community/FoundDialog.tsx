@@ -11,9 +11,9 @@ import { isolated, titleOf } from "../../domain/names";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { TopicView } from "../../ipc/bindings";
-import { refreshCommunity, useCommunity } from "../../stores/community";
-import { useToasts } from "../../stores/toasts";
-import { useTopics } from "../../stores/topics";
+import { refreshCommunity, useCommunity } from "../../stores/topics/community";
+import { useToasts } from "../../stores/app/toasts";
+import { useTopics } from "../../stores/topics/topics";
 
 /** `PAGE_DESCRIPTION_CHARS_MAX` of Rust. */
 const ABOUT_CHARS_MAX = 2000;

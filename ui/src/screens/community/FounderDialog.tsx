@@ -9,9 +9,9 @@ import { isolated, nameOf } from "../../domain/names";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { TopicView } from "../../ipc/bindings";
-import { useOwn } from "../../stores/app";
-import { useTopics } from "../../stores/topics";
-import { useView } from "../../stores/view";
+import { useOwn } from "../../stores/app/app";
+import { useTopics } from "../../stores/topics/topics";
+import { useView } from "../../stores/app/view";
 
 export function FounderDialog({ topic, onClose }: { topic: TopicView; onClose: () => void }) {
   const t = useText();

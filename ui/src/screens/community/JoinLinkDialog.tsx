@@ -6,9 +6,9 @@ import { useAsking } from "../../components/useAsking";
 import { isolated, nameOf } from "../../domain/names";
 import { useText } from "../../i18n";
 import type { LinkPreview } from "../../ipc/bindings";
-import { useOwn } from "../../stores/app";
-import { showLinked } from "../../stores/topic-links";
-import { useTopics } from "../../stores/topics";
+import { useOwn } from "../../stores/app/app";
+import { showLinked } from "../../stores/topics/topic-links";
+import { useTopics } from "../../stores/topics/topics";
 import { PersonLine } from "./PersonLine";
 
 type JoinLinkProps = { link: string; preview: LinkPreview; onClose: () => void };

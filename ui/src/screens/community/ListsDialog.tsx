@@ -16,10 +16,10 @@ import { moment } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { AppError, AuthorView, CircleRole, PostView, TopicView } from "../../ipc/bindings";
-import { useOwn } from "../../stores/app";
-import { useCommunities, useCommunity } from "../../stores/community";
-import { hide, showPostAgain, welcome } from "../../stores/hosting";
-import type { CommunityList } from "../../stores/view";
+import { useOwn } from "../../stores/app/app";
+import { useCommunities, useCommunity } from "../../stores/topics/community";
+import { hide, showPostAgain, welcome } from "../../stores/topics/hosting";
+import type { CommunityList } from "../../stores/app/view";
 import { PersonLine } from "./PersonLine";
 
 const LISTS: readonly CommunityList[] = ["newcomers", "hidden", "all"];

@@ -11,8 +11,8 @@ import { PAGE } from "../../domain/window";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { AuthorView, CircleRole } from "../../ipc/bindings";
-import { refreshCommunity } from "../../stores/community";
-import { makeModerator } from "../../stores/hosting";
+import { refreshCommunity } from "../../stores/topics/community";
+import { makeModerator } from "../../stores/topics/hosting";
 import { PersonLine } from "./PersonLine";
 
 /** The members who wrote the newest posts. */

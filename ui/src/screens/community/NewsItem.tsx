@@ -7,9 +7,9 @@ import { isolated, titleOf } from "../../domain/names";
 import { clock } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import type { CommunityNews } from "../../ipc/bindings";
-import { readNews } from "../../stores/community";
-import { useTopic } from "../../stores/topics";
-import { useView } from "../../stores/view";
+import { readNews } from "../../stores/topics/community";
+import { useTopic } from "../../stores/topics/topics";
+import { useView } from "../../stores/app/view";
 
 export function NewsItem({ item }: { item: CommunityNews }) {
   const t = useText();

@@ -14,9 +14,9 @@ import { diagnosisOf, findingOf } from "../../i18n/findings";
 import { sentence } from "../../i18n/sentence";
 import * as ipc from "../../ipc";
 import type { CheckResult, TopicView } from "../../ipc/bindings";
-import { useConnection } from "../../stores/connection";
-import { useMembers } from "../../stores/members";
-import { useSettings } from "../../stores/settings";
+import { useConnection } from "../../stores/topics/connection";
+import { useMembers } from "../../stores/people/members";
+import { useSettings } from "../../stores/app/settings";
 
 export function AdvicePanel({ topic, onClose }: { topic: TopicView; onClose: () => void }) {
   const t = useText();

@@ -5,8 +5,8 @@ import { useLanguage, useText } from "../../i18n";
 import { diagnosisOf } from "../../i18n/findings";
 import { sentence } from "../../i18n/sentence";
 import type { ExplainView } from "../../ipc/bindings";
-import { useConnection } from "../../stores/connection";
-import { useMembers } from "../../stores/members";
+import { useConnection } from "../../stores/topics/connection";
+import { useMembers } from "../../stores/people/members";
 
 export function CauseNotice({ explain }: { explain: ExplainView }) {
   const t = useText();

@@ -9,10 +9,10 @@ import { shortId } from "../../domain/names";
 import { clock, duration, moment, shortDay } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import type { AuthorView, DeviceView, PeerView, TopicView } from "../../ipc/bindings";
-import { useApp } from "../../stores/app";
-import { useConnection } from "../../stores/connection";
-import { usePresence } from "../../stores/presence";
-import { useRosterOf } from "../../stores/roster";
+import { useApp } from "../../stores/app/app";
+import { useConnection } from "../../stores/topics/connection";
+import { usePresence } from "../../stores/people/presence";
+import { useRosterOf } from "../../stores/private/roster";
 
 /** A neighbour that the log does not name has no `device`, and an absent member no `peer`. */
 type Row = { id: string; author: AuthorView | null; device?: DeviceView; peer?: PeerView };

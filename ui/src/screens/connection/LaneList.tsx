@@ -10,7 +10,7 @@ import { useLanguage, useText } from "../../i18n";
 import { detailOf } from "../../i18n/findings";
 import * as ipc from "../../ipc";
 import type { AttemptView, PeerView } from "../../ipc/bindings";
-import { useView } from "../../stores/view";
+import { useView } from "../../stores/app/view";
 import { LaneAxis, placeOf } from "./LaneAxis";
 import { wordsOf } from "./sentences";
 

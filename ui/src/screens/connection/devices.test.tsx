@@ -3,9 +3,9 @@ import { render, screen, waitFor, within } from "@testing-library/react";
 import { expect, it } from "vitest";
 import { KEN } from "../../ipc/mock/people";
 import { setOnline } from "../../ipc/mock/presence";
-import { useApp } from "../../stores/app";
-import { usePresence } from "../../stores/presence";
-import { useRoster } from "../../stores/roster";
+import { useApp } from "../../stores/app/app";
+import { usePresence } from "../../stores/people/presence";
+import { useRoster } from "../../stores/private/roster";
 import { freshMock } from "../../testing/app";
 import { ConnectionView } from "./ConnectionView";
 

@@ -4,7 +4,7 @@ import { duration, seconds } from "../../domain/time";
 import { detailOf } from "../../i18n/findings";
 import type { Text } from "../../i18n";
 import type { Language } from "../../ipc/bindings";
-import type { SettingsGroup } from "../../stores/view";
+import type { SettingsGroup } from "../../stores/app/view";
 
 export type Tone = "neutral" | "accent" | "warn" | "danger";
 export type Words = {

@@ -13,13 +13,13 @@ import { langOf } from "../../domain/language";
 import { isolated } from "../../domain/names";
 import { fullTime } from "../../domain/time";
 import { useLanguage, useText, type Text } from "../../i18n";
-import { isTouch } from "../../stores/device";
-import { change, useEntry } from "../../stores/entry";
-import { useEntries } from "../../stores/entries";
+import { isTouch } from "../../stores/app/device";
+import { change, useEntry } from "../../stores/entries/entry";
+import { useEntries } from "../../stores/entries/entries";
 import { EntryKey } from "./EntryKey";
 import { brief, moment } from "./sentences";
 import { inOneLine } from "./Value";
-import { useIsReadOnly, useTopicName } from "../../stores/topics";
+import { useIsReadOnly, useTopicName } from "../../stores/topics/topics";
 
 const rowHeight = () => (isTouch() ? 44 : 40);
 /** The names of the columns, which stay in sight. */

@@ -8,7 +8,7 @@ import { langOf } from "../../domain/language";
 import { cleanText } from "../../domain/names";
 import { useLanguage, useText, type Text } from "../../i18n";
 import type { EntryView } from "../../ipc/bindings";
-import { useView } from "../../stores/view";
+import { useView } from "../../stores/app/view";
 
 /** What is drawn of a folded value at all, however long it is. */
 const FOLDED_CHARS = 1200;

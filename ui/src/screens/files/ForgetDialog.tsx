@@ -6,7 +6,7 @@ import { Notice } from "../../components/Notice";
 import { useLanguage, useText } from "../../i18n";
 import { sinceWords } from "../../i18n/unconfirmed";
 import type { FileView } from "../../ipc/bindings";
-import { forgetFile, useAvailability } from "../../stores/files";
+import { forgetFile, useAvailability } from "../../stores/files/files";
 
 type ForgetDialogProps = { topic: string; file: FileView; onClose: () => void };
 

@@ -15,8 +15,8 @@ import { isPicture, postFilesOf, type PostFile } from "../../domain/files";
 import { writtenAt } from "../../domain/post";
 import { dayOf, grouped, monthName } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
-import { useGallery } from "../../stores/gallery";
-import { useView } from "../../stores/view";
+import { useGallery } from "../../stores/files/gallery";
+import { useView } from "../../stores/app/view";
 import { keyOf, showPostItem } from "./Viewer";
 
 const TABS = ["pictures", "files"] as const;

@@ -1,7 +1,7 @@
 // Sets or removes a photo: the user's own, or that of a private topic.
 import { Button } from "../../components/Button";
 import { useText } from "../../i18n";
-import { usePhotos } from "../../stores/photos";
+import { usePhotos } from "../../stores/people/photos";
 
 type PhotoButtonsProps = { topic: string | null; hasPhoto: boolean };
 

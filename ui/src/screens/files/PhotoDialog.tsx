@@ -10,9 +10,9 @@ import { useAsking } from "../../components/useAsking";
 import { MIDDLE } from "../../domain/crop";
 import { useText } from "../../i18n";
 import type { ChosenPhoto, TopicId } from "../../ipc/bindings";
-import { ownAuthor, useApp } from "../../stores/app";
-import { usePhotos } from "../../stores/photos";
-import { useTopics } from "../../stores/topics";
+import { ownAuthor, useApp } from "../../stores/app/app";
+import { usePhotos } from "../../stores/people/photos";
+import { useTopics } from "../../stores/topics/topics";
 import { Cropped, Cropper } from "./Cropper";
 
 /** The sizes in which the photo is tried, in pixels. */

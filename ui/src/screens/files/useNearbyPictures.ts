@@ -4,7 +4,7 @@ import { filesOf, isPicture, postFilesOf, type PostFile } from "../../domain/fil
 import { PAGE } from "../../domain/window";
 import * as ipc from "../../ipc";
 import type { PostView } from "../../ipc/bindings";
-import { useTimeline } from "../../stores/timeline";
+import { useTimeline } from "../../stores/posts/timeline";
 
 /** Posts with files that are read at once. */
 const OLDER_PAGE = 20;

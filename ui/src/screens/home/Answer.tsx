@@ -7,8 +7,8 @@ import { isEarlier } from "../../domain/moves";
 import { isolated, nameOf, titleOf } from "../../domain/names";
 import { useText } from "../../i18n";
 import type { PostView } from "../../ipc/bindings";
-import { useHome } from "../../stores/home";
-import { useIsReadOnly, useTopic } from "../../stores/topics";
+import { useHome } from "../../stores/posts/home";
+import { useIsReadOnly, useTopic } from "../../stores/topics/topics";
 import { useReaders } from "../private/useReaders";
 import { usePeople, type Me } from "../timeline/people";
 

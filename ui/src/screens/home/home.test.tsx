@@ -5,10 +5,10 @@ import { LEA, MINATO, PRIYA } from "../../ipc/mock/people";
 import { made } from "../../ipc/mock/posts";
 import { REQUESTS } from "../../ipc/mock/talks";
 import { arrive } from "../../ipc/mock/world";
-import { applyBatch } from "../../stores/news";
-import { useTopics } from "../../stores/topics";
-import { useRequests } from "../../stores/requests";
-import { useView } from "../../stores/view";
+import { applyBatch } from "../../stores/app/news";
+import { useTopics } from "../../stores/topics/topics";
+import { useRequests } from "../../stores/private/requests";
+import { useView } from "../../stores/app/view";
 import { composer, openApp, openMeshLab, topics } from "../../testing/app";
 import { topicId } from "../../ipc/mock/ids";
 

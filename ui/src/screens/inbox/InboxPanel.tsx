@@ -15,14 +15,20 @@ import { shownReaction } from "../../domain/reactions";
 import { clock, dayName, dayOf } from "../../domain/time";
 import { useLanguage, useText, type Text } from "../../i18n";
 import type { InboxItemView } from "../../ipc/bindings";
-import { useOwn } from "../../stores/app";
-import { countNews, readNews, useCommunities } from "../../stores/community";
-import { useIsPhone } from "../../stores/device";
-import { countNew, isOfFilter, placeOf, useInbox, type InboxFilter } from "../../stores/inbox";
-import { useJoins } from "../../stores/joins";
-import { openThread, showInPlace } from "../../stores/places";
-import { useRequests } from "../../stores/requests";
-import { useView } from "../../stores/view";
+import { useOwn } from "../../stores/app/app";
+import { countNews, readNews, useCommunities } from "../../stores/topics/community";
+import { useIsPhone } from "../../stores/app/device";
+import {
+  countNew,
+  isOfFilter,
+  placeOf,
+  useInbox,
+  type InboxFilter,
+} from "../../stores/posts/inbox";
+import { useJoins } from "../../stores/private/joins";
+import { openThread, showInPlace } from "../../stores/posts/places";
+import { useRequests } from "../../stores/private/requests";
+import { useView } from "../../stores/app/view";
 import { NodeNotice } from "../browsers/NodeNotice";
 import { NewsItem } from "../community/NewsItem";
 import { KeyRequestNotices } from "../private/ConfirmKey";

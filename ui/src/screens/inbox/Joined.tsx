@@ -4,8 +4,8 @@ import { Name } from "../../components/Name";
 import { TopicName } from "../../components/TopicName";
 import { clock } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
-import type { Join } from "../../stores/joins";
-import { useView } from "../../stores/view";
+import type { Join } from "../../stores/private/joins";
+import { useView } from "../../stores/app/view";
 
 export function Joined({ join: { topic, at, by, once } }: { join: Join }) {
   const t = useText();

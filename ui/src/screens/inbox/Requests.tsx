@@ -9,8 +9,13 @@ import { isolated, nameOf } from "../../domain/names";
 import { clock } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import type { RequestView } from "../../ipc/bindings";
-import { acceptAnew, acceptRequest, declineRequest, useRequests } from "../../stores/requests";
-import { useTopicName, useTopics } from "../../stores/topics";
+import {
+  acceptAnew,
+  acceptRequest,
+  declineRequest,
+  useRequests,
+} from "../../stores/private/requests";
+import { useTopicName, useTopics } from "../../stores/topics/topics";
 import { SafetyWords } from "../private/SafetyWords";
 import { FirstText } from "./FirstText";
 

@@ -4,8 +4,8 @@ import { describe, expect, it } from "vitest";
 import { LEA } from "../../ipc/mock/people";
 import { ANEW, REQUESTS } from "../../ipc/mock/talks";
 import type { Mock } from "../../ipc/mock";
-import { talkTo } from "../../stores/requests";
-import { useView } from "../../stores/view";
+import { talkTo } from "../../stores/private/requests";
+import { useView } from "../../stores/app/view";
 import { argsOf, openMeshLab, postWith, topics } from "../../testing/app";
 import { topicId } from "../../ipc/mock/ids";
 

@@ -15,14 +15,14 @@ import { textOf } from "../../domain/post";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { FileView, PostView, TopicView } from "../../ipc/bindings";
-import { useOwn } from "../../stores/app";
-import { useHasNamesake } from "../../stores/contacts";
-import { isTouch } from "../../stores/device";
-import { availabilityOf, fetchFile, useFiles } from "../../stores/files";
-import { enqueue } from "../../stores/outbox";
-import { useToasts, whileIn } from "../../stores/toasts";
-import { useTopicName, useTopics } from "../../stores/topics";
-import { useView } from "../../stores/view";
+import { useOwn } from "../../stores/app/app";
+import { useHasNamesake } from "../../stores/people/contacts";
+import { isTouch } from "../../stores/app/device";
+import { availabilityOf, fetchFile, useFiles } from "../../stores/files/files";
+import { enqueue } from "../../stores/writing/outbox";
+import { useToasts, whileIn } from "../../stores/app/toasts";
+import { useTopicName, useTopics } from "../../stores/topics/topics";
+import { useView } from "../../stores/app/view";
 
 /** Stands for the notes, which may not exist yet. */
 export const NOTES = "notes";

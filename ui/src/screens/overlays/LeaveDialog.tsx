@@ -10,11 +10,11 @@ import { isolated, nameOf, titleOf } from "../../domain/names";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { AppError, TopicView } from "../../ipc/bindings";
-import { closeTopic } from "../../stores/actions";
-import { forgetUnsent } from "../../stores/outbox";
-import { useToasts } from "../../stores/toasts";
-import { useTopics } from "../../stores/topics";
-import { useUnheard } from "../../stores/unheard";
+import { closeTopic } from "../../stores/posts/actions";
+import { forgetUnsent } from "../../stores/writing/outbox";
+import { useToasts } from "../../stores/app/toasts";
+import { useTopics } from "../../stores/topics/topics";
+import { useUnheard } from "../../stores/private/unheard";
 import { OnlyCopies, useOnlyHere } from "../files/OnlyCopies";
 
 export function LeaveDialog({ topic, onClose }: { topic: TopicView; onClose: () => void }) {

@@ -1,8 +1,8 @@
 // The row of the pencil's dialog that opens the notes to oneself.
 import { NotesPicture } from "../../components/TopicPicture";
 import { useText } from "../../i18n";
-import { useOwn } from "../../stores/app";
-import { openNotes } from "../../stores/notes";
+import { useOwn } from "../../stores/app/app";
+import { openNotes } from "../../stores/topics/notes";
 
 export function NotesChoice() {
   const t = useText();

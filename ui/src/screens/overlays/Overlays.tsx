@@ -1,6 +1,6 @@
 // Whichever dialog is open. One at a time.
-import { useTopic } from "../../stores/topics";
-import { useView, type Overlay } from "../../stores/view";
+import { useTopic } from "../../stores/topics/topics";
+import { useView, type Overlay } from "../../stores/app/view";
 import { BrowsersDialog } from "../browsers/BrowsersDialog";
 import { CommunityOverlay } from "../community/CommunityOverlay";
 import { JoinLinkDialog } from "../community/JoinLinkDialog";

@@ -9,12 +9,12 @@ import { isTopicLink } from "../../domain/link";
 import { isolated, originalTitleOf, titleOf } from "../../domain/names";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
-import { openByName } from "../../stores/joining";
-import { useSearch } from "../../stores/search";
-import { receiveSecret } from "../../stores/secrets";
-import { openTopicLink } from "../../stores/topic-links";
-import { useTopics } from "../../stores/topics";
-import { useView } from "../../stores/view";
+import { openByName } from "../../stores/topics/joining";
+import { useSearch } from "../../stores/posts/search";
+import { receiveSecret } from "../../stores/private/secrets";
+import { openTopicLink } from "../../stores/topics/topic-links";
+import { useTopics } from "../../stores/topics/topics";
+import { useView } from "../../stores/app/view";
 
 type Entry = { key: string; icon: typeof Hash; label: string; run: () => void };
 

@@ -8,9 +8,9 @@ import { SecretNotice } from "../../components/SecretNotice";
 import { isMember } from "../../domain/groups";
 import { useText } from "../../i18n";
 import type { PostView } from "../../ipc/bindings";
-import { sendQuote } from "../../stores/quotes";
-import { useTopic, useTopics } from "../../stores/topics";
-import type { UnsentQuote } from "../../stores/view";
+import { sendQuote } from "../../stores/writing/quotes";
+import { useTopic, useTopics } from "../../stores/topics/topics";
+import type { UnsentQuote } from "../../stores/app/view";
 
 type QuoteDialogProps = {
   topic: string;

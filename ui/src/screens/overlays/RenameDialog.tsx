@@ -8,8 +8,8 @@ import { ErrorNotice } from "../../components/Notice";
 import { isolated, nameOf, originalTitleOf, profileNameOf, titleOf } from "../../domain/names";
 import { useText } from "../../i18n";
 import type { AppError, AuthorView, TopicView } from "../../ipc/bindings";
-import { useContacts } from "../../stores/contacts";
-import { useTopics } from "../../stores/topics";
+import { useContacts } from "../../stores/people/contacts";
+import { useTopics } from "../../stores/topics/topics";
 
 type RenameTopicProps = { topic: TopicView; taken: string | undefined; onClose: () => void };
 

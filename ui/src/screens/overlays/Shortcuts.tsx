@@ -1,7 +1,7 @@
 // The sheet of keys.
 import { Dialog } from "../../components/Dialog";
 import { useText } from "../../i18n";
-import { useSettings } from "../../stores/settings";
+import { useSettings } from "../../stores/app/settings";
 
 export function Shortcuts({ onClose }: { onClose: () => void }) {
   const t = useText();

@@ -2,8 +2,8 @@
 import { Face } from "../../components/Face";
 import { Name, NameKey } from "../../components/Name";
 import { useText } from "../../i18n";
-import { knownPeople, useContacts } from "../../stores/contacts";
-import { talkTo } from "../../stores/requests";
+import { knownPeople, useContacts } from "../../stores/people/contacts";
+import { talkTo } from "../../stores/private/requests";
 import { NotesChoice } from "./NotesChoice";
 
 export function TalkChoice() {

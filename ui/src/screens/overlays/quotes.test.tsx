@@ -3,7 +3,7 @@ import { act, fireEvent, screen, waitFor, within } from "@testing-library/react"
 import { describe, expect, it } from "vitest";
 import { LEA } from "../../ipc/mock/people";
 import { made } from "../../ipc/mock/posts";
-import { useView } from "../../stores/view";
+import { useView } from "../../stores/app/view";
 import { openApp, openMeshLab, postWith } from "../../testing/app";
 import { topicId } from "../../ipc/mock/ids";
 

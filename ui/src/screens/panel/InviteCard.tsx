@@ -14,7 +14,7 @@ import { useLanguage, useText } from "../../i18n";
 import { meaningOf } from "../../i18n/errors";
 import * as ipc from "../../ipc";
 import type { AppError, TicketView, TopicView } from "../../ipc/bindings";
-import { useRoster } from "../../stores/roster";
+import { useRoster } from "../../stores/private/roster";
 import { SPANS, useStanding } from "../private/InviteDialog";
 import { InviteKnown } from "../private/InviteKnown";
 import { SafetyWords } from "../private/SafetyWords";

@@ -12,12 +12,12 @@ import { isolated, nameOf } from "../../domain/names";
 import { useText, type Text } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { AuthorView, MemberView, Role, TopicView } from "../../ipc/bindings";
-import { showPerson } from "../../stores/actions";
-import { useHasNamesake } from "../../stores/contacts";
-import { useIsPhone } from "../../stores/device";
-import { talkTo } from "../../stores/requests";
-import { useRosterOf } from "../../stores/roster";
-import { useView } from "../../stores/view";
+import { showPerson } from "../../stores/posts/actions";
+import { useHasNamesake } from "../../stores/people/contacts";
+import { useIsPhone } from "../../stores/app/device";
+import { talkTo } from "../../stores/private/requests";
+import { useRosterOf } from "../../stores/private/roster";
+import { useView } from "../../stores/app/view";
 import { Whereabouts } from "../shell/Whereabouts";
 
 const ICON = { size: 16, strokeWidth: 1.75, "aria-hidden": true } as const;

@@ -6,9 +6,9 @@ import { ContextMenu, pointOf, type Point } from "../../components/ContextMenu";
 import { isolated, titleOf } from "../../domain/names";
 import { useText } from "../../i18n";
 import type { NotifyLevel, TopicView } from "../../ipc/bindings";
-import { useIsPhone } from "../../stores/device";
-import { muteTopic, notifyLevelOf, setNotifyLevel } from "../../stores/preferences";
-import { useShelf } from "../../stores/shelf";
+import { useIsPhone } from "../../stores/app/device";
+import { muteTopic, notifyLevelOf, setNotifyLevel } from "../../stores/topics/preferences";
+import { useShelf } from "../../stores/topics/shelf";
 
 const LEVELS: readonly NotifyLevel[] = ["all", "mine", "none"];
 

@@ -5,9 +5,9 @@ import { personsOf } from "../../domain/headcount";
 import { isolated, nameOf } from "../../domain/names";
 import { useText } from "../../i18n";
 import type { AuthorView } from "../../ipc/bindings";
-import { showPerson } from "../../stores/actions";
-import { useNameMark } from "../../stores/marks";
-import { useMembers } from "../../stores/members";
+import { showPerson } from "../../stores/posts/actions";
+import { useNameMark } from "../../stores/people/marks";
+import { useMembers } from "../../stores/people/members";
 
 export function OnlinePeople({ own }: { own: AuthorView }) {
   const t = useText();

@@ -14,11 +14,11 @@ import { isOver } from "../../domain/groups";
 import { isNotes, isolated, nameOf } from "../../domain/names";
 import { useText, type Text } from "../../i18n";
 import type { TopicView } from "../../ipc/bindings";
-import { showPerson } from "../../stores/actions";
-import { useHasEntries } from "../../stores/has-entries";
-import { useRosterOf } from "../../stores/roster";
-import { useSettings } from "../../stores/settings";
-import { useView } from "../../stores/view";
+import { showPerson } from "../../stores/posts/actions";
+import { useHasEntries } from "../../stores/entries/has-entries";
+import { useRosterOf } from "../../stores/private/roster";
+import { useSettings } from "../../stores/app/settings";
+import { useView } from "../../stores/app/view";
 
 export function PanelLinks({ topic, onGallery }: { topic: TopicView; onGallery: () => void }) {
   const t = useText();

@@ -5,8 +5,8 @@ import { isolated, originalTitleOf, titleOf } from "../../domain/names";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { AuthorView, TopicView } from "../../ipc/bindings";
-import { useTopics } from "../../stores/topics";
-import { useView } from "../../stores/view";
+import { useTopics } from "../../stores/topics/topics";
+import { useView } from "../../stores/app/view";
 
 export function SharedTopics({ person: { pubkey } }: { person: AuthorView }) {
   const t = useText();

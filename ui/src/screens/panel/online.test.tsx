@@ -2,9 +2,9 @@
 import { render, screen } from "@testing-library/react";
 import { expect, it } from "vitest";
 import { AYA, PEERS } from "../../ipc/mock/people";
-import { useApp } from "../../stores/app";
-import { useContacts } from "../../stores/contacts";
-import { useMembers } from "../../stores/members";
+import { useApp } from "../../stores/app/app";
+import { useContacts } from "../../stores/people/contacts";
+import { useMembers } from "../../stores/people/members";
 import { freshMock } from "../../testing/app";
 import { OnlinePeople } from "./OnlinePeople";
 

@@ -8,11 +8,11 @@ import { topicId } from "../../ipc/mock";
 import { arriveWrite, written } from "../../ipc/mock/entries";
 import { FAMILY, FAMILY_NOW, familyOf, KEN_TALK } from "../../ipc/mock/family";
 import { setAway } from "../../ipc/mock/presence";
-import { useContacts } from "../../stores/contacts";
-import { useHasEntries } from "../../stores/has-entries";
-import { usePresence } from "../../stores/presence";
-import { useSettings } from "../../stores/settings";
-import { useView } from "../../stores/view";
+import { useContacts } from "../../stores/people/contacts";
+import { useHasEntries } from "../../stores/entries/has-entries";
+import { usePresence } from "../../stores/people/presence";
+import { useSettings } from "../../stores/app/settings";
+import { useView } from "../../stores/app/view";
 import { argsOf, openFamily, topics } from "../../testing/app";
 
 beforeEach(() => {

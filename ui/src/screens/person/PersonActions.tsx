@@ -5,9 +5,9 @@ import { Button } from "../../components/Button";
 import { isolated, nameOf } from "../../domain/names";
 import { useText } from "../../i18n";
 import type { PersonView } from "../../ipc/bindings";
-import { setMuted } from "../../stores/actions";
-import { forgetFilesOf } from "../../stores/files";
-import { talkTo } from "../../stores/requests";
+import { setMuted } from "../../stores/posts/actions";
+import { forgetFilesOf } from "../../stores/files/files";
+import { talkTo } from "../../stores/private/requests";
 
 const ICON = { size: 14, strokeWidth: 2, "aria-hidden": true } as const;
 

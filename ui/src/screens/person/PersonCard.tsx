@@ -12,7 +12,7 @@ import { cleanText, isolated, nameOf, profileNameOf, shortNpub } from "../../dom
 import { useLanguage, useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { AuthorView } from "../../ipc/bindings";
-import { useView } from "../../stores/view";
+import { useView } from "../../stores/app/view";
 import { PersonActions } from "./PersonActions";
 
 type PersonCardProps = { author: AuthorView; onClose: () => void };

@@ -1,7 +1,7 @@
 // The card of a person, and what one says about oneself.
 import { fireEvent, screen, waitFor, within } from "@testing-library/react";
 import { describe, expect, it } from "vitest";
-import { useView } from "../../stores/view";
+import { useView } from "../../stores/app/view";
 import { openMeshLab, postWith } from "../../testing/app";
 import { topicId } from "../../ipc/mock/ids";
 

@@ -7,7 +7,7 @@ import { departures, isFounding } from "../../domain/changes";
 import { fullTime, moment } from "../../domain/time";
 import { useLanguage, useText, type Text } from "../../i18n";
 import type { LogEntryView } from "../../ipc/bindings";
-import { useRosterOf } from "../../stores/roster";
+import { useRosterOf } from "../../stores/private/roster";
 import { called } from "./usePersons";
 
 /** Lines at first, and added by each press. */

@@ -12,8 +12,8 @@ import { moment } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import { meaningOf } from "../../i18n/errors";
 import type { TicketPreview } from "../../ipc/bindings";
-import { openAdded } from "../../stores/joining";
-import { useTopics } from "../../stores/topics";
+import { openAdded } from "../../stores/topics/joining";
+import { useTopics } from "../../stores/topics/topics";
 import { SafetyWords } from "./SafetyWords";
 
 type CheckProps = { ticket: string; claims: TicketPreview; onClose: () => void };

@@ -12,11 +12,11 @@ import { isolated, nameOf } from "../../domain/names";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { KeyRequestView } from "../../ipc/bindings";
-import { useKeyRequests } from "../../stores/key-requests";
-import { useRoster } from "../../stores/roster";
-import { useToasts } from "../../stores/toasts";
-import { useTopicName } from "../../stores/topics";
-import { useView } from "../../stores/view";
+import { useKeyRequests } from "../../stores/private/key-requests";
+import { useRoster } from "../../stores/private/roster";
+import { useToasts } from "../../stores/app/toasts";
+import { useTopicName } from "../../stores/topics/topics";
+import { useView } from "../../stores/app/view";
 import { Fact } from "./RemoveDialog";
 
 /** In the inbox, where the notification leads. */

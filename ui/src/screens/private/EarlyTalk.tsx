@@ -8,7 +8,7 @@ import { isolated, titleOf } from "../../domain/names";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { TalkView, TopicView } from "../../ipc/bindings";
-import { useView } from "../../stores/view";
+import { useView } from "../../stores/app/view";
 import { FirstLines } from "./FirstLines";
 import { HoldNotice } from "./HoldNotice";
 

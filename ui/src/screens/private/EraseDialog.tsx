@@ -8,12 +8,12 @@ import { useRead } from "../../components/useRead";
 import { isolated, titleOf } from "../../domain/names";
 import { useText } from "../../i18n";
 import type { TopicView } from "../../ipc/bindings";
-import { closeTopic } from "../../stores/actions";
-import { forgetUnsent } from "../../stores/outbox";
-import { hasOwnerKey } from "../../stores/left";
-import { useToasts } from "../../stores/toasts";
-import { useTopics } from "../../stores/topics";
-import { useUnheard } from "../../stores/unheard";
+import { closeTopic } from "../../stores/posts/actions";
+import { forgetUnsent } from "../../stores/writing/outbox";
+import { hasOwnerKey } from "../../stores/topics/left";
+import { useToasts } from "../../stores/app/toasts";
+import { useTopics } from "../../stores/topics/topics";
+import { useUnheard } from "../../stores/private/unheard";
 import { OnlyCopies, useOnlyHere } from "../files/OnlyCopies";
 import { LockedTitle } from "./LockedTitle";
 

@@ -8,11 +8,11 @@ import { clock, dayOf, shortDay } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { FirstLine, TopicView } from "../../ipc/bindings";
-import { useOwn } from "../../stores/app";
-import { useAttention } from "../../stores/attention";
-import { useIsPhone } from "../../stores/device";
-import { changeLine } from "../../stores/requests";
-import { useView } from "../../stores/view";
+import { useOwn } from "../../stores/app/app";
+import { useAttention } from "../../stores/app/attention";
+import { useIsPhone } from "../../stores/app/device";
+import { changeLine } from "../../stores/private/requests";
+import { useView } from "../../stores/app/view";
 import { useToday } from "../shell/useToday";
 
 type FirstLinesProps = { topic: TopicView; lines: readonly FirstLine[]; onChanged?: () => void };

@@ -7,8 +7,8 @@ import { useText } from "../../i18n";
 import { ownDeviceName } from "../../i18n/device-names";
 import * as ipc from "../../ipc";
 import type { HeardView } from "../../ipc/bindings";
-import { useDevices } from "../../stores/devices";
-import { useReminded } from "../../stores/unheard";
+import { useDevices } from "../../stores/devices/devices";
+import { useReminded } from "../../stores/private/unheard";
 
 const ASK_MS = 1000;
 

@@ -3,7 +3,7 @@ import { Button } from "../../components/Button";
 import { Notice } from "../../components/Notice";
 import { useText } from "../../i18n";
 import type { TalkView } from "../../ipc/bindings";
-import { talkTo } from "../../stores/requests";
+import { talkTo } from "../../stores/private/requests";
 
 export function HoldNotice({ talk }: { talk: TalkView }) {
   const p = useText().reading;

@@ -10,10 +10,10 @@ import { isolated, nameOf } from "../../domain/names";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { ContactView } from "../../ipc/bindings";
-import { knownPeople, useContacts } from "../../stores/contacts";
-import { useIsPhone } from "../../stores/device";
-import { useRoster, useRosterOf } from "../../stores/roster";
-import { useUnheard } from "../../stores/unheard";
+import { knownPeople, useContacts } from "../../stores/people/contacts";
+import { useIsPhone } from "../../stores/app/device";
+import { useRoster, useRosterOf } from "../../stores/private/roster";
+import { useUnheard } from "../../stores/private/unheard";
 
 /** Draws nothing if everybody whom the user knows is a member already. */
 export function InviteKnown({ topic }: { topic: string }) {

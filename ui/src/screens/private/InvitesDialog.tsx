@@ -11,8 +11,8 @@ import { moment } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { AppError, InviteView } from "../../ipc/bindings";
-import { useRoster, useRosterOf } from "../../stores/roster";
-import { useView } from "../../stores/view";
+import { useRoster, useRosterOf } from "../../stores/private/roster";
+import { useView } from "../../stores/app/view";
 import { called } from "./usePersons";
 
 /** Closed invites at first, and added by each press. */

@@ -9,9 +9,9 @@ import { isolated, nameOf } from "../../domain/names";
 import { useText, type Text } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { AppError, TopicView } from "../../ipc/bindings";
-import { useToasts } from "../../stores/toasts";
-import { useTopic, useTopicName, useTopics } from "../../stores/topics";
-import { useView } from "../../stores/view";
+import { useToasts } from "../../stores/app/toasts";
+import { useTopic, useTopicName, useTopics } from "../../stores/topics/topics";
+import { useView } from "../../stores/app/view";
 import { Fact } from "./RemoveDialog";
 import { SafetyWords } from "./SafetyWords";
 

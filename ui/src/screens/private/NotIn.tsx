@@ -4,9 +4,9 @@ import { useRead } from "../../components/useRead";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { TopicView } from "../../ipc/bindings";
-import { hasOwnerKey, useLeftTopic } from "../../stores/left";
-import { useRosterOf } from "../../stores/roster";
-import { useView } from "../../stores/view";
+import { hasOwnerKey, useLeftTopic } from "../../stores/topics/left";
+import { useRosterOf } from "../../stores/private/roster";
+import { useView } from "../../stores/app/view";
 
 export function NotIn({ topic }: { topic: TopicView }) {
   const p = useText().private;

@@ -16,13 +16,13 @@ import { useLanguage, useText } from "../../i18n";
 import { meaningOf } from "../../i18n/errors";
 import * as ipc from "../../ipc";
 import type { TopicView } from "../../ipc/bindings";
-import { useOwn } from "../../stores/app";
-import { useRoster, useRosterOf } from "../../stores/roster";
-import { useView } from "../../stores/view";
+import { useOwn } from "../../stores/app/app";
+import { useRoster, useRosterOf } from "../../stores/private/roster";
+import { useView } from "../../stores/app/view";
 import { LockedTitle } from "./LockedTitle";
 import { useHindrance } from "./useHindrance";
 import { called, deviceName, usePersons } from "./usePersons";
-import { useTopicName } from "../../stores/topics";
+import { useTopicName } from "../../stores/topics/topics";
 
 type RemoveProps = { topic: TopicView; pubkey: string; onClose: () => void };
 

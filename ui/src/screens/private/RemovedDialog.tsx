@@ -10,9 +10,9 @@ import { paced, type Paced } from "../../domain/pace";
 import { clockWithSeconds, moment } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import type { InviteView, TopicView } from "../../ipc/bindings";
-import { useOwn } from "../../stores/app";
-import { useRoster, useRosterOf } from "../../stores/roster";
-import { useView } from "../../stores/view";
+import { useOwn } from "../../stores/app/app";
+import { useRoster, useRosterOf } from "../../stores/private/roster";
+import { useView } from "../../stores/app/view";
 import { HeardLine, isPending, useHeard } from "./Heard";
 import { called, deviceName, usePersons } from "./usePersons";
 

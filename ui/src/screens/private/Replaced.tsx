@@ -5,8 +5,8 @@ import { useAsking } from "../../components/useAsking";
 import { isolated, nameOf } from "../../domain/names";
 import { useText } from "../../i18n";
 import type { ReplacedView } from "../../ipc/bindings";
-import { useTopics } from "../../stores/topics";
-import { useView } from "../../stores/view";
+import { useTopics } from "../../stores/topics/topics";
+import { useView } from "../../stores/app/view";
 
 /** Before the user has chosen. */
 export function Replaced({ topic, replaced }: { topic: string; replaced: ReplacedView }) {

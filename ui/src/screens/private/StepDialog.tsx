@@ -10,14 +10,14 @@ import { useLanguage, useText, type Text } from "../../i18n";
 import { meaningOf } from "../../i18n/errors";
 import * as ipc from "../../ipc";
 import type { AuthorView, TopicView } from "../../ipc/bindings";
-import { useOwn } from "../../stores/app";
-import { useDevices } from "../../stores/devices";
-import { useRoster } from "../../stores/roster";
-import { useToasts } from "../../stores/toasts";
+import { useOwn } from "../../stores/app/app";
+import { useDevices } from "../../stores/devices/devices";
+import { useRoster } from "../../stores/private/roster";
+import { useToasts } from "../../stores/app/toasts";
 import { LockedTitle } from "./LockedTitle";
 import { Fact } from "./RemoveDialog";
 import { called, usePersons } from "./usePersons";
-import { useTopicName, useTopics } from "../../stores/topics";
+import { useTopicName, useTopics } from "../../stores/topics/topics";
 
 type StepProps = {
   topic: string;

@@ -6,7 +6,7 @@ import { linesOf } from "../../domain/first-lines";
 import { isolated, nameOf } from "../../domain/names";
 import { useText } from "../../i18n";
 import type { TalkView, TopicView } from "../../ipc/bindings";
-import { talkTo } from "../../stores/requests";
+import { talkTo } from "../../stores/private/requests";
 import { FirstLines } from "./FirstLines";
 import { HoldNotice } from "./HoldNotice";
 import { SafetyWords } from "./SafetyWords";

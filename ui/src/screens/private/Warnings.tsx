@@ -6,10 +6,10 @@ import { isolated } from "../../domain/names";
 import { useText, type Text } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { MemberWarning } from "../../ipc/bindings";
-import { useDevices } from "../../stores/devices";
-import { useRosterOf } from "../../stores/roster";
-import { useUndelivered } from "../../stores/undelivered";
-import { useView } from "../../stores/view";
+import { useDevices } from "../../stores/devices/devices";
+import { useRosterOf } from "../../stores/private/roster";
+import { useUndelivered } from "../../stores/private/undelivered";
+import { useView } from "../../stores/app/view";
 import { called } from "./usePersons";
 
 export function Warnings({ topic }: { topic: string }) {

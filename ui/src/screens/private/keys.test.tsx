@@ -5,9 +5,9 @@ import type { ChecklistLine } from "../../ipc/bindings";
 import { topicId } from "../../ipc/mock";
 import { losePhone } from "../../ipc/mock/devices";
 import { KEN } from "../../ipc/mock/people";
-import { useDevices } from "../../stores/devices";
-import { useKeyRequests } from "../../stores/key-requests";
-import { useView } from "../../stores/view";
+import { useDevices } from "../../stores/devices/devices";
+import { useKeyRequests } from "../../stores/private/key-requests";
+import { useView } from "../../stores/app/view";
 import { openApp } from "../../testing/app";
 
 const WORDS = "able acorn actor adobe agent";

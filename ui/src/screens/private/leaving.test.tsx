@@ -9,11 +9,11 @@ import { FAMILY, KEN_TALK } from "../../ipc/mock/family";
 import { addLeft } from "../../ipc/mock/leaving";
 import { LEA } from "../../ipc/mock/people";
 import { enterFirst } from "../../ipc/mock/private";
-import { useDevices } from "../../stores/devices";
-import { useDrafts } from "../../stores/drafts";
-import { useLeft } from "../../stores/left";
-import { useUnheard } from "../../stores/unheard";
-import { useView } from "../../stores/view";
+import { useDevices } from "../../stores/devices/devices";
+import { useDrafts } from "../../stores/writing/drafts";
+import { useLeft } from "../../stores/topics/left";
+import { useUnheard } from "../../stores/private/unheard";
+import { useView } from "../../stores/app/view";
 import { argsOf, composer, openApp, openFamily, postWith, topics } from "../../testing/app";
 
 const dialog = () => within(screen.getByRole("dialog"));

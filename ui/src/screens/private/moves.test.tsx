@@ -5,8 +5,8 @@ import type { TopicView } from "../../ipc/bindings";
 import { topicId, type Mock } from "../../ipc/mock";
 import { FAMILY, KEN_TALK } from "../../ipc/mock/family";
 import { KEN } from "../../ipc/mock/people";
-import { useTopics } from "../../stores/topics";
-import { useView } from "../../stores/view";
+import { useTopics } from "../../stores/topics/topics";
+import { useView } from "../../stores/app/view";
 import { answerWith, openFamily } from "../../testing/app";
 
 const CIRCLE = "book circle";

@@ -6,8 +6,8 @@ import { topicId } from "../../ipc/mock";
 import { MINATO } from "../../ipc/mock/people";
 import { enterFirst } from "../../ipc/mock/private";
 import { arrive } from "../../ipc/mock/world";
-import { applyBatch } from "../../stores/news";
-import { useView } from "../../stores/view";
+import { applyBatch } from "../../stores/app/news";
+import { useView } from "../../stores/app/view";
 import { argsOf, composer, openApp } from "../../testing/app";
 
 const NAME = "北村家";

@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import type { Mock } from "../../ipc/mock";
 import { PAIRING_TEXT } from "../../ipc/mock/devices";
 import { TICKET } from "../../ipc/mock/private";
-import { DROPPED } from "../../stores/secrets";
+import { DROPPED } from "../../stores/private/secrets";
 import { argsOf, composer, openApp, openMeshLab } from "../../testing/app";
 
 const MAIL = `Mika wrote:\n> ${TICKET}.\nSee you`;

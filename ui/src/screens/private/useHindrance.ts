@@ -1,9 +1,9 @@
 // Why this device cannot invite to a private topic or remove from it, as the node says.
 import { useText } from "../../i18n";
 import type { TopicView } from "../../ipc/bindings";
-import { useOwn } from "../../stores/app";
-import { useIsLimited } from "../../stores/devices";
-import { useRosterOf } from "../../stores/roster";
+import { useOwn } from "../../stores/app/app";
+import { useIsLimited } from "../../stores/devices/devices";
+import { useRosterOf } from "../../stores/private/roster";
 import { adminsOf, usePersons } from "./usePersons";
 
 /** Null if it can, or if the node does not say: then the request itself will. */

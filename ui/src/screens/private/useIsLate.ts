@@ -1,8 +1,8 @@
 // Whether a post of a removed person arrived after the removal, whatever time it claims.
 import { writtenAt } from "../../domain/post";
 import type { PostView } from "../../ipc/bindings";
-import { useApp } from "../../stores/app";
-import { useRoster } from "../../stores/roster";
+import { useApp } from "../../stores/app/app";
+import { useRoster } from "../../stores/private/roster";
 
 export function useIsLate(topic: string, post: PostView, isFormer: boolean): boolean {
   const roster = useRoster((store) => (isFormer ? store.rosters[topic] : undefined));

@@ -4,10 +4,10 @@ import { presentOf, type Device, type Person } from "../../domain/presence";
 import { isolated, nameOf } from "../../domain/names";
 import type { Text } from "../../i18n";
 import type { AuthorView, TopicView } from "../../ipc/bindings";
-import { useApp } from "../../stores/app";
-import { useMembers } from "../../stores/members";
-import { usePresence } from "../../stores/presence";
-import { useRosterOf } from "../../stores/roster";
+import { useApp } from "../../stores/app/app";
+import { useMembers } from "../../stores/people/members";
+import { usePresence } from "../../stores/people/presence";
+import { useRosterOf } from "../../stores/private/roster";
 
 /** Empty in a public topic, and before the node has answered. */
 export function usePersons(topic: TopicView): readonly Person[] {

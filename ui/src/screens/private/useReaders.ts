@@ -4,7 +4,7 @@ import { cleanName, isNotes, isolated, nameOf } from "../../domain/names";
 import { moment } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import type { TopicView } from "../../ipc/bindings";
-import { useRosterOf } from "../../stores/roster";
+import { useRosterOf } from "../../stores/private/roster";
 import { usePersons } from "./usePersons";
 
 /** For the line below the composer. */

@@ -18,12 +18,12 @@ import { textOf, writtenAt } from "../../domain/post";
 import { clock, dayOf, shortDay } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import type { FoundView } from "../../ipc/bindings";
-import { useIsPhone } from "../../stores/device";
-import { goBack } from "../../stores/history";
-import { showInPlace } from "../../stores/places";
-import { useSearch } from "../../stores/search";
-import { useTopics, useTopicName } from "../../stores/topics";
-import { useView } from "../../stores/view";
+import { useIsPhone } from "../../stores/app/device";
+import { goBack } from "../../stores/app/history";
+import { showInPlace } from "../../stores/posts/places";
+import { useSearch } from "../../stores/posts/search";
+import { useTopics, useTopicName } from "../../stores/topics/topics";
+import { useView } from "../../stores/app/view";
 import { NodeNotice } from "../browsers/NodeNotice";
 import { BackButton } from "../shell/ListButton";
 

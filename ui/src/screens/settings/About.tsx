@@ -8,7 +8,7 @@ import { shortId } from "../../domain/names";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { AppError, StatusView } from "../../ipc/bindings";
-import { useSettings } from "../../stores/settings";
+import { useSettings } from "../../stores/app/settings";
 import { Group } from "./fields";
 
 export function About({ status }: { status: StatusView }) {

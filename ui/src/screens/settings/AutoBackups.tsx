@@ -9,8 +9,8 @@ import { isolated } from "../../domain/names";
 import { useLanguage, useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { AutoBackupView } from "../../ipc/bindings";
-import { useBackups } from "../../stores/backups";
-import { useTitles } from "../../stores/topics";
+import { useBackups } from "../../stores/devices/backups";
+import { useTitles } from "../../stores/topics/topics";
 import { useBackupPassphrase } from "./useBackupPassphrase";
 
 /** The most topics that the warning of a missing backup names. */

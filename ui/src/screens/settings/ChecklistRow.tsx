@@ -7,7 +7,7 @@ import type { Knot } from "../../domain/lanes";
 import { isolated, nameOf, shortNpub } from "../../domain/names";
 import { useText } from "../../i18n";
 import type { AuthorView } from "../../ipc/bindings";
-import { useView, type Overlay } from "../../stores/view";
+import { useView, type Overlay } from "../../stores/app/view";
 
 export type Action = { label: string; run: () => void };
 

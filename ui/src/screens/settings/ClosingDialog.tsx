@@ -7,7 +7,7 @@ import { useAsking } from "../../components/useAsking";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { CloseChoice } from "../../ipc/bindings";
-import { useSettings } from "../../stores/settings";
+import { useSettings } from "../../stores/app/settings";
 
 export function ClosingDialog({ onClose }: { onClose: () => void }) {
   const t = useText().desktop.closing;

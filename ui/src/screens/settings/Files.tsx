@@ -10,9 +10,9 @@ import { shortDay, storage } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { AuthorView, FileUsage, ForgottenView } from "../../ipc/bindings";
-import { attempt, showFilesOf } from "../../stores/files";
-import { useRoom } from "../../stores/room";
-import { useSettings } from "../../stores/settings";
+import { attempt, showFilesOf } from "../../stores/files/files";
+import { useRoom } from "../../stores/files/room";
+import { useSettings } from "../../stores/app/settings";
 import { Choice, Group, Restart, Switch, useIsFixed } from "./fields";
 
 const CEILINGS = [1, 2, 5, 10, 20, 50, 100].map((gibibytes) => gibibytes * 2 ** 30);

@@ -10,10 +10,10 @@ import { moment } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import { ownDeviceName } from "../../i18n/device-names";
 import type { OwnDevicesView, OwnDeviceView } from "../../ipc/bindings";
-import { useDevices, useIsLimited } from "../../stores/devices";
-import { useToasts } from "../../stores/toasts";
-import { useTitles } from "../../stores/topics";
-import { useView } from "../../stores/view";
+import { useDevices, useIsLimited } from "../../stores/devices/devices";
+import { useToasts } from "../../stores/app/toasts";
+import { useTitles } from "../../stores/topics/topics";
+import { useView } from "../../stores/app/view";
 import { AddDevice } from "./AddDevice";
 
 const ASK_MS = 1_000;

@@ -8,10 +8,10 @@ import { isolated, nameOf, shortNpub } from "../../domain/names";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { MemberView } from "../../ipc/bindings";
-import { useOwn } from "../../stores/app";
-import { useRoster, useRosterOf } from "../../stores/roster";
-import { useToasts } from "../../stores/toasts";
-import { useUnheard } from "../../stores/unheard";
+import { useOwn } from "../../stores/app/app";
+import { useRoster, useRosterOf } from "../../stores/private/roster";
+import { useToasts } from "../../stores/app/toasts";
+import { useUnheard } from "../../stores/private/unheard";
 
 type FormProps = { topic: string; onEnd: () => void };
 

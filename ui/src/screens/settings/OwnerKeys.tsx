@@ -9,7 +9,7 @@ import { shortDay } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { OwnerKeyView } from "../../ipc/bindings";
-import { useTitles } from "../../stores/topics";
+import { useTitles } from "../../stores/topics/topics";
 import { MoveOwnerKey, UseOwnerKey } from "./OwnerKeyForms";
 
 export function OwnerKeys() {

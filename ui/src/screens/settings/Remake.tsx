@@ -9,9 +9,9 @@ import { isolated, nameOf, shortNpub } from "../../domain/names";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { AuthorView, RemadeView } from "../../ipc/bindings";
-import { useDevices } from "../../stores/devices";
-import { useRemakes } from "../../stores/remakes";
-import { useView } from "../../stores/view";
+import { useDevices } from "../../stores/devices/devices";
+import { useRemakes } from "../../stores/private/remakes";
+import { useView } from "../../stores/app/view";
 import { EntryKey } from "../entries/EntryKey";
 import { SafetyWords } from "../private/SafetyWords";
 

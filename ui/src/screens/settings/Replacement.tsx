@@ -3,7 +3,7 @@ import { Button } from "../../components/Button";
 import { isolated, nameOf } from "../../domain/names";
 import { useText } from "../../i18n";
 import type { ChecklistLine, Replacement } from "../../ipc/bindings";
-import { useView } from "../../stores/view";
+import { useView } from "../../stores/app/view";
 import { SafetyWords } from "../private/SafetyWords";
 import { Remade, Unmade } from "./Remake";
 

@@ -12,11 +12,11 @@ import { isolated } from "../../domain/names";
 import { daysSince } from "../../domain/time";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
-import { useApp } from "../../stores/app";
-import { useDevices } from "../../stores/devices";
-import { useToasts } from "../../stores/toasts";
-import { useUnheard } from "../../stores/unheard";
-import { useView } from "../../stores/view";
+import { useApp } from "../../stores/app/app";
+import { useDevices } from "../../stores/devices/devices";
+import { useToasts } from "../../stores/app/toasts";
+import { useUnheard } from "../../stores/private/unheard";
+import { useView } from "../../stores/app/view";
 import { OnlyCopies, useOnlyHere } from "../files/OnlyCopies";
 import { Fact } from "../private/RemoveDialog";
 

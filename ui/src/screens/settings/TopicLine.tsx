@@ -7,11 +7,11 @@ import { isNotes, isolated, nameOf } from "../../domain/names";
 import { useText, type Text } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { AuthorId, AuthorView, ChecklistLine, OpenInvites } from "../../ipc/bindings";
-import { useDevices } from "../../stores/devices";
-import { talkTo } from "../../stores/requests";
-import { useRoster } from "../../stores/roster";
-import { useTitles, useTopics } from "../../stores/topics";
-import { useView } from "../../stores/view";
+import { useDevices } from "../../stores/devices/devices";
+import { talkTo } from "../../stores/private/requests";
+import { useRoster } from "../../stores/private/roster";
+import { useTitles, useTopics } from "../../stores/topics/topics";
+import { useView } from "../../stores/app/view";
 import { Line, opening, type Action } from "./ChecklistRow";
 import { keepsCure, ReplacementStep } from "./Replacement";
 

@@ -12,10 +12,10 @@ import { shortNpub } from "../../domain/names";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { AppError, AuthorView } from "../../ipc/bindings";
-import { useApp } from "../../stores/app";
-import { forgetFilesOf } from "../../stores/files";
-import { usePhotos } from "../../stores/photos";
-import { useToasts } from "../../stores/toasts";
+import { useApp } from "../../stores/app/app";
+import { forgetFilesOf } from "../../stores/files/files";
+import { usePhotos } from "../../stores/people/photos";
+import { useToasts } from "../../stores/app/toasts";
 import { PhotoButtons } from "../files/PhotoButtons";
 import { Group } from "./fields";
 

@@ -1,8 +1,8 @@
 // What concerns the desktop around the page: closing the window, and the settings of a conversation.
 import { act, screen, waitFor, within } from "@testing-library/react";
 import { describe, expect, it } from "vitest";
-import { usePresence } from "../../stores/presence";
-import { useView, type SettingsGroup } from "../../stores/view";
+import { usePresence } from "../../stores/people/presence";
+import { useView, type SettingsGroup } from "../../stores/app/view";
 import { argsOf, openApp, openFamily } from "../../testing/app";
 
 async function close(hasTray: boolean) {

@@ -6,9 +6,9 @@ import * as ipc from "../../ipc";
 import { losePhone, OTHER_DEVICE, PAIRING_TEXT } from "../../ipc/mock/devices";
 import { HENRIK, LEA } from "../../ipc/mock/people";
 import type { CommandName } from "../../ipc/transport";
-import { useDevices } from "../../stores/devices";
-import { useSettings } from "../../stores/settings";
-import { useView, type SettingsGroup } from "../../stores/view";
+import { useDevices } from "../../stores/devices/devices";
+import { useSettings } from "../../stores/app/settings";
+import { useView, type SettingsGroup } from "../../stores/app/view";
 import { holdBack, openApp, topics } from "../../testing/app";
 import { mockError } from "../../ipc/mock/errors";
 

@@ -3,7 +3,7 @@ import { useId, useState, type ReactNode } from "react";
 import { Button } from "../../components/Button";
 import { Notice } from "../../components/Notice";
 import { useText } from "../../i18n";
-import { useSettings } from "../../stores/settings";
+import { useSettings } from "../../stores/app/settings";
 
 export function Group({ title, children }: { title: string; children: ReactNode }) {
   return (

@@ -2,7 +2,7 @@
 import { act, screen, within } from "@testing-library/react";
 import { expect, it } from "vitest";
 import { enterFirst } from "../../ipc/mock/private";
-import { useView } from "../../stores/view";
+import { useView } from "../../stores/app/view";
 import { openApp } from "../../testing/app";
 
 const button = (name: string | RegExp) => screen.findByRole("button", { name });

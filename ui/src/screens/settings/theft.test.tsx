@@ -5,8 +5,8 @@ import type { ChecklistLine, ChecklistView, RemadeView } from "../../ipc/binding
 import { topicId } from "../../ipc/mock";
 import { losePhone } from "../../ipc/mock/devices";
 import { KEN, LEA } from "../../ipc/mock/people";
-import { useDevices } from "../../stores/devices";
-import { useView } from "../../stores/view";
+import { useDevices } from "../../stores/devices/devices";
+import { useView } from "../../stores/app/view";
 import { answerWith, argsOf, openApp, type Answers } from "../../testing/app";
 
 const TOPIC = "北村家";

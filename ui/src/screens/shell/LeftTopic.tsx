@@ -2,7 +2,7 @@
 import { useState, type ReactNode } from "react";
 import { titleOf } from "../../domain/names";
 import type { AuthorView, TopicView } from "../../ipc/bindings";
-import { useView } from "../../stores/view";
+import { useView } from "../../stores/app/view";
 import { NodeNotice } from "../browsers/NodeNotice";
 import { EntriesView, Gallery } from "../deferred";
 import { LeftHeader } from "./TopicHeader";

@@ -6,9 +6,9 @@ import { successorOf } from "../../domain/moves";
 import { titleOf } from "../../domain/names";
 import { grouped } from "../../domain/time";
 import { useText } from "../../i18n";
-import { useLeft } from "../../stores/left";
-import { useTopics } from "../../stores/topics";
-import { useView } from "../../stores/view";
+import { useLeft } from "../../stores/topics/left";
+import { useTopics } from "../../stores/topics/topics";
+import { useView } from "../../stores/app/view";
 
 /** `chosen` is the topic on screen. */
 export function LeftTopics({ chosen }: { chosen: string | null }) {

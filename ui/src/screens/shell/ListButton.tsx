@@ -6,11 +6,11 @@ import { badge } from "../../domain/count";
 import { isConversation } from "../../domain/groups";
 import { useText } from "../../i18n";
 import type { TopicView } from "../../ipc/bindings";
-import { useIsPhone } from "../../stores/device";
-import { goBack } from "../../stores/history";
-import { useShelf } from "../../stores/shelf";
-import { useTopics } from "../../stores/topics";
-import { useView } from "../../stores/view";
+import { useIsPhone } from "../../stores/app/device";
+import { goBack } from "../../stores/app/history";
+import { useShelf } from "../../stores/topics/shelf";
+import { useTopics } from "../../stores/topics/topics";
+import { useView } from "../../stores/app/view";
 
 const unreadIn = (topics: readonly TopicView[]) =>
   topics.reduce((sum, topic) => sum + topic.unread, 0);

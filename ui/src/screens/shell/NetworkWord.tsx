@@ -2,9 +2,9 @@
 import { Path } from "../../components/signs/Path";
 import { groupOf } from "../../domain/groups";
 import { useText } from "../../i18n";
-import { useMembers } from "../../stores/members";
-import { useTopics } from "../../stores/topics";
-import { useView } from "../../stores/view";
+import { useMembers } from "../../stores/people/members";
+import { useTopics } from "../../stores/topics/topics";
+import { useView } from "../../stores/app/view";
 import { useAsOf } from "../browsers/NodeNotice";
 
 const SIGNS = { connected: "direct", searching: "trying", offline: "none" } as const;

@@ -5,13 +5,13 @@ import { urgentSteps } from "../../domain/checklist";
 import { isolated, nameOf } from "../../domain/names";
 import { storage } from "../../domain/time";
 import { useText } from "../../i18n";
-import { useDevices } from "../../stores/devices";
-import { useKeyRequests } from "../../stores/key-requests";
-import { useRoom } from "../../stores/room";
-import { useTopicName, useTopics } from "../../stores/topics";
-import { useUndelivered } from "../../stores/undelivered";
-import { useReminded, useUnheard } from "../../stores/unheard";
-import { useView } from "../../stores/view";
+import { useDevices } from "../../stores/devices/devices";
+import { useKeyRequests } from "../../stores/private/key-requests";
+import { useRoom } from "../../stores/files/room";
+import { useTopicName, useTopics } from "../../stores/topics/topics";
+import { useUndelivered } from "../../stores/private/undelivered";
+import { useReminded, useUnheard } from "../../stores/private/unheard";
+import { useView } from "../../stores/app/view";
 
 /** No event tells that a member has heard. */
 const ASK_MS = 5000;

@@ -7,15 +7,15 @@ import { isAnsweredEarly } from "../../domain/first-lines";
 import { groupOf } from "../../domain/groups";
 import { useText } from "../../i18n";
 import type { StatusView, TopicView } from "../../ipc/bindings";
-import { useApp } from "../../stores/app";
-import { watchAttention } from "../../stores/attention";
-import { useNicknames } from "../../stores/contacts";
-import { useIsPhone } from "../../stores/device";
-import { useEntry } from "../../stores/entry";
-import { useThread } from "../../stores/thread";
-import { useTimeline } from "../../stores/timeline";
-import { useTopic, useTopics } from "../../stores/topics";
-import { useView, WIDE, type Tab } from "../../stores/view";
+import { useApp } from "../../stores/app/app";
+import { watchAttention } from "../../stores/app/attention";
+import { useNicknames } from "../../stores/people/contacts";
+import { useIsPhone } from "../../stores/app/device";
+import { useEntry } from "../../stores/entries/entry";
+import { useThread } from "../../stores/posts/thread";
+import { useTimeline } from "../../stores/posts/timeline";
+import { useTopic, useTopics } from "../../stores/topics/topics";
+import { useView, WIDE, type Tab } from "../../stores/app/view";
 import { NodeNotice } from "../browsers/NodeNotice";
 import {
   AdvicePanel,

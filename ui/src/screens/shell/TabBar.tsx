@@ -6,8 +6,8 @@ import { badge } from "../../domain/count";
 import { LIST, type Page } from "../../domain/route";
 import { useText } from "../../i18n";
 import type { AuthorView } from "../../ipc/bindings";
-import { showPage } from "../../stores/history";
-import { useView } from "../../stores/view";
+import { showPage } from "../../stores/app/history";
+import { useView } from "../../stores/app/view";
 import { useInboxCount, useListCount } from "./counts";
 
 const ICON = { size: 22, strokeWidth: 1.75, "aria-hidden": true } as const;

@@ -3,8 +3,8 @@ import { TriangleAlert } from "lucide-react";
 import { clock } from "../../domain/time";
 import { useLanguage, useText, type Text } from "../../i18n";
 import type { Language, TopicView } from "../../ipc/bindings";
-import { useMembers } from "../../stores/members";
-import { useView } from "../../stores/view";
+import { useMembers } from "../../stores/people/members";
+import { useView } from "../../stores/app/view";
 
 export function Trouble({ topic }: { topic: TopicView }) {
   const t = useText();

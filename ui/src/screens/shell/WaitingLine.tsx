@@ -5,8 +5,8 @@ import { countOf } from "../../domain/files";
 import { isMember } from "../../domain/groups";
 import { useText } from "../../i18n";
 import type { TopicView } from "../../ipc/bindings";
-import { NO_ATTACHMENTS, useAttachments } from "../../stores/attachments";
-import { useOutbox, type Message } from "../../stores/outbox";
+import { NO_ATTACHMENTS, useAttachments } from "../../stores/files/attachments";
+import { useOutbox, type Message } from "../../stores/writing/outbox";
 
 /** The topic's first refused message, or else its newest. */
 export function useWaiting(topic: TopicView): Message | undefined {

@@ -5,11 +5,16 @@ import { isNotes, isolated, nameOf } from "../../domain/names";
 import { moment } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import type { ConnectionState, TalkView, TopicView } from "../../ipc/bindings";
-import { useOwn } from "../../stores/app";
-import { useIsPhone } from "../../stores/device";
-import { useMembers } from "../../stores/members";
-import { useIsOnline, useKnowsPresence, useLastSeen, useOnline } from "../../stores/presence";
-import { useRosterOf } from "../../stores/roster";
+import { useOwn } from "../../stores/app/app";
+import { useIsPhone } from "../../stores/app/device";
+import { useMembers } from "../../stores/people/members";
+import {
+  useIsOnline,
+  useKnowsPresence,
+  useLastSeen,
+  useOnline,
+} from "../../stores/people/presence";
+import { useRosterOf } from "../../stores/private/roster";
 import { useToday } from "./useToday";
 
 /** More people than these are a number. */

@@ -1,8 +1,8 @@
 // What the page follows in a browser, and not in the window: the size of the screen, the keyboard on
 // it, long presses and the history.
 import { watchLongPress } from "../../components/longPress";
-import { PHONE, useDevice } from "../../stores/device";
-import { followHistory } from "../../stores/history";
+import { PHONE, useDevice } from "../../stores/app/device";
+import { followHistory } from "../../stores/app/history";
 
 /** A visual viewport that is this much lower than the page has a keyboard below it. */
 const KEYBOARD_PX = 120;

@@ -1,12 +1,12 @@
 // The numbers beside the inbox and the list.
 import { unreadIn, unreadOf } from "../../domain/first-lines";
-import { countNews, useCommunities } from "../../stores/community";
-import { countNew, useInbox } from "../../stores/inbox";
-import { useMentions } from "../../stores/mentions";
-import { notifyLevelOf } from "../../stores/preferences";
-import { useListedRequests, useRequests } from "../../stores/requests";
-import { useShelf } from "../../stores/shelf";
-import { useTopics } from "../../stores/topics";
+import { countNews, useCommunities } from "../../stores/topics/community";
+import { countNew, useInbox } from "../../stores/posts/inbox";
+import { useMentions } from "../../stores/posts/mentions";
+import { notifyLevelOf } from "../../stores/topics/preferences";
+import { useListedRequests, useRequests } from "../../stores/private/requests";
+import { useShelf } from "../../stores/topics/shelf";
+import { useTopics } from "../../stores/topics/topics";
 
 /** Open requests of known people that only the inbox shows. */
 export function useRequestCount(): number {

@@ -21,12 +21,12 @@ import { groupOf, isMember, takesInvites } from "../../domain/groups";
 import { isNotes, originalTitleOf, titleOf } from "../../domain/names";
 import type { Text } from "../../i18n";
 import type { TopicView } from "../../ipc/bindings";
-import { markTopicRead } from "../../stores/actions";
-import { isTouch } from "../../stores/device";
-import { muteTopic } from "../../stores/preferences";
-import { isMovable, moved, useShelf } from "../../stores/shelf";
-import { useTopics } from "../../stores/topics";
-import { useView, type Overlay } from "../../stores/view";
+import { markTopicRead } from "../../stores/posts/actions";
+import { isTouch } from "../../stores/app/device";
+import { muteTopic } from "../../stores/topics/preferences";
+import { isMovable, moved, useShelf } from "../../stores/topics/shelf";
+import { useTopics } from "../../stores/topics/topics";
+import { useView, type Overlay } from "../../stores/app/view";
 
 function item(key: string, label: string, Icon: typeof Pin, run: () => void): MenuItem {
   return { key, label, icon: <Icon size={16} strokeWidth={1.75} aria-hidden="true" />, run };

@@ -14,14 +14,14 @@ import {
 import { takesInvites } from "../../domain/groups";
 import { textOf } from "../../i18n";
 import * as ipc from "../../ipc";
-import { activeComposer, attachChosen } from "../../stores/attachments";
-import { useEntry } from "../../stores/entry";
-import { useSearch } from "../../stores/search";
-import { useShelf } from "../../stores/shelf";
-import { TEXT_SIZES, useSettings } from "../../stores/settings";
-import { useThread } from "../../stores/thread";
-import { useTopics } from "../../stores/topics";
-import { useView, WIDE } from "../../stores/view";
+import { activeComposer, attachChosen } from "../../stores/files/attachments";
+import { useEntry } from "../../stores/entries/entry";
+import { useSearch } from "../../stores/posts/search";
+import { useShelf } from "../../stores/topics/shelf";
+import { TEXT_SIZES, useSettings } from "../../stores/app/settings";
+import { useThread } from "../../stores/posts/thread";
+import { useTopics } from "../../stores/topics/topics";
+import { useView, WIDE } from "../../stores/app/view";
 import { moveArea, moveWithin } from "./areas";
 
 export function useKeys(): void {

@@ -1,12 +1,12 @@
 // Asks the node for what changes without events.
 import { useEffect } from "react";
-import { useDevices } from "../../stores/devices";
-import { useMembers } from "../../stores/members";
-import { useOtherCopy } from "../../stores/other-copy";
-import { useRoster } from "../../stores/roster";
-import { useTopics } from "../../stores/topics";
-import { useUndelivered } from "../../stores/undelivered";
-import { useUnheard } from "../../stores/unheard";
+import { useDevices } from "../../stores/devices/devices";
+import { useMembers } from "../../stores/people/members";
+import { useOtherCopy } from "../../stores/devices/other-copy";
+import { useRoster } from "../../stores/private/roster";
+import { useTopics } from "../../stores/topics/topics";
+import { useUndelivered } from "../../stores/private/undelivered";
+import { useUnheard } from "../../stores/private/unheard";
 
 const POLL_MS = 10000;
 /** While nobody is connected there are no distances: only each third time. */

@@ -3,8 +3,8 @@
 import { useEffect } from "react";
 import { focusComposer, isTyping } from "../../components/focus";
 import * as ipc from "../../ipc";
-import { isTouch } from "../../stores/device";
-import { useView } from "../../stores/view";
+import { isTouch } from "../../stores/app/device";
+import { useView } from "../../stores/app/view";
 
 const TAKES_KEYS =
   "button, [role=link], input, textarea, select, label, [role=dialog], [role=menu], [role=row]";

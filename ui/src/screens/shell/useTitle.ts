@@ -3,8 +3,8 @@
 import { useEffect } from "react";
 import { badge } from "../../domain/count";
 import { useText } from "../../i18n";
-import { useView } from "../../stores/view";
-import { useTopicName } from "../../stores/topics";
+import { useView } from "../../stores/app/view";
+import { useTopicName } from "../../stores/topics/topics";
 import { useListCount, useRequestCount } from "./counts";
 
 export function useTitle(): void {

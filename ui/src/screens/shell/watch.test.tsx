@@ -1,7 +1,7 @@
 import { fireEvent, renderHook } from "@testing-library/react";
 import { afterEach, expect, it, vi } from "vitest";
-import { useMembers } from "../../stores/members";
-import { useView } from "../../stores/view";
+import { useMembers } from "../../stores/people/members";
+import { useView } from "../../stores/app/view";
 import { freshMock } from "../../testing/app";
 import { useNetworkWatch } from "./useNetworkWatch";
 import { topicId } from "../../ipc/mock/ids";

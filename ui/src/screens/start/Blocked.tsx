@@ -5,7 +5,7 @@ import { copyText } from "../../components/clipboard";
 import { useLanguage, useText } from "../../i18n";
 import { detailsOf, meaningOf, remedyOf } from "../../i18n/errors";
 import type { AppError, KeyStep } from "../../ipc/bindings";
-import { useApp } from "../../stores/app";
+import { useApp } from "../../stores/app/app";
 import { ErrorWords } from "./ErrorWords";
 import { KeepKeys } from "./KeepKeys";
 import { Switches } from "./Switches";

@@ -9,7 +9,7 @@ import { NewPassphrase } from "../../components/SecretField";
 import { useText } from "../../i18n";
 import { detailsOf } from "../../i18n/errors";
 import type { AppError } from "../../ipc/bindings";
-import { useApp } from "../../stores/app";
+import { useApp } from "../../stores/app/app";
 import { Switches } from "./Switches";
 
 /** Fewest characters of a passphrase that somebody makes up, as Rust asks for. */

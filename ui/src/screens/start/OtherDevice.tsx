@@ -6,7 +6,7 @@ import { useLanguage, useText } from "../../i18n";
 import { meaningOf } from "../../i18n/errors";
 import * as ipc from "../../ipc";
 import type { FoundSecret } from "../../ipc/bindings";
-import { useApp } from "../../stores/app";
+import { useApp } from "../../stores/app/app";
 import { useSetupProgress } from "./useSetupProgress";
 import { WayForm, type WayHandle } from "./WayForm";
 

@@ -4,7 +4,7 @@ import { Button } from "../../components/Button";
 import { SecretField } from "../../components/SecretField";
 import { useLanguage, useText } from "../../i18n";
 import { meaningOf } from "../../i18n/errors";
-import { useApp } from "../../stores/app";
+import { useApp } from "../../stores/app/app";
 import { isAboutPassphrase, WayForm, type WayHandle } from "./WayForm";
 
 type OwnKeyProps = { handle: Ref<WayHandle>; onDone: () => void };

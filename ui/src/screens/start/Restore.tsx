@@ -16,7 +16,7 @@ import { useLanguage, useText } from "../../i18n";
 import { meaningOf } from "../../i18n/errors";
 import * as ipc from "../../ipc";
 import type { OpenedBackupView } from "../../ipc/bindings";
-import { useApp } from "../../stores/app";
+import { useApp } from "../../stores/app/app";
 import { BackupFiles } from "../files/BackupFiles";
 import { useSetupProgress } from "./useSetupProgress";
 import { isAboutPassphrase, WayForm, type WayHandle } from "./WayForm";

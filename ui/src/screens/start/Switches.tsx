@@ -3,7 +3,7 @@ import { Languages, Moon, Sun, SunMoon } from "lucide-react";
 import { IconButton } from "../../components/Button";
 import { useText } from "../../i18n";
 import type { Theme } from "../../ipc/bindings";
-import { useSettings } from "../../stores/settings";
+import { useSettings } from "../../stores/app/settings";
 
 const NEXT: Record<Theme, Theme> = { light: "dark", dark: "system", system: "light" };
 const ICONS = { light: Sun, dark: Moon, system: SunMoon };

@@ -8,7 +8,7 @@ import { SecretField } from "../../components/SecretField";
 import { useText } from "../../i18n";
 import { detailsOf } from "../../i18n/errors";
 import type { AppError } from "../../ipc/bindings";
-import { useApp } from "../../stores/app";
+import { useApp } from "../../stores/app/app";
 import { ErrorWords } from "./ErrorWords";
 import { StartOver } from "./StartOver";
 import { Switches } from "./Switches";

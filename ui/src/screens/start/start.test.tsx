@@ -1,6 +1,6 @@
 import { act, screen, waitFor } from "@testing-library/react";
 import { describe, expect, it } from "vitest";
-import { useTopics } from "../../stores/topics";
+import { useTopics } from "../../stores/topics/topics";
 import { openApp } from "../../testing/app";
 
 const argsOf = (mock: Awaited<ReturnType<typeof openApp>>["mock"], name: string) =>

@@ -4,7 +4,7 @@ import { Button } from "../../components/Button";
 import { Notice } from "../../components/Notice";
 import { useText } from "../../i18n";
 import type { TopicView } from "../../ipc/bindings";
-import { resend } from "../../stores/actions";
+import { resend } from "../../stores/posts/actions";
 
 export function DatedAhead({ topic }: { topic: TopicView }) {
   const r = useText().reading;

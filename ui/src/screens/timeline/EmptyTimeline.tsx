@@ -5,7 +5,7 @@ import { isMember } from "../../domain/groups";
 import { isNotes, isolated, nameOf, titleOf } from "../../domain/names";
 import { useText } from "../../i18n";
 import type { TopicView } from "../../ipc/bindings";
-import { useView } from "../../stores/view";
+import { useView } from "../../stores/app/view";
 
 type EmptyProps = { topic: TopicView; isAlone: boolean; onWrite: () => void };
 

@@ -24,11 +24,11 @@ import { newestOf } from "../../domain/unread";
 import { reachesNewest } from "../../domain/window";
 import { useLanguage, useText } from "../../i18n";
 import type { PostView } from "../../ipc/bindings";
-import { showPostById } from "../../stores/places";
-import { useTimeline, type Divider, type Timeline } from "../../stores/timeline";
+import { showPostById } from "../../stores/posts/places";
+import { useTimeline, type Divider, type Timeline } from "../../stores/posts/timeline";
 import { postsOnScreen } from "./onScreen";
 import { Row, type RowProps } from "./Row";
-import { useTopicName } from "../../stores/topics";
+import { useTopicName } from "../../stores/topics/topics";
 
 /** Posts before the edge of what is held at which more are read. */
 const NEAR = 30;

@@ -5,7 +5,7 @@ import { Button, IconButton } from "../../components/Button";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { TopicView } from "../../ipc/bindings";
-import { attempt } from "../../stores/files";
+import { attempt } from "../../stores/files/files";
 import { useLatePosts } from "./useLatePosts";
 
 type LateLineProps = {

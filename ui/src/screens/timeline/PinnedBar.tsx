@@ -7,8 +7,8 @@ import { langOf } from "../../domain/language";
 import { oneLineOf } from "../../domain/post";
 import { useLanguage, useText } from "../../i18n";
 import type { PostView } from "../../ipc/bindings";
-import { usePins, watchPins } from "../../stores/pins";
-import { showInPlace } from "../../stores/places";
+import { usePins, watchPins } from "../../stores/posts/pins";
+import { showInPlace } from "../../stores/posts/places";
 
 export function PinnedBar({ topic }: { topic: string }) {
   const p = useText().messages.pins;

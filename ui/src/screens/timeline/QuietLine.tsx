@@ -3,8 +3,8 @@ import { DoorOpen, Shield, UserMinus, UserPlus } from "lucide-react";
 import { Told } from "../../components/Told";
 import { keysAfter, type Change } from "../../domain/changes";
 import { useLanguage, useText } from "../../i18n";
-import { useRosterOf } from "../../stores/roster";
-import { useView } from "../../stores/view";
+import { useRosterOf } from "../../stores/private/roster";
+import { useView } from "../../stores/app/view";
 import { textOfChange } from "../private/changeText";
 
 const ICONS = {

@@ -3,7 +3,7 @@ import { useEffect, useState } from "react";
 import { isolated, nameOf } from "../../domain/names";
 import { useText } from "../../i18n";
 import type { TopicView } from "../../ipc/bindings";
-import { useTyping } from "../../stores/presence";
+import { useTyping } from "../../stores/people/presence";
 
 /** A post waits this long before the line explains why. */
 const EXPLAIN_AFTER_MS = 60_000;

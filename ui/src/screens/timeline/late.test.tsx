@@ -4,7 +4,7 @@ import { afterEach, expect, it, vi } from "vitest";
 import * as ipc from "../../ipc";
 import type { TopicView } from "../../ipc/bindings";
 import { generated } from "../../ipc/mock/posts";
-import { watchAttention } from "../../stores/attention";
+import { watchAttention } from "../../stores/app/attention";
 import { freshMock } from "../../testing/app";
 import { LateLine } from "./LateLine";
 

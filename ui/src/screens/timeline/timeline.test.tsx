@@ -4,7 +4,7 @@ import { expect, it } from "vitest";
 import { connect } from "../../ipc";
 import { unreachable } from "../../ipc/browser/errors";
 import { topicId } from "../../ipc/mock";
-import { useTimeline } from "../../stores/timeline";
+import { useTimeline } from "../../stores/posts/timeline";
 import { openMeshLab } from "../../testing/app";
 
 it.each([

@@ -4,7 +4,7 @@ import { useRead } from "../../components/useRead";
 import { keptIfSame } from "../../domain/same";
 import * as ipc from "../../ipc";
 import type { PostView, TopicView } from "../../ipc/bindings";
-import { isAttending } from "../../stores/attention";
+import { isAttending } from "../../stores/app/attention";
 import { SETTLE_MS, useIsWatching } from "./useMarkRead";
 
 const NONE: readonly PostView[] = [];

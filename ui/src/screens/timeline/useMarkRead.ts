@@ -5,10 +5,10 @@ import { useHasFocus } from "../../components/useHasFocus";
 import { writtenAt } from "../../domain/post";
 import * as ipc from "../../ipc";
 import type { PostView } from "../../ipc/bindings";
-import { isAttending, useAttention } from "../../stores/attention";
-import { rememberSeen, seenOf } from "../../stores/seen";
-import { useTimeline } from "../../stores/timeline";
-import { useTopics } from "../../stores/topics";
+import { isAttending, useAttention } from "../../stores/app/attention";
+import { rememberSeen, seenOf } from "../../stores/posts/seen";
+import { useTimeline } from "../../stores/posts/timeline";
+import { useTopics } from "../../stores/topics/topics";
 
 export const SETTLE_MS = 500;
 

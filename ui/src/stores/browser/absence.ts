@@ -1,12 +1,12 @@
 // What the page does while its node cannot be reached, and when it is back.
 import { paced } from "../../domain/pace";
 import { reach } from "../../ipc/browser/reach";
-import { useApp } from "../app";
-import { useLink } from "../link";
-import { useMembers } from "../members";
-import { catchUp } from "../news";
-import { forgetPresence } from "../presence";
-import { sendOutbox } from "../sending";
+import { useApp } from "../app/app";
+import { useLink } from "../app/link";
+import { useMembers } from "../people/members";
+import { catchUp } from "../app/news";
+import { forgetPresence } from "../people/presence";
+import { sendOutbox } from "../writing/sending";
 import { keptAt, loadKept, showKept } from "./kept";
 import { lookForNewVersion } from "./worker";
 

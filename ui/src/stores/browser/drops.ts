@@ -1,7 +1,7 @@
 // Files that are dragged onto a browser's page. It fires the events that Rust fires in the window.
 import { setDropped } from "../../ipc/browser/files";
-import { DRAG_ENTERED, DRAG_LEFT } from "../attachments";
-import { DROPPED } from "../secrets";
+import { DRAG_ENTERED, DRAG_LEFT } from "../files/attachments";
+import { DROPPED } from "../private/secrets";
 
 const hasFiles = (event: DragEvent) => event.dataTransfer?.types.includes("Files") === true;
 const fire = (name: string) => window.dispatchEvent(new Event(name));

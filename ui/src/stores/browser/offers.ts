@@ -1,9 +1,9 @@
 // Offers to install the page, and then to switch notifications on. A browser gets each offer once.
 import type { Text } from "../../i18n/en";
 import { errorOf } from "../../ipc";
-import { useSettings } from "../settings";
-import { isStrings, keep, kept } from "../storage";
-import { useToasts, type Toast } from "../toasts";
+import { useSettings } from "../app/settings";
+import { isStrings, keep, kept } from "../app/storage";
+import { useToasts, type Toast } from "../app/toasts";
 import { pushHindrance, setPush } from "./push";
 
 const KEY = "offered";

@@ -1,7 +1,7 @@
 // Web Push: this browser's subscription with its maker's service, which the node then posts to.
 import { agentOf, isIos } from "../../domain/agent";
 import { request } from "../../ipc/browser/http";
-import { useSettings } from "../settings";
+import { useSettings } from "../app/settings";
 import { closeNotifications } from "./notifications";
 import { registerWorker } from "./worker";
 

@@ -2,8 +2,8 @@
 import { create } from "zustand";
 import type { BrowserSession } from "../../ipc/bindings";
 import { request } from "../../ipc/browser/http";
-import { useLink } from "../link";
-import { keep, kept } from "../storage";
+import { useLink } from "../app/link";
+import { keep, kept } from "../app/storage";
 
 export const useSession = create<{ view: BrowserSession | null }>(() => ({ view: null }));
 

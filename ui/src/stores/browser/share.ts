@@ -3,9 +3,9 @@
 import { create } from "zustand";
 import type { TopicId } from "../../ipc/bindings";
 import { isTunnel, tunnelNode } from "../../ipc/browser/node";
-import { attachFiles } from "../attachments";
-import { useDrafts } from "../drafts";
-import { useView } from "../view";
+import { attachFiles } from "../files/attachments";
+import { useDrafts } from "../writing/drafts";
+import { useView } from "../app/view";
 
 /** As in worker/share.js and tunnel/worker.js. */
 const CACHE = isTunnel ? `kukuri-shared-${tunnelNode}` : "kukuri-shared";

@@ -8,7 +8,7 @@ import { awaitSignIn, request, signIn } from "../../ipc/browser/http";
 import { isTunnel } from "../../ipc/browser/node";
 import { dropToken, keptToken, session, setToken } from "../../ipc/browser/token";
 import { askWorker } from "../../ipc/browser/tunnel";
-import { forgetAll, setKeeping } from "../storage";
+import { forgetAll, setKeeping } from "../app/storage";
 import { unsubscribe } from "./push";
 import { dropShare } from "./share";
 

@@ -1,7 +1,7 @@
 // The service worker from the page's side: its registration, and a new version of the page.
 import { isTunnel } from "../../ipc/browser/node";
-import { useLink } from "../link";
-import { useToasts } from "../toasts";
+import { useLink } from "../app/link";
+import { useToasts } from "../app/toasts";
 
 let registration: Promise<ServiceWorkerRegistration> | undefined;
 

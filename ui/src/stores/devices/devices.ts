@@ -1,0 +1,33 @@
+// This person's devices, and the checklist after one was removed. No event tells of most changes.
+import { create } from "zustand";
+import { paced, type Paced } from "../../domain/pace";
+import * as ipc from "../../ipc";
+import type { AppError, OwnDevicesView } from "../../ipc/bindings";
+
+/** The node reads the log of every private topic for the answer. */
+const REFRESH_MS = 10_000;
+
+type DevicesStore = {
+  view: OwnDevicesView | null;
+  /** Why the last request failed. */
+  error: AppError | null;
+  load: () => Promise<void>;
+  refresh: Paced;
+};
+
+export const useDevices = create<DevicesStore>((set, get) => {
+  const load = async () => {
+    try {
+      const view = await ipc.ownDevices();
+      const isSame = JSON.stringify(view) === JSON.stringify(get().view);
+      if (!isSame || get().error !== null) set({ view, error: null });
+    } catch (thrown) {
+      set({ error: ipc.errorOf(thrown) });
+    }
+  };
+  return { view: null, error: null, load, refresh: paced(REFRESH_MS, () => void load()) };
+});
+
+/** Whether this device is a limited one. */
+export const useIsLimited = (): boolean =>
+  useDevices(({ view }) => view?.devices.find((one) => one.is_this)?.kind === "limited");

@@ -1,0 +1,72 @@
+// The people whom the user knows, and the names that the user gave them. The node stores both.
+import { create } from "zustand";
+import { cleanName, nameOf, setNicknames } from "../../domain/names";
+import { paced, type Paced } from "../../domain/pace";
+import { keptIfSame } from "../../domain/same";
+import * as ipc from "../../ipc";
+import type { AppError, AuthorView, ContactView } from "../../ipc/bindings";
+
+const REFRESH_MS = 1000;
+
+type ContactsStore = {
+  /** By public key. Null until the node has answered; a node of an earlier release never does. */
+  contacts: ReadonlyMap<string, ContactView> | null;
+  refresh: Paced;
+  /** Gives a person a name for the user alone. Null removes it. Returns why that failed. */
+  rename: (pubkey: string, nickname: string | null) => Promise<AppError | null>;
+};
+
+export const useContacts = create<ContactsStore>((set, get) => {
+  let asked = 0;
+  const load = async () => {
+    const turn = ++asked;
+    // After a failure the last answer stays.
+    const all = await ipc.contacts().catch(() => null);
+    if (all === null || turn !== asked) return;
+    const { contacts } = get();
+    const before = [...(contacts?.values() ?? [])];
+    if (contacts !== null && keptIfSame(before, all) === before) return;
+    set({ contacts: new Map(all.map((one) => [one.author.pubkey, one])) });
+  };
+  return {
+    contacts: null,
+    refresh: paced(REFRESH_MS, () => void load()),
+    rename: async (pubkey, nickname) => {
+      try {
+        await ipc.setNickname(pubkey, nickname);
+      } catch (thrown) {
+        return ipc.errorOf(thrown);
+      }
+      await load();
+      return null;
+    },
+  };
+});
+
+// This listener is the first, so `nameOf` is up to date when a component draws again.
+useContacts.subscribe(({ contacts }) => {
+  const names = [...(contacts ?? [])].map(
+    ([pubkey, { nickname }]) => [pubkey, cleanName(nickname ?? "")] as const,
+  );
+  setNicknames(new Map(names.filter(([, name]) => name !== "")));
+});
+
+const byName = new Intl.Collator("ja");
+
+/** Those with whom the user shares a private topic or a talk, by name. */
+export const knownPeople = (contacts: ContactsStore["contacts"]): ContactView[] =>
+  [...(contacts?.values() ?? [])]
+    .filter(({ is_known }) => is_known)
+    .sort((a, b) => byName.compare(nameOf(a.author), nameOf(b.author)));
+
+/** `nameOf`, for a component that must draw again after a rename. */
+export const useNameOf = (author: AuthorView): string => useContacts(() => nameOf(author));
+
+/** Draws a component again when a nickname changes. For those that name several people. */
+export function useNicknames(): void {
+  useContacts((store) => store.contacts);
+}
+
+/** Whether somebody else whom the user knows, or the user, has this person's name. */
+export const useHasNamesake = (pubkey: string | undefined): boolean =>
+  useContacts(({ contacts }) => contacts?.get(pubkey ?? "")?.has_namesake === true);

@@ -1,0 +1,202 @@
+// The posts of all topics together, newest first, read topic by topic and merged.
+// Never holds posts of topics that the reader muted, nor of those with many unread ones, which
+// would bury the others.
+import { create } from "zustand";
+import { compared, writtenAt } from "../../domain/post";
+import { withCopies, withNames, without, withStates } from "../../domain/window";
+import * as ipc from "../../ipc";
+import type { AppError, PostView, TopicView } from "../../ipc/bindings";
+import type { TopicNews } from "../app/news-parts";
+import { useShelf } from "../topics/shelf";
+import { keep, kept } from "../app/storage";
+import { listening } from "../app/told";
+import { useTopics } from "../topics/topics";
+
+/** Posts that are shown at first, and added by each press. */
+const PAGE = 30;
+/** Posts of a topic that are read at a time. */
+const CHUNK = 30;
+/** Posts of a topic that are held, at most: a flood must not fill the memory. */
+const HELD_MAX = 1000;
+/** A topic with more unread posts than this is one line. */
+export const MANY = 20;
+
+export type HomePost = { topic: string; post: PostView };
+
+/** What was read of a topic: its posts, newest first, and whether there are older ones. */
+type Read = { posts: readonly PostView[]; hasOlder: boolean };
+
+type HomeStore = {
+  byTopic: Readonly<Record<string, Read>>;
+  /** How many posts are shown. */
+  limit: number;
+  isLoaded: boolean;
+  isLoading: boolean;
+  error: AppError | null;
+  /** When Home was looked at before this time. */
+  seenAt: number | null;
+  open: () => Promise<void>;
+  leave: () => void;
+  more: () => Promise<void>;
+  apply: (news: ReadonlyMap<string, TopicNews>) => void;
+  copies: (topic: string, posts: readonly PostView[]) => void;
+  drop: (topic: string, gone: ReadonlySet<string>) => void;
+  forget: (topic: string) => void;
+};
+
+const isTime = (value: unknown): value is number => typeof value === "number";
+
+/** Whether a topic stands in Home, as posts or as one line. */
+export const isInHome = ({ id }: TopicView, muted: readonly string[]): boolean =>
+  !muted.includes(id);
+
+const newestFirst = (a: PostView, b: PostView) => compared(b, a);
+
+/** The newest `limit` posts of all, and whether more may follow. */
+export function merged(
+  byTopic: HomeStore["byTopic"],
+  limit: number,
+): { posts: HomePost[]; hasMore: boolean; lacking: string[] } {
+  const all = Object.entries(byTopic).flatMap(([topic, { posts }]) =>
+    posts.map((post) => ({ topic, post })),
+  );
+  all.sort((a, b) => newestFirst(a.post, b.post));
+  // Beyond the last post of a topic that has older ones, its next posts may belong in between.
+  const ends = Object.entries(byTopic).filter(([, read]) => read.hasOlder);
+  const edge = (read: Read) => {
+    const last = read.posts.at(-1);
+    return last === undefined ? Infinity : writtenAt(last);
+  };
+  const latestEdge = Math.max(-Infinity, ...ends.map(([, read]) => edge(read)));
+  const known = all.filter(({ post }) => writtenAt(post) >= latestEdge);
+  const posts = known.slice(0, limit);
+  return {
+    posts,
+    hasMore: all.length > posts.length || ends.length > 0,
+    lacking:
+      posts.length < limit
+        ? ends.filter(([, read]) => edge(read) === latestEdge).map(([topic]) => topic)
+        : [],
+  };
+}
+
+export const useHome = create<HomeStore>((set, get) => {
+  const reading = listening<TopicNews>();
+  const page = async (topic: string, before: string | null): Promise<Read> => {
+    const query = {
+      topic,
+      limit: CHUNK,
+      before: before === null ? null : { event: before },
+      author: null,
+      roots: false,
+    };
+    const { posts } = await ipc.readPosts(query);
+    return { posts: [...posts].sort(newestFirst), hasOlder: posts.length >= CHUNK };
+  };
+  const first = async (topic: string): Promise<[string, Read]> => {
+    const [read, told] = await reading.during(topic, () => page(topic, null));
+    return [topic, told.reduce(applied, read)];
+  };
+  /** Reads older posts until as many are known as are shown. */
+  const fill = async () => {
+    for (;;) {
+      const { lacking } = merged(get().byTopic, get().limit);
+      if (lacking.length === 0) return;
+      const older = await Promise.all(
+        lacking.map(async (topic): Promise<[string, Read]> => {
+          const held = get().byTopic[topic]?.posts ?? [];
+          const read = await page(topic, held.at(-1)?.event.id ?? null);
+          return [topic, { ...read, posts: [...held, ...read.posts] }];
+        }),
+      );
+      set({ byTopic: { ...get().byTopic, ...Object.fromEntries(older) } });
+    }
+  };
+  const during = async (act: () => Promise<void>) => {
+    if (get().isLoading) return;
+    set({ isLoading: true });
+    try {
+      await act();
+      set({ isLoaded: true, isLoading: false, error: null });
+    } catch (thrown) {
+      set({ isLoading: false, error: ipc.errorOf(thrown) });
+    }
+  };
+  return {
+    byTopic: {},
+    limit: PAGE,
+    isLoaded: false,
+    isLoading: false,
+    error: null,
+    seenAt: null,
+    open: () => {
+      set({ seenAt: kept<number | null>("home", isTime, null), limit: PAGE });
+      return during(async () => {
+        const { muted } = useShelf.getState();
+        const topics = useTopics.getState().topics.filter((topic) => isInHome(topic, muted));
+        const read = await Promise.all(
+          topics.filter((topic) => topic.unread <= MANY).map((topic) => first(topic.id)),
+        );
+        set({ byTopic: Object.fromEntries(read) });
+        await fill();
+      });
+    },
+    leave: () => {
+      if (get().isLoaded) keep("home", Date.now());
+      // What comes meanwhile is read with the rest when it is opened again.
+      set({ byTopic: {}, isLoaded: false });
+    },
+    more: () => {
+      set({ limit: get().limit + PAGE });
+      return during(fill);
+    },
+    apply: (news) => {
+      const { byTopic } = get();
+      let changed: Record<string, Read> | null = null;
+      for (const [topic, part] of news) {
+        reading.note(topic, part);
+        const held = byTopic[topic];
+        if (held === undefined) continue;
+        const next = applied(held, part);
+        if (next !== held) changed = { ...(changed ?? byTopic), [topic]: next };
+      }
+      if (changed !== null) set({ byTopic: changed });
+    },
+    copies: (topic, posts) => {
+      const { byTopic } = get();
+      const held = byTopic[topic];
+      if (held === undefined) return;
+      const next = withCopies(held, posts);
+      if (next !== held) set({ byTopic: { ...byTopic, [topic]: next } });
+    },
+    drop: (topic, gone) => {
+      const { byTopic } = get();
+      const held = byTopic[topic];
+      if (held !== undefined) set({ byTopic: { ...byTopic, [topic]: without(held, gone) } });
+    },
+    forget: (topic) => {
+      const { [topic]: _gone, ...byTopic } = get().byTopic;
+      set({ byTopic });
+    },
+  };
+});
+
+/** What is held of a topic with what was told; the same if that changes nothing. */
+function applied(held: Read, news: TopicNews): Read {
+  let next = held;
+  const known = new Set(held.posts.map((post) => post.event.id));
+  const fresh = news.posts.filter((post) => !known.has(post.event.id));
+  const last = held.posts.at(-1);
+  // What is older than all that is held comes with its page.
+  const here = fresh.filter(
+    (post) => !held.hasOlder || last === undefined || compared(post, last) > 0,
+  );
+  if (here.length > 0) {
+    const posts = [...here, ...next.posts].sort(newestFirst);
+    const isCut = posts.length > HELD_MAX;
+    next = { posts: posts.slice(0, HELD_MAX), hasOlder: held.hasOlder || isCut };
+  }
+  if (news.states.size > 0) next = withStates(next, news.states);
+  if (news.authors.size > 0) next = withNames(next, news.authors);
+  return next;
+}

@@ -1,0 +1,76 @@
+// Finds the posts on screen that events have outdated, and reads them again in batches. Events say that
+// something changed; only a read gives a post's reactions, its parent and who has it.
+import { create } from "zustand";
+import { PAGE } from "../../domain/window";
+import * as ipc from "../../ipc";
+import type { PostView } from "../../ipc/bindings";
+import { dropPosts, showCopies } from "./copies";
+import { useHome } from "./home";
+import type { TopicNews } from "../app/news-parts";
+import { useThread } from "./thread";
+import { useTimeline } from "./timeline";
+
+/** How long outdated posts are collected before they are read. */
+const COLLECT_MS = 100;
+
+/** The ids of the posts that wait to be read, by topic. */
+export const useStale = create<Readonly<Record<string, ReadonlySet<string>>>>(() => ({}));
+
+function heldIn(topic: string): PostView[] {
+  const thread = useThread.getState();
+  return [
+    ...(useTimeline.getState().timelines[topic]?.window.posts ?? []),
+    ...(useHome.getState().byTopic[topic]?.posts ?? []),
+    ...(thread.topic === topic ? thread.posts : []),
+  ];
+}
+
+/** Whether the mark of an own post may have changed with who has its files. */
+export const hasOtherHolders = ({ delivery, files = [] }: PostView, news: TopicNews): boolean =>
+  delivery !== undefined &&
+  files.some((file) => {
+    const now = news.files.get(file.id) ?? file;
+    return now.held_by !== file.held_by || now.unconfirmed_since !== file.unconfirmed_since;
+  });
+
+/** Call it after the stores have applied the news. */
+export function collectStale(topic: string, news: TopicNews): void {
+  const { changed, states, files, hasOtherMembers } = news;
+  if (changed.size + states.size + files.size + news.posts.length === 0 && !hasOtherMembers) return;
+  const arrived = new Set(news.posts.map((post) => post.event.id));
+  const isStale = ({ event: { id }, reply, quote, delivery }: PostView) =>
+    changed.has(id) ||
+    states.has(id) ||
+    (quote !== null && changed.has(quote.id)) ||
+    (reply !== null &&
+      (arrived.has(id) || arrived.has(reply.parent) || changed.has(reply.parent))) ||
+    (delivery !== undefined && (hasOtherMembers || arrived.has(id)));
+  const stale = heldIn(topic).filter((post) => isStale(post) || hasOtherHolders(post, news));
+  if (stale.length === 0) return;
+  const waiting = useStale.getState();
+  if (Object.keys(waiting).length === 0) setTimeout(readCollected, COLLECT_MS);
+  const ids = [...(waiting[topic] ?? []), ...stale.map((post) => post.event.id)];
+  useStale.setState({ [topic]: new Set(ids) });
+}
+
+function readCollected(): void {
+  const collected = Object.entries(useStale.getState());
+  useStale.setState({}, true);
+  for (const [topic, ids] of collected) void readAgain(topic, [...ids]);
+}
+
+/** Reads a page at a time, the newest posts first. */
+async function readAgain(topic: string, ids: string[]): Promise<void> {
+  try {
+    while (ids.length > 0) {
+      const asked = ids.splice(-PAGE);
+      const read = await ipc.readSome(topic, asked);
+      showCopies(topic, read);
+      const gone = new Set(asked);
+      for (const post of read) gone.delete(post.event.id);
+      if (gone.size > 0) dropPosts(topic, gone);
+    }
+  } catch {
+    // What is shown stays as it was; the next change reads it again.
+  }
+}

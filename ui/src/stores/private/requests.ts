@@ -1,0 +1,152 @@
+// Requests of others to talk, or to come to a private topic, and talks that begin here. The sender of
+// a request does not hear that it was declined.
+import { create } from "zustand";
+import { useShallow } from "zustand/react/shallow";
+import { isolated, nameOf } from "../../domain/names";
+import { paced, type Paced } from "../../domain/pace";
+import * as ipc from "../../ipc";
+import type { AuthorView, RequestView, TopicView } from "../../ipc/bindings";
+import { useContacts } from "../people/contacts";
+import { rememberInviter } from "./inviters";
+import { openAdded } from "../topics/joining";
+import { useToasts } from "../app/toasts";
+import { useTopics } from "../topics/topics";
+import { useView } from "../app/view";
+
+const REFRESH_MS = 1000;
+
+type RequestsStore = {
+  /** Of people whom one knows first. */
+  requests: readonly RequestView[];
+  refresh: Paced;
+};
+
+export const useRequests = create<RequestsStore>((set) => {
+  const load = async () => {
+    try {
+      set({ requests: await ipc.requests() });
+    } catch {
+      // Those on screen stay; the inbox says what is wrong.
+    }
+  };
+  return { requests: [], refresh: paced(REFRESH_MS, () => void load()) };
+});
+
+/** The requests for a first talk that came from a contact through a private topic. They stand in the list. */
+export function useListedRequests(): readonly RequestView[] {
+  const contacts = useContacts((store) => store.contacts);
+  const requests = useRequests((store) => store.requests);
+  return useTopics(
+    useShallow(({ topics }) =>
+      requests.filter(
+        (one) =>
+          one.invited_to === null &&
+          one.anew_words === null &&
+          contacts?.get(one.by.pubkey)?.is_known === true &&
+          topics.some(({ id, visibility }) => id === one.topic_id && visibility === "private"),
+      ),
+    ),
+  );
+}
+
+const forget = (id: string) => {
+  useRequests.setState(({ requests }) => ({ requests: requests.filter((one) => one.id !== id) }));
+};
+
+function opened(topic: TopicView, wanted: string | null = null): void {
+  useTopics.getState().refresh();
+  openAdded(topic, wanted ?? topic.name);
+}
+
+export async function acceptRequest({ id, by, invited_to }: RequestView): Promise<void> {
+  try {
+    const topic = await ipc.acceptRequest(id);
+    rememberInviter(topic.id, by);
+    forget(id);
+    opened(topic, invited_to);
+  } catch (thrown) {
+    useToasts.getState().show({
+      kind: "error",
+      text: (t) => t.inbox.notAnswered,
+      error: ipc.errorOf(thrown),
+    });
+  }
+}
+
+export async function declineRequest({ id }: RequestView): Promise<void> {
+  try {
+    await ipc.declineRequest(id);
+    forget(id);
+  } catch (thrown) {
+    useToasts.getState().show({
+      kind: "error",
+      text: (t) => t.inbox.notAnswered,
+      error: ipc.errorOf(thrown),
+    });
+  }
+}
+
+/** Edits an own message of a talk that has not opened, or with null deletes it. Returns whether it did. */
+export async function changeLine(topic: string, id: string, text: string | null): Promise<boolean> {
+  try {
+    await (text === null ? ipc.deleteEvent(topic, id) : ipc.editPost(topic, id, text));
+    return true;
+  } catch (thrown) {
+    useToasts.getState().show({
+      kind: "error",
+      text: (t) => t.reading.notChanged,
+      error: ipc.errorOf(thrown),
+    });
+    return false;
+  }
+}
+
+/** Leaves the talk with the sender for the new one that they ask for. */
+export async function acceptAnew({ id, by }: RequestView): Promise<void> {
+  if (await openTalk(by)) forget(id);
+}
+
+/**
+ * Opens the talk with a person. If there is none yet, they are asked. If they want to begin anew, the
+ * inbox opens instead: the node would accept that, and the user must compare the words first.
+ */
+export async function talkTo(person: AuthorView): Promise<void> {
+  const name = isolated(nameOf(person));
+  const { show } = useToasts.getState();
+  let requests: readonly RequestView[];
+  try {
+    requests = await ipc.requests();
+  } catch (thrown) {
+    show({ kind: "error", text: (t) => t.inbox.notAsked(name), error: ipc.errorOf(thrown) });
+    return;
+  }
+  if (!requests.some((one) => one.by.pubkey === person.pubkey && one.anew_words !== null)) {
+    await openTalk(person);
+    return;
+  }
+  useRequests.setState({ requests });
+  useView.getState().setOverlay(null);
+  useView.getState().setInbox(true);
+  show({
+    kind: "trying",
+    text: (t) => t.inbox.answerFirst(name),
+    key: "talk",
+    lasts: () => useView.getState().isInboxOpen,
+  });
+}
+
+/** Returns whether the talk is open. */
+async function openTalk(person: AuthorView): Promise<boolean> {
+  const name = isolated(nameOf(person));
+  try {
+    opened(await ipc.talk(person.pubkey));
+    return true;
+  } catch (thrown) {
+    useToasts.getState().show({
+      kind: "error",
+      text: (t) => t.inbox.notAsked(name),
+      error: ipc.errorOf(thrown),
+    });
+    return false;
+  }
+}

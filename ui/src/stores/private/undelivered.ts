@@ -1,0 +1,23 @@
+// The user's requests and personal invites that the node has stopped sending.
+import { create } from "zustand";
+import { paced, type Paced } from "../../domain/pace";
+import { keptIfSame } from "../../domain/same";
+import * as ipc from "../../ipc";
+import type { SentRequestView } from "../../ipc/bindings";
+
+/** A request takes weeks to fail. */
+const REFRESH_MS = 60_000;
+
+type UndeliveredStore = { requests: readonly SentRequestView[]; refresh: Paced };
+
+export const useUndelivered = create<UndeliveredStore>((set, get) => {
+  const load = async () => {
+    try {
+      const failed = (await ipc.sentRequests()).filter((one) => one.is_undelivered);
+      set({ requests: keptIfSame(get().requests, failed) });
+    } catch {
+      // A node of an earlier release cannot tell.
+    }
+  };
+  return { requests: [], refresh: paced(REFRESH_MS, () => void load()) };
+});

@@ -1,0 +1,68 @@
+// The private topics in which no other member has heard of this device's latest removal, invite or
+// leave. Tells the user when one has.
+import { create } from "zustand";
+import { isolated, titleOf } from "../../domain/names";
+import { paced, type Paced } from "../../domain/pace";
+import { keptIfSame } from "../../domain/same";
+import * as ipc from "../../ipc";
+import type { HeardView, TopicView } from "../../ipc/bindings";
+import { leftTopic } from "../topics/left";
+import { useToasts } from "../app/toasts";
+import { useTopics } from "../topics/topics";
+import { useView } from "../app/view";
+
+const REFRESH_MS = 1000;
+
+type UnheardStore = {
+  topics: readonly HeardView[];
+  refresh: Paced;
+  /** Adds a topic at once, so that the user is told even if a member hears before the next refresh. */
+  watch: (view: HeardView) => void;
+};
+
+export const useUnheard = create<UnheardStore>((set, get) => {
+  const load = async () => {
+    try {
+      const now = await ipc.unheard();
+      const before = get().topics;
+      const topics = keptIfSame(before, now);
+      if (topics !== before) set({ topics });
+      const gone = before.filter((old) => !now.some((one) => one.topic_id === old.topic_id));
+      await Promise.all(gone.map(announce));
+    } catch {
+      // A node of an earlier release cannot tell, and nobody can about an erased topic.
+    }
+  };
+  return {
+    topics: [],
+    refresh: paced(REFRESH_MS, () => void load()),
+    watch: (view) => {
+      set({ topics: [...get().topics.filter((one) => one.topic_id !== view.topic_id), view] });
+    },
+  };
+});
+
+/** The user makes no change in a talk. The checklist tells of a device that was removed from one. */
+const isTalk = (joined: readonly TopicView[], id: string): boolean =>
+  joined.some((topic) => topic.id === id && topic.talk !== undefined);
+
+/** The topics of which the window reminds the user. */
+export function useReminded(): readonly HeardView[] {
+  const joined = useTopics((store) => store.topics);
+  return useUnheard((store) => store.topics).filter((one) => !isTalk(joined, one.topic_id));
+}
+
+/** A topic also drops off the list when nobody is left who could hear, so this asks again. */
+async function announce({ topic, topic_id }: HeardView): Promise<void> {
+  const joined = useTopics.getState().topics;
+  if (isTalk(joined, topic_id) || !(await ipc.heard(topic_id)).heard) return;
+  const { overlay } = useView.getState();
+  const isShown = overlay?.kind === "invite" || overlay?.kind === "removed";
+  if (isShown && overlay.topic === topic_id) return;
+  const view = joined.find(({ id }) => id === topic_id) ?? leftTopic(topic_id);
+  useToasts.getState().show({
+    kind: "done",
+    text: (t) => t.private.heard.doneIn(isolated(view === undefined ? topic : titleOf(view))),
+    key: `heard ${topic_id}`,
+  });
+}

@@ -1,0 +1,35 @@
+// Opens topics that the user names or adds.
+import type { TopicView } from "../../ipc/bindings";
+import { useTopics } from "./topics";
+import { useView, whenNoDialogIsOpen } from "../app/view";
+
+/** A typed name as Rust writes it: without `#`, in small letters. */
+export const normalized = (name: string): string =>
+  name.trim().replace(/^#/, "").trim().replace(/\s+/gu, " ").normalize("NFC").toLowerCase();
+
+/** Opens the topic of this name, and joins it if necessary. If Rust refuses, the join dialog asks. */
+export async function openByName(name: string): Promise<void> {
+  const joined = await useTopics.getState().join(name, false);
+  const { openTopic, setOverlay } = useView.getState();
+  if (!("code" in joined)) {
+    openTopic(joined.id);
+    return;
+  }
+  whenNoDialogIsOpen(() => {
+    setOverlay({ kind: "join", as: "public", name, error: joined });
+  });
+}
+
+/** Opens a new private topic. If its name `wanted` was taken, asks the user for another. */
+export function openAdded(topic: TopicView, wanted: string): void {
+  const { openTopic, setOverlay } = useView.getState();
+  openTopic(topic.id);
+  if (normalized(wanted) === normalized(topic.name)) return;
+  // The name comes with the move, if this is the topic that replaces its namesake.
+  const { topics } = useTopics.getState();
+  const namesake = topics.find(
+    ({ name, visibility }) => visibility === "private" && normalized(name) === normalized(wanted),
+  );
+  if (namesake?.replaced !== undefined || topic.replaces !== undefined) return;
+  setOverlay({ kind: "rename", topic: topic.id, taken: wanted });
+}

@@ -1,0 +1,183 @@
+// Drafts by topic and thread: their text, and what they answer. The node keeps the text for all devices. The
+// page's storage has each key press until then.
+import { create } from "zustand";
+import * as ipc from "../../ipc";
+import type { PostView, FoundSecret, TopicId } from "../../ipc/bindings";
+import { isStrings, isTexts, keep, kept } from "../app/storage";
+import { useTopics } from "../topics/topics";
+
+export type Place = { topic: TopicId; root: string | null };
+
+/** A text with a secret, held back until the user decides. */
+export type Question = { secret: FoundSecret; text: string; heldAt: "paste" | "send" };
+
+type ByDraft<T> = Readonly<Record<string, T>>;
+
+const DRAFTS_MAX = 100;
+/** The pause in typing after which a draft is saved: the node keeps each write for a while. */
+const SAVE_AFTER_MS = 2000;
+
+type DraftStore = {
+  texts: ByDraft<string>;
+  /** The drafts that changed since the node saved them. They override the node's. */
+  unsaved: readonly string[];
+  /** The id of the post that a draft replies to, where the user chose one. */
+  answers: ByDraft<string>;
+  /** That post, once it is loaded. */
+  targets: ByDraft<PostView>;
+  questions: ByDraft<Question>;
+  /** The secret that the user agreed to have in the next post. */
+  allowed: ByDraft<string>;
+  write: (place: Place, text: string) => void;
+  /** Loads the node's draft, which another device may have changed. */
+  look: (key: string) => Promise<void>;
+  /** Takes a pasted secret out of the draft again, and asks about it. */
+  checkPasted: (place: Place, text: string) => Promise<void>;
+  /** Ends the question. `allowed` may be posted without another one. */
+  answer: (place: Place, allowed: string | null) => void;
+  setTarget: (place: Place, post: PostView | null) => void;
+  /** Like `setTarget`, by the post's id. */
+  answerTo: (place: Place, id: string) => Promise<void>;
+  /** Empties a draft that has become a message. */
+  clear: (place: Place) => void;
+  /** Drops the drafts of a topic that was erased. */
+  forget: (topic: TopicId) => void;
+};
+
+export const draftKey = ({ topic, root }: Place) => (root === null ? topic : `${topic}\n${root}`);
+
+function placeOf(key: string): Place {
+  const [topic = "", root = null] = key.split("\n");
+  return { topic, root };
+}
+
+function without<T>(all: ByDraft<T>, key: string): Record<string, T> {
+  const { [key]: _gone, ...others } = all;
+  return others;
+}
+
+function withText(texts: ByDraft<string>, key: string, text: string): ByDraft<string> {
+  const others = without(texts, key);
+  const all = text === "" ? others : { ...others, [key]: text };
+  return Object.fromEntries(Object.entries(all).slice(-DRAFTS_MAX));
+}
+
+export const useDrafts = create<DraftStore>((set, get) => ({
+  texts: kept("drafts", isTexts, {}),
+  unsaved: kept("unsaved-drafts", isStrings, []),
+  answers: kept("draft-answers", isTexts, {}),
+  targets: {},
+  questions: {},
+  allowed: {},
+  write: (place, text) => {
+    const key = draftKey(place);
+    set({ texts: withText(get().texts, key, text) });
+    markUnsaved(key);
+  },
+  look: async (key) => {
+    const { topic, root } = placeOf(key);
+    const answered = get().answers[key];
+    if (answered !== undefined && !(key in get().targets))
+      void get().answerTo({ topic, root }, answered);
+    const before = get().texts[key] ?? "";
+    const isChanged = () => get().unsaved.includes(key) || (get().texts[key] ?? "") !== before;
+    if (isChanged()) return;
+    // After a failure the text of this window stays.
+    const text = await ipc.draft(topic, root).catch(() => before);
+    if (isChanged() || (text ?? "") === before) return;
+    if (text === null) markUnsaved(key);
+    else set({ texts: withText(get().texts, key, text) });
+  },
+  checkPasted: async (place, pasted) => {
+    const key = draftKey(place);
+    // A text field turns every line end into "\n".
+    const text = pasted.replace(/\r\n?/g, "\n");
+    // After a failure here, sending still checks.
+    const secret = await ipc.findSecret(text).catch(() => null);
+    const draft = get().texts[key] ?? "";
+    if (secret === null || !draft.includes(text)) return;
+    get().write(place, draft.replace(text, ""));
+    ask(key, { secret, text, heldAt: "paste" });
+  },
+  answer: (place, text) => {
+    const key = draftKey(place);
+    const { questions, allowed } = get();
+    set({
+      questions: without(questions, key),
+      allowed: text === null ? allowed : { ...allowed, [key]: text },
+    });
+  },
+  setTarget: (place, post) => {
+    const key = draftKey(place);
+    const [answers, targets] = [without(get().answers, key), without(get().targets, key)];
+    if (post === null) set({ answers, targets });
+    else
+      set({ answers: { ...answers, [key]: post.event.id }, targets: { ...targets, [key]: post } });
+  },
+  answerTo: async (place, id) => {
+    const key = draftKey(place);
+    set({ answers: { ...get().answers, [key]: id }, targets: without(get().targets, key) });
+    // After a failure it is still a reply, without the quote.
+    const [post] = await ipc.readSome(place.topic, [id]).catch(() => []);
+    if (post !== undefined && get().answers[key] === id) get().setTarget(place, post);
+  },
+  clear: (place) => {
+    const key = draftKey(place);
+    set({ questions: without(get().questions, key), allowed: without(get().allowed, key) });
+    get().setTarget(place, null);
+    get().write(place, "");
+  },
+  forget: (topic) => {
+    const isOther = (key: string) => placeOf(key).topic !== topic;
+    const others = <T>(all: ByDraft<T>) =>
+      Object.fromEntries(Object.entries(all).filter(([key]) => isOther(key)));
+    const { texts, answers, targets, unsaved } = get();
+    set({
+      texts: others(texts),
+      targets: others(targets),
+      answers: others(answers),
+      unsaved: unsaved.filter(isOther),
+    });
+  },
+}));
+
+export function ask(key: string, question: Question): void {
+  useDrafts.setState(({ questions }) => ({ questions: { ...questions, [key]: question } }));
+}
+
+let timer: ReturnType<typeof setTimeout> | undefined;
+let saving = Promise.resolve();
+
+const unsavedExcept = (key: string) => useDrafts.getState().unsaved.filter((one) => one !== key);
+
+/** Has a draft saved after the next pause in typing. */
+export function markUnsaved(key: string): void {
+  useDrafts.setState({ unsaved: [...unsavedExcept(key), key].slice(-2 * DRAFTS_MAX) });
+  clearTimeout(timer);
+  timer = setTimeout(() => void saveDrafts(), SAVE_AFTER_MS);
+}
+
+/** Saves the changed drafts. One call follows the other, so that an older text never comes last. */
+export const saveDrafts = (): Promise<void> => (saving = saving.then(save));
+
+async function save(): Promise<void> {
+  for (const key of useDrafts.getState().unsaved) {
+    const { topic, root } = placeOf(key);
+    const isJoined = useTopics.getState().topics.some(({ id }) => id === topic);
+    const current = () => useDrafts.getState().texts[key] ?? "";
+    const text = current();
+    if (!isJoined) continue;
+    try {
+      await ipc.setDraft(topic, root, text);
+      if (current() === text) useDrafts.setState({ unsaved: unsavedExcept(key) });
+    } catch {
+      // It stays in the window, and the next save tries again.
+    }
+  }
+}
+
+useDrafts.subscribe(({ texts, answers, unsaved }, before) => {
+  if (unsaved !== before.unsaved) keep("unsaved-drafts", unsaved);
+  if (texts !== before.texts) keep("drafts", texts);
+  if (answers !== before.answers) keep("draft-answers", answers);
+});

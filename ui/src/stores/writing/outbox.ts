@@ -1,0 +1,173 @@
+// The outbox of the window and of a browser. A message waits in the storage under a key of its own, from Send
+// until the node has confirmed it. sending.ts takes it from there.
+import { create } from "zustand";
+import type { AppError, TopicId } from "../../ipc/bindings";
+import { newId } from "../../ipc/id";
+import {
+  attachmentsOf,
+  dropCopies,
+  FILES_PREFIX,
+  MESSAGE_PREFIX,
+  prepareDraft,
+  readAttachments,
+  release,
+  setAttachments,
+  useAttachments,
+  type Attachment,
+} from "../files/attachments";
+import { draftKey, useDrafts, type Place } from "./drafts";
+import { forget, keepAnyway, keptUnder, storageKey } from "../app/storage";
+
+export type Message = Place & {
+  /** Its key in the storage, and the owner of its files. Messages leave in the order of their keys. */
+  key: string;
+  /** The id of its request, by which the node knows a repetition. */
+  id: string;
+  at: number;
+  replyTo: string | null;
+  text: string;
+  hasFiles?: boolean;
+  /** The secret that the user agreed to have in it. */
+  allowed: string;
+  /** How many of its files have left in earlier posts. */
+  filesPosted?: number;
+  /** When the node was asked to post it, and the own post before. Absent after an answer. */
+  tried?: { at: number; after: string | null } | undefined;
+  /** Why the node refused it, or one before it. It waits for the user then. */
+  error?: AppError | undefined;
+};
+
+type OutboxStore = {
+  /** Oldest first. */
+  messages: readonly Message[];
+  /** The end of each topic's line of sends. */
+  last: Readonly<Record<string, Promise<unknown>>>;
+  /** The keys of the messages that stand in these lines. */
+  queued: readonly string[];
+  /** The node gave no answer, and nothing is sent until the next try. */
+  isPaused: boolean;
+};
+
+function isMessage(value: unknown): value is Message {
+  if (typeof value !== "object" || value === null) return false;
+  const fields = value as Record<string, unknown>;
+  return ["key", "id", "topic", "text", "allowed"].every(
+    (name) => typeof fields[name] === "string",
+  );
+}
+
+const keptMessages = (): Message[] => Object.values(keptUnder(MESSAGE_PREFIX, isMessage));
+
+// Earlier releases stored a message's files within it.
+for (const { files, ...message } of keptMessages() as (Message & { files?: Attachment[] })[]) {
+  if (files === undefined || files.length === 0) continue;
+  setAttachments(
+    message.key,
+    files.map((file) => ({ ...file, id: newId() })),
+  );
+  keepAnyway(message.key, { ...message, hasFiles: true });
+}
+
+export const useOutbox = create<OutboxStore>(() => ({
+  messages: keptMessages(),
+  last: {},
+  queued: [],
+  isPaused: false,
+}));
+
+/** Reads the messages and their files, which another tab may have changed. */
+export function readOutbox(): readonly Message[] {
+  readAttachments();
+  const messages = keptMessages();
+  const isSame = JSON.stringify(messages) === JSON.stringify(useOutbox.getState().messages);
+  if (!isSame) useOutbox.setState({ messages });
+  return messages;
+}
+
+/** Whether a key of a `storage` event is one that `readOutbox` reads. */
+export const isOutboxKey = (key: string | null): boolean =>
+  [MESSAGE_PREFIX, FILES_PREFIX].some((prefix) => key?.startsWith(storageKey(prefix)));
+
+export const messageAt = (key: string) => readOutbox().find((message) => message.key === key);
+
+/** Runs `send` once the topic's earlier sends have succeeded or failed, so that it does not overtake them. */
+export function enqueue<T>(send: () => Promise<T>, topic = ""): Promise<T> {
+  const { last } = useOutbox.getState();
+  const sent = (last[topic] ?? Promise.resolve()).then(send, send);
+  useOutbox.setState({ last: { ...last, [topic]: sent } });
+  return sent;
+}
+
+/** Adds a message. `attach` first gives it its files, so that no tab sees it without them. */
+export function addMessage(
+  content: Pick<Message, "topic" | "root" | "replyTo" | "text" | "allowed">,
+  attach: (key: string) => void,
+): void {
+  const [id, at] = [newId(), Date.now()];
+  // The clock may have been set back.
+  const rank = Math.max(at, Number(readOutbox().at(-1)?.key.split(".")[1] ?? 0) + 1);
+  const key = `${MESSAGE_PREFIX}${String(rank).padStart(15, "0")}.${id}`;
+  attach(key);
+  keepAnyway(key, { ...content, key, id, at, hasFiles: attachmentsOf(key).length > 0 });
+  readOutbox();
+}
+
+/** Changes a message, if it still waits. */
+export function changeMessage(key: string, change: Partial<Message>): void {
+  const message = messageAt(key);
+  if (message !== undefined) keepAnyway(key, { ...message, ...change });
+  readOutbox();
+}
+
+/** Takes a message out of the outbox. Returns the files that it has not posted. */
+export function removeMessage({ key, filesPosted = 0 }: Message): readonly Attachment[] {
+  const files = attachmentsOf(key);
+  forget(key);
+  setAttachments(key, null);
+  useOutbox.setState(({ messages }) => ({ messages: messages.filter((one) => one.key !== key) }));
+  dropCopies(files.slice(0, filesPosted));
+  return files.slice(filesPosted);
+}
+
+/** Whether nothing of it can have been posted, or the node has refused the rest. */
+export const canTakeBack = ({ tried, filesPosted, error }: Message): boolean =>
+  error !== undefined || (tried === undefined && filesPosted === undefined);
+
+function stillWaiting(messages: readonly Message[]): Message[] {
+  const keys = messages.map(({ key }) => key);
+  return readOutbox().filter((message) => keys.includes(message.key) && canTakeBack(message));
+}
+
+export function cancelMessages(messages: readonly Message[]): void {
+  for (const message of stillWaiting(messages)) release(removeMessage(message));
+}
+
+/** The composer that shows a message: its own, or else that of its topic. */
+export const placeShowing = ({ topic, root }: Place, composers: readonly string[]): Place => ({
+  topic,
+  root: composers.includes(draftKey({ topic, root })) ? root : null,
+});
+
+/** Puts messages back into a draft, before what was typed since. */
+export function editMessages(wanted: readonly Message[], place: Place): void {
+  const messages = stillWaiting(wanted);
+  const draft = draftKey(place);
+  const { texts, write, answerTo } = useDrafts.getState();
+  const lines = [...messages.map(({ text }) => text), texts[draft] ?? ""];
+  write(place, lines.filter((text) => text !== "").join("\n"));
+  setAttachments(draft, [...messages.flatMap(removeMessage), ...attachmentsOf(draft)]);
+  const replyTo = messages[0]?.replyTo ?? null;
+  if (place.root === null && replyTo !== null) void answerTo(place, replyTo);
+  void prepareDraft(draft);
+}
+
+/** Drops the drafts and the messages of a topic that was erased. */
+export function forgetUnsent(topic: TopicId): void {
+  for (const message of readOutbox()) if (message.topic === topic) release(removeMessage(message));
+  for (const draft of Object.keys(useAttachments.getState().files)) {
+    if (draft.split("\n")[0] !== topic) continue;
+    release(attachmentsOf(draft));
+    setAttachments(draft, null);
+  }
+  useDrafts.getState().forget(topic);
+}
