@@ -46,9 +46,26 @@ fn each_floor_of_application_knows_only_those_below() {
 
 #[test]
 fn the_use_cases_form_no_cycle() {
-    let graph = imports("application/src/use_cases", "use_cases::");
+    // The `requests` of a service stand above `context`, which holds that service.
+    let graph = imports_without("application/src/use_cases", "use_cases::", &["requests"]);
+    assert!(graph["posts"].contains("context"), "{graph:?}");
     assert!(graph["talks"].contains("devices"), "{graph:?}");
     assert_eq!(cycles(graph), Graph::new());
+}
+
+/// The body of an `async fn` is compiled in each crate that awaits it, with all that it awaits.
+#[test]
+fn the_client_reaches_use_cases_only_through_boxed_futures() {
+    let client = Path::new(env!("CARGO_MANIFEST_DIR")).join("../crates/application/src/client");
+    // These only make requests, which are boxed.
+    let composed = ["composed", "pairing", "shortcuts"];
+    let code = code_in(&client, &composed) + &code_in(&client.with_extension("rs"), &[]);
+    assert!(code.contains("pub fn subscribe_all"));
+    // The streams of events only wait for a channel.
+    let unboxed = code
+        .lines()
+        .filter(|line| line.contains("pub async fn") && !line.contains("fn next("));
+    assert_eq!(Vec::from_iter(unboxed), [""; 0]);
 }
 
 #[test]
@@ -81,12 +98,17 @@ fn a_cycle_is_reported_without_the_modules_around_it() {
 
 /// The modules in a folder of `crates`, and what each imports by a path through `parent`.
 fn imports(folder: &str, parent: &str) -> Graph {
+    imports_without(folder, parent, &[])
+}
+
+/// The same without the files and folders of these names.
+fn imports_without(folder: &str, parent: &str, skipped: &[&str]) -> Graph {
     let crates = Path::new(env!("CARGO_MANIFEST_DIR")).join("../crates");
     let mut graph = Graph::new();
     for entry in fs::read_dir(crates.join(folder)).expect("the folder is there") {
         let path = entry.expect("an entry").path();
         let module = path.file_stem().expect("a name").to_string_lossy();
-        let mut code = code_in(&path);
+        let mut code = code_in(&path, skipped);
         if path.is_file() {
             code = code.replace("\nuse super::", &format!("\nuse {parent}"));
         }
@@ -98,14 +120,15 @@ fn imports(folder: &str, parent: &str) -> Graph {
 
 /// The Rust source of a file or folder. It leaves out comments and their imports, because a doc link is no
 /// dependency, and tests, which may run a whole node.
-fn code_in(path: &Path) -> String {
-    if path.file_stem().is_some_and(|name| name == "tests") {
+fn code_in(path: &Path, skipped: &[&str]) -> String {
+    let name = path.file_stem().expect("a name").to_string_lossy();
+    if name == "tests" || skipped.contains(&&*name) {
         return String::new();
     }
     if path.is_dir() {
         let entries = fs::read_dir(path).expect("a readable folder");
         let paths = entries.map(|entry| entry.expect("an entry").path());
-        return paths.map(|path| code_in(&path)).collect();
+        return paths.map(|path| code_in(&path, skipped)).collect();
     }
     if path.extension().is_none_or(|extension| extension != "rs") {
         return String::new();

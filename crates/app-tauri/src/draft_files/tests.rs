@@ -22,7 +22,7 @@ pub async fn in_lobby(folder: &TempDir) -> (App, Client) {
     let app = app(folder, &[]);
     app.open().await.expect("it opens");
     let client = app.client().await.expect("it is open");
-    client.join(&lobby()).await.expect("joined");
+    client.join(lobby()).await.expect("joined");
     (app, client)
 }
 

@@ -3,20 +3,24 @@
 
 use std::collections::BTreeSet;
 
+use futures_util::future::BoxFuture;
 use kukuri_domain::{EventId, TopicRef};
 use kukuri_protocol::membership::Command;
 use serde_json::{Value, json};
 use tracing::{Instrument as _, error_span};
 
-use super::{
-    Client, FileForm, FrontEnd, Local, Pending, Request, Way, browsers::by_id, redact_deleted,
-};
+use super::{Client, Pending, Request, Way, front_end::FrontEnd, redact_deleted};
 #[cfg(doc)]
 use crate::Code;
 use crate::{
     Failure,
     catalogue::problems::BrowserProblem,
-    use_cases::browsers::{Attendance, Browsers, RequestKey, SignInStep},
+    use_cases::{
+        browsers::{Attendance, Browsers, RequestKey, SignInStep},
+        context::Local,
+        files::FileForm,
+        topics::resolve::by_id,
+    },
     views::{BrowserId, PostView, PushForm, PushOutcome},
 };
 
@@ -25,8 +29,8 @@ impl Client {
     ///
     /// # Errors
     /// When the configuration names the port, and it cannot be opened.
-    pub async fn serve_browsers(&self) -> Result<(), Failure> {
-        self.sessions()?.serve().await
+    pub fn serve_browsers(&self) -> Pending<'_, ()> {
+        Box::pin(async move { self.sessions()?.serve().await })
     }
 
     /// Uses up a code for the browser that calls itself `agent`. A code from anywhere works only in the tunnel,
@@ -34,76 +38,78 @@ impl Client {
     ///
     /// # Errors
     /// [`Code::Ticket`] for a code that is wrong, used or ended; [`Code::DiskFull`] and its kin.
-    pub async fn redeem_code(
-        &self,
-        code: &str,
-        agent: &str,
+    pub fn redeem_code<'a>(
+        &'a self,
+        code: &'a str,
+        agent: &'a str,
         is_tunnel: bool,
-    ) -> Result<SignInStep, Failure> {
-        self.sessions()?.redeem(code, agent, is_tunnel).await
+    ) -> Pending<'a, SignInStep> {
+        Box::pin(async move { self.sessions()?.redeem(code, agent, is_tunnel).await })
     }
 
     /// Waits a while for the user to allow the browser that has this claim.
     ///
     /// # Errors
     /// [`Code::Refused`] if they refuse it; [`Code::Ticket`] if the code has ended.
-    pub async fn await_sign_in(&self, claim: &str) -> Result<SignInStep, Failure> {
-        self.sessions()?.await_answer(claim).await
+    pub fn await_sign_in<'a>(&'a self, claim: &'a str) -> Pending<'a, SignInStep> {
+        Box::pin(async move { self.sessions()?.await_answer(claim).await })
     }
 
     /// The browser that has this cookie, and this token if one is given.
     ///
     /// # Errors
     /// [`Code::Refused`] if none has.
-    pub async fn authenticate(
-        &self,
-        cookie: &str,
-        token: Option<&str>,
-    ) -> Result<BrowserId, Failure> {
-        self.sessions()?.authenticate(cookie, token).await
+    pub fn authenticate<'a>(
+        &'a self,
+        cookie: &'a str,
+        token: Option<&'a str>,
+    ) -> Pending<'a, BrowserId> {
+        Box::pin(async move { self.sessions()?.authenticate(cookie, token).await })
     }
 
     /// Counts one event stream of a browser. Opening it is the page's first confirmation.
     ///
     /// # Errors
     /// [`Code::Busy`] for too many streams; [`Code::Refused`] if it is signed out.
-    pub async fn attend(&self, browser: &BrowserId) -> Result<Attendance, Failure> {
-        self.sessions()?.attend(browser).await
+    pub fn attend<'a>(&'a self, browser: &'a BrowserId) -> Pending<'a, Attendance> {
+        Box::pin(async move { self.sessions()?.attend(browser).await })
     }
 
     /// Notes that a browser's page is there. If it `has_seen_all` events, no push message repeats them.
     ///
     /// # Errors
     /// [`Code::Refused`] if it is signed out.
-    pub async fn confirm_page(
-        &self,
-        browser: &BrowserId,
+    pub fn confirm_page<'a>(
+        &'a self,
+        browser: &'a BrowserId,
         has_seen_all: bool,
-    ) -> Result<(), Failure> {
-        self.sessions()?.confirm(browser, has_seen_all).await
+    ) -> Pending<'a, ()> {
+        Box::pin(async move { self.sessions()?.confirm(browser, has_seen_all).await })
     }
 
     /// Sends a browser a notification now, and returns the answer of its push service.
     ///
     /// # Errors
     /// [`Code::Refused`] if it has no subscription.
-    pub async fn test_push(&self, browser: &BrowserId) -> Result<PushOutcome, Failure> {
-        self.sessions()?.test_push(browser).await
+    pub fn test_push<'a>(&'a self, browser: &'a BrowserId) -> Pending<'a, PushOutcome> {
+        Box::pin(async move { self.sessions()?.test_push(browser).await })
     }
 
     /// Ends a session at the browser's own wish. It stays listed with its invites: a thief may wish that.
     ///
     /// # Errors
     /// [`Code::DiskFull`] and its kin.
-    pub async fn sign_out(&self, browser: &BrowserId) -> Result<(), Failure> {
-        self.sessions()?.sign_out(browser).await
+    pub fn sign_out<'a>(&'a self, browser: &'a BrowserId) -> Pending<'a, ()> {
+        Box::pin(async move { self.sessions()?.sign_out(browser).await })
     }
 
     /// Returns once a browser is not signed in.
-    pub async fn signed_out(&self, browser: &BrowserId) {
-        if let Ok(sessions) = self.sessions() {
-            sessions.signed_out(browser).await;
-        }
+    pub fn signed_out<'a>(&'a self, browser: &'a BrowserId) -> BoxFuture<'a, ()> {
+        Box::pin(async move {
+            if let Ok(sessions) = self.sessions() {
+                sessions.signed_out(browser).await;
+            }
+        })
     }
 
     /// The key with which a browser subscribes to this node's notifications.
@@ -118,12 +124,12 @@ impl Client {
     ///
     /// # Errors
     /// [`Code::Refused`] for an address that is no public `https:` address; [`Code::DiskFull`] and its kin.
-    pub async fn set_push(
-        &self,
-        browser: &BrowserId,
+    pub fn set_push<'a>(
+        &'a self,
+        browser: &'a BrowserId,
         subscription: Option<PushForm>,
-    ) -> Result<(), Failure> {
-        self.sessions()?.set_push(browser, subscription).await
+    ) -> Pending<'a, ()> {
+        Box::pin(async move { self.sessions()?.set_push(browser, subscription).await })
     }
 
     /// Makes a request for a browser. With a `key` that has succeeded before, it returns the first answer.
@@ -131,30 +137,32 @@ impl Client {
     ///
     /// # Errors
     /// Those of [`call_as`](Self::call_as).
-    pub async fn call_for(
-        &self,
-        browser: &BrowserId,
-        key: Option<&RequestKey>,
+    pub fn call_for<'a>(
+        &'a self,
+        browser: &'a BrowserId,
+        key: Option<&'a RequestKey>,
         request: Request,
-    ) -> Result<Value, Failure> {
-        self.check_request(FrontEnd::Browser, &request).await?;
-        let work = match (key, request) {
-            (
-                Some(key),
-                Request::Post {
-                    topic,
-                    text,
-                    reply_to,
-                    files,
-                },
-            ) => return self.post_once(key, &topic, &text, reply_to, files).await,
-            (_, request) => Box::pin(self.call_recording_invites(browser, request)),
-        };
-        match key {
-            Some(key) => self.sessions()?.once(key, work).await,
-            None => work.await,
-        }
-        .map(for_page)
+    ) -> Pending<'a, Value> {
+        Box::pin(async move {
+            self.check_request(FrontEnd::Browser, &request).await?;
+            let work = match (key, request) {
+                (
+                    Some(key),
+                    Request::Post {
+                        topic,
+                        text,
+                        reply_to,
+                        files,
+                    },
+                ) => return self.post_once(key, &topic, &text, reply_to, files).await,
+                (_, request) => Box::pin(self.call_recording_invites(browser, request)),
+            };
+            match key {
+                Some(key) => self.sessions()?.once(key, work).await,
+                None => work.await,
+            }
+            .map(for_page)
+        })
     }
 
     /// Like [`publish`](Self::publish), but at most once for a key, also across a crash. The caller must let
@@ -175,7 +183,7 @@ impl Client {
                 return Ok(json!(post));
             }
             let node = self.local()?.node()?;
-            let post = node.publish(topic, text, reply_to, files, Some(key));
+            let post = node.publish_post(topic, text, reply_to, files, Some(key));
             Ok(json!(post.await?))
         });
         let once = async move { self.sessions()?.once(key, work).await.map(for_page) };
@@ -186,12 +194,14 @@ impl Client {
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Database`].
-    pub async fn posted(&self, key: &RequestKey) -> Result<Option<PostView>, Failure> {
-        let Some(entry) = self.sessions()?.journalled(key).await? else {
-            return Ok(None);
-        };
-        let mut posts = self.posts(by_id(entry.topic), vec![entry.event]).await?;
-        Ok(posts.pop())
+    pub fn posted<'a>(&'a self, key: &'a RequestKey) -> Pending<'a, Option<PostView>> {
+        Box::pin(async move {
+            let Some(entry) = self.sessions()?.journalled(key).await? else {
+                return Ok(None);
+            };
+            let mut posts = self.posts(by_id(entry.topic), vec![entry.event]).await?;
+            Ok(posts.pop())
+        })
     }
 
     /// Records the invites that a request makes, so that signing out can close them.

@@ -1,12 +1,112 @@
-//! Use cases that consist of other requests. They run in the caller's process.
+//! What consists of other requests. It runs in the caller's process, whichever process the node is in.
 
-use kukuri_domain::{EventId, TopicRef, UnixMs, roster::Ticket};
+pub(super) mod alerts;
+pub(super) mod backup_lacks;
+mod doctor;
+pub(super) mod owner_key_files;
+pub(super) mod pending_deletions;
+
+use std::ops::ControlFlow;
+
+use kukuri_domain::{EventId, FileId, TopicName, TopicRef, UnixMs, roster::Ticket};
 
 use super::Client;
 use crate::{
     Code, Failure,
-    views::{OwnedTopicView, PostView, Role, Standing, TicketPreview},
+    use_cases::{context::safety_words, topics::links::parse_link},
+    views::{
+        Availability, LinkPreview, OwnedTopicView, PostView, RequestView, Role, Standing,
+        TicketPreview, TopicEvent,
+    },
 };
+
+impl Client {
+    /// Fetches a file, and reports each change. Returns when the file is here or no longer wanted, or when `report`
+    /// breaks; the node goes on fetching then.
+    ///
+    /// # Errors
+    /// Those of [`fetch_file`](Self::fetch_file); [`Code::Closed`].
+    pub async fn wait_for_file(
+        &self,
+        topic: impl Into<TopicRef>,
+        file: FileId,
+        mut report: impl FnMut(Availability) -> ControlFlow<()>,
+    ) -> Result<Availability, Failure> {
+        let topic = topic.into();
+        let mut events = self.subscribe(&topic).await?;
+        let mut latest = self.fetch_file(&topic, file).await?.availability;
+        while report(latest).is_continue() && latest.is_wanted {
+            let told = loop {
+                match events.next().await.ok_or_else(Failure::closed)? {
+                    TopicEvent::File { file: told } if told.id == file => {
+                        break Some(told.availability);
+                    }
+                    TopicEvent::Resync => break None,
+                    _ => {}
+                }
+            };
+            latest = match told.filter(Availability::is_here_or_coming) {
+                Some(told) => told,
+                // Bad news may be older than the request.
+                None => self.file(&topic, file).await?.file.availability,
+            };
+        }
+        Ok(latest)
+    }
+
+    /// The request with lines whose talk would get this name, unless a joined topic has it or two people
+    /// share it. An answer to that name accepts the request.
+    ///
+    /// # Errors
+    /// [`Code::Database`].
+    pub async fn request_named(&self, topic: &TopicRef) -> Result<Option<RequestView>, Failure> {
+        let TopicRef::Name(name) = topic else {
+            return Ok(None);
+        };
+        if !name.as_str().starts_with('@') {
+            return Ok(None);
+        }
+        let mut requests = self.requests().await?;
+        requests.retain(|request| {
+            let by = &request.by;
+            let talk = TopicName::of_talk_with(by.pubkey, by.name.as_deref(), |_| true);
+            !request.lines.is_empty() && talk == *name
+        });
+        if requests.len() != 1 {
+            return Ok(None);
+        }
+        match self.readable_topic(topic).await {
+            Err(failure) if failure.code == Code::NotJoined => Ok(requests.pop()),
+            found => found.map(|_| None),
+        }
+    }
+
+    /// Whether this device has the owner key of a private topic.
+    ///
+    /// # Errors
+    /// [`Code::NotPrivate`], [`Code::NotJoined`], [`Code::NoNode`].
+    pub async fn has_owner_key(&self, topic: &TopicRef) -> Result<bool, Failure> {
+        match self.owner_key(topic).await {
+            Ok(_) => Ok(true),
+            Err(failure) if failure.code == Code::Refused => Ok(false),
+            Err(failure) => Err(failure),
+        }
+    }
+}
+
+pub(super) async fn preview_link(client: &Client, text: &str) -> Result<LinkPreview, Failure> {
+    let link = parse_link(text)?;
+    let founder = match link.founder {
+        Some(founder) => Some(client.profile_of(founder).await?.author),
+        None => None,
+    };
+    Ok(LinkPreview {
+        id: link.id(),
+        name: link.name,
+        founder,
+        post: link.post,
+    })
+}
 
 pub(super) async fn toggle_reaction(
     client: &Client,
@@ -37,7 +137,7 @@ fn emoji_of(content: &str) -> String {
 pub(super) async fn preview_ticket(client: &Client, text: &str) -> Result<TicketPreview, Failure> {
     // Accepting it decides whether it may lead to this machine.
     let ticket = Ticket::parse(text, true)?;
-    let words = super::safety_words::derive(ticket.group, ticket.secret.key()).await?;
+    let words = safety_words::derive(ticket.group, ticket.secret.key()).await?;
     Ok(TicketPreview {
         inviter: client.profile_of(ticket.inviter).await?.author,
         topic: ticket.name,
@@ -84,18 +184,4 @@ pub(super) async fn owned_topics(client: &Client) -> Result<Vec<OwnedTopicView>,
         }
     }
     Ok(owned)
-}
-
-impl Client {
-    /// Whether this device has the owner key of a private topic.
-    ///
-    /// # Errors
-    /// [`Code::NotPrivate`], [`Code::NotJoined`], [`Code::NoNode`].
-    pub async fn has_owner_key(&self, topic: &TopicRef) -> Result<bool, Failure> {
-        match self.owner_key(topic).await {
-            Ok(_) => Ok(true),
-            Err(failure) if failure.code == Code::Refused => Ok(false),
-            Err(failure) => Err(failure),
-        }
-    }
 }

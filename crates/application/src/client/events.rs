@@ -5,15 +5,22 @@
 use std::sync::Weak;
 
 use kukuri_domain::{
-    TopicId, TopicName,
+    TopicId, TopicName, TopicRef,
     circle::{Circle, CircleRole},
 };
 use tokio::sync::broadcast::{self, error::RecvError};
 
-use super::{RemoteEvents, Running, Scope, scope::hider};
+use super::{Client, Pending, Way, remote::RemoteEvents};
+#[cfg(doc)]
+use crate::Code;
 use crate::{
+    Failure,
     engine::TopicHandle,
-    use_cases::preferences,
+    use_cases::{
+        context::{Local, Running},
+        preferences,
+        scope::{Scope, hider, names_circle},
+    },
     views::{NodeEvent, TopicEvent},
 };
 
@@ -179,6 +186,78 @@ impl Filter {
     }
 }
 
+#[derive(Debug)]
+enum Feed<E> {
+    Local(broadcast::Receiver<E>),
+    Remote(Box<dyn RemoteEvents>),
+}
+
+impl Client {
+    /// What happens in the topic from now on.
+    ///
+    /// # Errors
+    /// [`Code::NoNode`], [`Code::NotJoined`].
+    pub fn subscribe(&self, topic: impl Into<TopicRef>) -> Pending<'_, TopicEvents> {
+        self.subscribe_to(topic.into())
+    }
+
+    /// Not generic, so that only this crate compiles it.
+    fn subscribe_to(&self, topic: TopicRef) -> Pending<'_, TopicEvents> {
+        Box::pin(async move {
+            match &self.way {
+                Way::Local(local) => local.subscribe(&topic, self.scope).await,
+                Way::Remote(remote) => remote
+                    .subscribe(Some(topic), self.scope)
+                    .await
+                    .map(TopicEvents::remote),
+            }
+        })
+    }
+
+    /// What happens in all topics from now on.
+    ///
+    /// # Errors
+    /// [`Code::NoNode`], [`Code::Closed`].
+    pub fn subscribe_all(&self) -> Pending<'_, NodeEvents> {
+        Box::pin(async move {
+            match &self.way {
+                Way::Local(local) => local.subscribe_all(self.scope),
+                Way::Remote(remote) => remote
+                    .subscribe(None, self.scope)
+                    .await
+                    .map(NodeEvents::remote),
+            }
+        })
+    }
+}
+
+impl Local {
+    pub(super) async fn subscribe(
+        &self,
+        topic: &TopicRef,
+        mut scope: Scope,
+    ) -> Result<TopicEvents, Failure> {
+        let handle = self.node()?.resolve_handle(topic).await?;
+        if handle
+            .circle()
+            .is_some_and(|it| names_circle(topic, it.id()))
+        {
+            scope = Scope::Circle;
+        }
+        Ok(TopicEvents::local(&handle, self.filter(scope)))
+    }
+
+    pub(super) fn subscribe_all(&self, scope: Scope) -> Result<NodeEvents, Failure> {
+        let events = self.node()?.engine.subscribe();
+        Ok(NodeEvents::filtered(events, self.filter(scope)))
+    }
+
+    fn filter(&self, scope: Scope) -> Filter {
+        let node = self.client().downgrade().0;
+        Filter { node, scope }
+    }
+}
+
 /// The circle topic tells of posts. Neighbours and the connection are those of the plain topic.
 fn of_circle_topic(event: TopicEvent) -> Option<TopicEvent> {
     match event {
@@ -215,12 +294,6 @@ fn of_plain_topic(event: TopicEvent, circle: &Circle, topic: &TopicHandle) -> Op
         TopicEvent::Fetched { .. } | TopicEvent::Progress { .. } => None,
         _ => Some(event),
     }
-}
-
-#[derive(Debug)]
-enum Feed<E> {
-    Local(broadcast::Receiver<E>),
-    Remote(Box<dyn RemoteEvents>),
 }
 
 async fn local<E: Clone>(receiver: &mut broadcast::Receiver<E>, lagged: fn() -> E) -> Option<E> {

@@ -6,13 +6,16 @@
 use kukuri_domain::{TopicRef, topic::Visibility};
 use serde_json::Value;
 
-use super::{
-    BookmarkQuery, Client, EntryQuery, FindQuery, InboxQuery, Local, ReadQuery, Request, Scope,
-    Way, redact_deleted,
-};
+use super::{Client, Pending, Request, Way, redact_deleted};
 use crate::{
     Code, Failure,
     catalogue::problems::{AttachmentProblem, BrowserProblem, FrontEndProblem},
+    use_cases::{
+        context::Local,
+        entries::EntryQuery,
+        posts::{bookmarks::BookmarkQuery, inbox::InboxQuery, read::ReadQuery, search::FindQuery},
+        scope::Scope,
+    },
 };
 
 /// A front end that may call only the methods whose rows name it.
@@ -71,11 +74,13 @@ impl Client {
     ///
     /// # Errors
     /// [`Code::Refused`] if the front end may not make it; those of the request's method.
-    pub async fn call_as(&self, front_end: FrontEnd, request: Request) -> Result<Value, Failure> {
-        self.check_request(front_end, &request).await?;
-        let mut answer = self.in_scope(Scope::Circle).call(request).await?;
-        redact_deleted(&mut answer);
-        Ok(answer)
+    pub fn call_as(&self, front_end: FrontEnd, request: Request) -> Pending<'_, Value> {
+        Box::pin(async move {
+            self.check_request(front_end, &request).await?;
+            let mut answer = self.in_scope(Scope::Circle).call(request).await?;
+            redact_deleted(&mut answer);
+            Ok(answer)
+        })
     }
 
     pub(super) async fn check_request(
@@ -105,28 +110,30 @@ impl Client {
     /// # Errors
     /// [`Code::Refused`] if it means the devices' topic; those of [`topic`](Self::topic) except
     /// [`Code::NotJoined`].
-    pub async fn refuse_devices_topic(&self, topic: &TopicRef) -> Result<(), Failure> {
-        let running = match (&self.way, topic) {
-            (Way::Local(Local::Running(node)), TopicRef::IdPrefix(digits)) => {
-                digits.parse().ok().and_then(|id| node.engine.topic(&id))
+    pub fn refuse_devices_topic<'a>(&'a self, topic: &'a TopicRef) -> Pending<'a, ()> {
+        Box::pin(async move {
+            let running = match (&self.way, topic) {
+                (Way::Local(Local::Running(node)), TopicRef::IdPrefix(digits)) => {
+                    digits.parse().ok().and_then(|id| node.engine.topic(&id))
+                }
+                _ => None,
+            };
+            let is_meant = match (topic, running) {
+                // Also while there is no such topic: pairing may found it before the request runs.
+                (TopicRef::Name(name), _) => name.current().is_of_devices(),
+                (_, Some(running)) => running.keys().is_of_devices(),
+                (_, None) => match self.topic(topic).await {
+                    Ok(view) => view.visibility == Visibility::Private && view.name.is_of_devices(),
+                    Err(failure) if failure.code == Code::NotJoined => false,
+                    Err(failure) => return Err(failure),
+                },
+            };
+            if is_meant {
+                Err(FrontEndProblem::DevicesTopic.into())
+            } else {
+                Ok(())
             }
-            _ => None,
-        };
-        let is_meant = match (topic, running) {
-            // Also while there is no such topic: pairing may found it before the request runs.
-            (TopicRef::Name(name), _) => name.current().is_of_devices(),
-            (_, Some(running)) => running.keys().is_of_devices(),
-            (_, None) => match self.topic(topic).await {
-                Ok(view) => view.visibility == Visibility::Private && view.name.is_of_devices(),
-                Err(failure) if failure.code == Code::NotJoined => false,
-                Err(failure) => return Err(failure),
-            },
-        };
-        if is_meant {
-            Err(FrontEndProblem::DevicesTopic.into())
-        } else {
-            Ok(())
-        }
+        })
     }
 }
 

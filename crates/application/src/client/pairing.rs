@@ -12,11 +12,12 @@ use std::time::Duration;
 use kukuri_domain::{PeerId, TopicName};
 use tokio::time::{Instant, sleep};
 
+use super::Client;
 use crate::{
-    catalogue::failure::{Code, Failure},
-    client::Client,
-    use_cases::operations::Progress,
-    views::Step,
+    Code, Failure,
+    catalogue::problems::OperationProblem,
+    use_cases::{context::Local, operations::Progress},
+    views::{DeviceKind, OperationKind, OperationResult, PairingOffer, Step},
 };
 
 pub use provider::Provider;
@@ -26,6 +27,28 @@ const TOPICS_WITHIN: Duration = Duration::from_secs(60);
 
 /// How often its topics are counted.
 const POLL_EVERY: Duration = Duration::from_millis(200);
+
+impl Local {
+    pub(super) async fn start_pairing(&self, kind: DeviceKind) -> Result<PairingOffer, Failure> {
+        let node = self.node()?;
+        let services = &node.services;
+        let ports = services.profile.as_deref().zip(services.pairing.as_deref());
+        let (profile, link) = ports.ok_or(OperationProblem::ThrowAwayProfile)?;
+        let provider = Provider::start(self.client(), profile, link, kind).await?;
+        let ticket = provider.ticket().to_owned();
+        let expires_at = provider.expires_at();
+        let work = |progress| async move {
+            let peer_id = provider.run(&progress).await?;
+            Ok(OperationResult::Pairing { peer_id })
+        };
+        let operation = node.operations.start(OperationKind::Pairing, work)?.id;
+        Ok(PairingOffer {
+            operation,
+            ticket,
+            expires_at,
+        })
+    }
+}
 
 /// Waits until the device `peer` has all topics of its person, for at most a minute or until `progress`
 /// is cancelled. Returns whether it has all.

@@ -7,11 +7,13 @@ use kukuri_domain::{TopicRef, UnixMs};
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
-use super::{Profile, Request, Scope};
+use super::{Pending, Request};
 #[cfg(doc)]
 use crate::Code;
 use crate::{
-    catalogue::{failure::Failure, problems::NodeProblem},
+    Failure,
+    catalogue::problems::NodeProblem,
+    use_cases::{context::Profile, scope::Scope},
     views::NodeEvent,
 };
 
@@ -56,12 +58,13 @@ pub trait RemoteEvents: fmt::Debug + Send + Sync {
 
 impl dyn RemoteNode {
     /// Sends a request and parses the answer.
-    pub(super) async fn request<A: DeserializeOwned>(
+    pub(super) fn request<A: DeserializeOwned>(
         &self,
         request: Request,
         scope: Scope,
-    ) -> Result<A, Failure> {
-        parse_answer(self.call(request, scope).await?)
+    ) -> Pending<'_, A> {
+        let answer = self.call(request, scope);
+        Box::pin(async move { parse_answer(answer.await?) })
     }
 }
 

@@ -21,7 +21,8 @@ use zeroize::Zeroizing;
 
 use super::{
     BookmarkQuery, Client, DeviceAdmission, Entries, EntryForm, EntryQuery, FileForm, FindQuery,
-    FrontEnd, InboxQuery, Posts, ReadQuery, Scope, Way, backup_lacks, composed,
+    FrontEnd, InboxQuery, Posts, ReadQuery, Scope, Way,
+    composed::{self, backup_lacks},
     front_end::Query as _,
     table::{Method, Params, Pending, argument, owned, requests, topics},
 };
@@ -70,14 +71,14 @@ requests! {
         #[serde(default)] public: bool,
         #[serde(default)] spelling: Option<String>,
     } -> TopicView,
-    pub fn join_topic = local.join(&topic, public, spelling.as_deref());
+    pub fn join_topic = local.join_topic(&topic, public, spelling.as_deref());
 
     /// What a link to a public topic names. Nothing is sent, and nothing changes.
     ///
     /// # Errors
     /// [`Code::Usage`] for a damaged link; [`Code::Refused`] for a name of kukuri's own; [`Code::Database`].
     "link.preview" [Window, Browser] LinkPreview { link: String } -> LinkPreview,
-    pub fn preview_link(client) = super::links::preview(client, &link);
+    pub fn preview_link(client) = composed::preview_link(client, &link);
 
     /// Joins the public topic that a link names. It chooses no founder.
     ///
@@ -99,21 +100,21 @@ requests! {
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`] and its kin.
     "topic.leave" [Window, Browser] TopicLeave { topic: TopicRef } -> bool,
-    pub fn leave = local.leave(&topic);
+    pub fn leave = local.leave_topic(&topic);
 
     /// What the others lose if this person leaves a topic.
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::NoNode`].
     "topic.leave_preview" [Window, Browser] TopicLeavePreview { topic: TopicRef } -> LeavePreview,
-    pub fn leave_preview = local.node()?.leave_preview(&topic);
+    pub fn leave_preview = local.node()?.preview_leave(&topic);
 
     /// The private topics and talks that were left, by name.
     ///
     /// # Errors
     /// [`Code::Database`].
     "topic.left" [Window, Browser] TopicLeft -> Vec<LeftTopicView>,
-    pub fn left_topics = local.stored().left_topics();
+    pub fn left_topics = local.stored().list_left_topics();
 
     /// Deletes the posts, the log and the keys of a topic that this device is not in. Nobody is told.
     ///
@@ -133,7 +134,7 @@ requests! {
         timeout_ms: u64,
         #[serde(default)] without_files: bool,
     } -> Vec<SyncView>,
-    pub fn sync_topics = local.node()?.sync(topic.as_ref(), timeout_ms, without_files);
+    pub fn sync_topics = local.node()?.sync_topics(topic.as_ref(), timeout_ms, without_files);
 
     /// Sends the own posts, edits, reactions and deletions again that are dated in the future. Copies with today's
     /// time and new ids take their place. Returns the number of copies.
@@ -141,28 +142,28 @@ requests! {
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::NoNode`], and those of [`post`](Self::post).
     "resend" [Window, Browser] Resend { topic: TopicRef } -> u64,
-    pub fn resend = local.node()?.resend(&topic);
+    pub fn resend = local.node()?.resend_events(&topic);
 
     /// The joined topics, by name. Private topics and talks have their last post.
     ///
     /// # Errors
     /// [`Code::Database`], [`Code::Closed`].
     "topic.list" [Window, Browser] TopicList -> Vec<TopicView>,
-    pub fn topics = local.shown_topics(scope);
+    pub fn topics = local.list_topics(scope);
 
     /// One joined topic.
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`], [`Code::Closed`].
     "topic.show" [] TopicShow { topic: TopicRef } -> TopicView,
-    pub fn topic = local.shown_topic(&topic, scope);
+    pub fn topic = local.show_topic(&topic, scope);
 
     /// The preferences of each topic for which this person has ever chosen any.
     ///
     /// # Errors
     /// [`Code::Database`].
     "topic.preferences" [Window, Browser] TopicPreferences -> Vec<TopicPreferences>,
-    pub fn topic_preferences = local.stored().topic_preferences();
+    pub fn topic_preferences = local.stored().list_topic_preferences();
 
     /// Mutes or unmutes a topic on all devices, and sets which posts notify on this one. `None` changes nothing.
     ///
@@ -200,7 +201,7 @@ requests! {
         #[serde(default)] local_name: Option<TopicName>,
         #[serde(default)] spelling: Option<String>,
     } -> TopicView,
-    pub fn create_as = local.node()?.create_private(name, local_name, spelling.as_deref());
+    pub fn create_as = local.node()?.create_private_topic(name, local_name, spelling.as_deref());
 
     /// Gives a private topic another name, for this person alone.
     ///
@@ -208,7 +209,7 @@ requests! {
     /// [`Code::Refused`] if another private topic has the name; [`Code::NotPrivate`],
     /// [`Code::NotJoined`], [`Code::NoNode`].
     "topic.rename" [] TopicRename { topic: TopicRef, name: TopicName } -> TopicView,
-    pub fn rename = local.node()?.rename(&topic, name);
+    pub fn rename = local.node()?.rename_topic(&topic, name);
 
     /// Founds a private topic and invites everybody who is in `from`, but those `without`.
     ///
@@ -240,7 +241,7 @@ requests! {
         ticket: String,
         #[serde(default)] local_name: Option<TopicName>,
     } -> TopicView,
-    pub fn accept_as = local.node()?.accept(&Zeroizing::new(ticket), local_name);
+    pub fn accept_as = local.node()?.accept_ticket(&Zeroizing::new(ticket), local_name);
 
     /// Makes a ticket for a private topic. Only the devices of this person see the `label`.
     ///
@@ -253,7 +254,7 @@ requests! {
         #[serde(default)] expires_at: Option<UnixMs>,
         #[serde(default)] label: Option<String>,
     } -> TicketView,
-    pub fn invite_labelled = local.node()?.invite(&topic, once, expires_at, label.as_deref());
+    pub fn invite_labelled = local.node()?.create_invite(&topic, once, expires_at, label.as_deref());
 
     /// Sends a person a request to join a private topic, through a talk or a topic that both share.
     ///
@@ -268,21 +269,21 @@ requests! {
     /// # Errors
     /// [`Code::NotPrivate`], [`Code::NotJoined`], [`Code::NoNode`].
     "topic.invites" [Window, Browser] TopicInvites { topic: TopicRef, #[serde(default)] all: bool } -> Vec<InviteView>,
-    pub fn list_invites = local.invites(&topic, all);
+    pub fn list_invites = local.list_invites(&topic, all);
 
     /// Whether another member has heard of this device's latest removal, invite or leave.
     ///
     /// # Errors
     /// [`Code::NotPrivate`], [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
     "topic.heard" [Window, Browser] TopicHeard { topic: TopicRef } -> HeardView,
-    pub fn heard = local.heard(&topic);
+    pub fn heard = local.show_heard(&topic);
 
     /// The private topics, joined or left, in which other members have yet to hear of such a change.
     ///
     /// # Errors
     /// [`Code::Database`].
     "topic.unheard" [Window, Browser] TopicUnheard -> Vec<HeardView>,
-    pub fn unheard = local.unheard();
+    pub fn unheard = local.list_unheard();
 
     /// Closes one invite, or all. With `since`, who came by it after that statement is out, too.
     ///
@@ -301,7 +302,7 @@ requests! {
     /// # Errors
     /// [`Code::NotPrivate`], [`Code::NotJoined`], [`Code::NoNode`].
     "topic.members" [Window, Browser] TopicMembers { topic: TopicRef } -> MembersView,
-    pub fn members = local.members(&topic);
+    pub fn members = local.list_members(&topic);
 
     /// Removes somebody from a private topic and closes all its invites. The others get a new secret.
     /// With `since`, what they did as an admin after that statement is void.
@@ -321,7 +322,7 @@ requests! {
     /// # Errors
     /// [`Code::Database`].
     "topic.key_requests" [Window, Browser] TopicKeyRequests -> Vec<KeyRequestView>,
-    pub fn key_requests = local.key_requests();
+    pub fn key_requests = local.list_key_requests();
 
     /// Confirms the request of `person` that has these safety words: lets their new member key in, closes
     /// all invites, and removes their other keys. Only the owner key confirms an admin.
@@ -344,7 +345,7 @@ requests! {
         #[serde(default)] name: Option<TopicName>,
         #[serde(default)] language: Option<Language>,
     } -> RemadeView,
-    pub fn remake = local.node()?.remake(&topic, name, language);
+    pub fn remake = local.node()?.remake_topic(&topic, name, language);
 
     /// The question before a move. `topic` is the old or the new one.
     ///
@@ -352,7 +353,7 @@ requests! {
     /// [`Code::NotFound`] without an offer; [`Code::Ambiguous`] for an old topic with several; [`Code::NotJoined`],
     /// [`Code::NoNode`].
     "topic.move_offer" [Window, Browser] TopicMoveOffer { topic: TopicRef } -> MoveOfferView,
-    pub fn move_offer = local.node()?.move_offer(&topic);
+    pub fn move_offer = local.node()?.show_move_offer(&topic);
 
     /// Moves to a topic that replaces another, on all devices, and returns the new one. It gets the name, the nickname
     /// and the settings, and shows the earlier posts. The old one is renamed and stopped, and not left.
@@ -374,7 +375,7 @@ requests! {
     /// # Errors
     /// [`Code::NotJoined`], [`Code::NoNode`], [`Code::DiskFull`] and its kin.
     "topic.stay" [Window, Browser] TopicStay { topic: TopicRef } -> TopicView,
-    pub fn stay = local.node()?.stay(&topic);
+    pub fn stay = local.node()?.stay_in_topic(&topic);
 
     /// Stops waiting for a member of `topic` to come to the one that took its place.
     ///
@@ -399,7 +400,7 @@ requests! {
 
     /// The owner key of a private topic, also of one that was left. It is a secret.
     "topic.owner_key" [] TopicOwnerKey { topic: TopicRef } -> String,
-    pub(super) fn owner_key_text = local.node()?.owner_key(&topic);
+    pub(super) fn owner_key_text = local.node()?.export_owner_key(&topic);
 
     /// Brings the owner key of a private topic to this device.
     ///
@@ -444,14 +445,14 @@ requests! {
     /// # Errors
     /// [`Code::NotPrivate`], [`Code::NotJoined`], [`Code::NoNode`].
     "topic.log" [Window, Browser] TopicLog { topic: TopicRef } -> LogView,
-    pub fn topic_log = local.topic_log(&topic);
+    pub fn topic_log = local.read_topic_log(&topic);
 
     /// The people who were removed from a private topic; `None` for a public topic.
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
     "topic.removals" [] TopicRemovals { topic: TopicRef } -> Option<Vec<RemovalView>>,
-    pub fn removals = local.removals(&topic);
+    pub fn removals = local.list_removals(&topic);
 
     // Public topics with a founder
 
@@ -460,7 +461,7 @@ requests! {
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
     "community" [Window, Browser] Community { topic: TopicRef } -> Option<CommunityView>,
-    pub fn community = local.community(&topic);
+    pub fn community = local.show_community(&topic);
 
     /// Follows a founder on all devices of this person, or with `None` goes back to the plain topic.
     ///
@@ -477,7 +478,7 @@ requests! {
     /// # Errors
     /// [`Code::Refused`] for a private topic; [`Code::NotJoined`], [`Code::Database`].
     "community.candidates" [Window, Browser] CommunityCandidates { topic: TopicRef } -> CandidatesView,
-    pub fn candidates = local.stored().candidates(&topic);
+    pub fn candidates = local.stored().list_candidates(&topic);
 
     /// Welcomes the first people as the founder. It overrules no label, also none that this device has yet to get.
     ///
@@ -498,7 +499,7 @@ requests! {
     /// # Errors
     /// [`Code::Refused`] for anybody else, and for hiding a host; those of [`post`](Self::post).
     "community.label" [Window, Browser] CommunityLabel { topic: TopicRef, people: Vec<AuthorId>, word: Word } -> usize,
-    pub fn label = local.node()?.label(&topic, people, word);
+    pub fn label = local.node()?.label_people(&topic, people, word);
 
     /// Hides a post as a host, or shows it again.
     ///
@@ -512,35 +513,35 @@ requests! {
     /// # Errors
     /// [`Code::Refused`] for who is not the founder; [`Code::NotFound`] if the person is no moderator.
     "community.dismissal" [Window, Browser] CommunityDismissal { topic: TopicRef, person: AuthorId } -> DismissalView,
-    pub fn dismissal = local.stored().dismissal(&topic, person);
+    pub fn dismissal = local.stored().preview_dismissal(&topic, person);
 
     /// Makes a moderator a member. With `keeps_labels`, the founder first repeats those that would stop counting.
     ///
     /// # Errors
     /// Those of [`dismissal`](Self::dismissal) and [`post`](Self::post).
     "community.dismiss" [Window, Browser] CommunityDismiss { topic: TopicRef, person: AuthorId, keeps_labels: bool } -> (),
-    pub fn dismiss = local.node()?.dismiss(&topic, person, keeps_labels);
+    pub fn dismiss = local.node()?.dismiss_moderator(&topic, person, keeps_labels);
 
     /// Up to `limit` newcomers who have posted: former members first, then the newest.
     ///
     /// # Errors
     /// [`Code::Refused`] without a founder; [`Code::NotJoined`], [`Code::Database`].
     "community.newcomers" [Window, Browser] CommunityNewcomers { topic: TopicRef, limit: u32 } -> Vec<WaitingView>,
-    pub fn newcomers = local.newcomers(&topic, limit);
+    pub fn newcomers = local.list_newcomers(&topic, limit);
 
     /// The people and posts that hosts have hidden, the last hidden first.
     ///
     /// # Errors
     /// Those of [`newcomers`](Self::newcomers).
     "community.hidden" [Window, Browser] CommunityHidden { topic: TopicRef } -> Vec<HiddenView>,
-    pub fn hidden = local.stored().hidden(&topic);
+    pub fn hidden = local.stored().list_hidden(&topic);
 
     /// The items of the inbox about the reader's roles, and for a host about newcomers, newest first.
     ///
     /// # Errors
     /// [`Code::Database`].
     "community.news" [Window, Browser] CommunityNewsList -> Vec<CommunityNews>,
-    pub fn community_news = local.stored().community_news();
+    pub fn community_news = local.stored().list_community_news();
 
     // Devices and talks
 
@@ -549,7 +550,7 @@ requests! {
     /// # Errors
     /// [`Code::NoNode`], [`Code::Closed`].
     "device.list" [Window, Browser] DeviceList -> OwnDevicesView,
-    pub fn own_devices = local.node()?.own_devices();
+    pub fn own_devices = local.node()?.list_own_devices();
 
     /// Gives a device a place in every private topic of this person. It proved the ticket, and gets the
     /// identity next.
@@ -591,7 +592,7 @@ requests! {
     /// [`Code::NotFound`] if they share no topic, [`Code::Refused`]
     /// for too many requests, [`Code::NoNode`], and those of the disk.
     "talk" [Window, Browser] Talk { person: AuthorId } -> TopicView,
-    pub fn talk = local.node()?.talk(person);
+    pub fn talk = local.node()?.open_talk(person);
 
     /// Notes that the user has seen the lines of a talk that were written up to this time.
     ///
@@ -606,14 +607,14 @@ requests! {
     /// # Errors
     /// [`Code::Database`].
     "request.list" [Window, Browser] TalkList -> Vec<RequestView>,
-    pub fn requests = local.stored().requests();
+    pub fn requests = local.stored().list_requests();
 
     /// The requests and personal invites from this device that have no receipt.
     ///
     /// # Errors
     /// [`Code::Database`].
     "request.sent" [Window, Browser] TalkSent -> Vec<SentRequestView>,
-    pub fn sent_requests = local.stored().sent_requests();
+    pub fn sent_requests = local.stored().list_sent_requests();
 
     /// Joins the topic to which a request invites.
     ///
@@ -647,7 +648,7 @@ requests! {
         #[serde(default)] reply_to: Option<EventId>,
         #[serde(default, skip_serializing_if = "Vec::is_empty")] files: Vec<FileForm>,
     } -> PostView,
-    pub fn publish = local.node()?.publish(&topic, &text, reply_to, files, None);
+    pub fn publish = local.node()?.publish_post(&topic, &text, reply_to, files, None);
 
     /// Shows a post of `topic` again in the topic `into`, or in its own, with these words or without any.
     ///
@@ -660,7 +661,7 @@ requests! {
         #[serde(default)] text: String,
         #[serde(default)] into: Option<TopicRef>,
     } -> PostView,
-    pub fn quote = local.node()?.quote(&topic, id, &text, into.as_ref());
+    pub fn quote = local.node()?.quote_post(&topic, id, &text, into.as_ref());
 
     /// Posts the text and the files of a post in `into` as the user's own; with `file`, only that file.
     ///
@@ -676,7 +677,7 @@ requests! {
         #[serde(default)] to_public: bool,
         #[serde(default)] with_location: bool,
     } -> PostView,
-    pub fn forward = local.node()?.forward(&topic, id, &into, file, to_public, with_location);
+    pub fn forward = local.node()?.forward_post(&topic, id, &into, file, to_public, with_location);
 
     /// Pins a post of a private topic, or as the founder of a public one, or unpins it. `None` if it was so already.
     ///
@@ -691,7 +692,7 @@ requests! {
     /// # Errors
     /// [`Code::Refused`] without a founder; [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
     "pin.list" [Window, Browser] PinList { topic: TopicRef } -> Vec<PostView>,
-    pub fn pins = local.pins(&topic);
+    pub fn pins = local.list_pins(&topic);
 
     /// Gives an own post of the topic another text.
     ///
@@ -699,14 +700,14 @@ requests! {
     /// [`Code::NotYours`], [`Code::NoEvent`] also where it was deleted, and those of
     /// [`post`](Self::post).
     "edit" [Window, Browser] Edit { topic: TopicRef, id: EventId, text: String } -> SentView,
-    pub fn edit = local.node()?.edit(&topic, id, &text);
+    pub fn edit = local.node()?.edit_post(&topic, id, &text);
 
     /// Reacts to a post of the topic with a sign or a short word.
     ///
     /// # Errors
     /// [`Code::Refused`] if it is neither; [`Code::NoEvent`], and those of [`post`](Self::post).
     "react" [] React { topic: TopicRef, id: EventId, content: String } -> SentView,
-    pub fn react = local.node()?.react(&topic, id, &content);
+    pub fn react = local.node()?.react_to_post(&topic, id, &content);
 
     /// Reacts, or deletes the own reaction with the same content. Returns the post as it is then.
     ///
@@ -720,7 +721,7 @@ requests! {
     /// # Errors
     /// [`Code::NotYours`], [`Code::NoEvent`], and those of [`post`](Self::post).
     "delete" [Window, Browser] Delete { topic: TopicRef, id: EventId } -> SentView,
-    pub fn delete = local.node()?.delete(&topic, id);
+    pub fn delete = local.node()?.delete_post(&topic, id);
 
     /// The draft of a topic or of one of its threads: empty if it was cleared, `None` if there never was one.
     ///
@@ -730,7 +731,7 @@ requests! {
         topic: TopicRef,
         #[serde(default)] thread: Option<EventId>,
     } -> Option<String>,
-    pub fn draft = local.stored().draft(&topic, thread);
+    pub fn draft = local.stored().get_draft(&topic, thread);
 
     /// Saves a draft for all devices of this person. An empty text clears it.
     ///
@@ -750,21 +751,21 @@ requests! {
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::NoEvent`], [`Code::Database`].
     "read" [Window, Browser] Read(query: ReadQuery) -> Posts,
-    pub fn read = local.read(&query, scope);
+    pub fn read = local.read_posts(&query, scope);
 
     /// The same with everybody's posts, also where a founder is followed.
     ///
     /// # Errors
     /// Those of [`read`](Self::read).
     "read.all" [Window, Browser] ReadAll(query: ReadQuery) -> Posts,
-    pub fn read_all = local.read(&query, Scope::Plain);
+    pub fn read_all = local.read_posts(&query, Scope::Plain);
 
     /// Up to `limit` posts from this one on, oldest first.
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::NoEvent`], [`Code::Database`].
     "read.from" [Window, Browser] ReadFrom { topic: TopicRef, id: EventId, limit: u32 } -> Vec<PostView>,
-    pub fn read_from = local.read_from(&topic, id, limit, scope);
+    pub fn read_from = local.read_posts_from(&topic, id, limit, scope);
 
     /// A post and the answers in its thread, oldest first; of more than `PAGE_POSTS_MAX` answers
     /// the newest. Empty if the topic holds none of it.
@@ -772,7 +773,7 @@ requests! {
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
     "thread" [Window, Browser] Thread { topic: TopicRef, id: EventId } -> Vec<PostView>,
-    pub fn thread = local.thread(&topic, id, scope);
+    pub fn thread = local.read_thread(&topic, id, scope);
 
     /// Those of the ids that are posts which the topic holds, in any order; at most
     /// `PAGE_POSTS_MAX`.
@@ -780,14 +781,14 @@ requests! {
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
     "posts" [Window, Browser] Posts { topic: TopicRef, ids: Vec<EventId> } -> Vec<PostView>,
-    pub fn posts = local.posts(&topic, ids, scope);
+    pub fn posts = local.get_posts(&topic, ids, scope);
 
     /// Which people have confirmed an own event: a post, a reaction or a write.
     ///
     /// # Errors
     /// [`Code::NoEvent`], [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
     "receipts" [Window, Browser] Receipts { topic: TopicRef, id: EventId } -> ReceiptsView,
-    pub fn receipts = local.receipts(&topic, id);
+    pub fn receipts = local.list_receipts(&topic, id);
 
     /// The post of the topic that is meant, deleted or not.
     ///
@@ -802,7 +803,7 @@ requests! {
     /// # Errors
     /// [`Code::Query`], [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
     "search" [Window, Browser] Search(query: FindQuery) -> Vec<FoundView>,
-    pub fn search = local.search(&query, scope);
+    pub fn search = local.search_posts(&query, scope);
 
     /// What others wrote for this author in all joined topics, newest first: mentions, answers and
     /// reactions.
@@ -810,7 +811,7 @@ requests! {
     /// # Errors
     /// [`Code::Database`].
     "inbox" [Window, Browser] Inbox(query: InboxQuery) -> Vec<InboxItemView>,
-    pub fn inbox = local.inbox(query, scope);
+    pub fn inbox = local.list_inbox(query, scope);
 
     /// Marks items of the inbox as read on all devices: these, and all that arrived up to `until`.
     ///
@@ -828,14 +829,14 @@ requests! {
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
     "notifications" [] Notifications { topic: TopicRef, ids: Vec<EventId> } -> Vec<NotificationView>,
-    pub fn notifications = local.stored().notifications(&topic, ids, scope);
+    pub fn notifications = local.stored().list_notifications(&topic, ids, scope);
 
     /// How much waits for the user: the number for a tray or a badge.
     ///
     /// # Errors
     /// [`Code::Database`].
     "unread" [] Unread -> UnreadView,
-    pub fn unread = local.stored().unread(scope);
+    pub fn unread = local.stored().count_unread(scope);
 
     /// Notes that a topic was read up to and including this post. With `seen`, the late posts up to there stay
     /// unread unless it names them.
@@ -854,7 +855,7 @@ requests! {
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
     "posts.late" [Window, Browser] PostsLate { topic: TopicRef, limit: u32 } -> Vec<PostView>,
-    pub fn late_posts = local.late_posts(&topic, limit, scope);
+    pub fn late_posts = local.list_late_posts(&topic, limit, scope);
 
     /// Whether the user has never read a topic, and it has posts from before this device joined.
     ///
@@ -884,7 +885,7 @@ requests! {
     /// # Errors
     /// [`Code::Database`].
     "bookmark.list" [Window, Browser] BookmarkList(query: BookmarkQuery) -> Vec<BookmarkView>,
-    pub fn bookmarks = local.bookmarks(query, scope);
+    pub fn bookmarks = local.list_bookmarks(query, scope);
 
     // Entries
 
@@ -911,14 +912,14 @@ requests! {
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
     "kv.get" [Window, Browser] KvGet { topic: TopicRef, key: EntryKey } -> Option<EntryView>,
-    pub fn entry = local.entry(&topic, key);
+    pub fn entry = local.get_entry(&topic, key);
 
     /// Entries that hold something, by key.
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
     "kv.list" [Window, Browser] KvList(query: EntryQuery) -> Entries,
-    pub fn entries = local.entries(&query);
+    pub fn entries = local.list_entries(&query);
 
     /// The writes to a key: that which counts first, then those that lost, greatest first. At
     /// least those of the last 30 days; at most `PAGE_ENTRIES_MAX`.
@@ -926,7 +927,7 @@ requests! {
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
     "kv.history" [Window, Browser] KvHistory { topic: TopicRef, key: EntryKey, limit: u32 } -> Vec<EntryView>,
-    pub fn entry_history = local.entry_history(&topic, key, limit);
+    pub fn entry_history = local.list_entry_history(&topic, key, limit);
 
     // Files
 
@@ -946,14 +947,14 @@ requests! {
         limit: u32,
         #[serde(default)] before: Option<EventId>,
     } -> Vec<PostView>,
-    pub fn posts_with_files = local.posts_with_files(&topic, limit, before, scope);
+    pub fn posts_with_files = local.list_posts_with_files(&topic, limit, before, scope);
 
     /// A file that an event of the topic names, and who has it.
     ///
     /// # Errors
     /// [`Code::NotFound`], [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
     "file.show" [] FileShow { topic: TopicRef, file: FileId } -> FileDetails,
-    pub fn file = local.file(&topic, file);
+    pub fn file = local.show_file(&topic, file);
 
     /// Says that up to 256 files are in view. Those that may be fetched without asking are, and `file`
     /// events follow. Files that no event names are left out.
@@ -975,7 +976,7 @@ requests! {
     /// # Errors
     /// [`Code::Database`].
     "file.shown_authors" [Window, Browser] FileShownAuthors -> Vec<AuthorView>,
-    pub fn shown_authors = local.stored().shown_authors();
+    pub fn shown_authors = local.stored().list_shown_authors();
 
     /// Begins or resumes fetching a file, and returns at once. `file` events follow. The node goes on after a
     /// restart, until the file is here or `file.stop` is called. A hidden file is hidden no longer.
@@ -1028,7 +1029,7 @@ requests! {
     /// # Errors
     /// [`Code::Database`].
     "file.forgotten" [Window, Browser] FileForgotten -> Vec<ForgottenView>,
-    pub fn forgotten_files = local.stored().forgotten_files();
+    pub fn forgotten_files = local.stored().list_forgotten_files();
 
     /// Lets a forgotten file be fetched again. Returns whether it was forgotten.
     ///
@@ -1051,7 +1052,7 @@ requests! {
     /// [`Code::Refused`] in a public topic, and unless its bytes are a video, sound or a GIF; those of
     /// [`locate_file`](Self::locate_file).
     "file.play" [] FilePlay { topic: TopicRef, file: FileId } -> PlayableFile,
-    pub fn playable_file = local.playable_file(&topic, file);
+    pub fn playable_file = local.locate_playable_file(&topic, file);
 
     /// The path of a read-only copy that another program may open. It is called `name`, or else what the first
     /// post with these bytes calls them. Its bytes decide its ending.
@@ -1071,14 +1072,14 @@ requests! {
     /// # Errors
     /// [`Code::Refused`] if it is hidden; [`Code::NoPicture`], [`Code::FileNotHere`], [`Code::DiskFull`].
     "file.preview" [] FilePreview { topic_id: TopicId, file: FileId, size: PreviewSize } -> String,
-    pub fn preview = local.preview(topic_id, file, size);
+    pub fn preview = local.locate_preview(topic_id, file, size);
 
     /// The room that files take.
     ///
     /// # Errors
     /// [`Code::Database`].
     "file.usage" [Window, Browser] FileUsage -> FileUsage,
-    pub fn file_usage = local.stored().file_usage();
+    pub fn file_usage = local.stored().measure_file_usage();
 
     /// The files that no other device is known to have, and that would go with a topic, or without `topic`
     /// with the profile. The topic may be one that was left.
@@ -1086,14 +1087,14 @@ requests! {
     /// # Errors
     /// [`Code::NotJoined`] if nothing of the topic is here; [`Code::Ambiguous`], [`Code::Database`].
     "file.only_here" [Window] FileOnlyHere { #[serde(default)] topic: Option<TopicRef> } -> FileTotal,
-    pub fn files_only_here = local.stored().files_only_here(topic.as_ref());
+    pub fn files_only_here = local.stored().count_files_only_here(topic.as_ref());
 
     /// This person's files that are not here, and that no device but this other one is known to have.
     ///
     /// # Errors
     /// [`Code::Database`].
     "file.only_on" [Window] FileOnlyOn { peer_id: PeerId } -> FileTotal,
-    pub fn files_only_on = local.stored().files_only_on(peer_id);
+    pub fn files_only_on = local.stored().count_files_only_on(peer_id);
 
     /// The photos of people and private topics that are here. A `read` event with `changed: "photos"` says
     /// when to ask again.
@@ -1101,7 +1102,7 @@ requests! {
     /// # Errors
     /// [`Code::NoNode`], [`Code::Database`].
     "photo.list" [Window, Browser] PhotoList -> PhotosView,
-    pub fn photos = local.node()?.photos();
+    pub fn photos = local.node()?.list_photos();
 
     /// Sets the photo of a private topic, or without a topic the user's own. `path` is absolute. Without a
     /// `crop`, the photo is the middle of the picture.
@@ -1130,7 +1131,7 @@ requests! {
     /// # Errors
     /// [`Code::Database`].
     "profile" [Window, Browser] Profile { author: AuthorId } -> ProfileView,
-    pub fn profile_of = local.stored().profile_of(author);
+    pub fn profile_of = local.stored().get_profile(author);
 
     /// Tells everybody, in the joined topics and in those that will be, how this author wants to
     /// be called. Without a node it is noted, and the next node tells.
@@ -1146,21 +1147,21 @@ requests! {
     /// # Errors
     /// [`Code::Database`], [`Code::Closed`].
     "person" [Window, Browser] Person { author: AuthorId } -> PersonView,
-    pub fn person = local.person(author);
+    pub fn person = local.show_person(author);
 
     /// The people who share a private topic or a talk with the user, and those with a nickname, by key.
     ///
     /// # Errors
     /// [`Code::Database`].
     "contact.list" [Window, Browser] ContactList -> Vec<ContactView>,
-    pub fn contacts = local.contacts();
+    pub fn contacts = local.list_contacts();
 
     /// For each of these authors, whether they are a stranger, and who else has their name.
     ///
     /// # Errors
     /// [`Code::Database`].
     "contact.marks" [Window, Browser] ContactMarks { authors: Vec<AuthorView> } -> Vec<NameMark>,
-    pub fn name_marks = local.name_marks(authors);
+    pub fn name_marks = local.mark_names(authors);
 
     /// Gives a person a name on all devices of the user, or removes it. Nobody else sees it.
     ///
@@ -1200,14 +1201,14 @@ requests! {
     /// # Errors
     /// [`Code::Database`].
     "muted" [Window, Browser] Muted -> Vec<AuthorView>,
-    pub fn muted = local.stored().muted();
+    pub fn muted = local.stored().list_muted();
 
     /// Who is online and who is typing in the private topics.
     ///
     /// # Errors
     /// [`Code::NoNode`], [`Code::Database`].
     "presence" [Window, Browser] Presence -> PresenceView,
-    pub fn presence = local.node()?.presence();
+    pub fn presence = local.node()?.show_presence();
 
     /// Tells a private topic that the user has pressed a key, or with `false` that they have stopped. Typing
     /// ends by itself after 6 s. Does nothing if this device does not share typing.
@@ -1255,7 +1256,7 @@ requests! {
     /// # Errors
     /// [`Code::NoNode`].
     "backup.last" [] BackupLast -> Option<BackupView>,
-    pub fn last_backup = local.last_backup();
+    pub fn last_backup = local.show_last_backup();
 
     /// What a backup that was made at this time lacks.
     ///
@@ -1270,7 +1271,7 @@ requests! {
     /// # Errors
     /// [`Code::NoNode`], [`Code::Database`].
     "backup.unsaved" [Window] BackupUnsaved -> Vec<TopicName>,
-    pub fn unsaved_topics = local.unsaved_topics();
+    pub fn unsaved_topics = local.list_unsaved_topics();
 
     /// Ends the warnings of a missing backup, until the user makes one.
     ///
@@ -1284,7 +1285,7 @@ requests! {
     /// # Errors
     /// [`Code::Corrupt`] if their settings are damaged; [`Code::NoNode`].
     "backup.auto" [Window] BackupAuto -> Option<AutoBackupView>,
-    pub fn auto_backups = local.auto_backups();
+    pub fn auto_backups = local.show_auto_backups();
 
     /// Switches automatic backups on, into a subfolder of `folder`. The node makes the first one a few seconds
     /// later. The passphrase has at least 12 characters.
@@ -1323,7 +1324,7 @@ requests! {
     /// # Errors
     /// [`Code::NoNode`].
     "operation.list" [] OperationList -> Vec<OperationView>,
-    pub fn operations = local.operations();
+    pub fn operations = local.list_operations();
 
     /// The result of an operation; `None` while it runs.
     ///
@@ -1331,7 +1332,7 @@ requests! {
     /// The operation's failure, which is [`Code::Interrupted`] if it was cancelled; [`Code::NotFound`],
     /// [`Code::NoNode`].
     "operation.result" [Window] OperationResult { id: u32 } -> Option<OperationResult>,
-    pub fn operation_result = local.operation_result(id);
+    pub fn operation_result = local.get_operation_result(id);
 
     /// Asks an operation to undo what it began. It may still succeed, if it was about to.
     ///
@@ -1428,7 +1429,7 @@ requests! {
     /// # Errors
     /// Those of [`peers`](Self::peers).
     "peers" [Window, Browser] Peers { topic: Option<TopicRef> } -> Vec<PeerView>,
-    pub fn peers_of = local.node()?.peers(topic.as_ref(), scope);
+    pub fn peers_of = local.node()?.list_peers(topic.as_ref(), scope);
 
     /// Why the topic is connected the way it is.
     ///
@@ -1449,7 +1450,7 @@ requests! {
     /// # Errors
     /// Those of [`run_checks`](Self::run_checks).
     "doctor.cause" [] DoctorCause { #[serde(default)] shown: Option<Cause> } -> Conclusion,
-    pub fn root_cause = local.root_cause(shown);
+    pub fn root_cause = local.find_root_cause(shown);
 
     /// Looks for members of every topic at once, as after a change of the network.
     ///
@@ -1463,5 +1464,5 @@ requests! {
     /// # Errors
     /// [`Code::Database`], [`Code::Closed`].
     "status" [Window, Browser] Status -> StatusView,
-    pub fn status = local.shown_status(scope);
+    pub fn status = local.show_status(scope);
 }

@@ -11,6 +11,7 @@ mod files;
 mod folder;
 mod missing;
 mod packing;
+mod requests;
 mod restore;
 mod sealed_files;
 #[cfg(test)]

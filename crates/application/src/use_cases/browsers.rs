@@ -9,6 +9,7 @@ mod offers;
 mod ports;
 mod push;
 mod repeats;
+mod requests;
 mod secret;
 mod sessions;
 mod sign_in;

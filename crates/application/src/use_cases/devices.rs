@@ -24,6 +24,7 @@ mod reading;
 mod records;
 mod remaking;
 mod removal;
+pub(crate) mod requests;
 mod shared_lines;
 mod still_in;
 mod stored;

@@ -29,6 +29,7 @@ mod photos;
 mod policy;
 mod queue;
 mod replication;
+mod requests;
 mod room;
 mod serving;
 mod settings;

@@ -3,6 +3,8 @@
 //! Knows only what the records say. A node learns the holders of its user's files reliably, and those of
 //! other files by chance, so a front end must never present these counts as certain.
 
+mod requests;
+
 use std::collections::BTreeSet;
 
 use kukuri_domain::{FileId, PeerId, TopicId};

@@ -6,6 +6,7 @@
 
 mod carrying;
 mod founding;
+mod requests;
 
 use std::{collections::BTreeMap, sync::Arc, time::Duration};
 

@@ -4,6 +4,7 @@
 //! Owns their tasks. Must never abort one: a cancelled operation first undoes what it began.
 
 mod progress;
+mod requests;
 
 use std::{
     collections::VecDeque,

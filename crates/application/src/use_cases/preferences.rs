@@ -11,6 +11,7 @@ mod inbox;
 mod labels;
 mod moves;
 mod names;
+mod requests;
 mod shown;
 mod topics;
 mod writes;

@@ -132,9 +132,9 @@ async fn both_ways_answer_the_same() {
     let there = attached(&served.home).await;
     assert_eq!(there.profile(), here.profile());
 
-    let joined = there.join(&lobby()).await.expect("joined");
+    let joined = there.join(lobby()).await.expect("joined");
     assert_eq!(joined, here.topic(lobby()).await.expect("joined"));
-    let posted = there.post(&lobby(), "東京 is far").await.expect("posted");
+    let posted = there.post(lobby(), "東京 is far").await.expect("posted");
     let query = ReadQuery::newest(lobby(), 10);
     let page = there.read(&query).await.expect("readable");
     assert_eq!(page, here.read(&query).await.expect("readable"));
@@ -150,7 +150,7 @@ async fn both_ways_answer_the_same() {
     assert_eq!(found, here.search(&find).await.expect("searchable"));
     assert_eq!(found.len(), 1);
     assert_eq!(there.topics().await, here.topics().await);
-    assert_eq!(there.peers(&lobby()).await, here.peers(&lobby()).await);
+    assert_eq!(there.peers(lobby()).await, here.peers(lobby()).await);
     assert_eq!(there.all_peers().await, here.all_peers().await);
     let mut a = there.status().await.expect("up");
     let b = here.status().await.expect("up");
@@ -192,9 +192,9 @@ async fn what_happens_is_told_and_ends_with_the_subscription() {
     let served = served();
     let there = attached(&served.home).await;
     let mut all = there.subscribe_all().await.expect("up");
-    there.join(&lobby()).await.expect("joined");
-    let mut one = there.subscribe(&lobby()).await.expect("joined");
-    there.post(&lobby(), "hello").await.expect("posted");
+    there.join(lobby()).await.expect("joined");
+    let mut one = there.subscribe(lobby()).await.expect("joined");
+    there.post(lobby(), "hello").await.expect("posted");
     let told = async {
         loop {
             if let Some(TopicEvent::Post { post, .. }) = one.next().await {
@@ -341,7 +341,7 @@ async fn a_client_that_does_not_read_is_told_to_read_again_and_holds_up_nobody()
     const POSTS: usize = 6_000;
     let served = served();
     let here = served.node.client();
-    here.join(&lobby()).await.expect("joined");
+    here.join(lobby()).await.expect("joined");
     let mut stopped = Raw::greeted(&served.home).await;
     stopped
         .say(r#"{"jsonrpc":"2.0","id":2,"method":"subscribe","params":{"topic":"lobby"}}"#)
@@ -349,7 +349,7 @@ async fn a_client_that_does_not_read_is_told_to_read_again_and_holds_up_nobody()
     assert_eq!(stopped.hear().await["result"]["subscription"], 1);
     let text = "x".repeat(200);
     for _ in 0..POSTS {
-        within(here.post(&lobby(), &text))
+        within(here.post(lobby(), &text))
             .await
             .expect("nobody waits");
     }

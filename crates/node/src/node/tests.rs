@@ -111,15 +111,15 @@ async fn a_post_reaches_the_other_node_and_its_state_comes_back() {
     let b = fixture(&hub, 2, vec![spec(1)]);
     let alice = a.node.client();
     let bob = b.node.client();
-    alice.join(&lobby()).await.expect("joined");
-    let mut at_alice = alice.subscribe(&lobby()).await.expect("joined");
-    bob.join(&lobby()).await.expect("joined");
-    let mut at_bob = bob.subscribe(&lobby()).await.expect("joined");
+    alice.join(lobby()).await.expect("joined");
+    let mut at_alice = alice.subscribe(lobby()).await.expect("joined");
+    bob.join(lobby()).await.expect("joined");
+    let mut at_bob = bob.subscribe(lobby()).await.expect("joined");
 
     let joined =
         async { while !matches!(at_alice.next().await, Some(TopicEvent::PeerJoined { .. })) {} };
     within(joined).await;
-    let posted = alice.post(&lobby(), "hello").await.expect("stored");
+    let posted = alice.post(lobby(), "hello").await.expect("stored");
     assert_eq!(posted.state.sent_to, 1);
     let received = async {
         loop {
@@ -146,7 +146,7 @@ async fn a_post_reaches_the_other_node_and_its_state_comes_back() {
         .posts;
     assert_eq!(read.len(), 1);
     assert_eq!(read[0].author.pubkey, alice.author());
-    let peers = bob.peers(&lobby()).await.expect("joined");
+    let peers = bob.peers(lobby()).await.expect("joined");
     assert_eq!(peers.len(), 1);
     assert_eq!(peers[0].id, alice.peer_id());
     let explain = bob.explain(lobby()).await.expect("joined");
@@ -157,7 +157,7 @@ async fn a_post_reaches_the_other_node_and_its_state_comes_back() {
 async fn status_tells_about_node_and_topics() {
     let fixture = fixture(&Hub::new(), 1, vec![]);
     let client = fixture.node.client();
-    client.join(&lobby()).await.expect("joined");
+    client.join(lobby()).await.expect("joined");
     tokio::time::sleep(Duration::from_millis(1_500)).await;
     let status = client.status().await.expect("running");
     assert_eq!(status.version, "1.2.3");
@@ -178,7 +178,7 @@ async fn a_topic_that_is_not_joined_is_named() {
         assert_eq!(error.to_string(), "#lobby is not joined");
         assert_eq!(error.hint.as_deref(), Some("join it first"));
     };
-    check(client.post(&lobby(), "x").await.expect_err("not joined"));
+    check(client.post(lobby(), "x").await.expect_err("not joined"));
     check(
         client
             .read(ReadQuery::newest(lobby(), 1))
@@ -187,17 +187,17 @@ async fn a_topic_that_is_not_joined_is_named() {
     );
     check(
         client
-            .subscribe(&lobby())
+            .subscribe(lobby())
             .await
             .map(drop)
             .expect_err("not joined"),
     );
-    check(client.peers(&lobby()).await.expect_err("not joined"));
+    check(client.peers(lobby()).await.expect_err("not joined"));
     check(client.explain(lobby()).await.expect_err("not joined"));
     check(client.leave(lobby()).await.expect_err("not joined"));
-    client.join(&lobby()).await.expect("joined");
+    client.join(lobby()).await.expect("joined");
     assert!(client.leave(lobby()).await.expect("left"));
-    check(client.post(&lobby(), "x").await.expect_err("left"));
+    check(client.post(lobby(), "x").await.expect_err("left"));
 }
 
 #[tokio::test(start_paused = true)]
@@ -218,12 +218,12 @@ async fn a_node_that_has_just_started_comes_to_the_topic_that_it_is_asked_for() 
     }
     let client = fixture.node.client();
     // Nothing is joined yet, as in the moment in which the control socket opens.
-    client.post(&lobby(), "early").await.expect("it is joined");
+    client.post(lobby(), "early").await.expect("it is joined");
     fixture.node.join_noted_topics().await.expect("joined");
     assert_eq!(client.topics().await.expect("topics").len(), 2);
     // What was left while others still knew of it stays left.
     assert!(client.leave(lobby()).await.expect("left"));
-    let error = client.post(&lobby(), "late").await.expect_err("left");
+    let error = client.post(lobby(), "late").await.expect_err("left");
     assert_eq!(error.code, Code::NotJoined);
 }
 
@@ -231,8 +231,8 @@ async fn a_node_that_has_just_started_comes_to_the_topic_that_it_is_asked_for() 
 async fn what_was_left_is_still_read_and_searched() {
     let fixture = fixture(&Hub::new(), 1, vec![]);
     let client = fixture.node.client();
-    client.join(&lobby()).await.expect("joined");
-    let post = client.post(&lobby(), "the kettle").await.expect("stored");
+    client.join(lobby()).await.expect("joined");
+    let post = client.post(lobby(), "the kettle").await.expect("stored");
     let id = post.event.id();
     client.leave(lobby()).await.expect("left");
     let page = client.read(ReadQuery::newest(lobby(), 9)).await;
@@ -258,9 +258,9 @@ async fn what_was_left_is_still_read_and_searched() {
 async fn the_inbox_has_what_names_or_answers_its_owner() {
     let fixture = fixture(&Hub::new(), 1, vec![]);
     let client = fixture.node.client();
-    let topic = client.join(&lobby()).await.expect("joined").id;
+    let topic = client.join(lobby()).await.expect("joined").id;
     client.set_profile("Ann", None).await.expect("noted");
-    let own = client.post(&lobby(), "who comes?").await.expect("stored");
+    let own = client.post(lobby(), "who comes?").await.expect("stored");
     let query = InboxQuery {
         limit: 9,
         before: None,
@@ -324,7 +324,7 @@ async fn authors_are_found_by_a_name_of_their_own_or_eight_digits() {
     let hub = Hub::new();
     let fixture = fixture(&hub, 1, vec![]);
     let client = fixture.node.client();
-    client.join(&lobby()).await.expect("joined");
+    client.join(lobby()).await.expect("joined");
     let own = client.author();
     let find = async |who: &str| client.find_author(who).await;
     let key = |found: Option<AuthorView>| found.map(|author| author.pubkey);
@@ -352,12 +352,12 @@ async fn authors_are_found_by_a_name_of_their_own_or_eight_digits() {
 async fn a_post_that_is_empty_or_too_long_is_refused_and_nothing_stored() {
     let fixture = fixture(&Hub::new(), 1, vec![]);
     let client = fixture.node.client();
-    client.join(&lobby()).await.expect("joined");
-    let empty = client.post(&lobby(), "  \n").await.expect_err("empty");
+    client.join(lobby()).await.expect("joined");
+    let empty = client.post(lobby(), "  \n").await.expect_err("empty");
     assert_eq!(empty.code, Code::Empty);
     for bytes in [EVENT_BYTES_MAX, EVENT_BYTES_MAX + 1] {
         let error = client
-            .post(&lobby(), &"x".repeat(bytes))
+            .post(lobby(), &"x".repeat(bytes))
             .await
             .expect_err("too long");
         assert_eq!(error.code, Code::TooLong, "{error}");
@@ -372,7 +372,7 @@ async fn a_post_that_is_empty_or_too_long_is_refused_and_nothing_stored() {
             .is_empty()
     );
     client
-        .post(&lobby(), &"x".repeat(100_000))
+        .post(lobby(), &"x".repeat(100_000))
         .await
         .expect("long, but possible");
 }
@@ -381,17 +381,17 @@ async fn a_post_that_is_empty_or_too_long_is_refused_and_nothing_stored() {
 async fn a_full_disk_is_told_and_the_node_lives() {
     let fixture = fixture(&Hub::new(), 1, vec![]);
     let client = fixture.node.client();
-    client.join(&lobby()).await.expect("joined");
+    client.join(lobby()).await.expect("joined");
     fixture.store.set_fault(Some(StoreFault::DiskFull));
     let error = client
-        .post(&lobby(), "x")
+        .post(lobby(), "x")
         .await
         .expect_err("the disk is full");
     assert_eq!(error.code, Code::DiskFull);
     assert!(error.hint.is_some());
     fixture.store.set_fault(None);
     client
-        .post(&lobby(), "y")
+        .post(lobby(), "y")
         .await
         .expect("there is room again");
 }
@@ -400,14 +400,14 @@ async fn a_full_disk_is_told_and_the_node_lives() {
 async fn stopping_leaves_the_topics_closes_everything_and_answers_late_calls() {
     let fixture = fixture(&Hub::new(), 1, vec![]);
     let client = fixture.node.client();
-    client.join(&lobby()).await.expect("joined");
-    let mut events = client.subscribe(&lobby()).await.expect("joined");
+    client.join(lobby()).await.expect("joined");
+    let mut events = client.subscribe(lobby()).await.expect("joined");
     let started = Instant::now();
     fixture.node.shutdown().await.expect("a clean stop");
     assert!(started.elapsed() <= SHUTDOWN_MAX);
     let ended = async { while events.next().await.is_some() {} };
     within(ended).await;
-    let error = client.join(&lobby()).await.expect_err("stopped");
+    let error = client.join(lobby()).await.expect_err("stopped");
     assert_eq!(error.code, Code::Closed);
     let topic = kukuri_domain::TopicKeys::public(lobby());
     assert!(
@@ -420,7 +420,7 @@ async fn stopping_leaves_the_topics_closes_everything_and_answers_late_calls() {
 async fn lonely(hub: &Hub, wait: Duration) -> (Fixture, usize) {
     hub.set_reach(PeerId([2; 32]), Reach::Dead);
     let lonely = fixture(hub, 1, vec![spec(2)]);
-    lonely.node.client().join(&lobby()).await.expect("joined");
+    lonely.node.client().join(lobby()).await.expect("joined");
     tokio::time::sleep(wait).await;
     let dials = hub.dials(PeerId([1; 32])).len();
     (lonely, dials)

@@ -128,7 +128,7 @@ fn key(name: &str) -> EntryKey {
 
 /// Makes every request that a client knows.
 async fn ask_for_everything(client: &Client) -> Result<(), Failure> {
-    client.join(&lobby()).await?;
+    client.join(lobby()).await?;
     client.topics().await?;
     client.topic(lobby()).await?;
     client.set_profile("Mika", Some("weaves")).await?;
@@ -143,7 +143,7 @@ async fn ask_for_everything(client: &Client) -> Result<(), Failure> {
     client.mute(stranger).await?;
     client.muted().await?;
     client.unmute(stranger).await?;
-    client.peers(&lobby()).await?;
+    client.peers(lobby()).await?;
     client.all_peers().await?;
     client.explain(lobby()).await?;
     client.status().await?;
@@ -243,7 +243,7 @@ async fn ask_in_vain(client: &Client) {
 
 /// A public topic has no members, and each says so.
 async fn ask_about_members(client: &Client) {
-    client.join(&lobby()).await.expect("joined");
+    client.join(lobby()).await.expect("joined");
     let topic = &lobby();
     let person = AuthorId([3; 32]);
     let line = EventId([9; 32]);
@@ -383,10 +383,10 @@ async fn what_goes_over_the_socket_holds_still() {
     within(ask_for_everything(&client)).await.expect("answers");
     let mut events = client.subscribe_all().await.expect("up");
     let here = served.node.client();
-    here.join(&lobby()).await.expect("joined");
+    here.join(lobby()).await.expect("joined");
     within(events.next()).await.expect("told");
     drop(events);
-    drop(client.subscribe(&lobby()).await.expect("joined"));
+    drop(client.subscribe(lobby()).await.expect("joined"));
     assert_eq!(client.leave(lobby()).await, Ok(true));
     within(ask_about_members(&client)).await;
     page::check_requests(&tap.said());

@@ -1,0 +1,498 @@
+//! Notifications and the unread count of a node, in whichever process it runs.
+//!
+//! Owns their pace: a flood is one notification for each topic and second. The requests `notifications`,
+//! `request.list` and `unread` decide what is reported.
+
+use std::{
+    collections::{BTreeMap, BTreeSet, VecDeque},
+    mem,
+    time::Duration,
+};
+
+use futures_util::{
+    StreamExt as _,
+    stream::{self, BoxStream},
+};
+use kukuri_domain::{AuthorId, EventId, TopicId, TopicRef, UnixMs};
+use tokio::time::{Instant, timeout_at};
+
+#[cfg(doc)]
+use crate::Code;
+use crate::{
+    Failure,
+    client::{Client, events::NodeEvents},
+    use_cases::{context::PAGE_POSTS_MAX, scope::Scope},
+    views::{
+        Alert, Arrival, AuthorView, Changed, FirstLine, NameMark, NodeEvent, Notice, NoticeKind,
+        NotificationView, NotifyLevel, RequestView, TopicEvent, Withdrawal, one_line,
+    },
+};
+
+/// How long an event waits for those that belong to it, such as the name of a post's author.
+const SETTLE: Duration = Duration::from_millis(200);
+
+/// Least time between two reports.
+const PACE: Duration = Duration::from_secs(1);
+
+/// Most time between two counts. Some changes have no event: a request ends, or another device declines it.
+const RECOUNT: Duration = Duration::from_secs(60);
+
+/// The latest posts of a topic that can take the place of one whose notification is withdrawn.
+const REPORTED_MAX: usize = 20;
+
+/// Characters of a key that stands for a name: `npub1` and seven more.
+const KEY_CHARS: usize = 12;
+
+/// The alerts of a node, in order.
+pub struct Alerts(pub(crate) BoxStream<'static, Alert>);
+
+impl Alerts {
+    /// The next alert; `None` when a node in another process is gone. Cancel-safe.
+    pub async fn next(&mut self) -> Option<Alert> {
+        self.0.next().await
+    }
+}
+
+impl Client {
+    /// The unread count now, and from then on its changes and all notifications.
+    ///
+    /// # Errors
+    /// [`Code::NoNode`], [`Code::Closed`], [`Code::Database`].
+    pub fn alerts(&self) -> crate::client::Pending<'_, Alerts> {
+        Box::pin(self.watch_alerts())
+    }
+
+    async fn watch_alerts(&self) -> Result<Alerts, Failure> {
+        let client = self.in_scope(Scope::Circle);
+        let events = client.subscribe_all().await?;
+        // The node of an earlier release knows no founders.
+        let news = client.community_news().await.unwrap_or_default();
+        let requests = self.requests().await?;
+        let mut known_lines = BTreeMap::new();
+        for request in &requests {
+            take_new_line(&mut known_lines, &request.lines);
+        }
+        for talk in self.topics().await?.into_iter().filter_map(|it| it.talk) {
+            take_new_line(&mut known_lines, &talk.lines);
+        }
+        let watcher = Watcher {
+            client,
+            events,
+            pending: Pending::default(),
+            due: Instant::now(),
+            earliest: Instant::now(),
+            recount_at: Instant::now(),
+            count: None,
+            known_requests: waiting_posts(&requests),
+            known_lines,
+            known_key_requests: BTreeSet::new(),
+            reported: BTreeMap::new(),
+            known_news: news.into_iter().map(|item| item.id).collect(),
+            ready: VecDeque::new(),
+        };
+        let alerts = stream::unfold(watcher, |mut watcher| async move {
+            let alert = watcher.next().await?;
+            Some((alert, watcher))
+        });
+        Ok(Alerts(alerts.fuse().boxed()))
+    }
+}
+
+struct Watcher {
+    client: Client,
+    events: NodeEvents,
+    pending: Pending,
+    /// The time of the next report.
+    due: Instant,
+    /// The time before which the pace allows no report.
+    earliest: Instant,
+    recount_at: Instant,
+    count: Option<u64>,
+    /// The requests that were reported, each with the number of posts that wait behind it.
+    known_requests: BTreeMap<EventId, usize>,
+    /// The time of each person's newest line that was reported.
+    known_lines: BTreeMap<AuthorId, UnixMs>,
+    /// The topic and the person of each request for a new key that was reported.
+    known_key_requests: BTreeSet<(TopicId, AuthorId)>,
+    reported: BTreeMap<TopicId, Reported>,
+    /// The ids of the news of communities that were there at the last look.
+    known_news: BTreeSet<String>,
+    ready: VecDeque<Alert>,
+}
+
+/// The latest notification of a topic.
+struct Reported {
+    shown: EventId,
+    /// The posts for which it stands, oldest first.
+    posts: Vec<EventId>,
+}
+
+/// What happened since the last report.
+#[derive(Default)]
+struct Pending {
+    posts: BTreeMap<TopicId, BTreeMap<EventId, Arrival>>,
+    /// The topics whose notification may no longer hold, each with whether it was read.
+    doubted: BTreeMap<TopicId, bool>,
+    has_requests: bool,
+    has_key_requests: bool,
+    has_labels: bool,
+    is_count_stale: bool,
+}
+
+impl Pending {
+    /// Returns whether the event needs a report.
+    fn add(&mut self, event: NodeEvent, reported: &BTreeMap<TopicId, Reported>) -> bool {
+        if let Some((&topic, latest)) = event.topic_id.and_then(|id| reported.get_key_value(&id)) {
+            match event.event {
+                TopicEvent::Read => {
+                    self.doubted.insert(topic, true);
+                }
+                TopicEvent::Community => {
+                    self.doubted.entry(topic).or_insert(false);
+                }
+                TopicEvent::PostChanged { id } if id == latest.shown => {
+                    self.doubted.entry(topic).or_insert(false);
+                    self.is_count_stale = true;
+                    return true;
+                }
+                _ => {}
+            }
+        }
+        match (event.event, event.topic_id) {
+            (TopicEvent::Post { post, arrival }, Some(topic)) if arrival != Arrival::Local => {
+                let posts = self.posts.entry(topic).or_default();
+                if posts.len() < PAGE_POSTS_MAX as usize {
+                    posts.insert(post.event.id(), arrival);
+                }
+            }
+            (TopicEvent::Invited { .. } | TopicEvent::Resync, _) => {
+                (self.has_requests, self.is_count_stale) = (true, true);
+            }
+            (TopicEvent::Community, _) => (self.has_labels, self.is_count_stale) = (true, true),
+            (TopicEvent::TopicJoined | TopicEvent::TopicLeft, _) | (TopicEvent::Read, Some(_)) => {
+                self.is_count_stale = true;
+            }
+            _ if event.changed == Some(Changed::KeyRequests) => self.has_key_requests = true,
+            _ if event.changed == Some(Changed::Inbox) => {
+                (self.has_requests, self.is_count_stale) = (true, true);
+            }
+            _ if event.changed == Some(Changed::Preferences) => self.is_count_stale = true,
+            _ => return false,
+        }
+        true
+    }
+}
+
+impl Watcher {
+    async fn next(&mut self) -> Option<Alert> {
+        loop {
+            if let Some(alert) = self.ready.pop_front() {
+                return Some(alert);
+            }
+            // In a flood the next event is always there, and the timeout would never end.
+            if Instant::now() >= self.due {
+                self.report().await;
+            } else if let Ok(event) = timeout_at(self.due, self.events.next()).await
+                && self.pending.add(event?, &self.reported)
+            {
+                self.due = self.due.min(self.earliest.max(Instant::now() + SETTLE));
+            }
+        }
+    }
+
+    async fn report(&mut self) {
+        let mut pending = mem::take(&mut self.pending);
+        let mut withdrawals = Vec::new();
+        for (topic, is_read) in pending.doubted {
+            match self.recheck(topic, is_read).await {
+                Ok(withdrawal) => withdrawals.extend(withdrawal),
+                Err(failure) => log(&failure),
+            }
+        }
+        for (topic, posts) in pending.posts {
+            match self.report_posts(topic, posts).await {
+                Ok(are_counted) => pending.is_count_stale |= are_counted,
+                Err(failure) => log(&failure),
+            }
+        }
+        if pending.has_requests
+            && let Err(failure) = self.report_requests().await
+        {
+            log(&failure);
+        }
+        if pending.has_requests
+            && let Err(failure) = self.report_lines().await
+        {
+            log(&failure);
+        }
+        if pending.has_key_requests
+            && let Err(failure) = self.report_key_requests().await
+        {
+            log(&failure);
+        }
+        if pending.has_labels
+            && let Err(failure) = self.report_roles().await
+        {
+            log(&failure);
+        }
+        if pending.is_count_stale || Instant::now() >= self.recount_at {
+            self.recount_at = Instant::now() + RECOUNT;
+            match self.client.unread().await {
+                Ok(unread) if self.count == Some(unread.total) => {}
+                Ok(unread) => {
+                    self.count = Some(unread.total);
+                    self.ready.push_back(Alert::Count(unread.total));
+                }
+                Err(failure) => log(&failure),
+            }
+        }
+        // They follow the count, which a browser's message carries.
+        self.ready
+            .extend(withdrawals.into_iter().map(Alert::Withdrawal));
+        self.earliest = Instant::now() + PACE;
+        self.due = self.recount_at.max(self.earliest);
+    }
+
+    /// Reports the newest post for the user, or else the newest. Returns whether any may change the count.
+    async fn report_posts(
+        &mut self,
+        topic_id: TopicId,
+        posts: BTreeMap<EventId, Arrival>,
+    ) -> Result<bool, Failure> {
+        let topic = TopicRef::IdPrefix(topic_id.to_string());
+        let ids = Vec::from_iter(posts.keys().copied());
+        let mut views = self.client.notifications(topic, ids).await?;
+        let are_counted = !views.is_empty();
+        // A live post is new, whatever its author's clock says.
+        views.retain(|view| {
+            !view.is_old || posts.get(&view.post.event.id()) == Some(&Arrival::Live)
+        });
+        let earlier = self.reported.get(&topic_id).map(|it| it.posts.clone());
+        let notice = self.notice_of(views, earlier.unwrap_or_default()).await;
+        self.ready.extend(notice.map(Alert::Notice));
+        Ok(are_counted)
+    }
+
+    /// Withdraws a topic's notification if its post no longer notifies, or `is_read` and was among the read.
+    async fn recheck(
+        &mut self,
+        topic_id: TopicId,
+        is_read: bool,
+    ) -> Result<Option<Withdrawal>, Failure> {
+        let Some(latest) = self.reported.get(&topic_id) else {
+            return Ok(None);
+        };
+        let post = latest.shown;
+        let ids = latest.posts.clone();
+        let topic = TopicRef::IdPrefix(topic_id.to_string());
+        let mut views = self.client.notifications(topic, ids).await?;
+        // A live post may have been old from the start.
+        views.retain(|view| !view.is_old || (!is_read && view.post.event.id() == post));
+        if views.iter().any(|view| view.post.event.id() == post) {
+            return Ok(None);
+        }
+        self.reported.remove(&topic_id);
+        let instead = self.notice_of(views, Vec::new()).await;
+        Ok(Some(Withdrawal {
+            topic_id,
+            post,
+            instead,
+        }))
+    }
+
+    /// The notification for these posts of one topic. It is remembered with them and the `earlier` ones.
+    async fn notice_of(
+        &mut self,
+        views: Vec<NotificationView>,
+        mut earlier: Vec<EventId>,
+    ) -> Option<Notice> {
+        let more = views.len().saturating_sub(1);
+        earlier.extend(views.iter().map(|view| view.post.event.id()));
+        let views = views.into_iter();
+        let view = views.max_by_key(|view| view.is_for_me && !view.is_talk)?;
+        let topic_id = view.topic_id;
+        let shown = view.post.event.id();
+        earlier.retain(|id| *id != shown);
+        earlier.push(shown);
+        let posts = earlier.split_off(earlier.len().saturating_sub(REPORTED_MAX));
+        self.reported.insert(topic_id, Reported { shown, posts });
+        let mark = mark_of(&self.client, &view.post.author).await;
+        Some(Notice {
+            kind: match (view.is_talk, view.is_for_me) {
+                (true, _) => NoticeKind::Talk,
+                (false, true) => NoticeKind::ForMe,
+                (false, false) => NoticeKind::Post,
+            },
+            author: shown_name(&view.post.author, view.nickname),
+            mark,
+            pubkey: view.post.author.pubkey,
+            topic_id,
+            topic: one_line(view.title.as_deref().unwrap_or(view.topic.as_str())),
+            post: Some(view.post.event.id()),
+            text: Some(view.post.line()).filter(|line| !line.is_empty()),
+            files: view.post.kinds_without_text(),
+            more,
+        })
+    }
+
+    /// Reports each new role of the user.
+    async fn report_roles(&mut self) -> Result<(), Failure> {
+        let news = self.client.community_news().await?;
+        let ids = news.iter().map(|item| item.id.clone()).collect();
+        let known = mem::replace(&mut self.known_news, ids);
+        for item in news {
+            if let Some((role, host)) = item.role.zip(item.by)
+                && item.is_new
+                && !known.contains(&item.id)
+            {
+                self.ready.push_back(Alert::Notice(Notice {
+                    kind: NoticeKind::Role(role),
+                    author: shown_name(&host, None),
+                    // Only a host's label counts, so the name misleads nobody.
+                    mark: NameMark::Plain,
+                    pubkey: host.pubkey,
+                    topic_id: item.topic_id,
+                    topic: one_line(item.topic.as_str()),
+                    post: None,
+                    text: None,
+                    files: Vec::new(),
+                    more: 0,
+                }));
+            }
+        }
+        Ok(())
+    }
+
+    /// Reports the first new request for a member key.
+    async fn report_key_requests(&mut self) -> Result<(), Failure> {
+        let mut requests = self.client.key_requests().await?;
+        let open = requests.iter().map(|it| (it.topic_id, it.person.pubkey));
+        let known = mem::replace(&mut self.known_key_requests, open.collect());
+        requests.retain(|it| !known.contains(&(it.topic_id, it.person.pubkey)));
+        if let Some(request) = requests.first() {
+            let mark = mark_of(&self.client, &request.person).await;
+            self.ready.push_back(Alert::Notice(Notice {
+                kind: NoticeKind::KeyRequest,
+                author: shown_name(&request.person, None),
+                mark,
+                pubkey: request.person.pubkey,
+                topic_id: request.topic_id,
+                topic: one_line(request.topic.as_str()),
+                post: None,
+                text: None,
+                files: Vec::new(),
+                more: requests.len() - 1,
+            }));
+        }
+        Ok(())
+    }
+
+    /// Reports the newest line of each talk that has a new one.
+    async fn report_lines(&mut self) -> Result<(), Failure> {
+        for topic in self.client.topics().await? {
+            let Some(talk) = &topic.talk else {
+                continue;
+            };
+            let line = take_new_line(&mut self.known_lines, &talk.lines);
+            let Some(line) = line.filter(|_| topic.notify == Some(NotifyLevel::All)) else {
+                continue;
+            };
+            let preferences = self.client.topic_preferences().await?;
+            if preferences
+                .iter()
+                .any(|it| it.topic_id == topic.id && it.is_muted)
+            {
+                continue;
+            }
+            self.ready.push_back(Alert::Notice(Notice {
+                kind: NoticeKind::Talk,
+                author: shown_name(&line.author, topic.title.clone()),
+                mark: mark_of(&self.client, &line.author).await,
+                pubkey: line.author.pubkey,
+                topic_id: topic.id,
+                topic: one_line(topic.title.as_deref().unwrap_or(topic.name.as_str())),
+                post: None,
+                text: Some(one_line(&line.text)).filter(|text| !text.is_empty()),
+                files: Vec::new(),
+                more: 0,
+            }));
+        }
+        Ok(())
+    }
+
+    /// Reports the first request that is new or has a new message. Those of known people come first.
+    async fn report_requests(&mut self) -> Result<(), Failure> {
+        let mut requests = self.client.requests().await?;
+        let known = mem::replace(&mut self.known_requests, waiting_posts(&requests));
+        requests.retain(|request| {
+            let has_new_line = take_new_line(&mut self.known_lines, &request.lines).is_some();
+            has_new_line || known.get(&request.id) < self.known_requests.get(&request.id)
+        });
+        let Some(request) = requests.first() else {
+            return Ok(());
+        };
+        // The node of an earlier release has no contacts.
+        let contacts = self.client.contacts().await.unwrap_or_default();
+        let contact = contacts
+            .into_iter()
+            .find(|one| one.author.pubkey == request.by.pubkey);
+        let mark = mark_of(&self.client, &request.by).await;
+        let text = request.message.as_ref().map(|it| one_line(&it.text));
+        self.ready.push_back(Alert::Notice(Notice {
+            kind: match request.invited_to {
+                Some(_) => NoticeKind::Invite,
+                None if request.message.is_some() => NoticeKind::Talk,
+                None => NoticeKind::TalkRequest,
+            },
+            author: shown_name(&request.by, contact.and_then(|contact| contact.nickname)),
+            mark,
+            pubkey: request.by.pubkey,
+            topic_id: request.topic_id,
+            topic: request
+                .invited_to
+                .as_ref()
+                .unwrap_or(&request.topic)
+                .to_string(),
+            post: None,
+            text: text.filter(|line| !line.is_empty()),
+            files: Vec::new(),
+            more: requests.len() - 1,
+        }));
+        Ok(())
+    }
+}
+
+/// The newest unseen line, unless it was reported. It counts as reported from now on.
+fn take_new_line<'a>(
+    known: &mut BTreeMap<AuthorId, UnixMs>,
+    lines: &'a [FirstLine],
+) -> Option<&'a FirstLine> {
+    let line = lines.iter().rfind(|line| line.is_new)?;
+    let reported = known.entry(line.author.pubkey).or_default();
+    let is_new = line.at > *reported;
+    *reported = line.at.max(*reported);
+    is_new.then_some(line)
+}
+
+fn waiting_posts(requests: &[RequestView]) -> BTreeMap<EventId, usize> {
+    let posts = |request: &RequestView| request.message.as_ref().map_or(0, |it| it.posts);
+    requests.iter().map(|it| (it.id, posts(it))).collect()
+}
+
+/// The node of an earlier release marks no names. The key then stands beside each.
+async fn mark_of(client: &Client, author: &AuthorView) -> NameMark {
+    let marks = client.name_marks(vec![author.clone()]).await;
+    let mark = marks.ok().and_then(|marks| marks.first().copied());
+    mark.unwrap_or(NameMark::Namesake)
+}
+
+fn shown_name(author: &AuthorView, nickname: Option<String>) -> String {
+    let name = nickname.as_deref().or(author.name.as_deref()).map(one_line);
+    let name = name.filter(|name| !name.is_empty());
+    name.unwrap_or_else(|| author.pubkey.npub().chars().take(KEY_CHARS).collect())
+}
+
+/// The topic may have been left meanwhile, or an earlier release runs the node. The next report tries again.
+fn log(failure: &Failure) {
+    tracing::debug!(why = %failure.in_one_line(), "failed to prepare a notification");
+}

@@ -1,0 +1,166 @@
+//! Requests of the table with their usual parameters.
+
+use kukuri_domain::{EventId, TopicName, TopicRef, UnixMs};
+use zeroize::Zeroizing;
+
+use super::{Client, Pending};
+#[cfg(doc)]
+use crate::Code;
+use crate::{
+    Failure,
+    engine::EntryWrite,
+    use_cases::{
+        entries::{EntryForm, check_count},
+        posts::read::ReadQuery,
+    },
+    views::{EntryView, InviteView, PeerView, PostView, SyncView, TicketView, TopicView},
+};
+
+impl Client {
+    /// Joins a public topic by its name, or opens the private topic that has the name; see
+    /// [`join_topic`](Self::join_topic).
+    ///
+    /// # Errors
+    /// Those of [`join_topic`](Self::join_topic).
+    pub fn join(&self, topic: impl Into<TopicRef>) -> Pending<'_, TopicView> {
+        self.join_topic(topic, false, None)
+    }
+
+    /// Joins the public topic of this name, also if a private topic has or had the name.
+    ///
+    /// # Errors
+    /// Those of [`join_topic`](Self::join_topic).
+    pub fn join_public(&self, topic: impl Into<TopicRef>) -> Pending<'_, TopicView> {
+        self.join_topic(topic, true, None)
+    }
+
+    /// [`create_as`](Self::create_as) under the default name.
+    ///
+    /// # Errors
+    /// Those of [`create_as`](Self::create_as).
+    pub fn create_private(&self, name: TopicName) -> Pending<'_, TopicView> {
+        self.create_as(name, None, None)
+    }
+
+    /// [`accept_as`](Self::accept_as) under the default name.
+    ///
+    /// # Errors
+    /// Those of [`accept_as`](Self::accept_as).
+    pub fn accept(&self, ticket: &str) -> Pending<'_, TopicView> {
+        self.accept_as(ticket, None)
+    }
+
+    /// [`invite_labelled`](Self::invite_labelled) without a label.
+    ///
+    /// # Errors
+    /// Those of [`invite_labelled`](Self::invite_labelled).
+    pub fn invite(
+        &self,
+        topic: impl Into<TopicRef>,
+        once: bool,
+        expires_at: Option<UnixMs>,
+    ) -> Pending<'_, TicketView> {
+        self.invite_labelled(topic, once, expires_at, None)
+    }
+
+    /// The open invites of a private topic.
+    ///
+    /// # Errors
+    /// Those of [`list_invites`](Self::list_invites).
+    pub fn invites(&self, topic: impl Into<TopicRef>) -> Pending<'_, Vec<InviteView>> {
+        self.list_invites(topic, false)
+    }
+
+    /// Signs and stores a post and hands it to the members that are connected. When it returns
+    /// `Ok`, the post is on the disk.
+    ///
+    /// # Errors
+    /// [`Code::NoNode`], [`Code::NotJoined`], [`Code::TooLong`], [`Code::Empty`],
+    /// [`Code::Refused`], [`Code::DiskFull`] and its kin; then the post is not stored.
+    pub fn post(&self, topic: impl Into<TopicRef>, text: &str) -> Pending<'_, PostView> {
+        self.publish(topic, text, None, Vec::new())
+    }
+
+    /// Answers a post of the topic; otherwise as [`post`](Self::post).
+    ///
+    /// # Errors
+    /// [`Code::NoEvent`], and those of [`post`](Self::post).
+    pub fn reply(
+        &self,
+        topic: impl Into<TopicRef>,
+        to: EventId,
+        text: &str,
+    ) -> Pending<'_, PostView> {
+        self.publish(topic, text, Some(to), Vec::new())
+    }
+
+    /// A topic for a caller that only reads: a joined one, or one that was left and is not erased.
+    ///
+    /// # Errors
+    /// Those of [`read`](Self::read).
+    pub async fn readable_topic(&self, topic: impl Into<TopicRef>) -> Result<TopicView, Failure> {
+        Ok(self.read(ReadQuery::newest(topic, 0)).await?.topic)
+    }
+
+    /// Who is connected in a topic.
+    ///
+    /// # Errors
+    /// [`Code::NoNode`], [`Code::NotJoined`].
+    pub fn peers(&self, topic: impl Into<TopicRef>) -> Pending<'_, Vec<PeerView>> {
+        self.peers_of(Some(topic.into()))
+    }
+
+    /// Who is connected in any topic.
+    ///
+    /// # Errors
+    /// [`Code::NoNode`].
+    pub fn all_peers(&self) -> Pending<'_, Vec<PeerView>> {
+        self.peers_of(None)
+    }
+
+    /// Exchanges the events and files of one topic, or of all: [`sync_topics`](Self::sync_topics) with files.
+    ///
+    /// # Errors
+    /// Those of [`sync_topics`](Self::sync_topics).
+    pub fn sync(&self, topic: Option<TopicRef>, timeout_ms: u64) -> Pending<'_, Vec<SyncView>> {
+        self.sync_topics(topic, timeout_ms, false)
+    }
+
+    /// Marks everything up to and including this post as read: [`mark_seen`](Self::mark_seen) without a list.
+    ///
+    /// # Errors
+    /// Those of [`mark_seen`](Self::mark_seen).
+    pub fn mark_read(&self, topic: impl Into<TopicRef>, up_to: EventId) -> Pending<'_, ()> {
+        self.mark_seen(topic, up_to, None)
+    }
+
+    /// The owner key of a private topic, for a file. It is a secret.
+    ///
+    /// # Errors
+    /// Those of [`remove_member`](Self::remove_member).
+    pub async fn owner_key(
+        &self,
+        topic: impl Into<TopicRef>,
+    ) -> Result<Zeroizing<String>, Failure> {
+        self.owner_key_text(topic).await.map(Zeroizing::new)
+    }
+
+    /// Writes entries: signs, stores and hands them to the members that are connected. When it
+    /// returns `Ok`, all are on the disk. The conditions are checked before any write, against
+    /// the local store only: another member may write the same key at the same time.
+    ///
+    /// # Errors
+    /// [`Code::NoEntry`] and [`Code::Conflict`] if a condition does not hold, and nothing was
+    /// written; [`Code::TooLong`], [`Code::Request`], [`Code::NoNode`], [`Code::NotJoined`],
+    /// [`Code::Refused`], [`Code::DiskFull`] and its kin.
+    pub async fn write_entries(
+        &self,
+        topic: impl Into<TopicRef>,
+        writes: Vec<EntryWrite>,
+    ) -> Result<Vec<EntryView>, Failure> {
+        // Too many would not fit into a line of the control socket.
+        check_count(writes.len())?;
+        let writes = writes.into_iter().map(EntryForm::from).collect();
+        self.write_forms(topic, writes).await
+    }
+}

@@ -1,0 +1,91 @@
+//! The requests that start a backup, and those about automatic backups.
+
+use kukuri_domain::TopicName;
+use zeroize::Zeroizing;
+
+use super::Schedule;
+use crate::{
+    Failure,
+    catalogue::problems::OperationProblem,
+    use_cases::{backup, context::Local, keys::check_new_passphrase},
+    views::{AutoBackupView, BackupView, OperationKind, OperationResult, OperationView},
+};
+
+impl Local {
+    pub(crate) async fn start_backup(
+        &self,
+        file: &str,
+        passphrase: Zeroizing<String>,
+        all_files: bool,
+    ) -> Result<OperationView, Failure> {
+        let node = self.node()?;
+        let services = &node.services;
+        let ports = services.profile.clone().zip(services.archives.as_ref());
+        let (profile, archives) = ports.ok_or(OperationProblem::ThrowAwayProfile)?;
+        check_new_passphrase(&passphrase)?;
+        let archive = archives.create(file, &passphrase)?;
+        archive.check()?;
+        let clock = node.stored.clock.clone();
+        let options = backup::Options {
+            all_files,
+            ..backup::Options::default()
+        };
+        let work = |progress| async move {
+            let backup = backup::make(profile, archive, options, clock, &progress).await?;
+            Ok(OperationResult::Backup { backup })
+        };
+        node.operations.start(OperationKind::Backup, work)
+    }
+
+    pub(crate) async fn show_last_backup(&self) -> Result<Option<BackupView>, Failure> {
+        let profile = self.node()?.services.profile.as_ref();
+        Ok(profile.and_then(|profile| profile.last_backup()))
+    }
+
+    pub(crate) async fn show_auto_backups(&self) -> Result<Option<AutoBackupView>, Failure> {
+        match &self.node()?.backups {
+            Some(schedule) => schedule.backups.view(),
+            None => Ok(None),
+        }
+    }
+
+    pub(crate) async fn list_unsaved_topics(&self) -> Result<Vec<TopicName>, Failure> {
+        match &self.node()?.backups {
+            Some(schedule) => schedule.backups.list_unsaved().await,
+            None => Ok(Vec::new()),
+        }
+    }
+
+    pub(crate) async fn decline_backups(&self) -> Result<(), Failure> {
+        self.schedule()?.backups.decline()
+    }
+
+    pub(crate) async fn start_auto_backups(
+        &self,
+        folder: &str,
+        passphrase: Zeroizing<String>,
+    ) -> Result<AutoBackupView, Failure> {
+        let schedule = self.schedule()?;
+        check_new_passphrase(&passphrase)?;
+        let passphrase = move || Ok(Zeroizing::new(passphrase.as_bytes().to_vec()));
+        let switched = schedule.backups.switch_on(folder, passphrase).await;
+        schedule.reload();
+        Ok(schedule.backups.view_after(&switched?))
+    }
+
+    pub(crate) async fn stop_auto_backups(&self) -> Result<(), Failure> {
+        let schedule = self.schedule()?;
+        let switched = schedule.backups.switch_off().await;
+        schedule.reload();
+        switched.map(drop)
+    }
+
+    pub(crate) async fn reload_auto_backups(&self) -> Result<(), Failure> {
+        self.schedule().map(Schedule::reload)
+    }
+
+    fn schedule(&self) -> Result<&Schedule, Failure> {
+        let schedule = self.node()?.backups.as_ref();
+        Ok(schedule.ok_or(OperationProblem::ThrowAwayProfile)?)
+    }
+}

@@ -1,0 +1,261 @@
+//! What a founder and the moderators do: write the page, and label people and posts.
+//!
+//! Must never write a label that changes nothing, and never end a moderator's role in passing: that also
+//! voids the moderator's labels.
+
+use std::collections::BTreeSet;
+
+use kukuri_domain::{
+    AuthorId, EventId, TopicRef, UnixMs,
+    circle::{Circle, CircleRole, Label, Page, Subject, Word},
+    limits::{PAGE_DESCRIPTION_CHARS_MAX, PAGE_PINS_MAX},
+};
+
+use super::read::Community;
+use crate::{
+    Failure,
+    catalogue::problems::{CommunityProblem, PostProblem},
+    engine::TopicHandle,
+    use_cases::{
+        context::{Running, Stored},
+        scope::Scope,
+    },
+    views::{DismissalView, RoleChange, SentView},
+};
+
+/// The date of the welcomes at a founding. A founder who was restored from an older backup founds again without
+/// knowing the labels that exist, and each of those must win.
+const LONG_AGO: UnixMs = UnixMs(1_000);
+
+impl Running {
+    pub(crate) async fn set_about(&self, topic: &TopicRef, about: &str) -> Result<(), Failure> {
+        let (handle, community) = self.require_founder(topic).await?;
+        let description = about.trim().to_owned();
+        let page = community.circle.page();
+        let chars = description.chars().count();
+        if chars > PAGE_DESCRIPTION_CHARS_MAX {
+            return Err(CommunityProblem::LongTopicDescription { chars }.into());
+        }
+        if description != page.description {
+            let pinned = page.pinned.clone();
+            let page = Page {
+                description,
+                pinned,
+            };
+            handle.set_page(&page).await?;
+        }
+        Ok(())
+    }
+
+    /// Pins a post on the founder's page, or unpins it. `None` if it was so already.
+    pub(crate) async fn pin_on_page(
+        &self,
+        topic: &TopicRef,
+        id: EventId,
+        is_pinned: bool,
+    ) -> Result<Option<SentView>, Failure> {
+        let (handle, community) = self.require_founder(topic).await?;
+        let source = community.source(Scope::Circle);
+        let mut page = community.circle.page().clone();
+        if page.pinned.contains(&id) == is_pinned {
+            return Ok(None);
+        }
+        page.pinned.retain(|pinned| *pinned != id);
+        if is_pinned {
+            let ids = [page.pinned.as_slice(), &[id]].concat();
+            let mut shown = self.stored.get_posts(source.shown(), ids).await?;
+            if shown
+                .iter()
+                .any(|it| it.event.id() == id && it.deleted_at.is_some())
+            {
+                return Err(PostProblem::PostDeleted { id }.into());
+            }
+            shown.retain(|post| post.deleted_at.is_none() && !source.hides(post.event.id()));
+            // A pin that nobody sees could not be removed, and would take a place for ever.
+            page.pinned = shown.iter().map(|post| post.event.id()).collect();
+            if !page.pinned.contains(&id) {
+                return Err(CommunityProblem::PinNotShown { id }.into());
+            }
+            if page.pinned.len() > PAGE_PINS_MAX {
+                return Err(CommunityProblem::TooManyPins.into());
+            }
+        }
+        let posted = handle.set_page(&page).await?;
+        Ok(Some(SentView {
+            id: posted.id,
+            state: posted.state,
+        }))
+    }
+
+    pub(crate) async fn label_people(
+        &self,
+        topic: &TopicRef,
+        people: Vec<AuthorId>,
+        word: Word,
+    ) -> Result<usize, Failure> {
+        let (handle, community) = match word {
+            Word::Moderator => self.require_founder(topic).await?,
+            Word::Welcome | Word::Hide => self.require_host(topic).await?,
+        };
+        let circle = &community.circle;
+        let mut subjects = Vec::new();
+        for person in BTreeSet::from_iter(people) {
+            match (word, circle.role(person)) {
+                (Word::Hide, CircleRole::Host) => {
+                    let topic = community.topic.name.clone();
+                    return Err(if person == circle.founder() {
+                        CommunityProblem::FounderStays { topic }.into()
+                    } else {
+                        CommunityProblem::ModeratorStays { topic }.into()
+                    });
+                }
+                (_, CircleRole::Host)
+                | (Word::Welcome, CircleRole::Member)
+                | (Word::Hide, CircleRole::Hidden) => {}
+                _ => subjects.push(Subject::Key(person)),
+            }
+        }
+        write_labels(&handle, word, &subjects).await?;
+        Ok(subjects.len())
+    }
+
+    pub(crate) async fn welcome_first(
+        &self,
+        topic: &TopicRef,
+        people: Vec<AuthorId>,
+    ) -> Result<(), Failure> {
+        let (handle, community) = self.require_founder(topic).await?;
+        let is_new = |key: &AuthorId| community.circle.role(*key) == CircleRole::Newcomer;
+        let people = BTreeSet::from_iter(people).into_iter().filter(is_new);
+        let subjects = Vec::from_iter(people.map(Subject::Key));
+        Ok(Box::pin(handle.label_from(LONG_AGO, Word::Welcome, &subjects)).await?)
+    }
+
+    pub(crate) async fn hide_post(
+        &self,
+        topic: &TopicRef,
+        id: EventId,
+        is_hidden: bool,
+    ) -> Result<(), Failure> {
+        let (handle, community) = self.require_host(topic).await?;
+        let subject = Subject::Post(id);
+        if community.circle.hidden_by(subject).is_some() == is_hidden {
+            return Ok(());
+        }
+        let source = community.source(Scope::Plain);
+        if is_hidden
+            && self
+                .stored
+                .get_shown_posts(&source, vec![id])
+                .await?
+                .is_empty()
+        {
+            return Err(Failure::no_post(&community.topic.name, id.into()));
+        }
+        let word = if is_hidden { Word::Hide } else { Word::Welcome };
+        write_labels(&handle, word, &[subject]).await
+    }
+
+    pub(crate) async fn dismiss_moderator(
+        &self,
+        topic: &TopicRef,
+        person: AuthorId,
+        keeps_labels: bool,
+    ) -> Result<(), Failure> {
+        let (handle, community) = self.require_founder(topic).await?;
+        let circle = &community.circle;
+        let changed = depending_on(circle, &without_moderator(&community, person)?);
+        if keeps_labels {
+            // These come first, so that nobody leaves the circle in between.
+            let (hidden, shown): (Vec<Subject>, Vec<Subject>) = changed
+                .into_iter()
+                .partition(|subject| circle.hidden_by(*subject).is_some());
+            write_labels(&handle, Word::Hide, &hidden).await?;
+            write_labels(&handle, Word::Welcome, &shown).await?;
+        }
+        write_labels(&handle, Word::Welcome, &[Subject::Key(person)]).await
+    }
+
+    async fn require_host(&self, topic: &TopicRef) -> Result<(TopicHandle, Community), Failure> {
+        let handle = self.resolve_handle(topic).await?;
+        let community = self.stored.find_community(topic).await?;
+        if community.circle.role(self.stored.profile.author) != CircleRole::Host {
+            let topic = community.topic.name;
+            return Err(CommunityProblem::NotAHost { topic }.into());
+        }
+        Ok((handle, community))
+    }
+
+    async fn require_founder(&self, topic: &TopicRef) -> Result<(TopicHandle, Community), Failure> {
+        let handle = self.resolve_handle(topic).await?;
+        Ok((handle, self.stored.find_own_community(topic).await?))
+    }
+}
+
+impl Stored {
+    pub(crate) async fn preview_dismissal(
+        &self,
+        topic: &TopicRef,
+        person: AuthorId,
+    ) -> Result<DismissalView, Failure> {
+        let community = self.find_own_community(topic).await?;
+        let before = &community.circle;
+        let after = without_moderator(&community, person)?;
+        let mut changes = Vec::new();
+        let mut posts = 0;
+        for subject in depending_on(before, &after) {
+            match subject {
+                Subject::Post(_) => posts += 1,
+                Subject::Key(key) => changes.push(RoleChange {
+                    author: self.get_author(key).await?,
+                    from: before.role(key),
+                    to: after.role(key),
+                }),
+            }
+        }
+        Ok(DismissalView { changes, posts })
+    }
+
+    /// Resolves a topic whose founder is this person.
+    async fn find_own_community(&self, topic: &TopicRef) -> Result<Community, Failure> {
+        let community = self.find_community(topic).await?;
+        if community.circle.founder() != self.profile.author {
+            let topic = community.topic.name;
+            return Err(CommunityProblem::NotTheFounder { topic }.into());
+        }
+        Ok(community)
+    }
+}
+
+/// The circle in which a moderator is a member.
+fn without_moderator(community: &Community, person: AuthorId) -> Result<Circle, Failure> {
+    let circle = &community.circle;
+    let naming = circle.labels().find(|label| {
+        let is_by_founder = label.by == circle.founder() && person != circle.founder();
+        is_by_founder && label.subject == Subject::Key(person) && label.word == Word::Moderator
+    });
+    let naming = naming.ok_or_else(|| CommunityProblem::NotAModerator {
+        topic: community.topic.name.clone(),
+    })?;
+    Ok(circle.with(Label {
+        word: Word::Welcome,
+        ..*naming
+    }))
+}
+
+/// The people and posts that the two circles treat differently, without the hosts of the first.
+fn depending_on(before: &Circle, after: &Circle) -> Vec<Subject> {
+    let differs = |subject: &Subject| match *subject {
+        Subject::Key(key) => ![CircleRole::Host, after.role(key)].contains(&before.role(key)),
+        post => before.hidden_by(post).is_some() != after.hidden_by(post).is_some(),
+    };
+    let subjects = BTreeSet::from_iter(before.labels().map(|label| label.subject));
+    subjects.into_iter().filter(differs).collect()
+}
+
+async fn write_labels(topic: &TopicHandle, word: Word, about: &[Subject]) -> Result<(), Failure> {
+    if !about.is_empty() {
+        Box::pin(topic.label(word, about)).await?;
+    }
+    Ok(())
+}

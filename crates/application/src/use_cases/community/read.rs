@@ -1,0 +1,374 @@
+//! What anybody can read about a public topic with a founder.
+//!
+//! Must never show a newcomer's words, except in the list that somebody has asked for.
+
+use std::{cmp::Reverse, collections::BTreeSet, sync::Arc};
+
+use kukuri_domain::{
+    AuthorId, TopicId, TopicName, TopicRef, UnixMs,
+    circle::{Circle, CircleRole, Subject},
+    topic::Visibility,
+};
+
+use crate::{
+    Failure,
+    catalogue::problems::CommunityProblem,
+    ports::{
+        JoinedTopic, Writer,
+        circles::{Founders, read_circle},
+    },
+    use_cases::{
+        context::{Local, PAGE_POSTS_MAX, Stored},
+        preferences::NEWS_ID_PREFIX,
+        scope::{Scope, Source, merged},
+    },
+    views::{
+        AuthorView, CandidatesView, CommunityNews, CommunityView, HiddenView, NotifyLevel,
+        PostView, WaitingView,
+    },
+};
+
+/// Most people whom a founder is offered to welcome at once.
+const CANDIDATES_MAX: usize = 1_000;
+
+const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
+
+/// How long a change of the reader's role stays in the inbox.
+const ROLE_NEWS_MS: u64 = 30 * DAY_MS;
+
+/// A topic that has a founder.
+pub(crate) struct Community {
+    pub(crate) topic: JoinedTopic,
+    pub(crate) circle: Arc<Circle>,
+}
+
+impl Community {
+    pub(crate) fn of(topic: JoinedTopic, source: Source) -> Option<Self> {
+        let circle = source.circle?;
+        Some(Self { topic, circle })
+    }
+
+    /// Fails for a topic that is private, or has no founder.
+    pub(crate) fn required(topic: JoinedTopic, source: Source) -> Result<Self, Failure> {
+        let topic = public(topic)?;
+        let problem = CommunityProblem::NoFounder {
+            topic: topic.name.clone(),
+        };
+        Self::of(topic, source).ok_or_else(|| problem.into())
+    }
+
+    /// After a flood, the posts of somebody who has lost their welcome may lie only aside.
+    fn topics_of_newcomers(&self) -> [TopicId; 2] {
+        [self.topic.id, self.circle.id().aside()]
+    }
+
+    pub(crate) fn source(&self, scope: Scope) -> Source {
+        Source {
+            earlier: Vec::new(),
+            topic: self.topic.id,
+            circle: Some(self.circle.clone()),
+            scope,
+        }
+    }
+}
+
+impl Local {
+    pub(crate) async fn show_community(
+        &self,
+        topic: &TopicRef,
+    ) -> Result<Option<CommunityView>, Failure> {
+        let stored = self.stored();
+        let (topic, source) = stored.resolve_source(topic, Scope::Circle).await?;
+        let Some(community) = Community::of(topic, source) else {
+            return Ok(None);
+        };
+        let circle = &community.circle;
+        let me = stored.profile.author;
+        let hidden_by = match circle.hidden_by(Subject::Key(me)) {
+            Some(host) => Some(stored.get_author(host).await?),
+            None => None,
+        };
+        Ok(Some(CommunityView {
+            founder: stored.get_author(circle.founder()).await?,
+            hosts: stored.get_authors(circle.hosts()).await?,
+            about: circle.page().description.clone(),
+            pinned: self.list_page_pins(&community).await?,
+            role: circle.role(me),
+            hidden_by,
+            members: members(circle).len(),
+            newcomers: stored.list_waiting(&community).await?.len(),
+        }))
+    }
+
+    /// The posts of the founder's page, newest first, without those that the reader is not to see.
+    pub(crate) async fn list_page_pins(
+        &self,
+        community: &Community,
+    ) -> Result<Vec<PostView>, Failure> {
+        let stored = self.stored();
+        let source = community.source(Scope::Circle);
+        let ids = community.circle.page().pinned.clone();
+        let muted = stored.store.muted().await?;
+        let mut posts = stored.get_posts(source.shown(), ids).await?;
+        posts.retain(|post| {
+            let is_gone = post.deleted_at.is_some() || source.hides(post.event.id());
+            !is_gone && !muted.contains(&post.author.pubkey)
+        });
+        posts.sort_by_key(|post| Reverse(post.event.order()));
+        self.complete_posts(&source, posts).await
+    }
+
+    pub(crate) async fn list_newcomers(
+        &self,
+        topic: &TopicRef,
+        limit: u32,
+    ) -> Result<Vec<WaitingView>, Failure> {
+        let stored = self.stored();
+        let community = stored.find_community(topic).await?;
+        let former = stored.list_former_members(&community).await?;
+        let mut waiting = stored.list_waiting(&community).await?;
+        // The sort is stable, so the newest come first among both.
+        waiting.sort_by_key(|writer| !former.contains(&writer.author));
+        waiting.truncate(limit.min(PAGE_POSTS_MAX) as usize);
+        let ids = Vec::from_iter(waiting.iter().map(|it| it.last.id));
+        let mut posts = Vec::new();
+        for topic in community.topics_of_newcomers() {
+            posts = merged(posts, stored.get_posts(topic, ids.clone()).await?);
+        }
+        let posts = self
+            .complete_posts(&community.source(Scope::Plain), posts)
+            .await?;
+        let view = |writer: Writer| {
+            let post = posts.iter().find(|it| it.event.id() == writer.last.id)?;
+            Some(WaitingView {
+                author: post.author.clone(),
+                posts: writer.posts,
+                last_post: post.clone(),
+                was_member: former.contains(&writer.author),
+            })
+        };
+        Ok(waiting.into_iter().filter_map(view).collect())
+    }
+}
+
+impl Stored {
+    /// Resolves a topic that must have a founder.
+    pub(crate) async fn find_community(&self, topic: &TopicRef) -> Result<Community, Failure> {
+        let (topic, source) = self.resolve_source(topic, Scope::Circle).await?;
+        Community::required(topic, source)
+    }
+
+    /// The joined topics that have a founder.
+    pub(crate) async fn list_communities(&self) -> Result<Vec<Community>, Failure> {
+        let topics = self.list_joined().await?;
+        let mut sources = self.load_sources(&topics, Scope::Circle).await?;
+        let community = |topic: JoinedTopic| {
+            let source = sources.remove(&topic.id)?;
+            Community::of(topic, source)
+        };
+        Ok(topics.into_iter().filter_map(community).collect())
+    }
+
+    pub(crate) async fn list_hidden(&self, topic: &TopicRef) -> Result<Vec<HiddenView>, Failure> {
+        let community = self.find_community(topic).await?;
+        let circle = &community.circle;
+        let source = community.source(Scope::Plain);
+        let subjects = BTreeSet::from_iter(circle.labels().map(|label| label.subject));
+        let hidden = subjects.into_iter();
+        let hidden = hidden.filter(|subject| circle.hidden_by(*subject).is_some());
+        let mut labels = Vec::from_iter(hidden.filter_map(|it| circle.deciding(it).copied()));
+        labels.sort_by_key(|label| Reverse(label.order));
+        labels.truncate(PAGE_POSTS_MAX as usize);
+        let mut views = Vec::new();
+        for label in labels {
+            let (author, post) = match label.subject {
+                Subject::Key(key) => (Some(self.get_author(key).await?), None),
+                Subject::Post(id) => {
+                    let post = self.get_shown_posts(&source, vec![id]).await?.pop();
+                    (post.map(|post| post.author), Some(id))
+                }
+            };
+            views.push(HiddenView {
+                author,
+                post,
+                by: self.get_author(label.by).await?,
+                at: label.order.at(),
+            });
+        }
+        Ok(views)
+    }
+
+    pub(crate) async fn list_candidates(
+        &self,
+        topic: &TopicRef,
+    ) -> Result<CandidatesView, Failure> {
+        let topic = public(self.find_topic(topic).await?)?;
+        let me = self.profile.author;
+        let Founders { chosen, earlier } = Founders::read(self.book.as_ref(), topic.id).await?;
+        let other = earlier.into_iter().chain(chosen).rfind(|key| *key != me);
+        let mut people = match other {
+            Some(founder) => members(&self.load_circle(&topic.name, founder).await?),
+            None => Vec::new(),
+        };
+        // A circle of one was never used, or has not arrived.
+        let is_earlier_circle = people.len() > 1;
+        if !is_earlier_circle {
+            // If they are too many, the newest are a flood.
+            let writers = self.store.writers(topic.id).await?.into_iter();
+            people = writers.rev().map(|writer| writer.author).collect();
+        }
+        let own = self.load_circle(&topic.name, me).await?;
+        people.retain(|key| own.role(*key) == CircleRole::Newcomer);
+        people.truncate(CANDIDATES_MAX);
+        Ok(CandidatesView {
+            people: self.get_authors(people).await?,
+            is_earlier_circle,
+        })
+    }
+
+    pub(crate) async fn list_community_news(&self) -> Result<Vec<CommunityNews>, Failure> {
+        let communities = self.list_communities().await?;
+        let mut news = Vec::new();
+        if communities.is_empty() {
+            return Ok(news);
+        }
+        let preferences = self.preferences().await?;
+        let choices = preferences.choices().await?;
+        for community in communities {
+            if choices.notifying(&community.topic) != NotifyLevel::None {
+                news.extend(self.find_role_news(&community).await?);
+                news.extend(self.find_newcomer_news(&community).await?);
+            }
+        }
+        preferences.flag_new_news(&mut news).await?;
+        news.sort_by_key(|item| Reverse(item.at));
+        Ok(news)
+    }
+
+    /// The label that gave the reader their role, while it is recent.
+    async fn find_role_news(
+        &self,
+        community: &Community,
+    ) -> Result<Option<CommunityNews>, Failure> {
+        let circle = &community.circle;
+        let me = self.profile.author;
+        let role = circle.role(me);
+        let founder = circle.founder();
+        let by_founder = || circle.labels().filter(move |label| label.by == founder);
+        let label = match role {
+            CircleRole::Host => by_founder().find(|it| it.subject == Subject::Key(me)),
+            CircleRole::Member | CircleRole::Hidden => circle.deciding(Subject::Key(me)),
+            // The founder has ended the role of the moderator who welcomed them.
+            CircleRole::Newcomer => by_founder().max_by_key(|label| label.order),
+        };
+        let is_recent = |at: UnixMs| at.0.saturating_add(ROLE_NEWS_MS) > self.now().0;
+        let Some(label) = label.copied().filter(|label| is_recent(label.order.at())) else {
+            return Ok(None);
+        };
+        let id = match role {
+            CircleRole::Newcomer if !self.list_moved_aside(circle).await?.contains(&me) => {
+                return Ok(None);
+            }
+            CircleRole::Newcomer => circle.id().short(),
+            _ => label.order.id.short(),
+        };
+        Ok(Some(CommunityNews {
+            role: Some(role),
+            by: Some(self.get_author(label.by).await?),
+            ..news_item(community, &id, label.order.at())
+        }))
+    }
+
+    /// A host's item about those who wait. Its id holds the day, so it is new once a day.
+    async fn find_newcomer_news(
+        &self,
+        community: &Community,
+    ) -> Result<Option<CommunityNews>, Failure> {
+        if community.circle.role(self.profile.author) != CircleRole::Host {
+            return Ok(None);
+        }
+        let waiting = self.list_waiting(community).await?;
+        let id = format!("{}+{}", community.topic.id.short(), self.now().0 / DAY_MS);
+        Ok(waiting.first().map(|newest| CommunityNews {
+            newcomers: waiting.len(),
+            ..news_item(community, &id, newest.last.at())
+        }))
+    }
+
+    /// The other newcomers with posts, the newest first.
+    async fn list_waiting(&self, community: &Community) -> Result<Vec<Writer>, Failure> {
+        let mut writers = Vec::new();
+        let mut seen = BTreeSet::from([self.profile.author]);
+        for topic in community.topics_of_newcomers() {
+            writers.extend(self.store.writers(topic).await?);
+        }
+        let circle = &community.circle;
+        writers
+            .retain(|it| circle.role(it.author) == CircleRole::Newcomer && seen.insert(it.author));
+        writers.sort_by_key(|writer| Reverse(writer.last));
+        Ok(writers)
+    }
+
+    /// The people who were in this circle, or in that of an earlier founder.
+    async fn list_former_members(
+        &self,
+        community: &Community,
+    ) -> Result<BTreeSet<AuthorId>, Failure> {
+        let topic = &community.topic;
+        let mut former = self.list_moved_aside(&community.circle).await?;
+        for founder in Founders::read(self.book.as_ref(), topic.id).await?.earlier {
+            former.extend(members(&self.load_circle(&topic.name, founder).await?));
+        }
+        Ok(former)
+    }
+
+    /// The people whose posts have left the circle topic with them.
+    async fn list_moved_aside(&self, circle: &Circle) -> Result<BTreeSet<AuthorId>, Failure> {
+        let writers = self.store.writers(circle.id().aside()).await?;
+        Ok(writers.iter().map(|writer| writer.author).collect())
+    }
+
+    async fn load_circle(&self, name: &TopicName, founder: AuthorId) -> Result<Circle, Failure> {
+        Ok(read_circle(self.store.as_ref(), name, founder).await?)
+    }
+
+    pub(crate) async fn get_authors(
+        &self,
+        keys: Vec<AuthorId>,
+    ) -> Result<Vec<AuthorView>, Failure> {
+        let mut authors = Vec::new();
+        for key in keys {
+            authors.push(self.get_author(key).await?);
+        }
+        Ok(authors)
+    }
+}
+
+/// The hosts and the members.
+fn members(circle: &Circle) -> Vec<AuthorId> {
+    let roles = circle.roles();
+    let members = roles.filter(|(_, role)| *role != CircleRole::Hidden);
+    members.map(|(key, _)| key).collect()
+}
+
+pub(crate) fn public(topic: JoinedTopic) -> Result<JoinedTopic, Failure> {
+    match topic.visibility {
+        Visibility::Public => Ok(topic),
+        Visibility::Private => {
+            Err(CommunityProblem::PrivateHasNoHosts { topic: topic.name }.into())
+        }
+    }
+}
+
+fn news_item(community: &Community, id: &str, at: UnixMs) -> CommunityNews {
+    CommunityNews {
+        id: format!("{NEWS_ID_PREFIX}{id}"),
+        topic: community.topic.name.clone(),
+        topic_id: community.topic.id,
+        at,
+        is_new: false,
+        newcomers: 0,
+        role: None,
+        by: None,
+    }
+}

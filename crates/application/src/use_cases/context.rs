@@ -1,0 +1,260 @@
+//! The profile as use cases see it: its database ([`Stored`]), its node ([`Running`]), or either ([`Local`]).
+//!
+//! Use cases are methods of these three, each in the folder of its subject. One that works with and without a node
+//! is written once, on [`Local`]. A running node reads through its [`Stored`] too, so both give the same answers.
+//! A method of [`Stored`] must never wait for the network.
+
+mod founded_names;
+pub(crate) mod safety_words;
+
+use std::sync::Arc;
+
+use kukuri_domain::{AuthorId, PeerId, UnixMs};
+use serde::{Deserialize, Serialize};
+use tokio::task::JoinSet;
+use tracing::{Instrument as _, error_span};
+
+use self::{founded_names::FoundedNames, safety_words::SafetyWordsCache};
+use crate::{
+    Failure,
+    engine::{Engine, Ports},
+    ports::{
+        Clock, EventStore, FileNetwork, KeyStore, Metering, PairingLink, PeerSource, SecretVault,
+        TopicBook, TopicNetwork,
+    },
+    use_cases::{
+        backup::{Archives, AutoBackups, Schedule},
+        browsers::{BrowserServices, Browsers},
+        confirmations::Confirmations,
+        devices::Devices,
+        doctor::Doctor,
+        files::{FileServices, Files, Library},
+        moves::Moves,
+        operations::Operations,
+        profile::ProfileFiles,
+        talks::Talks,
+    },
+    views::ProcessView,
+};
+
+/// Most posts of one page.
+pub const PAGE_POSTS_MAX: u32 = 1_000;
+
+/// What is known about a profile without its secrets.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Profile {
+    /// Name of the profile.
+    pub name: String,
+    /// Its folder, for people.
+    pub home: String,
+    /// Version of the program that answers.
+    pub version: String,
+    /// The author of what is posted here.
+    pub author: AuthorId,
+    /// The endpoint.
+    pub peer_id: PeerId,
+    /// Where the secrets are.
+    pub key_store: KeyStore,
+}
+
+/// A profile that is open in this process.
+#[derive(Clone)]
+pub(crate) enum Local {
+    /// The node runs.
+    Running(Arc<Running>),
+    /// No node runs.
+    Stored(Arc<Stored>),
+}
+
+/// What a node needs from its machine beyond the engine's ports. A request that needs an absent one fails.
+#[derive(Clone, Default)]
+pub struct Services {
+    /// Checks the profile, the machine and the network.
+    pub doctor: Option<Doctor>,
+    /// Returns the id of this process, and its use of memory and processor.
+    pub process: Option<fn() -> (u32, ProcessView)>,
+    /// The profile's folder, for backups and pairing.
+    pub profile: Option<Arc<dyn ProfileFiles>>,
+    /// Where backups go.
+    pub archives: Option<Arc<dyn Archives>>,
+    /// Automatic backups, and the vault as the start of the node has opened it. No request gets that vault.
+    pub auto_backups: Option<(AutoBackups, Arc<dyn SecretVault>)>,
+    /// How a new device reaches this one.
+    pub pairing: Option<Arc<dyn PairingLink>>,
+    /// Where files are kept.
+    pub files: Option<FileServices>,
+    /// How files reach other members.
+    pub file_network: Option<Arc<dyn FileNetwork>>,
+    /// Whether traffic costs money.
+    pub metering: Option<Arc<dyn Metering>>,
+    /// How browsers are served.
+    pub browsers: Option<BrowserServices>,
+    /// The machine's name, which is the device's name until the user chooses one.
+    pub host_name: Option<String>,
+}
+
+/// A node in this process, with the services that run beside its engine.
+pub(crate) struct Running {
+    pub(crate) stored: Stored,
+    pub(crate) engine: Engine,
+    pub(crate) network: Arc<dyn TopicNetwork>,
+    pub(crate) sources: Vec<Arc<dyn PeerSource>>,
+    pub(crate) started_mono_ms: u64,
+    pub(crate) devices: Devices,
+    pub(crate) talks: Talks,
+    pub(crate) moves: Moves,
+    pub(crate) confirmations: Confirmations,
+    pub(crate) operations: Operations,
+    pub(crate) backups: Option<Schedule>,
+    pub(crate) files: Option<Arc<Files>>,
+    pub(crate) services: Services,
+}
+
+/// The database of a profile, with what is known about the profile.
+pub(crate) struct Stored {
+    pub(crate) store: Arc<dyn EventStore>,
+    pub(crate) book: Arc<dyn TopicBook>,
+    pub(crate) clock: Arc<dyn Clock>,
+    pub(crate) profile: Profile,
+    pub(crate) library: Option<Arc<Library>>,
+    pub(crate) browsers: Option<Arc<Browsers>>,
+    /// The engine of a running node, which has the circles at hand.
+    pub(crate) engine: Option<Engine>,
+    pub(crate) safety_words: SafetyWordsCache,
+    pub(crate) founded_names: FoundedNames,
+}
+
+impl Local {
+    /// The node, for a request that needs one.
+    pub(crate) fn node(&self) -> Result<&Running, Failure> {
+        self.running().ok_or_else(Failure::no_node)
+    }
+
+    pub(crate) fn running(&self) -> Option<&Running> {
+        match self {
+            Self::Running(node) => Some(node),
+            Self::Stored(_) => None,
+        }
+    }
+
+    /// The database.
+    pub(crate) fn stored(&self) -> &Stored {
+        match self {
+            Self::Running(node) => &node.stored,
+            Self::Stored(stored) => stored,
+        }
+    }
+}
+
+impl Running {
+    pub(crate) fn start(
+        engine: Engine,
+        ports: &Ports,
+        profile: Profile,
+        services: Services,
+        tasks: &mut JoinSet<()>,
+    ) -> Self {
+        if let Some(files) = &services.files {
+            engine.keep_reserve(files.reserve());
+        }
+        let devices = Devices::new(engine.clone(), ports.clone(), services.host_name.as_deref());
+        tasks.spawn(devices.clone().run().instrument(error_span!("devices")));
+        let confirmations = Confirmations::new(engine.clone(), ports.clone());
+        tasks.spawn(
+            confirmations
+                .clone()
+                .run()
+                .instrument(error_span!("confirmations")),
+        );
+        let backups = services.auto_backups.clone().map(|(backups, vault)| {
+            let schedule = Schedule::new(backups, vault, engine.clone(), ports.book.clone());
+            tasks.spawn(schedule.clone().run().instrument(error_span!("backups")));
+            schedule
+        });
+        let library = services.files.clone().map(|files| {
+            Library::new(
+                ports.store.clone(),
+                ports.book.clone(),
+                ports.clock.clone(),
+                files,
+                backups.as_ref().map(|schedule| schedule.files.clone()),
+            )
+        });
+        let library = library.map(Arc::new);
+        let talks = Talks::new(engine.clone(), ports.clone(), library.clone());
+        let resolving = talks.clone().run(devices.clone());
+        tasks.spawn(resolving.instrument(error_span!("talks")));
+        tasks.spawn(talks.clone().follow_sent().instrument(error_span!("talks")));
+        let first_messages = talks.clone().follow_first_messages(devices.clone());
+        tasks.spawn(first_messages.instrument(error_span!("talks")));
+        let files = library
+            .clone()
+            .zip(services.file_network.clone())
+            .map(|(library, network)| {
+                let files = Arc::new(Files::new(
+                    library,
+                    engine.clone(),
+                    ports.clone(),
+                    network,
+                    services.metering.clone(),
+                ));
+                tasks.spawn(files.clone().run().instrument(error_span!("files")));
+                files
+            });
+        let moves = Moves::new(
+            engine.clone(),
+            ports.clone(),
+            devices.clone(),
+            files.clone(),
+        );
+        tasks.spawn(moves.clone().run().instrument(error_span!("moves")));
+        let browsers = services.browsers.clone();
+        let browsers = browsers.map(|it| Arc::new(Browsers::new(it, ports.clock.clone())));
+        Self {
+            files,
+            backups,
+            stored: Stored {
+                library,
+                browsers,
+                store: ports.store.clone(),
+                book: ports.book.clone(),
+                clock: ports.clock.clone(),
+                profile,
+                engine: Some(engine.clone()),
+                safety_words: Default::default(),
+                founded_names: Default::default(),
+            },
+            operations: Operations::new(engine.clone()),
+            engine,
+            network: ports.network.clone(),
+            sources: ports.sources.clone(),
+            started_mono_ms: ports.clock.now().mono_ms,
+            devices,
+            talks,
+            moves,
+            confirmations,
+            services,
+        }
+    }
+}
+
+impl Stored {
+    pub(crate) fn now(&self) -> UnixMs {
+        self.clock.now().unix
+    }
+}
+
+/// Runs what founds or joins a topic in a task of its own. It needs more of the stack than is left below a
+/// request over the control socket.
+pub(crate) fn apart<T: Send + 'static>(
+    work: impl Future<Output = Result<T, Failure>> + Send + 'static,
+) -> impl Future<Output = Result<T, Failure>> + Send {
+    let mut task = JoinSet::new();
+    task.spawn(Box::pin(work).in_current_span());
+    async move {
+        match task.join_next().await {
+            Some(Ok(done)) => done,
+            _ => Err(Failure::closed()),
+        }
+    }
+}

@@ -1,0 +1,330 @@
+//! The requests for entries and their responses, for local and remote clients.
+//!
+//! Owns the requests as plain data and their limits. Must never decide which write wins.
+
+use data_encoding::BASE64;
+use kukuri_domain::{Attachment, EntryKey, EntryValue, TopicRef};
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    Failure,
+    catalogue::problems::{FrontEndProblem, PostProblem},
+    engine::{
+        Condition, EntryWrite, Posted, TopicHandle, pins::pinned_by,
+        successions::is_succession_key, topic_names::SPELLING_KEY,
+    },
+    ports::{EntryPage, StoredEntry},
+    use_cases::{
+        context::{Local, Running, Stored},
+        preferences,
+    },
+    views::EntryView,
+};
+
+/// Most entries of one page, and most writes of one history.
+pub const PAGE_ENTRIES_MAX: u32 = 1_000;
+
+/// Most writes of one request.
+pub const WRITES_MAX: usize = 256;
+
+/// Approximate size limit of one page. The caller continues after its last key.
+const PAGE_BYTES_MAX: usize = 8 * 1024 * 1024;
+
+/// Entries that are read beyond a page, in case kukuri's own are among them.
+const OWN_ENTRIES_AT_ONCE: u32 = 32;
+
+/// A write to an entry in JSON, as it goes over the control socket and comes from the window.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct EntryForm {
+    /// To which key.
+    pub key: EntryKey,
+    /// A text; with neither this nor the next the key is deleted.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub value: Option<String>,
+    /// Any bytes, in base64.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub value_base64: Option<String>,
+    /// For how long it is to count, in milliseconds.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub ttl_ms: Option<u64>,
+    /// Only if this is so here.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub only_if: Option<Condition>,
+}
+
+impl From<EntryWrite> for EntryForm {
+    fn from(write: EntryWrite) -> Self {
+        let (value, value_base64) = match write.value {
+            Some(EntryValue::Text(text)) => (Some(text.into_owned()), None),
+            Some(EntryValue::Bytes(bytes)) => (None, Some(BASE64.encode(&bytes))),
+            None => (None, None),
+        };
+        Self {
+            key: write.key,
+            value,
+            value_base64,
+            ttl_ms: write.ttl_ms,
+            only_if: write.only_if,
+        }
+    }
+}
+
+impl TryFrom<EntryForm> for EntryWrite {
+    type Error = Failure;
+
+    fn try_from(form: EntryForm) -> Result<Self, Failure> {
+        let bytes = match (form.value, form.value_base64) {
+            (Some(_), Some(_)) => {
+                return Err(PostProblem::TwoValues {
+                    key: form.key.to_string(),
+                }
+                .into());
+            }
+            (Some(text), None) => Some(text.into_bytes()),
+            (None, Some(base64)) => {
+                let wrong = |error: data_encoding::DecodeError| PostProblem::InvalidBase64 {
+                    key: form.key.to_string(),
+                    cause: error.to_string(),
+                };
+                Some(BASE64.decode(base64.as_bytes()).map_err(wrong)?)
+            }
+            (None, None) => None,
+        };
+        Ok(Self {
+            value: bytes.map(EntryValue::new).transpose()?,
+            key: form.key,
+            ttl_ms: form.ttl_ms,
+            only_if: form.only_if,
+        })
+    }
+}
+
+/// Which entries are wanted.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct EntryQuery {
+    /// In which topic.
+    pub topic: TopicRef,
+    /// Only those whose keys begin so.
+    #[serde(default)]
+    pub prefix: String,
+    /// Only those after this key.
+    #[serde(default)]
+    pub after: Option<EntryKey>,
+    /// How many at most, up to [`PAGE_ENTRIES_MAX`].
+    pub limit: u32,
+}
+
+/// Entries of a topic, by key.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct Entries {
+    /// The entries.
+    pub entries: Vec<EntryView>,
+    /// Where the next page begins; `None` after the last one.
+    pub next: Option<EntryKey>,
+}
+
+pub(crate) fn check_count(writes: usize) -> Result<(), Failure> {
+    if writes > WRITES_MAX {
+        let limit = WRITES_MAX;
+        return Err(PostProblem::TooManyWrites { writes, limit }.into());
+    }
+    Ok(())
+}
+
+impl Running {
+    pub(crate) async fn write_entries(
+        &self,
+        topic: &TopicRef,
+        writes: Vec<EntryForm>,
+    ) -> Result<Vec<EntryView>, Failure> {
+        let writes = writes.into_iter().map(EntryWrite::try_from);
+        let writes: Vec<EntryWrite> = writes.collect::<Result<_, _>>()?;
+        check_count(writes.len())?;
+        let handle = self.resolve_writable(topic).await?;
+        // Other entries there make devices join, leave and share keys. Released windows write preferences.
+        let is_preference =
+            |write: &EntryWrite| preferences::changed_by(write.key.as_str()).is_some();
+        if handle.keys().is_of_devices() && !writes.iter().all(is_preference) {
+            return Err(FrontEndProblem::DevicesTopic.into());
+        }
+        let has_deletion = writes.iter().any(|write| write.value.is_none());
+        let posted = handle.write_entries(writes).await?;
+        if let Some(files) = self.files.as_ref().filter(|_| has_deletion) {
+            Box::pin(files.release(handle.keys().id)).await;
+        }
+        Ok(self.build_entry_views(&handle, posted))
+    }
+
+    pub(crate) async fn write_file_entry(
+        &self,
+        topic: &TopicRef,
+        key: EntryKey,
+        path: &str,
+        ttl_ms: Option<u64>,
+        only_if: Option<Condition>,
+    ) -> Result<EntryView, Failure> {
+        let handle = &self.resolve_writable(topic).await?;
+        if handle.keys().is_of_devices() {
+            return Err(FrontEndProblem::DevicesTopic.into());
+        }
+        let write = |files: Vec<Attachment>| async move {
+            let value = files
+                .first()
+                .map(|file| EntryValue::Text(file.url.clone().into()));
+            let write = EntryWrite {
+                key,
+                value,
+                ttl_ms,
+                only_if,
+            };
+            Ok(handle.write_holding(vec![write], files.first()).await?)
+        };
+        let posted = Box::pin(self.files()?.attach_value(handle.keys().id, path, write)).await?;
+        let mut views = self.build_entry_views(handle, posted);
+        self.stored
+            .add_entry_files(Some(self), handle.keys().id, &mut views)
+            .await?;
+        views.pop().ok_or_else(Failure::closed)
+    }
+
+    fn build_entry_views(&self, handle: &TopicHandle, posted: Vec<Posted>) -> Vec<EntryView> {
+        let name = handle.own_author().name;
+        let now = self.stored.now();
+        let views = posted.into_iter().filter_map(|posted| {
+            let stored = StoredEntry {
+                event: posted.event,
+                received_at: now,
+                state: posted.state,
+                name: name.clone(),
+            };
+            EntryView::counting(stored, now)
+        });
+        views.collect()
+    }
+}
+
+impl Local {
+    pub(crate) async fn get_entry(
+        &self,
+        topic: &TopicRef,
+        key: EntryKey,
+    ) -> Result<Option<EntryView>, Failure> {
+        let mut entry = self.stored().get_entry(topic, key).await?;
+        self.complete_entries(topic, entry.as_mut_slice()).await?;
+        Ok(entry)
+    }
+
+    pub(crate) async fn list_entries(&self, query: &EntryQuery) -> Result<Entries, Failure> {
+        let mut page = self.stored().list_entries(query).await?;
+        self.complete_entries(&query.topic, &mut page.entries)
+            .await?;
+        Ok(page)
+    }
+
+    pub(crate) async fn list_entry_history(
+        &self,
+        topic: &TopicRef,
+        key: EntryKey,
+        limit: u32,
+    ) -> Result<Vec<EntryView>, Failure> {
+        let mut writes = self.stored().list_entry_history(topic, key, limit).await?;
+        self.complete_entries(topic, &mut writes).await?;
+        Ok(writes)
+    }
+
+    async fn complete_entries(
+        &self,
+        topic: &TopicRef,
+        entries: &mut [EntryView],
+    ) -> Result<(), Failure> {
+        if entries.iter().all(|entry| entry.file.is_none()) {
+            return Ok(());
+        }
+        let topic = self.stored().find_readable(topic).await?.id;
+        self.stored()
+            .add_entry_files(self.running(), topic, entries)
+            .await
+    }
+}
+
+impl Stored {
+    pub(crate) async fn get_entry(
+        &self,
+        topic: &TopicRef,
+        key: EntryKey,
+    ) -> Result<Option<EntryView>, Failure> {
+        let topic = self.find_readable(topic).await?.id;
+        let found = self.store.entries_of(topic, vec![key]).await?;
+        let current = found.into_iter().next();
+        Ok(current.and_then(|stored| EntryView::counting(stored, self.now())))
+    }
+
+    pub(crate) async fn list_entries(&self, query: &EntryQuery) -> Result<Entries, Failure> {
+        let topic = self.find_readable(&query.topic).await?.id;
+        let limit = query.limit.clamp(1, PAGE_ENTRIES_MAX);
+        let mut stored = Vec::new();
+        let mut after = query.after.clone();
+        let now = self.now();
+        let is_own = |key: &EntryKey| {
+            key.as_str() == SPELLING_KEY || pinned_by(key).is_some() || is_succession_key(key)
+        };
+        while stored.len() < limit as usize {
+            let page = EntryPage {
+                prefix: query.prefix.clone(),
+                after,
+                limit: limit + OWN_ENTRIES_AT_ONCE,
+            };
+            let mut read: Vec<StoredEntry> = self.store.entries(topic, page).await?;
+            let last = read.get((limit + OWN_ENTRIES_AT_ONCE - 1) as usize);
+            after = last.and_then(|one| Some(one.event.entry()?.key.clone()));
+            read.retain(|one| one.event.entry().is_none_or(|entry| !is_own(&entry.key)));
+            stored.append(&mut read);
+            if after.is_none() {
+                break;
+            }
+        }
+        stored.truncate(limit as usize);
+        let is_full = stored.len() == limit as usize;
+        let mut bytes = 0;
+        let all = stored.len();
+        let entries = stored.into_iter().take_while(|stored| {
+            let is_first = bytes == 0;
+            bytes += stored.event.encoded_len();
+            is_first || bytes <= PAGE_BYTES_MAX
+        });
+        // Keep entries that expired after the page was read: the view marks them as expired.
+        let entries = entries.filter_map(|stored| EntryView::counting(stored, now));
+        let entries: Vec<EntryView> = entries.collect();
+        let has_more = is_full || entries.len() < all;
+        let last = entries.last().map(|entry| entry.key.clone());
+        Ok(Entries {
+            next: last.filter(|_| has_more),
+            entries,
+        })
+    }
+
+    pub(crate) async fn list_entry_history(
+        &self,
+        topic: &TopicRef,
+        key: EntryKey,
+        limit: u32,
+    ) -> Result<Vec<EntryView>, Failure> {
+        let topic = self.find_readable(topic).await?.id;
+        let limit = limit.clamp(1, PAGE_ENTRIES_MAX);
+        let writes = self.store.entry_writes(topic, key, limit).await?;
+        let mut writes = writes.into_iter();
+        let current = writes.next();
+        let current = current.and_then(|stored| EntryView::counting(stored, self.now()));
+        Ok(current
+            .into_iter()
+            .chain(writes.filter_map(EntryView::lost))
+            .collect())
+    }
+}

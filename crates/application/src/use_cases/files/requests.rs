@@ -1,0 +1,571 @@
+//! The requests for files and photos.
+//!
+//! What only changes records works without a node; the next one takes it up.
+
+mod keep_topic;
+
+use std::{
+    cmp::Reverse,
+    collections::{BTreeMap, BTreeSet},
+    path::PathBuf,
+};
+
+use kukuri_domain::{AuthorId, EventId, EventOrder, FileId, TopicId, TopicRef, topic::Visibility};
+
+use super::{Files, Library};
+use crate::{
+    Failure,
+    catalogue::problems::{AttachmentProblem, UserFileProblem},
+    engine::members,
+    ports::{
+        Crop, FileChange, FileKey, FileUse, FileUseQuery, PreviewSize, UsedBy,
+        circles::circle_topic,
+    },
+    use_cases::{
+        context::{Local, PAGE_POSTS_MAX, Running, Stored},
+        scope::{Scope, Source},
+    },
+    views::{
+        Availability, EntryView, FileDetails, FileProgress, FileUsage, FileView, ForgottenView,
+        InspectedFile, PhotosView, PlayableFile, PostView,
+    },
+};
+
+/// Most files that one `file.look` considers.
+const LOOKED_AT_MAX: usize = 256;
+
+impl Local {
+    pub(crate) async fn list_posts_with_files(
+        &self,
+        topic: &TopicRef,
+        limit: u32,
+        before: Option<EventId>,
+        scope: Scope,
+    ) -> Result<Vec<PostView>, Failure> {
+        let stored = self.stored();
+        let (_, source) = stored.resolve_source(topic, scope).await?;
+        let limit = limit.clamp(1, PAGE_POSTS_MAX);
+        let before = match before {
+            Some(event) => Some(stored.find_order(&source, event).await?),
+            None => None,
+        };
+        let mut events = Vec::new();
+        for topic in source.all_shown() {
+            events.extend(
+                stored
+                    .list_events_with_files(&source, topic, before, limit)
+                    .await?,
+            );
+        }
+        events.sort_by_key(|event| Reverse(*event));
+        events.truncate(limit as usize);
+        let ids = events.iter().map(|event| event.id).collect();
+        let mut posts = stored.get_shown_posts(&source, ids).await?;
+        posts.sort_by_key(|post| Reverse(post.event.order()));
+        self.complete_posts(&source, posts).await
+    }
+
+    pub(crate) async fn show_file(
+        &self,
+        topic: &TopicRef,
+        file: FileId,
+    ) -> Result<FileDetails, Failure> {
+        let stored = self.stored();
+        let (key, mut file) = self.stored().find_file(topic, file).await?;
+        if let Some(files) = self.files() {
+            Box::pin(files.ask_holders(key)).await?;
+        }
+        stored
+            .add_availability(self.running(), key.topic, vec![&mut file])
+            .await?;
+        let record = stored.store.file_records(vec![key]).await?.pop();
+        let endpoints = record.map(|record| record.holders).unwrap_or_default();
+        let mut holders = Vec::new();
+        if !endpoints.is_empty() {
+            let people = match self.load_roster(key.topic).await? {
+                Some(roster) => {
+                    let people = members::endpoints(&roster).into_iter();
+                    let people = people
+                        .filter(|(_, theirs)| endpoints.iter().any(|peer| theirs.contains(peer)));
+                    people.map(|(person, _)| person).collect()
+                }
+                None => {
+                    let topic = self
+                        .running()
+                        .and_then(|node| node.engine.topic(&key.topic));
+                    BTreeSet::from_iter(
+                        endpoints
+                            .iter()
+                            .filter_map(|peer| topic.as_ref()?.author_of(*peer)),
+                    )
+                }
+            };
+            for person in people {
+                holders.push(stored.get_profile(person).await?.author);
+            }
+        }
+        Ok(FileDetails { file, holders })
+    }
+
+    pub(crate) async fn look_at_files(
+        &self,
+        topic: &TopicRef,
+        files: Vec<FileId>,
+    ) -> Result<Vec<FileProgress>, Failure> {
+        let stored = self.stored();
+        let mut keys = Vec::new();
+        let topic = stored.find_readable(topic).await?.id;
+        let earlier = stored.list_earlier_topics(topic).await?;
+        for file in files.into_iter().take(LOOKED_AT_MAX) {
+            let named = stored.find_use(topic, &earlier, file).await?;
+            keys.extend(named.map(|named| named.key));
+        }
+        if let Some(files) = self.files()
+            && let Err(failure) = Box::pin(files.look_at(&keys)).await
+        {
+            // What is here can be shown all the same.
+            tracing::debug!(why = %failure.in_one_line(), "failed to want the files in view");
+        }
+        let all = keys
+            .iter()
+            .zip(stored.load_availability(self.running(), &keys).await?);
+        Ok(all
+            .map(|(key, availability)| FileProgress {
+                id: key.file,
+                availability,
+            })
+            .collect())
+    }
+
+    pub(crate) async fn fetch_file(
+        &self,
+        topic: &TopicRef,
+        file: FileId,
+    ) -> Result<FileProgress, Failure> {
+        let node = self.node()?;
+        let topic = node.resolve_handle(topic).await?.keys().id;
+        let key = self.stored().require_use(topic, file).await?.key;
+        self.stored().library()?.want(key, false).await?;
+        node.files()?.fetch(key).await;
+        self.report_progress(key).await
+    }
+
+    pub(crate) async fn stop_file(
+        &self,
+        topic: &TopicRef,
+        file: FileId,
+    ) -> Result<FileProgress, Failure> {
+        let (key, _) = self.stored().find_file(topic, file).await?;
+        self.stored()
+            .library()?
+            .change(vec![(key, FileChange::Stop)])
+            .await?;
+        self.cancel_fetch(&[key]).await;
+        self.report_progress(key).await
+    }
+
+    pub(crate) async fn keep_file(
+        &self,
+        topic: &TopicRef,
+        file: FileId,
+        is_kept: bool,
+    ) -> Result<FileProgress, Failure> {
+        let (key, _) = self.stored().find_file(topic, file).await?;
+        let library = self.stored().library()?;
+        if is_kept {
+            library.want(key, true).await?
+        } else {
+            library.change(vec![(key, FileChange::Keep(false))]).await?
+        }
+        match self.files() {
+            Some(files) if is_kept => files.fetch(key).await,
+            Some(files) => files.announce(&[key]).await,
+            None => {}
+        }
+        self.report_progress(key).await
+    }
+
+    pub(crate) async fn forget_file(
+        &self,
+        topic: &TopicRef,
+        file: FileId,
+    ) -> Result<FileProgress, Failure> {
+        let (key, view) = self.stored().find_file(topic, file).await?;
+        self.forget_file_keys(vec![(file, view.name)], vec![key])
+            .await?;
+        self.report_progress(key).await
+    }
+
+    pub(crate) async fn forget_files_of(&self, author: AuthorId) -> Result<usize, Failure> {
+        let stored = self.stored();
+        let mut files = BTreeMap::new();
+        let all = stored.store.file_uses(FileUseQuery::ALL).await?;
+        let (mut uses, others): (Vec<_>, Vec<_>) =
+            all.into_iter().partition(|named| named.author == author);
+        // Otherwise somebody could repost the files of others to have them removed.
+        let muted = stored.store.muted().await?;
+        let shared = others.iter().filter(|named| !muted.contains(&named.author));
+        // The node keeps each photo by itself.
+        let photos = uses.iter().filter(|named| named.by == UsedBy::Photo);
+        let photos = BTreeSet::from_iter(photos.map(|named| named.key));
+        let records = stored.store.all_file_records(None).await?.into_iter();
+        let precious = records.filter(|it| it.is_own || it.is_kept && !photos.contains(&it.key));
+        let spared = precious
+            .map(|it| it.key)
+            .chain(shared.map(|named| named.key));
+        let spared = BTreeSet::from_iter(spared.map(|key| key.file.hash()));
+        uses.retain(|named| !spared.contains(&named.key.file.hash()));
+        for named in &uses {
+            files.extend(
+                stored
+                    .build_file_view(named)
+                    .await?
+                    .map(|view| (view.id, view.name)),
+            );
+        }
+        let count = files.len();
+        self.forget_file_keys(
+            Vec::from_iter(files),
+            uses.iter().map(|named| named.key).collect(),
+        )
+        .await?;
+        Ok(count)
+    }
+
+    pub(crate) async fn unforget_file(&self, file: FileId) -> Result<bool, Failure> {
+        let was_forgotten = self.stored().store.unforget_file(file.hash()).await?;
+        if let Some(node) = self.running().filter(|_| was_forgotten) {
+            let mut keys = Vec::new();
+            for key in node.engine.topics().iter().map(|topic| FileKey {
+                topic: topic.keys().id,
+                file,
+            }) {
+                if !self
+                    .stored()
+                    .store
+                    .file_uses(FileUseQuery::Of(key))
+                    .await?
+                    .is_empty()
+                {
+                    keys.push(key);
+                }
+            }
+            node.files()?.announce(&keys).await;
+        }
+        Ok(was_forgotten)
+    }
+
+    pub(crate) async fn locate_file(
+        &self,
+        topic: &TopicRef,
+        file: FileId,
+    ) -> Result<String, Failure> {
+        let (key, _) = self.stored().find_file(topic, file).await?;
+        self.report_path(key, Box::pin(self.stored().library()?.locate(key)).await)
+            .await
+    }
+
+    pub(crate) async fn locate_playable_file(
+        &self,
+        topic: &TopicRef,
+        file: FileId,
+    ) -> Result<PlayableFile, Failure> {
+        if self.stored().find_readable(topic).await?.visibility != Visibility::Private {
+            return Err(AttachmentProblem::NotPlayedInPublic.into());
+        }
+        let path = self.locate_file(topic, file).await?;
+        let media = self.stored().library()?.media_type(file).await?;
+        let mime = media.playable().ok_or(AttachmentProblem::NotPlayable)?;
+        Ok(PlayableFile {
+            path,
+            mime: mime.to_owned(),
+        })
+    }
+
+    pub(crate) async fn copy_for_opening(
+        &self,
+        topic: &TopicRef,
+        file: FileId,
+        name: Option<String>,
+    ) -> Result<String, Failure> {
+        let (key, view) = self.stored().find_file(topic, file).await?;
+        let name = name.unwrap_or(view.name);
+        self.report_path(
+            key,
+            Box::pin(self.stored().library()?.copy_for_opening(key, &name)).await,
+        )
+        .await
+    }
+
+    pub(crate) async fn locate_preview(
+        &self,
+        topic: TopicId,
+        file: FileId,
+        size: PreviewSize,
+    ) -> Result<String, Failure> {
+        let earlier = self.stored().list_earlier_topics(topic).await?;
+        let mut key = FileKey { topic, file };
+        if !earlier.is_empty()
+            && let Some(named) = self.stored().find_use(topic, &earlier, file).await?
+        {
+            key = named.key;
+        }
+        let records = self.stored().store.file_records(vec![key]).await?;
+        if records.iter().any(|record| record.is_hidden) {
+            return Err(AttachmentProblem::PictureHidden.into());
+        }
+        self.report_path(
+            key,
+            Box::pin(self.stored().library()?.preview(key, size)).await,
+        )
+        .await
+    }
+
+    /// A path as text. If the file has turned out to be damaged, the node and the listeners learn of it.
+    async fn report_path(
+        &self,
+        key: FileKey,
+        found: Result<PathBuf, Failure>,
+    ) -> Result<String, Failure> {
+        let damaged = AttachmentProblem::StoredFileDamaged.into();
+        if let Some(files) = self.files()
+            && found
+                .as_ref()
+                .is_err_and(|failure| failure.problem.as_deref() == Some(&damaged))
+        {
+            files.requeue(key.file).await?;
+            files.announce(&[key]).await;
+        }
+        let not_text = |path: std::ffi::OsString| UserFileProblem::FileNameNotText {
+            file: path.display().to_string(),
+        };
+        Ok(found?.into_os_string().into_string().map_err(not_text)?)
+    }
+
+    async fn forget_file_keys(
+        &self,
+        files: Vec<(FileId, String)>,
+        mut keys: Vec<FileKey>,
+    ) -> Result<(), Failure> {
+        keys.extend(Box::pin(self.stored().library()?.forget(files)).await?);
+        keys.sort();
+        keys.dedup();
+        self.cancel_fetch(&keys).await;
+        Ok(())
+    }
+
+    async fn cancel_fetch(&self, keys: &[FileKey]) {
+        if let Some(files) = self.files() {
+            files.cancel(keys).await;
+        }
+    }
+
+    async fn report_progress(&self, key: FileKey) -> Result<FileProgress, Failure> {
+        let availability = self
+            .stored()
+            .load_availability(self.running(), &[key])
+            .await?
+            .pop()
+            .unwrap_or_default();
+        Ok(FileProgress {
+            id: key.file,
+            availability,
+        })
+    }
+
+    fn files(&self) -> Option<&Files> {
+        self.running()?.files.as_deref()
+    }
+}
+
+impl Running {
+    pub(crate) fn files(&self) -> Result<&Files, Failure> {
+        self.files
+            .as_deref()
+            .ok_or_else(|| AttachmentProblem::NoFilesHere.into())
+    }
+
+    pub(crate) async fn list_photos(&self) -> Result<PhotosView, Failure> {
+        Box::pin(self.files()?.photos()).await
+    }
+
+    pub(crate) async fn set_photo(
+        &self,
+        topic: Option<&TopicRef>,
+        picture: Option<(&str, Crop)>,
+    ) -> Result<(), Failure> {
+        let Some(topic) = topic else {
+            // A node that has just started may not have come to all topics.
+            self.engine.all_topics().await;
+            return Box::pin(self.files()?.set_own_photo(picture)).await;
+        };
+        let topic = self.resolve_writable(topic).await?;
+        if topic.group().is_none() {
+            return Err(Failure::not_private(&topic.name()));
+        }
+        if self.build_topic_view(&topic).await?.talk.is_some() {
+            return Err(AttachmentProblem::PhotoOfTalk.into());
+        }
+        Box::pin(self.files()?.set_topic_photo(&topic, picture)).await
+    }
+}
+
+impl Stored {
+    pub(crate) async fn inspect_file(
+        &self,
+        path: &str,
+        with_preview: bool,
+    ) -> Result<InspectedFile, Failure> {
+        Box::pin(self.library()?.inspect(path, with_preview)).await
+    }
+
+    pub(crate) async fn measure_file_usage(&self) -> Result<FileUsage, Failure> {
+        self.library()?.usage().await
+    }
+
+    pub(crate) async fn list_forgotten_files(&self) -> Result<Vec<ForgottenView>, Failure> {
+        let forgotten = self.store.forgotten_files(None).await?.into_iter();
+        Ok(forgotten
+            .map(|one| ForgottenView {
+                id: one.file,
+                name: one.name,
+                at: one.at,
+            })
+            .collect())
+    }
+
+    /// Fills in what this device has of files of one topic.
+    pub(crate) async fn add_availability(
+        &self,
+        node: Option<&Running>,
+        topic: TopicId,
+        files: Vec<&mut FileView>,
+    ) -> Result<(), Failure> {
+        let keys = Vec::from_iter(files.iter().map(|file| FileKey {
+            topic,
+            file: file.id,
+        }));
+        let all = Box::pin(self.load_availability(node, &keys)).await?;
+        for (file, availability) in files.into_iter().zip(all) {
+            file.availability = availability;
+        }
+        Ok(())
+    }
+
+    /// The same for the files of entries.
+    pub(crate) async fn add_entry_files(
+        &self,
+        node: Option<&Running>,
+        topic: TopicId,
+        entries: &mut [EntryView],
+    ) -> Result<(), Failure> {
+        let files = Vec::from_iter(
+            entries
+                .iter_mut()
+                .filter_map(|entry| entry.file.as_deref_mut()),
+        );
+        self.add_availability(node, topic, files).await
+    }
+
+    async fn load_availability(
+        &self,
+        node: Option<&Running>,
+        keys: &[FileKey],
+    ) -> Result<Vec<Availability>, Failure> {
+        match (node.and_then(|node| node.files.as_deref()), &self.library) {
+            (Some(files), _) => files.availability(keys).await,
+            (None, Some(library)) => library.availability(keys).await,
+            (None, None) => Ok(vec![Availability::default(); keys.len()]),
+        }
+    }
+
+    /// A file of a topic, as the first event that names it describes it.
+    async fn find_file(
+        &self,
+        topic: &TopicRef,
+        file: FileId,
+    ) -> Result<(FileKey, FileView), Failure> {
+        let named = self
+            .require_use(self.find_readable(topic).await?.id, file)
+            .await?;
+        let view = self.build_file_view(&named).await?;
+        Ok((named.key, view.ok_or(AttachmentProblem::NoSuchFile)?))
+    }
+
+    async fn require_use(&self, topic: TopicId, file: FileId) -> Result<FileUse, Failure> {
+        let earlier = self.list_earlier_topics(topic).await?;
+        let named = self.find_use(topic, &earlier, file).await?;
+        Ok(named.ok_or(AttachmentProblem::NoSuchFile)?)
+    }
+
+    /// The first event that names a file in a topic, or else in one of the `earlier` ones.
+    async fn find_use(
+        &self,
+        topic: TopicId,
+        earlier: &[TopicId],
+        file: FileId,
+    ) -> Result<Option<FileUse>, Failure> {
+        for &topic in [topic].iter().chain(earlier) {
+            let uses = self
+                .store
+                .file_uses(FileUseQuery::Of(FileKey { topic, file }))
+                .await?;
+            if let Some(first) = uses.into_iter().next() {
+                return Ok(Some(first));
+            }
+        }
+        Ok(None)
+    }
+
+    /// At least `limit` posts of one topic of the store that have files and are shown, if it has so many. Newest first.
+    async fn list_events_with_files(
+        &self,
+        source: &Source,
+        topic: TopicId,
+        mut before: Option<EventOrder>,
+        limit: u32,
+    ) -> Result<Vec<EventOrder>, Failure> {
+        let muted = self.store.muted().await?;
+        let mut events = Vec::new();
+        while events.len() < limit as usize {
+            let uses = self
+                .store
+                .file_uses(FileUseQuery::Posts {
+                    topic,
+                    before,
+                    limit,
+                })
+                .await?;
+            let Some(last) = uses.last() else { break };
+            before = Some(last.event);
+            let shown = uses
+                .iter()
+                .filter(|it| !muted.contains(&it.author) && !source.hides(it.event.id));
+            events.extend(shown.map(|named| named.event));
+            events.dedup();
+        }
+        Ok(events)
+    }
+
+    async fn build_file_view(&self, named: &FileUse) -> Result<Option<FileView>, Failure> {
+        let topic = named.key.topic;
+        let id = named.event.id;
+        let mut events = self.store.get(topic, vec![id]).await?;
+        // A flood may have pushed it out of the plain topic.
+        if events.is_empty()
+            && let Some(circle) = circle_topic(self.book.as_ref(), topic).await?
+        {
+            events = self.store.get(circle, vec![id]).await?;
+        }
+        let mut files = events
+            .iter()
+            .flat_map(|stored| FileView::all_of(&stored.event));
+        Ok(files.find(|file| file.id == named.key.file))
+    }
+
+    pub(crate) fn library(&self) -> Result<&Library, Failure> {
+        self.library
+            .as_deref()
+            .ok_or_else(|| AttachmentProblem::NoFilesHere.into())
+    }
+}

@@ -1,0 +1,61 @@
+//! Keeps all files that a topic shows, or ends that.
+//!
+//! Must never change whether a photo is kept: nobody could ask for it again.
+
+use std::collections::BTreeSet;
+
+use kukuri_domain::TopicRef;
+
+use crate::{
+    Failure,
+    ports::{FileUse, FileUseQuery, UsedBy},
+    use_cases::{context::Local, scope::Scope},
+    views::KeptFiles,
+};
+
+impl Local {
+    pub(crate) async fn keep_topic_files(
+        &self,
+        topic: &TopicRef,
+        is_kept: bool,
+        scope: Scope,
+    ) -> Result<KeptFiles, Failure> {
+        let stored = self.stored();
+        let (_, source) = stored.resolve_source(topic, scope).await?;
+        let mut uses = stored.store.file_uses(FileUseQuery::ALL).await?;
+        uses.retain(|named| named.key.topic == source.topic);
+        let keys_of = |is_meant: &dyn Fn(&FileUse) -> bool| {
+            BTreeSet::from_iter(uses.iter().filter(|it| is_meant(it)).map(|it| it.key))
+        };
+        let library = stored.library()?;
+        let keys = if is_kept {
+            let me = stored.profile.author;
+            let muted = stored.store.muted().await?;
+            let is_shown =
+                |author| author == me || !source.lacks(author) && !muted.contains(&author);
+            let shown = keys_of(&|named| match named.by {
+                UsedBy::Post => is_shown(named.author) && !source.hides(named.event.id),
+                UsedBy::Entry => !named.is_overwritten,
+                UsedBy::Photo => false,
+            });
+            Box::pin(library.keep_all(Vec::from_iter(shown))).await?
+        } else {
+            // By the records: a kept file outlasts the place of its post in a circle.
+            let photos = keys_of(&|named| named.by == UsedBy::Photo);
+            let records = stored.store.all_file_records(None).await?.into_iter();
+            let keys = records.map(|record| record.key);
+            let keys = keys.filter(|key| key.topic == source.topic && !photos.contains(key));
+            Box::pin(library.unkeep_all(keys.collect())).await?
+        };
+        let records = stored.store.file_records(keys.clone()).await?;
+        if let Some(files) = self.running().and_then(|node| node.files.as_deref()) {
+            Box::pin(files.follow_records(&keys, &records)).await;
+        }
+        let here = records.iter().filter(|record| record.is_whole()).count();
+        Ok(KeptFiles {
+            count: keys.len() as u64,
+            bytes: keys.iter().map(|key| key.file.size()).sum(),
+            missing: (keys.len() - here) as u64,
+        })
+    }
+}

@@ -1,0 +1,31 @@
+//! The requests that count the files which an erasure or the removal of a device would cost.
+
+use kukuri_domain::{PeerId, TopicRef};
+
+use crate::{
+    Failure,
+    ports::FileUseQuery,
+    use_cases::{context::Stored, last_copies},
+    views::FileTotal,
+};
+
+impl Stored {
+    pub(crate) async fn count_files_only_here(
+        &self,
+        topic: Option<&TopicRef>,
+    ) -> Result<FileTotal, Failure> {
+        let topic = match topic {
+            Some(topic) => Some(self.find_erasable_id(topic).await?),
+            None => None,
+        };
+        let records = self.store.all_file_records(None).await?;
+        Ok(last_copies::only_here(&records, topic))
+    }
+
+    pub(crate) async fn count_files_only_on(&self, device: PeerId) -> Result<FileTotal, Failure> {
+        let records = self.store.all_file_records(None).await?;
+        let own = FileUseQuery::By(self.profile.author);
+        let own_uses = self.store.file_uses(own).await?;
+        Ok(last_copies::only_on(&records, &own_uses, device))
+    }
+}

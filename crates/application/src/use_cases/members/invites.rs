@@ -1,0 +1,123 @@
+//! Founds a private topic, invites to it, and joins it by a ticket.
+//!
+//! Owns how a ticket gets the addresses of its peers. Must never put a ticket or a key into a log or an error.
+
+use kukuri_domain::{
+    TopicName, TopicRef, UnixMs,
+    roster::{Act, Ticket},
+};
+use kukuri_protocol::membership::{Command, Done};
+
+use super::roster::{NameCache, group_of, naming};
+use crate::{
+    Failure,
+    catalogue::problems::TalkProblem,
+    engine::{add_addresses, invitations::all_talks, is_on_loopback, members},
+    use_cases::{
+        context::{Local, Running, apart, safety_words},
+        preferences::InviteLabel,
+    },
+    views::{InviteView, TicketView, TopicView},
+};
+
+impl Local {
+    pub(crate) async fn list_invites(
+        &self,
+        topic: &TopicRef,
+        all: bool,
+    ) -> Result<Vec<InviteView>, Failure> {
+        let mut invites = members::invites(&self.find_readable_roster(topic).await?.1);
+        let mut names = NameCache::of(self.stored());
+        invites.retain(|invite| all || !invite.is_closed);
+        let preferences = self.stored().preferences().await?;
+        for invite in &mut invites {
+            invite.label = preferences.invite_label(invite.id).await?;
+            names.fill(&mut invite.by).await?;
+            for author in &mut invite.used_by {
+                names.fill(author).await?;
+            }
+        }
+        Ok(invites)
+    }
+}
+
+impl Running {
+    pub(crate) async fn create_private_topic(
+        &self,
+        name: TopicName,
+        local_name: Option<TopicName>,
+        spelling: Option<&str>,
+    ) -> Result<TopicView, Failure> {
+        let engine = self.engine.clone();
+        let naming = naming(&name, local_name)?;
+        let founded = name.clone();
+        let topic = apart(async move { Ok(engine.found_as(&founded, naming).await?) }).await?;
+        self.keep_spelling(&topic, &name, spelling).await;
+        self.build_topic_view(&topic).await
+    }
+
+    pub(crate) async fn accept_ticket(
+        &self,
+        ticket: &str,
+        local_name: Option<TopicName>,
+    ) -> Result<TopicView, Failure> {
+        let ticket = Ticket::parse(ticket, self.is_on_loopback().await)?;
+        Box::pin(self.refuse_moved_from(ticket.group.local_id())).await?;
+        let naming = naming(&ticket.name, local_name.clone())?;
+        let engine = self.engine.clone();
+        let topic = apart(async move { Ok(engine.accept_as(ticket, naming).await?) }).await?;
+        // Somebody who was removed still has the topic under its old name.
+        if let Some(name) = local_name.filter(|name| *name != topic.name()) {
+            self.devices.rename(&topic, name).await?;
+        }
+        self.build_topic_view(&topic).await
+    }
+
+    pub(crate) async fn create_invite(
+        &self,
+        topic: &TopicRef,
+        once: bool,
+        expires_at: Option<UnixMs>,
+        label: Option<&str>,
+    ) -> Result<TicketView, Failure> {
+        let label = label.map(InviteLabel::new).transpose()?;
+        let topic = self.resolve_handle(topic).await?;
+        let group = group_of(&topic)?;
+        let talks = all_talks(self.stored.store.as_ref()).await?;
+        if talks.iter().any(|talk| talk.topic == topic.keys().id) {
+            return Err(TalkProblem::InviteToTalk { talk: topic.name() }.into());
+        }
+        let until = expires_at.map_or(0, UnixMs::secs);
+        let Done::Invited(mut ticket) = group.command(Command::Invite { once, until }).await?
+        else {
+            return Err(Failure::unexpected("no ticket was made"));
+        };
+        let is_on_loopback = self.is_on_loopback().await;
+        add_addresses(self.network.as_ref(), &mut ticket.peers, is_on_loopback).await;
+        let id = ticket.group;
+        let invite = ticket.secret.key();
+        let words = safety_words::derive(id, invite).await?;
+        let log = group.roster().await?.log;
+        let statements = log.iter().flat_map(|log| log.statements());
+        let mut invites = statements.filter(
+            |statement| matches!(statement.act(), Act::Invite { key, .. } if *key == invite),
+        );
+        let id = invites.next().map(|statement| statement.id());
+        let id = id.ok_or_else(|| Failure::unexpected("no invite was made"))?;
+        if let Some(label) = label {
+            self.label_invite(id, label).await?;
+        }
+        Ok(TicketView {
+            ticket: ticket.encode(is_on_loopback)?.as_str().to_owned(),
+            id,
+            once,
+            expires_at: (until != 0).then(|| UnixMs(until * 1_000)),
+            words,
+            has_meeting_place: until != 0,
+        })
+    }
+
+    pub(crate) async fn is_on_loopback(&self) -> bool {
+        is_on_loopback(self.network.as_ref()).await
+    }
+}

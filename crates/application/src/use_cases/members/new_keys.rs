@@ -1,0 +1,179 @@
+//! The requests about new member keys after a theft, and what the checklist says of them.
+//!
+//! Must never give an admin the words of a request, not even in an error: they prove something only if the
+//! member says them.
+
+use kukuri_domain::{
+    AuthorId, SignedEvent, TopicRef,
+    roster::{KeyRequest, TypedWords},
+    topic::{GroupId, Visibility},
+};
+use kukuri_protocol::{membership::Command, safeguard::Safeguard};
+
+use super::roster::group_of;
+use crate::{
+    Failure,
+    catalogue::problems::MemberProblem,
+    engine::{Roster, invitations::key_requests, members::members},
+    use_cases::{
+        context::{Local, Running, Stored},
+        devices::{Case, Exposed},
+    },
+    views::{AuthorView, ChecklistLine, ChecklistView, Cure, KeyRequestView, Replacement},
+};
+
+impl Local {
+    pub(crate) async fn list_key_requests(&self) -> Result<Vec<KeyRequestView>, Failure> {
+        let stored = self.stored();
+        let mut views = Vec::new();
+        for topic in stored.list_joined().await? {
+            if topic.visibility == Visibility::Public {
+                continue;
+            }
+            let events = key_requests::noted(stored.store.as_ref(), topic.id, None).await?;
+            // Reading a log is slow.
+            if events.is_empty() {
+                continue;
+            }
+            let Some(roster) = self.load_roster(topic.id).await? else {
+                continue;
+            };
+            for person in confirmable(&roster, stored.profile.author) {
+                let has_asked = events.iter().any(|event| {
+                    event.author() == person && open_request(event, &roster).is_some()
+                });
+                if has_asked {
+                    views.push(KeyRequestView {
+                        topic: topic.name.clone(),
+                        topic_id: topic.id,
+                        person: stored.get_profile(person).await?.author,
+                    });
+                }
+            }
+        }
+        Ok(views)
+    }
+}
+
+impl Running {
+    pub(crate) async fn confirm_key(
+        &self,
+        topic: &TopicRef,
+        person: AuthorId,
+        words: &str,
+    ) -> Result<(), Failure> {
+        let topic = self.resolve_handle(topic).await?;
+        let group = group_of(&topic)?;
+        let roster = group.roster().await?;
+        let store = self.stored.store.as_ref();
+        let events = key_requests::noted(store, topic.keys().id, Some(person)).await?;
+        let open = events.iter();
+        let open: Vec<KeyRequest> = open.filter_map(|it| open_request(it, &roster)).collect();
+        if open.is_empty() {
+            return Err(MemberProblem::NoKeyRequest.into());
+        }
+        let typed = TypedWords::new(words);
+        for request in open {
+            let cache = &self.stored.safety_words;
+            if !Safeguard::ConfirmByWords.is_on()
+                || typed.are(&cache.get(group.id(), request.claim().invite).await?)
+            {
+                let confirm = Command::ConfirmKey(Box::new(request));
+                group.command(confirm).await?;
+                self.engine.key_requests_changed();
+                return Ok(());
+            }
+        }
+        Err(Failure::from(match typed.first_unknown() {
+            Some(position) => MemberProblem::UnknownSafetyWord { position },
+            None if !typed.is_complete() => MemberProblem::NotFiveWords,
+            None => MemberProblem::WrongSafetyWords,
+        }))
+    }
+
+    /// Adds to each line how its key is replaced. A topic that was made anew keeps a line while somebody is
+    /// missing, also after it was left.
+    pub(crate) async fn add_replacements(&self, list: &mut ChecklistView) -> Result<(), Failure> {
+        if list.removed.is_empty() {
+            return Ok(());
+        }
+        for exposed in self.devices.exposed_topics().await? {
+            let id = exposed.topic.topic.keys().id;
+            if let Some(line) = list.lines.iter_mut().find(|line| line.topic_id == id) {
+                line.replacement = self.find_replacement(&exposed).await?;
+            }
+        }
+        for remade in self.devices.all_remade().await? {
+            let view = Some(self.build_remade_view(&remade).await?);
+            let mut lines = list.lines.iter();
+            let at = lines.position(|line| line.topic_id == remade.old_id);
+            let line = ChecklistLine {
+                replacement: Some(Replacement::Remake { remade: view }),
+                ..ChecklistLine::new(remade.old_name, remade.old_id, Cure::FoundAnew)
+            };
+            match at {
+                Some(at) if offers_remake(&list.lines[at]) => {
+                    list.lines[at].replacement = line.replacement;
+                }
+                _ if remade.missing.is_empty() => {}
+                Some(at) => list.lines[at] = line,
+                None => list.lines.push(line),
+            }
+        }
+        Ok(())
+    }
+
+    async fn find_replacement(&self, exposed: &Exposed) -> Result<Option<Replacement>, Failure> {
+        Ok(match (&exposed.case, exposed.request()) {
+            (Case::Remake, _) => Some(Replacement::Remake { remade: None }),
+            (Case::Return, _) => exposed.is_returning().then(|| Replacement::Returning {
+                is_alone: !exposed.has_others(self.stored.profile.author),
+            }),
+            (Case::FetchOwnerKey, _) => Some(Replacement::FetchOwnerKey),
+            (Case::Request(people), Some(request)) => {
+                let group = exposed.topic.topic.keys().group;
+                let invite = request.claim().invite;
+                Some(Replacement::Phone {
+                    people: self.stored.name_authors(people).await?,
+                    words: self.stored.safety_words.get(group, invite).await?,
+                })
+            }
+            (Case::Request(_), None) => None,
+        })
+    }
+}
+
+impl Stored {
+    pub(crate) async fn name_authors(
+        &self,
+        people: &[AuthorId],
+    ) -> Result<Vec<AuthorView>, Failure> {
+        let mut views = Vec::new();
+        for person in people {
+            views.push(self.get_profile(*person).await?.author);
+        }
+        Ok(views)
+    }
+}
+
+fn offers_remake(line: &ChecklistLine) -> bool {
+    line.cure == Cure::FoundAnew || line.replacement == Some(Replacement::FetchOwnerKey)
+}
+
+fn open_request(event: &SignedEvent, roster: &Roster) -> Option<KeyRequest> {
+    let log = roster.log.as_ref()?;
+    let group = GroupId(log.statements().next()?.id().0);
+    KeyRequest::read(event, group).filter(|request| request.is_open(log, &roster.state))
+}
+
+/// The members whose requests are for `me`: an admin confirms plain members, and the owner admins too.
+fn confirmable(roster: &Roster, me: AuthorId) -> Vec<AuthorId> {
+    let members = members(roster).members;
+    let own = members.iter().find(|member| member.author.pubkey == me);
+    let Some(own) = own.map(|own| own.role) else {
+        return Vec::new();
+    };
+    let others = members.iter().filter(|member| member.author.pubkey != me);
+    let others = others.filter(|member| roster.has_owner_key || own < member.role);
+    others.map(|member| member.author.pubkey).collect()
+}

@@ -1,0 +1,114 @@
+//! The requests for who is online, who is typing and who has read.
+
+#[cfg(test)]
+mod tests;
+
+use std::collections::BTreeMap;
+
+use kukuri_domain::{EventId, EventOrder, TopicRef, wire::ReadMark};
+
+use super::roster::group_of;
+use crate::{
+    Failure,
+    engine::TopicHandle,
+    ports::{Page, StoredPost},
+    use_cases::context::{PAGE_POSTS_MAX, Running, Stored},
+    views::PresenceView,
+};
+
+/// The authors of this many posts up to the read mark are told. The others were told earlier, or skipped.
+const READ_POSTS: u32 = 100;
+
+impl Running {
+    pub(crate) async fn show_presence(&self) -> Result<PresenceView, Failure> {
+        Ok(self.engine.presence().view().await?)
+    }
+
+    pub(crate) async fn set_typing(
+        &self,
+        topic: &TopicRef,
+        is_typing: bool,
+    ) -> Result<(), Failure> {
+        group_of(&self.resolve_handle(topic).await?)?.set_typing(is_typing);
+        Ok(())
+    }
+
+    pub(crate) async fn share_typing(&self, is_on: bool) -> Result<(), Failure> {
+        Ok(self.engine.presence().set_shares_typing(is_on).await?)
+    }
+
+    pub(crate) async fn set_active(&self, is_active: bool) -> Result<(), Failure> {
+        self.engine.presence().set_active(is_active);
+        Ok(())
+    }
+
+    pub(crate) async fn share_reading(&self, is_on: bool) -> Result<(), Failure> {
+        Ok(self.engine.presence().set_shares_reading(is_on).await?)
+    }
+
+    /// The late posts of a private topic, oldest first. Only such a topic has read marks to share.
+    pub(crate) async fn list_late_private_posts(
+        &self,
+        topic: &TopicHandle,
+    ) -> Result<Vec<StoredPost>, Failure> {
+        if topic.group().is_none() {
+            return Ok(Vec::new());
+        }
+        let Stored { store, profile, .. } = &self.stored;
+        Ok(store
+            .late_posts(topic.keys().id, PAGE_POSTS_MAX, profile.author)
+            .await?)
+    }
+
+    /// Tells a private topic that the user has read it on this device. `were_late` are its late posts before that.
+    /// A mark that comes from a paired device must never be shared here: that device has its own setting.
+    pub(crate) async fn share_read_marks(
+        &self,
+        topic: &TopicHandle,
+        up_to: EventOrder,
+        were_late: Vec<StoredPost>,
+    ) -> Result<(), Failure> {
+        let Some(group) = topic.group() else {
+            return Ok(());
+        };
+        let reader = self.stored.profile.author;
+        let id = EventId([u8::MAX; 32]);
+        let page = Page {
+            before: Some(EventOrder { id, ..up_to }),
+            ..Page::newest(READ_POSTS)
+        };
+        let mut posts = self
+            .stored
+            .store
+            .posts(topic.keys().id, page, reader)
+            .await?;
+        posts.extend(
+            were_late
+                .into_iter()
+                .filter(|post| post.event.order() <= up_to),
+        );
+        // A mark covers all earlier posts of its author, so it stays before the first that is unread.
+        let late = self.list_late_private_posts(topic).await?;
+        let mut first_unread = BTreeMap::new();
+        for post in &late {
+            first_unread
+                .entry(post.event.author())
+                .or_insert(post.event.order().at());
+        }
+        // Anybody may have written the late posts beyond a full page.
+        let beyond = late
+            .get(PAGE_POSTS_MAX as usize - 1)
+            .map(|last| last.event.order().at());
+        let marks = posts.iter().map(|post| ReadMark {
+            reader,
+            author: post.event.author(),
+            until: post.event.order().at(),
+        });
+        let is_true = |mark: &ReadMark| {
+            let unread = first_unread.get(&mark.author).copied().or(beyond);
+            unread.is_none_or(|unread| mark.until < unread)
+        };
+        group.share_read_marks(marks.filter(is_true).collect());
+        Ok(())
+    }
+}

@@ -1,0 +1,24 @@
+//! The requests that follow and cancel long operations.
+
+use crate::{
+    Failure,
+    use_cases::context::Local,
+    views::{OperationResult, OperationView},
+};
+
+impl Local {
+    pub(crate) async fn list_operations(&self) -> Result<Vec<OperationView>, Failure> {
+        Ok(self.node()?.operations.list())
+    }
+
+    pub(crate) async fn get_operation_result(
+        &self,
+        id: u32,
+    ) -> Result<Option<OperationResult>, Failure> {
+        self.node()?.operations.result(id)
+    }
+
+    pub(crate) async fn cancel_operation(&self, id: u32) -> Result<(), Failure> {
+        self.node()?.operations.cancel(id)
+    }
+}

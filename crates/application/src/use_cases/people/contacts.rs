@@ -1,0 +1,94 @@
+//! The people whom the user knows, their nicknames, and who shares a name.
+
+use std::collections::BTreeSet;
+
+use kukuri_domain::{AuthorId, topic::Visibility};
+
+use super::authors::NAMES_MAX;
+use crate::{
+    Failure,
+    engine::{
+        contacts::{Namesakes, known_people},
+        invitations::all_talks,
+        members,
+    },
+    use_cases::{
+        context::{Local, Running},
+        preferences::{Named, Nickname},
+    },
+    views::{AuthorView, ContactView, NameMark},
+};
+
+impl Local {
+    pub(crate) async fn list_contacts(&self) -> Result<Vec<ContactView>, Failure> {
+        let stored = self.stored();
+        let known = self.list_known_people().await?;
+        let names = stored.preferences().await?.names().await?;
+        let mut people: BTreeSet<AuthorId> = names.people().chain(known.clone()).collect();
+        people.remove(&stored.profile.author);
+        let mut contacts = Vec::new();
+        for person in people {
+            contacts.push(ContactView {
+                author: stored.get_profile(person).await?.author,
+                nickname: names.get(Named::Person(person)),
+                is_known: known.contains(&person),
+                has_namesake: false,
+            });
+        }
+        let namesakes = Namesakes::new(&stored.get_own_author().await?, &contacts, Vec::new());
+        for contact in &mut contacts {
+            contact.has_namesake = namesakes.mark(&contact.author).is_shared();
+        }
+        Ok(contacts)
+    }
+
+    pub(crate) async fn mark_names(
+        &self,
+        authors: Vec<AuthorView>,
+    ) -> Result<Vec<NameMark>, Failure> {
+        let stored = self.stored();
+        let contacts = self.list_contacts().await?;
+        let everybody = stored.store.names(NAMES_MAX).await?;
+        let mut namesakes = Namesakes::new(&stored.get_own_author().await?, &contacts, everybody);
+        for community in stored.list_communities().await? {
+            for host in stored.get_authors(community.circle.hosts()).await? {
+                namesakes.add_host(&host);
+            }
+        }
+        Ok(authors.iter().map(|it| namesakes.mark(it)).collect())
+    }
+
+    /// Without a node, the stored logs say who they are.
+    async fn list_known_people(&self) -> Result<BTreeSet<AuthorId>, Failure> {
+        let store = self.stored().store.as_ref();
+        if let Some(node) = self.running() {
+            return known_people(&node.engine, store).await;
+        }
+        let joined = self.stored().list_joined().await?;
+        let mut known = BTreeSet::new();
+        for topic in &joined {
+            if topic.visibility == Visibility::Private
+                && let Some(roster) = self.load_roster(topic.id).await?
+                && roster.is_in
+            {
+                let members = members::members(&roster).members.into_iter();
+                known.extend(members.map(|member| member.author.pubkey));
+            }
+        }
+        let mut talks = all_talks(store).await?;
+        talks.retain(|talk| joined.iter().any(|topic| topic.id == talk.topic));
+        known.extend(talks.iter().map(|talk| talk.person));
+        Ok(known)
+    }
+}
+
+impl Running {
+    pub(crate) async fn set_nickname(
+        &self,
+        author: AuthorId,
+        nickname: Option<&str>,
+    ) -> Result<(), Failure> {
+        self.set_name(Named::Person(author), Nickname::new(nickname)?)
+            .await
+    }
+}

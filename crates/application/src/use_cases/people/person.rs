@@ -1,0 +1,81 @@
+//! A person's author profile, and the joined topics that they are in.
+//!
+//! Must never name a private topic from which the person was removed, if the node knows of it.
+
+use kukuri_domain::{AuthorId, TopicId, TopicName};
+
+use crate::{
+    Failure,
+    engine::{TopicHandle, members},
+    use_cases::context::{Local, Running, Stored},
+    views::PersonView,
+};
+
+impl Local {
+    pub(crate) async fn show_person(&self, author: AuthorId) -> Result<PersonView, Failure> {
+        match self {
+            Self::Running(node) => node.show_person(author).await,
+            Self::Stored(stored) => stored.show_person(author).await,
+        }
+    }
+}
+
+impl Running {
+    async fn show_person(&self, author: AuthorId) -> Result<PersonView, Failure> {
+        let mut topics = Vec::new();
+        for topic in self.engine.all_topics().await {
+            if !topic.keys().is_of_devices() && self.is_in(&topic, author).await? {
+                topics.push((topic.name(), topic.keys().id));
+            }
+        }
+        self.stored.build_person_view(author, topics).await
+    }
+
+    async fn is_in(&self, topic: &TopicHandle, author: AuthorId) -> Result<bool, Failure> {
+        if let Some(group) = topic.group() {
+            let members = members::members(&group.roster().await?).members;
+            return Ok(members.iter().any(|member| member.author.pubkey == author));
+        }
+        if self.stored.was_in(topic.keys().id, author).await? {
+            return Ok(true);
+        }
+        let peers = topic.peers().await?;
+        let mut authors = peers.iter().filter_map(|peer| peer.author.as_ref());
+        Ok(authors.any(|known| known.pubkey == author))
+    }
+}
+
+impl Stored {
+    async fn show_person(&self, author: AuthorId) -> Result<PersonView, Failure> {
+        let mut topics = Vec::new();
+        for topic in self.list_joined().await? {
+            if !topic.name.is_of_devices() && self.was_in(topic.id, author).await? {
+                topics.push((topic.name, topic.id));
+            }
+        }
+        self.build_person_view(author, topics).await
+    }
+
+    /// Whether somebody has posted in a topic, or published their name there.
+    async fn was_in(&self, topic: TopicId, author: AuthorId) -> Result<bool, Failure> {
+        let posted = self.store.authors_within(topic, author..=author, 1).await?;
+        Ok(!posted.is_empty() || self.store.profile_in(topic, author).await?.is_some())
+    }
+
+    async fn build_person_view(
+        &self,
+        author: AuthorId,
+        mut topics: Vec<(TopicName, TopicId)>,
+    ) -> Result<PersonView, Failure> {
+        topics.sort();
+        let (topics, topic_ids) = topics.into_iter().unzip();
+        let profile = self.get_profile(author).await?;
+        Ok(PersonView {
+            author: profile.author,
+            about: profile.about,
+            topics,
+            topic_ids,
+            is_muted: self.store.muted().await?.contains(&author),
+        })
+    }
+}

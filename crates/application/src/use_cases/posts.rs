@@ -1,0 +1,13 @@
+//! Writing, reading and finding posts, and what belongs to them: delivery, unread counts, pins and bookmarks.
+
+pub(crate) mod bookmarks;
+mod complete;
+mod delivery;
+mod forward;
+pub(crate) mod inbox;
+mod pins;
+mod quote;
+pub(crate) mod read;
+pub(crate) mod search;
+mod unread;
+mod write;

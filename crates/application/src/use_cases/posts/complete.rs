@@ -1,0 +1,173 @@
+//! Posts as requests return them: with the post that each replies to, the state of its files, and the delivery of own ones.
+//!
+//! Must never show the text of a parent that was deleted or hidden, or whose author is muted.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kukuri_domain::{TopicId, topic::Visibility};
+
+use super::delivery::Deliveries;
+use crate::{
+    Failure,
+    ports::Page,
+    use_cases::{
+        context::{Local, Stored},
+        scope::Source,
+    },
+    views::{FileView, ParentState, ParentView, PostView, TopicView},
+};
+
+/// How many of a topic's newest posts are searched for one that is not deleted.
+const LAST_POSTS_MAX: u32 = 32;
+
+impl Local {
+    /// Adds the newest post to the view of each private topic.
+    pub(crate) async fn add_last_posts(&self, views: &mut [TopicView]) -> Result<(), Failure> {
+        for view in views {
+            if view.visibility == Visibility::Private && view.posts > 0 {
+                let mut source = Source::single(view.id);
+                if view.replaces.is_some() {
+                    source.earlier = self.stored().list_earlier_topics(view.id).await?;
+                }
+                view.last_post = self.stored().find_last_post(&source).await?.map(Box::new);
+                if let Some(post) = view.last_post.as_deref_mut() {
+                    self.complete_views(&source, vec![post]).await?;
+                }
+            }
+        }
+        Ok(())
+    }
+
+    pub(crate) async fn complete_posts(
+        &self,
+        source: &Source,
+        mut posts: Vec<PostView>,
+    ) -> Result<Vec<PostView>, Failure> {
+        if !posts.is_empty() {
+            self.complete_views(source, posts.iter_mut().collect())
+                .await?;
+        }
+        Ok(posts)
+    }
+
+    pub(crate) async fn complete_posts_by_topic(
+        &self,
+        sources: &BTreeMap<TopicId, Source>,
+        posts: Vec<(TopicId, &mut PostView)>,
+    ) -> Result<(), Failure> {
+        let mut by_topic: BTreeMap<TopicId, Vec<&mut PostView>> = BTreeMap::new();
+        for (topic, post) in posts {
+            by_topic.entry(topic).or_default().push(post);
+        }
+        for (topic, posts) in by_topic {
+            if let Some(source) = sources.get(&topic) {
+                self.complete_views(source, posts).await?;
+            }
+        }
+        Ok(())
+    }
+
+    pub(crate) async fn complete_views(
+        &self,
+        source: &Source,
+        mut posts: Vec<&mut PostView>,
+    ) -> Result<(), Failure> {
+        let stored = self.stored();
+        let topic = source.topic;
+        stored.add_roles(source, &mut posts).await?;
+        stored.add_parents(source, &mut posts).await?;
+        let mut files: BTreeMap<TopicId, Vec<&mut FileView>> = BTreeMap::new();
+        for post in &mut posts {
+            let of_topic = files
+                .entry(post.earlier_topic_id.unwrap_or(topic))
+                .or_default();
+            of_topic.extend(&mut post.files);
+            let quoted = post
+                .quote
+                .as_mut()
+                .and_then(|quote| quote.post.as_deref_mut());
+            of_topic.extend(quoted.into_iter().flat_map(|quoted| &mut quoted.files));
+        }
+        for (topic, files) in files {
+            stored
+                .add_availability(self.running(), topic, files)
+                .await?;
+        }
+        posts.retain(|post| post.earlier_topic_id.is_none());
+        let me = stored.profile.author;
+        let own = posts.iter().filter(|post| post.author.pubkey == me);
+        let own = Vec::from_iter(own.map(|post| post.event.clone()));
+        let delivered = self.deliveries().of(topic, own).await?;
+        for post in posts {
+            post.delivery = delivered.get(&post.event.id()).copied();
+        }
+        Ok(())
+    }
+
+    pub(crate) fn deliveries(&self) -> Deliveries<'_> {
+        Deliveries::new(self.stored(), self.running())
+    }
+}
+
+impl Stored {
+    /// Adds to each reply the post that it replies to.
+    pub(crate) async fn add_parents(
+        &self,
+        source: &Source,
+        posts: &mut [&mut PostView],
+    ) -> Result<(), Failure> {
+        let ids = BTreeSet::from_iter(posts.iter().filter_map(|post| Some(post.reply?.parent)));
+        if ids.is_empty() {
+            return Ok(());
+        }
+        let muted = self.store.muted().await?;
+        let mut parents = BTreeMap::new();
+        for parent in self.get_shown_posts(source, Vec::from_iter(ids)).await? {
+            let view = match parent.deleted_at {
+                _ if muted.contains(&parent.author.pubkey) => hidden(ParentState::Muted),
+                _ if source.hides(parent.event.id()) => hidden(ParentState::Missing),
+                Some(_) => ParentView {
+                    author: Some(parent.author),
+                    ..hidden(ParentState::Deleted)
+                },
+                None => ParentView {
+                    state: ParentState::Here,
+                    line: parent.line(),
+                    files: parent.kinds_without_text(),
+                    author: Some(parent.author),
+                },
+            };
+            parents.insert(parent.event.id(), view);
+        }
+        for post in posts {
+            let parent = post.reply.map(|reply| parents.get(&reply.parent).cloned());
+            post.parent = parent.map(|found| found.unwrap_or(hidden(ParentState::Missing)));
+        }
+        Ok(())
+    }
+
+    async fn find_last_post(&self, source: &Source) -> Result<Option<PostView>, Failure> {
+        for topic in source.all_shown() {
+            // The newest is seldom deleted.
+            for limit in [1, LAST_POSTS_MAX] {
+                let page = self
+                    .store
+                    .posts(topic, Page::newest(limit), self.profile.author)
+                    .await?;
+                if let Some(post) = page.into_iter().find(|post| post.deleted_at.is_none()) {
+                    return Ok(Some(source.view_of(topic, post)));
+                }
+            }
+        }
+        Ok(None)
+    }
+}
+
+fn hidden(state: ParentState) -> ParentView {
+    ParentView {
+        state,
+        author: None,
+        line: String::new(),
+        files: Vec::new(),
+    }
+}

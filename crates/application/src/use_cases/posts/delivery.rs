@@ -1,0 +1,373 @@
+//! Which people have the user's events.
+//!
+//! The store has the receipts of endpoints, and the membership log says whose they are. Must never count
+//! an event that was only sent, nor a device of the user.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kukuri_domain::{
+    AuthorId, EventId, PeerId, SignedEvent, TopicId, TopicRef, UnixMs,
+    event::{Meaning, Reply},
+    topic::Visibility,
+};
+use tokio::sync::OnceCell;
+
+use crate::{
+    Failure,
+    engine::{
+        Roster,
+        invitations::{Talk, all_talks},
+        members,
+    },
+    ports::{FileKey, Receipt, StoredGroup},
+    use_cases::{
+        context::{Local, Running, Stored},
+        devices::removed_endpoints,
+        files::Claims,
+        scope::Scope,
+    },
+    views::{DeliveryView, ReceiptsView, RecipientView},
+};
+
+/// The receipts that are read for an event of a public topic: more than a person has devices.
+const PUBLIC_RECEIPTS_MAX: u32 = 64;
+
+/// The newest replies of a thread that are searched for answers to a post.
+const REPLIES_MAX: u32 = 64;
+
+/// Counts deliveries for one request. It reads at most once what all topics share.
+pub(crate) struct Deliveries<'a> {
+    stored: &'a Stored,
+    node: Option<&'a Running>,
+    groups: OnceCell<Vec<StoredGroup>>,
+    talks: OnceCell<Vec<Talk>>,
+    own_devices: OnceCell<BTreeSet<PeerId>>,
+    removed_devices: OnceCell<BTreeSet<PeerId>>,
+    claims: OnceCell<Claims>,
+}
+
+/// The receipts of an event.
+#[derive(Default)]
+struct Held {
+    receipts: Vec<Receipt>,
+    /// Since when each of these devices has not confirmed that it still has the event's files.
+    unconfirmed: BTreeMap<PeerId, UnixMs>,
+    /// Who has replied or reacted to it.
+    answered_by: BTreeSet<AuthorId>,
+}
+
+impl Held {
+    /// Whether one of these holders is confirmed, or else since when none is. `None` without a holder.
+    fn confirmation(&self, holders: impl Iterator<Item = PeerId>) -> Option<Result<(), UnixMs>> {
+        let mut latest = None;
+        for holder in holders {
+            match self.unconfirmed.get(&holder) {
+                Some(since) => latest = latest.max(Some(*since)),
+                None => return Some(Ok(())),
+            }
+        }
+        latest.map(Err)
+    }
+}
+
+/// The other people of a private topic, each with their endpoints.
+type Recipients = Vec<(AuthorId, BTreeSet<PeerId>)>;
+
+impl<'a> Deliveries<'a> {
+    pub(crate) fn new(stored: &'a Stored, node: Option<&'a Running>) -> Self {
+        Self {
+            stored,
+            node,
+            groups: OnceCell::new(),
+            talks: OnceCell::new(),
+            own_devices: OnceCell::new(),
+            removed_devices: OnceCell::new(),
+            claims: OnceCell::new(),
+        }
+    }
+
+    /// The delivery of those of the events that were written on this device.
+    pub(crate) async fn of(
+        &self,
+        topic: TopicId,
+        events: Vec<SignedEvent>,
+    ) -> Result<BTreeMap<EventId, DeliveryView>, Failure> {
+        let mut deliveries = BTreeMap::new();
+        if events.is_empty() {
+            return Ok(deliveries);
+        }
+        let recipients = self.recipients(topic).await?;
+        let limit = match recipients {
+            Some(_) => u32::MAX,
+            None => PUBLIC_RECEIPTS_MAX,
+        };
+        let mut all = self.receipts_of(topic, &events, limit).await?;
+        self.add_answers(topic, recipients.as_ref(), &mut all)
+            .await?;
+        for (id, held) in all {
+            deliveries.insert(id, self.count(recipients.as_ref(), &held).await?);
+        }
+        Ok(deliveries)
+    }
+
+    /// The delivery of an event that was written a moment ago.
+    pub(crate) async fn unconfirmed(&self, topic: TopicId) -> Result<DeliveryView, Failure> {
+        let recipients = self.recipients(topic).await?;
+        self.count(recipients.as_ref(), &Held::default()).await
+    }
+
+    /// Who has an event.
+    pub(crate) async fn receipts(
+        &self,
+        topic: &TopicRef,
+        id: EventId,
+    ) -> Result<ReceiptsView, Failure> {
+        let (_, source) = self.stored.resolve_source(topic, Scope::Plain).await?;
+        let found = self.stored.locate_event(&source, id).await?;
+        let (topic, _) = found.ok_or_else(|| Failure::no_event(id))?;
+        let stored = self.stored.store.get(topic, vec![id]).await?;
+        let events = Vec::from_iter(stored.into_iter().map(|stored| stored.event));
+        let mut receipts = self.receipts_of(topic, &events, u32::MAX).await?;
+        let people = self.recipients(topic).await?;
+        self.add_answers(topic, people.as_ref(), &mut receipts)
+            .await?;
+        let Some(held) = receipts.remove(&id) else {
+            return Ok(ReceiptsView {
+                delivery: None,
+                recipients: Vec::new(),
+            });
+        };
+        let delivery = Some(self.count(people.as_ref(), &held).await?);
+        let mut recipients = Vec::new();
+        for (person, endpoints) in people.unwrap_or_default() {
+            let first = first_receipt(&held.receipts, &endpoints);
+            recipients.push(RecipientView {
+                author: self.stored.get_profile(person).await?.author,
+                has_it: first.is_some() || held.answered_by.contains(&person),
+                at: first.flatten(),
+            });
+        }
+        recipients.sort_by_key(|recipient| (!recipient.has_it, recipient.at));
+        Ok(ReceiptsView {
+            delivery,
+            recipients,
+        })
+    }
+
+    /// The receipts of own events. One with files counts only at a device that has all of those too.
+    async fn receipts_of(
+        &self,
+        topic: TopicId,
+        events: &[SignedEvent],
+        limit: u32,
+    ) -> Result<BTreeMap<EventId, Held>, Failure> {
+        let store = &self.stored.store;
+        let now = self.stored.now();
+        let ids = events.iter().map(SignedEvent::id).collect();
+        let mut receipts = store.receipts(topic, ids, limit).await?;
+        let mut all = BTreeMap::new();
+        for event in events {
+            let Some(receipts) = receipts.remove(&event.id()) else {
+                continue;
+            };
+            let files = event.files().into_iter().map(|file| file.id);
+            let keys = BTreeSet::from_iter(files.map(|file| FileKey { topic, file }));
+            let mut held = Held::default();
+            let Some(library) = self.stored.library.as_ref().filter(|_| !keys.is_empty()) else {
+                held.receipts = receipts;
+                all.insert(event.id(), held);
+                continue;
+            };
+            let records = store.file_records(keys.iter().copied().collect()).await?;
+            let claims = self.claims.get_or_try_init(|| library.claims()).await?;
+            // Nobody is known to have a file that has no record here. Whoever has a file has its event.
+            if let Some(first) = records.first().filter(|_| records.len() == keys.len()) {
+                let has_all = |peer: &&PeerId| records.iter().all(|it| it.holders.contains(peer));
+                for &peer in first.holders.iter().filter(has_all) {
+                    let receipt = receipts.iter().find(|receipt| receipt.peer == peer);
+                    let at = receipt.and_then(|receipt| receipt.at);
+                    held.receipts.push(Receipt { peer, at });
+                    let since = claims.unconfirmed_since(first, peer, now);
+                    // The holder's last confirmation of all its files may be older than this one.
+                    let since = since.map(|since| since.max(event.order().at()));
+                    held.unconfirmed.extend(since.map(|since| (peer, since)));
+                }
+            }
+            all.insert(event.id(), held);
+        }
+        Ok(all)
+    }
+
+    /// Adds who has answered the posts of a private topic that lack a receipt. A member who never meets this
+    /// device sends none. An answer says nothing of a post's files.
+    async fn add_answers(
+        &self,
+        topic: TopicId,
+        recipients: Option<&Recipients>,
+        all: &mut BTreeMap<EventId, Held>,
+    ) -> Result<(), Failure> {
+        let lacks_one = |held: &Held| {
+            let mut people = recipients.into_iter().flatten();
+            !held.receipts.is_empty()
+                && people.any(|(_, theirs)| first_receipt(&held.receipts, theirs).is_none())
+        };
+        let open = all.iter().filter(|(_, held)| lacks_one(held));
+        let open = Vec::from_iter(open.map(|(id, _)| *id));
+        if open.is_empty() {
+            return Ok(());
+        }
+        let store = &self.stored.store;
+        let me = self.stored.profile.author;
+        let mut posts = store.posts_by_id(topic, open, me).await?;
+        posts.retain(|post| post.event.files().is_empty());
+        let mut answers = Vec::new();
+        let mut roots = BTreeSet::new();
+        for post in &posts {
+            let id = post.event.id();
+            let reactors = post.reactions.iter().flat_map(|reaction| &reaction.by);
+            answers.extend(reactors.map(|(person, _)| (id, *person)));
+            let root = reply_of(&post.event).map(|reply| reply.root);
+            roots.extend(root.or((post.answers.count > 0).then_some(id)));
+        }
+        for root in roots {
+            for post in store.thread(topic, root, REPLIES_MAX, me).await? {
+                answers
+                    .extend(reply_of(&post.event).map(|reply| (reply.parent, post.event.author())));
+            }
+        }
+        for post in &posts {
+            let id = post.event.id();
+            if let Some(held) = all.get_mut(&id) {
+                let own = answers.iter().filter(|(target, _)| *target == id);
+                held.answered_by.extend(own.map(|(_, person)| *person));
+            }
+        }
+        Ok(())
+    }
+
+    async fn count(
+        &self,
+        recipients: Option<&Recipients>,
+        held: &Held,
+    ) -> Result<DeliveryView, Failure> {
+        let devices = held.receipts.iter().map(|receipt| receipt.peer);
+        let (view, counted) = match recipients {
+            Some(people) => {
+                let counted = people.iter().filter_map(|(person, theirs)| {
+                    let holders = devices.clone().filter(|peer| theirs.contains(peer));
+                    let answer = held.answered_by.contains(person).then_some(Ok(()));
+                    held.confirmation(holders).or(answer)
+                });
+                let counted = Vec::from_iter(counted);
+                (DeliveryView::private(counted.len(), people.len()), counted)
+            }
+            None if held.receipts.is_empty() => (DeliveryView::public(false), Vec::new()),
+            None => {
+                let own = self.own_devices().await?;
+                let others = held.confirmation(devices.filter(|peer| !own.contains(peer)));
+                (
+                    DeliveryView::public(others.is_some()),
+                    Vec::from_iter(others),
+                )
+            }
+        };
+        let mut is_on_own_device = false;
+        if counted.is_empty() && !held.receipts.is_empty() {
+            let removed = removed_endpoints(self.stored.book.as_ref());
+            let removed = self.removed_devices.get_or_try_init(|| removed).await?;
+            let own = self.own_devices().await? - removed;
+            is_on_own_device = first_receipt(&held.receipts, &own).is_some();
+        }
+        Ok(DeliveryView {
+            is_on_own_device,
+            files_unconfirmed_since: counted.into_iter().filter_map(Result::err).min(),
+            ..view
+        })
+    }
+
+    /// `None` for a public topic.
+    async fn recipients(&self, topic: TopicId) -> Result<Option<Recipients>, Failure> {
+        let Some(roster) = self.roster(topic).await? else {
+            return Ok(None);
+        };
+        let talks = self
+            .talks
+            .get_or_try_init(|| all_talks(self.stored.store.as_ref()))
+            .await?;
+        // The other person of a talk counts before they have come, and after they have left.
+        let mut people = match talks.iter().find(|talk| talk.topic == topic) {
+            Some(talk) => vec![talk.person],
+            None => {
+                let members = members::members(&roster).members.into_iter();
+                members.map(|member| member.author.pubkey).collect()
+            }
+        };
+        people.retain(|person| *person != self.stored.profile.author);
+        let mut endpoints = members::endpoints(&roster);
+        let with_endpoints = |person| (person, endpoints.remove(&person).unwrap_or_default());
+        Ok(Some(people.into_iter().map(with_endpoints).collect()))
+    }
+
+    /// The endpoints of all devices that were ever paired with this one.
+    async fn own_devices(&self) -> Result<&BTreeSet<PeerId>, Failure> {
+        self.own_devices
+            .get_or_try_init(|| self.read_own_devices())
+            .await
+    }
+
+    async fn read_own_devices(&self) -> Result<BTreeSet<PeerId>, Failure> {
+        let mut own = BTreeSet::new();
+        for topic in self.stored.book.list_joined().await? {
+            if topic.visibility == Visibility::Private
+                && topic.name.is_of_devices()
+                && let Some(roster) = self.roster(topic.id).await?
+            {
+                let endpoints = members::endpoints(&roster).remove(&self.stored.profile.author);
+                own.extend(endpoints.unwrap_or_default());
+            }
+        }
+        Ok(own)
+    }
+
+    /// `None` for a public topic.
+    async fn roster(&self, topic: TopicId) -> Result<Option<Roster>, Failure> {
+        if let Some(running) = self.node.and_then(|node| node.engine.topic(&topic)) {
+            let Some(group) = running.group() else {
+                return Ok(None);
+            };
+            // If the topic has ended meanwhile, the book still has its log.
+            if let Ok(roster) = group.roster().await {
+                return Ok(Some(roster));
+            }
+        }
+        let groups = self
+            .groups
+            .get_or_try_init(|| self.stored.book.groups())
+            .await?;
+        let group = groups.iter().find(|group| group.group.local_id() == topic);
+        Ok(group.map(|group| Roster::stored(group.clone(), self.stored.now()).unwrap_or_default()))
+    }
+}
+
+impl Local {
+    pub(crate) async fn list_receipts(
+        &self,
+        topic: &TopicRef,
+        id: EventId,
+    ) -> Result<ReceiptsView, Failure> {
+        self.deliveries().receipts(topic, id).await
+    }
+}
+
+fn reply_of(event: &SignedEvent) -> Option<Reply> {
+    match event.meaning() {
+        Meaning::Post { reply } => reply,
+        _ => None,
+    }
+}
+
+/// The time of the first receipt from these endpoints, if there is one.
+fn first_receipt(receipts: &[Receipt], endpoints: &BTreeSet<PeerId>) -> Option<Option<UnixMs>> {
+    let theirs = receipts.iter().filter(|one| endpoints.contains(&one.peer));
+    theirs.map(|one| one.at).min()
+}

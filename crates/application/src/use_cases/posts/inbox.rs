@@ -1,0 +1,141 @@
+//! Lists the replies, reactions and mentions that concern the user.
+
+use std::{
+    cmp::Reverse,
+    collections::{BTreeMap, BTreeSet},
+};
+
+use kukuri_domain::{EventId, EventOrder, TopicId, UnixMs, event, search::SearchQuery};
+use serde::{Deserialize, Serialize};
+
+use super::search::showing;
+use crate::{
+    Failure,
+    ports::{InboxItem, InboxReason, JoinedTopic, SearchHit},
+    use_cases::{
+        context::{Local, PAGE_POSTS_MAX, Stored},
+        scope::{Scope, Source},
+    },
+    views::InboxItemView,
+};
+
+/// Page size and page limit of the search for mentions. It is bounded because a name may be a common word.
+const MENTIONS_PAGE: u32 = 100;
+const MENTION_PAGES_MAX: u32 = 20;
+
+/// What of the inbox is wanted.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct InboxQuery {
+    /// How much at most, up to [`PAGE_POSTS_MAX`].
+    pub limit: u32,
+    /// Only what was written before this time.
+    #[serde(default)]
+    pub before: Option<UnixMs>,
+}
+
+impl Local {
+    pub(crate) async fn list_inbox(
+        &self,
+        query: InboxQuery,
+        scope: Scope,
+    ) -> Result<Vec<InboxItemView>, Failure> {
+        let stored = self.stored();
+        let topics = stored.list_joined().await?;
+        let sources = stored.load_sources(&topics, scope).await?;
+        let mut items = stored.list_flagged_inbox(&topics, &sources, query).await?;
+        let posts = Vec::from_iter(items.iter_mut().map(|one| (one.topic_id, &mut one.post)));
+        self.complete_posts_by_topic(&sources, posts).await?;
+        Ok(items)
+    }
+}
+
+impl Stored {
+    pub(crate) async fn list_inbox(
+        &self,
+        topics: &[JoinedTopic],
+        sources: &BTreeMap<TopicId, Source>,
+        query: InboxQuery,
+    ) -> Result<Vec<InboxItemView>, Failure> {
+        let ids = shown_ids(topics, sources);
+        let limit = query.limit.min(PAGE_POSTS_MAX);
+        let reader = self.profile.author;
+        let before = query.before;
+        let mut items = self.store.inbox(ids.clone(), reader, limit, before).await?;
+        let replies = items.iter().map(|item| (item.topic, item.post.event.id()));
+        let replies: BTreeSet<(TopicId, EventId)> = replies.collect();
+        let mut mentions = self.list_mentions(ids, limit, before).await?;
+        mentions.retain(|item| !replies.contains(&(item.topic, item.post.event.id())));
+        items.append(&mut mentions);
+        items.sort_by_key(|item| Reverse((item.at, item.post.event.id())));
+        items.truncate(limit as usize);
+        let view = |mut item: InboxItem| {
+            let topic = showing(topics, sources, item.topic, item.post.event.id())?;
+            item.topic = topic.id;
+            Some(InboxItemView::of(item, topic.name.clone()))
+        };
+        Ok(items.into_iter().filter_map(view).collect())
+    }
+
+    /// Posts of others that mention this author: by name, or by `npub` as other clients do.
+    async fn list_mentions(
+        &self,
+        topics: Vec<TopicId>,
+        limit: u32,
+        before: Option<UnixMs>,
+    ) -> Result<Vec<InboxItem>, Failure> {
+        let own = self.get_own_author().await?;
+        let name = own.name.unwrap_or_default();
+        let key = own.pubkey.npub();
+        let is_mention = |found: &SearchHit| {
+            let text = found.stored.text();
+            let is_named = event::is_mentioned(text, &name) || text.contains(&key);
+            is_named && found.stored.event.author() != own.pubkey
+        };
+        let mut items: Vec<InboxItem> = Vec::new();
+        for words in [&name, &key] {
+            // A name may contain no searchable word.
+            let Ok(words) = SearchQuery::parse(words) else {
+                continue;
+            };
+            let mut next = before.map(EventOrder::before);
+            let wanted = items.len() + limit as usize;
+            for _ in 0..MENTION_PAGES_MAX {
+                let topics = topics.clone();
+                let words = words.clone();
+                let search = self
+                    .store
+                    .search(topics, words, MENTIONS_PAGE, next, own.pubkey);
+                let found = search.await?;
+                let is_last = found.len() < MENTIONS_PAGE as usize;
+                next = found.last().map(|found| found.stored.event.order());
+                items.extend(found.into_iter().filter(is_mention).map(mention));
+                if is_last || items.len() >= wanted {
+                    break;
+                }
+            }
+        }
+        let mut seen = BTreeSet::new();
+        items.retain(|item| seen.insert((item.topic, item.post.event.id())));
+        Ok(items)
+    }
+}
+
+fn shown_ids(topics: &[JoinedTopic], sources: &BTreeMap<TopicId, Source>) -> Vec<TopicId> {
+    let shown = |topic: &JoinedTopic| sources.get(&topic.id).map(Source::shown);
+    topics.iter().filter_map(shown).collect()
+}
+
+fn mention(found: SearchHit) -> InboxItem {
+    let post = found.stored;
+    InboxItem {
+        topic: found.topic,
+        reason: InboxReason::Mention,
+        at: post.event.order().at(),
+        by: post.event.author(),
+        name: post.name.clone(),
+        others: 0,
+        reaction: None,
+        post,
+    }
+}

@@ -1,0 +1,280 @@
+//! Reads pages of posts, threads and single posts.
+
+use kukuri_domain::{AuthorId, EventId, EventOrder, EventRef, TopicId, TopicRef, UnixMs};
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    Code, Failure,
+    ports::{JoinedTopic, Page},
+    use_cases::{
+        context::{Local, PAGE_POSTS_MAX, Stored},
+        scope::{Scope, Source, merged},
+    },
+    views::{PostView, TopicView},
+};
+
+/// Most posts that the error for an ambiguous id lists.
+const MATCHES_MAX: u32 = 5;
+
+/// Where a page of posts ends.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub enum Before {
+    /// Before this event.
+    Event(EventId),
+    /// Before this time, by the clocks of the authors.
+    Time(UnixMs),
+}
+
+/// Which posts are wanted.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct ReadQuery {
+    /// In which topic.
+    pub topic: TopicRef,
+    /// How many at most, up to [`PAGE_POSTS_MAX`].
+    pub limit: u32,
+    /// Only those before; all when `None`.
+    #[serde(default)]
+    pub before: Option<Before>,
+    /// Only those of this author.
+    #[serde(default)]
+    pub author: Option<AuthorId>,
+    /// Only the first posts of threads, and answers to posts that are not here.
+    #[serde(default)]
+    pub roots: bool,
+}
+
+impl ReadQuery {
+    /// The newest posts of a topic.
+    pub fn newest(topic: impl Into<TopicRef>, limit: u32) -> Self {
+        Self {
+            topic: topic.into(),
+            limit,
+            before: None,
+            author: None,
+            roots: false,
+        }
+    }
+}
+
+/// Posts of a topic, newest first.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct Posts {
+    /// The topic.
+    pub topic: TopicView,
+    /// Its posts.
+    pub posts: Vec<PostView>,
+    /// With the newest page of everybody's posts: the late posts that lie before it, oldest first, up to the
+    /// same limit. Absent if there are none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<PostView>>", optional))]
+    pub earlier: Vec<PostView>,
+}
+
+impl Local {
+    pub(crate) async fn read_posts(
+        &self,
+        query: &ReadQuery,
+        scope: Scope,
+    ) -> Result<Posts, Failure> {
+        let stored = self.stored();
+        let mut topic = match self.load_topic_view(&query.topic).await {
+            Err(error) if error.code == Code::NotJoined => {
+                stored.load_left_view(&query.topic).await?
+            }
+            joined => joined?,
+        };
+        let mut source = stored.load_source(topic.id, &topic.name, scope).await?;
+        source.select(&query.topic);
+        if source.shown_circle().is_some() {
+            stored.count_circle(&mut topic).await?;
+        }
+        let posts = stored.read_posts(&source, query).await?;
+        let posts = self.complete_posts(&source, posts).await?;
+        let mut earlier = Vec::new();
+        if topic.late > 0 && query.before.is_none() && query.author.is_none() && !query.roots {
+            earlier = self
+                .list_late_posts(&query.topic, query.limit, scope)
+                .await?;
+            let oldest = posts.last().map(|post| post.event.order());
+            earlier.retain(|post| Some(post.event.order()) < oldest);
+        }
+        Ok(Posts {
+            topic,
+            posts,
+            earlier,
+        })
+    }
+
+    pub(crate) async fn read_posts_from(
+        &self,
+        topic: &TopicRef,
+        id: EventId,
+        limit: u32,
+        scope: Scope,
+    ) -> Result<Vec<PostView>, Failure> {
+        let (_, source) = self.stored().resolve_source(topic, scope).await?;
+        let posts = self.stored().read_posts_from(&source, id, limit).await?;
+        self.complete_posts(&source, posts).await
+    }
+
+    pub(crate) async fn read_thread(
+        &self,
+        topic: &TopicRef,
+        root: EventId,
+        scope: Scope,
+    ) -> Result<Vec<PostView>, Failure> {
+        let (_, source) = self.stored().resolve_source(topic, scope).await?;
+        let posts = self.stored().read_thread(&source, root).await?;
+        self.complete_posts(&source, posts).await
+    }
+
+    pub(crate) async fn get_posts(
+        &self,
+        topic: &TopicRef,
+        ids: Vec<EventId>,
+        scope: Scope,
+    ) -> Result<Vec<PostView>, Failure> {
+        let (_, source) = self.stored().resolve_source(topic, scope).await?;
+        let posts = self.stored().get_shown_posts(&source, ids.clone()).await?;
+        let mut posts = self.complete_posts(&source, posts).await?;
+        if posts.is_empty() {
+            posts = Box::pin(self.stored().list_waiting_posts(source.topic)).await?;
+            posts.retain(|post| ids.contains(&post.event.id()));
+        }
+        Ok(posts)
+    }
+
+    pub(crate) async fn find_post(
+        &self,
+        topic: &TopicRef,
+        id: EventRef,
+        scope: Scope,
+    ) -> Result<PostView, Failure> {
+        let (topic, source) = self.stored().resolve_source(topic, scope).await?;
+        let ids = id.ids();
+        let mut post = match self.stored().find_post(&topic, &source, id).await {
+            Ok(post) => post,
+            Err(failure) => {
+                let waiting = Box::pin(self.stored().list_waiting_posts(source.topic)).await?;
+                let mut waiting = waiting.into_iter();
+                return waiting
+                    .find(|post| ids.contains(&post.event.id()))
+                    .ok_or(failure);
+            }
+        };
+        self.complete_views(&source, vec![&mut post]).await?;
+        Ok(post)
+    }
+}
+
+impl Stored {
+    pub(crate) async fn read_posts(
+        &self,
+        source: &Source,
+        query: &ReadQuery,
+    ) -> Result<Vec<PostView>, Failure> {
+        let before = match query.before {
+            None => None,
+            Some(Before::Time(at)) => Some(EventOrder::before(at)),
+            Some(Before::Event(id)) => Some(self.find_order(source, id).await?),
+        };
+        let page = Page {
+            limit: query.limit.min(PAGE_POSTS_MAX),
+            before,
+            author: query.author,
+            roots: query.roots,
+        };
+        let mut posts = self.list_own_outside(source, page).await?;
+        for topic in source.all_shown() {
+            let more = self.store.posts(topic, page, self.profile.author).await?;
+            posts = merged(source.views_of(topic, more), posts);
+        }
+        posts.truncate(page.limit as usize);
+        Ok(posts)
+    }
+
+    pub(crate) async fn read_posts_from(
+        &self,
+        source: &Source,
+        id: EventId,
+        limit: u32,
+    ) -> Result<Vec<PostView>, Failure> {
+        let from = self.find_order(source, id).await?;
+        let limit = limit.min(PAGE_POSTS_MAX);
+        let reader = self.profile.author;
+        let mut posts = Vec::new();
+        for topic in source.all_shown() {
+            let more = self.store.posts_from(topic, from, limit, reader).await?;
+            posts.extend(source.views_of(topic, more));
+        }
+        let mut own = self
+            .list_own_outside(source, Page::newest(PAGE_POSTS_MAX))
+            .await?;
+        own.retain(|post| post.event.order() >= from);
+        let posts = merged(posts, own).into_iter().rev();
+        Ok(posts.take(limit as usize).collect())
+    }
+
+    pub(crate) async fn read_thread(
+        &self,
+        source: &Source,
+        root: EventId,
+    ) -> Result<Vec<PostView>, Failure> {
+        let limit = PAGE_POSTS_MAX;
+        let reader = self.profile.author;
+        let mut posts = Vec::new();
+        // A thread lies in one topic.
+        for topic in source.all_shown() {
+            posts.extend(
+                source.views_of(topic, self.store.thread(topic, root, limit, reader).await?),
+            );
+        }
+        let mut own = self.list_own_outside(source, Page::newest(limit)).await?;
+        own.retain(|post| post.event.id() == root || post.reply.is_some_and(|it| it.root == root));
+        if !own.is_empty() {
+            posts = merged(posts, own);
+            posts.sort_by_key(|post| (post.event.id() != root, post.event.order()));
+        }
+        Ok(posts)
+    }
+
+    pub(crate) async fn get_posts(
+        &self,
+        topic: TopicId,
+        mut ids: Vec<EventId>,
+    ) -> Result<Vec<PostView>, Failure> {
+        let reader = self.profile.author;
+        ids.truncate(PAGE_POSTS_MAX as usize);
+        let posts = self.store.posts_by_id(topic, ids, reader).await?;
+        Ok(posts.into_iter().map(PostView::from).collect())
+    }
+
+    /// A post of either topic: whoever names it wants it, also from outside the circle.
+    pub(crate) async fn find_post(
+        &self,
+        joined: &JoinedTopic,
+        source: &Source,
+        post: EventRef,
+    ) -> Result<PostView, Failure> {
+        let reader = self.profile.author;
+        let mut matches = Vec::new();
+        for topic in source.topics() {
+            if matches.is_empty() {
+                let within = self
+                    .store
+                    .posts_within(topic, post.ids(), MATCHES_MAX, reader);
+                matches = source.views_of(topic, within.await?);
+            }
+        }
+        if matches.len() > 1 {
+            let ids: Vec<EventId> = matches.iter().map(|post| post.event.id()).collect();
+            return Err(Failure::ambiguous_post(post, &ids));
+        }
+        let matches = matches.into_iter().next();
+        matches.ok_or_else(|| Failure::no_post(&joined.name, post))
+    }
+}

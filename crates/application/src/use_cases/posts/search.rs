@@ -1,0 +1,102 @@
+//! Searches posts.
+
+use std::collections::BTreeMap;
+
+use kukuri_domain::{EventId, EventOrder, TopicId, TopicRef, UnixMs, search::SearchQuery};
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    Failure,
+    ports::{JoinedTopic, SearchHit},
+    use_cases::{
+        context::{Local, PAGE_POSTS_MAX, Stored},
+        scope::{Scope, Source},
+    },
+    views::FoundView,
+};
+
+/// What is searched for.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct FindQuery {
+    /// Words that must all occur.
+    pub text: String,
+    /// Where; in all joined topics when `None`.
+    #[serde(default)]
+    pub topic: Option<TopicRef>,
+    /// How many at most, up to [`PAGE_POSTS_MAX`].
+    pub limit: u32,
+    /// Only posts before this time.
+    #[serde(default)]
+    pub before: Option<UnixMs>,
+}
+
+impl Local {
+    /// Searches one topic, or all that are joined.
+    pub(crate) async fn search_posts(
+        &self,
+        query: &FindQuery,
+        scope: Scope,
+    ) -> Result<Vec<FoundView>, Failure> {
+        let stored = self.stored();
+        let words = SearchQuery::parse(&query.text)?;
+        let (topics, scope) = match &query.topic {
+            Some(topic) => {
+                let (topic, source) = stored.resolve_source(topic, scope).await?;
+                (vec![topic], source.scope)
+            }
+            None => (stored.list_joined().await?, scope),
+        };
+        let sources = stored.load_sources(&topics, scope).await?;
+        let mut found = stored.search_posts(&topics, &sources, words, query).await?;
+        let posts = Vec::from_iter(found.iter_mut().map(|one| (one.topic_id, &mut one.post)));
+        self.complete_posts_by_topic(&sources, posts).await?;
+        Ok(found)
+    }
+}
+
+impl Stored {
+    /// Searches these topics.
+    pub(crate) async fn search_posts(
+        &self,
+        topics: &[JoinedTopic],
+        sources: &BTreeMap<TopicId, Source>,
+        words: SearchQuery,
+        query: &FindQuery,
+    ) -> Result<Vec<FoundView>, Failure> {
+        let before = query.before.map(EventOrder::before);
+        let mut ids = Vec::from_iter(sources.values().flat_map(Source::all_shown));
+        ids.sort();
+        ids.dedup();
+        let limit = query.limit.min(PAGE_POSTS_MAX);
+        let reader = self.profile.author;
+        let found = self.store.search(ids, words, limit, before, reader).await?;
+        let view = |found: SearchHit| {
+            let topic = showing(topics, sources, found.topic, found.stored.event.id())?;
+            Some(FoundView {
+                topic: topic.name.clone(),
+                topic_id: topic.id,
+                post: sources.get(&topic.id)?.view_of(found.topic, found.stored),
+                matches: found.matches,
+            })
+        };
+        Ok(found.into_iter().filter_map(view).collect())
+    }
+}
+
+/// The topic that shows this post of the store's topic `holder`; `None` if a host has hidden it.
+pub(crate) fn showing<'a>(
+    topics: &'a [JoinedTopic],
+    sources: &BTreeMap<TopicId, Source>,
+    holder: TopicId,
+    post: EventId,
+) -> Option<&'a JoinedTopic> {
+    let own = sources.values().find(|source| source.shown() == holder);
+    let source = own.or_else(|| {
+        sources
+            .values()
+            .find(|source| source.earlier.contains(&holder))
+    })?;
+    let topic = topics.iter().find(|topic| topic.id == source.topic)?;
+    (!source.hides(post)).then_some(topic)
+}

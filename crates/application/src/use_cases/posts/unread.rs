@@ -1,0 +1,205 @@
+//! What is new to the user: which posts are read and which notify, which items of the inbox are new, and the count of all.
+//!
+//! Must never count or report anything from a muted topic or a muted person.
+
+use std::collections::BTreeMap;
+
+use kukuri_domain::{EventId, EventOrder, TopicId, TopicRef};
+
+use super::inbox::InboxQuery;
+use crate::{
+    Failure,
+    engine::invitations::first_messages,
+    ports::{InboxReason, JoinedTopic, Page},
+    use_cases::{
+        context::{Local, PAGE_POSTS_MAX, Stored},
+        preferences::Named,
+        scope::{Scope, Source},
+    },
+    views::{InboxItemView, NotificationView, NotifyLevel, PostView, UnreadView},
+};
+
+/// The newest items of the inbox among which new ones are counted.
+const COUNTED_ITEMS_MAX: u32 = 100;
+
+impl Local {
+    /// Marks both topics, if there is a founder.
+    pub(crate) async fn mark_read(
+        &self,
+        topic: &TopicRef,
+        up_to: EventId,
+        seen: Option<Vec<EventId>>,
+    ) -> Result<(), Failure> {
+        let stored = self.stored();
+        let (_, source) = stored.resolve_source(topic, Scope::Plain).await?;
+        let order = stored.find_order(&source, up_to).await?;
+        // A topic that was left can still be read.
+        if let Some(node) = self.running()
+            && let Some(topic) = node.engine.topic(&source.topic)
+        {
+            let late = node.list_late_private_posts(&topic).await?;
+            topic.mark_read(order, seen).await?;
+            return node.share_read_marks(&topic, order, late).await;
+        }
+        for id in source.topics() {
+            stored.store.mark_read(id, order, seen.clone()).await?;
+        }
+        Ok(())
+    }
+
+    pub(crate) async fn list_late_posts(
+        &self,
+        topic: &TopicRef,
+        limit: u32,
+        scope: Scope,
+    ) -> Result<Vec<PostView>, Failure> {
+        let stored = self.stored();
+        let (_, source) = stored.resolve_source(topic, scope).await?;
+        let limit = limit.min(PAGE_POSTS_MAX);
+        let mut posts = stored
+            .store
+            .late_posts(source.shown(), limit, stored.profile.author)
+            .await?;
+        posts.retain(|post| !source.hides(post.event.id()));
+        self.complete_posts(&source, posts.into_iter().map(PostView::from).collect())
+            .await
+    }
+}
+
+impl Stored {
+    pub(crate) async fn list_notifications(
+        &self,
+        topic: &TopicRef,
+        ids: Vec<EventId>,
+        scope: Scope,
+    ) -> Result<Vec<NotificationView>, Failure> {
+        let joined = self.find_topic(topic).await?;
+        let preferences = self.preferences().await?;
+        let level = preferences.choices().await?.notifying(&joined);
+        if level == NotifyLevel::None {
+            return Ok(Vec::new());
+        }
+        let own = self.get_own_author().await?;
+        let muted = self.store.muted().await?;
+        let mut source = self.load_source(joined.id, &joined.name, scope).await?;
+        source.select(topic);
+        let mut posts = self.get_posts(source.shown(), ids).await?;
+        posts.retain(|post| !source.hides(post.event.id()));
+        posts.retain(|post| {
+            let author = post.author.pubkey;
+            let is_shown = post.deleted_at.is_none() && !muted.contains(&author);
+            author != own.pubkey && is_shown && (level == NotifyLevel::All || post.addresses(&own))
+        });
+        self.drop_seen_as_lines(joined.id, &mut posts).await?;
+        if posts.is_empty() {
+            return Ok(Vec::new());
+        }
+        posts.sort_by_key(|post| post.event.order());
+        let mut view = [self.build_topic_view(joined.clone()).await?];
+        self.describe_topics(&mut view).await?;
+        let [view] = view;
+        let names = preferences.names().await?;
+        let ids = posts.iter().map(|post| post.event.id()).collect();
+        let unread = self
+            .store
+            .unread_among(source.shown(), ids, own.pubkey)
+            .await?;
+        let history_end = joined.history_end(self.now());
+        let views = posts.into_iter().map(|post| NotificationView {
+            topic: joined.name.clone(),
+            topic_id: joined.id,
+            title: view.title.clone(),
+            is_talk: view.talk.is_some(),
+            nickname: names.get(Named::Person(post.author.pubkey)),
+            is_for_me: post.addresses(&own),
+            is_old: post.event.order().at() < history_end || !unread.contains(&post.event.id()),
+            post,
+        });
+        Ok(views.collect())
+    }
+
+    /// The inbox of these topics. An item is new until it is marked, or its post is read in the topic.
+    pub(crate) async fn list_flagged_inbox(
+        &self,
+        topics: &[JoinedTopic],
+        sources: &BTreeMap<TopicId, Source>,
+        query: InboxQuery,
+    ) -> Result<Vec<InboxItemView>, Failure> {
+        let mut items = self.list_inbox(topics, sources, query).await?;
+        self.preferences().await?.flag_new(&mut items).await?;
+        for (topic, source) in sources {
+            let is_open = |item: &&mut InboxItemView| item.topic_id == *topic && is_new_post(item);
+            let open = Vec::from_iter(items.iter_mut().filter(is_open));
+            if open.is_empty() {
+                continue;
+            }
+            let ids = open.iter().map(|item| item.post.event.id()).collect();
+            let unread = self
+                .store
+                .unread_among(source.shown(), ids, self.profile.author)
+                .await?;
+            for item in open {
+                item.is_new = unread.contains(&item.post.event.id());
+            }
+        }
+        Ok(items)
+    }
+
+    pub(crate) async fn count_unread(&self, scope: Scope) -> Result<UnreadView, Failure> {
+        let choices = self.preferences().await?.choices().await?;
+        let mut posts = 0;
+        let mut on_mentions = Vec::new();
+        let topics = self.list_joined().await?;
+        let sources = self.load_sources(&topics, scope).await?;
+        let noted = first_messages::noted(self.store.as_ref()).await?;
+        for topic in topics {
+            if choices.notifying(&topic) == NotifyLevel::All {
+                posts += Box::pin(self.count_new_lines(&noted, topic.id)).await?;
+            }
+            match choices.notifying(&topic) {
+                NotifyLevel::All => {
+                    posts += self.summarise_shown(&sources[&topic.id]).await?.unread
+                }
+                NotifyLevel::Mine => on_mentions.push(topic),
+                NotifyLevel::None => {}
+            }
+        }
+        let query = InboxQuery {
+            limit: COUNTED_ITEMS_MAX,
+            before: None,
+        };
+        let items = self
+            .list_flagged_inbox(&on_mentions, &sources, query)
+            .await?;
+        let mentions = items.iter().filter(|item| is_new_post(item)).count() as u64;
+        let requests = self.list_requests().await?.len() as u64;
+        Ok(UnreadView {
+            total: posts + mentions + requests,
+            posts,
+            mentions,
+            requests,
+        })
+    }
+
+    pub(crate) async fn is_new_topic(
+        &self,
+        topic: &TopicRef,
+        scope: Scope,
+    ) -> Result<bool, Failure> {
+        let joined = self.find_topic(topic).await?;
+        let source = self.load_source(joined.id, &joined.name, scope).await?;
+        let page = Page {
+            before: Some(EventOrder::before(joined.history_end(self.now()))),
+            ..Page::newest(1)
+        };
+        let store = &self.store;
+        let me = self.profile.author;
+        let has_history = !store.posts(source.shown(), page, me).await?.is_empty();
+        let marks = store.read_marks().await?;
+        Ok(has_history && marks.iter().all(|(id, _)| *id != joined.id))
+    }
+}
+
+fn is_new_post(item: &InboxItemView) -> bool {
+    item.is_new && item.reason != InboxReason::Reaction
+}

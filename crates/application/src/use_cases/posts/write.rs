@@ -1,0 +1,139 @@
+//! Posts, edits, reacts and deletes.
+
+use kukuri_domain::{EventId, TopicRef};
+
+use super::delivery::Deliveries;
+use crate::{
+    Failure,
+    engine::{Posted, TopicHandle},
+    use_cases::{
+        browsers::RequestKey,
+        context::{Running, apart},
+        files::FileForm,
+        scope::Scope,
+        talks::notes_name,
+    },
+    views::{PostView, SentView},
+};
+
+impl Running {
+    /// Posts. With a `key`, the browsers' journal has the event before the store has it.
+    pub(crate) async fn publish_post(
+        &self,
+        topic: &TopicRef,
+        text: &str,
+        reply_to: Option<EventId>,
+        files: Vec<FileForm>,
+        key: Option<&RequestKey>,
+    ) -> Result<PostView, Failure> {
+        if *topic == TopicRef::Name(notes_name(self.stored.profile.author)) {
+            let talks = self.talks.clone();
+            let devices = self.devices.clone();
+            apart(async move { talks.secure_notes(&devices).await }).await?;
+        }
+        let handle = &self.resolve_writable(topic).await?;
+        if let Some(id) = reply_to {
+            Box::pin(self.stored.refuse_earlier(handle, id)).await?;
+        }
+        let is_plain = reply_to.is_none() && files.is_empty();
+        if let Some(line) = Box::pin(self.write_line(handle, text, is_plain, key)).await? {
+            return Ok(line);
+        }
+        let publish = |files: Vec<_>| async move {
+            let event = handle.sign_post(text, reply_to, &files).await?;
+            if let Some(key) = key {
+                let browsers = self.stored.browsers()?;
+                browsers.journal(key, handle.keys().id, event.id()).await?;
+            }
+            Ok::<_, Failure>(handle.submit(event).await?)
+        };
+        let posted = if files.is_empty() {
+            Box::pin(publish(Vec::new())).await?
+        } else {
+            Box::pin(self.files()?.attach(handle.keys().id, files, publish)).await?
+        };
+        let author = handle.own_author();
+        let post = PostView::bare(posted.event, self.stored.now(), posted.state);
+        Ok(self
+            .finish_new_post(handle, PostView { author, ..post })
+            .await)
+    }
+
+    /// Completes the view of a post that was stored a moment ago, and sees to its receipts.
+    pub(crate) async fn finish_new_post(
+        &self,
+        handle: &TopicHandle,
+        mut post: PostView,
+    ) -> PostView {
+        let topic = handle.keys().id;
+        let name = handle.name();
+        let completing = async {
+            let deliveries = Deliveries::new(&self.stored, Some(self));
+            post.delivery = Some(deliveries.unconfirmed(topic).await?);
+            self.stored
+                .add_availability(Some(self), topic, post.files.iter_mut().collect())
+                .await?;
+            let source = self.stored.load_source(topic, &name, Scope::Plain).await?;
+            self.stored.add_roles(&source, &mut [&mut post]).await?;
+            self.stored.add_parents(&source, &mut [&mut post]).await
+        };
+        // An error would make the caller post it again.
+        if let Err(failure) = Box::pin(completing).await {
+            tracing::warn!(why = %failure.in_one_line(), "failed to read what stands beside a new post");
+        }
+        if post
+            .delivery
+            .is_some_and(|delivery| delivery.people.is_some())
+        {
+            self.confirmations.expect(topic);
+        }
+        self.send_lines(handle).await;
+        post
+    }
+
+    pub(crate) async fn edit_post(
+        &self,
+        topic: &TopicRef,
+        id: EventId,
+        text: &str,
+    ) -> Result<SentView, Failure> {
+        let topic = self.resolve_writable(topic).await?;
+        Box::pin(self.stored.refuse_earlier(&topic, id)).await?;
+        if let Some(sent) = Box::pin(self.change_line(&topic, id, Some(text))).await? {
+            return Ok(sent);
+        }
+        let Posted { id, state, .. } = topic.edit(id, text).await?;
+        self.send_lines(&topic).await;
+        Ok(SentView { id, state })
+    }
+
+    pub(crate) async fn react_to_post(
+        &self,
+        topic: &TopicRef,
+        to: EventId,
+        content: &str,
+    ) -> Result<SentView, Failure> {
+        let topic = self.resolve_writable(topic).await?;
+        Box::pin(self.stored.refuse_earlier(&topic, to)).await?;
+        let Posted { id, state, .. } = topic.react(to, content).await?;
+        Ok(SentView { id, state })
+    }
+
+    pub(crate) async fn delete_post(
+        &self,
+        topic: &TopicRef,
+        id: EventId,
+    ) -> Result<SentView, Failure> {
+        let topic = self.resolve_handle(topic).await?;
+        Box::pin(self.stored.refuse_earlier(&topic, id)).await?;
+        if let Some(sent) = Box::pin(self.change_line(&topic, id, None)).await? {
+            return Ok(sent);
+        }
+        let Posted { id, state, .. } = topic.delete(id).await?;
+        self.send_lines(&topic).await;
+        if let Some(files) = &self.files {
+            Box::pin(files.release(topic.keys().id)).await;
+        }
+        Ok(SentView { id, state })
+    }
+}

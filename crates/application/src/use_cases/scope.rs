@@ -1,0 +1,415 @@
+//! Which topics of the store answer for a topic: one of two where it has a founder, and after a move the earlier ones too.
+//!
+//! Views and events always carry the plain topic's id. Must never change an answer about a topic without a
+//! founder or a move, and must never hide a post of the plain topic in the plain scope, which scripts use.
+
+use std::{
+    cmp::Reverse,
+    collections::{BTreeMap, BTreeSet},
+    sync::Arc,
+};
+
+use kukuri_domain::{
+    AuthorId, EventId, EventOrder, TopicId, TopicKeys, TopicName, TopicRef,
+    circle::{Circle, Subject},
+};
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    Failure,
+    ports::{
+        JoinedTopic, Page, StoredPost, TopicSummary,
+        circles::{Founders, read_circle},
+    },
+    use_cases::context::{PAGE_POSTS_MAX, Stored},
+    views::{AuthorView, PostView, TopicView},
+};
+
+/// What the name of a topic with a founder means to a [`Client`](crate::Client).
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Scope {
+    /// Everybody's posts, as scripts see them.
+    #[default]
+    Plain,
+    /// The posts of the circle and the reader's own, as people see them.
+    Circle,
+}
+
+/// A topic as one request reads it.
+#[derive(Clone)]
+pub(crate) struct Source {
+    /// The plain or private topic.
+    pub(crate) topic: TopicId,
+    pub(crate) circle: Option<Arc<Circle>>,
+    pub(crate) scope: Scope,
+    /// The private topics from which the user has moved to it.
+    pub(crate) earlier: Vec<TopicId>,
+}
+
+impl Source {
+    /// A topic that can have no founder.
+    pub(crate) fn single(topic: TopicId) -> Self {
+        Self {
+            topic,
+            circle: None,
+            scope: Scope::Plain,
+            earlier: Vec::new(),
+        }
+    }
+
+    /// The circle, if it decides what is shown.
+    pub(crate) fn shown_circle(&self) -> Option<&Circle> {
+        self.circle
+            .as_deref()
+            .filter(|_| self.scope == Scope::Circle)
+    }
+
+    /// The topic of the store from which pages and counts come.
+    pub(crate) fn shown(&self) -> TopicId {
+        self.shown_circle().map_or(self.topic, Circle::id)
+    }
+
+    /// The topic of the store that is not [`shown`](Self::shown), if there are two.
+    pub(crate) fn other(&self) -> Option<TopicId> {
+        let circle = self.circle.as_ref()?;
+        Some(match self.scope {
+            Scope::Plain => circle.id(),
+            Scope::Circle => self.topic,
+        })
+    }
+
+    /// Whether a host has hidden this post from the reader.
+    pub(crate) fn hides(&self, post: EventId) -> bool {
+        self.shown_circle()
+            .is_some_and(|circle| circle.hidden_by(Subject::Post(post)).is_some())
+    }
+
+    /// Whether this author's posts are missing from the shown topic.
+    pub(crate) fn lacks(&self, author: AuthorId) -> bool {
+        self.shown_circle()
+            .is_some_and(|circle| !circle.is_in(author))
+    }
+
+    /// The topics of the store, the shown one first.
+    pub(crate) fn topics(&self) -> Vec<TopicId> {
+        let mut topics = self.all_shown();
+        topics.extend(self.other());
+        topics
+    }
+
+    /// The [`shown`](Self::shown) topic, and the earlier ones.
+    pub(crate) fn all_shown(&self) -> Vec<TopicId> {
+        [&[self.shown()], &self.earlier[..]].concat()
+    }
+
+    /// The view of a post that the store has under `holder`.
+    pub(crate) fn view_of(&self, holder: TopicId, post: StoredPost) -> PostView {
+        PostView {
+            earlier_topic_id: self.earlier.contains(&holder).then_some(holder),
+            ..post.into()
+        }
+    }
+
+    /// The same for several.
+    pub(crate) fn views_of(&self, holder: TopicId, posts: Vec<StoredPost>) -> Vec<PostView> {
+        posts
+            .into_iter()
+            .map(|post| self.view_of(holder, post))
+            .collect()
+    }
+
+    /// The id of the circle topic selects that one in any scope.
+    pub(crate) fn select(&mut self, topic: &TopicRef) {
+        if self
+            .circle
+            .as_ref()
+            .is_some_and(|it| names_circle(topic, it.id()))
+        {
+            self.scope = Scope::Circle;
+        }
+    }
+}
+
+/// Whether a reference names a circle topic by its id.
+pub(crate) fn names_circle(topic: &TopicRef, circle: TopicId) -> bool {
+    matches!(topic, TopicRef::IdPrefix(digits) if circle.to_string().starts_with(digits.as_str()))
+}
+
+/// The host who hid a post, or else its author.
+pub(crate) fn hider(circle: &Circle, post: &PostView) -> Option<AuthorId> {
+    circle
+        .hidden_by(Subject::Post(post.event.id()))
+        .or_else(|| circle.hidden_by(Subject::Key(post.author.pubkey)))
+}
+
+impl Stored {
+    /// Resolves a topic for reading.
+    pub(crate) async fn resolve_source(
+        &self,
+        topic: &TopicRef,
+        scope: Scope,
+    ) -> Result<(JoinedTopic, Source), Failure> {
+        let joined = self.find_readable(topic).await?;
+        let mut source = self.load_source(joined.id, &joined.name, scope).await?;
+        source.select(topic);
+        Ok((joined, source))
+    }
+
+    pub(crate) async fn load_source(
+        &self,
+        topic: TopicId,
+        name: &TopicName,
+        scope: Scope,
+    ) -> Result<Source, Failure> {
+        let founder = Founders::read(self.book.as_ref(), topic).await?.chosen;
+        self.build_source(topic, name, founder, scope).await
+    }
+
+    /// The sources of these topics, by their own ids.
+    pub(crate) async fn load_sources(
+        &self,
+        topics: &[JoinedTopic],
+        scope: Scope,
+    ) -> Result<BTreeMap<TopicId, Source>, Failure> {
+        let founders = self.list_founders().await?;
+        let mut sources = BTreeMap::new();
+        for topic in topics {
+            let founder = founders.get(&topic.id).copied();
+            let source = self.build_source(topic.id, &topic.name, founder, scope);
+            sources.insert(topic.id, source.await?);
+        }
+        Ok(sources)
+    }
+
+    async fn build_source(
+        &self,
+        topic: TopicId,
+        name: &TopicName,
+        founder: Option<AuthorId>,
+        scope: Scope,
+    ) -> Result<Source, Failure> {
+        let running = || self.engine.as_ref()?.topic(&topic)?.circle();
+        let circle = match founder {
+            None => None,
+            Some(founder) => Some(match running().filter(|it| it.founder() == founder) {
+                Some(circle) => circle,
+                None => Arc::new(read_circle(self.store.as_ref(), name, founder).await?),
+            }),
+        };
+        Ok(Source {
+            topic,
+            circle,
+            scope,
+            earlier: self.list_earlier_topics(topic).await?,
+        })
+    }
+
+    /// The chosen founder of each topic that has one.
+    async fn list_founders(&self) -> Result<BTreeMap<TopicId, AuthorId>, Failure> {
+        let all = Founders::all(self.book.as_ref()).await?.into_iter();
+        Ok(all.filter_map(|(id, it)| Some((id, it.chosen?))).collect())
+    }
+
+    /// The joined topic whose circle topic this reference names.
+    pub(crate) async fn find_by_circle(
+        &self,
+        topic: &TopicRef,
+    ) -> Result<Option<JoinedTopic>, Failure> {
+        if matches!(topic, TopicRef::Name(_)) {
+            return Ok(None);
+        }
+        for (id, founder) in self.list_founders().await? {
+            if let Some(joined) = self.book.joined_topic(id).await?
+                && names_circle(topic, TopicKeys::of_circle(joined.name.clone(), founder).id)
+            {
+                return Ok(Some(joined));
+            }
+        }
+        Ok(None)
+    }
+
+    /// Adds the founder and the circle topic's id to the views that have them.
+    pub(crate) async fn add_founders(&self, views: &mut [TopicView]) -> Result<(), Failure> {
+        let founders = self.list_founders().await?;
+        for view in views {
+            if let Some(founder) = founders.get(&view.id) {
+                view.circle_id = Some(TopicKeys::of_circle(view.name.clone(), *founder).id);
+                view.founder = Some(self.get_author(*founder).await?);
+            }
+        }
+        Ok(())
+    }
+
+    /// The counts of the shown topic. A post that a host has hidden is not unread.
+    pub(crate) async fn summarise_shown(&self, source: &Source) -> Result<TopicSummary, Failure> {
+        let topic = source.shown();
+        let me = self.profile.author;
+        let mut summary = self.store.summary(topic, me).await?;
+        let Some(circle) = source.shown_circle().filter(|_| summary.unread > 0) else {
+            return Ok(summary);
+        };
+        let hidden = circle.labels().filter_map(|label| match label.subject {
+            Subject::Post(id) if source.hides(id) => Some(id),
+            _ => None,
+        });
+        let hidden = Vec::from_iter(BTreeSet::from_iter(hidden));
+        if hidden.is_empty() {
+            return Ok(summary);
+        }
+        let unread = self.store.unread_among(topic, hidden, me).await?;
+        let marks = self.store.read_marks().await?;
+        let mark = marks.into_iter().find(|(id, _)| *id == topic);
+        for post in self.store.get(topic, Vec::from_iter(unread)).await? {
+            let is_late = mark.is_some_and(|(_, mark)| post.event.order() <= mark);
+            summary.unread = summary.unread.saturating_sub(1);
+            summary.late = summary.late.saturating_sub(is_late.into());
+        }
+        Ok(summary)
+    }
+
+    /// The counts of the circle topic, if the topic has a founder.
+    pub(crate) async fn summarise_circle(
+        &self,
+        view: &TopicView,
+    ) -> Result<Option<TopicSummary>, Failure> {
+        let Some(founder) = &view.founder else {
+            return Ok(None);
+        };
+        let source = self.build_source(view.id, &view.name, Some(founder.pubkey), Scope::Circle);
+        Ok(Some(self.summarise_shown(&source.await?).await?))
+    }
+
+    /// Replaces the counts of the plain topic with those of its circle topic.
+    pub(crate) async fn count_circle(&self, view: &mut TopicView) -> Result<(), Failure> {
+        if let Some(summary) = self.summarise_circle(view).await? {
+            view.posts = summary.posts;
+            view.unread = summary.unread;
+            view.late = summary.late;
+            view.last_post_at = summary.last_post_at;
+            view.complete_since = summary.complete_since();
+        }
+        Ok(())
+    }
+
+    /// An author with their name.
+    pub(crate) async fn get_author(&self, key: AuthorId) -> Result<AuthorView, Failure> {
+        Ok(self.get_profile(key).await?.author)
+    }
+
+    /// The topic of the store that holds an event, the shown one first, and the event's position in it.
+    pub(crate) async fn locate_event(
+        &self,
+        source: &Source,
+        id: EventId,
+    ) -> Result<Option<(TopicId, EventOrder)>, Failure> {
+        for topic in source.topics() {
+            if let Some(stored) = self.store.get(topic, vec![id]).await?.pop() {
+                return Ok(Some((topic, stored.event.order())));
+            }
+        }
+        Ok(None)
+    }
+
+    /// The position of an event of either topic.
+    pub(crate) async fn find_order(
+        &self,
+        source: &Source,
+        id: EventId,
+    ) -> Result<EventOrder, Failure> {
+        let found = self.locate_event(source, id).await?;
+        Ok(found.ok_or_else(|| Failure::no_event(id))?.1)
+    }
+
+    /// The topic of the store from which to read a post of `topic`. A flood may have pushed it out of the plain one.
+    pub(crate) async fn find_holder(
+        &self,
+        topic: &JoinedTopic,
+        id: EventId,
+    ) -> Result<TopicId, Failure> {
+        let source = self
+            .load_source(topic.id, &topic.name, Scope::Plain)
+            .await?;
+        let found = self.locate_event(&source, id).await?;
+        Ok(found.map_or(topic.id, |(holder, _)| holder))
+    }
+
+    /// Those of `ids` that are posts which the scope shows.
+    pub(crate) async fn get_shown_posts(
+        &self,
+        source: &Source,
+        mut ids: Vec<EventId>,
+    ) -> Result<Vec<PostView>, Failure> {
+        ids.truncate(PAGE_POSTS_MAX as usize);
+        let mut posts = Vec::new();
+        for topic in source.all_shown() {
+            let found = self
+                .store
+                .posts_by_id(topic, ids.clone(), self.profile.author);
+            posts.extend(source.views_of(topic, found.await?));
+        }
+        if let Some(other) = source.other() {
+            ids.retain(|id| posts.iter().all(|post| post.event.id() != *id));
+            let more = self.get_posts(other, ids).await?.into_iter();
+            let me = self.profile.author;
+            posts.extend(more.filter(|it| source.scope == Scope::Plain || it.author.pubkey == me));
+        }
+        Ok(posts)
+    }
+
+    /// The reader's posts of one page that wait or are hidden, and so are only in the plain topic.
+    pub(crate) async fn list_own_outside(
+        &self,
+        source: &Source,
+        page: Page,
+    ) -> Result<Vec<PostView>, Failure> {
+        let me = self.profile.author;
+        if !source.lacks(me) || page.author.is_some_and(|author| author != me) {
+            return Ok(Vec::new());
+        }
+        let page = Page {
+            author: Some(me),
+            ..page
+        };
+        let posts = self.store.posts(source.topic, page, me).await?;
+        Ok(posts.into_iter().map(PostView::from).collect())
+    }
+
+    /// Adds to posts what the circle says about them and their authors.
+    pub(crate) async fn add_roles(
+        &self,
+        source: &Source,
+        posts: &mut [&mut PostView],
+    ) -> Result<(), Failure> {
+        let Some(circle) = &source.circle else {
+            return Ok(());
+        };
+        // A bookmark is kept in one of the two topics.
+        let mut bookmarks = self.store.bookmark_records().await?;
+        bookmarks.retain(|it| it.is_kept && Some(it.topic) == source.other());
+        for post in posts {
+            post.role = Some(circle.role(post.author.pubkey));
+            if let Some(host) = hider(circle, post) {
+                post.hidden_by = Some(self.get_author(host).await?);
+            }
+            if let Some(kept) = bookmarks.iter().find(|it| it.post == post.event.id()) {
+                post.bookmarked_at = Some(kept.at);
+            }
+            if let Some(quote) = &mut post.quote
+                && let Some(circle) = source.shown_circle()
+                && let Some(host) = quote.post.as_ref().and_then(|it| hider(circle, it))
+            {
+                (quote.post, quote.hidden_by) = (None, Some(self.get_author(host).await?));
+            }
+        }
+        Ok(())
+    }
+}
+
+/// Both lists of posts as one, newest first.
+pub(crate) fn merged(mut posts: Vec<PostView>, more: Vec<PostView>) -> Vec<PostView> {
+    posts.extend(more);
+    posts.sort_by_key(|post| Reverse(post.event.order()));
+    posts.dedup_by_key(|post| post.event.id());
+    posts
+}

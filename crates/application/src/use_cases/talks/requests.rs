@@ -1,0 +1,225 @@
+//! Talks between two people, and the requests that others sent through shared topics.
+//!
+//! Owns their views. Must never show a request from a muted author.
+
+mod first_lines;
+
+use kukuri_domain::{AuthorId, EventId, TopicId, TopicName, TopicRef, topic::GroupId};
+
+use crate::{
+    Failure,
+    engine::invitations::{all_received, all_sent, all_talks, first_messages, newest_request},
+    use_cases::{
+        context::{Running, Stored, apart},
+        members::roster::naming,
+        topics::rename::check_name,
+    },
+    views::{
+        Changed, FoundedView, InvitedView, NodeEvent, RequestView, SentRequestView, TalkView,
+        TopicView,
+    },
+};
+
+impl Running {
+    pub(crate) async fn open_talk(&self, person: AuthorId) -> Result<TopicView, Failure> {
+        let talks = self.talks.clone();
+        let devices = self.devices.clone();
+        let topic = apart(async move { talks.open(person, &devices).await }).await?;
+        self.build_topic_view(&topic).await
+    }
+
+    pub(crate) async fn accept_request(
+        &self,
+        id: EventId,
+        local_name: Option<TopicName>,
+    ) -> Result<TopicView, Failure> {
+        local_name.iter().try_for_each(check_name)?;
+        let talks = self.talks.clone();
+        let topic = apart(async move { talks.accept(id, local_name).await }).await?;
+        self.build_topic_view(&topic).await
+    }
+
+    pub(crate) async fn decline_request(&self, id: EventId) -> Result<(), Failure> {
+        self.talks.decline(id).await?;
+        self.engine.broadcast(NodeEvent::changed(Changed::Inbox));
+        self.devices.changed();
+        Ok(())
+    }
+
+    pub(crate) async fn create_from(
+        &self,
+        name: TopicName,
+        from: &TopicRef,
+        without: &[AuthorId],
+        local_name: Option<TopicName>,
+        spelling: Option<&str>,
+    ) -> Result<FoundedView, Failure> {
+        let naming = naming(&name, local_name)?;
+        let from = self.resolve_writable(from).await?;
+        let talks = self.talks.clone();
+        let without = without.to_vec();
+        let devices = self.devices.clone();
+        let founded_as = name.clone();
+        let founded = apart(async move {
+            let founded = talks.found_from(&founded_as, naming, from, &without, &devices);
+            founded.await
+        });
+        let (topic, people) = founded.await?;
+        self.keep_spelling(&topic, &name, spelling).await;
+        let mut invited = Vec::new();
+        for (person, is_here) in people {
+            invited.push(InvitedView {
+                author: self.stored.get_profile(person).await?.author,
+                is_here,
+            });
+        }
+        Ok(FoundedView {
+            topic: self.build_topic_view(&topic).await?,
+            invited,
+        })
+    }
+
+    pub(crate) async fn invite_person(
+        &self,
+        topic: &TopicRef,
+        person: AuthorId,
+    ) -> Result<InvitedView, Failure> {
+        let topic = self.resolve_handle(topic).await?;
+        let talks = self.talks.clone();
+        let devices = self.devices.clone();
+        let is_here = apart(async move { talks.invite(person, &topic, &devices).await }).await?;
+        Ok(InvitedView {
+            author: self.stored.get_profile(person).await?.author,
+            is_here,
+        })
+    }
+
+    /// Like [`Stored::describe_topics`], and adds where each talk stands.
+    pub(crate) async fn describe_topics(&self, topics: &mut [TopicView]) -> Result<(), Failure> {
+        self.stored.describe_topics(topics).await?;
+        if topics.iter().all(|topic| topic.talk.is_none()) {
+            return Ok(());
+        }
+        let ids: Vec<TopicId> = topics.iter().map(|topic| topic.id).collect();
+        let joined = self
+            .talks
+            .list_joined(|talk| ids.contains(&talk.topic))
+            .await?;
+        for topic in topics {
+            let joined = joined.iter().find(|joined| joined.talk.topic == topic.id);
+            if let Some((talk, joined)) = topic.talk.as_mut().zip(joined) {
+                talk.has_come = Some(joined.has_other());
+                talk.is_over = joined.is_over();
+                talk.has_lost_device = joined.has_lost_device();
+                talk.hold = Box::pin(self.talks.hold_of(joined, &self.devices)).await?;
+                if let Some((group, invite)) = joined.unanswered_invite() {
+                    talk.words = Some(self.stored.safety_words.get(group, invite).await?);
+                }
+            }
+        }
+        Ok(())
+    }
+}
+
+impl Stored {
+    /// Adds the other person to the view of each talk, and the titles to all views.
+    pub(crate) async fn describe_topics(&self, topics: &mut [TopicView]) -> Result<(), Failure> {
+        let talks = all_talks(self.store.as_ref()).await?;
+        let messages = first_messages::noted(self.store.as_ref()).await?;
+        for topic in topics.iter_mut() {
+            if let Some(talk) = talks.iter().find(|talk| talk.topic == topic.id) {
+                topic.talk = Some(TalkView {
+                    with: self.get_profile(talk.person).await?.author,
+                    has_come: None,
+                    is_over: false,
+                    has_lost_device: false,
+                    words: None,
+                    message: first_messages::find(&messages, talk.person, talk.topic)
+                        .and_then(first_messages::Noted::message)
+                        .filter(|_| topic.posts == 0),
+                    lines: Box::pin(self.list_first_lines(&messages, talk)).await?,
+                    hold: None,
+                });
+            }
+        }
+        Box::pin(self.add_founders(topics)).await?;
+        Box::pin(self.add_successions(topics)).await?;
+        Box::pin(self.add_titles(topics)).await
+    }
+
+    pub(crate) async fn list_sent_requests(&self) -> Result<Vec<SentRequestView>, Failure> {
+        let store = self.store.as_ref();
+        let mut views = Vec::new();
+        let talks = all_talks(store).await?;
+        let joined = self.list_joined().await?;
+        for sent in all_sent(store).await? {
+            let Some(topic) = joined.iter().find(|topic| topic.id == sent.topic) else {
+                continue;
+            };
+            // The node may have stopped before it saw the receipt.
+            if !sent.has_receipt(store).await? {
+                views.push(SentRequestView {
+                    to: self.get_profile(sent.to).await?.author,
+                    topic: topic.name.clone(),
+                    topic_id: topic.id,
+                    is_talk: talks.iter().any(|talk| talk.topic == topic.id),
+                    through: sent.events.iter().map(|(through, _)| *through).collect(),
+                    is_undelivered: sent.fails_at() <= self.now(),
+                });
+            }
+        }
+        Ok(views)
+    }
+
+    pub(crate) async fn list_requests(&self) -> Result<Vec<RequestView>, Failure> {
+        let now = self.now();
+        let muted = self.store.muted().await?;
+        let joined = self.list_joined().await?;
+        let mut requests = Vec::new();
+        let store = self.store.as_ref();
+        let all = all_received(store).await?;
+        let talks = all_talks(store).await?;
+        let messages = first_messages::noted(store).await?;
+        for received in &all {
+            let through = joined.iter().find(|topic| topic.id == received.through);
+            // Hide a request that came through a topic that was left since.
+            let Some(through) = through.filter(|_| received.is_open(now)) else {
+                continue;
+            };
+            let newest = newest_request(&all, &talks, received.by, now);
+            let is_replaced = received.is_talk() && newest != Some(received);
+            if is_replaced || muted.contains(&received.by) {
+                continue;
+            }
+            let anew_words = match received.invite {
+                _ if !received.begins_anew(&talks) => None,
+                Some(invite) => Some(
+                    self.safety_words
+                        .get(GroupId(received.group.0), invite)
+                        .await?,
+                ),
+                None => Some(String::new()),
+            };
+            // A thief can ask to begin anew, and must not speak before the words are compared.
+            let may_speak = received.is_talk() && anew_words.is_none();
+            let notes = if may_speak { &messages[..] } else { &[] };
+            requests.push(RequestView {
+                id: received.id,
+                by: self.get_profile(received.by).await?.author,
+                topic: through.name.clone(),
+                topic_id: through.id,
+                invited_to: (!received.is_talk()).then(|| received.name.clone()),
+                at: received.at,
+                expires_at: received.until,
+                is_known: received.is_known,
+                message: first_messages::find(notes, received.by, received.topic())
+                    .and_then(first_messages::Noted::message),
+                lines: Box::pin(self.list_noted_lines(notes, received.by, received.topic()))
+                    .await?,
+                anew_words,
+            });
+        }
+        requests.sort_by_key(|request| !request.is_known);
+        Ok(requests)
+    }
+}

@@ -1,0 +1,48 @@
+//! Joins a topic by its name. Without a node, the next one finds the topic in the database.
+
+use kukuri_domain::{TopicKeys, TopicRef};
+
+use super::resolve::JoinTarget;
+use crate::{Failure, ports::JoinedTopic, use_cases::context::Local, views::TopicView};
+
+impl Local {
+    pub(crate) async fn join_topic(
+        &self,
+        topic: &TopicRef,
+        is_public: bool,
+        spelling: Option<&str>,
+    ) -> Result<TopicView, Failure> {
+        let target = self.stored().resolve_join_target(topic, is_public).await?;
+        self.enter_topic(target, spelling).await
+    }
+
+    /// Joins the topic that a name or a link has resolved to.
+    pub(crate) async fn enter_topic(
+        &self,
+        target: JoinTarget,
+        spelling: Option<&str>,
+    ) -> Result<TopicView, Failure> {
+        let stored = self.stored();
+        let id = match (target, self.running()) {
+            (JoinTarget::Private(joined), _) => joined.id,
+            (JoinTarget::Public(name), Some(node)) => {
+                let id = TopicKeys::public(name.clone()).id;
+                let is_new = spelling.is_some() && stored.book.joined_topic(id).await?.is_none();
+                let topic = node.engine.join(name.clone()).await?;
+                node.keep_spelling(&topic, &name, spelling.filter(|_| is_new))
+                    .await;
+                topic.keys().id
+            }
+            (JoinTarget::Public(name), None) => {
+                let keys = TopicKeys::public(name);
+                stored
+                    .book
+                    .join(JoinedTopic::of(&keys, stored.now()))
+                    .await?;
+                keys.id
+            }
+        };
+        self.load_topic_view(&TopicRef::IdPrefix(id.to_string()))
+            .await
+    }
+}

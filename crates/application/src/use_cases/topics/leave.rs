@@ -1,0 +1,275 @@
+//! Leaving and erasing topics, returning as the owner, and whether the others have heard of a change.
+
+#[cfg(test)]
+mod tests;
+
+use std::collections::BTreeSet;
+
+use kukuri_domain::{TopicId, TopicName, TopicRef, topic::Visibility};
+use kukuri_protocol::membership::Refused;
+
+use super::rename::check_name;
+use crate::{
+    Code, Failure,
+    catalogue::problems::{MemberProblem, TopicProblem},
+    engine::{GroupError, PrivateError, Roster, Stopped, invitations::all_talks, record_leave},
+    ports::{
+        StoredGroup,
+        circles::{Founders, erase_with_circles, plain_record},
+    },
+    use_cases::context::{Local, Running, Stored, apart},
+    views::{HeardView, LeavePreview, TopicView},
+};
+
+/// A topic of which the profile has something, whether it is joined or not.
+struct Kept {
+    id: TopicId,
+    name: TopicName,
+    visibility: Visibility,
+    is_joined: bool,
+}
+
+impl Kept {
+    /// The refusal to erase it.
+    fn not_left(self) -> Failure {
+        let topic = self.name;
+        match self.visibility {
+            Visibility::Private => MemberProblem::StillAMember { topic }.into(),
+            Visibility::Public => TopicProblem::StillJoined { topic }.into(),
+        }
+    }
+}
+
+impl Local {
+    /// Without a node, the next one writes the leave to the log and tells the members.
+    pub(crate) async fn leave_topic(&self, topic: &TopicRef) -> Result<bool, Failure> {
+        let stored = self.stored();
+        let id = stored.find_topic(topic).await?.id;
+        if let Some(node) = self.running() {
+            let engine = node.engine.clone();
+            return apart(async move { Ok(engine.leave(id).await?) }).await;
+        }
+        let Some(group) = stored.book.group(id).await? else {
+            return Ok(stored.book.leave(id).await?);
+        };
+        let id = group.group;
+        let is_in = stored.read_roster(group).is_some_and(|roster| roster.is_in);
+        record_leave(stored.book.as_ref(), id, is_in).await?;
+        Ok(true)
+    }
+
+    pub(crate) async fn erase_topic(&self, topic: &TopicRef) -> Result<(), Failure> {
+        let id = self.erase_events(topic).await?;
+        if let Some(library) = &self.stored().library {
+            Box::pin(library.release(id)).await?;
+        }
+        Ok(())
+    }
+
+    async fn erase_events(&self, topic: &TopicRef) -> Result<TopicId, Failure> {
+        if let Some(id) = self.stored().find_left_public(topic).await? {
+            match self.running().map(|node| node.engine.clone()) {
+                Some(engine) => apart(async move { Ok(engine.erase(id).await?) }).await?,
+                None => erase_with_circles(self.stored().book.as_ref(), id).await?,
+            }
+            return Ok(id);
+        }
+        let kept = self.stored().find_erasable(topic).await?;
+        let Some(node) = self.running() else {
+            let roster = self.load_roster(kept.id).await?;
+            if kept.is_joined && !roster.is_some_and(|roster| roster.is_out()) {
+                return Err(kept.not_left());
+            }
+            self.stored().book.erase(kept.id).await?;
+            return Ok(kept.id);
+        };
+        let engine = node.engine.clone();
+        apart(async move {
+            match engine.erase(kept.id).await {
+                Err(PrivateError::Group(GroupError::Refused(Refused::AlreadyIn))) => {
+                    Err(kept.not_left())
+                }
+                erased => Ok(erased.map(|()| kept.id)?),
+            }
+        })
+        .await
+    }
+
+    pub(crate) async fn show_heard(&self, topic: &TopicRef) -> Result<HeardView, Failure> {
+        let kept = self.stored().find_kept(topic).await?;
+        let roster = self.load_roster(kept.id).await?;
+        let roster = roster.ok_or_else(|| Failure::not_private(&kept.name))?;
+        Ok(self.stored().build_heard_view(kept.id, kept.name, &roster))
+    }
+
+    pub(crate) async fn list_unheard(&self) -> Result<Vec<HeardView>, Failure> {
+        let stored = self.stored();
+        let joined = stored.list_joined().await?.into_iter();
+        let joined = joined.filter(|it| it.visibility == Visibility::Private);
+        let joined = joined.map(|it| (it.id, it.name));
+        let talks = all_talks(stored.store.as_ref()).await?;
+        let person_in = |id: TopicId| Some(talks.iter().find(|talk| talk.topic == id)?.person);
+        let partners = BTreeSet::from_iter(joined.clone().filter_map(|(id, _)| person_in(id)));
+        // Nobody needs to hear the end of a talk that was begun anew, and its other device may be lost.
+        let left = stored.list_left_topics().await?.into_iter();
+        let left = left.filter(|it| person_in(it.id).is_none_or(|one| !partners.contains(&one)));
+        let topics: Vec<_> = joined.chain(left.map(|it| (it.id, it.name))).collect();
+        let mut views = Vec::new();
+        for (id, name) in topics {
+            // All that is not heard has a record, and reading a log is slow.
+            let records = stored.book.group_records(id).await?;
+            let is_replaced = Stopped::of(&records) == Some(Stopped::Replaced);
+            if name.is_of_devices() || records.is_empty() || is_replaced {
+                continue;
+            }
+            if let Some(roster) = self
+                .load_roster(id)
+                .await?
+                .filter(|roster| roster.is_pending)
+            {
+                let view = stored.build_heard_view(id, name, &roster);
+                views.extend(view.has_others.then_some(view));
+            }
+        }
+        Ok(views)
+    }
+
+    /// The roster of a private topic, joined or left. `None` for a public one, and for a damaged log.
+    pub(crate) async fn load_roster(&self, id: TopicId) -> Result<Option<Roster>, Failure> {
+        if let Some(node) = self.running()
+            && let Some(roster) = node.engine.running_roster(id).await
+        {
+            return Ok(Some(roster));
+        }
+        let group = self.stored().book.group(id).await?;
+        Ok(group.and_then(|group| self.stored().read_roster(group)))
+    }
+}
+
+impl Running {
+    pub(crate) async fn return_as_owner(&self, topic: &TopicRef) -> Result<TopicView, Failure> {
+        let kept = self.stored.find_kept(topic).await?;
+        let (id, name) = match self.stored.find_left(topic).await? {
+            Some(left) if !kept.is_joined || kept.visibility == Visibility::Public => {
+                (left.id, left.name)
+            }
+            _ if kept.visibility == Visibility::Public => {
+                return Err(Failure::not_private(&kept.name));
+            }
+            _ => (kept.id, kept.name),
+        };
+        check_name(&name)?;
+        let engine = self.engine.clone();
+        let topic = topic.clone();
+        let returned = apart(async move {
+            match engine.return_as_owner(id, name).await {
+                Err(PrivateError::Group(GroupError::Refused(Refused::NotTheOwner))) => {
+                    Err(MemberProblem::OwnerKeyElsewhere { topic }.into())
+                }
+                returned => Ok(returned?),
+            }
+        });
+        self.build_topic_view(&returned.await?).await
+    }
+
+    pub(crate) async fn preview_leave(&self, topic: &TopicRef) -> Result<LeavePreview, Failure> {
+        let topic = self.resolve_handle(topic).await?;
+        Ok(self.engine.leave_preview(&topic).await?)
+    }
+}
+
+impl Stored {
+    /// Resolves a joined topic, or else the one that had the name last.
+    async fn find_kept(&self, topic: &TopicRef) -> Result<Kept, Failure> {
+        let (id, name, visibility) = match self.find_readable(topic).await {
+            Ok(found) => (found.id, found.name, found.visibility),
+            Err(failure) if failure.code == Code::NotJoined => {
+                // Nobody ever let this device in, so the topic has keys and no events.
+                let (id, name) = self
+                    .list_stopped_private(topic)
+                    .await?
+                    .pop()
+                    .ok_or(failure)?;
+                (id, name, Visibility::Private)
+            }
+            Err(failure) => return Err(failure),
+        };
+        Ok(Kept {
+            id,
+            name,
+            visibility,
+            is_joined: self.book.joined_topic(id).await?.is_some(),
+        })
+    }
+
+    /// The public topic that was left and has events here, if `topic` is its whole id. No name of it is stored.
+    async fn find_left_public(&self, topic: &TopicRef) -> Result<Option<TopicId>, Failure> {
+        let TopicRef::IdPrefix(digits) = topic else {
+            return Ok(None);
+        };
+        let Ok(id) = digits.parse() else {
+            return Ok(None);
+        };
+        let is_left_public = self.book.joined_topic(id).await?.is_none()
+            && self.book.group(id).await?.is_none()
+            // A circle topic goes only with its plain topic, which may be empty itself.
+            && !self.book.records().await?.contains_key(&plain_record(id))
+            && (self.store.count(id).await? > 0
+                || Founders::read(self.book.as_ref(), id).await? != Founders::default());
+        Ok(is_left_public.then_some(id))
+    }
+
+    /// The topic that an erasure of `topic` would delete.
+    pub(crate) async fn find_erasable_id(&self, topic: &TopicRef) -> Result<TopicId, Failure> {
+        match self.find_left_public(topic).await? {
+            Some(id) => Ok(id),
+            None => Ok(self.find_erasable(topic).await?.id),
+        }
+    }
+
+    /// Like [`find_kept`](Self::find_kept), but never guesses among several topics that were left.
+    async fn find_erasable(&self, topic: &TopicRef) -> Result<Kept, Failure> {
+        let kept = self.find_kept(topic).await?;
+        let left = self.list_stopped_private(topic).await?;
+        if kept.is_joined || left.len() <= 1 {
+            return Ok(kept);
+        }
+        let details = left.iter().map(|(id, name)| format!("#{name} id:{id}"));
+        let topic = topic.clone();
+        Err(Failure {
+            details: details.collect(),
+            ..TopicProblem::AmbiguousTopic { topic }.into()
+        })
+    }
+
+    /// The private topics that `topic` means and that are stored but not joined, the latest last.
+    async fn list_stopped_private(
+        &self,
+        topic: &TopicRef,
+    ) -> Result<Vec<(TopicId, TopicName)>, Failure> {
+        let names = self.book.private_names().await?.into_iter();
+        let names = names.filter(|(_, name)| !name.is_of_devices());
+        let mut stopped: Vec<(TopicId, TopicName)> = Vec::new();
+        for (id, name) in topic.resolve(names, |(id, name)| (name, id)) {
+            if self.book.joined_topic(id).await?.is_none() && self.book.group(id).await?.is_some() {
+                stopped.retain(|(known, _)| *known != id);
+                stopped.push((id, name));
+            }
+        }
+        Ok(stopped)
+    }
+
+    fn read_roster(&self, group: StoredGroup) -> Option<Roster> {
+        Roster::of_locked(self.profile.author, self.profile.peer_id, group, self.now())
+    }
+
+    fn build_heard_view(&self, topic_id: TopicId, topic: TopicName, roster: &Roster) -> HeardView {
+        HeardView {
+            topic,
+            topic_id,
+            heard: roster.is_heard,
+            has_others: roster.has_others(self.profile.author),
+            own_device: roster.heard_by_own_device,
+        }
+    }
+}

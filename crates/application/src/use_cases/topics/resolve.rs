@@ -1,0 +1,259 @@
+//! Resolves the topic that a request names.
+//!
+//! Owns the failures for what `topic_names` decides. Must never advise joining a public topic by a name that is
+//! reserved for private use.
+
+use kukuri_domain::{
+    Epoch, TopicId, TopicKeys, TopicName, TopicRef, UnixMs, event,
+    topic::{TopicNameError, Visibility},
+};
+use kukuri_protocol::safeguard::Safeguard;
+
+use crate::{
+    Code, Failure,
+    catalogue::problems::{TalkRemedy, TopicProblem, TopicRemedy},
+    engine::{
+        TopicHandle,
+        topic_names::{self, Reserved},
+    },
+    ports::JoinedTopic,
+    use_cases::{
+        context::{Running, Stored},
+        device_record,
+    },
+    views::LeftTopicView,
+};
+
+/// How many of a topic's newest events are searched for its name.
+const NAMING_EVENTS_MAX: u32 = 64;
+
+/// The action that a `topic.join` request resolves to.
+pub(crate) enum JoinTarget {
+    /// Open this joined private topic. A name alone never admits anybody to one.
+    Private(JoinedTopic),
+    /// Join the public topic of this name.
+    Public(TopicName),
+}
+
+impl Running {
+    /// The joined topic that is meant. Each request for a topic counts as a look at it.
+    ///
+    /// The book says what a name means. A node that has just started may already run the public topic
+    /// of a name, and not yet the private one.
+    pub(crate) async fn resolve_handle(&self, topic: &TopicRef) -> Result<TopicHandle, Failure> {
+        let whole_id = match topic {
+            TopicRef::IdPrefix(digits) => digits.parse::<TopicId>().ok(),
+            TopicRef::Name(_) => None,
+        };
+        let handle = match whole_id.and_then(|id| self.engine.topic(&id)) {
+            Some(handle) => Some(handle.plain_topic()),
+            None => {
+                let id = self.stored.find_topic(topic).await?.id;
+                match self.engine.topic(&id) {
+                    None => self.engine.resume(id).await?,
+                    running => running,
+                }
+            }
+        };
+        let handle = handle.ok_or_else(|| Failure::not_joined(topic))?;
+        handle.look_at();
+        Ok(handle)
+    }
+}
+
+impl Stored {
+    /// Resolves a topic for reading: a joined one, or one that was left and still has events.
+    pub(crate) async fn find_readable(&self, topic: &TopicRef) -> Result<JoinedTopic, Failure> {
+        let not_joined = match self.find_topic(topic).await {
+            Err(error) if error.code == Code::NotJoined => error,
+            found => return found,
+        };
+        if let Some(left) = self.find_left_private(topic).await? {
+            return Ok(left);
+        }
+        // The book forgets a topic that was left. The id of a public one follows from its name.
+        let names = match topic {
+            TopicRef::Name(name) => vec![name.clone(), name.current()],
+            TopicRef::IdPrefix(digits) => Vec::from_iter(self.find_public_name(digits).await?),
+        };
+        for name in names {
+            let keys = TopicKeys::public(name);
+            if self.store.count(keys.id).await? > 0 {
+                return Ok(JoinedTopic::of(&keys, UnixMs(0)));
+            }
+        }
+        Err(not_joined)
+    }
+
+    /// The name of the public topic with this whole id, as its events tell it.
+    async fn find_public_name(&self, digits: &str) -> Result<Option<TopicName>, Failure> {
+        let Ok(id) = digits.parse::<TopicId>() else {
+            return Ok(None);
+        };
+        let events = self.store.newest(id, NAMING_EVENTS_MAX, None).await?;
+        let tags = events.iter().flat_map(|stored| stored.event.tags());
+        let mut names = tags.filter_map(|tag| match tag {
+            [kind, name, ..] if kind == event::TOPIC_TAG => TopicName::kept(name).ok(),
+            _ => None,
+        });
+        Ok(names.find(|name| TopicKeys::public(name.clone()).id == id))
+    }
+
+    /// The private topic or talk that had this name last, and is not joined and not erased.
+    async fn find_left_private(&self, topic: &TopicRef) -> Result<Option<JoinedTopic>, Failure> {
+        // For a topic that an earlier version left, only the log still has a name.
+        let left = self.list_left_topics().await?.into_iter();
+        let names = left.map(|left| (left.id, left.name));
+        let names = names.chain(self.book.private_names().await?);
+        let names = names.filter(|(_, name)| !name.is_of_devices());
+        for (id, name) in topic
+            .resolve(names, |(id, name)| (name, id))
+            .into_iter()
+            .rev()
+        {
+            if self.book.joined_topic(id).await?.is_none() && self.store.count(id).await? > 0 {
+                return Ok(Some(JoinedTopic {
+                    id,
+                    name,
+                    visibility: Visibility::Private,
+                    epoch: Epoch(0),
+                    joined_at: UnixMs(0),
+                }));
+            }
+        }
+        Ok(None)
+    }
+
+    /// The joined topics, sorted by name.
+    pub(crate) async fn list_joined(&self) -> Result<Vec<JoinedTopic>, Failure> {
+        Ok(topic_names::list_joined(self.book.as_ref()).await?)
+    }
+
+    /// Resolves `topic` among the joined topics.
+    pub(crate) async fn find_topic(&self, topic: &TopicRef) -> Result<JoinedTopic, Failure> {
+        let mut joined = self.list_joined().await?;
+        if matches!(topic, TopicRef::Name(name) if name.is_of_devices()) {
+            // Closed devices' topics have that name too.
+            let current = device_record::current_topic(self.book.as_ref()).await?;
+            joined.retain(|topic| {
+                topic.visibility == Visibility::Public || Some(topic.id) == current
+            });
+        }
+        if let Some(joined) = unique_match(topic, joined)? {
+            return Ok(joined);
+        }
+        if let Some(joined) = self.find_by_circle(topic).await? {
+            return Ok(joined);
+        }
+        let failure = Failure::not_joined(topic);
+        Err(
+            match topic_names::reserved(self.book.as_ref(), topic).await? {
+                Some(Reserved::Private) => failure.remedy(self.suggest_way_back(topic).await?),
+                Some(Reserved::Talk) => failure.remedy(TalkRemedy::BeginTalk),
+                Some(Reserved::Lost) => failure.remedy(TopicRemedy::RecoverDatabase),
+                Some(Reserved::MaybeLost) | None => failure,
+            },
+        )
+    }
+
+    /// How to get into a private topic again that is not joined.
+    async fn suggest_way_back(&self, topic: &TopicRef) -> Result<TopicRemedy, Failure> {
+        let left = topic.resolve(self.list_left_topics().await?, |left| {
+            (&left.name, &left.id)
+        });
+        let mut owned = left
+            .into_iter()
+            .filter(|it| it.has_owner_key && !it.is_talk);
+        Ok(match owned.next() {
+            Some(left) => TopicRemedy::ReturnAsOwner { topic: left.name },
+            None => TopicRemedy::AskToComeBack,
+        })
+    }
+
+    /// With `is_public`, picks the public topic even if the name also matches a private one.
+    pub(crate) async fn resolve_join_target(
+        &self,
+        topic: &TopicRef,
+        is_public: bool,
+    ) -> Result<JoinTarget, Failure> {
+        let mut joined = self.list_joined().await?;
+        if !is_public {
+            match unique_match(topic, joined.clone())? {
+                Some(meant) if meant.visibility == Visibility::Private => {
+                    return Ok(JoinTarget::Private(meant));
+                }
+                None if Safeguard::KeepNamesPrivate.is_on() => self.refuse_reserved(topic).await?,
+                _ => {}
+            }
+        }
+        joined.retain(|topic| topic.visibility == Visibility::Public);
+        match topic.to_join(joined.iter().map(|topic| (&topic.name, &topic.id))) {
+            Ok(name) => Ok(JoinTarget::Public(name)),
+            Err(error @ TopicNameError::Secret(_)) => Err(error.into()),
+            Err(error) => Err(Failure::from(error).code(Code::Request)),
+        }
+    }
+
+    async fn refuse_reserved(&self, topic: &TopicRef) -> Result<(), Failure> {
+        let Some(reserved) = topic_names::reserved(self.book.as_ref(), topic).await? else {
+            return Ok(());
+        };
+        let way_back = self.suggest_way_back(topic).await?;
+        let topic = topic.clone();
+        Err(match reserved {
+            Reserved::Private => Failure::from(TopicProblem::WasPrivate { topic }).remedy(way_back),
+            Reserved::Lost => TopicProblem::PrivateInLostDatabase { topic }.into(),
+            Reserved::MaybeLost => TopicProblem::PrivateNamesLost { topic }.into(),
+            Reserved::Talk => TopicProblem::NoSuchTalk { topic }.into(),
+        })
+    }
+
+    pub(crate) async fn list_left_topics(&self) -> Result<Vec<LeftTopicView>, Failure> {
+        Ok(topic_names::list_left(self.book.as_ref()).await?)
+    }
+
+    /// Resolves `topic` among the private topics that were left. If several match, prefers those whose
+    /// owner key is here.
+    pub(crate) async fn find_left(
+        &self,
+        topic: &TopicRef,
+    ) -> Result<Option<LeftTopicView>, Failure> {
+        let mut meant = topic.resolve(self.list_left_topics().await?, |left| {
+            (&left.name, &left.id)
+        });
+        if meant.iter().any(|left| left.has_owner_key) {
+            meant.retain(|left| left.has_owner_key);
+            check_unique(topic, meant.iter().map(|left| (&left.name, &left.id)))?;
+        }
+        Ok(meant.pop())
+    }
+}
+
+/// The single match in `joined`, if any. Fails if several match.
+fn unique_match(
+    topic: &TopicRef,
+    joined: Vec<JoinedTopic>,
+) -> Result<Option<JoinedTopic>, Failure> {
+    let mut meant = topic_names::resolve(topic, joined);
+    check_unique(topic, meant.iter().map(|meant| (&meant.name, &meant.id)))?;
+    Ok(meant.pop())
+}
+
+fn check_unique<'a>(
+    topic: &TopicRef,
+    meant: impl ExactSizeIterator<Item = (&'a TopicName, &'a TopicId)>,
+) -> Result<(), Failure> {
+    if meant.len() <= 1 {
+        return Ok(());
+    }
+    let details = meant.map(|(name, id)| format!("#{name} id:{id}")).collect();
+    let topic = topic.clone();
+    Err(Failure {
+        details,
+        ..TopicProblem::AmbiguousTopic { topic }.into()
+    })
+}
+
+pub(crate) fn by_id(topic: TopicId) -> TopicRef {
+    TopicRef::IdPrefix(topic.to_string())
+}

@@ -1,0 +1,186 @@
+//! The status of the node, the peers of its topics, and why a topic is connected the way it is.
+
+use futures_util::{StreamExt as _, TryStreamExt as _, stream};
+use kukuri_domain::{ClockView, TopicRef};
+
+use super::list::VIEWS_AT_ONCE;
+use crate::{
+    Failure,
+    catalogue::causes::{Cause, Conclusion, Diagnosis},
+    use_cases::{
+        context::{Local, Running, Stored},
+        scope::Scope,
+    },
+    views::{
+        AuthorView, DiscoveryView, ExplainView, PeerView, ProcessView, StatusView, TopicView,
+        TrafficView,
+    },
+};
+
+impl Local {
+    pub(crate) async fn look_again(&self) -> Result<(), Failure> {
+        let node = self.node()?;
+        node.network.renew().await;
+        node.engine.network_changed().await;
+        Ok(())
+    }
+
+    /// The status with the unread counts of a scope. Its other figures are about storage, and stay.
+    pub(crate) async fn show_status(&self, scope: Scope) -> Result<StatusView, Failure> {
+        let stored = self.stored();
+        let mut status = self.load_status().await?;
+        for topic in &mut status.topics {
+            if scope == Scope::Circle
+                && let Some(summary) = stored.summarise_circle(topic).await?
+            {
+                topic.unread = summary.unread;
+                topic.late = summary.late;
+            }
+        }
+        Ok(status)
+    }
+
+    pub(crate) async fn load_status(&self) -> Result<StatusView, Failure> {
+        match self {
+            Self::Running(node) => node.load_status().await,
+            Self::Stored(stored) => stored.load_status().await,
+        }
+    }
+}
+
+impl Running {
+    /// The neighbours in a topic, or in all. In a circle, those outside it have no name.
+    pub(crate) async fn list_peers(
+        &self,
+        topic: Option<&TopicRef>,
+        scope: Scope,
+    ) -> Result<Vec<PeerView>, Failure> {
+        let Some(topic) = topic else {
+            return self.list_all_peers().await;
+        };
+        let handle = self.resolve_handle(topic).await?;
+        let me = self.stored.profile.author;
+        let mut peers = handle.peers().await?;
+        if let Some(circle) = handle.circle().filter(|_| scope == Scope::Circle) {
+            for peer in &mut peers {
+                let key = peer.author.as_ref().map(|author| author.pubkey);
+                if !key.is_some_and(|key| key == me || circle.is_in(key)) {
+                    (peer.author, peer.name) = (None, None);
+                }
+            }
+        }
+        Ok(peers)
+    }
+
+    /// Every peer once, with the topics in which it is a neighbour, as it was first found.
+    async fn list_all_peers(&self) -> Result<Vec<PeerView>, Failure> {
+        let mut all: Vec<PeerView> = Vec::new();
+        let mut topics = self.engine.topics();
+        topics.retain(|topic| !topic.keys().is_of_devices());
+        let peers = stream::iter(topics).map(|handle| async move { handle.peers().await });
+        let peers: Vec<Vec<PeerView>> = peers.buffered(VIEWS_AT_ONCE).try_collect().await?;
+        for peers in peers {
+            for peer in peers {
+                match all.iter_mut().find(|known| known.id == peer.id) {
+                    None => all.push(peer),
+                    Some(known) => {
+                        known.topics.extend(peer.topics);
+                        known.topic_ids.extend(peer.topic_ids);
+                        if peer.connected_at < known.connected_at {
+                            known.connected_at = peer.connected_at;
+                            known.found_by = peer.found_by;
+                            known.found_after_ms = peer.found_after_ms;
+                        }
+                    }
+                }
+            }
+        }
+        Ok(all)
+    }
+
+    pub(crate) async fn explain_discovery(&self, topic: &TopicRef) -> Result<ExplainView, Failure> {
+        Ok(self.resolve_handle(topic).await?.explain().await?)
+    }
+
+    pub(crate) async fn load_status(&self) -> Result<StatusView, Failure> {
+        let network = self.network.status().await;
+        let now_mono_ms = self.stored.clock.now().mono_ms;
+        let mut discovery = DiscoveryView::default();
+        for source in &self.sources {
+            source.describe(&mut discovery).await;
+        }
+        discovery.relay = network.relay;
+        let topics = self.list_topic_views().await?;
+        let (pid, process) = self.services.process.map(|read| read()).unzip();
+        Ok(StatusView {
+            pid,
+            uptime_ms: now_mono_ms.saturating_sub(self.started_mono_ms),
+            listen: network.listen,
+            addresses: network.addresses,
+            discovery,
+            other_copy: network.other_copy.map(Into::into),
+            traffic: network.traffic,
+            process: process.unwrap_or_default(),
+            ..self
+                .stored
+                .build_status(topics, self.stored.get_own_author().await?)
+        })
+    }
+
+    /// Why a topic is connected the way it is. Only the roster says whether members have lost each other.
+    pub(crate) async fn explain_topic(&self, topic: &TopicRef) -> Result<ExplainView, Failure> {
+        let mut explained = self.explain_discovery(topic).await?;
+        if let Some(group) = self.resolve_handle(topic).await?.group() {
+            let roster = group.roster().await?;
+            let found = explained.conclusion.diagnosis.take();
+            // Without a cause it is connected, or not everybody was asked yet.
+            let is_unanswered = roster.is_unanswered && found.is_some();
+            // Nobody has the secret yet: a restored device begins an epoch a moment after its start.
+            let found = found.filter(|it| !(is_unanswered && it.cause == Cause::NoSecretYet));
+            let of_loss = [
+                (!roster.unknown_to.is_empty()).then_some(Cause::UnknownToMember),
+                is_unanswered.then_some(Cause::Unanswered),
+            ];
+            let of_loss = of_loss.into_iter().flatten().map(Diagnosis::from);
+            explained.conclusion = Conclusion::of(of_loss.chain(found));
+        }
+        Ok(explained)
+    }
+}
+
+impl Stored {
+    pub(crate) async fn load_status(&self) -> Result<StatusView, Failure> {
+        Ok(self.build_status(self.list_topic_views().await?, self.get_own_author().await?))
+    }
+
+    /// The status, with only the fields that need no running node filled in.
+    pub(crate) fn build_status(&self, topics: Vec<TopicView>, author: AuthorView) -> StatusView {
+        let profile = &self.profile;
+        StatusView {
+            version: profile.version.clone(),
+            profile: profile.name.clone(),
+            author,
+            peer_id: profile.peer_id,
+            key_store: profile.key_store,
+            pid: None,
+            uptime_ms: 0,
+            listen: Vec::new(),
+            addresses: Vec::new(),
+            clock: self.estimate_clock(&topics),
+            topics,
+            discovery: DiscoveryView::default(),
+            other_copy: None,
+            traffic: TrafficView::default(),
+            process: ProcessView::default(),
+        }
+    }
+
+    /// The clock estimate of the topic in which the most members reported their time.
+    fn estimate_clock(&self, topics: &[TopicView]) -> ClockView {
+        let estimates = topics.iter().map(|topic| topic.clock);
+        estimates
+            .filter(|clock| clock.members > 0)
+            .max_by_key(|clock| clock.members)
+            .unwrap_or_else(|| ClockView::of(Vec::new(), self.clock.is_synchronised()))
+    }
+}

@@ -1,0 +1,156 @@
+//! One exchange with the members of a topic, for scripts that keep no node running.
+//!
+//! Must never call a topic complete unless a member has just shown the same set of events.
+
+#[cfg(test)]
+mod tests;
+
+use std::time::Duration;
+
+use futures_util::{StreamExt as _, future::try_join_all, stream::FuturesUnordered};
+use kukuri_domain::{PeerId, TopicRef};
+use kukuri_protocol::safeguard::Safeguard;
+use tokio::time::{Instant, sleep, timeout, timeout_at};
+
+use crate::{
+    Failure,
+    engine::{Comparison, TopicHandle, members},
+    ports::StoreError,
+    use_cases::{
+        context::{Running, apart},
+        files::Files,
+    },
+    views::{MissingFiles, Standing, SyncView},
+};
+
+/// Pause between two comparisons. It doubles up to the maximum, because a history takes time to fetch.
+const PAUSE: Duration = Duration::from_millis(50);
+const PAUSE_MAX: Duration = Duration::from_secs(1);
+
+impl Running {
+    pub(crate) async fn resend_events(&self, topic: &TopicRef) -> Result<u64, Failure> {
+        let topic = self.resolve_handle(topic).await?.plain_topic();
+        // A caller that goes away must not leave both an event and its copy.
+        apart(async move { Ok(topic.resend().await?) }).await
+    }
+
+    pub(crate) async fn sync_topics(
+        &self,
+        topic: Option<&TopicRef>,
+        timeout_ms: u64,
+        without_files: bool,
+    ) -> Result<Vec<SyncView>, Failure> {
+        // Unlike an addition, this cannot overflow.
+        let end = sleep(Duration::from_millis(timeout_ms)).deadline();
+        let files = self.files.as_deref().filter(|_| !without_files);
+        if let Some(topic) = topic {
+            return Ok(vec![
+                sync_until(&self.resolve_handle(topic).await?, files, end).await?,
+            ]);
+        }
+        for joined in self.stored.book.list_joined().await? {
+            self.engine.resume(joined.id).await?;
+        }
+        let topics = self.engine.all_topics().await.into_iter();
+        let (hidden, shown): (Vec<_>, Vec<_>) =
+            topics.partition(|topic| topic.keys().is_of_devices());
+        hidden.iter().for_each(TopicHandle::look_at);
+        let views = try_join_all(shown.iter().map(|topic| sync_until(topic, files, end))).await?;
+        // The other devices are often off, so only those that are connected by now are waited for.
+        for topic in &hidden {
+            let members = connected_members(topic).await;
+            if members.is_some_and(|members| !members.is_empty()) {
+                sync_until(topic, None, end).await?;
+            }
+        }
+        Ok(views)
+    }
+}
+
+async fn sync_until(
+    topic: &TopicHandle,
+    files: Option<&Files>,
+    end: Instant,
+) -> Result<SyncView, Failure> {
+    let exchange_until_end = |half: TopicHandle| async move {
+        let mut best = Comparison::Unanswered;
+        // At the timeout, `best` says how far it came.
+        let exchanged = timeout_at(end, exchange(&half, &mut best)).await;
+        exchanged.unwrap_or(Ok(())).map(|()| best)
+    };
+    let halves = [topic.plain_topic()]
+        .into_iter()
+        .chain(topic.circle_topic());
+    let outcomes = try_join_all(halves.map(exchange_until_end)).await?;
+    let met = outcomes.iter().any(|best| *best != Comparison::Unanswered);
+    let mut missing = MissingFiles::default();
+    if let Some(files) = files {
+        if met {
+            let exchanged = timeout_at(end, Box::pin(files.exchange(topic))).await;
+            exchanged.unwrap_or(Ok(()))?;
+        }
+        if Safeguard::CountMissingFiles.is_on() {
+            missing = files.count_missing(topic.keys().id).await?;
+        }
+    }
+    let dated_ahead = topic.count_dated_ahead().await?;
+    Ok(SyncView {
+        dated_ahead,
+        missing,
+        topic: topic.name(),
+        topic_id: topic.keys().id,
+        met,
+        complete: dated_ahead == 0 && outcomes.iter().all(|best| *best == Comparison::Equal),
+        limits: topic.limits().await,
+    })
+}
+
+/// Exchanges events with the connected members until one holds the same, or none can come.
+async fn exchange(topic: &TopicHandle, best: &mut Comparison) -> Result<(), StoreError> {
+    // While somebody listens, the topic looks for members in the foreground.
+    let mut events = topic.subscribe();
+    let mut pause = PAUSE;
+    while let Some(members) = connected_members(topic).await {
+        if members.is_empty() {
+            // Any outcome is a reason to look again.
+            let _ = timeout(PAUSE_MAX, events.recv()).await;
+            continue;
+        }
+        let compare = |peer| async move { (peer, topic.compare_with(peer).await) };
+        let mut comparisons: FuturesUnordered<_> = members.into_iter().map(compare).collect();
+        while let Some((peer, comparison)) = comparisons.next().await {
+            let comparison = comparison?;
+            *best = comparison.max(*best);
+            let is_over = match comparison {
+                Comparison::Equal | Comparison::SamePosts => true,
+                Comparison::Different => topic.sync_with(peer).await.is_err(),
+                Comparison::Unanswered => false,
+            };
+            if is_over {
+                return Ok(());
+            }
+        }
+        sleep(pause).await;
+        pause = PAUSE_MAX.min(pause * 2);
+    }
+    Ok(())
+}
+
+/// The neighbours that are members. `None` if none can come: the topic has stopped, this device is out, or
+/// it is the only one and nobody is invited.
+async fn connected_members(topic: &TopicHandle) -> Option<Vec<PeerId>> {
+    let peers = topic.peers().await.ok()?.into_iter().map(|peer| peer.id);
+    let Some(group) = topic.group() else {
+        return Some(peers.collect());
+    };
+    let roster = group.roster().await.ok()?;
+    let can_meet = match group.standing() {
+        Standing::Waiting => true,
+        Standing::In => {
+            let mut invites = members::invites(&roster).into_iter();
+            roster.state.places.len() > 1 || invites.any(|invite| !invite.is_closed)
+        }
+        _ => false,
+    };
+    can_meet.then(|| peers.filter(|peer| roster.state.has_place(*peer)).collect())
+}
