@@ -46,6 +46,7 @@ use std::{
     time::Duration,
 };
 
+use futures_util::future::BoxFuture;
 use kukuri_domain::{
     AuthorId, TopicId, TopicKeys, TopicName, UnixMs,
     event::{Meaning, Profile, next_own_at},
@@ -272,32 +273,34 @@ impl Engine {
     ///
     /// # Errors
     /// The first [`JoinError`]; the other topics are joined all the same.
-    pub async fn join_noted(&self) -> Result<(), JoinError> {
-        let _coming = self.inner.coming.write().await;
-        let mut groups = self.note_found_topics().await?;
-        let mut first_error = None;
-        for topics in self.noted_topics().await?.chunks(RESUMED_AT_ONCE) {
-            let _one_at_a_time = self.inner.changing.lock().await;
-            let resumed = topics.iter().map(|topic| {
-                let group = groups.remove(&topic.id);
-                self.resume_now(topic.id, group)
-            });
-            let resumed = futures_util::future::join_all(resumed).await;
-            for (topic, resumed) in topics.iter().zip(resumed) {
-                if let Err(error) = resumed {
-                    tracing::warn!(topic = %topic.id.short(), %error, "a topic was not joined");
-                    first_error.get_or_insert(error);
+    pub fn join_noted(&self) -> BoxFuture<'_, Result<(), JoinError>> {
+        Box::pin(async move {
+            let _coming = self.inner.coming.write().await;
+            let mut groups = self.note_found_topics().await?;
+            let mut first_error = None;
+            for topics in self.noted_topics().await?.chunks(RESUMED_AT_ONCE) {
+                let _one_at_a_time = self.inner.changing.lock().await;
+                let resumed = topics.iter().map(|topic| {
+                    let group = groups.remove(&topic.id);
+                    self.resume_now(topic.id, group)
+                });
+                let resumed = futures_util::future::join_all(resumed).await;
+                for (topic, resumed) in topics.iter().zip(resumed) {
+                    if let Err(error) = resumed {
+                        tracing::warn!(topic = %topic.id.short(), %error, "a topic was not joined");
+                        first_error.get_or_insert(error);
+                    }
                 }
             }
-        }
-        // The joined topics were taken out of `groups`.
-        for id in groups.into_keys() {
-            let _one_at_a_time = self.inner.changing.lock().await;
-            if let Err(error) = self.resume_farewell(id).await {
-                tracing::warn!(topic = %id.short(), %error, "the members of a topic are not told that it was left");
+            // The joined topics were taken out of `groups`.
+            for id in groups.into_keys() {
+                let _one_at_a_time = self.inner.changing.lock().await;
+                if let Err(error) = self.resume_farewell(id).await {
+                    tracing::warn!(topic = %id.short(), %error, "the members of a topic are not told that it was left");
+                }
             }
-        }
-        first_error.map_or(Ok(()), Err)
+            first_error.map_or(Ok(()), Err)
+        })
     }
 
     /// A topic that is noted as joined, which is joined now if this node has not come to it yet.
@@ -592,38 +595,43 @@ impl Engine {
     }
 
     /// Tells every topic that the machine's network, or the reach of a source, has changed.
-    pub async fn network_changed(&self) {
-        for topic in self.topics() {
-            topic.network_changed().await;
-            if let Some(circle) = topic.circle_topic() {
-                circle.network_changed().await;
+    pub fn network_changed(&self) -> BoxFuture<'_, ()> {
+        Box::pin(async move {
+            for topic in self.topics() {
+                topic.network_changed().await;
+                if let Some(circle) = topic.circle_topic() {
+                    circle.network_changed().await;
+                }
             }
-        }
-        for farewell in self.lock_farewells().values() {
-            farewell.network_changed();
-        }
+            for farewell in self.lock_farewells().values() {
+                farewell.network_changed();
+            }
+        })
     }
 
     /// Finishes what was begun and leaves every topic; the topic book keeps them. Takes at most
     /// a few seconds.
-    pub async fn shutdown(&self) {
-        self.inner.cancel.cancel();
-        let _no_more_joins = self.inner.changing.lock().await;
-        let all: Vec<Joined> = self
-            .lock_topics()
-            .drain()
-            .map(|(_, joined)| joined)
-            .collect();
-        let farewells = std::mem::take(&mut *self.lock_farewells());
-        let topics = futures_util::future::join_all(all.into_iter().map(finish));
-        let farewells = futures_util::future::join_all(farewells.into_values().map(Hidden::end));
-        futures_util::future::join(topics, farewells).await;
-        if timeout(SAVE_PATIENCE, self.presence().save())
-            .await
-            .is_err()
-        {
-            tracing::debug!("failed to store in time when members were last seen");
-        }
+    pub fn shutdown(&self) -> BoxFuture<'_, ()> {
+        Box::pin(async move {
+            self.inner.cancel.cancel();
+            let _no_more_joins = self.inner.changing.lock().await;
+            let all: Vec<Joined> = self
+                .lock_topics()
+                .drain()
+                .map(|(_, joined)| joined)
+                .collect();
+            let farewells = std::mem::take(&mut *self.lock_farewells());
+            let topics = futures_util::future::join_all(all.into_iter().map(finish));
+            let farewells =
+                futures_util::future::join_all(farewells.into_values().map(Hidden::end));
+            futures_util::future::join(topics, farewells).await;
+            if timeout(SAVE_PATIENCE, self.presence().save())
+                .await
+                .is_err()
+            {
+                tracing::debug!("failed to store in time when members were last seen");
+            }
+        })
     }
 
     fn lock_topics(&self) -> std::sync::MutexGuard<'_, HashMap<TopicId, Joined>> {

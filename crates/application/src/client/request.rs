@@ -24,7 +24,7 @@ use super::{
     FrontEnd, InboxQuery, Posts, ReadQuery, Scope, Way,
     composed::{self, backup_lacks},
     front_end::Query as _,
-    table::{Method, Params, Pending, argument, owned, requests, topics},
+    table::{Method, Params, Pending, argument, in_span, owned, requests, to_json, topics},
 };
 #[cfg(doc)]
 use crate::Code;

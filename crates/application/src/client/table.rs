@@ -1,6 +1,8 @@
 //! Makes the enum, the methods of the client and the dispatch from the rows in `request.rs`.
 
 use futures_util::future::BoxFuture;
+use serde::Serialize;
+use serde_json::{Value, json};
 use tracing::{Instrument as _, error_span};
 
 use super::FrontEnd;
@@ -74,16 +76,18 @@ macro_rules! requests {
     (@params $($field:ident: $type:ty,)*) => {
         Params::Fields(&[$((stringify!($field), stringify!($type))),*])
     };
-    (@run $this:ident $local:ident $scope:ident, $here:expr, $remote:ident => $there:expr) => {{
+    (@is_composed) => { false };
+    (@is_composed $client:ident) => { true };
+    (@answer $this:ident $local:ident $scope:ident, $use_case:expr, $request:expr) => {{
         let $scope = $this.scope;
         match &$this.way {
-            Way::Local($local) => $here,
-            Way::Remote($remote) => $there,
+            Way::Local($local) => Box::pin(async move { $use_case.await }),
+            Way::Remote(remote) => remote.request($request, $scope),
         }
     }};
-    (@run $this:ident $local:ident $scope:ident $client:ident, $here:expr, $remote:ident => $there:expr) => {{
+    (@answer $this:ident $local:ident $scope:ident $client:ident, $use_case:expr, $request:expr) => {{
         let $client = $this;
-        $here
+        Box::pin(async move { $use_case.await })
     }};
     (|$local:ident, $scope:ident| $(
         $(#[doc = $doc:literal])+
@@ -116,6 +120,11 @@ macro_rules! requests {
                 match self {$(Self::$variant { .. } => $method,)+}
             }
 
+            /// Whether it consists of other requests.
+            fn is_composed(&self) -> bool {
+                match self {$(Self::$variant { .. } => requests!(@is_composed $($client)?),)+}
+            }
+
             /// The topics that its parameters name.
             pub(super) fn topics(&self) -> Vec<TopicRef> {
                 let mut topics = Vec::new();
@@ -129,25 +138,40 @@ macro_rules! requests {
             }
         }
 
+        /// One function for each row, which the typed method and [`Client::call`] share. None is generic, so
+        /// each use case is compiled once, here.
+        mod answers {
+            use super::*;
+
+            $(pub(super) fn $function(
+                this: &Client,
+                $($($field: $type $(<$inner>)?,)+)?
+                $($query: $query_type)?
+            ) -> Pending<'_, $answer> {
+                let answer: Pending<'_, $answer> = requests!(
+                    @answer this $local $scope $($client)?,
+                    $use_case,
+                    Request::$variant $({ $($field),+ })? $(($query))?
+                );
+                in_span($method, answer)
+            })+
+        }
+
         impl Client {
             /// Makes any request, and returns the answer as JSON.
             ///
             /// # Errors
             /// Those of the request's method.
             pub fn call(&self, request: Request) -> Pending<'_, serde_json::Value> {
-                let method = request.method();
-                let answer: Pending<'_, serde_json::Value> = match request {$(
-                    Request::$variant $({ $($field),+ })? $(($query))? => $crate::client::table::boxed(|| async move {
-                        requests!(
-                            @run self $local $scope $($client)?,
-                            Ok(serde_json::json!($use_case.await?)),
-                            remote => {
-                                remote.call(Request::$variant $({ $($field),+ })? $(($query))?, $scope).await
-                            }
-                        )
-                    }),
-                )+};
-                $crate::client::table::in_span(method, answer)
+                // The JSON of another process passes as it is, with the fields that only a later version knows.
+                if let Way::Remote(remote) = &self.way && !request.is_composed() {
+                    return in_span(request.method(), remote.call(request, self.scope));
+                }
+                match request {$(
+                    Request::$variant $({ $($field),+ })? $(($query))? => {
+                        to_json(answers::$function(self, $($($field,)+)? $($query)?))
+                    }
+                )+}
             }
 
             $(
@@ -157,24 +181,7 @@ macro_rules! requests {
                     $($($field: argument!($type $(<$inner>)?),)+)?
                     $($query: impl std::borrow::Borrow<$query_type>)?
                 ) -> Pending<'_, $answer> {
-                    // Not generic, unlike the method.
-                    fn run(
-                        this: &Client,
-                        $($($field: $type $(<$inner>)?,)+)?
-                        $($query: $query_type)?
-                    ) -> Pending<'_, $answer> {
-                        let answer: Pending<'_, $answer> = Box::pin(async move {
-                            requests!(
-                                @run this $local $scope $($client)?,
-                                $use_case.await,
-                                remote => {
-                                    remote.request(Request::$variant $({ $($field),+ })? $(($query))?, $scope).await
-                                }
-                            )
-                        });
-                        $crate::client::table::in_span($method, answer)
-                    }
-                    run(
+                    answers::$function(
                         self,
                         $($(owned!($field: $type $(<$inner>)?),)+)?
                         $($query_type::clone($query.borrow()))?
@@ -197,10 +204,7 @@ pub(super) fn in_span<'a, T: 'a>(method: &'static str, answer: Pending<'a, T>) -
     Box::pin(logged.instrument(error_span!("request", %method)))
 }
 
-/// Makes a future in a frame of its own, and moves it to the heap. One frame with the futures of all use cases
-/// would overflow the stack of an unoptimised program.
-pub(super) fn boxed<'a, F: Future + Send + 'a>(
-    make: impl FnOnce() -> F,
-) -> BoxFuture<'a, F::Output> {
-    Box::pin(make())
+/// Turns a typed answer into JSON.
+pub(super) fn to_json<'a, T: Serialize + 'a>(answer: Pending<'a, T>) -> Pending<'a, Value> {
+    Box::pin(async move { Ok(json!(answer.await?)) })
 }
