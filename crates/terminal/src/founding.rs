@@ -1,4 +1,4 @@
-//! Founds a community in one step, for the chat and the commands alike.
+//! The link of a community and the words that announce it, for the chat and the commands alike.
 
 use kukuri_application::views::{AuthorView, TopicView};
 use kukuri_domain::topic::TopicLink;
@@ -23,17 +23,14 @@ pub async fn found(
     people: &[AuthorView],
     posts_link: bool,
 ) -> Result<TopicView, Failure> {
-    let named = topic.named();
-    let founded = client.set_founder(&named, Some(client.author())).await?;
     let keys = people.iter().map(|person| person.pubkey).collect();
-    client.welcome_first(&named, keys).await?;
-    if posts_link {
-        let text = say!(
-            "I am hosting this topic now. Open this link to see only welcomed people: {link}",
-            "このトピックのホストを始めました。このリンクを開くと、承認された人の投稿だけが表示されます: {link}",
-            link = link_of(&founded)
-        );
-        client.post(&named, &text).await?;
-    }
-    Ok(founded)
+    let announcement = posts_link.then(|| {
+        say!(
+            "I am hosting this topic now. Open this link to see only welcomed people:",
+            "このトピックのホストを始めました。このリンクを開くと、承認された人の投稿だけが表示されます:"
+        )
+    });
+    let named = topic.named();
+    let found = client.found_community(&named, keys, None, announcement.as_deref());
+    found.await
 }

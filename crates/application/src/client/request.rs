@@ -480,6 +480,19 @@ requests! {
     "community.candidates" [Window, Browser] CommunityCandidates { topic: TopicRef } -> CandidatesView,
     pub fn candidates = local.stored().list_candidates(&topic);
 
+    /// Founds a community: makes this person the founder, welcomes `people`, and sets the description unless it is
+    /// blank. With an `announcement`, it posts that text and the link. After a failure, it can be repeated.
+    ///
+    /// # Errors
+    /// Those of [`set_founder`](Self::set_founder), [`set_about`](Self::set_about) and [`post`](Self::post).
+    "community.found" [Window, Browser] CommunityFound {
+        topic: TopicRef,
+        people: Vec<AuthorId>,
+        #[serde(default)] about: Option<String>,
+        #[serde(default)] announcement: Option<String>,
+    } -> TopicView,
+    pub fn found_community = local.found_community(&topic, people, about.as_deref(), announcement.as_deref(), scope);
+
     /// Welcomes the first people as the founder. It overrules no label, also none that this device has yet to get.
     ///
     /// # Errors

@@ -307,6 +307,41 @@ async fn founding_again_without_the_labels_overrules_none_of_them() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn founding_welcomes_describes_and_posts_the_link_last() {
+    let [aya, ken, yui] = three(&Hub::new()).await;
+    let lobby = name("lobby");
+    let found = |about| {
+        let people = vec![ken.client.author()];
+        aya.client
+            .found_community(&lobby, people, Some(about), Some("Join us:"))
+    };
+    let too_long = "x".repeat(2_001);
+    found(&too_long)
+        .await
+        .expect_err("the description is too long");
+    found(" Birds ").await.expect("founded at the second try");
+    settle().await;
+
+    let page = ken.client.read(ReadQuery::newest(&lobby, 10)).await;
+    let posts = page.expect("read").posts;
+    assert_eq!(posts.len(), 1);
+    let link = posts[0]
+        .text()
+        .strip_prefix("Join us: ")
+        .expect("the announcement");
+    let link = ken.client.preview_link(link).await.expect("a link");
+    assert_eq!(
+        link.founder.map(|founder| founder.pubkey),
+        Some(aya.client.author())
+    );
+    ken.follow(&aya).await;
+    yui.follow(&aya).await;
+    assert_eq!(ken.community().await.about, "Birds");
+    assert_eq!(ken.community().await.role, CircleRole::Member);
+    assert_eq!(yui.community().await.role, CircleRole::Newcomer);
+}
+
+#[tokio::test(start_paused = true)]
 async fn a_private_topic_that_is_made_from_a_community_invites_only_its_circle() {
     let hub = Hub::new();
     let [aya, ken, yui] = founded(&hub).await;

@@ -1,6 +1,6 @@
 //! Founds a community, and chooses the founder whom the user follows in a topic.
 
-use kukuri_domain::{AuthorId, TopicKeys, TopicRef};
+use kukuri_domain::{AuthorId, TopicKeys, TopicRef, topic::TopicLink};
 
 use super::read::public;
 use crate::{
@@ -11,6 +11,34 @@ use crate::{
 };
 
 impl Local {
+    /// Founds a community. The post comes last, so that repeating this after a failure posts only once.
+    pub(crate) async fn found_community(
+        &self,
+        topic: &TopicRef,
+        people: Vec<AuthorId>,
+        about: Option<&str>,
+        announcement: Option<&str>,
+        scope: Scope,
+    ) -> Result<TopicView, Failure> {
+        let node = self.node()?;
+        let founder = Some(node.stored.profile.author);
+        let founded = Box::pin(self.set_founder(topic, founder, scope)).await?;
+        Box::pin(node.welcome_first(topic, people)).await?;
+        if let Some(about) = about.filter(|about| !about.trim().is_empty()) {
+            Box::pin(node.set_about(topic, about)).await?;
+        }
+        if let Some(announcement) = announcement {
+            let link = TopicLink {
+                name: founded.name.clone(),
+                founder,
+                post: None,
+            };
+            let text = format!("{announcement} {link}");
+            Box::pin(node.publish_post(topic, text.trim_start(), None, Vec::new(), None)).await?;
+        }
+        Ok(founded)
+    }
+
     pub(crate) async fn set_founder(
         &self,
         topic: &TopicRef,
