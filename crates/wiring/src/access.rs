@@ -4,7 +4,7 @@
 //! profile's lock is taken and a node started. Must never take the lock of a profile for reading
 //! alone, and never give up before a process that holds it briefly had time to end.
 
-use std::{sync::Arc, time::Duration};
+use std::{ops::Deref, sync::Arc, time::Duration};
 
 use kukuri_application::{
     catalogue::problems::FileProblem,
@@ -93,10 +93,18 @@ pub enum Role {
 /// Starts the log, once it is known what this process is to the profile.
 pub type StartLog<'a> = &'a (dyn Fn(&Place, Role) -> Result<(), Failure> + Sync);
 
-/// A client, with what has to end after it.
+/// A client, with what has to end after it. It dereferences to its [`Client`].
 pub struct Access {
     client: Client,
     held: Held,
+}
+
+impl Deref for Access {
+    type Target = Client;
+
+    fn deref(&self) -> &Client {
+        &self.client
+    }
 }
 
 enum Held {

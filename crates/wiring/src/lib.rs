@@ -4,6 +4,8 @@
 //! Owns the choice of adapters (SQLite, iroh, the DHT, keyring or sealed file), the order in which
 //! a node comes up, and the way to a client of a profile. Must never talk to a screen: [`Person`]
 //! passes on questions and news.
+//!
+//! A Rust program of your own needs only this crate: see [`open`], and the examples `bot` and `watcher`.
 
 pub mod access;
 pub mod archive;
@@ -16,6 +18,7 @@ mod dht_nodes;
 mod https;
 pub mod keys;
 mod metrics;
+mod open;
 mod place;
 mod profile;
 pub mod report;
@@ -24,6 +27,9 @@ pub mod start;
 pub mod user_file;
 
 pub use access::{Access, Need, Role};
+pub use kukuri_application::{Client, Code, Failure, client, views};
+pub use kukuri_domain::{EntryKey, TopicName, TopicRef};
 pub use kukuri_web::write_site;
-pub use place::{Person, Place, Reason};
+pub use open::open;
+pub use place::{Nobody, Person, Place, Reason};
 pub use start::{Plan, Running};

@@ -46,6 +46,25 @@ pub trait Person: fmt::Debug + Send + Sync {
     fn waits_for_process(&self, holder: &str);
 }
 
+/// The [`Person`] of a program that asks and tells nobody.
+#[derive(Debug)]
+pub struct Nobody;
+
+#[async_trait]
+impl Person for Nobody {
+    async fn keeps_keys_in_file(&self, _: &Path) -> Result<Option<bool>, Failure> {
+        Ok(None)
+    }
+
+    fn passphrase(&self, _: &Path, _: Reason) -> PassphraseSource {
+        PassphraseSource::Nobody
+    }
+
+    fn waits_for_keyring(&self) {}
+
+    fn waits_for_process(&self, _: &str) {}
+}
+
 /// A profile with its configuration. Nothing of it is touched by naming it.
 #[derive(Debug, Clone)]
 pub struct Place {

@@ -289,32 +289,14 @@ mod locks {
     use kukuri_application::{backup, operations::Progress, ports::EventStore as _};
     use kukuri_infra_db::{Database, OpenOptions};
     use kukuri_infra_keyring::PassphraseSource;
-    use kukuri_node::{Failure, platform::SystemClock};
+    use kukuri_node::platform::SystemClock;
     use kukuri_wiring::{
-        Person, Place, Reason,
+        Nobody, Place,
         archive::{BackupInput, BackupOutput},
         checks, report, secret_file,
     };
 
     use super::*;
-
-    #[derive(Debug)]
-    struct Nobody;
-
-    #[async_trait::async_trait]
-    impl Person for Nobody {
-        async fn keeps_keys_in_file(&self, _: &Path) -> Result<Option<bool>, Failure> {
-            Ok(None)
-        }
-
-        fn passphrase(&self, _: &Path, _: Reason) -> PassphraseSource {
-            PassphraseSource::Nobody
-        }
-
-        fn waits_for_keyring(&self) {}
-
-        fn waits_for_process(&self, _: &str) {}
-    }
 
     fn place_of(home: &Home) -> Place {
         let flags = vec![

@@ -50,6 +50,8 @@ mod released;
 mod report;
 mod rescue;
 mod retention;
+#[cfg(unix)]
+mod rust_programs;
 mod samples;
 #[cfg(target_os = "linux")]
 mod secrets;

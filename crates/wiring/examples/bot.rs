@@ -1,0 +1,34 @@
+//! A bot that answers each "ping" in a topic, under its own profile `bot`.
+//!
+//! Run it with `cargo run -p kukuri-wiring --example bot -- TOPIC`, and end it with Ctrl-C.
+
+use kukuri_wiring::{Client, Failure, TopicName, views::TopicEvent};
+
+#[tokio::main]
+async fn main() -> Result<(), Box<dyn std::error::Error>> {
+    let topic: TopicName = std::env::args().nth(1).ok_or("usage: bot TOPIC")?.parse()?;
+    let kukuri = kukuri_wiring::open("bot").await?;
+    let ended = tokio::select! {
+        ended = answer_pings(&kukuri, &topic) => ended,
+        _ = tokio::signal::ctrl_c() => Ok(()),
+    };
+    kukuri.close().await?;
+    Ok(ended?)
+}
+
+async fn answer_pings(kukuri: &Client, topic: &TopicName) -> Result<(), Failure> {
+    let started_at = kukuri.now();
+    kukuri.join(topic).await?;
+    let mut events = kukuri.subscribe(topic).await?;
+    println!("listening in #{topic}");
+    while let Some(event) = events.next().await {
+        // The topic's history arrives as events too.
+        if let TopicEvent::Post { post, .. } = event
+            && post.event.order().at() >= started_at
+            && post.text() == "ping"
+        {
+            kukuri.reply(topic, post.event.id(), "pong").await?;
+        }
+    }
+    Ok(())
+}
