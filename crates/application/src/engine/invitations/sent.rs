@@ -36,6 +36,9 @@ pub(crate) struct SentRequest {
     pub(crate) first_at: UnixMs,
     /// When the node found that it cannot send it again.
     pub(crate) given_up_at: Option<UnixMs>,
+    /// Whether its ticket is of no use, and the node must hear from the topic before it makes another.
+    #[serde(default)]
+    pub(crate) is_held: bool,
 }
 
 impl SentRequest {

@@ -157,6 +157,7 @@ impl Talks {
                 .collect(),
             first_at,
             given_up_at: None,
+            is_held: false,
         };
         if let Err(error) = self.notes().note_sent(&sent).await {
             tracing::warn!(%error, "failed to note a request that was sent");

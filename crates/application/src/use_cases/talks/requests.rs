@@ -164,7 +164,7 @@ impl Stored {
                     topic_id: topic.id,
                     is_talk: talks.iter().any(|talk| talk.topic == topic.id),
                     through: sent.events.iter().map(|(through, _)| *through).collect(),
-                    is_undelivered: sent.fails_at() <= self.now(),
+                    is_undelivered: sent.is_held || sent.fails_at() <= self.now(),
                 });
             }
         }

@@ -118,11 +118,18 @@ impl Talks {
                 .get(&place.member)
                 .is_some_and(|it| it.is_admin)
         });
-        if has_other_admin && !roster.has_compared {
-            Ok(())
-        } else {
-            self.send_again(sent, topic).await
+        if !has_other_admin || roster.has_compared {
+            return self.send_again(sent, topic).await;
         }
+        // That admin may be gone for good, so the user is told.
+        if !sent.is_held {
+            let held = SentRequest {
+                is_held: true,
+                ..sent.clone()
+            };
+            self.notes().change_sent(sent, Some(&held)).await?;
+        }
+        Ok(())
     }
 
     /// Whether this device is in each topic that carried the request, and has it in none. That happens when a
@@ -198,6 +205,7 @@ impl Talks {
         let tried = SentRequest {
             until: UnixMs(self.now().0 + DAY_MS),
             events: Vec::new(),
+            is_held: false,
             ..sent.clone()
         };
         self.notes().change_sent(sent, Some(&tried)).await?;
