@@ -1,4 +1,4 @@
-//! The host's side of a pairing: it adds a guest as a limited device, and then makes it full.
+//! The provider's side of a pairing: it adds a guest as a limited device, and then makes it full.
 //!
 //! A guest that breaks off has no key, so its removal does not close the devices' topic. Must never add
 //! a removed device.
@@ -27,7 +27,7 @@ impl Devices {
     ) -> Result<Vec<SignedEvent>, Failure> {
         let placing = self.placing.lock().await;
         let mut reviewed = self.review(&BTreeSet::new()).await?;
-        if reviewed.record.removed.contains_key(&device) {
+        if self.is_removed(&reviewed, device) {
             return Err(DeviceProblem::RemovedDevice { peer_id: endpoint }.into());
         }
         if reviewed.open.is_none() {
@@ -54,6 +54,17 @@ impl Devices {
         self.sync_once().await?;
         let group = self.ports.book.group(id).await?;
         Ok(group.map_or_else(Vec::new, |group| group.statements))
+    }
+
+    /// Whether the user has removed a device: here, or on a paired device before this one was paired.
+    fn is_removed(&self, reviewed: &Reviewed, device: DeviceId) -> bool {
+        let Reviewed { record, open, .. } = reviewed;
+        let is_reported = open.as_ref().is_some_and(|(shared, entries)| {
+            let mut paired = self.paired_with(record, shared).into_iter();
+            !shared.own.has_place(device)
+                && paired.any(|paired| entries.description(paired).removed.contains_key(&device))
+        });
+        record.removed.contains_key(&device) || is_reported
     }
 
     /// Completes the pairing of an admitted device. A device that is full stays full.

@@ -94,7 +94,7 @@ impl Devices {
     }
 
     /// The other devices in the devices' topic.
-    fn paired_with(&self, record: &Record, shared: &PrivateTopic) -> Vec<DeviceId> {
+    pub(super) fn paired_with(&self, record: &Record, shared: &PrivateTopic) -> Vec<DeviceId> {
         let mut paired: Vec<DeviceId> = shared.own.places().into_keys().collect();
         paired.retain(|device| {
             Safeguard::ShareOpenLines.is_on()
