@@ -136,12 +136,24 @@ impl TopicBook for Database {
     }
 
     async fn group_records(&self, topic: TopicId) -> Result<Records, StoreError> {
-        self.read(move |conn| records::read(conn, Some(&topic)))
+        self.read(move |conn| records::list(conn, Some(&topic), ""))
             .await
     }
 
-    async fn records(&self) -> Result<Records, StoreError> {
-        self.read(|conn| records::read(conn, None)).await
+    async fn record_bytes(&self, name: &str) -> Result<Option<Vec<u8>>, StoreError> {
+        let name = name.to_owned();
+        self.read(move |conn| records::read_bytes(conn, &name))
+            .await
+    }
+
+    async fn list_records(&self, prefix: &str) -> Result<Records, StoreError> {
+        let prefix = prefix.to_owned();
+        self.read(move |conn| records::list(conn, None, &prefix))
+            .await
+    }
+
+    fn record_lock(&self) -> &tokio::sync::Mutex<()> {
+        &self.record_lock
     }
 
     async fn change_records(&self, changes: RecordChanges) -> Result<(), StoreError> {

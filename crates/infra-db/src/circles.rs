@@ -8,10 +8,8 @@ use rusqlite::{Connection, params};
 
 use crate::{
     convert::{BEFORE_ALL, blobs_column, mark_of, signed_event},
-    sql,
+    records, sql,
 };
-
-const RECORD: &str = "SELECT value FROM records WHERE topic = x'' AND name = ?1";
 
 // Goes through the places of a topic. In a circle topic they are its labels and the circle's profiles.
 const LABELS: &str = "
@@ -29,16 +27,16 @@ const EVENTS_BY: &str = "
     ORDER BY t.created_at, t.ms, t.id LIMIT ?6";
 
 #[cfg(test)]
-pub(crate) const QUERIES: &[&str] = &[RECORD, EVENTS_BY];
+pub(crate) const QUERIES: &[&str] = &[EVENTS_BY];
 
 /// The chosen circle topic of a plain topic.
 pub(crate) fn circle_of(conn: &Connection, plain: TopicId) -> rusqlite::Result<Option<TopicId>> {
-    topic_in(conn, &circle_record(plain))
+    records::read_value(conn, &circle_record(plain))
 }
 
 /// The plain topic of a chosen circle topic.
 pub(crate) fn plain_of(conn: &Connection, circle: TopicId) -> rusqlite::Result<Option<TopicId>> {
-    topic_in(conn, &plain_record(circle))
+    records::read_value(conn, &plain_record(circle))
 }
 
 /// The plain topic of each of these that is a chosen circle topic.
@@ -55,13 +53,8 @@ pub(crate) fn plains_of(
 
 /// See [`topics_of_circles`].
 pub(crate) fn all_of(conn: &Connection, plain: TopicId) -> rusqlite::Result<Vec<TopicId>> {
-    let record: Option<Vec<u8>> =
-        sql::first(conn, RECORD, [founders_record(plain)], |row| row.get(0))?;
-    Ok(topics_of_circles(&record.unwrap_or_default()))
-}
-
-fn topic_in(conn: &Connection, record: &str) -> rusqlite::Result<Option<TopicId>> {
-    sql::first(conn, RECORD, [record], |row| row.get(0).map(TopicId))
+    let circles = records::read_value(conn, &founders_record(plain))?;
+    Ok(topics_of_circles(circles.unwrap_or_default()))
 }
 
 /// See `EventLog::labels`.

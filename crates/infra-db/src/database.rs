@@ -55,6 +55,7 @@ pub struct Database {
     pub(crate) names_file: OnceLock<NamesFile>,
     /// `None` for no ceiling.
     pub(crate) topic_bytes_max: Option<u64>,
+    pub(crate) record_lock: tokio::sync::Mutex<()>,
     readers: Readers,
     commits: Arc<TimeMeter>,
     write_access: Mutex<WriteAccess>,
@@ -131,6 +132,7 @@ impl Database {
             limits,
             sealer: OnceLock::new(),
             names_file: OnceLock::new(),
+            record_lock: tokio::sync::Mutex::default(),
             topic_bytes_max: shown(ceiling),
             readers: Readers::new(path, false, &[]),
             commits,
@@ -163,6 +165,7 @@ impl Database {
             limits: Arc::default(),
             sealer: OnceLock::new(),
             names_file: OnceLock::new(),
+            record_lock: tokio::sync::Mutex::default(),
             topic_bytes_max: shown(ceiling),
             clock,
             readers,

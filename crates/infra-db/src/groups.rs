@@ -212,7 +212,7 @@ fn read(conn: &Connection, group: GroupId) -> rusqlite::Result<Kept> {
         group,
         statements: sql::rows(conn, STATEMENTS, [topic.0], signed_event)?,
         secrets: sql::rows(conn, SECRETS, [topic.0], sealed_secret)?,
-        records: records::read(conn, Some(&topic))?,
+        records: records::list(conn, Some(&topic), "")?,
     })
 }
 

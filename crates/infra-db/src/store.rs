@@ -100,6 +100,7 @@ mod tests {
             files::forgotten::QUERIES,
             files::values::QUERIES,
             first_seen::QUERIES,
+            crate::records::QUERIES,
             crate::unread::QUERIES,
             &writer::queries(),
         ]

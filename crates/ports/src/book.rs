@@ -5,6 +5,7 @@ use async_trait::async_trait;
 use kukuri_domain::{
     Epoch, PeerAddress, PeerId, TopicId, TopicKeys, TopicName, UnixMs, topic::Visibility,
 };
+use tokio::sync::Mutex;
 
 use super::{GroupChange, GroupSecretName, RecordChanges, Records, StoreError, StoredGroup};
 
@@ -200,13 +201,22 @@ pub trait TopicBook: Send + Sync {
     /// [`StoreError`].
     async fn group_records(&self, topic: TopicId) -> Result<Records, StoreError>;
 
-    /// The records of the profile that belong to no topic.
+    /// The bytes of one record of the profile. Use cases call `record` with a [`RecordKey`](super::RecordKey).
     ///
     /// # Errors
     /// [`StoreError`].
-    async fn records(&self) -> Result<Records, StoreError>;
+    async fn record_bytes(&self, name: &str) -> Result<Option<Vec<u8>>, StoreError>;
 
-    /// Changes the profile's [`records`](Self::records), in one transaction that survives a power cut.
+    /// The records of the profile whose names begin with `prefix`.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn list_records(&self, prefix: &str) -> Result<Records, StoreError>;
+
+    /// The lock that makes `update_record` atomic. One process writes a profile, so a lock in memory is enough.
+    fn record_lock(&self) -> &Mutex<()>;
+
+    /// Changes several records of the profile, in one transaction that survives a power cut.
     ///
     /// # Errors
     /// [`StoreError`]; then nothing has changed.

@@ -1,42 +1,75 @@
 //! Which founder the user has chosen for a public topic, as records of the profile.
 //!
-//! Owns the names and values of these records. A store reads [`circle_record`] and [`plain_record`]: for receipts
-//! and files, a plain topic and its chosen circle topic count as one. It reads [`founders_record`] for the files
-//! of posts that may return.
+//! Owns the keys of these records. A store reads [`circle_record`] and [`plain_record`]: for receipts and files, a
+//! plain topic and its chosen circle topic count as one. It reads [`founders_record`] for the files of posts that
+//! may return. All are expendable: without them the topic is a plain one, and the user can choose again.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use kukuri_domain::{AuthorId, TopicId, TopicKeys, TopicName, circle::Circle};
 
-use crate::{EventLog, FileUse, RecordChanges, Records, StoreError, TopicBook};
+use crate::{EventLog, FileUse, RecordChanges, RecordKey, StoreError, TopicBook};
 
 /// Before a plain topic's id in [`founders_record`].
 const FOUNDERS: &str = "circles/founders/";
 
-/// The record that holds each founder that a plain topic had, with the id of the circle topic, the latest last.
-pub fn founders_record(plain: TopicId) -> String {
-    format!("{FOUNDERS}{plain}")
+/// Before a plain topic's id in [`circle_record`].
+const CIRCLE: &str = "circles/circle/";
+
+/// Each founder that a plain topic had, with the id of the circle topic, the latest last.
+pub type Circles = Vec<(AuthorId, TopicId)>;
+
+/// The keys of a circle, each with whether it is a host's.
+pub type CircleWriters = BTreeMap<AuthorId, bool>;
+
+/// The record of a plain topic's [`Circles`].
+pub fn founders_record(plain: TopicId) -> RecordKey<Circles> {
+    let encode = |circles: &Circles| {
+        let ids = circles.iter().flat_map(|(founder, id)| [founder.0, id.0]);
+        ids.flatten().collect()
+    };
+    let name = format!("{FOUNDERS}{plain}");
+    RecordKey::new(name.into(), encode, |bytes| {
+        let pairs = split_exactly::<_, 2>(split_exactly::<_, 32>(bytes)?)?.iter();
+        let circles = pairs.map(|[founder, circle]| (AuthorId(*founder), TopicId(*circle)));
+        Some(circles.collect())
+    })
+    .expendable()
 }
 
-/// The topics that hold the posts of the circles in such a record, and those that have moved aside.
-pub fn topics_of_circles(record: &[u8]) -> Vec<TopicId> {
-    let circles = circles_in(record).map(|(_, circle)| [circle, circle.aside()]);
-    circles.flatten().collect()
+/// The topics that hold the posts of these circles, and those that have moved aside.
+pub fn topics_of_circles(circles: Circles) -> Vec<TopicId> {
+    let ids = circles.into_iter().map(|(_, circle)| circle);
+    ids.flat_map(|id| [id, id.aside()]).collect()
 }
 
-/// The record that holds the id of a plain topic's chosen circle topic.
-pub fn circle_record(plain: TopicId) -> String {
-    format!("circles/circle/{plain}")
+/// The record of a plain topic's chosen circle topic.
+pub fn circle_record(plain: TopicId) -> RecordKey<TopicId> {
+    topic_record(format!("{CIRCLE}{plain}"))
 }
 
-/// The record that holds the id of a chosen circle topic's plain topic.
-pub fn plain_record(circle: TopicId) -> String {
-    format!("circles/plain/{circle}")
+/// The record of a chosen circle topic's plain topic.
+pub fn plain_record(circle: TopicId) -> RecordKey<TopicId> {
+    topic_record(format!("circles/plain/{circle}"))
 }
 
 /// The record of whose events were copied into a plain topic's chosen circle topic. A new choice deletes it.
-pub fn copied_record(plain: TopicId) -> String {
-    format!("circles/copied/{plain}")
+pub fn copied_record(plain: TopicId) -> RecordKey<CircleWriters> {
+    let encode = |writers: &CircleWriters| {
+        let mut bytes = Vec::new();
+        for (key, is_host) in writers {
+            bytes.push(u8::from(*is_host));
+            bytes.extend(key.0);
+        }
+        bytes
+    };
+    let name = format!("circles/copied/{plain}");
+    RecordKey::new(name.into(), encode, |bytes| {
+        let writers = split_exactly::<_, 33>(bytes)?.iter();
+        let writers = writers.map(|&[is_host, key @ ..]| (AuthorId(key), is_host == 1));
+        Some(writers.collect())
+    })
+    .expendable()
 }
 
 /// The founders that the user has chosen for one public topic.
@@ -54,7 +87,9 @@ impl Founders {
     /// # Errors
     /// [`StoreError`].
     pub async fn read(book: &dyn TopicBook, plain: TopicId) -> Result<Self, StoreError> {
-        Ok(Self::of(&book.records().await?, plain))
+        // The choice is read first: the list has its founder also after a new choice between the two reads.
+        let chosen = book.record(circle_record(plain)).await?;
+        Ok(Self::from_records(chosen, list_circles(book, plain).await?))
     }
 
     /// The founders of every topic that has or had one.
@@ -62,17 +97,29 @@ impl Founders {
     /// # Errors
     /// [`StoreError`].
     pub async fn all(book: &dyn TopicBook) -> Result<BTreeMap<TopicId, Self>, StoreError> {
-        let records = book.records().await?;
-        let topics = records.keys();
+        let choices = book.list_records(CIRCLE).await?;
+        let lists = book.list_records(FOUNDERS).await?;
+        let topics = lists.keys();
         let topics = topics.filter_map(|name| name.strip_prefix(FOUNDERS)?.parse::<TopicId>().ok());
-        Ok(topics.map(|id| (id, Self::of(&records, id))).collect())
+        let mut all = BTreeMap::new();
+        for plain in topics {
+            let chosen = circle_record(plain).find_in(&choices)?;
+            let circles = founders_record(plain).find_in(&lists)?.unwrap_or_default();
+            all.insert(plain, Self::from_records(chosen, circles));
+        }
+        Ok(all)
     }
 
-    fn of(records: &Records, plain: TopicId) -> Self {
-        let circles = circles_of(records, plain).into_iter();
-        let mut earlier = Vec::from_iter(circles.map(|(founder, _)| founder));
-        let chosen = earlier.pop_if(|_| records.contains_key(&circle_record(plain)));
-        Self { chosen, earlier }
+    fn from_records(chosen: Option<TopicId>, circles: Circles) -> Self {
+        let mut founders = Self::default();
+        for (founder, circle) in circles {
+            if chosen == Some(circle) {
+                founders.chosen = Some(founder);
+            } else {
+                founders.earlier.push(founder);
+            }
+        }
+        founders
     }
 }
 
@@ -85,23 +132,24 @@ pub async fn record_founder(
     name: &TopicName,
     founder: Option<AuthorId>,
 ) -> Result<(), StoreError> {
-    let records = book.records().await?;
+    let _one_at_a_time = book.record_lock().lock().await;
     let plain = TopicKeys::public(name.clone()).id;
     let chosen = founder.map(|founder| (founder, TopicKeys::of_circle(name.clone(), founder).id));
     // The key of all zeros is nobody's, and would name the plain topic.
     let chosen = chosen.filter(|(_, circle)| *circle != plain);
-    if Founders::of(&records, plain).chosen == chosen.map(|(founder, _)| founder) {
+    if Founders::read(book, plain).await?.chosen == chosen.map(|(founder, _)| founder) {
         return Ok(());
     }
-    let mut circles = circles_of(&records, plain);
+    let mut circles = list_circles(book, plain).await?;
     let mut changes = without_choice(plain, &circles);
     if let Some((founder, circle)) = chosen {
         circles.retain(|(earlier, _)| *earlier != founder);
         circles.push((founder, circle));
-        let value = circles.iter().flat_map(|(founder, id)| [founder.0, id.0]);
-        changes.insert(founders_record(plain), Some(value.flatten().collect()));
-        changes.insert(circle_record(plain), Some(circle.0.to_vec()));
-        changes.insert(plain_record(circle), Some(plain.0.to_vec()));
+        changes.extend([
+            founders_record(plain).change_to(Some(&circles)),
+            circle_record(plain).change_to(Some(&circle)),
+            plain_record(circle).change_to(Some(&plain)),
+        ]);
     }
     book.change_records(changes).await
 }
@@ -111,13 +159,13 @@ pub async fn record_founder(
 /// # Errors
 /// [`StoreError`]; then the topic itself is still there.
 pub async fn erase_with_circles(book: &dyn TopicBook, topic: TopicId) -> Result<(), StoreError> {
-    let circles = circles_of(&book.records().await?, topic);
+    let circles = list_circles(book, topic).await?;
     if !circles.is_empty() {
         for (_, circle) in &circles {
             book.erase(*circle).await?;
         }
         let mut changes = without_choice(topic, &circles);
-        changes.insert(founders_record(topic), None);
+        changes.extend([founders_record(topic).change_to(None)]);
         book.change_records(changes).await?;
     }
     book.erase(topic).await
@@ -131,8 +179,7 @@ pub async fn circle_topic(
     book: &dyn TopicBook,
     plain: TopicId,
 ) -> Result<Option<TopicId>, StoreError> {
-    let record = book.records().await?.remove(&circle_record(plain));
-    Ok(record.and_then(|id| id.try_into().ok()).map(TopicId))
+    book.record(circle_record(plain)).await
 }
 
 /// A founder's circle, by the stored page and labels.
@@ -179,19 +226,31 @@ pub fn merge_uses(uses: &mut Vec<FileUse>, plains: &BTreeMap<TopicId, TopicId>) 
     });
 }
 
-fn circles_of(records: &Records, plain: TopicId) -> Vec<(AuthorId, TopicId)> {
-    let record = records.get(&founders_record(plain));
-    circles_in(record.map_or(&[], Vec::as_slice)).collect()
-}
-
-fn circles_in(record: &[u8]) -> impl Iterator<Item = (AuthorId, TopicId)> {
-    let (ids, _) = record.as_chunks::<32>();
-    let pairs = ids.as_chunks::<2>().0.iter();
-    pairs.map(|[founder, circle]| (AuthorId(*founder), TopicId(*circle)))
+async fn list_circles(book: &dyn TopicBook, plain: TopicId) -> Result<Circles, StoreError> {
+    let circles = book.record(founders_record(plain)).await?;
+    Ok(circles.unwrap_or_default())
 }
 
 fn without_choice(plain: TopicId, circles: &[(AuthorId, TopicId)]) -> RecordChanges {
-    let latest = circles.last().map(|(_, circle)| plain_record(*circle));
-    let names = [circle_record(plain), copied_record(plain)].into_iter();
-    names.chain(latest).map(|name| (name, None)).collect()
+    let mut changes = RecordChanges::from([
+        circle_record(plain).change_to(None),
+        copied_record(plain).change_to(None),
+    ]);
+    let latest = circles.last();
+    changes.extend(latest.map(|(_, circle)| plain_record(*circle).change_to(None)));
+    changes
+}
+
+fn topic_record(name: String) -> RecordKey<TopicId> {
+    let encode = |id: &TopicId| id.0.to_vec();
+    RecordKey::new(name.into(), encode, |bytes| {
+        bytes.try_into().ok().map(TopicId)
+    })
+    .expendable()
+}
+
+/// Splits into chunks of `N`. Returns `None` if something is left over.
+fn split_exactly<T, const N: usize>(items: &[T]) -> Option<&[[T; N]]> {
+    let (chunks, rest) = items.as_chunks::<N>();
+    rest.is_empty().then_some(chunks)
 }

@@ -2,8 +2,6 @@
 //!
 //! Owns what one transaction changes. A statement and the secret that it needs are never apart.
 
-use std::collections::BTreeMap;
-
 use kukuri_domain::{
     AuthorId, EventId, SignedEvent, TopicName,
     roster::{Act, Statement},
@@ -11,24 +9,7 @@ use kukuri_domain::{
     topic::GroupId,
 };
 
-use super::{JoinedTopic, SecretBytes};
-
-/// Small values by name that only this profile knows. They are not sealed, and backups carry them. A
-/// name begins with the module that owns it, as in `engine/stopped`.
-pub type Records = BTreeMap<String, Vec<u8>>;
-
-/// Records to set, or to delete (`None`).
-pub type RecordChanges = BTreeMap<String, Option<Vec<u8>>>;
-
-/// Changes records in memory as a [`TopicBook`](super::TopicBook) changes the stored ones.
-pub fn apply_records(records: &mut Records, changes: &RecordChanges) {
-    for (name, value) in changes {
-        match value {
-            Some(value) => records.insert(name.clone(), value.clone()),
-            None => records.remove(name),
-        };
-    }
-}
+use super::{JoinedTopic, RecordChanges, Records, SecretBytes};
 
 /// Which secret of a private topic.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -18,6 +18,7 @@ mod pairing;
 mod pictures;
 mod probe;
 pub mod reason;
+mod records;
 mod salvage;
 mod source;
 mod status;
@@ -42,8 +43,7 @@ pub use group_questions::{
     GroupAnswer, GroupAsked, GroupError, GroupLog, GroupQuestion, GroupReply, IncomingQuestion,
 };
 pub use groups::{
-    BookChange, GroupChange, GroupSecret, GroupSecretName, RecordChanges, Records, StoredGroup,
-    apply_records, founded_name,
+    BookChange, GroupChange, GroupSecret, GroupSecretName, StoredGroup, founded_name,
 };
 pub use network::{
     DialReport, IncomingSync, NetworkChanges, NetworkError, NetworkStatus, OtherCopy, PeerEvent,
@@ -53,6 +53,7 @@ pub use pairing::{PairingGuest, PairingLink, PairingListener, PairingProvider};
 pub use pictures::{Crop, NoPicture, Picture, Pictures, PreviewSize, Treatment};
 pub use probe::{RelayKind, UdpTarget};
 pub use reason::Reason;
+pub use records::{RecordChanges, RecordKey, Records, apply_records};
 pub use salvage::{Salvage, SalvagedEvents};
 #[cfg(any(test, feature = "testing"))]
 pub use source::MockPeerSource;

@@ -1,8 +1,36 @@
-//! Forms in JSON that differ from the type in memory. Times are RFC 3339 in UTC with milliseconds.
+//! Forms in JSON that differ from the type in memory, and the keys of records in JSON.
+//!
+//! Times are RFC 3339 in UTC with milliseconds.
+
+use std::{any::type_name, borrow::Cow};
 
 use chrono::{DateTime, SecondsFormat};
 use kukuri_domain::UnixMs;
-use serde::{Deserialize, Deserializer, Serializer, de};
+use kukuri_ports::RecordKey;
+use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
+
+/// Makes the key of a record whose value is JSON. The keys of its maps must be strings in JSON.
+pub const fn record_key<T: Serialize + de::DeserializeOwned>(name: &'static str) -> RecordKey<T> {
+    RecordKey::new(Cow::Borrowed(name), encode_record, decode_record)
+}
+
+/// Makes the key of a record that counts by being there, whatever its bytes.
+pub const fn flag_key(name: &'static str) -> RecordKey<()> {
+    RecordKey::new(Cow::Borrowed(name), |()| b"true".to_vec(), |_| Some(()))
+}
+
+fn encode_record<T: Serialize>(value: &T) -> Vec<u8> {
+    serde_json::to_vec(value).expect("the maps of records have strings as keys")
+}
+
+fn decode_record<T: de::DeserializeOwned>(bytes: &[u8]) -> Option<T> {
+    // The key decides whether the damage is an error.
+    serde_json::from_slice(bytes)
+        .inspect_err(
+            |error| tracing::warn!(%error, record = type_name::<T>(), "a record is damaged"),
+        )
+        .ok()
+}
 
 /// `None` beyond the calendar, which is written as null.
 fn text_of(at: UnixMs) -> Option<String> {

@@ -10,29 +10,35 @@ use std::{
 };
 
 use kukuri_domain::{AuthorId, PeerId, TopicId, UnixMs, limits::ACTIVE_MS, wire::ReadMark};
-use serde::{Deserialize, Serialize, de::DeserializeOwned};
+use kukuri_protocol::json::{flag_key, record_key};
+use serde::{Deserialize, Serialize};
 use tokio::sync::{OnceCell, watch};
 
 use super::{Ports, audience::Audience};
 use crate::{
-    ports::{Clock, RecordChanges, StoreError, TopicBook},
+    ports::{Clock, RecordChanges, RecordKey, Records, StoreError, TopicBook, apply_records},
     views::{Changed, NodeEvent, PersonPresence, PresenceView, ReadView, TypingView},
 };
 
-const LAST_SEEN: &str = "presence/last-seen";
-
-const LAST_ACTIVE: &str = "presence/last-active";
-
-const READ_MARKS: &str = "presence/read-marks";
+// These three are expendable: they are hints, and the members send new ones.
+const LAST_SEEN: RecordKey<Vec<(TopicId, PersonDevice, UnixMs)>> =
+    record_key("presence/last-seen").expendable();
+const LAST_ACTIVE: RecordKey<Vec<((TopicId, AuthorId), UnixMs)>> =
+    record_key("presence/last-active").expendable();
+const READ_MARKS: RecordKey<Vec<(MarkKey, UnixMs)>> =
+    record_key("presence/read-marks").expendable();
 
 /// Present if the user has switched typing off.
-const TYPING_OFF: &str = "presence/typing-off";
+const TYPING_OFF: RecordKey<()> = flag_key("presence/typing-off");
 
 /// Present if the user has switched read marks off.
-const READING_OFF: &str = "presence/reading-off";
+const READING_OFF: RecordKey<()> = flag_key("presence/reading-off");
 
 /// Least time between two writes of the times and marks while the node runs.
 pub(super) const SAVE_EVERY_MS: u64 = 5 * 60_000;
+
+/// The topic, the reader and the author of a read mark.
+type MarkKey = (TopicId, AuthorId, AuthorId);
 
 /// A member device with its person.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -67,7 +73,7 @@ pub(crate) struct PresenceBoard {
     state: Mutex<State>,
     sharing: watch::Sender<Sharing>,
     /// What the disk has of the times and marks, once the records are read. Locked during each write.
-    saved: OnceCell<tokio::sync::Mutex<RecordChanges>>,
+    saved: OnceCell<tokio::sync::Mutex<Records>>,
 }
 
 #[derive(Default)]
@@ -76,8 +82,8 @@ struct State {
     /// When devices went offline. It is kept by topic, so that leaving a topic forgets its members.
     last_seen: BTreeMap<(TopicId, PersonDevice), UnixMs>,
     last_active: BTreeMap<(TopicId, AuthorId), UnixMs>,
-    /// By topic, reader and author. This person is one of the two.
-    marks: BTreeMap<(TopicId, AuthorId, AuthorId), UnixMs>,
+    /// This person is the reader or the author of each.
+    marks: BTreeMap<MarkKey, UnixMs>,
     saved_at_ms: u64,
 }
 
@@ -192,13 +198,12 @@ impl PresenceBoard {
 
     async fn switch(
         &self,
-        record: &str,
+        key: RecordKey<()>,
         is_on: bool,
         field: fn(&mut Sharing) -> &mut bool,
     ) -> Result<(), StoreError> {
         let _one_at_a_time = self.load().await?.lock().await;
-        let change = (record.to_owned(), (!is_on).then(|| b"true".to_vec()));
-        self.book.change_records([change].into()).await?;
+        self.book.set_record(key, (!is_on).then_some(&())).await?;
         self.sharing.send_modify(|sharing| *field(sharing) = is_on);
         self.notify();
         Ok(())
@@ -268,14 +273,14 @@ impl PresenceBoard {
     }
 
     /// Reads the records, unless that was done before.
-    pub(super) async fn load(&self) -> Result<&tokio::sync::Mutex<RecordChanges>, StoreError> {
+    pub(super) async fn load(&self) -> Result<&tokio::sync::Mutex<Records>, StoreError> {
         let read = async || {
-            let mut records = self.book.records().await?;
-            let keys = [LAST_SEEN, LAST_ACTIVE, READ_MARKS];
-            let saved = RecordChanges::from(keys.map(|key| (key.to_owned(), records.remove(key))));
-            let sightings: Vec<(TopicId, PersonDevice, UnixMs)> = parse(&saved, LAST_SEEN);
-            let last_active: Vec<((TopicId, AuthorId), UnixMs)> = parse(&saved, LAST_ACTIVE);
-            let marks: Vec<((TopicId, AuthorId, AuthorId), UnixMs)> = parse(&saved, READ_MARKS);
+            let records = self.book.list_records("presence/").await?;
+            let sightings = LAST_SEEN.find_in(&records)?.unwrap_or_default();
+            let last_active = LAST_ACTIVE.find_in(&records)?.unwrap_or_default();
+            let marks = READ_MARKS.find_in(&records)?.unwrap_or_default();
+            let typing = TYPING_OFF.find_in(&records)?.is_none();
+            let reading = READING_OFF.find_in(&records)?.is_none();
             let mut state = self.lock();
             for (topic, device, at) in sightings {
                 state.last_seen.entry((topic, device)).or_insert(at);
@@ -284,10 +289,10 @@ impl PresenceBoard {
             state.marks.extend(marks);
             drop(state);
             self.sharing.send_modify(|sharing| {
-                sharing.typing = !records.contains_key(TYPING_OFF);
-                sharing.reading = !records.contains_key(READING_OFF);
+                sharing.typing = typing;
+                sharing.reading = reading;
             });
-            Ok(tokio::sync::Mutex::new(saved))
+            Ok(tokio::sync::Mutex::new(records))
         };
         self.saved.get_or_try_init(read).await
     }
@@ -315,10 +320,10 @@ impl PresenceBoard {
             let joined = self.book.list_joined().await?;
             let joined: BTreeSet<TopicId> = joined.iter().map(|topic| topic.id).collect();
             let mut changes = self.records_of(&joined);
-            changes.retain(|key, record| saved.get(key) != Some(&*record));
+            changes.retain(|key, record| saved.get(key) != record.as_ref());
             if !changes.is_empty() {
                 self.book.change_records(changes.clone()).await?;
-                saved.extend(changes);
+                apply_records(&mut saved, &changes);
             }
             Ok::<_, StoreError>(())
         };
@@ -342,9 +347,9 @@ impl PresenceBoard {
         let sightings = state.sightings(self.clock.now().unix).into_iter();
         let sightings = sightings.map(|((topic, device), at)| (topic, device, at));
         RecordChanges::from([
-            record(LAST_SEEN, sightings),
-            record(LAST_ACTIVE, state.last_active.iter()),
-            record(READ_MARKS, state.marks.iter()),
+            store_items(&LAST_SEEN, sightings),
+            store_items(&LAST_ACTIVE, state.last_active.clone()),
+            store_items(&READ_MARKS, state.marks.clone()),
         ])
     }
 
@@ -358,16 +363,11 @@ impl PresenceBoard {
     }
 }
 
-/// The items of a record. One that does not parse loses only hints.
-fn parse<T: DeserializeOwned>(records: &RecordChanges, key: &str) -> Vec<T> {
-    let bytes = records.get(key).and_then(Option::as_ref);
-    let items = bytes.and_then(|bytes| serde_json::from_slice(bytes).ok());
-    items.unwrap_or_default()
-}
-
-/// A record with these items. Without any it is deleted.
-fn record<T: Serialize>(key: &str, items: impl Iterator<Item = T>) -> (String, Option<Vec<u8>>) {
+/// Returns the change that stores these items. Without any it deletes the record.
+fn store_items<T>(
+    key: &RecordKey<Vec<T>>,
+    items: impl IntoIterator<Item = T>,
+) -> (String, Option<Vec<u8>>) {
     let items = Vec::from_iter(items);
-    let json = || serde_json::to_vec(&items).expect("ids and numbers are JSON");
-    (key.to_owned(), (!items.is_empty()).then(json))
+    key.change_to((!items.is_empty()).then_some(&items))
 }

@@ -7,11 +7,12 @@
 use kukuri_domain::{EventOrder, UnixMs, event::Draft};
 
 use super::{PostError, Posted, TopicHandle};
-use crate::ports::StoreError;
+use crate::ports::{RecordKey, StoreError};
 
 /// The record that says that the others have a copy of this event.
-fn repeated_record(event: EventOrder) -> String {
-    format!("repeated/{}", event.id)
+fn repeated_record(event: EventOrder) -> RecordKey<()> {
+    let name = format!("repeated/{}", event.id);
+    RecordKey::new(name.into(), |()| vec![1], |_| Some(()))
 }
 
 impl TopicHandle {
@@ -37,8 +38,8 @@ impl TopicHandle {
         early: EventOrder,
         copy: Draft,
     ) -> Result<(), PostError> {
-        let records = self.ports.book.records().await?;
-        if !records.contains_key(&repeated_record(early)) {
+        let repeated = self.ports.book.record(repeated_record(early)).await?;
+        if repeated.is_none() {
             self.publish(copy).await?;
             self.record_repeated(early).await?;
         }
@@ -50,8 +51,8 @@ impl TopicHandle {
         if !event.at().is_ahead_of(self.ports.clock.now().unix) {
             return Ok(());
         }
-        let change = (repeated_record(event), Some(vec![1]));
-        self.ports.book.change_records([change].into()).await
+        let key = repeated_record(event);
+        self.ports.book.set_record(key, Some(&())).await
     }
 
     /// `earliest`, or just after those of these times that do not lie ahead.

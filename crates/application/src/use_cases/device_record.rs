@@ -9,16 +9,17 @@ use kukuri_domain::{
     AuthorId, DeviceId, EventId, PeerId, TopicId, TopicName, UnixMs, roster::MemberKey,
     topic::Visibility,
 };
-use kukuri_protocol::safeguard::Safeguard;
+use kukuri_protocol::{json::record_key, safeguard::Safeguard};
 use serde::{Deserialize, Serialize};
 
 use crate::{
     Failure,
-    ports::{JoinedTopic, StoreError, TopicBook},
+    ports::{JoinedTopic, RecordKey, TopicBook},
     views::{DeviceKind, Loss},
 };
 
-const KEY: &str = "devices/record";
+/// Not expendable: an empty record would trust the removed devices again.
+const KEY: RecordKey<Record> = record_key("devices/record");
 
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
@@ -112,28 +113,19 @@ pub(crate) struct OldKeys {
 
 impl Record {
     pub(crate) async fn load(book: &dyn TopicBook) -> Result<Self, Failure> {
-        let Some(bytes) = book.records().await?.remove(KEY) else {
-            return Ok(Self::default());
-        };
-        let record = serde_json::from_slice(&bytes);
-        Ok(record.map_err(|error| StoreError::Corrupt(error.into()))?)
+        Ok(book.record(KEY).await?.unwrap_or_default())
     }
 
-    /// Applies `change` to the stored record, and stores the result if it differs. The caller orders
-    /// the updates.
+    /// Applies `change` to the stored record. Returns the new record and the outcome.
     pub(crate) async fn update<T>(
         book: &dyn TopicBook,
         change: impl FnOnce(&mut Self) -> T,
     ) -> Result<(Self, T), Failure> {
-        let before = Self::load(book).await?;
-        let mut record = before.clone();
-        let outcome = change(&mut record);
-        if record != before {
-            let bytes = serde_json::to_vec(&record).map_err(Failure::unexpected)?;
-            let changes = [(KEY.to_owned(), Some(bytes))];
-            book.change_records(changes.into()).await?;
-        }
-        Ok((record, outcome))
+        let updated = book.update_record(KEY, |record| {
+            let outcome = change(record);
+            (record.clone(), outcome)
+        });
+        Ok(updated.await?)
     }
 
     pub(crate) fn topic_mut(&mut self, id: TopicId) -> &mut TopicRecord {
@@ -264,4 +256,21 @@ pub(crate) async fn devices_topics(book: &dyn TopicBook) -> Result<Vec<JoinedTop
     let mut joined = book.list_joined().await?;
     joined.retain(|topic| topic.visibility == Visibility::Private && topic.name.is_of_devices());
     Ok(joined)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{Code, testing::book::MemoryBook};
+
+    #[tokio::test]
+    async fn a_damaged_record_never_becomes_an_empty_one() {
+        let book = MemoryBook::default();
+        let damage = [("devices/record".to_owned(), Some(b"{".to_vec()))];
+        book.change_records(damage.into()).await.expect("stored");
+        let failure = Record::load(&book).await.expect_err("damaged");
+        assert_eq!(failure.code, Code::Corrupt);
+        let updated = Record::update(&book, |record| record.switch_to(TopicId([1; 32])));
+        updated.await.expect_err("damaged");
+    }
 }

@@ -89,8 +89,6 @@ pub(crate) struct Devices {
     placing: Arc<Mutex<()>>,
     /// Held while keys are replaced or a topic is made anew, so that neither happens twice.
     replacing: Arc<Mutex<()>>,
-    /// Held while the record changes.
-    recording: Arc<Mutex<()>>,
     host_name: Option<String>,
 }
 
@@ -143,7 +141,6 @@ impl Devices {
             syncing: Arc::default(),
             placing: Arc::default(),
             replacing: Arc::default(),
-            recording: Arc::default(),
             // A host name that is no valid name leaves the device unnamed.
             host_name: host_name.and_then(|name| descriptions::checked_name(name).ok()),
         }
@@ -206,7 +203,6 @@ impl Devices {
         &self,
         change: impl FnOnce(&mut Record) -> T,
     ) -> Result<(Record, T), Failure> {
-        let _one_at_a_time = self.recording.lock().await;
         Record::update(self.ports.book.as_ref(), change).await
     }
 

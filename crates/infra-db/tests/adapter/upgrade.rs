@@ -224,7 +224,7 @@ async fn schemas_since_the_released_one_are_read_as_they_are() {
         assert_eq!(db.unused_file_records().await.expect("readable"), []);
         assert_eq!(db.forgotten_files(None).await.expect("readable"), []);
         assert_eq!(db.photo_events().await.expect("readable"), []);
-        assert!(db.records().await.expect("readable").is_empty());
+        assert!(db.list_records("").await.expect("readable").is_empty());
         assert_eq!(db.bookmark_records().await.expect("readable"), []);
         db.close().await.expect("close");
         assert!(fs::read(home.path().join("kukuri.db")).expect("readable") == bytes);

@@ -48,6 +48,7 @@ struct Remembered {
 /// Topics and peers in memory.
 pub struct MemoryBook {
     state: Mutex<State>,
+    record_lock: tokio::sync::Mutex<()>,
     /// Has the statements about members of private topics too, because they are events.
     store: Arc<MemoryStore>,
 }
@@ -102,6 +103,7 @@ impl MemoryBook {
     pub fn beside(store: Arc<MemoryStore>) -> Self {
         Self {
             state: Mutex::default(),
+            record_lock: tokio::sync::Mutex::default(),
             store,
         }
     }
@@ -113,7 +115,10 @@ impl MemoryBook {
             fault: None,
             ..self.state().clone()
         });
-        Self { state, store }
+        Self {
+            state,
+            ..Self::beside(store)
+        }
     }
 
     /// From now on every write fails and changes nothing; `None` heals.
@@ -353,8 +358,18 @@ impl TopicBook for MemoryBook {
         Ok(records.unwrap_or_default())
     }
 
-    async fn records(&self) -> Result<Records, StoreError> {
-        Ok(self.state().records.clone())
+    async fn record_bytes(&self, name: &str) -> Result<Option<Vec<u8>>, StoreError> {
+        Ok(self.state().records.get(name).cloned())
+    }
+
+    async fn list_records(&self, prefix: &str) -> Result<Records, StoreError> {
+        let mut records = self.state().records.clone();
+        records.retain(|name, _| name.starts_with(prefix));
+        Ok(records)
+    }
+
+    fn record_lock(&self) -> &tokio::sync::Mutex<()> {
+        &self.record_lock
     }
 
     async fn change_records(&self, changes: RecordChanges) -> Result<(), StoreError> {

@@ -6,11 +6,7 @@
 //! Must never move events before the session has the new circle and its earlier commits have ended, and never copy
 //! before the plain topic hands over by the new circle. An event on its way would end in the wrong topic.
 
-use std::{
-    collections::{BTreeMap, BTreeSet},
-    sync::Arc,
-    time::Duration,
-};
+use std::{collections::BTreeSet, sync::Arc, time::Duration};
 
 use kukuri_domain::{
     AuthorId, SignedEvent, TopicId, TopicKeys, VerifiedEvent,
@@ -27,7 +23,7 @@ use crate::{
     engine::{NEWEST, TopicHandle, topic::Command},
     ports::{
         Reading, StoreError,
-        circles::{copied_record, read_circle},
+        circles::{CircleWriters, copied_record, read_circle},
     },
     views::{Arrival, TopicEvent},
 };
@@ -38,9 +34,6 @@ const BATCH: u32 = 256;
 /// How long the keeper waits after the store has failed.
 const RETRY_DELAY: Duration = Duration::from_secs(20);
 
-/// The keys of a circle, each with whether it is a host's.
-type Writers = BTreeMap<AuthorId, bool>;
-
 /// What the handles of a circle topic share.
 pub(in crate::engine) struct Keeper {
     pub(super) plain: TopicHandle,
@@ -48,7 +41,7 @@ pub(in crate::engine) struct Keeper {
     /// The circle that the session follows.
     circle: watch::Sender<Arc<Circle>>,
     /// Whose events the topic holds, once that was read. Locked while they change.
-    copied: Mutex<Option<Writers>>,
+    copied: Mutex<Option<CircleWriters>>,
     /// Held while own labels or pages are written.
     pub(super) writing: Mutex<()>,
     /// Notified when a page or a label was stored.
@@ -107,7 +100,8 @@ impl Keeper {
             let writers = writers_of(&circle);
             if *copied != writers {
                 self.sort(&circle, copied, &writers).await?;
-                self.record_copied(&writers).await?;
+                let key = copied_record(self.plain.keys.id);
+                topic.ports.book.set_record(key, Some(&writers)).await?;
                 let has_grown = !gained(copied, &writers).is_empty();
                 (*copied, has_changed) = (writers, true);
                 if has_grown {
@@ -139,8 +133,8 @@ impl Keeper {
     async fn sort(
         &self,
         circle: &Circle,
-        before: &Writers,
-        now: &Writers,
+        before: &CircleWriters,
+        now: &CircleWriters,
     ) -> Result<(), StoreError> {
         let id = circle.id();
         let aside = circle.id().aside();
@@ -189,10 +183,10 @@ impl Keeper {
     }
 
     /// The record of [`Self::copied`]. A circle topic without one is new, and takes over the read mark.
-    async fn read_copied(&self) -> Result<Writers, StoreError> {
+    async fn read_copied(&self) -> Result<CircleWriters, StoreError> {
         let ports = &self.plain.ports;
         let plain = self.plain.keys.id;
-        let Some(record) = ports.book.records().await?.remove(&copied_record(plain)) else {
+        let Some(writers) = ports.book.record(copied_record(plain)).await? else {
             let marks = ports.store.read_marks().await?;
             if let Some((_, mark)) = marks.into_iter().find(|(topic, _)| *topic == plain) {
                 let reading = Reading::of_mark(mark);
@@ -201,22 +195,9 @@ impl Keeper {
                     .merge_reading(self.circle().id(), None, reading)
                     .await?;
             }
-            return Ok(Writers::new());
+            return Ok(CircleWriters::new());
         };
-        let writers = record.as_chunks::<33>().0.iter();
-        Ok(writers
-            .map(|&[is_host, key @ ..]| (AuthorId(key), is_host == 1))
-            .collect())
-    }
-
-    async fn record_copied(&self, writers: &Writers) -> Result<(), StoreError> {
-        let mut value = Vec::new();
-        for (key, is_host) in writers {
-            value.push(u8::from(*is_host));
-            value.extend(key.0);
-        }
-        let change = (copied_record(self.plain.keys.id), Some(value));
-        self.plain.ports.book.change_records([change].into()).await
+        Ok(writers)
     }
 }
 
@@ -242,7 +223,7 @@ async fn send(topic: &TopicHandle, command: Command) -> Result<(), StoreError> {
     sent.map_err(|_| StoreError::Closed)
 }
 
-fn writers_of(circle: &Circle) -> Writers {
+fn writers_of(circle: &Circle) -> CircleWriters {
     let roles = circle.roles();
     let writers = roles.filter(|(_, role)| *role != CircleRole::Hidden);
     writers
@@ -251,7 +232,7 @@ fn writers_of(circle: &Circle) -> Writers {
 }
 
 /// The keys that may write more than before.
-fn gained(before: &Writers, now: &Writers) -> BTreeSet<AuthorId> {
+fn gained(before: &CircleWriters, now: &CircleWriters) -> BTreeSet<AuthorId> {
     let keys = now.keys().filter(|&key| now.get(key) > before.get(key));
     keys.copied().collect()
 }

@@ -6,14 +6,17 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kukuri_domain::{PeerId, TopicId, UnixMs};
-use kukuri_protocol::safeguard::Safeguard;
+use kukuri_protocol::{json::record_key, safeguard::Safeguard};
 use serde::{Deserialize, Serialize};
 
 use super::Library;
-use crate::{Failure, ports::FileRecord};
+use crate::{
+    Failure,
+    ports::{FileRecord, RecordKey},
+};
 
-/// The profile's record of the [`Claims`].
-const RECORD: &str = "files/claims";
+/// Expendable: a claim without a time counts as unconfirmed.
+const RECORD: RecordKey<Claims> = record_key("files/claims").expendable();
 
 /// How long a confirmation holds.
 const CONFIRMED_FOR_MS: u64 = 10 * 60 * 1_000;
@@ -60,7 +63,7 @@ fn is_old(at: UnixMs, now: UnixMs) -> bool {
 
 impl Library {
     pub(crate) async fn claims(&self) -> Result<Claims, Failure> {
-        self.profile_record(RECORD).await
+        Ok(self.book.record(RECORD).await?.unwrap_or_default())
     }
 
     /// Records that all claims of a member in a topic were true at a time, if it has any.
@@ -70,12 +73,12 @@ impl Library {
         peer: PeerId,
         at: UnixMs,
     ) -> Result<(), Failure> {
-        self.update_profile_record(RECORD, |Claims(all)| {
+        let updated = self.book.update_record(RECORD, |Claims(all)| {
             if let Some(time) = all.get_mut(&topic).and_then(|of| of.get_mut(&peer)) {
                 *time = at;
             }
-        })
-        .await
+        });
+        Ok(updated.await?)
     }
 
     /// Records the present as the time of members who claim a file of a topic for the first time.
@@ -85,25 +88,25 @@ impl Library {
         peers: &[PeerId],
     ) -> Result<(), Failure> {
         let now = self.now();
-        self.update_profile_record(RECORD, |Claims(all)| {
+        let updated = self.book.update_record(RECORD, |Claims(all)| {
             for peer in peers {
                 all.entry(topic).or_default().entry(*peer).or_insert(now);
             }
-        })
-        .await
+        });
+        Ok(updated.await?)
     }
 
     /// Removes the time of a member whom no record names any more.
     pub(super) async fn close_claims(&self, topic: TopicId, peer: PeerId) -> Result<(), Failure> {
-        self.update_profile_record(RECORD, |Claims(all)| {
+        let updated = self.book.update_record(RECORD, |Claims(all)| {
             all.entry(topic).or_default().remove(&peer);
-        })
-        .await
+        });
+        Ok(updated.await?)
     }
 
     /// Leaves a time for exactly those members that the records name as holders.
     pub(super) async fn tidy_claims(&self, records: &[FileRecord]) -> Result<(), Failure> {
-        self.update_profile_record(RECORD, |Claims(all)| {
+        let updated = self.book.update_record(RECORD, |Claims(all)| {
             let before = std::mem::take(all);
             for record in records {
                 for peer in &record.holders {
@@ -114,7 +117,7 @@ impl Library {
                     *time = at.min(*time);
                 }
             }
-        })
-        .await
+        });
+        Ok(updated.await?)
     }
 }

@@ -15,8 +15,7 @@ use kukuri_domain::{
     limits::PICTURE_BYTES_MAX,
 };
 use kukuri_protocol::safeguard::Safeguard;
-use serde::{Serialize, de::DeserializeOwned};
-use tokio::sync::{Mutex, OnceCell, RwLock, Semaphore};
+use tokio::sync::{OnceCell, RwLock, Semaphore};
 
 use super::{
     FileServices, FileSettings,
@@ -32,8 +31,7 @@ use crate::{
     engine::reserve::DiskReserve,
     ports::{
         Clock, EventStore, FileChange, FileError, FileKey, FileRecord, FileStatus, FileStore,
-        FileUseQuery, ForgottenFile, NoPicture, Pictures, PreviewSize, RecordChanges, StagedFile,
-        TopicBook,
+        FileUseQuery, ForgottenFile, NoPicture, Pictures, PreviewSize, StagedFile, TopicBook,
     },
     use_cases::backup::BackedUpFiles,
     views::{Availability, FileState, FileUsage},
@@ -47,7 +45,7 @@ const DECODES_MAX: usize = 2;
 
 pub(crate) struct Library {
     pub(super) index: Arc<dyn EventStore>,
-    book: Arc<dyn TopicBook>,
+    pub(super) book: Arc<dyn TopicBook>,
     pub(super) store: Arc<dyn FileStore>,
     pub(super) pictures: Arc<dyn Pictures>,
     pub(super) clock: Arc<dyn Clock>,
@@ -62,8 +60,6 @@ pub(crate) struct Library {
     /// Held for reading while bytes and their record are added, and for writing while they are removed.
     pub(super) gate: RwLock<()>,
     decoding: Semaphore,
-    /// Held while a record of the profile is changed.
-    updating: Mutex<()>,
     recovered: OnceCell<()>,
 }
 
@@ -102,7 +98,6 @@ impl Library {
             disk_reserve,
             gate: RwLock::default(),
             decoding: Semaphore::new(DECODES_MAX),
-            updating: Mutex::default(),
             recovered: OnceCell::new(),
         }
     }
@@ -520,33 +515,6 @@ impl Library {
             self.room.freed(*key, change == FileChange::Evict);
         }
         Ok(())
-    }
-
-    /// A record of the profile. One that is missing or does not parse is the default.
-    pub(super) async fn profile_record<T: Default + DeserializeOwned>(
-        &self,
-        name: &str,
-    ) -> Result<T, Failure> {
-        let bytes = self.book.records().await?.remove(name).unwrap_or_default();
-        Ok(serde_json::from_slice(&bytes).unwrap_or_default())
-    }
-
-    /// Changes a record of the profile. It writes only what differs.
-    pub(super) async fn update_profile_record<T: Default + Serialize + DeserializeOwned, R>(
-        &self,
-        name: &str,
-        change: impl FnOnce(&mut T) -> R,
-    ) -> Result<R, Failure> {
-        let _one_at_a_time = self.updating.lock().await;
-        let mut value: T = self.profile_record(name).await?;
-        let before = serde_json::to_vec(&value).map_err(Failure::unexpected)?;
-        let result = change(&mut value);
-        let after = serde_json::to_vec(&value).map_err(Failure::unexpected)?;
-        if after != before {
-            let changes = RecordChanges::from([(name.to_owned(), Some(after))]);
-            self.book.change_records(changes).await?;
-        }
-        Ok(result)
     }
 
     pub(super) fn now(&self) -> UnixMs {

@@ -13,6 +13,7 @@ use kukuri_domain::{
     event::{Draft, PhotoOf},
     topic::Visibility,
 };
+use kukuri_protocol::json::record_key;
 use tokio::time::sleep;
 
 use super::Files;
@@ -20,7 +21,7 @@ use crate::{
     Failure,
     catalogue::problems::AttachmentProblem,
     engine::{TopicHandle, members},
-    ports::{Crop, FileChange, FileKey, RecordChanges},
+    ports::{Crop, FileChange, FileKey, RecordKey},
     views::{Changed, NodeEvent, PersonPhoto, PhotosView, Role, Standing, TopicEvent, TopicPhoto},
 };
 
@@ -28,8 +29,8 @@ use crate::{
 pub(super) const NO_TOPIC: TopicId = TopicId([0; 32]);
 
 /// The profile's record of that photo: its time, and its tag unless it was removed.
-const RECORD: &str = "photo";
-type Record = (UnixMs, Option<Vec<String>>);
+/// Expendable: the topics still have the photo.
+const RECORD: RecordKey<(UnixMs, Option<Vec<String>>)> = record_key("photo").expendable();
 
 /// The least time between two looks at the photos.
 const PAUSE: Duration = Duration::from_millis(250);
@@ -381,12 +382,8 @@ impl Files {
     /// Replaces the photo that was set on this device, and removes the file of the old one.
     async fn set_local_photo(&self, at: UnixMs, file: Option<&Attachment>) -> Result<(), Failure> {
         let old = self.local_photo().await?.and_then(|photo| photo.key());
-        let record: Record = (at, file.map(Attachment::to_tag));
-        let record = serde_json::to_vec(&record).map_err(Failure::unexpected)?;
-        self.ports
-            .book
-            .change_records(RecordChanges::from([(RECORD.to_owned(), Some(record))]))
-            .await?;
+        let record = (at, file.map(Attachment::to_tag));
+        self.ports.book.set_record(RECORD, Some(&record)).await?;
         if let Some(old) = old.filter(|old| Some(old.file) != file.map(|file| file.id)) {
             let _removing = self.library.gate.write().await;
             self.library.discard(&[old], FileChange::Remove).await?;
@@ -395,9 +392,7 @@ impl Files {
     }
 
     async fn local_photo(&self) -> Result<Option<Photo>, Failure> {
-        let bytes = self.ports.book.records().await?.remove(RECORD);
-        // The topics still have a photo whose record does not parse.
-        let record = bytes.and_then(|bytes| serde_json::from_slice::<Record>(&bytes).ok());
+        let record = self.ports.book.record(RECORD).await?;
         Ok(record.map(|(at, tag)| Photo {
             at,
             topic: NO_TOPIC,

@@ -10,6 +10,7 @@ use std::{
 };
 
 use kukuri_domain::{AuthorId, FileId, TopicId, circle::Circle, topic::Visibility};
+use kukuri_protocol::json::record_key;
 use tokio::{
     sync::OnceCell,
     time::{sleep, timeout},
@@ -24,7 +25,7 @@ use crate::{
     Failure,
     engine::contacts,
     ports::{
-        FileChange, FileKey, FileStatus, FileUse, FileUseQuery, Route, UsedBy,
+        FileChange, FileKey, FileStatus, FileUse, FileUseQuery, RecordKey, Route, UsedBy,
         circles::{Founders, read_circle},
     },
     use_cases::preferences::Reader,
@@ -37,8 +38,8 @@ const PAGE_USES: u32 = 256;
 /// How often the node looks whether a costly connection has become cheap.
 const COSTLY_RECHECK: Duration = Duration::from_secs(10);
 
-/// The profile's record of the [`DailyBudget`].
-const BUDGET: &str = "files/budget";
+/// Expendable: without it, one day's budget starts again.
+const BUDGET: RecordKey<DailyBudget> = record_key("files/budget").expendable();
 
 /// How far the stored events have been considered.
 #[derive(Default)]
@@ -335,7 +336,7 @@ impl Files {
     async fn charge(&self, author: AuthorId, bytes: u64) -> Result<bool, Failure> {
         let now = self.library.now();
         let charge = |budget: &mut DailyBudget| budget.charge(author, bytes, now);
-        self.library.update_profile_record(BUDGET, charge).await
+        Ok(self.library.book.update_record(BUDGET, charge).await?)
     }
 
     async fn origin(

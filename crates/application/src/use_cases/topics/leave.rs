@@ -213,7 +213,7 @@ impl Stored {
         let is_left_public = self.book.joined_topic(id).await?.is_none()
             && self.book.group(id).await?.is_none()
             // A circle topic goes only with its plain topic, which may be empty itself.
-            && !self.book.records().await?.contains_key(&plain_record(id))
+            && self.book.record(plain_record(id)).await?.is_none()
             && (self.store.count(id).await? > 0
                 || Founders::read(self.book.as_ref(), id).await? != Founders::default());
         Ok(is_left_public.then_some(id))

@@ -58,6 +58,12 @@ where
     let (_store, book) = make().await;
     records::records_belong_to_their_topic_or_the_profile(&*book).await;
     let (_store, book) = make().await;
+    records::records_are_read_by_name_and_by_prefix(&*book).await;
+    let (_store, book) = make().await;
+    records::no_update_of_a_record_is_lost(&*book).await;
+    let (_store, book) = make().await;
+    records::a_damaged_record_fails_unless_it_is_expendable(&*book).await;
+    let (_store, book) = make().await;
     records::a_change_joins_and_leaves_or_does_nothing(&*book).await;
     let (store, book) = make().await;
     erasing::only_the_name_of_an_erased_topic_stays(&*store, &*book).await;

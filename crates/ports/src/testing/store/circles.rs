@@ -12,8 +12,8 @@ impl MemoryStore {
     pub(in crate::testing) fn set_circles(&self, records: &Records) {
         let pair = |value: &Vec<u8>| {
             let circle = TopicId(value.as_slice().try_into().ok()?);
-            let plain = records.get(&plain_record(circle))?;
-            Some((circle, TopicId(plain.as_slice().try_into().ok()?)))
+            let plain = plain_record(circle).find_in(records).ok()??;
+            Some((circle, plain))
         };
         let mut state = self.state();
         state.plains = BTreeMap::from_iter(records.values().filter_map(pair));

@@ -70,7 +70,7 @@ impl State {
 
     /// Whether one of `uses` names the file in any circle that its topic has or had, and is deleted in none of these.
     fn is_in_a_circle(&self, key: FileKey, uses: &[FileUse]) -> bool {
-        let Some(record) = self.records.get(&founders_record(key.topic)) else {
+        let Ok(Some(record)) = founders_record(key.topic).find_in(&self.records) else {
             return false;
         };
         let circles = topics_of_circles(record);

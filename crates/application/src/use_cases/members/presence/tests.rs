@@ -143,7 +143,7 @@ async fn a_member_who_is_no_neighbour_is_online_until_they_quit() {
 
     ann.client.leave(home()).await.expect("left");
     ann.node.stop().await;
-    let records = ann.profile.book().records().await.expect("readable");
+    let records = ann.profile.book().list_records("").await.expect("readable");
     assert_eq!(records.get("presence/last-seen"), None);
 }
 

@@ -76,6 +76,19 @@ pub(super) async fn both_topics_share_receipts_and_files(
     let founders = choose(Some(author(1))).await;
     assert_eq!(founders.chosen, Some(author(1)));
     assert_eq!(founders.earlier, [author(2)]);
+    let all = Founders::all(book).await.expect("read");
+    assert_eq!(all, [(plain, founders)].into());
+    let earlier = TopicKeys::of_circle(lobby(), author(2)).id;
+    let released_form = [
+        (format!("circles/circle/{plain}"), circle.0.to_vec()),
+        (format!("circles/plain/{circle}"), plain.0.to_vec()),
+        (
+            format!("circles/founders/{plain}"),
+            [author(2).0, earlier.0, author(1).0, circle.0].concat(),
+        ),
+    ];
+    let stored = book.list_records("circles/").await.expect("read");
+    assert_eq!(stored, released_form.into());
 
     let own = signed(1, post(&[1], at(1)));
     put(store, plain, slice::from_ref(&own), Origin::Local).await;
@@ -124,5 +137,5 @@ pub(super) async fn both_topics_share_receipts_and_files(
 
     erase_with_circles(book, plain).await.expect("erased");
     assert_eq!(store.count(circle).await.expect("counted"), 0);
-    assert!(book.records().await.expect("read").is_empty());
+    assert!(book.list_records("").await.expect("read").is_empty());
 }
