@@ -94,7 +94,7 @@ pub use leaving::is_left;
 pub use lots::ROTATE_DAYS;
 pub use meeting::EndingInvite;
 pub use outbox::Unheard;
-pub use records::WITNESSES;
+pub use witnesses::WITNESSES;
 pub use witnesses::{UNHEARD_MS, Witnessed};
 
 pub use invites::{end_of, is_open_invite};
@@ -218,7 +218,7 @@ impl Membership {
         let mut this = Self::new(me, stored.group, random);
         this.has_left = is_left(&stored);
         this.entering = Entering::stored(&stored.records, me, stored.group);
-        this.comeback = records::read(&stored.records, records::COMEBACK);
+        this.comeback = records::read(&stored.records, &comeback::COMEBACK);
         this.key_request = new_key::stored(&stored.records, me, stored.group);
         this.outbox = Outbox::stored(&stored.records);
         this.witnesses = Witnesses::stored(&stored.records);

@@ -10,11 +10,14 @@ use kukuri_domain::{
     AuthorId, Now, PeerId, UnixMs,
     roster::{Act, Call, Log, MemberKey, SignerKey},
 };
-use kukuri_ports::Records;
+use kukuri_ports::{RecordKey, Records};
 use serde::{Deserialize, Serialize};
 
 use super::{Effect, Membership, News, asking::About, records, tries::Tries};
 use crate::safeguard::Safeguard;
+
+/// The callers that keep refusing this device.
+const REFUSALS: RecordKey<Vec<Refusal>> = records::make_key("membership/refusals");
 
 const MINUTE_MS: u64 = 60_000;
 const DAY_MS: u64 = 24 * 60 * MINUTE_MS;
@@ -67,7 +70,7 @@ struct Refusal {
 impl Callers {
     pub(super) fn stored(stored: &Records) -> Self {
         Self {
-            refusals: records::read(stored, records::REFUSALS).unwrap_or_default(),
+            refusals: records::read(stored, &REFUSALS).unwrap_or_default(),
             ..Self::default()
         }
     }
@@ -267,9 +270,9 @@ impl Membership {
     fn store_refusals(&mut self) {
         let refusals = &self.callers.refusals;
         if refusals.is_empty() {
-            self.ledger.delete_record(records::REFUSALS)
+            self.ledger.delete_record(&REFUSALS)
         } else {
-            self.ledger.set_record(records::REFUSALS, refusals)
+            self.ledger.set_record(&REFUSALS, refusals)
         }
     }
 }

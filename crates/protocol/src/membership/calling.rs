@@ -9,11 +9,17 @@ use kukuri_domain::{
     EventId, Now, PeerId, TopicKeys, UnixMs, VerifiedEvent,
     roster::{Call, Log, MemberKey, OwnerSecret, SignerKey},
 };
-use kukuri_ports::{GroupChange, Records};
+use kukuri_ports::{GroupChange, RecordKey, Records};
 use serde::{Deserialize, Serialize};
 
 use super::{Effect, Membership, admission::has_ended, records};
 use crate::safeguard::Safeguard;
+
+/// The losses because of which this device calls.
+const CALLS: RecordKey<Record> = records::make_key("membership/calls");
+
+/// When this device last compared logs, to the hour.
+const COMPARED: RecordKey<UnixMs> = records::make_key("membership/compared");
 
 /// How long a device calls after a loss, in milliseconds.
 const CALLS_MS: u64 = 90 * 24 * 60 * 60_000;
@@ -73,9 +79,9 @@ impl Period {
 
 impl Calling {
     pub(super) fn stored(stored: &Records) -> Self {
-        let compared_at = records::read(stored, records::COMPARED);
+        let compared_at = records::read(stored, &COMPARED);
         Self {
-            record: records::read(stored, records::CALLS).unwrap_or_default(),
+            record: records::read(stored, &CALLS).unwrap_or_default(),
             compared_at,
             stored_compared_at: compared_at,
             ..Self::default()
@@ -141,7 +147,7 @@ impl Membership {
             compared_at: self.calling.compared_at,
         });
         self.remember_places();
-        self.ledger.set_record(records::CALLS, &self.calling.record);
+        self.ledger.set_record(&CALLS, &self.calling.record);
     }
 
     /// The same for a device whose log may be far behind.
@@ -167,15 +173,14 @@ impl Membership {
         if calling.record.is_unanswered || stops {
             calling.record.is_unanswered = false;
             calling.record.file_peers.clear();
-            self.ledger.set_record(records::CALLS, &calling.record);
+            self.ledger.set_record(&CALLS, &calling.record);
         }
         calling.compared_at = Some(now.unix);
         let is_fresh = |at: UnixMs| at.0.abs_diff(now.unix.0) < COMPARISON_STORED_EVERY_MS;
         if !calling.stored_compared_at.is_some_and(is_fresh) {
             calling.stored_compared_at = Some(now.unix);
             let mut change = GroupChange::new(self.group);
-            let time = serde_json::to_vec(&now.unix).expect("a number");
-            change.records.insert(records::COMPARED.into(), Some(time));
+            change.records.extend([COMPARED.change_to(Some(&now.unix))]);
             self.ledger.push(Effect::TryStore(change));
         }
     }

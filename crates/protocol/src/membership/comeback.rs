@@ -8,10 +8,14 @@ use kukuri_domain::{
     EventId, Now,
     roster::{Act, MemberKey},
 };
+use kukuri_ports::RecordKey;
 use serde::{Deserialize, Serialize};
 
 use super::{CommandToken, Done, Membership, Refused, founding::Claimant, records};
 use crate::safeguard::Safeguard;
+
+/// An owner's return that is not finished.
+pub(super) const COMEBACK: RecordKey<Comeback> = records::make_key("membership/comeback");
 
 /// A return whose old member keys are still in.
 #[derive(Debug, Clone, Copy, Serialize, Deserialize)]
@@ -88,13 +92,13 @@ impl Membership {
     }
 
     fn store_comeback(&mut self, comeback: Comeback) {
-        self.ledger.set_record(records::COMEBACK, &comeback);
+        self.ledger.set_record(&COMEBACK, &comeback);
         self.comeback = Some(comeback);
     }
 
     pub(super) fn cancel_comeback(&mut self) {
         if self.comeback.take().is_some() {
-            self.ledger.delete_record(records::COMEBACK);
+            self.ledger.delete_record(&COMEBACK);
         }
     }
 

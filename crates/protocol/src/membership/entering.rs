@@ -12,7 +12,7 @@ use kukuri_domain::{
     topic::GroupId,
     wire::GroupRefusal,
 };
-use kukuri_ports::Records;
+use kukuri_ports::{RecordKey, Records};
 use rand::Rng;
 use serde::{Deserialize, Serialize};
 
@@ -22,6 +22,9 @@ use super::{
 };
 use crate::membership::Standing;
 use crate::safeguard::Safeguard;
+
+/// The own `Join`s that are not in the log.
+const JOINS: RecordKey<Vec<Record>> = records::make_key("membership/joins");
 
 /// Peers who are asked at once.
 const ASKED_AT_ONCE_MAX: usize = 8;
@@ -162,7 +165,7 @@ impl Wait {
 
 impl Entering {
     pub(super) fn stored(stored: &Records, me: Me, group: GroupId) -> Self {
-        let stored: Vec<Record> = records::read(stored, records::JOINS).unwrap_or_default();
+        let stored: Vec<Record> = records::read(stored, &JOINS).unwrap_or_default();
         let shown = if stored.last().is_some_and(|last| last.is_hidden) {
             Shown::No
         } else {
@@ -343,7 +346,7 @@ impl Membership {
     pub(super) fn end_attempts(&mut self) {
         if !self.entering.attempts.is_empty() {
             self.entering = Entering::default();
-            self.ledger.delete_record(records::JOINS);
+            self.ledger.delete_record(&JOINS);
             self.ledger.push(Effect::Tell(News::In));
         }
     }
@@ -542,7 +545,7 @@ impl Membership {
             is_hidden: attempt.outcome.is_none() && !self.entering.is_wait_shown(),
         });
         let attempts: Vec<Record> = attempts.collect();
-        self.ledger.set_record(records::JOINS, &attempts);
+        self.ledger.set_record(&JOINS, &attempts);
     }
 
     fn knows_invite(&self, invite: InviteKey) -> bool {

@@ -9,14 +9,18 @@ use kukuri_domain::{
     Now, VerifiedEvent,
     roster::{Log, MemberKey},
 };
-use kukuri_ports::{GroupSecretName, StoredGroup};
+use kukuri_ports::{GroupSecretName, RecordKey, StoredGroup};
 
 use super::{Done, Effect, Membership, News, Refused, Way, records};
+use crate::json::flag_key;
 use crate::safeguard::Safeguard;
+
+/// Present if the user left on this device.
+const LEFT: RecordKey<()> = flag_key("membership/left");
 
 /// Whether the user left this topic on this device.
 pub fn is_left(stored: &StoredGroup) -> bool {
-    stored.records.contains_key(records::LEFT)
+    records::read(&stored.records, &LEFT).is_some()
 }
 
 /// The member keys of `log` that have left.
@@ -61,7 +65,7 @@ impl Membership {
             self.ledger.forget(GroupSecretName::Owner);
         }
         (self.has_left, self.was_in) = (true, false);
-        self.ledger.set_record(records::LEFT, &true);
+        self.ledger.set_record(&LEFT, &());
         self.look_anew();
         self.ledger.push(Effect::Tell(News::Left));
         Done::Stored
@@ -70,7 +74,7 @@ impl Membership {
     /// Deletes the record that the user left.
     pub(super) fn undo_leave(&mut self) {
         if mem::take(&mut self.has_left) {
-            self.ledger.delete_record(records::LEFT);
+            self.ledger.delete_record(&LEFT);
             self.look_anew();
         }
     }

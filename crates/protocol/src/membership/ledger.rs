@@ -7,8 +7,7 @@
 use std::collections::{BTreeSet, VecDeque};
 
 use kukuri_domain::{AuthorId, VerifiedEvent, topic::GroupId};
-use kukuri_ports::{GroupChange, GroupSecret, GroupSecretName, SecretBytes};
-use serde::Serialize;
+use kukuri_ports::{GroupChange, GroupSecret, GroupSecretName, RecordKey, SecretBytes};
 
 use super::Effect;
 
@@ -65,13 +64,12 @@ impl Ledger {
     }
 
     /// Sets a local record of the topic.
-    pub(super) fn set_record(&mut self, name: &str, value: &impl Serialize) {
-        let json = serde_json::to_vec(value).expect("records have no maps and no floats");
-        self.staged.records.insert(name.to_owned(), Some(json));
+    pub(super) fn set_record<T>(&mut self, key: &RecordKey<T>, value: &T) {
+        self.staged.records.extend([key.change_to(Some(value))]);
     }
 
-    pub(super) fn delete_record(&mut self, name: &str) {
-        self.staged.records.insert(name.to_owned(), None);
+    pub(super) fn delete_record<T>(&mut self, key: &RecordKey<T>) {
+        self.staged.records.extend([key.change_to(None)]);
     }
 
     /// Hands out an effect that tells others or the user something, as soon as everything is stored

@@ -9,11 +9,14 @@ use kukuri_domain::{
     roster::{Act, KeyRequest, MemberKey},
     topic::GroupId,
 };
-use kukuri_ports::Records;
+use kukuri_ports::{RecordKey, Records};
 use serde::{Deserialize, Serialize};
 
 use super::{CommandToken, Done, Me, Membership, Refused, founding::Claimant, records};
 use crate::safeguard::Safeguard;
+
+/// The last request for a new member key that this device made.
+const KEY_REQUEST: RecordKey<Record> = records::make_key("membership/key-request");
 
 #[derive(Serialize, Deserialize)]
 struct Record {
@@ -23,7 +26,7 @@ struct Record {
 
 /// The last request of this device. A backup may bring that of another, which a thief may have.
 pub(super) fn stored(stored: &Records, me: Me, group: GroupId) -> Option<KeyRequest> {
-    let record: Record = records::read(stored, records::KEY_REQUEST)?;
+    let record: Record = records::read(stored, &KEY_REQUEST)?;
     let request = KeyRequest::new(record.join.verify().ok()?, record.replaces, group)?;
     let claim = request.claim();
     ((claim.device, claim.endpoint) == (me.device, me.endpoint)).then_some(request)
@@ -69,7 +72,7 @@ impl Membership {
         self.key_request = Some(request.ok_or(Refused::Unsigned)?);
         let join = join.into_signed();
         self.ledger
-            .set_record(records::KEY_REQUEST, &Record { join, replaces });
+            .set_record(&KEY_REQUEST, &Record { join, replaces });
         Ok(Done::Stored)
     }
 

@@ -10,11 +10,14 @@ use kukuri_domain::{
     EventId, Now, PeerId, UnixMs,
     roster::{Act, Statement},
 };
-use kukuri_ports::Records;
+use kukuri_ports::{RecordKey, Records};
 use serde::{Deserialize, Serialize};
 
 use super::{AskToken, Membership, asking::About, records, tries::Tries};
 use crate::safeguard::Safeguard;
+
+/// The statements that no other person has heard.
+const UNHEARD: RecordKey<Record> = records::make_key("membership/unheard");
 
 /// Devices that are asked at once, apart from the neighbours.
 const DIALLED_AT_ONCE_MAX: usize = 8;
@@ -66,7 +69,7 @@ impl Default for Outbox {
 
 impl Outbox {
     pub(super) fn stored(stored: &Records) -> Self {
-        let record: Record = records::read(stored, records::UNHEARD).unwrap_or_default();
+        let record: Record = records::read(stored, &UNHEARD).unwrap_or_default();
         Self {
             statements: record.statements.into_iter().map(|id| (id, 0)).collect(),
             own_devices: BTreeSet::new(),
@@ -223,9 +226,9 @@ impl Membership {
         };
         if record.statements.is_empty() {
             self.outbox = Outbox::default();
-            self.ledger.delete_record(records::UNHEARD);
+            self.ledger.delete_record(&UNHEARD);
         } else {
-            self.ledger.set_record(records::UNHEARD, &record);
+            self.ledger.set_record(&UNHEARD, &record);
         }
     }
 }

@@ -9,10 +9,13 @@
 //! log names.
 
 use kukuri_domain::{Now, PeerId};
-use kukuri_ports::Records;
+use kukuri_ports::{RecordKey, Records};
 
 use super::{Membership, asking::About, records, tries::Tries};
 use crate::safeguard::Safeguard;
+
+/// The endpoints that this device seeks until it has compared logs with them.
+const UNMET: RecordKey<Vec<PeerId>> = records::make_key("membership/unmet");
 
 /// Comparisons that may be under way when another one is begun.
 const ASKED_AT_ONCE_MAX: usize = 8;
@@ -23,7 +26,7 @@ const NEXT_AFTER_MS: u64 = 60_000;
 /// The peers that a stored topic still seeks.
 pub(super) fn stored(stored: &Records) -> Tries {
     let mut unmet = Tries::patient();
-    for peer in records::read::<Vec<PeerId>>(stored, records::UNMET).unwrap_or_default() {
+    for peer in records::read(stored, &UNMET).unwrap_or_default() {
         unmet.add(peer, 0);
     }
     unmet
@@ -81,9 +84,9 @@ impl Membership {
     fn store_unmet(&mut self) {
         let peers: Vec<PeerId> = self.unmet.all().collect();
         if peers.is_empty() {
-            self.ledger.delete_record(records::UNMET)
+            self.ledger.delete_record(&UNMET)
         } else {
-            self.ledger.set_record(records::UNMET, &peers)
+            self.ledger.set_record(&UNMET, &peers)
         }
     }
 }

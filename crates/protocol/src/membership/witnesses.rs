@@ -13,10 +13,15 @@ use kukuri_domain::{
     AuthorId, DeviceId, EventId, Now, PeerId, UnixMs,
     roster::{Act, Log, Statement},
 };
-use kukuri_ports::Records;
+use kukuri_ports::{RecordKey, Records};
 use serde::{Deserialize, Serialize};
 
 use super::{AskToken, Done, Membership, asking::About, records, tries::Tries};
+
+/// The name of the record of the devices that are known to have heard of a loss.
+pub const WITNESSES: &str = "membership/witnesses";
+
+const RECORD: RecordKey<Record> = records::make_key(WITNESSES);
 
 /// How long people who have not heard of a loss are dialled and named, in milliseconds.
 pub const UNHEARD_MS: u64 = 30 * 24 * 60 * 60_000;
@@ -67,7 +72,7 @@ impl Default for Witnesses {
 impl Witnesses {
     pub(super) fn stored(stored: &Records) -> Self {
         Self {
-            record: records::read(stored, records::WITNESSES).unwrap_or_default(),
+            record: records::read(stored, &RECORD).unwrap_or_default(),
             last_ask: 0,
             is_stale: true,
             tries: Tries::patient(),
@@ -130,8 +135,7 @@ impl Membership {
         let witnesses = &mut self.witnesses;
         if is_witness {
             witnesses.record.peers.insert(peer);
-            self.ledger
-                .set_record(records::WITNESSES, &witnesses.record);
+            self.ledger.set_record(&RECORD, &witnesses.record);
         } else if witnesses.hurried.insert(peer) {
             witnesses.tries.hurry(peer, now.mono_ms + ASK_AFTER_MS);
         }
@@ -188,8 +192,7 @@ impl Membership {
         witnesses.last_ask = self.next_ask;
         witnesses.tries = Tries::patient();
         witnesses.hurried.clear();
-        self.ledger
-            .set_record(records::WITNESSES, &witnesses.record);
+        self.ledger.set_record(&RECORD, &witnesses.record);
     }
 
     /// The statements that take out a device or a member key of this person.
