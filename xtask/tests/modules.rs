@@ -69,6 +69,24 @@ fn the_client_reaches_use_cases_only_through_boxed_futures() {
 }
 
 #[test]
+fn the_modules_of_the_engine_form_no_cycle() {
+    let mut graph = imports("application/src/engine", "engine::");
+    // A name that `engine.rs` imports stands for the module from which it comes.
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../crates/application/src/engine.rs");
+    let root = code_in(&root, &[]);
+    for module in Vec::from_iter(graph.keys().cloned()) {
+        let names = BTreeSet::from_iter(names_after(&root, &format!("use {module}::")));
+        for (user, used) in &mut graph {
+            if *user != module && !used.is_disjoint(&names) {
+                used.insert(module.clone());
+            }
+        }
+    }
+    assert!(graph["members"].contains("roster"), "{graph:?}");
+    assert_eq!(cycles(graph), Graph::new());
+}
+
+#[test]
 fn imports_are_read_in_every_form() {
     let code = "use crate::{a::{X, y}, b,\n    c::Z,\n};\nfn f() { crate::d::g(h, i) }";
     assert_eq!(

@@ -21,7 +21,7 @@ use kukuri_domain::{
 use kukuri_protocol::{
     discovery::{self, Discovery},
     schedule::Schedule,
-    session::{self, PostRefused, PostToken, Session, Writers},
+    session::{self, PostRefused, PostToken, Session},
 };
 use tokio::{
     sync::{Notify, mpsc, oneshot, watch},
@@ -34,8 +34,8 @@ use self::intake::{Intake, Unverified};
 use super::{
     Ports,
     audience::Audience,
-    circle::{Keeper, Twin},
-    group::{FromTopic, GroupHandle},
+    group_handle::{FromTopic, GroupLink},
+    handle::{Command, Keeper, PostError, Snapshot, TopicHandle, Twin},
     listeners::Listeners,
     task_set::TaskSet,
     tasks::{
@@ -44,7 +44,6 @@ use super::{
         show_entries, show_profile, show_taken_back, summarise,
     },
     timers::{Timer, Timers},
-    topic::{Command, PostError, Snapshot, TopicHandle},
 };
 use crate::{
     engine::{attempts::AttemptMeter, invitations::Notes, reserve::DiskReserve},
@@ -97,13 +96,6 @@ pub(super) struct Setup {
     pub(super) group: Option<GroupLink>,
     /// Who belongs to a circle topic.
     pub(super) keeper: Option<Arc<Keeper>>,
-}
-
-/// What connects the actor of a private topic with its membership.
-pub(super) struct GroupLink {
-    pub(super) handle: GroupHandle,
-    pub(super) writers: watch::Receiver<Arc<Writers>>,
-    pub(super) told: mpsc::Sender<FromTopic>,
 }
 
 pub(super) struct Actor {

@@ -1,39 +1,28 @@
 //! A public topic with a founder: its circle topic runs beside the plain one, with an actor of its own.
 //!
-//! Owns the start and the end of the circle topic, and what each of the two topics knows of the other. Must never
+//! Owns the start and the end of the circle topic, and its labels and page. Must never
 //! list the circle topic among the joined ones, and never remove anything from the plain topic. The actor of the
 //! plain topic may wait for that of the circle topic, never the other way round.
 
 mod keeper;
 mod repeating;
 
-use std::sync::{Arc, Mutex, PoisonError, Weak};
+use std::sync::{Arc, Weak};
 
 use kukuri_domain::{
-    AuthorId, EventId, TopicId, TopicKeys, TopicName, UnixMs, VerifiedEvent,
+    AuthorId, TopicId, TopicKeys, TopicName, UnixMs,
     circle::{Circle, Page, Subject, Word},
     event::Draft,
 };
 
-use super::{Engine, JoinError, PostError, Posted, TopicHandle, finish, topic::Command};
-use crate::{
-    ports::{
-        StoreError,
-        circles::{Founders, read_circle, record_founder},
-    },
-    views::{Arrival, TopicEvent},
+use super::{
+    Engine, JoinError, finish,
+    handle::{Keeper, PostError, Posted, TopicHandle},
 };
-
-pub(super) use keeper::Keeper;
-
-/// The other half of a topic.
-#[derive(Clone)]
-pub(super) enum Twin {
-    /// Of a plain or private topic: its circle topic, while one runs.
-    Circle(Arc<Mutex<Weak<TopicHandle>>>),
-    /// Of a circle topic: its keeper, which has the plain topic.
-    Plain(Arc<Keeper>),
-}
+use crate::{
+    ports::circles::{Founders, read_circle, record_founder},
+    views::TopicEvent,
+};
 
 impl Engine {
     /// Chooses the founder of a public topic, or none. If the topic is joined, it returns when the new circle
@@ -109,27 +98,6 @@ impl Engine {
 }
 
 impl TopicHandle {
-    /// The roles and the page, if the topic has a founder.
-    pub fn circle(&self) -> Option<Arc<Circle>> {
-        Some(self.circle_topic()?.keeper()?.circle())
-    }
-
-    /// The circle topic, if the topic has a founder. It may be this one.
-    pub fn circle_topic(&self) -> Option<TopicHandle> {
-        match &self.twin {
-            Twin::Plain(_) => Some(self.clone()),
-            Twin::Circle(slot) => {
-                let slot = slot.lock().unwrap_or_else(PoisonError::into_inner);
-                slot.upgrade().map(|circle| (*circle).clone())
-            }
-        }
-    }
-
-    /// The plain topic of a circle topic, and any other topic itself.
-    pub fn plain_topic(&self) -> TopicHandle {
-        self.keeper().map_or(self, |keeper| &keeper.plain).clone()
-    }
-
     /// Publishes a host's label about each subject. Returns when the circle topic holds what the new roles say.
     ///
     /// # Errors
@@ -186,65 +154,5 @@ impl TopicHandle {
         topic.follow_labels().await?;
         let circle = topic.circle().ok_or(PostError::NotAMember)?;
         Ok((topic, circle))
-    }
-
-    /// The circle topic of a plain topic, or the plain topic of a circle topic.
-    pub(super) fn other_half(&self) -> Option<TopicHandle> {
-        match self.keeper() {
-            Some(keeper) => Some(keeper.plain.clone()),
-            None => self.circle_topic(),
-        }
-    }
-
-    /// The id of the half that holds an event, the circle topic's if both do.
-    pub(super) async fn half_with(&self, id: EventId) -> Result<TopicId, StoreError> {
-        if let Some(circle) = self.circle_topic()
-            && self
-                .ports
-                .store
-                .missing(circle.keys.id, vec![id])
-                .await?
-                .is_empty()
-        {
-            return Ok(circle.keys.id);
-        }
-        Ok(self.keys.plain_id())
-    }
-
-    /// The halves to which an own event goes. The circle topic is first, so that it knows the event for an own one
-    /// before the plain topic hands it over.
-    pub(super) fn halves_for(&self, event: &VerifiedEvent) -> Vec<TopicHandle> {
-        let is_for = |half: &TopicHandle| match half.keeper() {
-            Some(keeper) => event.circle().is_some() || keeper.circle().takes(event),
-            None => event.circle().is_none(),
-        };
-        let halves = self.circle_topic().into_iter().chain([self.plain_topic()]);
-        halves.filter(is_for).collect()
-    }
-
-    /// Hands events that arrived in this plain topic to its circle topic. A stranger's flood ends here.
-    pub(super) async fn hand_to_circle(&self, mut events: Vec<VerifiedEvent>, arrival: Arrival) {
-        let Some((topic, circle)) = self.circle_topic().zip(self.circle()) else {
-            return;
-        };
-        events.retain(|event| circle.takes(event));
-        if !events.is_empty() {
-            // A circle topic that has ended copies them when it is chosen again.
-            let _ = topic.commands.send(Command::Hand { events, arrival }).await;
-        }
-    }
-
-    /// The keeper of a circle topic.
-    pub(super) fn keeper(&self) -> Option<&Arc<Keeper>> {
-        match &self.twin {
-            Twin::Plain(keeper) => Some(keeper),
-            Twin::Circle(_) => None,
-        }
-    }
-
-    pub(super) fn set_circle_topic(&self, circle: Weak<TopicHandle>) {
-        if let Twin::Circle(slot) = &self.twin {
-            *slot.lock().unwrap_or_else(PoisonError::into_inner) = circle;
-        }
     }
 }

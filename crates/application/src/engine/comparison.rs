@@ -14,7 +14,7 @@ use tokio::time::timeout;
 
 use super::{
     TopicClosed, TopicHandle,
-    topic::{Command, Snapshot},
+    handle::{Command, Snapshot},
 };
 use crate::{
     ports::{

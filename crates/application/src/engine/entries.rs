@@ -14,8 +14,8 @@ use kukuri_domain::{
 use serde::{Deserialize, Serialize};
 
 use super::{
-    TopicHandle,
-    topic::{Command, PostError, Posted, TopicClosed},
+    closed::TopicClosed,
+    handle::{Command, PostError, Posted, TopicHandle},
 };
 use crate::ports::StoredEntry;
 

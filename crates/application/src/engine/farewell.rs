@@ -16,7 +16,8 @@ use tracing::{Instrument as _, error_span};
 
 use super::{
     Engine, GroupHandle, Stopped, end_task,
-    group::{FromTopic, Group},
+    group::Group,
+    group_handle::FromTopic,
     stopped::{self, is_leave_due},
 };
 use crate::ports::StoreError;

@@ -8,13 +8,11 @@
 
 mod calls;
 mod epochs;
-mod handle;
 mod members;
 mod network;
 mod presence;
 mod questions;
 mod rendezvous;
-mod roster;
 
 use std::{
     collections::{BTreeMap, BTreeSet, HashMap, HashSet},
@@ -46,7 +44,14 @@ use tokio_util::sync::CancellationToken;
 use tracing::{Instrument as _, error_span};
 
 use super::{
-    Ports, TopicHandle, actor::GroupLink, presence::PresenceBoard, stopped, task_set::TaskSet,
+    Ports,
+    current_epoch::Current,
+    group_handle::{FromTopic, GroupError, GroupHandle, GroupLink, PresenceInput, Request, Stands},
+    handle::TopicHandle,
+    presence::PresenceBoard,
+    roster::Roster,
+    stopped,
+    task_set::TaskSet,
 };
 use crate::{
     ports::{
@@ -57,17 +62,13 @@ use crate::{
 };
 use calls::Calls;
 use epochs::{Epochs, Following, NeighbourNews};
-use handle::{Request, Stands};
 use members::MembersSource;
-use network::{Current, EpochNetwork};
+use network::EpochNetwork;
 use presence::{Peers, PresenceActor};
 use questions::Asked;
 use rendezvous::Rendezvous;
 
 pub(super) use questions::genuine;
-
-pub use handle::{GroupError, GroupHandle};
-pub use roster::Roster;
 
 /// Requests of users that may wait.
 const REQUESTS_CAPACITY: usize = 16;
@@ -89,20 +90,6 @@ const GIVEN_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Peers of the topic whose addresses are looked up at the start.
 const KNOWN_MAX: u32 = 64;
-
-/// What the session tells the membership.
-#[derive(Debug)]
-pub(super) enum FromTopic {
-    Statements {
-        from: PeerId,
-        arrival: Arrival,
-        events: Vec<VerifiedEvent>,
-    },
-    /// Nothing comes through: the epochs are to be joined anew.
-    Deaf,
-    /// See [`Input::NetworkChanged`].
-    NetworkChanged,
-}
 
 /// The parts of a private topic that run beside its session.
 pub(super) struct Group {
@@ -326,7 +313,7 @@ struct GroupActor {
     places: watch::Sender<Arc<BTreeSet<PeerId>>>,
     writers: watch::Sender<Arc<Writers>>,
     standing: watch::Sender<Stands>,
-    presence: mpsc::Sender<presence::Input>,
+    presence: mpsc::Sender<PresenceInput>,
     peers: watch::Sender<Peers>,
     /// The neighbours, each with its epoch.
     links: BTreeSet<(PeerId, EventId)>,
@@ -555,7 +542,7 @@ impl GroupActor {
                 self.rendezvous.network_changed();
                 self.calls.network_changed();
                 // If it is lost, neighbours stay online until their connections time out.
-                let _ = self.presence.try_send(presence::Input::NetworkChanged);
+                let _ = self.presence.try_send(PresenceInput::NetworkChanged);
                 self.drive(Input::NetworkChanged);
             }
             FromTopic::Deaf => {

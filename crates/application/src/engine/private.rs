@@ -22,7 +22,8 @@ use thiserror::Error;
 
 use super::{
     Engine, GroupHandle, JoinError, Ports, Stopped, TopicHandle,
-    group::{Group, GroupError, drawn, genuine},
+    group::{Group, drawn, genuine},
+    group_handle::GroupError,
     stopped,
 };
 use crate::{

@@ -10,7 +10,7 @@ use kukuri_domain::{
     event::{Draft, Meaning},
 };
 
-use super::{PostError, TopicClosed, TopicHandle, topic::Command};
+use super::{PostError, TopicClosed, TopicHandle, handle::Command};
 use crate::{
     ports::{DATED_AHEAD_COUNTED_MAX, StoreError},
     views::TopicEvent,

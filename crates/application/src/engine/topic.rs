@@ -1,183 +1,30 @@
-//! The handle of a joined topic: what a node asks of it.
+//! What a node asks of a joined topic: the methods of its handle.
 
-use std::{
-    collections::BTreeMap,
-    iter,
-    sync::{
-        Arc, Weak,
-        atomic::{AtomicU64, Ordering},
-    },
-};
+use std::{iter, sync::atomic::Ordering};
 
 use kukuri_domain::{
-    Attachment, AuthorId, ClockView, EntryKey, Epoch, EventId, EventOrder, PeerId, SignedEvent,
-    SwarmId, TopicId, TopicKeys, TopicName, UnixMs, VerifiedEvent,
-    circle::Circle,
+    Attachment, AuthorId, ClockView, EventId, EventOrder, PeerId, SignedEvent, SwarmId, TopicId,
+    TopicKeys, TopicName, UnixMs,
     event::{
-        AdmissionError, Draft, EDIT_KIND, Meaning, PhotoOf, Profile, Quoted, ShapeError, is_post,
-        next_own_at,
+        Draft, EDIT_KIND, Meaning, PhotoOf, Profile, Quoted, ShapeError, is_post, next_own_at,
     },
     limits::{EVENT_BYTES_MAX, REACTION_BYTES_MAX},
-    peer::ConnectionState,
     roster::KeyRequest,
-    wire::SetSummary,
 };
-use kukuri_protocol::{
-    discovery::Neighbour,
-    safeguard::Safeguard,
-    session::{Agreement, Validity},
-};
-use thiserror::Error;
-use tokio::sync::{Notify, broadcast, mpsc, oneshot, watch};
+use kukuri_protocol::{discovery::Neighbour, safeguard::Safeguard};
+use tokio::sync::{broadcast, oneshot};
 
-use super::{Ports, audience::Audience, circle::Twin, group::GroupHandle, listeners::Listeners};
+use super::{
+    closed::TopicClosed,
+    group_handle::GroupHandle,
+    handle::{Command, PostError, Posted, Snapshot, TopicHandle},
+};
 use crate::{
     catalogue::causes::{Conclusion, Diagnosis},
     engine::diagnosis,
     ports::{BookmarkRecord, IdentityError, Page, PostState, StoreError, StoredEvent},
-    views::{
-        Arrival, AttemptView, AuthorView, Counters, ExplainView, FlowView, LimitsView, PeerView,
-        PostView, SourceView, StalledView, TopicEvent, TopicView,
-    },
+    views::{AuthorView, ExplainView, LimitsView, PeerView, PostView, TopicEvent, TopicView},
 };
-
-/// What the actor is asked to do.
-pub(super) enum Command {
-    Post {
-        event: VerifiedEvent,
-        reply: oneshot::Sender<Result<PostState, PostError>>,
-    },
-    Snapshot {
-        with_attempts: bool,
-        reply: oneshot::Sender<Snapshot>,
-    },
-    /// These events were taken out of the store.
-    Withdrawn(Vec<EventId>),
-    /// Compare sets with this member now.
-    SyncWith(PeerId),
-    /// A comparison that began `at` this time found the same set at this member.
-    Agreed {
-        peer: PeerId,
-        set: SetSummary,
-        at: UnixMs,
-    },
-    /// The membership of a private topic has just reached this member.
-    MemberReached(PeerId),
-    NetworkChanged,
-    /// Follow this circle from now on. The reply closes when the commits that began before have ended.
-    Circle {
-        circle: Arc<Circle>,
-        reply: oneshot::Sender<watch::Sender<()>>,
-    },
-    /// The circle has grown, and the stored events of the new keys are copied.
-    CircleGrew,
-    /// These events arrived in the plain topic.
-    Hand {
-        events: Vec<VerifiedEvent>,
-        arrival: Arrival,
-    },
-}
-
-/// What the actor knows at one moment.
-#[derive(Debug)]
-pub(super) struct Snapshot {
-    pub(super) state: ConnectionState,
-    pub(super) epoch: Epoch,
-    pub(super) neighbours: Vec<(PeerId, Neighbour)>,
-    /// By how many milliseconds the clocks of neighbours are ahead of ours.
-    pub(super) clocks: BTreeMap<PeerId, i64>,
-    pub(super) evidence: BTreeMap<PeerId, (Agreement, Validity)>,
-    pub(super) summary: Option<SetSummary>,
-    pub(super) counters: Counters,
-    pub(super) flow: FlowView,
-    pub(super) stalled: Option<StalledView>,
-    pub(super) limits: Option<LimitsView>,
-    pub(super) sources: Vec<SourceView>,
-    pub(super) attempts: Vec<AttemptView>,
-}
-
-/// A post that is stored.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Posted {
-    /// Its id.
-    pub id: EventId,
-    /// The event.
-    pub event: SignedEvent,
-    /// How far it has come.
-    pub state: PostState,
-}
-
-/// Why a post was not stored.
-#[derive(Debug, Error)]
-pub enum PostError {
-    /// There is nothing in it.
-    #[error("an empty post is not sent")]
-    Empty,
-    /// What it refers to is not in the topic.
-    #[error("there is no event {0} here")]
-    NoEvent(EventId),
-    /// Its author has deleted it.
-    #[error("the post {0} was deleted")]
-    Deleted(EventId),
-    /// The key holds nothing.
-    #[error("there is no entry '{0}' here")]
-    NoEntry(EntryKey),
-    /// The key holds another write than was expected, or one where none was.
-    #[error("the entry '{0}' is not as expected")]
-    Changed(EntryKey, Option<EventId>),
-    /// Only the author of an event can edit or delete it.
-    #[error("the event is somebody else's")]
-    NotYours,
-    /// A reaction is a sign or a short word.
-    #[error("a reaction is one sign or word of at most {REACTION_BYTES_MAX} bytes")]
-    NoReaction,
-    /// It is larger than an event may be.
-    #[error(transparent)]
-    Shape(#[from] ShapeError),
-    /// The topic's rules do not allow it.
-    #[error(transparent)]
-    Refused(#[from] AdmissionError),
-    /// This device is not in the private topic, or the user may not write this page or label.
-    #[error("you are not a member of this topic")]
-    NotAMember,
-    /// The person is in the private topic, but not with this device.
-    #[error("this device was removed from the topic")]
-    DeviceRemoved,
-    /// This device waits to be let into the private topic.
-    #[error("no member has let you in yet")]
-    Waiting,
-    /// It could not be signed.
-    #[error(transparent)]
-    Identity(#[from] IdentityError),
-    /// It could not be stored.
-    #[error(transparent)]
-    Store(#[from] StoreError),
-    /// The topic was left.
-    #[error(transparent)]
-    Closed(#[from] TopicClosed),
-}
-
-/// The topic was left, or the node is stopping.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Error)]
-#[error("the topic was left")]
-pub struct TopicClosed;
-
-/// A joined topic. Cheap to clone; dropping it does not leave the topic.
-#[derive(Clone)]
-pub struct TopicHandle {
-    pub(super) ports: Ports,
-    pub(super) keys: Arc<TopicKeys>,
-    pub(super) commands: mpsc::Sender<Command>,
-    pub(super) listeners: Weak<Listeners>,
-    pub(super) attention: Arc<Notify>,
-    pub(super) last_own_at: Arc<AtomicU64>,
-    /// Held while entries are written, or events are sent again.
-    pub(super) entry_writing: Arc<tokio::sync::Mutex<()>>,
-    pub(super) audience: Arc<Audience>,
-    /// Who belongs to a private topic.
-    pub(super) group: Option<GroupHandle>,
-    pub(super) twin: Twin,
-}
 
 impl TopicHandle {
     /// Who belongs to the topic, and what its members can do about that; `None` in a public one.

@@ -13,14 +13,13 @@ use kukuri_domain::{
     circle::{Circle, CircleRole},
     event::Verifier,
 };
-use tokio::{
-    sync::{Mutex, Notify, oneshot, watch},
-    task::spawn_blocking,
-    time::sleep,
-};
+use tokio::{sync::oneshot, task::spawn_blocking, time::sleep};
 
 use crate::{
-    engine::{NEWEST, TopicHandle, topic::Command},
+    engine::{
+        NEWEST,
+        handle::{Command, Keeper, TopicHandle},
+    },
     ports::{
         Reading, StoreError,
         circles::{CircleWriters, copied_record, read_circle},
@@ -34,36 +33,7 @@ const BATCH: u32 = 256;
 /// How long the keeper waits after the store has failed.
 const RETRY_DELAY: Duration = Duration::from_secs(20);
 
-/// What the handles of a circle topic share.
-pub(in crate::engine) struct Keeper {
-    pub(super) plain: TopicHandle,
-    earlier_founders: Vec<AuthorId>,
-    /// The circle that the session follows.
-    circle: watch::Sender<Arc<Circle>>,
-    /// Whose events the topic holds, once that was read. Locked while they change.
-    copied: Mutex<Option<CircleWriters>>,
-    /// Held while own labels or pages are written.
-    pub(super) writing: Mutex<()>,
-    /// Notified when a page or a label was stored.
-    pub(in crate::engine) labelled: Notify,
-}
-
 impl Keeper {
-    pub(super) fn new(plain: TopicHandle, circle: Circle, earlier_founders: Vec<AuthorId>) -> Self {
-        Self {
-            plain,
-            earlier_founders,
-            circle: watch::Sender::new(Arc::new(circle)),
-            copied: Mutex::default(),
-            writing: Mutex::default(),
-            labelled: Notify::new(),
-        }
-    }
-
-    pub(in crate::engine) fn circle(&self) -> Arc<Circle> {
-        self.circle.borrow().clone()
-    }
-
     /// Follows the labels of `topic` until the future is dropped. The plain topic knows it for that long.
     pub(in crate::engine) async fn run(self: Arc<Self>, topic: Arc<TopicHandle>) {
         while let Err(error) = self.keep(&topic).await {

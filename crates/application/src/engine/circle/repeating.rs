@@ -2,8 +2,7 @@
 
 use kukuri_domain::event::Draft;
 
-use super::Keeper;
-use crate::engine::{PostError, TopicHandle};
+use crate::engine::handle::{Keeper, PostError, TopicHandle};
 
 impl TopicHandle {
     /// Publishes a copy for the present of each own label or page that lies ahead and has none.

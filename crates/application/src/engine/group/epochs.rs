@@ -21,8 +21,10 @@ use kukuri_protocol::membership::Followed;
 use tokio::sync::{mpsc, watch};
 use tokio_util::sync::CancellationToken;
 
-use super::{network::Current, presence};
-use crate::ports::{PeerEvent, TopicLink, TopicNetwork};
+use crate::{
+    engine::{current_epoch::Current, group_handle::PresenceInput},
+    ports::{PeerEvent, TopicLink, TopicNetwork},
+};
 
 /// The epochs that a membership wants to be followed.
 #[derive(Debug, Clone, Default)]
@@ -52,7 +54,7 @@ pub(super) struct Epochs {
     pub(super) current: Current,
     pub(super) topic: mpsc::Sender<PeerEvent>,
     pub(super) neighbours: mpsc::Sender<NeighbourNews>,
-    pub(super) presence: mpsc::Sender<presence::Input>,
+    pub(super) presence: mpsc::Sender<PresenceInput>,
 }
 
 /// One gossip topic.
@@ -209,7 +211,7 @@ impl Epochs {
                 {
                     if let Some(frame) = frame.filter(|_| !joined.is_over) {
                         // Senders repeat their frames.
-                        let _ = self.presence.try_send(presence::Input::Frame(frame));
+                        let _ = self.presence.try_send(PresenceInput::Frame(frame));
                     }
                     return Ok(());
                 }

@@ -1,66 +1,22 @@
 //! The network as the session of a private topic sees it: one topic, whatever its epoch.
 //!
-//! Owns the present epoch, and sealing what goes there. `epochs` joins and leaves the gossip topics,
+//! Owns sealing what goes to the present epoch. `epochs` joins and leaves the gossip topics,
 //! and opens what comes. Must never send anything while there is no epoch, or in one that is over.
 
-use std::{
-    collections::BTreeSet,
-    sync::{Arc, Mutex, MutexGuard, PoisonError},
-};
+use std::sync::Arc;
 
 use async_trait::async_trait;
 use bytes::Bytes;
-use kukuri_domain::{
-    EventId, PeerAddress, PeerId, SwarmId, TopicKeys, UnixMs, roster::EpochKeys, topic::GroupId,
-    wire,
-};
+use kukuri_domain::{PeerAddress, PeerId, SwarmId, TopicKeys, UnixMs, topic::GroupId, wire};
 use tokio::sync::mpsc;
 
-use crate::ports::{
-    DialReport, GroupAnswer, GroupError, GroupQuestion, IncomingQuestion, NetworkChanges,
-    NetworkError, NetworkStatus, PeerPath, SyncAnswer, SyncRequest, TopicLink, TopicNetwork,
+use crate::{
+    engine::current_epoch::Current,
+    ports::{
+        DialReport, GroupAnswer, GroupError, GroupQuestion, IncomingQuestion, NetworkChanges,
+        NetworkError, NetworkStatus, PeerPath, SyncAnswer, SyncRequest, TopicLink, TopicNetwork,
+    },
 };
-
-/// The epoch in which a topic talks.
-#[derive(Clone, Default)]
-pub(super) struct Current(Arc<Mutex<State>>);
-
-impl std::fmt::Debug for Current {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str("Current(..)")
-    }
-}
-
-#[derive(Default)]
-struct State {
-    joined: Option<(EventId, Arc<EpochKeys>)>,
-    good: BTreeSet<EventId>,
-}
-
-impl Current {
-    /// Moves to an epoch whose gossip topic is joined.
-    pub(super) fn set(&self, epoch: Option<(EventId, Arc<EpochKeys>)>) {
-        self.lock().joined = epoch;
-    }
-
-    /// Closes every other epoch at once. News of a removal reaches the session through two channels,
-    /// and a post can overtake it. The sync in the next epoch delivers such a post.
-    pub(super) fn allow_only(&self, good: BTreeSet<EventId>) {
-        self.lock().good = good;
-    }
-
-    pub(super) fn get(&self) -> Result<Arc<EpochKeys>, NetworkError> {
-        let state = self.lock();
-        match &state.joined {
-            Some((id, keys)) if state.good.contains(id) => Ok(keys.clone()),
-            _ => Err(NetworkError::NotJoined),
-        }
-    }
-
-    fn lock(&self) -> MutexGuard<'_, State> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-}
 
 /// The network for one private topic. It goes by the present epoch, not by the id that it is given:
 /// that may be the one of a moment ago.

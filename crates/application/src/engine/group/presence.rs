@@ -6,7 +6,7 @@ use std::{collections::BTreeSet, sync::Arc, time::Duration};
 
 use kukuri_domain::{
     EventId, PeerAddress, PeerId, TopicId,
-    wire::{PresenceBody, PresenceFrame, ReadMark},
+    wire::{PresenceBody, PresenceFrame},
 };
 use kukuri_protocol::{membership::Membership, presence::Presence};
 use tokio::{
@@ -20,6 +20,7 @@ use tracing::Instrument as _;
 use super::epochs::Following;
 use crate::engine::{
     Ports,
+    group_handle::PresenceInput,
     presence::{PersonDevice, PresenceBoard, SAVE_EVERY_MS, Sharing, TopicPresence},
 };
 
@@ -37,17 +38,6 @@ const NETWORK_SETTLES_MS: u64 = 5_000;
 
 /// Between two looks at those addresses.
 const NETWORK_CHECK_MS: u64 = 1_000;
-
-/// What other tasks tell the presence.
-#[derive(Debug)]
-pub(super) enum Input {
-    Frame(PresenceFrame),
-    /// See [`Presence::set_typing`].
-    Typing(bool),
-    /// See [`Presence::mark_read`].
-    Read(Vec<ReadMark>),
-    NetworkChanged,
-}
 
 /// The devices around this one.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -78,7 +68,7 @@ impl Peers {
 
 /// What the task begins with.
 pub(super) struct Channels {
-    pub(super) inputs: mpsc::Receiver<Input>,
+    pub(super) inputs: mpsc::Receiver<PresenceInput>,
     pub(super) peers: watch::Receiver<Peers>,
     pub(super) following: watch::Receiver<Following>,
 }
@@ -154,12 +144,15 @@ impl PresenceActor {
     }
 
     /// Takes all that has changed, and does what is due. Returns the time of the next round.
-    async fn round(&mut self, inputs: Vec<Input>) -> Option<u64> {
+    async fn round(&mut self, inputs: Vec<PresenceInput>) -> Option<u64> {
         let Peers {
             members,
             mut neighbours,
         } = self.channels.peers.borrow_and_update().clone();
-        if inputs.iter().any(|it| matches!(it, Input::NetworkChanged)) {
+        if inputs
+            .iter()
+            .any(|it| matches!(it, PresenceInput::NetworkChanged))
+        {
             self.extend_network_checks();
         }
         if self.ports.clock.now().mono_ms < self.checks_network_until_ms {
@@ -181,10 +174,16 @@ impl PresenceActor {
         };
         for input in inputs {
             match input {
-                Input::Frame(frame) if is_shared(&frame) => self.presence.receive(frame, now),
-                Input::Typing(is_typing) => self.presence.set_typing(is_typing, now),
-                Input::Read(marks) if sharing.reading => self.presence.mark_read(marks, now),
-                Input::Frame(_) | Input::Read(_) | Input::NetworkChanged => {}
+                PresenceInput::Frame(frame) if is_shared(&frame) => {
+                    self.presence.receive(frame, now)
+                }
+                PresenceInput::Typing(is_typing) => self.presence.set_typing(is_typing, now),
+                PresenceInput::Read(marks) if sharing.reading => {
+                    self.presence.mark_read(marks, now)
+                }
+                PresenceInput::Frame(_)
+                | PresenceInput::Read(_)
+                | PresenceInput::NetworkChanged => {}
             }
         }
         self.presence.set_active_until(sharing.active_until_ms, now);

@@ -8,8 +8,8 @@ use kukuri_domain::{
 };
 use kukuri_protocol::membership::{Me, Membership, Witnessed};
 
+use super::stopped::is_leave_due;
 use crate::{
-    engine::stopped::is_leave_due,
     ports::{GroupSecretName, SecretBytes, StoredGroup},
     views::Standing,
 };

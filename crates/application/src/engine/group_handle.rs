@@ -1,16 +1,59 @@
 //! What a node can ask of a private topic.
 //!
-//! Owns the requests and the errors. Must never say that something is done before it is on the disk.
+//! Owns the messages to its membership, and their errors. Must never say that something is done before it is on the
+//! disk.
 
 use std::{collections::BTreeSet, sync::Arc};
 
-use kukuri_domain::{PeerId, SwarmId, topic::GroupId};
-use kukuri_protocol::membership::{Command, Done, Refused};
+use kukuri_domain::{
+    PeerId, SwarmId, VerifiedEvent,
+    topic::GroupId,
+    wire::{PresenceFrame, ReadMark},
+};
+use kukuri_protocol::{
+    membership::{Command, Done, Refused},
+    session::Writers,
+};
 use thiserror::Error;
 use tokio::sync::{mpsc, oneshot, watch};
 
-use super::{Roster, network::Current, presence};
-use crate::{engine::topic::TopicClosed, ports::StoreTrouble, views::Standing};
+use super::{closed::TopicClosed, current_epoch::Current, roster::Roster};
+use crate::{
+    ports::StoreTrouble,
+    views::{Arrival, Standing},
+};
+
+/// What connects the actor of a private topic with its membership.
+pub(super) struct GroupLink {
+    pub(super) handle: GroupHandle,
+    pub(super) writers: watch::Receiver<Arc<Writers>>,
+    pub(super) told: mpsc::Sender<FromTopic>,
+}
+
+/// What the session tells the membership.
+#[derive(Debug)]
+pub(super) enum FromTopic {
+    Statements {
+        from: PeerId,
+        arrival: Arrival,
+        events: Vec<VerifiedEvent>,
+    },
+    /// Nothing comes through: the epochs are to be joined anew.
+    Deaf,
+    /// See [`Input::NetworkChanged`](kukuri_protocol::membership::Input::NetworkChanged).
+    NetworkChanged,
+}
+
+/// What other tasks tell the presence.
+#[derive(Debug)]
+pub(super) enum PresenceInput {
+    Frame(PresenceFrame),
+    /// See [`GroupHandle::set_typing`].
+    Typing(bool),
+    /// See [`GroupHandle::share_read_marks`].
+    Read(Vec<ReadMark>),
+    NetworkChanged,
+}
 
 /// What a node asks of a private topic.
 #[derive(Debug)]
@@ -41,7 +84,7 @@ pub struct GroupHandle {
     pub(super) id: GroupId,
     pub(super) requests: mpsc::Sender<Request>,
     pub(super) standing: watch::Receiver<Stands>,
-    pub(super) presence: mpsc::Sender<presence::Input>,
+    pub(super) presence: mpsc::Sender<PresenceInput>,
     pub(super) places: watch::Receiver<Arc<BTreeSet<PeerId>>>,
     pub(super) current: Current,
 }
@@ -86,13 +129,13 @@ impl GroupHandle {
     /// Tells the members that the user has pressed a key, or with `false` that they have stopped.
     pub fn set_typing(&self, is_typing: bool) {
         // If it is lost, the next key or the end of the 6 s corrects that.
-        let _ = self.presence.try_send(presence::Input::Typing(is_typing));
+        let _ = self.presence.try_send(PresenceInput::Typing(is_typing));
     }
 
     /// Tells the members how far the user has read, if this device shares that.
-    pub(crate) fn share_read_marks(&self, marks: Vec<kukuri_domain::wire::ReadMark>) {
+    pub(crate) fn share_read_marks(&self, marks: Vec<ReadMark>) {
         // If they are lost, the next ones correct that.
-        let _ = self.presence.try_send(presence::Input::Read(marks));
+        let _ = self.presence.try_send(PresenceInput::Read(marks));
     }
 
     /// The endpoints that have a place.
@@ -101,7 +144,7 @@ impl GroupHandle {
     }
 
     /// The topic on the network; `None` while this device knows no good epoch.
-    pub(in crate::engine) fn swarm(&self) -> Option<SwarmId> {
+    pub(super) fn swarm(&self) -> Option<SwarmId> {
         self.current.get().ok().map(|keys| keys.topic.swarm)
     }
 
@@ -142,7 +185,7 @@ impl GroupHandle {
     ///
     /// # Errors
     /// [`TopicClosed`].
-    pub(in crate::engine) async fn entered(&self) -> Result<(), TopicClosed> {
+    pub(super) async fn entered(&self) -> Result<(), TopicClosed> {
         let mut standing = self.standing.clone();
         let is_in = |stands: &Stands| stands.standing == Standing::In && stands.trouble.is_none();
         let entered = standing.wait_for(is_in).await;
@@ -150,7 +193,7 @@ impl GroupHandle {
     }
 
     /// Lets the group end by itself as soon as a member has taken or refused its news.
-    pub(in crate::engine) async fn end_when_told(&self) {
+    pub(super) async fn end_when_told(&self) {
         // An error means that it has ended already.
         let _ = self.requests.send(Request::EndWhenTold).await;
     }
