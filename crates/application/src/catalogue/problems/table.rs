@@ -1,4 +1,26 @@
-//! The macros that turn tables of problems and remedies into enums.
+//! The macros that turn tables of problems and remedies into enums, and read their JSON.
+//!
+//! `Deserialize` is not derived: serde would make visitors for each of some hundred rows, and compile
+//! them again in each crate that reads a failure.
+
+use serde::de::DeserializeOwned;
+use serde_json::Value;
+
+/// The name of the variant that has the `kind` of this JSON object.
+pub(super) fn read_variant_name(json: &Value) -> Option<String> {
+    let mut name = String::new();
+    for word in json["kind"].as_str()?.split('_') {
+        let (first, rest) = word.split_at_checked(1)?;
+        name.push_str(&first.to_ascii_uppercase());
+        name.push_str(rest);
+    }
+    Some(name)
+}
+
+/// Reads a field of a row. A missing field counts as `null`, and another form gives `None`.
+pub(super) fn read_field<T: DeserializeOwned>(json: &Value, name: &str) -> Option<T> {
+    T::deserialize(&json[name]).ok()
+}
 
 /// Defines the enum of one table, and the words of its rows.
 macro_rules! table {
@@ -6,7 +28,7 @@ macro_rules! table {
         $($name:ident $({ $($field:ident: $type:ty),* })? => $en:literal, $ja:literal;)*
     }) => {
         $(#[$doc])*
-        #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+        #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize)]
         #[serde(tag = "kind", rename_all = "snake_case")]
         #[allow(missing_docs, reason = "a variant's text explains its fields")]
         pub enum $table {
@@ -17,6 +39,18 @@ macro_rules! table {
             /// The name and the two texts of each row.
             #[cfg(test)]
             pub(super) const ROWS: &[[&str; 3]] = &[$([stringify!($name), $en, $ja]),*];
+
+            /// Reads the fields of the row `name`. Returns `None` if the table has no such row, or if
+            /// a field has another form.
+            #[allow(unused_variables, reason = "not every table has fields")]
+            pub(super) fn read_row(name: &str, json: &serde_json::Value) -> Option<Self> {
+                match name {
+                    $(stringify!($name) => Some(Self::$name $({$(
+                        $field: super::table::read_field(json, stringify!($field))?
+                    ),*})?),)*
+                    _ => None,
+                }
+            }
         }
     };
 }
@@ -99,7 +133,7 @@ macro_rules! optional {
 macro_rules! areas {
     ($(#[$doc:meta])* $all:ident { $($area:ident($table:ident),)* }) => {
         $(#[$doc])*
-        #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+        #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize)]
         #[serde(untagged)]
         pub enum $all {
             $(#[doc = concat!("See [`", stringify!($table), "`].")] $area($table),)*
@@ -111,9 +145,26 @@ macro_rules! areas {
             }
         })*
 
+        impl<'de> serde::Deserialize<'de> for $all {
+            fn deserialize<D: serde::Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
+                let json = <serde_json::Value as serde::Deserialize>::deserialize(from)?;
+                Self::read_json(&json)
+                    .ok_or_else(|| serde::de::Error::custom("an unknown kind, or other fields"))
+            }
+        }
+
         impl $all {
             #[cfg(test)]
             const TABLES: &[&[[&str; 3]]] = &[$($table::ROWS),*];
+
+            /// Returns `None` for a kind or a form that this version does not know.
+            fn read_json(json: &serde_json::Value) -> Option<Self> {
+                let name = table::read_variant_name(json)?;
+                $(if let Some(row) = $table::read_row(&name, json) {
+                    return Some(Self::$area(row));
+                })*
+                None
+            }
 
             /// The text in every language.
             pub fn words(&self) -> $crate::catalogue::Words {

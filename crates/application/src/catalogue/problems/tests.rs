@@ -2,7 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use super::{Problem, Remedy};
+use serde_json::json;
+
+use super::{NodeProblem, Problem, Remedy};
 use crate::catalogue::failure::Code;
 
 fn rows(
@@ -42,6 +44,24 @@ fn a_kind_occurs_in_one_area() {
         for [name, ..] in rows(tables) {
             assert!(seen.insert(name), "twice: {name}");
         }
+    }
+}
+
+#[test]
+fn json_is_read_by_its_kind_and_may_have_more_fields() {
+    let read = |json| serde_json::from_value::<Problem>(json).ok();
+    assert_eq!(
+        read(json!({ "kind": "port_taken", "port": 1, "since": 3 })),
+        Some(NodeProblem::PortTaken { port: 1 }.into())
+    );
+    for other in [
+        json!({ "kind": "port_taken" }),
+        json!({ "kind": "port_taken", "port": "one" }),
+        json!({ "kind": "new_rule" }),
+        json!({ "kind": "_未知" }),
+        json!("port_taken"),
+    ] {
+        assert_eq!(read(other.clone()), None, "{other}");
     }
 }
 
