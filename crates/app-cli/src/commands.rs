@@ -36,6 +36,8 @@ pub mod up;
 pub mod waiting;
 pub mod web;
 
+use std::pin::Pin;
+
 use kukuri_node::Failure;
 use kukuri_terminal::{console::Console, screen::LogScreen, stopping::StopGuard};
 use kukuri_wiring::{Access, Need};
@@ -44,21 +46,20 @@ use crate::{access, args::ProfileArgs};
 
 /// Runs one command with a client that can do what it needs, and ends what was begun for it.
 /// Ctrl-C ends the command wherever it is.
-///
-/// The work is boxed: unoptimised, `run` has room on its stack for the futures of all commands.
-pub async fn with_client<F>(args: &ProfileArgs, need: Need, work: F) -> Result<(), Failure>
-where
-    F: AsyncFnOnce(&Access, Console) -> Result<(), Failure>,
-{
-    if need == Need::Read {
-        let access = access::open(args, need, &LogScreen::default()).await?;
-        let done = Box::pin(work(&access, Console::of_process(args.json))).await;
-        return access.close().await.and(done);
-    }
-    with_guard(args, need, async |access, console, guard| {
-        unless_interrupted(guard, work(access, console)).await
-    })
-    .await
+pub fn with_client<'a>(
+    args: &'a ProfileArgs,
+    need: Need,
+    work: impl AsyncFnOnce(&Access, Console) -> Result<(), Failure> + 'a,
+) -> Pending<'a> {
+    Box::pin(run_with_client(args, need, Box::new(work)))
+}
+
+/// Runs one command with a node that has joined its topics.
+pub fn with_node<'a>(
+    args: &'a ProfileArgs,
+    work: impl AsyncFnOnce(&Access, Console) -> Result<(), Failure> + 'a,
+) -> Pending<'a> {
+    run_with_node(args, Box::new(work))
 }
 
 /// Runs `work` until the user asks for the end.
@@ -70,20 +71,6 @@ pub async fn unless_interrupted<T>(
         done = Box::pin(work) => done,
         () = guard.asked() => Err(Failure::interrupted()),
     }
-}
-
-/// Runs one command with a node that has joined its topics.
-pub async fn with_node<F>(args: &ProfileArgs, work: F) -> Result<(), Failure>
-where
-    F: AsyncFnOnce(&Access, Console) -> Result<(), Failure>,
-{
-    with_client(args, Need::Node, async |access, console| {
-        if let Some(node) = access.own_node() {
-            node.join_noted_topics().await?;
-        }
-        work(access, console).await
-    })
-    .await
 }
 
 /// [`with_client`] for a command that ends by itself where an end is asked for.
@@ -98,4 +85,49 @@ where
     let done = Box::pin(work(&access, console, &guard)).await;
     let closed = access.close().await;
     done.and(closed)
+}
+
+/// The future of a command. It is boxed: unoptimised, `run` has room on its stack for the futures of
+/// all commands.
+type Pending<'a> = Pin<Box<dyn Future<Output = Result<(), Failure>> + 'a>>;
+
+/// The closure of a command without its type, so that the code around it is compiled once.
+trait Work {
+    fn start<'a>(self: Box<Self>, access: &'a Access, console: Console) -> Pending<'a>
+    where
+        Self: 'a;
+}
+
+impl<F: AsyncFnOnce(&Access, Console) -> Result<(), Failure>> Work for F {
+    fn start<'a>(self: Box<Self>, access: &'a Access, console: Console) -> Pending<'a>
+    where
+        Self: 'a,
+    {
+        Box::pin((*self)(access, console))
+    }
+}
+
+async fn run_with_client(
+    args: &ProfileArgs,
+    need: Need,
+    work: Box<dyn Work + '_>,
+) -> Result<(), Failure> {
+    if need == Need::Read {
+        let access = access::open(args, need, &LogScreen::default()).await?;
+        let done = work.start(&access, Console::of_process(args.json)).await;
+        return access.close().await.and(done);
+    }
+    with_guard(args, need, async |access, console, guard| {
+        unless_interrupted(guard, work.start(access, console)).await
+    })
+    .await
+}
+
+fn run_with_node<'a>(args: &'a ProfileArgs, work: Box<dyn Work + 'a>) -> Pending<'a> {
+    with_client(args, Need::Node, async move |access, console| {
+        if let Some(node) = access.own_node() {
+            node.join_noted_topics().await?;
+        }
+        work.start(access, console).await
+    })
 }
