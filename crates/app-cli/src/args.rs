@@ -1073,7 +1073,7 @@ pub use erase::EraseArgs;
 pub use files::{
     AttachArgs, AttachOption, FILE_WAIT_SECS, FileCommand, FileGetArgs, PhotoArgs, WhichFiles,
 };
-pub use help::{help_text, in_users_language, wrong_usage_text};
+pub use help::{help_text, in_users_language, wrong_usage_failure, wrong_usage_text};
 pub use identity::{ExportArgs, IdentityArgs, IdentityCommand, ImportArgs, NameArgs};
 pub use messages::{ForwardArgs, NoteArgs, PinArgs};
 pub use quotes::QuoteArgs;

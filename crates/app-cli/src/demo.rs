@@ -13,7 +13,7 @@ use std::{
     time::{Duration, Instant},
 };
 
-use kukuri_domain::TopicName;
+use kukuri_domain::{TopicName, words};
 use kukuri_infra_iroh::testnet::PrivateDht;
 use kukuri_node::{
     Code, Failure, Settings,
@@ -65,11 +65,11 @@ fn temporary_folder() -> Result<TempDir, Failure> {
         .prefix("kukuri-demo-")
         .tempdir()
         .map_err(|error| {
-            Failure::new(
-                Code::Database,
-                format!("failed to make a temporary folder: {error}"),
-            )
-            .hint(
+            let message = words!(
+                "failed to make a temporary folder: {error}",
+                "一時フォルダーを作れません: {error}"
+            );
+            Failure::new(Code::Database, message).hint(
                 "make room, or set TMPDIR to a folder that can be written",
                 "空きを作るか、TMPDIR に書き込めるフォルダーを設定してください",
             )
@@ -79,10 +79,11 @@ fn temporary_folder() -> Result<TempDir, Failure> {
 async fn play(folder: &Path) -> Result<(), Failure> {
     let started = Instant::now();
     let dht = PrivateDht::start(DHT_NODES, None).await.map_err(|error| {
-        Failure::new(
-            Code::Network,
-            format!("failed to start the private DHT: {error}"),
-        )
+        let message = words!(
+            "failed to start the private DHT: {error}",
+            "デモ用の DHT を起動できません: {error}"
+        );
+        Failure::new(Code::Network, message)
     })?;
     line(&say!(
         "private DHT: {n} nodes on this machine, ready after {time}",
@@ -142,10 +143,12 @@ fn settings(dht: &PrivateDht) -> Settings {
 /// A node whose keys are lost with it.
 fn plan(folder: &Path, settings: Settings) -> Result<Plan, Failure> {
     std::fs::create_dir_all(folder).map_err(|error| {
-        Failure::new(
-            Code::Database,
-            format!("failed to make {}: {error}", folder.display()),
-        )
+        let folder = folder.display();
+        let message = words!(
+            "failed to make {folder}: {error}",
+            "{folder} を作れません: {error}"
+        );
+        Failure::new(Code::Database, message)
     })?;
     Ok(Plan {
         profile: kukuri_node::home::DEFAULT_PROFILE.to_owned(),

@@ -11,8 +11,8 @@ mod naming;
 
 use kukuri_application::{keys::open_or_create_keys, ports::KeyStore};
 use kukuri_domain::AuthorId;
-use kukuri_node::{Code, Failure, PublicKeys};
-use kukuri_terminal::{asking, console::Console, language::say, text};
+use kukuri_node::{Failure, PublicKeys};
+use kukuri_terminal::{asking, console::Console, failure::in_one_line, language::say, text};
 use kukuri_wiring::{
     Access, Need, Place,
     keys::{self, ProfileVault},
@@ -114,7 +114,7 @@ async fn own_name(place: &Place, author: AuthorId, console: Console) -> Option<S
     match name_of(place, author).await {
         Ok(name) => name,
         Err(failure) => {
-            let why = failure.in_one_line();
+            let why = in_one_line(&failure);
             console.remark(&say!(
                 "kukuri could not read the name: {why}",
                 "名前を読めませんでした: {why}",
@@ -147,15 +147,10 @@ async fn is_confirmed(question: String) -> Result<bool, Failure> {
     Ok(answer.eq_ignore_ascii_case("yes"))
 }
 
-fn not_confirmed(what: &str) -> Failure {
-    Failure::new(Code::NotConfirmed, format!("{what} was not confirmed"))
-        .detail("nothing was changed")
-}
-
 /// Runs what takes a second of a core, such as opening a sealed key.
 async fn blocking<T: Send + 'static>(
     work: impl FnOnce() -> T + Send + 'static,
 ) -> Result<T, Failure> {
     let done = tokio::task::spawn_blocking(work).await;
-    done.map_err(|panic| Failure::new(Code::Unexpected, panic.to_string()))
+    done.map_err(Failure::unexpected)
 }

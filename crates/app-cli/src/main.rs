@@ -16,7 +16,7 @@ use std::{ffi::OsString, io::Write as _, process::ExitCode, time::Duration};
 
 use clap::{CommandFactory as _, FromArgMatches as _, error::ErrorKind, parser::ValueSource};
 use kukuri_application::catalogue::Language;
-use kukuri_domain::circle::Word;
+use kukuri_domain::{circle::Word, words};
 use kukuri_node::{Code, Exit, Failure, client::Scope};
 use kukuri_terminal::{console::Console, failure, language, profile_flags::ProfileFlags, screen};
 
@@ -50,7 +50,8 @@ fn main() -> ExitCode {
     let runtime = match tokio::runtime::Runtime::new() {
         Ok(runtime) => runtime,
         Err(error) => {
-            let failure = Failure::new(Code::Unexpected, format!("failed to start: {error}"));
+            let message = words!("failed to start: {error}", "起動できません: {error}");
+            let failure = Failure::new(Code::Unexpected, message);
             return ended(&failure, is_json);
         }
     };
@@ -265,11 +266,8 @@ fn wrong_usage(error: &clap::Error) -> ExitCode {
     if !is_json {
         error.exit();
     }
-    let text = error.to_string();
-    let first = text.lines().next().unwrap_or_default();
-    let message = first.strip_prefix("error: ").unwrap_or(first);
-    let failure = Failure::new(Code::Usage, message)
-        .hint("see kukuri --help", "kukuri --help をご覧ください");
+    let failure =
+        args::wrong_usage_failure(error).hint("see kukuri --help", "kukuri --help をご覧ください");
     ended(&failure, true)
 }
 

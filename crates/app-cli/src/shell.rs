@@ -14,7 +14,7 @@ use std::{
 };
 
 use kukuri_application::views::NamedTopic;
-use kukuri_domain::TopicRef;
+use kukuri_domain::{TopicRef, words};
 use kukuri_node::{Client, Code, Failure, client::ReadQuery};
 use kukuri_terminal::{console::Console, language::say, render};
 use kukuri_wiring::{Access, Need};
@@ -124,7 +124,8 @@ impl<'a> Shell<'a> {
     /// The topic in use.
     fn topic(&self) -> Result<&NamedTopic, Failure> {
         self.topic.as_ref().ok_or_else(|| {
-            Failure::new(Code::Usage, "no topic is chosen").hint(
+            let message = words!("no topic is chosen", "トピックが選ばれていません");
+            Failure::new(Code::Usage, message).hint(
                 "choose one of your topics ('topics' lists them): use TOPIC",
                 "参加しているトピック（topics で表示）から選んでください: use TOPIC",
             )
@@ -209,7 +210,10 @@ impl<'a> Shell<'a> {
             .as_deref()
             .is_some_and(|file| file != Path::new("-"));
         if !has_value && !has_file {
-            return Err(no_value("there is no value"));
+            return Err(no_value(words!(
+                "there is no value",
+                "値が指定されていません"
+            )));
         }
         self.write(write_of(self.args, put).await?).await
     }

@@ -71,7 +71,9 @@ impl From<Failure> for AppError {
         let (kind, note) = match failure.problem {
             Some(problem) => (problem.kind(), problem.note()),
             None => {
-                details.insert(0, failure.message);
+                if failure.message != words.en {
+                    details.insert(0, failure.message);
+                }
                 (code.clone(), None)
             }
         };
@@ -137,9 +139,14 @@ mod tests {
 
     #[test]
     fn what_is_written_for_a_terminal_is_left_out() {
-        let newer =
-            Failure::new(Code::Refused, "a new rule").hint("add --yes", "--yes を付けてください");
-        let error = AppError::from(newer);
+        let words = Words::new("a new rule", "新しい規則");
+        let own =
+            Failure::new(Code::Refused, words.clone()).hint("add --yes", "--yes を付けてください");
+        let error = AppError::from(own.clone());
+        assert_eq!(error.problem.words, words);
+        assert!(error.details.is_empty() && error.remedy.is_none());
+        // A node of another version sends only the English.
+        let error = AppError::from(Failure { words: None, ..own });
         assert_eq!(error.problem.words, Code::Refused.meaning());
         assert_eq!(error.details, ["a new rule"]);
         assert!(error.remedy.is_none());

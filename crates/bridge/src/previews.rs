@@ -1,7 +1,7 @@
 //! The pictures that the page shows. Must never give it a file itself, only a preview that the node has encoded.
 
 use kukuri_application::{ports::PreviewSize, views::TopicFile};
-use kukuri_domain::TopicRef;
+use kukuri_domain::{TopicRef, words};
 use kukuri_node::{Client, Code, Failure};
 use tokio::sync::Semaphore;
 
@@ -13,7 +13,15 @@ static TURNS: Semaphore = Semaphore::const_new(4);
 /// # Errors
 /// [`Code::NotFound`] for any other path; those of [`Client::preview`].
 pub async fn load(client: &Client, path: &str) -> Result<Vec<u8>, Failure> {
-    let no_address = || Failure::new(Code::NotFound, "this is no address of a picture");
+    let no_address = || {
+        Failure::new(
+            Code::NotFound,
+            words!(
+                "this is no address of a picture",
+                "これは画像のアドレスではありません"
+            ),
+        )
+    };
     let (wanted, size) = parse(path).ok_or_else(no_address)?;
     let _turn = TURNS.acquire().await;
     let topic = TopicRef::IdPrefix(wanted.topic_id.to_string());

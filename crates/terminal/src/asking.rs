@@ -9,6 +9,7 @@ use std::{
     io::{self, IsTerminal as _, Write as _},
 };
 
+use kukuri_domain::words;
 use kukuri_node::{Code, Failure};
 use zeroize::Zeroizing;
 
@@ -58,7 +59,12 @@ pub async fn ask(question: String) -> Result<String, Failure> {
         io::stdin().read_line(&mut line)?;
         Ok::<_, io::Error>(line.trim().to_owned())
     });
-    let failed = |error: String| Failure::new(Code::Unexpected, format!("failed to ask: {error}"));
+    let failed = |error: String| {
+        Failure::new(
+            Code::Unexpected,
+            words!("failed to ask: {error}", "入力を受け取れません: {error}"),
+        )
+    };
     match asked.await {
         Ok(answer) => answer.map_err(|error| failed(error.to_string())),
         Err(panic) => Err(failed(panic.to_string())),

@@ -23,7 +23,7 @@ use kukuri_application::{
     views::{Arrival, AuthorView, NamedTopic, PeerView, TopicEvent, TopicView},
 };
 use kukuri_domain::{
-    EventId, EventOrder, PeerId, UnixMs, peer::ConnectionState, roster::SecretKind,
+    EventId, EventOrder, PeerId, UnixMs, peer::ConnectionState, roster::SecretKind, words,
 };
 use kukuri_node::{Client, Code, Failure, TopicEvents, client::PAGE_POSTS_MAX};
 use tokio::{
@@ -329,10 +329,11 @@ impl Chat {
         if ended == Ended::Left && self.refused > 0 && !self.has_commands {
             let n = render::grouped(self.refused);
             let lines = if self.refused == 1 { "line" } else { "lines" };
-            return Err(Failure::new(
-                Code::LinesRefused,
-                format!("{n} {lines} could not be posted"),
-            ));
+            let message = words!(
+                "{n} {lines} could not be posted",
+                "{n} 行を投稿できませんでした"
+            );
+            return Err(Failure::new(Code::LinesRefused, message));
         }
         Ok(ended)
     }

@@ -6,7 +6,7 @@
 use std::io::{self, IsTerminal as _, Write as _};
 
 use chrono::Local;
-use kukuri_domain::AuthorId;
+use kukuri_domain::{AuthorId, words};
 use kukuri_node::{Code, Failure};
 use serde::Serialize;
 
@@ -78,8 +78,7 @@ impl Console {
 
     /// Prints one JSON document on one line.
     pub fn json(&self, answer: &impl Serialize) -> Result<(), Failure> {
-        let line = serde_json::to_string(answer)
-            .map_err(|error| Failure::new(Code::Unexpected, error.to_string()))?;
+        let line = serde_json::to_string(answer).map_err(Failure::unexpected)?;
         self.text(&line)
     }
 
@@ -96,7 +95,10 @@ impl Console {
             Err(error) if error.kind() == io::ErrorKind::BrokenPipe => Err(Failure::output_gone()),
             Err(error) => Err(Failure::new(
                 Code::Database,
-                format!("failed to write the output: {error}"),
+                words!(
+                    "failed to write the output: {error}",
+                    "出力を書き込めません: {error}"
+                ),
             )),
         }
     }

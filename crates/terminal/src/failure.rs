@@ -32,6 +32,20 @@ pub fn shown(failure: &Failure) -> String {
     lines.join("\n  ") + "\n"
 }
 
+/// The message alone, for a line that reports a failure in passing.
+pub fn in_one_line(failure: &Failure) -> String {
+    if language::is_japanese() {
+        failure.heading().ja
+    } else {
+        failure.in_one_line()
+    }
+}
+
+/// The detail of a failure that left everything as it was.
+pub fn nothing_changed() -> String {
+    say!("nothing was changed", "何も変更していません")
+}
+
 /// The line of JSON for standard error.
 fn json(failure: &Failure) -> String {
     let mut failure = failure.clone();
@@ -52,7 +66,8 @@ fn json(failure: &Failure) -> String {
 fn hint(failure: &Failure) -> Option<Words> {
     let flags = ProfileFlags::of_process();
     let own = |hint: &str| {
-        let japanese = failure.hint_ja.as_deref().unwrap_or(hint);
+        let words = failure.hint_words.as_deref();
+        let japanese = words.map_or(hint, |words| words.ja.as_str());
         Words::new(flags.add_to(hint), flags.add_to(japanese))
     };
     let remedy = failure.remedy.as_deref();
@@ -96,7 +111,8 @@ mod tests {
 
     #[test]
     fn an_error_says_what_is_so_and_what_to_do() {
-        let failure = Failure::new(Code::Vault, "the vault needs a passphrase")
+        let message = Words::new("the vault needs a passphrase", "パスフレーズが必要です");
+        let failure = Failure::new(Code::Vault, message)
             .detail("there is no terminal to ask on")
             .hint("see kukuri --help", "kukuri --help をご覧ください");
         assert_eq!(
@@ -115,12 +131,19 @@ mod tests {
     }
 
     #[test]
-    fn a_failure_without_a_problem_is_headed_by_its_code() {
-        let failure = Failure::new(Code::Usage, "no such flag")
+    fn only_a_failure_without_words_is_headed_by_its_code() {
+        let message = Words::new("no such flag", "そのオプションはありません");
+        let mut failure = Failure::new(Code::Usage, message)
             .hint("see kukuri --help", "kukuri --help をご覧ください");
         assert_eq!(
             language::in_japanese(|| shown(&failure)),
-            "エラー: コマンドの使い方が違います\n  no such flag\n  対処: kukuri --help をご覧ください\n"
+            "エラー: そのオプションはありません\n  no such flag\n  対処: kukuri --help をご覧ください\n"
+        );
+        failure.words = None;
+        let shown = language::in_japanese(|| shown(&failure));
+        assert!(
+            shown.starts_with("エラー: コマンドの使い方が違います\n  no such flag\n"),
+            "{shown}"
         );
     }
 

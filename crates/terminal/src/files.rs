@@ -16,14 +16,17 @@ use kukuri_application::{
     ports::Cleaning,
     views::{Availability, FileState, FileView, InspectedFile, NamedTopic, PostView},
 };
-use kukuri_domain::{FileId, TopicRef, file::MediaKind};
+use kukuri_domain::{FileId, TopicRef, file::MediaKind, words};
 use kukuri_node::{Client, Code, Failure, client::FileForm, home::in_home_folder};
 use tokio::{
     sync::watch,
     time::{Instant, sleep_until},
 };
 
-use crate::{language, render, text};
+use crate::{
+    language::{self, say},
+    render, text,
+};
 
 /// The path of a user's file, as the node needs it.
 ///
@@ -97,7 +100,11 @@ pub fn split_number(named: &str) -> Result<(&str, Option<usize>), Failure> {
         return Ok((named, None));
     };
     let number = number.parse().map_err(|_| {
-        let message = format!("'{}' is not the number of a file", text::one_line(number));
+        let number = text::one_line(number);
+        let message = words!(
+            "'{number}' is not the number of a file",
+            "'{number}' はファイルの番号ではありません"
+        );
         Failure::new(Code::Usage, message).hint(
             "name a file by its post and its number, such as 3fa2bb01/2",
             "3fa2bb01/2 のように、投稿と番号でファイルを指定してください",
@@ -118,8 +125,14 @@ pub fn of_post(post: &PostView, number: Option<usize>) -> Result<Vec<FileView>, 
     }
     let id = post.event.id().short();
     let message = match number {
-        Some(n) if !post.files.is_empty() => format!("the post {id} has no file {n}"),
-        _ => format!("the post {id} has no files"),
+        Some(n) if !post.files.is_empty() => words!(
+            "the post {id} has no file {n}",
+            "投稿 {id} にファイル {n} はありません"
+        ),
+        _ => words!(
+            "the post {id} has no files",
+            "投稿 {id} にファイルはありません"
+        ),
     };
     Err(Failure::new(Code::NotFound, message).hint(
         "see the files of a topic: kukuri file list TOPIC",
@@ -146,7 +159,11 @@ pub fn destinations(files: &[FileView], output: Option<&Path>) -> Result<Vec<Pat
         Some(folder) if is_folder(&folder) => folder,
         Some(path) if files.len() == 1 => return Ok(vec![path]),
         Some(_) => {
-            let message = format!("the post has {} files", files.len());
+            let count = files.len();
+            let message = words!(
+                "the post has {count} files",
+                "この投稿にはファイルが {count} 件あります"
+            );
             return Err(Failure::new(Code::Usage, message).hint(
                 "name a folder, or one file by its number, such as 3fa2bb01/2",
                 "フォルダーを指定するか、3fa2bb01/2 のように番号でファイルを一つ選んでください",
@@ -235,7 +252,10 @@ pub async fn fetch(
 
 fn left_behind(topic: &NamedTopic, file: &FileView) -> Failure {
     let name = text::one_line(&file.name);
-    let message = format!("{name} is not here, and you have left #{topic}");
+    let message = words!(
+        "{name} is not here, and you have left #{topic}",
+        "{name} はこの端末になく、#{topic} からは退出しています"
+    );
     Failure::new(Code::NotJoined, message).hint(
         "join the topic again, or ask a member for the file",
         "トピックにもう一度参加するか、メンバーにファイルを送ってもらってください",
@@ -246,31 +266,50 @@ fn not_fetched(file: &FileView, state: FileState) -> Failure {
     let name = text::one_line(&file.name);
     match state {
         FileState::Forgotten => Failure::from(AttachmentProblem::FileForgotten).detail(name),
-        FileState::NoRoom => Failure::new(Code::DiskFull, format!("there is no room for {name}"))
-            .hint(
-                "make room on the disk, or raise storage.files_bytes_max; then try again",
-                "ディスクに空きを作るか storage.files_bytes_max を大きくして、もう一度実行してください",
+        FileState::NoRoom => Failure::new(
+            Code::DiskFull,
+            words!(
+                "there is no room for {name}",
+                "{name} を保存する空きがありません"
             ),
-        FileState::NotStored => Failure::new(Code::Database, format!("failed to store {name}"))
-            .hint(
-                "the log says why; kukuri config path shows where it is",
-                "原因はログにあります。ログの場所は kukuri config path で確認できます",
-            ),
+        )
+        .hint(
+            "make room on the disk, or raise storage.files_bytes_max; then try again",
+            "ディスクに空きを作るか storage.files_bytes_max を大きくして、もう一度実行してください",
+        ),
+        FileState::NotStored => Failure::new(
+            Code::Database,
+            words!("failed to store {name}", "{name} を保存できません"),
+        )
+        .hint(
+            "the log says why; kukuri config path shows where it is",
+            "原因はログにあります。ログの場所は kukuri config path で確認できます",
+        ),
         FileState::Relayed => {
-            let message = format!(
-                "{name} is too large for a relay, and no member who has it is in direct reach"
+            let message = words!(
+                "{name} is too large for a relay, and no member who has it is in direct reach",
+                "{name} はリレー経由で受け取るには大きすぎ、持っているメンバーには直接つながりません"
             );
             Failure::new(Code::Network, message).hint(
                 "try again on another network, or use a relay of your own (network.relays); on both devices, files.relay_bytes_max and files.public_relay_bytes_max set the limits",
                 "別のネットワークから試すか、自分のリレー（network.relays）を使ってください。上限は、両方の端末の files.relay_bytes_max と files.public_relay_bytes_max で決まります",
             )
         }
-        _ => Failure::new(Code::Network, format!("nobody who is online has {name}"))
-            .detail("what has come stays here, and your node goes on trying whenever it runs")
-            .hint(
-                "try again when a member who has the file is online",
-                "ファイルを持っているメンバーがオンラインのときに、もう一度実行してください",
+        _ => Failure::new(
+            Code::Network,
+            words!(
+                "nobody who is online has {name}",
+                "オンラインの人は誰も {name} を持っていません"
             ),
+        )
+        .detail(say!(
+            "what has come stays here, and your node goes on trying whenever it runs",
+            "受信済みの部分は残ります。ノードは動いている間、続きの取得を試みます"
+        ))
+        .hint(
+            "try again when a member who has the file is online",
+            "ファイルを持っているメンバーがオンラインのときに、もう一度実行してください",
+        ),
     }
 }
 

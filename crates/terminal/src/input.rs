@@ -3,18 +3,21 @@
 //! Owns where a line ends (LF, CRLF, and the CR of old Macs) and the errors for input that is no text.
 //! `kukuri_domain::encoding` decides what counts as text.
 
-use std::io::{self, BufRead, IsTerminal as _};
+use std::{
+    io::{self, BufRead, IsTerminal as _},
+    path::Path,
+};
 
 use chrono::{DateTime, FixedOffset};
-use kukuri_application::catalogue::problems::FileRemedy;
-use kukuri_domain::encoding::{self, NotText};
+use kukuri_application::catalogue::{Words, problems::FileRemedy};
+use kukuri_domain::{
+    encoding::{self, NotText},
+    words,
+};
 use kukuri_node::{Code, Failure};
 use tokio::sync::mpsc;
 
 use crate::{console, language::say, render, screen::Typed};
-
-/// What standard input is called.
-pub const STANDARD_INPUT: &str = "standard input";
 
 /// Lines that were read and wait to be taken; a fast writer waits for the disk.
 const LINES_CAPACITY: usize = 64;
@@ -83,19 +86,50 @@ fn typed(line: &Line) -> Typed {
     }
 }
 
+/// The name of standard input in a message.
+pub fn standard_input() -> Words {
+    words!("standard input", "標準入力")
+}
+
+/// The name of a file in a message that may also speak of standard input.
+pub fn file_name(path: &Path) -> Words {
+    let path = path.display();
+    words!("{path}", "「{path}」")
+}
+
+/// The message for an input that could not be read.
+pub fn unreadable(name: &Words, error: &io::Error) -> Words {
+    let Words { en, ja } = name;
+    words!(
+        "failed to read {en}: {error}",
+        "{ja}を読み込めません: {error}"
+    )
+}
+
 /// The error for a line of standard input that is no text. It speaks of the whole input where that
 /// is in another encoding.
 pub fn not_text(line: u64, why: NotText) -> Failure {
-    if why.is_whole_input() {
-        not_text_in(STANDARD_INPUT, why)
+    let name = if why.is_whole_input() {
+        standard_input()
     } else {
-        not_text_in(&format!("line {line} of {STANDARD_INPUT}"), why)
-    }
+        words!("line {line} of standard input", "標準入力の {line} 行目")
+    };
+    not_text_in(&name, why)
 }
 
 /// The same of a file, or of a line of it.
-pub fn not_text_in(name: &str, why: NotText) -> Failure {
-    Failure::new(Code::Usage, format!("{name} {why}")).remedy(FileRemedy::for_encoding(&why))
+pub fn not_text_in(name: &Words, why: NotText) -> Failure {
+    let Words { en, ja } = name;
+    let japanese = match why {
+        NotText::Encoding(found) => format!("{ja}の文字コードは {found} です。UTF-8 が必要です"),
+        NotText::Zero { byte } => format!(
+            "{ja}はテキストではありません（{} バイト目がゼロ）",
+            byte + 1
+        ),
+        NotText::NotUtf8 { byte } => format!("{ja}は UTF-8 ではありません（バイト位置 {byte}）"),
+    };
+    let message = Words::new(format!("{en} {why}"), japanese);
+    Failure::new(Code::Usage, message).remedy(FileRemedy::for_encoding(&why))
 }
 
 /// Says that something was read from standard input although neither `-` nor a file asked for it: in

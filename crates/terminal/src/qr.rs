@@ -1,5 +1,6 @@
 //! QR codes on a terminal, for another device's camera.
 
+use kukuri_domain::words;
 use kukuri_node::{Code, Failure};
 use qrcode::{EcLevel, QrCode, render::unicode};
 
@@ -10,7 +11,12 @@ use qrcode::{EcLevel, QrCode, render::unicode};
 pub fn code(text: &str) -> Result<String, Failure> {
     // Capitals take half the room, and a ticket reads the same in them.
     let code = QrCode::with_error_correction_level(text.to_ascii_uppercase(), EcLevel::L);
-    let code = code.map_err(|error| Failure::new(Code::TooLong, error.to_string()))?;
+    let code = code.map_err(|error| {
+        Failure::new(
+            Code::TooLong,
+            words!("{error}", "長すぎて QR コードにできません"),
+        )
+    })?;
     let picture = code
         .render::<unicode::Dense1x2>()
         .dark_color(unicode::Dense1x2::Dark)

@@ -6,8 +6,9 @@
 //! point. Crates that split lines as shells do say nothing of the word that is not finished, which
 //! completion needs, and read no code points.
 
-use kukuri_application::views::TopicView;
+use kukuri_application::{catalogue::Words, views::TopicView};
 use kukuri_domain::{TopicId, TopicName};
+use kukuri_node::{Code, Failure};
 use thiserror::Error;
 
 use crate::text;
@@ -24,6 +25,19 @@ pub enum QuoteError {
     /// A line ends with a backslash.
     #[error("there is nothing behind the backslash at the end")]
     End,
+}
+
+impl From<QuoteError> for Failure {
+    fn from(error: QuoteError) -> Self {
+        let japanese = match error {
+            QuoteError::Open(quote) => &format!("引用符 {quote} が閉じていません"),
+            QuoteError::Escape => {
+                "二重引用符の中でバックスラッシュの後に書けるのは n、t、r、\"、\\、u{...} だけです"
+            }
+            QuoteError::End => "行末のバックスラッシュの後に何もありません",
+        };
+        Self::new(Code::Usage, Words::new(error.to_string(), japanese))
+    }
 }
 
 /// A word of a line.

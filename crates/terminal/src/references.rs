@@ -4,7 +4,7 @@
 
 use chrono::Local;
 use kukuri_application::views::{AuthorView, PostView};
-use kukuri_domain::{AuthorId, EventRef, TopicRef};
+use kukuri_domain::{AuthorId, EventRef, TopicRef, words};
 use kukuri_node::{Client, Code, Failure, client::ReadQuery};
 
 use crate::{language::say, render::Render, text};
@@ -30,16 +30,33 @@ pub fn post_ref(text: &str) -> Result<PostName, Failure> {
         return Ok(PostName::Last);
     }
     let id = text.parse().map_err(|error| {
-        Failure::new(
-            Code::Usage,
-            format!("'{text}' is not the id of a post: {error}"),
-        )
-        .hint(
+        let message = words!(
+            "'{text}' is not the id of a post: {error}",
+            "'{text}' は投稿の ID ではありません"
+        );
+        Failure::new(Code::Usage, message).hint(
             "give the digits that `kukuri read` shows before the post",
             "`kukuri read` で投稿の前に表示される桁を指定してください",
         )
     })?;
     Ok(PostName::Id(id))
+}
+
+/// Parses the id of an invite, a request or a line of the membership log.
+///
+/// # Errors
+/// [`Code::Usage`].
+pub fn parse_id(text: &str) -> Result<EventRef, Failure> {
+    text.parse().map_err(|error| {
+        let message = words!(
+            "'{text}' is no id: {error}",
+            "'{text}' は ID ではありません"
+        );
+        Failure::new(Code::Usage, message).hint(
+            "give at least the first 8 digits that are shown",
+            "表示された ID の最初の 8 桁以上を指定してください",
+        )
+    })
 }
 
 impl PostName {
@@ -59,7 +76,10 @@ impl PostName {
                 };
                 let newest = client.read(&query).await?.posts.into_iter().next();
                 return newest.ok_or_else(|| {
-                    let message = format!("there is no post in {topic} yet");
+                    let message = words!(
+                        "there is no post in {topic} yet",
+                        "{topic} にはまだ投稿がありません"
+                    );
                     Failure::new(Code::NoEvent, message)
                 });
             }
@@ -137,11 +157,11 @@ pub async fn author_of(client: &Client, who: &str) -> Result<AuthorView, Failure
     }
     client.find_author(who).await?.ok_or_else(|| {
         let who = text::one_line(who);
-        Failure::new(
-            Code::Usage,
-            format!("'{who}' is not an author's name or key"),
-        )
-        .hint(
+        let message = words!(
+            "'{who}' is not an author's name or key",
+            "'{who}' は投稿者の名前でも鍵でもありません"
+        );
+        Failure::new(Code::Usage, message).hint(
             "give a name that only one author has, the first eight digits of a key, or npub1...",
             "一人だけの名前、鍵の先頭 8 桁、または npub1... を指定してください",
         )

@@ -10,6 +10,7 @@ use std::{
     time::Duration,
 };
 
+use kukuri_domain::words;
 use kukuri_node::{
     Code, Exit, Failure,
     node::SHUTDOWN_MAX,
@@ -41,7 +42,10 @@ impl StopGuard {
     /// [`Code::Unexpected`] if the system does not let us.
     pub fn watch() -> Result<Self, Failure> {
         let mut signals = StopSignals::listen().map_err(|error| {
-            let message = format!("failed to listen to signals: {error}");
+            let message = words!(
+                "failed to listen to signals: {error}",
+                "シグナルを受け取る準備ができません: {error}"
+            );
             Failure::new(Code::Unexpected, message)
         })?;
         let asked = CancellationToken::new();

@@ -12,6 +12,7 @@ use kukuri_application::{
     catalogue::problems::{BackupProblem, KeyProblem},
     ports::VaultError,
 };
+use kukuri_domain::words;
 use kukuri_infra_keyring::{BackupError, Passphrase, PassphraseSource};
 use kukuri_node::{Failure, Home, home::in_home_folder};
 
@@ -62,7 +63,13 @@ fn not_opened(name: &str, error: &BackupError) -> Failure {
             BackupProblem::WrongBackupPassphrase { file }
         }
         BackupError::Passphrase(error) => {
-            return keys::of_passphrase(error, "the backup needs its passphrase");
+            return keys::of_passphrase(
+                error,
+                words!(
+                    "the backup needs its passphrase",
+                    "バックアップを開くにはパスフレーズが必要です"
+                ),
+            );
         }
         BackupError::Output(error) => return not_restored(error),
         BackupError::Access(error) => match (error.kind(), error.to_string()) {

@@ -3,7 +3,8 @@
 //! clap writes them in English and does not let one set them, so they are replaced here.
 
 use clap::{Arg, Command, builder::StyledStr};
-use kukuri_node::Code;
+use kukuri_application::catalogue::Words;
+use kukuri_node::{Code, Failure};
 use kukuri_terminal::language::{chosen, is_japanese, say};
 
 /// The help of `--help`, `--version` and `help`, with its Japanese.
@@ -85,6 +86,14 @@ pub fn wrong_usage_text(error: &clap::Error) -> String {
     // A command that needs another word behind it shows its help, which begins with no error.
     let text = text.replacen("error:", &format!("{head}\n "), 1);
     format!("{}\n", text.trim_end().trim_end_matches('.'))
+}
+
+/// The same as a failure, with the first line of clap's English.
+pub fn wrong_usage_failure(error: &clap::Error) -> Failure {
+    let text = error.to_string();
+    let first = text.lines().next().unwrap_or_default();
+    let message = first.strip_prefix("error: ").unwrap_or(first);
+    Failure::new(Code::Usage, Words::new(message, Code::Usage.meaning().ja))
 }
 
 fn with_fixed_words(text: &str) -> String {

@@ -12,12 +12,14 @@ use kukuri_application::{
     catalogue::problems::BackupProblem,
     views::{BackupView, EarlierDeviceView, Loss},
 };
+use kukuri_domain::words;
 use kukuri_node::{Code, Failure, home::in_home_folder, platform::SystemClock};
 use kukuri_terminal::{
     asking::{ask, has_terminal, is_yes, take_standard_input},
     console::{Console, aside},
-    input::STANDARD_INPUT,
-    language::say,
+    failure::nothing_changed,
+    input,
+    language::{self, say},
     render,
     stopping::StopGuard,
     text,
@@ -139,10 +141,11 @@ async fn may_replace(file: &Path) -> Result<bool, Failure> {
     if is_yes(&ask(question).await?) {
         Ok(true)
     } else {
-        Err(
-            Failure::new(Code::NotConfirmed, "the file was not replaced")
-                .detail("nothing was changed"),
+        Err(Failure::new(
+            Code::NotConfirmed,
+            words!("the file was not replaced", "ファイルは置き換えていません"),
         )
+        .detail(nothing_changed()))
     }
 }
 
@@ -157,10 +160,10 @@ pub async fn restore(args: &ProfileArgs, options: &RestoreArgs) -> Result<(), Fa
         let stream = take_standard_input().map_err(|error| {
             Failure::new(
                 Code::Usage,
-                format!("failed to read {STANDARD_INPUT}: {error}"),
+                input::unreadable(&input::standard_input(), &error),
             )
         })?;
-        BackupInput::from_stream(STANDARD_INPUT, stream)?
+        BackupInput::from_stream(&input::standard_input().en, stream)?
     } else {
         BackupInput::open(&file)?
     };
@@ -242,10 +245,13 @@ async fn lost(
         }
         match chosen(&words, devices) {
             Ok(lost) => return Ok(lost),
-            Err(failure) => console.remark(&failure.message),
+            Err(failure) => console.remark(&language::chosen(failure.heading())),
         }
     }
-    let failure = Failure::new(Code::NotConfirmed, "nothing was restored");
+    let failure = Failure::new(
+        Code::NotConfirmed,
+        words!("nothing was restored", "何も復元していません"),
+    );
     Err(failure.hint(
         "name the lost devices with --lost, or add --lost none",
         "なくした端末を --lost で指定するか、--lost none を付けてください",
@@ -272,16 +278,27 @@ fn chosen(
         if meant.is_empty() && digits != "none" && digits != "all" {
             let known = devices.iter().map(|device| device.peer_id.short());
             let known: Vec<String> = known.collect();
-            let message = format!("'{}' is none of your earlier devices", text::one_line(word));
+            let word = text::one_line(word);
+            let message = words!(
+                "'{word}' is none of your earlier devices",
+                "以前の端末に '{word}' はありません"
+            );
             return Err(Failure::new(Code::NotFound, message)
-                .detail(format!("they are: {}", known.join(", ")))
+                .detail(say!(
+                    "they are: {devices}",
+                    "以前の端末: {devices}",
+                    devices = known.join(", ")
+                ))
                 .hint(
                     "give its name, or at least the first 8 digits that are shown",
                     "名前か、表示された ID の最初の 8 桁以上を指定してください",
                 ));
         }
         if meant.len() > 1 && digits != "all" {
-            let message = format!("'{digits}' fits more than one device");
+            let message = words!(
+                "'{digits}' fits more than one device",
+                "'{digits}' は複数の端末に当てはまります"
+            );
             return Err(Failure::new(Code::Ambiguous, message)
                 .hint("give more digits", "もっと多くの桁を指定してください"));
         }

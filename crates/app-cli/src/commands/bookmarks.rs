@@ -1,6 +1,6 @@
 //! `kukuri bookmark`
 
-use kukuri_domain::{EventId, TopicRef};
+use kukuri_domain::{EventId, TopicRef, words};
 use kukuri_node::{Client, Code, Failure, client::BookmarkQuery};
 use kukuri_terminal::{
     language::say,
@@ -77,7 +77,12 @@ async fn newest(client: &Client) -> Result<EventId, Failure> {
     };
     let newest = client.bookmarks(query).await?.into_iter().next();
     let newest = newest.map(|bookmark| bookmark.id);
-    newest.ok_or_else(|| Failure::new(Code::NoEvent, "you have no bookmarks"))
+    newest.ok_or_else(|| {
+        Failure::new(
+            Code::NoEvent,
+            words!("you have no bookmarks", "ブックマークはありません"),
+        )
+    })
 }
 
 async fn list(args: &ProfileArgs, limit: u32) -> Result<(), Failure> {

@@ -8,7 +8,7 @@ use kukuri_application::{
     catalogue::problems::CommunityProblem,
     views::{AuthorView, TopicView},
 };
-use kukuri_domain::{AuthorId, TopicRef, circle::Word, limits::PAGE_DESCRIPTION_CHARS_MAX};
+use kukuri_domain::{AuthorId, TopicRef, circle::Word, limits::PAGE_DESCRIPTION_CHARS_MAX, words};
 use kukuri_node::{Client, Code, Failure};
 use kukuri_terminal::{
     asking::{ask, has_terminal, is_yes},
@@ -52,17 +52,18 @@ pub async fn founder(args: &ProfileArgs, options: &FounderArgs) -> Result<(), Fa
             // It refuses a private topic, before anything is asked.
             client.candidates(&topic).await?;
             if !options.yes && !has_terminal() {
-                let message = "kukuri cannot ask here whether to set a founder";
+                let message = words!(
+                    "kukuri cannot ask here whether to set a founder",
+                    "ここでは、創設者を設定してよいか確認できません"
+                );
                 return Err(Failure::new(Code::NotConfirmed, message).hint(
                     "only welcomed people will be shown; to agree, add --yes",
                     "承認された人だけが表示されるようになります。よければ --yes を付けてください",
                 ));
             }
             if !options.yes && !agrees_to(client, &view, founder).await? {
-                return Err(Failure::new(
-                    Code::NotConfirmed,
-                    "the founder was not changed",
-                ));
+                let message = words!("the founder was not changed", "創設者は変更していません");
+                return Err(Failure::new(Code::NotConfirmed, message));
             }
             view = if options.me {
                 let exchange = Exchange::begin(access, console, &options.host).await?;
@@ -238,7 +239,10 @@ async fn dismiss(
                 agrees(&question, &[]).await?
             }
             None => {
-                let message = "kukuri cannot ask here whether to keep the moderator's decisions";
+                let message = words!(
+                    "kukuri cannot ask here whether to keep the moderator's decisions",
+                    "ここでは、モデレーターの決定を引き継ぐかどうか確認できません"
+                );
                 return Err(Failure::new(Code::NotConfirmed, message).hint(
                     "add --keep to repeat them as yours, or --drop to let them end",
                     "引き継ぐには --keep を、無効にするには --drop を付けてください",

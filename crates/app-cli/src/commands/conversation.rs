@@ -6,7 +6,7 @@
 use std::time::Duration;
 
 use kukuri_application::views::{PostView, SentView};
-use kukuri_domain::{EventId, TopicRef};
+use kukuri_domain::{EventId, TopicRef, words};
 use kukuri_node::{Client, Code, Failure, client::PAGE_POSTS_MAX};
 use kukuri_terminal::{
     console::Console,
@@ -224,7 +224,12 @@ pub async fn undo(
         }
         if own.len() > 1 {
             let signs: Vec<String> = own.keys().map(|content| text::one_line(content)).collect();
-            let message = format!("you have reacted with {}", signs.join(" and "));
+            let en = signs.join(" and ");
+            let ja = signs.join("、");
+            let message = words!(
+                "you have reacted with {en}",
+                "リアクションが複数あります: {ja}"
+            );
             return Err(Failure::new(Code::Usage, message).hint(
                 "name the reaction to remove: kukuri react TOPIC ID SIGN --undo",
                 "取り消すリアクションを指定してください: kukuri react トピック ID 記号 --undo",

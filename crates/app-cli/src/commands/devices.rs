@@ -10,10 +10,11 @@ use kukuri_application::{
     catalogue::problems::{DeviceProblem, TalkRemedy},
     views::{DeviceKind, Loss, OwnDeviceView, OwnDevicesView},
 };
-use kukuri_domain::{PeerId, TopicRef};
+use kukuri_domain::{PeerId, TopicRef, words};
 use kukuri_node::{Client, Code, Failure};
 use kukuri_terminal::{
     asking::{ask, has_terminal, is_yes},
+    failure::nothing_changed,
     heard::{CONNECTED_WITHIN, Heard},
     language::say,
     render, text,
@@ -226,7 +227,10 @@ fn to_remove(text: &str, own: &OwnDevicesView) -> Result<(PeerId, String, bool),
 
 async fn confirm_removal(device: &str) -> Result<(), Failure> {
     if !has_terminal() {
-        let message = format!("kukuri cannot ask here whether to remove {device}");
+        let message = words!(
+            "kukuri cannot ask here whether to remove {device}",
+            "ここでは、{device} を外してよいか確認できません"
+        );
         return Err(Failure::new(Code::Usage, message).hint(
             "add --yes to remove the device",
             "端末を外すには --yes を付けてください",
@@ -238,8 +242,9 @@ async fn confirm_removal(device: &str) -> Result<(), Failure> {
         device = device
     );
     if !is_yes(&ask(question).await?) {
-        let failure = Failure::new(Code::NotConfirmed, "no device was removed");
-        return Err(failure.detail("nothing was changed"));
+        let message = words!("no device was removed", "端末は外していません");
+        let failure = Failure::new(Code::NotConfirmed, message);
+        return Err(failure.detail(nothing_changed()));
     }
     Ok(())
 }
@@ -292,11 +297,17 @@ fn find<'a, T>(
     match meant[..] {
         [device] => Ok(device),
         [] => {
-            let message = format!("'{text}' is none of your devices");
+            let message = words!(
+                "'{text}' is none of your devices",
+                "あなたの端末に '{text}' はありません"
+            );
             Err(Failure::new(Code::NotFound, message).remedy(TalkRemedy::ListDevices))
         }
         _ => {
-            let message = format!("'{text}' fits more than one device");
+            let message = words!(
+                "'{text}' fits more than one device",
+                "'{text}' は複数の端末に当てはまります"
+            );
             Err(Failure::new(Code::Ambiguous, message).hint(
                 "give the digits that `kukuri device list` shows",
                 "`kukuri device list` に出る桁を指定してください",

@@ -9,6 +9,7 @@ use std::{
 };
 
 use kukuri_application::views::{CheckResult, CheckView};
+use kukuri_domain::words;
 use kukuri_node::{
     Code, Failure,
     config::{self, ConfigSources},
@@ -108,7 +109,8 @@ fn write(bundle: &Bundle, report: &str) -> Result<(), Failure> {
 }
 
 fn is_there(path: &Path) -> Failure {
-    let message = format!("{} is there already", path.display());
+    let path = path.display();
+    let message = words!("{path} is there already", "{path} はすでにあります");
     Failure::new(Code::Refused, message).hint(
         "name another file, or replace it with --overwrite",
         "別のファイルを指定するか、--overwrite で置き換えてください",

@@ -3,10 +3,12 @@
 //! Must never erase without a yes, and never start a log in the folder that it empties.
 
 use kukuri_application::erase;
+use kukuri_domain::words;
 use kukuri_node::{Code, Failure};
 use kukuri_terminal::{
     asking::{ask, has_terminal, is_yes},
     console::Console,
+    failure::nothing_changed,
     language::say,
     render,
 };
@@ -34,12 +36,19 @@ pub async fn run(args: &ProfileArgs, options: &EraseArgs) -> Result<(), Failure>
             "このプロファイルを完全に消去しますか? [y/N] "
         );
         if !is_yes(&ask(format!("{warning}\n{question}")).await?) {
-            let failure = Failure::new(Code::NotConfirmed, "the profile was not erased");
-            return Err(failure.detail("nothing was changed"));
+            let message = words!(
+                "the profile was not erased",
+                "プロファイルは消去していません"
+            );
+            let failure = Failure::new(Code::NotConfirmed, message);
+            return Err(failure.detail(nothing_changed()));
         }
     } else {
         console.remark(&warning);
-        let message = "kukuri cannot ask here whether to erase the profile";
+        let message = words!(
+            "kukuri cannot ask here whether to erase the profile",
+            "ここでは、プロファイルを消去してよいか確認できません"
+        );
         return Err(Failure::new(Code::Usage, message).hint(
             "add --yes to erase the profile",
             "プロファイルを消去するには --yes を付けてください",

@@ -13,11 +13,12 @@ use kukuri_application::{
     catalogue::size::size_text,
     views::{FileState, FileView, ForgottenView, NamedTopic},
 };
-use kukuri_domain::{AuthorId, TopicRef};
+use kukuri_domain::{AuthorId, TopicRef, words};
 use kukuri_node::{Client, Code, Failure};
 use kukuri_terminal::{
     asking::{ask, has_terminal, is_yes},
     console::Console,
+    failure::nothing_changed,
     files,
     language::say,
     quoting::argument,
@@ -75,7 +76,8 @@ impl Chosen {
             let kv = KvTopic::open(client, console, &topic).await?;
             let entry = kv.value(key_of(key)?).await?;
             let file = entry.file.ok_or_else(|| {
-                let message = format!("{} holds no file", text::one_line(key));
+                let key = text::one_line(key);
+                let message = words!("{key} holds no file", "{key} の値はファイルではありません");
                 Failure::new(Code::NotFound, message).hint(
                     "print its value: kukuri kv get TOPIC KEY",
                     "値を表示するには: kukuri kv get TOPIC KEY",
@@ -93,7 +95,11 @@ impl Chosen {
             PostName::Last => {
                 let newest = client.posts_with_files(&topic, 1, None).await?.pop();
                 newest.ok_or_else(|| {
-                    Failure::new(Code::NoEvent, format!("no post in {topic} has files"))
+                    let message = words!(
+                        "no post in {topic} has files",
+                        "{topic} にファイル付きの投稿はありません"
+                    );
+                    Failure::new(Code::NoEvent, message)
                 })?
             }
         };
@@ -197,12 +203,17 @@ async fn get(args: &ProfileArgs, options: &FileGetArgs) -> Result<(), Failure> {
     let is_printed = output.is_some_and(user_file::is_standard_output);
     let console = Console::of_process(args.json);
     if is_printed && console.is_terminal {
-        return Err(
-            Failure::new(Code::Usage, "kukuri does not print a file on a terminal").hint(
-                "name a file with -o FILE, or send the output to a file or a program",
-                "-o FILE でファイルを指定するか、出力をファイルやプログラムに渡してください",
+        return Err(Failure::new(
+            Code::Usage,
+            words!(
+                "kukuri does not print a file on a terminal",
+                "ファイルの中身はターミナルには出力しません"
             ),
-        );
+        )
+        .hint(
+            "name a file with -o FILE, or send the output to a file or a program",
+            "-o FILE でファイルを指定するか、出力をファイルやプログラムに渡してください",
+        ));
     }
     let saved = download::run(args, Need::Read, async |client, console| {
         let Chosen { topic, files, .. } = Chosen::find(client, console, &options.which).await?;
@@ -353,8 +364,12 @@ async fn confirm_loss(file: &FileView) -> Result<(), Failure> {
         return Ok(());
     }
     let name = text::one_line(&file.name);
-    let refusal = Failure::new(Code::NotConfirmed, format!("nobody else has {name}"))
-        .detail("nothing was changed")
+    let message = words!(
+        "nobody else has {name}",
+        "{name} を持っている人はほかにいません"
+    );
+    let refusal = Failure::new(Code::NotConfirmed, message)
+        .detail(nothing_changed())
         .hint(
             "add --yes to forget it anyway",
             "ほかに誰も持っていないファイルです。それでも破棄するには --yes を付けてください",
@@ -454,15 +469,28 @@ fn listed_as(mut files: Vec<ForgottenView>, named: &str) -> Result<Vec<Forgotten
     files.retain(|file| file.id.to_string().starts_with(&digits));
     let failure = match files.len() {
         _ if digits.len() < ID_DIGITS_MIN => {
-            Failure::new(Code::Usage, format!("'{digits}' is not the id of a file"))
+            let message = words!(
+                "'{digits}' is not the id of a file",
+                "'{digits}' はファイルの ID ではありません"
+            );
+            Failure::new(Code::Usage, message)
         }
         1 => return Ok(files),
         0 => Failure::new(
             Code::NotFound,
-            format!("no forgotten file has the id {digits}"),
+            words!(
+                "no forgotten file has the id {digits}",
+                "破棄したファイルに ID {digits} のものはありません"
+            ),
         ),
         _ => files.iter().fold(
-            Failure::new(Code::Ambiguous, format!("{digits} fits more than one file")),
+            Failure::new(
+                Code::Ambiguous,
+                words!(
+                    "{digits} fits more than one file",
+                    "{digits} は複数のファイルに当てはまります"
+                ),
+            ),
             |failure, file| failure.detail(file.id.to_string()),
         ),
     };

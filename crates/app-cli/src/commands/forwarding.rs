@@ -6,7 +6,7 @@ use kukuri_application::{
     catalogue::problems::{AttachmentProblem, PostProblem, Problem},
     views::{FileView, PostView},
 };
-use kukuri_domain::TopicRef;
+use kukuri_domain::{TopicRef, words};
 use kukuri_node::{Client, Code, Failure};
 use kukuri_terminal::{
     asking::{ask, has_terminal, is_yes},
@@ -93,7 +93,11 @@ fn chosen_files(post: &PostView, number: Option<&str>) -> Result<Vec<FileView>, 
     };
     let numbered = |n: usize| post.files.iter().find(|file| file.n == n);
     let Some(file) = number.parse().ok().and_then(numbered) else {
-        let message = format!("the post has no file {}", text::one_line(number));
+        let number = text::one_line(number);
+        let message = words!(
+            "the post has no file {number}",
+            "この投稿にファイル {number} はありません"
+        );
         return Err(Failure::new(Code::NotFound, message).hint(
             "`kukuri file list TOPIC` shows the files with their numbers",
             "`kukuri file list TOPIC` でファイルとその番号を確かめてください",

@@ -3,6 +3,7 @@
 use std::{fs, path::Path};
 
 use clap::CommandFactory as _;
+use kukuri_domain::words;
 use kukuri_node::{Code, Failure};
 use kukuri_terminal::language;
 
@@ -13,7 +14,11 @@ pub fn run(folder: &Path) -> Result<(), Failure> {
     let generate = || clap_mangen::generate_to(Cli::command(), folder);
     let written = fs::create_dir_all(folder).and_then(|()| language::in_english(generate));
     written.map_err(|error| {
-        let message = format!("failed to write {}: {error}", folder.display());
+        let folder = folder.display();
+        let message = words!(
+            "failed to write {folder}: {error}",
+            "{folder} に書き込めません: {error}"
+        );
         Failure::new(Code::Unexpected, message)
     })
 }

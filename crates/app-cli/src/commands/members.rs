@@ -10,10 +10,10 @@ pub(super) mod secrets;
 use std::{path::Path, time::Duration};
 
 use kukuri_application::{
-    catalogue::{causes::Cause, problems::MemberRemedy},
+    catalogue::{Words, causes::Cause, problems::MemberRemedy},
     views::{AuthorView, MemberWarning, Standing, TopicEvent, TopicView},
 };
-use kukuri_domain::{AuthorId, EventId, EventRef, TopicName, TopicRef, roster::Ticket};
+use kukuri_domain::{AuthorId, EventId, EventRef, TopicName, TopicRef, roster::Ticket, words};
 use kukuri_node::{Client, Code, Failure, home::in_home_folder};
 use kukuri_terminal::{
     asking::{ask, has_terminal, is_yes},
@@ -21,7 +21,7 @@ use kukuri_terminal::{
     console::Console,
     heard::Heard,
     language::say,
-    references::author_of,
+    references::{author_of, parse_id},
     render, text,
 };
 use kukuri_wiring::{Access, Need, secret_file::KeyFile, user_file};
@@ -61,7 +61,10 @@ pub(super) async fn create(
     let spelling = Some(name);
     let name = name.parse::<TopicName>()?;
     if !is_private {
-        let message = "a public topic need not be made: it is there as soon as somebody joins it";
+        let message = words!(
+            "a public topic need not be made: it is there as soon as somebody joins it",
+            "公開トピックは作る必要がありません。誰かが参加すれば、そのまま使えます"
+        );
         return Err(Failure::new(Code::Usage, message).hint(
             "add --private for one that only invited people join; a public one needs only its name",
             "招待した人だけのトピックなら --private を付けてください。公開トピックは名前だけで参加できます",
@@ -175,12 +178,17 @@ async fn confirm(client: &Client, ticket: &str, is_agreed: bool) -> Result<(), F
         return Ok(());
     }
     if !has_terminal() {
-        return Err(
-            Failure::new(Code::Usage, "kukuri cannot ask here whether to join").hint(
-                "add --yes if you trust the invite",
-                "招待を信頼できるなら、--yes を付けてください",
+        return Err(Failure::new(
+            Code::Usage,
+            words!(
+                "kukuri cannot ask here whether to join",
+                "ここでは、参加してよいか確認できません"
             ),
-        );
+        )
+        .hint(
+            "add --yes if you trust the invite",
+            "招待を信頼できるなら、--yes を付けてください",
+        ));
     }
     let shown = render::ticket(&client.preview_ticket(ticket).await?, client.now());
     let answer = ask(format!(
@@ -191,7 +199,8 @@ async fn confirm(client: &Client, ticket: &str, is_agreed: bool) -> Result<(), F
     if is_yes(&answer) {
         Ok(())
     } else {
-        Err(Failure::new(Code::Refused, "you did not join"))
+        let message = words!("you did not join", "参加を取りやめました");
+        Err(Failure::new(Code::Refused, message))
     }
 }
 
@@ -248,11 +257,17 @@ async fn still_waiting(client: &Client, topic: &TopicRef, name: &TopicName) -> F
     let explained = client.explain(topic).await.ok();
     let diagnosis = explained.and_then(|explained| explained.conclusion.diagnosis);
     let message = match diagnosis.map(|diagnosis| diagnosis.cause) {
-        Some(cause @ (Cause::InviteEnded | Cause::InviteWithdrawn | Cause::InviteUsed)) => format!(
-            "no device that the invite for #{name} names has answered yet; another peer says: {}",
-            cause.words().en
+        Some(cause @ (Cause::InviteEnded | Cause::InviteWithdrawn | Cause::InviteUsed)) => {
+            let Words { en, ja } = cause.words();
+            words!(
+                "no device that the invite for #{name} names has answered yet; another peer says: {en}",
+                "#{name} の招待にある端末からは、まだ応答がありません。別のピアからの情報: {ja}"
+            )
+        }
+        _ => words!(
+            "no member of #{name} has answered yet",
+            "#{name} のメンバーからは、まだ応答がありません"
         ),
-        _ => format!("no member of #{name} has answered yet"),
     };
     Failure::new(Code::Network, message).hint(
         "keep your node running, it goes on asking: kukuri up",
@@ -295,7 +310,7 @@ pub(super) async fn members(args: &ProfileArgs, name: &str) -> Result<(), Failur
 
 /// `kukuri topic remove`
 pub(super) async fn remove(args: &ProfileArgs, options: &RemoveArgs) -> Result<(), Failure> {
-    let since = options.since.as_deref().map(statement_ref).transpose()?;
+    let since = options.since.as_deref().map(parse_id).transpose()?;
     with_topic(args, &options.topic, async |access, console, topic| {
         let client = access.client();
         // The members of a topic that was left can be read, but not removed.
@@ -307,13 +322,17 @@ pub(super) async fn remove(args: &ProfileArgs, options: &RemoveArgs) -> Result<(
             None => None,
             Some(id) => {
                 let log = client.topic_log(topic).await?.log;
-                Some(one_of(log.iter().map(|entry| entry.id), id, "line")?)
+                let ids = log.iter().map(|entry| entry.id);
+                Some(one_of(ids, id, words!("line", "記録"))?)
             }
         };
         let who = shown(&person);
         if !options.yes {
             if !has_terminal() {
-                let message = format!("kukuri cannot ask here whether to remove {who}");
+                let message = words!(
+                    "kukuri cannot ask here whether to remove {who}",
+                    "ここでは、{who} を外してよいか確認できません"
+                );
                 return Err(Failure::new(Code::Usage, message).hint(
                     "add --yes to remove them",
                     "外すには --yes を付けてください",
@@ -326,7 +345,8 @@ pub(super) async fn remove(args: &ProfileArgs, options: &RemoveArgs) -> Result<(
                 topic = topic
             );
             if !is_yes(&ask(question).await?) {
-                return Err(Failure::new(Code::Refused, "nobody was removed"));
+                let message = words!("nobody was removed", "誰も外していません");
+                return Err(Failure::new(Code::Refused, message));
             }
         }
         let removed = client.remove_member(topic, person.pubkey, since);
@@ -505,33 +525,27 @@ pub(super) async fn log(args: &ProfileArgs, topic: &str) -> Result<(), Failure> 
     .await
 }
 
-fn statement_ref(text: &str) -> Result<EventRef, Failure> {
-    text.parse().map_err(|error| {
-        let message = format!("'{text}' is no id: {error}");
-        Failure::new(Code::Usage, message).hint(
-            "give at least the first 8 digits that are shown",
-            "表示された ID の最初の 8 桁以上を指定してください",
-        )
-    })
-}
-
 /// The one that is meant.
 fn one_of(
     ids: impl Iterator<Item = EventId>,
     meant: EventRef,
-    what: &str,
+    what: Words,
 ) -> Result<EventId, Failure> {
+    let Words { en, ja } = what;
     let range = meant.ids();
     let found: Vec<EventId> = ids.filter(|id| range.contains(id)).collect();
     match found[..] {
         [id] => Ok(id),
         [] => Err(Failure::new(
             Code::NotFound,
-            format!("there is no {what} {meant}"),
+            words!("there is no {en} {meant}", "{ja} {meant} はありません"),
         )),
         _ => Err(Failure::new(
             Code::Ambiguous,
-            format!("{meant} fits more than one {what}"),
+            words!(
+                "{meant} fits more than one {en}",
+                "{meant} は複数の{ja}に当てはまります"
+            ),
         )
         .hint("give more digits", "もっと多くの桁を指定してください")),
     }
@@ -558,14 +572,22 @@ fn person_among(
     match (meant.next(), meant.next()) {
         (Some(person), None) => Ok(person),
         (Some(_), Some(_)) => {
-            let message = format!("'{}' fits more than one member", text::one_line(who));
+            let who = text::one_line(who);
+            let message = words!(
+                "'{who}' fits more than one member",
+                "'{who}' は複数のメンバーに当てはまります"
+            );
             Err(Failure::new(Code::Ambiguous, message).hint(
                 "give the first digits of the key",
                 "鍵の最初の数桁を指定してください",
             ))
         }
         _ => {
-            let message = format!("'{}' is not in {topic}", text::one_line(who));
+            let who = text::one_line(who);
+            let message = words!(
+                "'{who}' is not in {topic}",
+                "'{who}' は {topic} のメンバーではありません"
+            );
             Err(Failure::new(Code::NotFound, message).remedy(MemberRemedy::ListMembers))
         }
     }

@@ -7,6 +7,7 @@ use kukuri_domain::{
     TopicRef,
     encoding::{text_of, with_plain_line_ends},
     limits::EVENT_BYTES_MAX,
+    words,
 };
 use kukuri_node::{Code, Failure};
 use kukuri_terminal::{
@@ -95,9 +96,15 @@ pub fn answer_posted(console: Console, posted: &PostView) -> Result<(), Failure>
 const COUNTED_MAX: u64 = 1 << 30;
 
 fn too_long(bytes: u64) -> Failure {
-    let least = if bytes < COUNTED_MAX { "" } else { "at least " };
-    let message =
-        format!("the post has {least}{bytes} bytes, at most {EVENT_BYTES_MAX} are possible");
+    let (least, or_more) = if bytes < COUNTED_MAX {
+        ("", "")
+    } else {
+        ("at least ", "以上")
+    };
+    let message = words!(
+        "the post has {least}{bytes} bytes, at most {EVENT_BYTES_MAX} are possible",
+        "投稿が {bytes} バイト{or_more}あります。上限は {EVENT_BYTES_MAX} バイトです"
+    );
     Failure::new(Code::TooLong, message).remedy(PostRemedy::SplitPost)
 }
 
@@ -113,7 +120,7 @@ fn text_of_input() -> Result<String, Failure> {
     let failed = |error: io::Error| {
         Failure::new(
             Code::Unexpected,
-            format!("failed to read standard input: {error}"),
+            input::unreadable(&input::standard_input(), &error),
         )
     };
     let mut bytes = Vec::new();
@@ -126,7 +133,7 @@ fn text_of_input() -> Result<String, Failure> {
     if more > 0 {
         return Err(too_long(kept + more));
     }
-    let text = text_of(&bytes).map_err(|why| input::not_text_in(input::STANDARD_INPUT, why))?;
+    let text = text_of(&bytes).map_err(|why| input::not_text_in(&input::standard_input(), why))?;
     let text = with_plain_line_ends(text);
     Ok(text.trim_end_matches('\n').to_owned())
 }

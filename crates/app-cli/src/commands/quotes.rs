@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use kukuri_domain::TopicRef;
+use kukuri_domain::{TopicRef, words};
 use kukuri_node::{Code, Failure};
 use kukuri_terminal::references::post_ref;
 use kukuri_wiring::Need;
@@ -18,7 +18,8 @@ pub async fn quote(
 ) -> Result<(), Failure> {
     let text = posts::text_given(args, text)?;
     if text.trim().is_empty() {
-        return Err(Failure::new(Code::Empty, "a quote needs a comment").hint(
+        let message = words!("a quote needs a comment", "引用にはコメントが必要です");
+        return Err(Failure::new(Code::Empty, message).hint(
             "to repost it without one: kukuri repost TOPIC ID",
             "コメントなしでリポストするには: kukuri repost TOPIC ID",
         ));

@@ -4,7 +4,7 @@ use std::collections::HashSet;
 
 use chrono::Local;
 use kukuri_application::views::{CommunityView, FirstLine, NodeEvent, PostView, TopicEvent};
-use kukuri_domain::{EventId, EventRef, TopicName, TopicRef, UnixMs};
+use kukuri_domain::{EventId, EventRef, TopicName, TopicRef, UnixMs, words};
 use kukuri_node::{
     Client, Code, Failure,
     client::{Before, FindQuery, Posts, ReadQuery, Scope},
@@ -319,9 +319,15 @@ async fn follow(client: &Client, console: Console, query: &ReadQuery) -> Result<
     }
     Err(Failure::new(
         Code::Unexpected,
-        format!("kukuri has stopped following #{topic}"),
+        words!(
+            "kukuri has stopped following #{topic}",
+            "#{topic} の新着の表示が止まりました"
+        ),
     )
-    .detail("you left the topic, or the node stopped"))
+    .detail(say!(
+        "you left the topic, or the node stopped",
+        "トピックから退出したか、ノードが止まりました"
+    )))
 }
 
 /// `kukuri search`
@@ -396,7 +402,10 @@ fn before(text: &str) -> Result<Position, Failure> {
         return Ok(Position::Time(UnixMs(ms)));
     }
     let post = text.parse().map_err(|_| {
-        let message = format!("--before: '{text}' is neither the id of a post nor a time");
+        let message = words!(
+            "--before: '{text}' is neither the id of a post nor a time",
+            "--before の '{text}' は、投稿の ID でも時刻でもありません"
+        );
         Failure::new(Code::Usage, message).hint(
             "give the digits that `kukuri read` shows before a post, or a time such as 2026-11-21T09:00:00Z",
             "`kukuri read` で投稿の前に表示される桁か、2026-11-21T09:00:00Z のような時刻を指定してください",

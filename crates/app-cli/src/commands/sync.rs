@@ -5,7 +5,7 @@
 use std::time::Duration;
 
 use kukuri_application::views::SyncView;
-use kukuri_domain::{TopicRef, peer::ConnectionState};
+use kukuri_domain::{TopicRef, peer::ConnectionState, words};
 use kukuri_node::{Client, Code, Failure};
 use kukuri_terminal::{console::Console, language::say, render};
 use serde_json::json;
@@ -171,7 +171,11 @@ fn has_met(topics: &[SyncView]) -> bool {
 }
 
 fn nobody_answered() -> Failure {
-    Failure::new(Code::Network, "no member answered")
+    let message = words!(
+        "no member answered",
+        "どのメンバーからも応答がありませんでした"
+    );
+    Failure::new(Code::Network, message)
         .hint(
             "try again when a member is online, or see why none is found: kukuri explain TOPIC",
             "メンバーがオンラインのときにやり直すか、見つからない理由を調べてください: kukuri explain トピック",

@@ -8,14 +8,14 @@ use kukuri_application::{
     catalogue::problems::TalkRemedy,
     views::{AuthorView, RequestView, Standing, TopicEvent, TopicView},
 };
-use kukuri_domain::{EventId, EventRef, TopicName, TopicRef};
+use kukuri_domain::{EventId, EventRef, TopicName, TopicRef, words};
 use kukuri_node::{Client, Code, Failure, client::NodeEvents};
 use kukuri_terminal::{
     asking::{ask, has_terminal, is_yes},
     coming_back,
     console::Console,
     language::say,
-    references::author_of,
+    references::{author_of, parse_id},
 };
 use kukuri_wiring::Access;
 use tokio::time::{Instant, timeout_at};
@@ -87,7 +87,8 @@ async fn confirm_new_talk(
     ) {
         Ok(())
     } else {
-        Err(Failure::new(Code::NotConfirmed, "you keep the old talk"))
+        let message = words!("you keep the old talk", "これまでの会話をそのまま残します");
+        Err(Failure::new(Code::NotConfirmed, message))
     }
 }
 
@@ -97,7 +98,7 @@ pub async fn accept(
     request: &str,
     local_name: Option<TopicName>,
 ) -> Result<(), Failure> {
-    let request = request_ref(request)?;
+    let request = parse_id(request)?;
     with_requests(args, async |access, console| {
         let client = access.client();
         let request = one_of(&client.requests().await?, request)?;
@@ -111,7 +112,7 @@ pub async fn accept(
 
 /// `kukuri inbox --not-now`
 pub async fn decline(args: &ProfileArgs, request: &str) -> Result<(), Failure> {
-    let request = request_ref(request)?;
+    let request = parse_id(request)?;
     with_requests(args, async |access, console| {
         let client = access.client();
         let requests = client.requests().await?;
@@ -209,22 +210,15 @@ async fn person_of(client: &Client, who: &str) -> Result<AuthorView, Failure> {
     author_of(client, who.trim().trim_start_matches('@')).await
 }
 
-fn request_ref(text: &str) -> Result<EventRef, Failure> {
-    text.parse().map_err(|error| {
-        let message = format!("'{text}' is no id: {error}");
-        Failure::new(Code::Usage, message).hint(
-            "give at least the first 8 digits that are shown",
-            "表示された ID の最初の 8 桁以上を指定してください",
-        )
-    })
-}
-
 /// The request that is meant.
 fn one_of(requests: &[RequestView], meant: EventRef) -> Result<EventId, Failure> {
     let mut found = requests.iter().map(|request| request.id);
     let found = found.find(|id| meant.ids().contains(id));
     found.ok_or_else(|| {
-        Failure::new(Code::NotFound, format!("there is no request {meant}"))
-            .remedy(TalkRemedy::OpenInbox)
+        let message = words!(
+            "there is no request {meant}",
+            "リクエスト {meant} はありません"
+        );
+        Failure::new(Code::NotFound, message).remedy(TalkRemedy::OpenInbox)
     })
 }

@@ -5,6 +5,7 @@
 use std::time::Duration;
 
 use kukuri_application::catalogue::problems::NodeRemedy;
+use kukuri_domain::words;
 use kukuri_node::{Client, Code, Failure, control};
 use kukuri_terminal::{
     console::{Console, wants_colours},
@@ -49,7 +50,8 @@ async fn sample(client: &Client) -> Result<Sample, Failure> {
     };
     asked.await.map_err(|failure: Failure| match failure.code {
         Code::Closed => {
-            Failure::new(Code::Closed, "the node has ended").remedy(NodeRemedy::RestartNode)
+            let message = words!("the node has ended", "ノードが終了しました");
+            Failure::new(Code::Closed, message).remedy(NodeRemedy::RestartNode)
         }
         _ => failure,
     })
@@ -80,7 +82,11 @@ async fn watch(client: Client, samples: mpsc::Sender<(Instant, Result<Sample, Fa
 
 async fn live(client: &Client) -> Result<(), Failure> {
     let failed = |error: std::io::Error| {
-        Failure::new(Code::Unexpected, format!("the terminal failed: {error}"))
+        let message = words!(
+            "the terminal failed: {error}",
+            "ターミナルを操作できません: {error}"
+        );
+        Failure::new(Code::Unexpected, message)
     };
     let guard = StopGuard::watch()?;
     let mut last = (Instant::now(), sample(client).await?);

@@ -6,7 +6,7 @@ use std::{collections::HashMap, net::SocketAddr, pin::pin};
 
 use chrono::Local;
 use kukuri_application::views::{AuthorView, Changed, NodeEvent, OtherCopyView, TopicEvent};
-use kukuri_domain::PeerId;
+use kukuri_domain::{PeerId, words};
 use kukuri_node::{Code, Failure};
 use kukuri_terminal::{
     console::Console,
@@ -56,7 +56,11 @@ pub async fn run(
 
 async fn already_running(access: &Access) -> Failure {
     let profile = access.client().profile();
-    let message = format!("a node of profile \"{}\" is running already", profile.name);
+    let name = &profile.name;
+    let message = words!(
+        "a node of profile \"{name}\" is running already",
+        "プロファイル「{name}」のノードはすでに動いています"
+    );
     let pid = match access.client().status().await {
         Ok(status) => status.pid,
         // It ended meanwhile; the hint is the same.
@@ -64,7 +68,12 @@ async fn already_running(access: &Access) -> Failure {
     };
     let failure = Failure::new(Code::InUse, message);
     let failure = match pid {
-        Some(pid) => failure.detail(format!("process {pid}, {}", profile.home)),
+        Some(pid) => failure.detail(say!(
+            "process {pid}, {home}",
+            "プロセス {pid}、{home}",
+            pid = pid,
+            home = profile.home
+        )),
         None => failure,
     };
     failure.hint(

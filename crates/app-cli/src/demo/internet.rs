@@ -9,7 +9,7 @@ use kukuri_application::{
     doctor::report::Trial,
     views::{CheckName, CheckResult, CheckView},
 };
-use kukuri_domain::{EventId, TopicName};
+use kukuri_domain::{EventId, TopicName, words};
 use kukuri_node::{
     Client, Code, Failure, Home, Settings,
     client::ReadQuery,
@@ -56,7 +56,13 @@ pub async fn run(args: &ProfileArgs, is_agreed: bool) -> Result<(), Failure> {
     if is_met {
         return Ok(());
     }
-    let failure = Failure::new(Code::Network, "the two nodes did not reach each other");
+    let failure = Failure::new(
+        Code::Network,
+        words!(
+            "the two nodes did not reach each other",
+            "二つのノードは互いに接続できませんでした"
+        ),
+    );
     Err(failure.hint(
         "the report says how far they came; please send it to the maintainers",
         "どこまで進んだかは報告に書いてあります。開発者に送ってください",
@@ -102,7 +108,11 @@ async fn confirm(is_agreed: bool) -> Result<(), Failure> {
         return Ok(());
     }
     if !has_terminal() {
-        let failure = Failure::new(Code::Usage, "kukuri cannot ask here whether to go on");
+        let message = words!(
+            "kukuri cannot ask here whether to go on",
+            "ここでは、続けてよいか確認できません"
+        );
+        let failure = Failure::new(Code::Usage, message);
         return Err(failure.hint(
             "add --yes if it may ask these servers",
             "これらのサーバーと通信してよければ、--yes を付けてください",
@@ -112,7 +122,8 @@ async fn confirm(is_agreed: bool) -> Result<(), Failure> {
     if is_yes(&answer) {
         Ok(())
     } else {
-        Err(Failure::new(Code::Refused, "nobody was asked"))
+        let message = words!("nobody was asked", "どこにも問い合わせていません");
+        Err(Failure::new(Code::Refused, message))
     }
 }
 

@@ -10,7 +10,7 @@ use std::{
 };
 
 use kukuri_application::views::TopicEvent;
-use kukuri_domain::{EventId, PeerId, TopicName, peer::FoundBy};
+use kukuri_domain::{EventId, PeerId, TopicName, peer::FoundBy, words};
 use kukuri_node::{
     Client, Code, Failure,
     client::{PAGE_POSTS_MAX, ReadQuery},
@@ -224,10 +224,12 @@ impl Swarm {
 
     async fn nobody_found(&self, lonely: &Member) -> Failure {
         let seconds = WAIT_MAX.as_secs();
-        let failure = Failure::new(
-            Code::Network,
-            format!("{} found nobody within {seconds} s", lonely.name),
+        let name = &lonely.name;
+        let message = words!(
+            "{name} found nobody within {seconds} s",
+            "{name} は {seconds} 秒以内に誰も見つけられませんでした"
         );
+        let failure = Failure::new(Code::Network, message);
         match lonely.client.explain(&self.topic).await {
             Ok(explain) => {
                 let text = render::explain(&explain, lonely.client.now());

@@ -4,7 +4,7 @@
 
 use std::{collections::BTreeSet, io::Write as _, time::Duration};
 
-use kukuri_domain::EventId;
+use kukuri_domain::{EventId, words};
 use kukuri_node::{Code, Failure};
 use kukuri_terminal::{language::say, text::padded};
 
@@ -83,7 +83,13 @@ impl Report {
         if self.is_complete {
             return Ok(());
         }
-        let failure = Failure::new(Code::Unexpected, "a post did not reach every node");
+        let failure = Failure::new(
+            Code::Unexpected,
+            words!(
+                "a post did not reach every node",
+                "一部のノードに届かなかった投稿があります"
+            ),
+        );
         Err(failure.hint(
             "please send this output to the maintainers",
             "この出力を開発者に送ってください",

@@ -2,14 +2,15 @@
 //!
 //! Must never print the key in the clear unless somebody has confirmed it.
 
+use kukuri_domain::words;
 use kukuri_infra_keyring::{KeyTextError, ncryptsec, nsec};
 use kukuri_node::{Code, Failure};
-use kukuri_terminal::{asking, console::Console, language::say};
+use kukuri_terminal::{asking, console::Console, failure::nothing_changed, language::say};
 use kukuri_wiring::{Reason, author_key, keys};
 use serde_json::json;
 use zeroize::Zeroizing;
 
-use super::{blocking, hold, is_confirmed, not_confirmed};
+use super::{blocking, hold, is_confirmed};
 use crate::{
     access::place_of,
     args::{ExportArgs, ProfileArgs},
@@ -37,12 +38,26 @@ pub(super) async fn run(
     );
     let secret = author_key::read(&place).await?;
     let sealed = blocking(move || {
-        let passphrase = source
-            .for_creating()
-            .map_err(|error| keys::of_passphrase(&error, "the copy needs a passphrase"))?;
+        let passphrase = source.for_creating().map_err(|error| {
+            keys::of_passphrase(
+                &error,
+                words!(
+                    "the copy needs a passphrase",
+                    "鍵の写しにはパスフレーズが必要です"
+                ),
+            )
+        })?;
         ncryptsec(&secret, &passphrase).map_err(failed)
     });
     print(console, "ncryptsec", &sealed.await??)
+}
+
+fn not_confirmed() -> Failure {
+    let message = words!(
+        "showing the secret key in the clear was not confirmed",
+        "確認が取れなかったため、暗号化していない秘密鍵は表示しません"
+    );
+    Failure::new(Code::NotConfirmed, message).detail(nothing_changed())
 }
 
 async fn confirm(options: &ExportArgs) -> Result<(), Failure> {
@@ -50,7 +65,7 @@ async fn confirm(options: &ExportArgs) -> Result<(), Failure> {
         return Ok(());
     }
     if !asking::has_terminal() {
-        let failure = not_confirmed("showing the secret key in the clear");
+        let failure = not_confirmed();
         return Err(failure.hint(
             "leave out --nsec to get a copy that is encrypted with a passphrase, or add --yes",
             "パスフレーズで暗号化した写しにするなら --nsec を外し、このまま続けるなら --yes を付けてください",
@@ -65,7 +80,7 @@ async fn confirm(options: &ExportArgs) -> Result<(), Failure> {
     if is_confirmed(question).await? {
         Ok(())
     } else {
-        Err(not_confirmed("showing the secret key in the clear"))
+        Err(not_confirmed())
     }
 }
 

@@ -4,12 +4,15 @@
 
 use std::io::{self, Read as _};
 
-use kukuri_application::ports::VaultError;
-use kukuri_application::{keys::Imported, ports::SecretBytes};
-use kukuri_domain::{AuthorId, encoding::text_of};
+use kukuri_application::{
+    catalogue::{Problem, problems::KeyProblem},
+    keys::Imported,
+    ports::{SecretBytes, VaultError},
+};
+use kukuri_domain::{AuthorId, encoding::text_of, words};
 use kukuri_infra_keyring::{KeyTextError, PassphraseSource, SealedKey, WrittenKey};
 use kukuri_node::{Code, Failure};
-use kukuri_terminal::{asking, console::Console, input, language::say};
+use kukuri_terminal::{asking, console::Console, failure::nothing_changed, input, language::say};
 use kukuri_wiring::{
     Reason,
     author_key::{self, Import},
@@ -18,7 +21,7 @@ use kukuri_wiring::{
 use serde_json::json;
 use zeroize::Zeroizing;
 
-use super::{blocking, hold, is_confirmed, not_confirmed};
+use super::{blocking, hold, is_confirmed};
 use crate::{
     access::place_of,
     args::{ImportArgs, ProfileArgs},
@@ -91,13 +94,21 @@ async fn confirm(
     }
     let npub = before.map(|author| author.npub());
     if options.from.is_some() || !asking::has_terminal() {
-        let who = npub.as_deref().unwrap_or("somebody already");
-        return Err(not_confirmed("replacing the identity")
-            .detail(format!("this profile is {who}"))
-            .hint(
-                "make a copy first (kukuri identity export), then add --yes",
-                "先に写しを作り（kukuri identity export）、それから --yes を付けてください",
-            ));
+        let current = match &npub {
+            Some(npub) => say!(
+                "this profile is {npub}",
+                "このプロファイルの身元は {npub} です",
+                npub = npub
+            ),
+            None => say!(
+                "this profile is somebody already",
+                "このプロファイルにはすでに身元があります"
+            ),
+        };
+        return Err(not_confirmed().detail(current).hint(
+            "make a copy first (kukuri identity export), then add --yes",
+            "先に写しを作り（kukuri identity export）、それから --yes を付けてください",
+        ));
     }
     let question = say!(
         "This profile is {who}.\n\
@@ -110,8 +121,16 @@ async fn confirm(
     if is_confirmed(question).await? {
         Ok(())
     } else {
-        Err(not_confirmed("replacing the identity"))
+        Err(not_confirmed())
     }
+}
+
+fn not_confirmed() -> Failure {
+    let message = words!(
+        "replacing the identity was not confirmed",
+        "確認が取れなかったため、身元は置き換えていません"
+    );
+    Failure::new(Code::NotConfirmed, message).detail(nothing_changed())
 }
 
 /// The key in the clear.
@@ -120,8 +139,15 @@ async fn read_key(options: &ImportArgs) -> Result<SecretBytes, Failure> {
         Some("-") => blocking(read_input).await??,
         // What it is is not repeated: it may be a key.
         Some(_) => {
-            return Err(Failure::new(Code::Usage, "kukuri takes no secret key as an argument")
-                .detail("other programs can read arguments, and the shell remembers them")
+            let message = words!(
+                "kukuri takes no secret key as an argument",
+                "秘密鍵は引数では受け付けません"
+            );
+            return Err(Failure::new(Code::Usage, message)
+                .detail(say!(
+                    "other programs can read arguments, and the shell remembers them",
+                    "引数はほかのプログラムから読めるうえ、シェルの履歴にも残ります"
+                ))
                 .hint(
                     "give it on standard input (cat FILE | kukuri identity import -), or type it when kukuri asks; if this was your key, others may know it now",
                     "標準入力で渡すか（cat FILE | kukuri identity import -）、尋ねられたときに入力してください。これが本当の鍵なら、もうほかの人に知られているかもしれません",
@@ -138,12 +164,17 @@ async fn read_key(options: &ImportArgs) -> Result<SecretBytes, Failure> {
             .await??
         }
         None => {
-            return Err(
-                Failure::new(Code::Usage, "kukuri needs a terminal to ask for the key").hint(
-                    "give it on standard input: cat FILE | kukuri identity import -",
-                    "標準入力で渡してください: cat FILE | kukuri identity import -",
+            return Err(Failure::new(
+                Code::Usage,
+                words!(
+                    "kukuri needs a terminal to ask for the key",
+                    "鍵を入力するにはターミナルが必要です"
                 ),
-            );
+            )
+            .hint(
+                "give it on standard input: cat FILE | kukuri identity import -",
+                "標準入力で渡してください: cat FILE | kukuri identity import -",
+            ));
         }
     };
     match WrittenKey::parse(&text).map_err(no_key)? {
@@ -160,7 +191,12 @@ async fn read_key(options: &ImportArgs) -> Result<SecretBytes, Failure> {
 fn open_sealed(sealed: &SealedKey, source: &PassphraseSource) -> Result<SecretBytes, Failure> {
     let mut attempt = 1;
     loop {
-        let failed = |error| keys::of_passphrase(&error, "the encrypted key needs its passphrase");
+        let failed = |error| {
+            keys::of_passphrase(
+                &error,
+                Problem::from(KeyProblem::KeyPassphraseNeeded).words(),
+            )
+        };
         let passphrase = source.for_opening(attempt).map_err(failed)?;
         match sealed.open(&passphrase) {
             Err(KeyTextError::WrongPassphrase) if attempt < source.attempts_max() => attempt += 1,
@@ -170,9 +206,12 @@ fn open_sealed(sealed: &SealedKey, source: &PassphraseSource) -> Result<SecretBy
                 }
                 return Err(Failure::new(
                     Code::WrongPassphrase,
-                    "the passphrase of the encrypted key is wrong",
+                    words!(
+                        "the passphrase of the encrypted key is wrong",
+                        "暗号化した鍵のパスフレーズが違います"
+                    ),
                 )
-                .detail("nothing was changed"));
+                .detail(nothing_changed()));
             }
             Err(error) => return Err(no_key(error)),
             Ok(secret) => return Ok(secret),
@@ -191,7 +230,7 @@ fn read_input() -> Result<Zeroizing<String>, Failure> {
     match text_of(&bytes) {
         Ok(text) => Ok(Zeroizing::new(text.to_owned())),
         Err(why) if why.is_whole_input() => {
-            Err(input::not_text_in(input::STANDARD_INPUT, why).detail("nothing was changed"))
+            Err(input::not_text_in(&input::standard_input(), why).detail(nothing_changed()))
         }
         Err(_) => Err(no_key(KeyTextError::NoKey)),
     }
@@ -201,9 +240,15 @@ fn unreadable(error: &io::Error) -> Failure {
     if error.kind() == io::ErrorKind::Interrupted {
         return Failure::interrupted();
     }
-    Failure::new(Code::Unexpected, format!("failed to read the key: {error}"))
+    Failure::new(
+        Code::Unexpected,
+        words!(
+            "failed to read the key: {error}",
+            "鍵を読み込めません: {error}"
+        ),
+    )
 }
 
 fn no_key(error: KeyTextError) -> Failure {
-    keys::of_key_text(error).detail("nothing was changed")
+    keys::of_key_text(error).detail(nothing_changed())
 }

@@ -10,6 +10,7 @@ use kukuri_application::{
     keys::{MoveError, clear_leftovers, move_keys, open_or_create_keys},
     ports::{KeyStore, SecretVault, VaultError},
 };
+use kukuri_domain::words;
 use kukuri_node::{Code, Failure, IdentityFile, config::KeyringStore, identity_file::KeyPlace};
 use kukuri_terminal::{console::Console, failure, language::say};
 use kukuri_wiring::{Place, Reason, keys};
@@ -94,7 +95,11 @@ fn key_place(place: &Place) -> Result<KeyPlace, Failure> {
 }
 
 fn no_keys(place: &Place) -> Failure {
-    let message = format!("profile \"{}\" has no keys to move", place.home.profile());
+    let name = place.home.profile();
+    let message = words!(
+        "profile \"{name}\" has no keys to move",
+        "プロファイル「{name}」には移す鍵がありません"
+    );
     Failure::new(Code::NotFound, message).hint(
         "a new profile gets its keys in the store that keyring.store names",
         "新しいプロファイルの鍵は、keyring.store の場所に作られます",

@@ -4,7 +4,7 @@
 //! topics, and changed as often as one likes.
 
 use kukuri_application::views::ProfileView;
-use kukuri_domain::event::Profile;
+use kukuri_domain::{event::Profile, words};
 use kukuri_node::{Client, Code, Failure};
 use kukuri_terminal::{language::say, text};
 use kukuri_wiring::Need;
@@ -68,12 +68,17 @@ async fn set(
     let before = client.profile_of(client.author()).await?;
     let name = name.or(before.author.name.as_ref());
     let Some(name) = name else {
-        return Err(
-            Failure::new(Code::Usage, "a description needs a name").hint(
-                "give both: kukuri identity name NAME --about TEXT",
-                "両方を指定してください: kukuri identity name 名前 --about 自己紹介",
+        return Err(Failure::new(
+            Code::Usage,
+            words!(
+                "a description needs a name",
+                "自己紹介を設定するには名前が必要です"
             ),
-        );
+        )
+        .hint(
+            "give both: kukuri identity name NAME --about TEXT",
+            "両方を指定してください: kukuri identity name 名前 --about 自己紹介",
+        ));
     };
     let about = about.or(before.about.as_ref());
     client.set_profile(name, about.map(String::as_str)).await

@@ -3,10 +3,10 @@
 //! Must never guess: what is not understood is refused with what was wrong.
 
 use clap::{CommandFactory as _, FromArgMatches as _, error::ErrorKind};
-use kukuri_node::{Code, Failure};
+use kukuri_node::Failure;
 use kukuri_terminal::quoting::words;
 
-use crate::args::{ShellCommand, ShellLine, help_text, in_users_language};
+use crate::args::{ShellCommand, ShellLine, help_text, in_users_language, wrong_usage_failure};
 
 /// What a line says.
 #[derive(Debug)]
@@ -36,22 +36,17 @@ pub(super) fn parsed(line: &str) -> Result<Parsed, Failure> {
         Err(error) if error.kind() == ErrorKind::DisplayHelp => {
             Ok(Parsed::Help(plain(&help_text(&error))))
         }
-        Err(error) => {
-            let text = error.to_string();
-            let first = text.lines().next().unwrap_or_default();
-            let message = first.strip_prefix("error: ").unwrap_or(first);
-            Err(Failure::new(Code::Usage, message).hint(
-                "'help' lists the commands, 'help COMMAND' explains one",
-                "help でコマンドの一覧、help COMMAND で使い方がわかります",
-            ))
-        }
+        Err(error) => Err(wrong_usage_failure(&error).hint(
+            "'help' lists the commands, 'help COMMAND' explains one",
+            "help でコマンドの一覧、help COMMAND で使い方がわかります",
+        )),
     }
 }
 
 fn split(line: &str) -> Result<Vec<String>, Failure> {
     match words(line) {
         Ok(words) => Ok(words.into_iter().map(|word| word.text).collect()),
-        Err((error, _)) => Err(Failure::new(Code::Usage, error.to_string()).hint(
+        Err((error, _)) => Err(Failure::from(error).hint(
             "if the text contains quotes, put it in quotes of the other kind",
             "本文に引用符があるときは、もう一方の引用符で囲んでください",
         )),
@@ -84,6 +79,8 @@ fn plain(text: &str) -> String {
 
 #[cfg(test)]
 mod tests {
+    use kukuri_node::Code;
+
     use super::*;
 
     fn command(line: &str) -> ShellCommand {

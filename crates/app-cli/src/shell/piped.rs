@@ -5,7 +5,7 @@
 use std::time::Duration;
 
 use kukuri_node::Failure;
-use kukuri_terminal::{input, screen::Typed, stopping::StopGuard, text};
+use kukuri_terminal::{input, language::say, screen::Typed, stopping::StopGuard, text};
 
 use super::{Next, Shell};
 
@@ -53,7 +53,12 @@ async fn all_lines(shell: &mut Shell<'_>) -> Result<(), Failure> {
             Ok(Next::Exit) => return Ok(()),
             Err(failure) => {
                 let line = text::shortened(&text::one_line(&line), LINE_COLUMNS);
-                return Err(failure.detail(format!("line {number}: {line}")));
+                return Err(failure.detail(say!(
+                    "line {number}: {line}",
+                    "{number} 行目: {line}",
+                    number = number,
+                    line = line
+                )));
             }
         }
     }

@@ -91,6 +91,25 @@ fn errors_begin_with_their_meaning() {
 }
 
 #[test]
+fn an_error_of_a_command_is_headed_by_its_own_words() {
+    let home = Home::new();
+    in_english(&home, &["topic", "join", "lobby"]).check(0, &[]);
+    let args = ["bookmark", "remove", "last"];
+    in_english(&home, &args).check(8, &["error: you have no bookmarks\n"]);
+    in_japanese(&home, &args).check(
+        8,
+        &["エラー: ブックマークはありません\n  you have no bookmarks\n"],
+    );
+    in_japanese(&home, &[&["--json"], &args[..]].concat()).check(
+        8,
+        &[
+            r#""code":"no_event""#,
+            r#""message":"you have no bookmarks""#,
+        ],
+    );
+}
+
+#[test]
 fn json_is_the_same_in_every_language() {
     let home = Home::new();
     in_english(&home, &["topic", "join", "lobby"]).check(0, &[]);

@@ -39,9 +39,12 @@ pub struct Failure {
     /// The remedy in English, or a hint that only the terminal has.
     #[serde(default)]
     pub hint: Option<String>,
-    /// The Japanese of a hint that only the terminal has. It never leaves the process.
+    /// The message in every language, if it is no problem of the catalogue. It never leaves the process.
     #[serde(skip)]
-    pub hint_ja: Option<Box<str>>,
+    pub words: Option<Box<Words>>,
+    /// The hint in every language, if it is no remedy of the catalogue. Likewise.
+    #[serde(skip)]
+    pub hint_words: Option<Box<Words>>,
     /// The message as data. `None` if only the terminal has it, or if its kind is unknown.
     #[serde(default, deserialize_with = "kukuri_protocol::json::known")]
     pub problem: Option<Box<Problem>>,
@@ -58,7 +61,8 @@ impl From<Problem> for Failure {
             message: problem.words().en,
             details: problem.note().map(|note| note.en).into_iter().collect(),
             hint: remedy.as_ref().map(|remedy| remedy.words().en),
-            hint_ja: None,
+            words: None,
+            hint_words: None,
             problem: Some(Box::new(problem)),
             remedy: remedy.map(Box::new),
         }
@@ -67,13 +71,14 @@ impl From<Problem> for Failure {
 
 impl Failure {
     /// A failure that only the terminal has, such as a wrong argument. Others start from a [`Problem`].
-    pub fn new(code: Code, message: impl Into<String>) -> Self {
+    pub fn new(code: Code, message: Words) -> Self {
         Self {
             code,
-            message: message.into(),
+            message: message.en.clone(),
             details: Vec::new(),
             hint: None,
-            hint_ja: None,
+            words: Some(Box::new(message)),
+            hint_words: None,
             problem: None,
             remedy: None,
         }
@@ -101,12 +106,12 @@ impl Failure {
 
     /// Nobody reads the output any more.
     pub fn output_gone() -> Self {
-        Self::new(Code::OutputGone, "nobody reads the output")
+        Self::new(Code::OutputGone, Code::OutputGone.meaning())
     }
 
     /// What is wrong has been said already.
     pub fn said() -> Self {
-        Self::new(Code::Unexpected, "")
+        Self::new(Code::Unexpected, Words::new("", ""))
     }
 
     /// Reports this failure as the cause of `problem`. The code and the remedy stay.
@@ -118,10 +123,13 @@ impl Failure {
         self
     }
 
-    /// The words of the problem, or else the meaning of the code.
+    /// The message in every language. A failure from another version may have only its code's meaning.
     pub fn heading(&self) -> Words {
-        let problem = self.problem.as_deref();
-        problem.map_or_else(|| self.code.meaning(), Problem::words)
+        match (&self.problem, &self.words) {
+            (Some(problem), _) => problem.words(),
+            (None, Some(words)) => Words::clone(words),
+            (None, None) => self.code.meaning(),
+        }
     }
 
     /// Names the kind more closely.
@@ -135,7 +143,7 @@ impl Failure {
         self.code.exit()
     }
 
-    /// Adds a line.
+    /// Adds a line, which is shown as it is: an id, a cause, or a sentence in the user's language.
     pub fn detail(mut self, detail: impl Into<String>) -> Self {
         self.details.push(detail.into());
         self
@@ -158,15 +166,16 @@ impl Failure {
     pub fn remedy(mut self, remedy: impl Into<Remedy>) -> Self {
         let remedy = remedy.into();
         self.hint = Some(remedy.words().en);
-        self.hint_ja = None;
+        self.hint_words = None;
         self.remedy = Some(Box::new(remedy));
         self
     }
 
     /// Replaces the remedy with a hint that only the terminal shows, in English and in Japanese.
-    pub fn hint(mut self, en: impl Into<String>, ja: impl Into<Box<str>>) -> Self {
-        self.hint = Some(en.into());
-        self.hint_ja = Some(ja.into());
+    pub fn hint(mut self, en: impl Into<String>, ja: impl Into<String>) -> Self {
+        let words = Words::new(en, ja);
+        self.hint = Some(words.en.clone());
+        self.hint_words = Some(Box::new(words));
         self.remedy = None;
         self
     }

@@ -7,7 +7,7 @@ use kukuri_application::{
     catalogue::problems::PostRemedy,
     views::{PostView, Standing},
 };
-use kukuri_domain::{AuthorId, circle::Word};
+use kukuri_domain::{AuthorId, circle::Word, words};
 use kukuri_node::{
     Code, Failure,
     client::{Before, FindQuery, ReadQuery},
@@ -360,7 +360,10 @@ impl Chat {
     ) -> Result<PostView, Failure> {
         let shown = self.render.seen.posts_called(digits);
         if shown.len() > 1 {
-            let message = format!("{digits} fits more than one post");
+            let message = words!(
+                "{digits} fits more than one post",
+                "{digits} は複数の投稿に当てはまります"
+            );
             let failure = shown
                 .iter()
                 .fold(Failure::new(Code::Ambiguous, message), |failure, id| {
@@ -372,7 +375,10 @@ impl Chat {
             Some(id) => PostName::Id((*id).into()),
             None => post_ref(digits).map_err(|_| {
                 let digits = text::one_line(digits);
-                let message = format!("there is no post {digits} on the screen");
+                let message = words!(
+                    "there is no post {digits} on the screen",
+                    "画面に投稿 {digits} はありません"
+                );
                 Failure::new(Code::Usage, message).hint(
                     "give the digits that stand before the post",
                     "投稿の前にある文字を指定してください",
@@ -394,7 +400,10 @@ fn split(text: &str) -> (&str, &str) {
 
 fn needed<'a>(command: &str, rest: &'a str) -> Result<&'a str, Failure> {
     if rest.is_empty() {
-        let message = format!("{command} needs more words after it");
+        let message = words!(
+            "{command} needs more words after it",
+            "{command} の後に引数が必要です"
+        );
         Err(Failure::new(Code::Usage, message).hint(
             "see how to use each command: /help",
             "各コマンドの使い方は /help で見られます",

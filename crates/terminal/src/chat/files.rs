@@ -13,7 +13,7 @@ use kukuri_application::{
     views::{FileView, PostView},
 };
 use kukuri_domain::FileId;
-use kukuri_node::{Code, Failure, client::FileForm, home::in_home_folder};
+use kukuri_node::{Failure, client::FileForm, home::in_home_folder};
 use tokio::task::JoinSet;
 
 use super::Chat;
@@ -203,7 +203,7 @@ fn split_path(typed: &str, is_file: impl Fn(&Path) -> bool) -> Result<(PathBuf, 
         Ok(words) => words,
         // An apostrophe in the description is no quote.
         Err((_, words)) if words.len() > 1 => words,
-        Err((error, _)) => return Err(Failure::new(Code::Usage, error.to_string())),
+        Err((error, _)) => return Err(error.into()),
     };
     let path = words.first().map_or("", |word| &word.text);
     let rest = words.get(1).map_or("", |word| &typed[word.start..]);

@@ -8,6 +8,7 @@ use std::{
     },
 };
 
+use kukuri_domain::words;
 use kukuri_node::{Code, Failure};
 use tokio::sync::mpsc;
 
@@ -124,10 +125,11 @@ pub fn open_terminal(log: &LogScreen) -> Result<(Output, mpsc::Receiver<Typed>, 
     let is_typed = io::stdin().is_terminal();
     if is_typed && io::stdout().is_terminal() && !console::is_dumb() {
         let screen = Screen::open().map_err(|error| {
-            Failure::new(
-                Code::Unexpected,
-                format!("failed to take over the terminal: {error}"),
-            )
+            let message = words!(
+                "failed to take over the terminal: {error}",
+                "ターミナルを操作できません: {error}"
+            );
+            Failure::new(Code::Unexpected, message)
         })?;
         log.show_on(Some(screen.clone()));
         let typed = screen.read_keyboard();

@@ -13,7 +13,7 @@ use kukuri_application::views::{NamedTopic, TopicEvent};
 use kukuri_node::{Client, Failure};
 use tokio::{sync::watch, time::sleep};
 
-use crate::{language::say, references::learn, render::Render};
+use crate::{failure::in_one_line, language::say, references::learn, render::Render};
 
 /// When it is tried again after the terminal took no more.
 const RETRY: Duration = Duration::from_millis(100);
@@ -33,7 +33,7 @@ pub async fn print(
                 Some(current) => {
                     let done = follow(&client, &current, &mut render, columns, &printer).await;
                     if let Err(failure) = done {
-                        show(&printer, failure.in_one_line()).await;
+                        show(&printer, in_one_line(&failure)).await;
                     }
                     // A topic that was left has no news until another is chosen.
                     std::future::pending().await

@@ -38,6 +38,7 @@ use kukuri_domain::{
     event::Reply,
     peer::{ConnectionState, FoundBy, PathKind, SourceKind},
     topic::Visibility,
+    words,
 };
 use kukuri_node::{
     Code, Failure,
@@ -154,7 +155,13 @@ fn error(has_problem: bool) -> AppError {
     if has_problem {
         Failure::from(StoreError::Corrupt("a cause".into())).into()
     } else {
-        Failure::new(Code::Busy, "a message").into()
+        // A node of another version sends only the English.
+        let failure = Failure::new(Code::Busy, words!("a message", "メッセージ"));
+        Failure {
+            words: None,
+            ..failure
+        }
+        .into()
     }
 }
 

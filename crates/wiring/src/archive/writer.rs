@@ -15,6 +15,7 @@ use kukuri_application::{
     ports::{BackupContents, BackupKey},
     views::Step,
 };
+use kukuri_domain::words;
 use kukuri_infra_keyring::{
     BackupError, KdfCost, OpenBackup, Passphrase, PassphraseSource, SealedBackup, write_backup,
     write_backup_with_key,
@@ -116,8 +117,15 @@ impl ArchiveWriter for BackupOutput {
             Some(key) => Ok(Seal::Key(key)),
             None => self.source.for_creating().map(Seal::Passphrase),
         };
-        let secret =
-            secret.map_err(|error| keys::of_passphrase(&error, "the backup needs a passphrase"))?;
+        let secret = secret.map_err(|error| {
+            keys::of_passphrase(
+                &error,
+                words!(
+                    "the backup needs a passphrase",
+                    "バックアップにはパスフレーズが必要です"
+                ),
+            )
+        })?;
         let output = if self.key.is_some() {
             StagedFile::create_in_place(self.path.clone()).map(Output::File)
         } else if user_file::is_stream(&self.path) {

@@ -8,6 +8,7 @@ use std::path::Path;
 use kukuri_application::{
     catalogue::problems::UserFileProblem, keys::of_passphrase, operations::Progress,
 };
+use kukuri_domain::words;
 use kukuri_node::{Failure, control};
 use kukuri_terminal::{console::Console, language::say, render, stopping::StopGuard, text};
 use kukuri_wiring::{Place, Reason, archive::auto_backups};
@@ -29,7 +30,13 @@ pub(super) async fn switch_on(
     let source = passphrase_from(passphrase_file, folder, Reason::Backup);
     let passphrase = move || match source.for_creating() {
         Ok(passphrase) => Ok(passphrase.into_bytes()),
-        Err(error) => Err(of_passphrase(&error, "the backups need a passphrase")),
+        Err(error) => Err(of_passphrase(
+            &error,
+            words!(
+                "the backups need a passphrase",
+                "バックアップにはパスフレーズが必要です"
+            ),
+        )),
     };
     let backups = auto_backups(place);
     let guard = StopGuard::watch()?;
@@ -43,7 +50,10 @@ pub(super) async fn switch_on(
         backups.make(&unlocked, progress).await
     });
     let made = making.await.map_err(|failure| {
-        failure.detail("automatic backups are on, and a running node tries again")
+        failure.detail(say!(
+            "automatic backups are on, and a running node tries again",
+            "自動バックアップは有効です。ノードが動いていれば再試行します"
+        ))
     })?;
     let view = backups.view_after(&unlocked);
     console.answer(&json!({ "auto": view, "backup": made }), |_| {

@@ -48,7 +48,7 @@ pub(super) async fn import(
     let topic: TopicRef = topic.parse()?;
     let lines = match file {
         Some(path) if path != Path::new("-") => {
-            let name = path.display().to_string();
+            let name = input::file_name(path);
             let file = File::open(path).map_err(|error| not_read(&name, &error))?;
             lines::read(BufReader::new(file), &name)?
         }
@@ -60,7 +60,7 @@ pub(super) async fn import(
                     key = END_OF_INPUT
                 ));
             }
-            lines::read(io::stdin().lock(), input::STANDARD_INPUT)?
+            lines::read(io::stdin().lock(), &input::standard_input())?
         }
     };
     with_guard(args, Need::Node, async |access, console, guard| {
@@ -218,7 +218,7 @@ impl<'a> Import<'a> {
         {
             if let Some(write) = line.write_at(now) {
                 let json = serde_json::to_vec(&EntryForm::from(write.clone()))
-                    .map_err(|error| Failure::new(Code::Unexpected, error.to_string()))?;
+                    .map_err(Failure::unexpected)?;
                 bytes += json.len();
                 if bytes > BATCH_BYTES_MAX && !batch.is_empty() {
                     break;
@@ -265,9 +265,11 @@ impl<'a> Import<'a> {
         let words = render::imported(self.written, self.unchanged, self.expired);
         match result {
             Err(failure) if failure.code != Code::Interrupted => {
-                return Err(failure.detail(format!(
-                    "{} written before that; to write the other {left}, run the same command again",
-                    self.written
+                return Err(failure.detail(say!(
+                    "{written} written before that; to write the other {left}, run the same command again",
+                    "ここまでに {written} 件を書き込みました。残りの {left} 件を書くには、同じコマンドをもう一度実行してください",
+                    written = self.written,
+                    left = left
                 )));
             }
             Err(_) => console.remark(&say!(

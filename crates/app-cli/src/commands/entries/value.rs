@@ -9,10 +9,12 @@ use std::{
     path::Path,
 };
 
+use kukuri_application::catalogue::Words;
 use kukuri_domain::{
     EntryKey, EntryValue,
     file::safe_name,
     limits::{ENTRY_VALUE_BYTES_MAX, FILE_BYTES_MAX},
+    words,
 };
 use kukuri_node::{Code, Failure, client::EntryWrite};
 use kukuri_terminal::{
@@ -93,7 +95,7 @@ pub async fn write_of(args: &ProfileArgs, put: &PutArgs) -> Result<Write, Failur
 }
 
 /// There is a key and nothing for it.
-pub fn no_value(message: &str) -> Failure {
+pub fn no_value(message: Words) -> Failure {
     Failure::new(Code::Usage, message).hint(
         "write the value after the key ('' is an empty one), or name a file: --file FILE",
         "値をキーの後に書くか（'' で空の値）、ファイルを指定してください: --file FILE",
@@ -106,7 +108,7 @@ enum Source {
 }
 
 async fn of_file(args: &ProfileArgs, key: &EntryKey, path: &Path) -> Result<Source, Failure> {
-    let name = path.display().to_string();
+    let name = input::file_name(path);
     let file = File::open(path).map_err(|error| not_read(&name, &error))?;
     let found = file.metadata().map_err(|error| not_read(&name, &error))?;
     if found.is_file() && found.len() > ENTRY_VALUE_BYTES_MAX as u64 {
@@ -128,7 +130,7 @@ async fn of_input(args: &ProfileArgs, key: &EntryKey, is_named: bool) -> Result<
             key = END_OF_INPUT
         ));
     }
-    let source = read(args, key, io::stdin(), input::STANDARD_INPUT).await?;
+    let source = read(args, key, io::stdin(), &input::standard_input()).await?;
     let bytes = match &source {
         Source::Bytes(bytes) => bytes.len(),
         Source::File(file) => usize::try_from(file.bytes).unwrap_or(usize::MAX),
@@ -136,7 +138,12 @@ async fn of_input(args: &ProfileArgs, key: &EntryKey, is_named: bool) -> Result<
     match bytes {
         _ if is_named => {}
         // A variable that is empty, or a job without input, does not ask for an empty value.
-        0 => return Err(no_value("a value is missing")),
+        0 => {
+            return Err(no_value(words!(
+                "a value is missing",
+                "値が指定されていません"
+            )));
+        }
         bytes => input::tell_of_unasked(bytes, args.json),
     }
     Ok(source)
@@ -146,7 +153,7 @@ async fn read(
     args: &ProfileArgs,
     key: &EntryKey,
     mut from: impl Read + Send + 'static,
-    name: &str,
+    name: &Words,
 ) -> Result<Source, Failure> {
     let mut head = Vec::new();
     let read = (&mut from)
@@ -166,7 +173,7 @@ async fn spool(
     args: &ProfileArgs,
     key: &EntryKey,
     from: impl Read + Send + 'static,
-    name: &str,
+    name: &Words,
 ) -> Result<LargeValue, Failure> {
     let home = home_of(args)?;
     home.create()?;
@@ -182,7 +189,11 @@ async fn spool(
         .map_err(Failure::unexpected)?
         .map_err(unwritten)?;
     if bytes > FILE_BYTES_MAX {
-        let message = format!("a file has at most 4 GiB, {name} has more");
+        let Words { en, ja } = name;
+        let message = words!(
+            "a file has at most 4 GiB, {en} has more",
+            "{ja}はファイルの上限の 4 GiB を超えています"
+        );
         return Err(Failure::new(Code::FileTooLarge, message));
     }
     Ok(LargeValue {
@@ -193,8 +204,8 @@ async fn spool(
 }
 
 /// Why a file that was named cannot be read.
-pub fn not_read(name: &str, error: &io::Error) -> Failure {
-    let message = format!("failed to read {name}: {error}");
+pub fn not_read(name: &Words, error: &io::Error) -> Failure {
+    let message = input::unreadable(name, error);
     match error.kind() {
         io::ErrorKind::NotFound => Failure::new(Code::NotFound, message).hint(
             "check the name of the file",

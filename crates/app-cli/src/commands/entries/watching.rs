@@ -9,7 +9,7 @@ use std::{
 };
 
 use kukuri_application::views::{EntryView, NodeEvent, Outcome, TopicEvent};
-use kukuri_domain::{EntryKey, TopicRef, UnixMs, entry::EntryRank};
+use kukuri_domain::{EntryKey, TopicRef, UnixMs, entry::EntryRank, words};
 use kukuri_node::{Code, Failure};
 use kukuri_terminal::{
     language::say,
@@ -98,9 +98,15 @@ impl KvTopic<'_> {
                 None => break,
             }
         }
-        let message = format!("kukuri has stopped watching #{}", self.topic);
-        Err(Failure::new(Code::Unexpected, message)
-            .detail("you left the topic, or the node stopped"))
+        let topic = &self.topic;
+        let message = words!(
+            "kukuri has stopped watching #{topic}",
+            "#{topic} の監視が止まりました"
+        );
+        Err(Failure::new(Code::Unexpected, message).detail(say!(
+            "you left the topic, or the node stopped",
+            "トピックから退出したか、ノードが止まりました"
+        )))
     }
 
     /// Reads everything that is watched, and prints what is news, if it is to be printed.

@@ -3,6 +3,7 @@
 //! Must never let the place where a file was taken leave without the user's consent.
 
 use kukuri_application::{catalogue::problems::AttachmentProblem, ports::Cleaning};
+use kukuri_domain::words;
 use kukuri_node::{Client, Code, Failure, client::FileForm};
 use kukuri_terminal::{
     asking::{ask, has_terminal, is_yes},
@@ -16,7 +17,7 @@ use crate::args::{AttachArgs, AttachOption};
 
 /// Gives each `--alt` and `--original` to the `--attach` before it.
 pub fn forms_of(options: &AttachArgs, with_location: bool) -> Result<Vec<FileForm>, Failure> {
-    let misplaced = |message: &str| {
+    let misplaced = |message| {
         Failure::new(Code::Usage, message).hint(
             "write the options after their file: --attach FILE --alt TEXT --original",
             "オプションはファイルの後に書いてください: --attach FILE --alt TEXT --original",
@@ -30,13 +31,17 @@ pub fn forms_of(options: &AttachArgs, with_location: bool) -> Result<Vec<FileFor
                 ..FileForm::new(files::path_for_node(path)?)
             }),
             (_, None) => {
-                return Err(misplaced(
+                return Err(misplaced(words!(
                     "--alt or --original stands before the first --attach",
-                ));
+                    "最初の --attach より前に --alt か --original があります"
+                )));
             }
             (AttachOption::Original, Some(form)) => form.original = true,
             (AttachOption::Alt(_), Some(FileForm { alt: Some(_), .. })) => {
-                return Err(misplaced("a file has --alt twice"));
+                return Err(misplaced(words!(
+                    "a file has --alt twice",
+                    "一つのファイルに --alt が二回指定されています"
+                )));
             }
             (AttachOption::Alt(alt), Some(form)) => form.alt = Some(alt.clone()),
         }

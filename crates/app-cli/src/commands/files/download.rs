@@ -12,6 +12,7 @@ use std::{
 };
 
 use kukuri_application::views::{FileState, FileView, NamedTopic};
+use kukuri_domain::words;
 use kukuri_node::{Client, Code, Failure};
 use kukuri_terminal::{console::Console, files, language::say, render, stopping::StopGuard, text};
 use kukuri_wiring::{Access, Need, user_file};
@@ -218,10 +219,8 @@ async fn locate(
 }
 
 fn is_there(path: &Path) -> Failure {
-    let message = format!(
-        "{} is there already",
-        text::one_line(&path.display().to_string())
-    );
+    let path = text::one_line(&path.display().to_string());
+    let message = words!("{path} is there already", "{path} はすでにあります");
     Failure::new(Code::Refused, message).hint(
         "name another file with -o FILE, or replace it with -o FILE --overwrite",
         "-o FILE で別のファイルを指定するか、-o FILE --overwrite で上書きしてください",

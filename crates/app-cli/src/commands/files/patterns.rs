@@ -4,8 +4,9 @@
 
 use std::{ffi::OsString, path::Path};
 
+use kukuri_domain::words;
 use kukuri_node::{Code, Failure};
-use kukuri_terminal::text;
+use kukuri_terminal::{language::say, text};
 
 /// The arguments of this process that directly follow `--attach FILE` and name a file.
 pub fn stray_files() -> Vec<String> {
@@ -19,11 +20,12 @@ pub fn stray_files() -> Vec<String> {
 /// The refusal of one of them.
 pub fn refusal(file: &str) -> Failure {
     let file = text::one_line(file);
-    Failure::new(
-        Code::Usage,
-        format!("--attach takes one file, and '{file}' is another one"),
-    )
-    .detail("nothing was posted")
+    let message = words!(
+        "--attach takes one file, and '{file}' is another one",
+        "--attach に指定できるファイルは一つですが、'{file}' も続いています"
+    );
+    Failure::new(Code::Usage, message)
+    .detail(say!("nothing was posted", "何も投稿していません"))
     .hint(
         "repeat the flag, and put a text before it: kukuri post TOPIC TEXT --attach FILE --attach FILE",
         "ファイルごとに --attach を付け、本文はその前に書いてください: kukuri post TOPIC TEXT --attach FILE --attach FILE",

@@ -2,15 +2,17 @@
 //!
 //! Must never print a ticket anywhere but where it was asked for.
 
-use kukuri_domain::UnixMs;
+use kukuri_domain::{UnixMs, words};
 use kukuri_node::Failure;
-use kukuri_terminal::{console::aside, heard::Heard, language::say, qr, render};
+use kukuri_terminal::{
+    console::aside, heard::Heard, language::say, qr, references::parse_id, render,
+};
 use serde_json::json;
 
 use super::{
     one_of,
     secrets::{new_file, write_new},
-    statement_ref, with_topic,
+    with_topic,
 };
 use crate::{
     args::{InviteArgs, ProfileArgs},
@@ -71,14 +73,17 @@ pub async fn list(args: &ProfileArgs, topic: &str, all: bool) -> Result<(), Fail
 pub async fn revoke(args: &ProfileArgs, topic: &str, invite: &str) -> Result<(), Failure> {
     let invite = match invite {
         "all" => None,
-        id => Some(statement_ref(id)?),
+        id => Some(parse_id(id)?),
     };
     with_topic(args, topic, async |access, console, topic| {
         let client = access.client();
         let open = client.invites(topic).await?;
         let meant = match invite {
             None => None,
-            Some(id) => Some(one_of(open.iter().map(|invite| invite.id), id, "invite")?),
+            Some(id) => {
+                let ids = open.iter().map(|invite| invite.id);
+                Some(one_of(ids, id, words!("invite", "招待"))?)
+            }
         };
         let revoked = client.revoke(topic, meant, None);
         waiting::announced(console, waiting::comparing_logs(), revoked).await?;

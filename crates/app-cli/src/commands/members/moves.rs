@@ -3,7 +3,7 @@
 //! Must never move anybody who has not said yes to a move: a thief can offer one too.
 
 use kukuri_application::views::{MoveOfferView, MoveState, TopicView};
-use kukuri_domain::TopicRef;
+use kukuri_domain::{TopicRef, words};
 use kukuri_node::{Client, Code, Failure};
 use kukuri_terminal::{
     asking::{ask, has_terminal, is_yes},
@@ -62,7 +62,11 @@ fn move_state(topic: &TopicView) -> Option<MoveState> {
 async fn confirm(console: Console, offer: &MoveOfferView) -> Result<(), Failure> {
     console.remark(&render::move_offer(offer));
     if !has_terminal() {
-        let failure = Failure::new(Code::Usage, "kukuri cannot ask here whether to move");
+        let message = words!(
+            "kukuri cannot ask here whether to move",
+            "ここでは、移動してよいか確認できません"
+        );
+        let failure = Failure::new(Code::Usage, message);
         return Err(failure.hint(
             "add --yes if you have compared the safety words",
             "照合ワードを確かめたなら、--yes を付けてください",
@@ -72,7 +76,8 @@ async fn confirm(console: Console, offer: &MoveOfferView) -> Result<(), Failure>
         return Ok(());
     }
     console.remark(&render::move_later(offer));
-    Err(Failure::new(Code::NotConfirmed, "you have not moved"))
+    let message = words!("you have not moved", "移動を取りやめました");
+    Err(Failure::new(Code::NotConfirmed, message))
 }
 
 async fn agrees() -> Result<bool, Failure> {

@@ -6,7 +6,7 @@ use kukuri_application::{
     catalogue::Language,
     views::{AuthorView, JoinedView, RemadeView, TicketView},
 };
-use kukuri_domain::{EntryKey, TopicName, TopicRef, UnixMs, limits::INVITATION_MS};
+use kukuri_domain::{EntryKey, TopicName, TopicRef, UnixMs, limits::INVITATION_MS, words};
 use kukuri_node::{Client, Code, Failure};
 use kukuri_terminal::{
     asking::{ask, has_terminal},
@@ -25,7 +25,10 @@ use crate::{
 /// `kukuri topic confirm`
 pub async fn confirm(args: &ProfileArgs, options: &ConfirmArgs) -> Result<(), Failure> {
     if options.words.is_empty() && !has_terminal() {
-        let message = "kukuri cannot ask here for the five words";
+        let message = words!(
+            "kukuri cannot ask here for the five words",
+            "ここでは、照合ワードの入力を受け付けられません"
+        );
         return Err(Failure::new(Code::Usage, message).hint(
             "add the words after the person",
             "相手の後ろに照合ワードを続けて指定してください",

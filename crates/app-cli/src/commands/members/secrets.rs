@@ -8,14 +8,16 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use kukuri_domain::roster::{
-    OwnerKey, OwnerKeyError, PairingTicket, SecretKind, Ticket, TicketError,
+use kukuri_application::catalogue::Words;
+use kukuri_domain::{
+    roster::{OwnerKey, OwnerKeyError, PairingTicket, SecretKind, Ticket, TicketError},
+    words,
 };
 use kukuri_node::{Code, Failure, home::in_home_folder};
 use kukuri_terminal::{
     asking::{has_terminal, read_pasted},
     console::aside,
-    input::STANDARD_INPUT,
+    input,
     keyboard::END_OF_INPUT,
     language::say,
 };
@@ -41,7 +43,7 @@ pub fn read_ticket(from: Option<&Path>, what: &str) -> Result<Zeroizing<String>,
             let path = in_home_folder(path);
             refuse_as_name(&path)?;
             (
-                path.display().to_string(),
+                input::file_name(&path),
                 File::open(&path).and_then(read_text),
             )
         }
@@ -54,7 +56,8 @@ pub fn read_ticket(from: Option<&Path>, what: &str) -> Result<Zeroizing<String>,
                 ),
                 is_incomplete,
             );
-            return pasted.map_err(|error| unreadable("the terminal", &error));
+            return pasted
+                .map_err(|error| unreadable(&words!("the terminal", "ターミナルの入力"), &error));
         }
         None => {
             if io::stdin().is_terminal() {
@@ -65,15 +68,17 @@ pub fn read_ticket(from: Option<&Path>, what: &str) -> Result<Zeroizing<String>,
                     key = END_OF_INPUT
                 ));
             }
-            (STANDARD_INPUT.to_owned(), read_text(io::stdin().lock()))
+            (input::standard_input(), read_text(io::stdin().lock()))
         }
     };
     let text = text.map_err(|error| unreadable(&name, &error))?;
     if text.trim().is_empty() {
-        Err(Failure::new(
-            Code::Usage,
-            format!("there is no invite or pairing code in {name}"),
-        ))
+        let Words { en, ja } = name;
+        let message = words!(
+            "there is no invite or pairing code in {en}",
+            "{ja}には招待もペアリングコードもありません"
+        );
+        Err(Failure::new(Code::Usage, message))
     } else {
         Ok(text)
     }
@@ -91,7 +96,7 @@ pub fn read_owner_key(from: &Path) -> Result<Zeroizing<String>, Failure> {
         &say!("paste the owner key: ", "所有者の鍵を貼り付けてください: "),
         is_incomplete,
     );
-    pasted.map_err(|error| unreadable("the terminal", &error))
+    pasted.map_err(|error| unreadable(&words!("the terminal", "ターミナルの入力"), &error))
 }
 
 /// Whether a ticket begins in the text and does not end there.
@@ -103,9 +108,9 @@ fn is_incomplete(text: &str) -> bool {
     errors.contains(&Some(TicketError::Damaged)) && !errors.contains(&None)
 }
 
-fn unreadable(name: &str, error: &io::Error) -> Failure {
+fn unreadable(name: &Words, error: &io::Error) -> Failure {
     match error.kind() {
         io::ErrorKind::Interrupted => Failure::interrupted(),
-        _ => Failure::new(Code::Usage, format!("failed to read {name}: {error}")),
+        _ => Failure::new(Code::Usage, input::unreadable(name, error)),
     }
 }

@@ -8,7 +8,7 @@ use kukuri_application::{
     catalogue::problems::{MemberProblem, TopicProblem},
     views::{HeardView, LeftTopicView, NamedTopic, Standing},
 };
-use kukuri_domain::TopicRef;
+use kukuri_domain::{TopicRef, words};
 use kukuri_node::{
     Client, Code, Failure,
     client::{ReadQuery, Scope},
@@ -172,7 +172,11 @@ async fn confirm(
     }
     if !has_terminal() {
         console.remark(warning);
-        let message = format!("kukuri cannot ask here whether to erase #{}", topic.name);
+        let name = &topic.name;
+        let message = words!(
+            "kukuri cannot ask here whether to erase #{name}",
+            "ここでは、#{name} を消去してよいか確認できません"
+        );
         return Err(Failure::new(Code::Usage, message).hint(
             "add --yes to erase it",
             "消去するには --yes を付けてください",
@@ -186,6 +190,7 @@ async fn confirm(
     if is_yes(&ask(format!("{warning}\n{question}")).await?) {
         Ok(())
     } else {
-        Err(Failure::new(Code::NotConfirmed, "nothing was erased"))
+        let message = words!("nothing was erased", "何も消去していません");
+        Err(Failure::new(Code::NotConfirmed, message))
     }
 }

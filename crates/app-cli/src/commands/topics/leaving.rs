@@ -3,7 +3,7 @@
 //! Must never ask a script: without a terminal it leaves, and says what the others lose.
 
 use kukuri_application::views::Standing;
-use kukuri_domain::{TopicRef, topic::Visibility};
+use kukuri_domain::{TopicRef, topic::Visibility, words};
 use kukuri_node::{Code, Failure};
 use kukuri_terminal::{
     asking::{ask, has_terminal, is_yes},
@@ -72,7 +72,8 @@ async fn leave_now(
             topic = topic
         );
         if !is_yes(&ask(format!("{consequences}\n{question}")).await?) {
-            return Err(Failure::new(Code::Refused, "you did not leave"));
+            let message = words!("you did not leave", "退出を取りやめました");
+            return Err(Failure::new(Code::Refused, message));
         }
     } else if preview.needs_confirmation() {
         console.remark(&render::leaving::losses(&topic.name, &preview));

@@ -68,7 +68,8 @@ fn the_socket_form_keeps_its_fields_and_gains_two() {
 fn a_failure_of_another_version_keeps_its_english() {
     let expected = Failure {
         hint: Some("wait".to_owned()),
-        ..Failure::new(Code::Refused, "a rule")
+        words: None,
+        ..Failure::new(Code::Refused, Words::new("a rule", "規則"))
     };
     let older = json!({
         "code": "refused", "message": "a rule", "hint": "wait",

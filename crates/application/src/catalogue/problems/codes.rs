@@ -1,5 +1,5 @@
-//! The meaning of each public code, which heads a failure that has no problem: one that only the
-//! terminal has, or one from a node of another version.
+//! The meaning of each public code, which heads a failure that has no words of its own, such as one
+//! from a node of another version.
 
 use crate::catalogue::{Words, failure::Code};
 

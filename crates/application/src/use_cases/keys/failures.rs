@@ -3,9 +3,14 @@
 //! A vault that is a file and one that is a keyring fail with the same variants of one error, and
 //! need different advice. All of these end with the exit code of vaults.
 
+use kukuri_domain::words;
+
 use crate::{
     Code, Failure,
-    catalogue::problems::{KeyProblem, KeyRemedy},
+    catalogue::{
+        Words,
+        problems::{KeyProblem, KeyRemedy},
+    },
     ports::{KeyStore, VaultError},
     use_cases::keys::{KeySetupError, MoveError},
 };
@@ -95,10 +100,14 @@ pub fn of_move(error: &MoveError) -> Failure {
 }
 
 /// For a passphrase that only a backup or a copy of a key has. `need` says who needs it.
-pub fn of_passphrase(error: &VaultError, need: &str) -> Failure {
+pub fn of_passphrase(error: &VaultError, need: Words) -> Failure {
     if let VaultError::PassphraseNeeded = error {
         // Only the terminal has this failure: the window always asks.
-        let message = format!("{need}, and there is no terminal to ask on");
+        let Words { en, ja } = need;
+        let message = words!(
+            "{en}, and there is no terminal to ask on",
+            "{ja}が、入力できるターミナルがありません"
+        );
         return Failure::new(Code::MissingPassphrase, message)
             .remedy(KeyRemedy::GivePassphraseFile);
     }

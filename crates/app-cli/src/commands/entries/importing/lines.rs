@@ -9,10 +9,10 @@ use std::{
 };
 
 use data_encoding::BASE64;
-use kukuri_application::views::EntryView;
-use kukuri_domain::{EntryKey, EntryValue, FileId, UnixMs, encoding::text_of};
+use kukuri_application::{catalogue::Words, views::EntryView};
+use kukuri_domain::{EntryKey, EntryValue, FileId, UnixMs, encoding::text_of, words};
 use kukuri_node::{Code, Failure, client::EntryWrite};
-use kukuri_terminal::{files, input, render::bytes_of};
+use kukuri_terminal::{failure::in_one_line, files, input, language::say, render::bytes_of};
 use serde::Deserialize;
 use serde_json::Value;
 
@@ -60,16 +60,25 @@ impl Line {
                 self.path = Some(files::path_for_node(&path)?);
                 return Ok(());
             }
-            Some(path) => Failure::new(
-                Code::NotFound,
-                format!("the file of '{key}' is not at {}", path.display()),
-            ),
+            Some(path) => {
+                let path = path.display();
+                Failure::new(
+                    Code::NotFound,
+                    words!(
+                        "the file of '{key}' is not at {path}",
+                        "'{key}' のファイルが {path} にありません"
+                    ),
+                )
+            }
             None => Failure::new(
                 Code::Usage,
-                format!("'{key}' holds a file, and its line only names it"),
+                words!(
+                    "'{key}' holds a file, and its line only names it",
+                    "'{key}' の値はファイルですが、この行にはその名前しかありません"
+                ),
             ),
         };
-        Err(failure.detail("nothing was written").hint(
+        Err(failure.detail(nothing_written()).hint(
             "give --files DIR to both kv export and kv import",
             "kv export と kv import の両方に --files DIR を付けてください",
         ))
@@ -114,7 +123,7 @@ struct Form {
 /// Reads and checks all lines, or the items of a JSON array.
 pub(super) fn read(
     mut from: impl BufRead,
-    name: &str,
+    name: &Words,
 ) -> Result<BTreeMap<EntryKey, Line>, Failure> {
     let unread = |error| not_read(name, &error);
     let mut reading = Reading::default();
@@ -122,20 +131,29 @@ pub(super) fn read(
         let mut bytes = Vec::new();
         from.read_to_end(&mut bytes).map_err(unread)?;
         let items: Vec<Value> = serde_json::from_str(text_in(&bytes, name)?).map_err(|error| {
-            let message = format!("{name} is not a JSON array: {error}");
-            Failure::new(Code::Usage, message).detail("nothing was written")
+            let Words { en, ja } = name;
+            let message = words!(
+                "{en} is not a JSON array: {error}",
+                "{ja}は JSON の配列ではありません: {error}"
+            );
+            Failure::new(Code::Usage, message).detail(nothing_written())
         })?;
         for (item, number) in items.into_iter().zip(1_u64..) {
             let form = Form::deserialize(item).map_err(|error| error.to_string());
-            reading.take(format!("item {number}"), form.and_then(line_of));
+            let place = say!("item {n}", "{n} 番目の要素", n = number);
+            reading.take(place, form.and_then(line_of));
         }
         return reading.done(name);
     }
     let mut lines = input::Lines::new(from, LINE_BYTES_MAX);
     while let Some(line) = lines.read_next().map_err(unread)? {
-        let place = format!("line {}", line.number);
+        let place = say!("line {n}", "{n} 行目", n = line.number);
         if line.is_cut {
-            let why = format!("longer than {LINE_BYTES_MAX} bytes");
+            let why = say!(
+                "longer than {n} bytes",
+                "{n} バイトを超えています",
+                n = LINE_BYTES_MAX
+            );
             reading.take(place, Err(why));
             continue;
         }
@@ -143,12 +161,16 @@ pub(super) fn read(
             Ok(text) if text.trim().is_empty() => {}
             Ok(text) => reading.take(place, parsed(text).and_then(line_of)),
             Err(why) if why.is_whole_input() => {
-                return Err(input::not_text_in(name, why).detail("nothing was written"));
+                return Err(input::not_text_in(name, why).detail(nothing_written()));
             }
             Err(why) => reading.take(place, Err(why.to_string())),
         }
     }
     reading.done(name)
+}
+
+fn nothing_written() -> String {
+    say!("nothing was written", "何も書き込んでいません")
 }
 
 /// Whether a JSON array begins here.
@@ -157,8 +179,8 @@ fn begins_array(start: &[u8]) -> bool {
     start.trim_ascii_start().starts_with(b"[")
 }
 
-fn text_in<'a>(bytes: &'a [u8], name: &str) -> Result<&'a str, Failure> {
-    text_of(bytes).map_err(|why| input::not_text_in(name, why).detail("nothing was written"))
+fn text_in<'a>(bytes: &'a [u8], name: &Words) -> Result<&'a str, Failure> {
+    text_of(bytes).map_err(|why| input::not_text_in(name, why).detail(nothing_written()))
 }
 
 /// What was read so far.
@@ -179,26 +201,38 @@ impl Reading {
         let key = line.write.key.clone();
         if let Some(first) = self.places.get(&key) {
             let key = key.as_str().escape_debug();
-            self.wrong
-                .push(format!("{place}: '{key}' is on {first} too"));
+            self.wrong.push(say!(
+                "{place}: '{key}' is on {first} too",
+                "{place}: '{key}' は {first}にもあります",
+                place = place,
+                key = key,
+                first = first
+            ));
         }
         self.places.insert(key.clone(), place);
         self.lines.insert(key, line);
     }
 
-    fn done(self, name: &str) -> Result<BTreeMap<EntryKey, Line>, Failure> {
+    fn done(self, name: &Words) -> Result<BTreeMap<EntryKey, Line>, Failure> {
         let count = self.wrong.len();
+        let Words { en, ja } = name;
         let message = match count {
             0 => return Ok(self.lines),
-            1 => format!("a line of {name} is wrong, nothing was written"),
-            n => format!("{n} lines of {name} are wrong, nothing was written"),
+            1 => words!(
+                "a line of {en} is wrong, nothing was written",
+                "{ja}に誤った行があるため、何も書き込んでいません"
+            ),
+            n => words!(
+                "{n} lines of {en} are wrong, nothing was written",
+                "{ja}に誤った行が {n} 行あるため、何も書き込んでいません"
+            ),
         };
         let mut failure = Failure::new(Code::Usage, message);
         for why in self.wrong.into_iter().take(NAMED_MAX) {
             failure = failure.detail(why);
         }
         if count > NAMED_MAX {
-            failure = failure.detail(format!("and {} more", count - NAMED_MAX));
+            failure = failure.detail(say!("and {n} more", "ほか {n} 件", n = count - NAMED_MAX));
         }
         Err(failure.hint(
             "each line is an object with 'key', and 'value' or 'value_base64'; \
@@ -220,21 +254,40 @@ fn line_of(form: Form) -> Result<Line, String> {
     let file = NamedFile::deserialize(form.file).ok();
     let file = file.filter(|file| form.value.as_ref() == Some(&file.url));
     let bytes = match (form.value, form.value_base64) {
-        (Some(_), Some(_)) => return Err("both 'value' and 'value_base64'".to_owned()),
-        (None, None) => return Err("neither 'value' nor 'value_base64'".to_owned()),
+        (Some(_), Some(_)) => {
+            return Err(say!(
+                "both 'value' and 'value_base64'",
+                "'value' と 'value_base64' の両方があります"
+            ));
+        }
+        (None, None) => {
+            return Err(say!(
+                "neither 'value' nor 'value_base64'",
+                "'value' も 'value_base64' もありません"
+            ));
+        }
         (Some(text), None) => text.into_bytes(),
         (None, Some(base64)) => {
             let bytes = BASE64.decode(base64.as_bytes());
-            bytes.map_err(|error| format!("'value_base64' is not base64: {error}"))?
+            bytes.map_err(|error| {
+                say!(
+                    "'value_base64' is not base64: {error}",
+                    "'value_base64' が Base64 ではありません: {error}",
+                    error = error
+                )
+            })?
         }
     };
-    let value = EntryValue::new(bytes).map_err(|error| error.to_string())?;
+    let value = EntryValue::new(bytes).map_err(|error| in_one_line(&error.into()))?;
     let expires_at = match form.expires_at {
         None => None,
         Some(text) => {
-            let at = input::parse_time(&text).ok_or(
-                "'expires_at' is not a time with its offset, such as 2026-11-21T09:20:00Z",
-            )?;
+            let at = input::parse_time(&text).ok_or_else(|| {
+                say!(
+                    "'expires_at' is not a time with its offset, such as 2026-11-21T09:20:00Z",
+                    "'expires_at' が 2026-11-21T09:20:00Z のような時差付きの時刻ではありません"
+                )
+            })?;
             let ms = u64::try_from(at.timestamp_millis()).unwrap_or(0);
             Some(UnixMs(ms.div_ceil(1_000).saturating_mul(1_000)))
         }
@@ -252,7 +305,7 @@ mod tests {
     use super::*;
 
     fn lines(text: &str) -> Result<BTreeMap<EntryKey, Line>, Failure> {
-        read(text.as_bytes(), "a file")
+        read(text.as_bytes(), &words!("a file", "ファイル"))
     }
 
     #[test]
@@ -332,7 +385,7 @@ mod tests {
         }
         assert!(lines("[]").expect("an empty array").is_empty());
         let utf16: Vec<u8> = text.encode_utf16().flat_map(u16::to_le_bytes).collect();
-        let failure = read(&utf16[..], "a file").expect_err("it is refused");
+        let failure = read(&utf16[..], &words!("a file", "ファイル")).expect_err("it is refused");
         assert!(
             failure.message.contains("a file is UTF-16 text"),
             "{failure:?}"
