@@ -50,15 +50,15 @@ pub(crate) async fn measure(
     Ok(report)
 }
 
-pub(crate) fn key(n: usize) -> EntryKey {
+fn key(n: usize) -> EntryKey {
     EntryKey::new(format!("room/{:03}/sensor/{n:06}", n % 1_000)).expect("a key")
 }
 
-pub(crate) fn value(n: usize) -> EntryValue<'static> {
+fn value(n: usize) -> EntryValue<'static> {
     EntryValue::Text(format!("{n:<VALUE_BYTES$}").into())
 }
 
-pub(crate) async fn fill(client: &Client, topic: &TopicName, keys: usize) -> anyhow::Result<()> {
+async fn fill(client: &Client, topic: &TopicName, keys: usize) -> anyhow::Result<()> {
     for first in (0..keys).step_by(WRITES_MAX) {
         let some = first..keys.min(first + WRITES_MAX);
         let writes = some.map(|n| EntryWrite::new(key(n), Some(value(n))));

@@ -1,5 +1,5 @@
-//! Files beside a bare QUIC stream and iroh-blobs, in turn on the same machine: a large file, many small
-//! ones, and one from several providers.
+//! Files beside a bare QUIC stream, in turn on the same machine: a large file, many small ones, and
+//! one from several providers.
 //!
 //! Owns the comparison. Each peer is a fresh process on loopback, so that it has its own memory. A fetch
 //! counts from the request until the fetcher has all files, the connection's handshake included. Must
@@ -61,9 +61,6 @@ pub(crate) struct FilesArgs {
     /// Size of the file with four providers in MiB; 0 leaves it out
     #[arg(long, default_value_t = 64)]
     shared_mib: u64,
-    /// Do not build and measure iroh-blobs
-    #[arg(long)]
-    without_blobs: bool,
 }
 
 /// A transfer.
@@ -78,10 +75,9 @@ struct Row {
 
 /// Who transfers.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Side<'a> {
+enum Side {
     Kukuri,
     Bare,
-    Blobs(&'a Path),
 }
 
 /// What the rounds of one side measured.
@@ -110,11 +106,6 @@ struct Peer {
 
 /// Prints each row when it is measured. Returns whether all targets were met.
 pub(crate) async fn measure(args: &FilesArgs) -> anyhow::Result<bool> {
-    let blobs = if args.without_blobs {
-        None
-    } else {
-        Some(crate::outside::build("iroh-blobs").await?)
-    };
     let row = |name, files, file_bytes, providers| Row {
         name,
         files,
@@ -156,25 +147,23 @@ pub(crate) async fn measure(args: &FilesArgs) -> anyhow::Result<bool> {
         .iter()
         .filter(|row| row.files > 0 && row.file_bytes > 0)
     {
-        let report = compare(row, args.rounds, blobs.as_deref()).await?;
-        // Without iroh-blobs only the large file has targets.
-        is_met &= crate::shown(&report) || (blobs.is_none() && !row.is_large);
+        let report = compare(row, args.rounds).await?;
+        // Only the large file has targets.
+        is_met &= crate::shown(&report) || !row.is_large;
     }
     Ok(is_met)
 }
 
-async fn compare(row: &Row, rounds: u16, blobs: Option<&Path>) -> anyhow::Result<Report> {
+async fn compare(row: &Row, rounds: u16) -> anyhow::Result<Report> {
     let mut report = Report::begin(format!("{}, {rounds} rounds in turn", row.name));
     let folder = TempDir::new()?;
     let paths = write_files(folder.path(), row)?;
-    let (mut ours, mut bare, mut theirs) = <(Measured, Measured, Measured)>::default();
+    let mut ours = Measured::default();
+    let mut bare = Measured::default();
     let mut copies = Trials::default();
     for _ in 0..rounds {
         transfer(Side::Kukuri, row, &paths, &mut ours).await?;
         transfer(Side::Bare, row, &paths, &mut bare).await?;
-        if let Some(program) = blobs {
-            transfer(Side::Blobs(program), row, &paths, &mut theirs).await?;
-        }
         if row.is_large {
             copies.push(Ok(copy(&paths[0])?));
         }
@@ -194,10 +183,6 @@ async fn compare(row: &Row, rounds: u16, blobs: Option<&Path>) -> anyhow::Result
         judge_large(&mut report, &ours, median(&copies)?)?;
     } else {
         report.note(text);
-    }
-    if blobs.is_some() {
-        report.note(format!("iroh-blobs: {}", theirs.line(row)?));
-        judge_beside_blobs(&mut report, &ours, &theirs)?;
     }
     Ok(report)
 }
@@ -219,31 +204,9 @@ fn judge_large(report: &mut Report, ours: &Measured, copy: Duration) -> anyhow::
     Ok(())
 }
 
-fn judge_beside_blobs(
-    report: &mut Report,
-    ours: &Measured,
-    theirs: &Measured,
-) -> anyhow::Result<()> {
-    let times = theirs.fetch_seconds()? / ours.fetch_seconds()?;
-    report.check(Check::new(
-        format!("{times:.2} times as fast as iroh-blobs (target: at least 1)"),
-        times >= 1.0,
-    ));
-    for (who, share) in [
-        ("provider", ours.provider.peak / theirs.provider.peak),
-        ("fetcher", ours.fetcher.peak / theirs.fetcher.peak),
-    ] {
-        let text = format!(
-            "the {who} has {share:.2} times the memory of iroh-blobs (target: less than 1)"
-        );
-        report.check(Check::new(text, share < 1.0));
-    }
-    Ok(())
-}
-
 /// One round: the first provider adds the files, the others fetch them, and then a newcomer is timed.
 async fn transfer(
-    side: Side<'_>,
+    side: Side,
     row: &Row,
     paths: &[PathBuf],
     measured: &mut Measured,
@@ -301,11 +264,11 @@ async fn transfer(
 }
 
 impl Peer {
-    async fn start(side: Side<'_>, providers: &[Peer]) -> anyhow::Result<Self> {
-        let (program, words) = match side {
-            Side::Kukuri => (std::env::current_exe()?, &["files-peer"][..]),
-            Side::Bare => (std::env::current_exe()?, &["files-peer", "--bare"][..]),
-            Side::Blobs(program) => (program.to_owned(), &[][..]),
+    async fn start(side: Side, providers: &[Peer]) -> anyhow::Result<Self> {
+        let program = std::env::current_exe()?;
+        let words = match side {
+            Side::Kukuri => &["files-peer"][..],
+            Side::Bare => &["files-peer", "--bare"],
         };
         let specs = providers
             .iter()

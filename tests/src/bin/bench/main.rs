@@ -6,7 +6,6 @@
 //! target met that was not measured.
 
 mod archive;
-mod beside_docs;
 mod beside_public;
 mod crowd;
 mod delivery;
@@ -23,7 +22,6 @@ mod known;
 mod lan;
 mod lossy;
 mod lossy_lan;
-mod outside;
 mod store;
 mod tickets;
 mod topics;
@@ -193,18 +191,7 @@ enum Figure {
         #[arg(long, default_value_t = 100_000)]
         keys: usize,
     },
-    /// Entries beside iroh-docs, which is built first
-    BesideDocs {
-        #[arg(long, default_value_t = 3)]
-        rounds: usize,
-        /// Single writes of a round
-        #[arg(long, default_value_t = 500)]
-        writes: usize,
-        /// How many the newcomer lacks
-        #[arg(long, default_value_t = 10_000)]
-        keys: usize,
-    },
-    /// Files beside a bare QUIC stream and iroh-blobs, which is built first
+    /// Files beside a bare QUIC stream
     Files(files::FilesArgs),
     /// A family's ten years of photos and posts, beside a tenth of that (needs root, for namespaces)
     Years(years::YearsArgs),
@@ -366,11 +353,6 @@ async fn run(figure: Figure) -> anyhow::Result<bool> {
             entries,
             keys,
         } => self::entries::measure(trials, entries, keys).await?,
-        Figure::BesideDocs {
-            rounds,
-            writes,
-            keys,
-        } => beside_docs::measure(rounds, writes, keys).await?,
         Figure::Files(args) => return files::measure(&args).await,
         Figure::Years(args) => years::measure(&args).await?,
         Figure::FilesPeer(args) => {

@@ -1,4 +1,4 @@
-//! The process of one peer, and the lines that drive it. `tests/iroh-blobs` obeys the first four too.
+//! The process of one peer, and the lines that drive it.
 
 use std::path::PathBuf;
 
