@@ -129,13 +129,6 @@ pub enum Request {
         /// The topic's name.
         topic: String,
     },
-    /// Join so many topics and listen to none of them.
-    JoinMany {
-        /// What their names begin with; a number follows.
-        prefix: String,
-        /// How many.
-        topics: usize,
-    },
     /// Join the topics of a kept profile again.
     JoinNoted,
     /// Found a private topic.
@@ -167,11 +160,6 @@ pub enum Request {
         /// The topic's name.
         topic: String,
     },
-    /// The ids of the stored posts.
-    Ids {
-        /// The topic's name.
-        topic: String,
-    },
     /// Write an entry.
     Put {
         /// The topic's name.
@@ -187,11 +175,6 @@ pub enum Request {
         topic: String,
         /// The key.
         key: String,
-    },
-    /// How many entries there are, and a hash of their keys and revisions.
-    Entries {
-        /// The topic's name.
-        topic: String,
     },
     /// Who is connected.
     Peers {
@@ -275,13 +258,6 @@ async fn obey(
             listen(client, topic, output, tasks).await?;
             Value::Null
         }
-        Request::JoinMany { prefix, topics } => {
-            for number in 0..topics {
-                let topic: TopicName = format!("{prefix}-{number}").parse()?;
-                client.join(&topic).await?;
-            }
-            Value::Null
-        }
         Request::JoinNoted => {
             node.join_noted_topics().await?;
             Value::Null
@@ -315,10 +291,6 @@ async fn obey(
         Request::Posts { topic } => {
             json!(client.topic(&topic.parse::<TopicName>()?).await?.posts)
         }
-        Request::Ids { topic } => {
-            let ids = node.ids(&topic.parse()?).await?;
-            json!(ids.iter().map(ToString::to_string).collect::<Vec<_>>())
-        }
         Request::Put { topic, key, value } => {
             let value = value.map(|text| EntryValue::Text(text.into()));
             let write = EntryWrite::new(key.parse()?, value);
@@ -331,10 +303,6 @@ async fn obey(
                     .entry(&topic.parse::<TopicName>()?, key.parse()?)
                     .await?
             )
-        }
-        Request::Entries { topic } => {
-            let (count, state) = node.entries_state(&topic.parse()?).await?;
-            json!({"count": count, "state": state})
         }
         Request::Peers { topic } => {
             let peers = client.peers(&topic.parse::<TopicName>()?).await?;

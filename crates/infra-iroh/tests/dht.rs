@@ -819,7 +819,7 @@ async fn an_endpoint_is_found_by_its_id_and_the_first_packet_comes_at_once() {
     })
     .await;
 
-    // Dead nodes do not hide the packet. `bench join-dead` holds the time.
+    // Dead nodes do not hide the packet. `lab dead-third` holds the time.
     dht.kill(10);
     let started = Instant::now();
     let mut items = bob.resolve(secret(1).public()).expect("it resolves");

@@ -16,9 +16,8 @@ use kukuri_tests::{
 use tokio::time::{Instant, sleep, timeout};
 
 use crate::{
-    DHT_NODES,
+    DHT_NODES, LIMIT,
     idle::SETTLE,
-    join::LIMIT,
     lan::{dht_in, node_in},
     posts::POST_BYTES,
 };

@@ -1,5 +1,5 @@
-//! Many real nodes in one process: how fast a post reaches the last of them, how soon a crowd that
-//! joins through one is whole, and how soon one who was away is.
+//! Many real nodes in one process: how fast a post reaches the last of them, and how soon a crowd
+//! that joins through one is whole.
 
 use std::{
     collections::HashMap,
@@ -36,11 +36,6 @@ const HELD: usize = 100;
 const SLOW: Duration = Duration::from_secs(8);
 
 const CROWD_TARGET: Duration = Duration::from_secs(60);
-
-/// Posts that were missed.
-const MISSED: usize = 100;
-
-const REJOIN_TARGET: Duration = Duration::from_secs(5);
 
 /// How long anything may take before it counts as failed.
 const LIMIT: Duration = Duration::from_secs(180);
@@ -203,59 +198,4 @@ async fn lacking(nodes: &[TestNode], topic: &TopicName, all: usize) -> anyhow::R
         }
     }
     Ok(story)
-}
-
-/// A node that was away for a while: from its first neighbour until it has what it missed.
-pub(crate) async fn rejoin(trials: usize, away: Duration) -> anyhow::Result<Report> {
-    let mut report = Report::begin(format!(
-        "back after {} s with {MISSED} posts missed, by remembered members only",
-        away.as_secs()
-    ));
-    let took = Trials::run(trials, trials, move |_| being_away(away)).await?;
-    report.trials("from the first neighbour until complete", &took);
-    report.check(Check::failures(&took, 0));
-    report.check(Check::percentile(&took, 100, REJOIN_TARGET));
-    Ok(report)
-}
-
-async fn being_away(away: Duration) -> anyhow::Result<Duration> {
-    let topic = fresh_topic();
-    let nodes = crowd(3, &topic).await?;
-    let mut nodes = nodes.into_iter();
-    let (Some(first), Some(second), Some(leaver)) = (nodes.next(), nodes.next(), nodes.next())
-    else {
-        anyhow::bail!("three nodes were started");
-    };
-    let members = [first, second];
-    members[0].post(&topic, "before").await?;
-    eventually(LIMIT, || async {
-        Ok((leaver.ids(&topic).await?.len() == 1).then_some(()))
-    })
-    .await?;
-    let profile = leaver.profile();
-    leaver.shutdown().await?;
-    let back_at = Instant::now() + away;
-    for number in 0..MISSED {
-        let writer = &members[number % members.len()];
-        writer.post(&topic, &format!("missed {number}")).await?;
-    }
-    // The time away is what is asked for, no condition.
-    tokio::time::sleep_until(back_at.into()).await;
-    let back = TestNode::start(NodeOptions {
-        profile: Some(profile),
-        known_peers: true,
-        ..NodeOptions::default()
-    })
-    .await?;
-    back.join(&topic).await?;
-    back.wait_for_neighbours(&topic, 1, LIMIT).await?;
-    let met = Instant::now();
-    eventually(LIMIT, || async {
-        Ok((back.ids(&topic).await?.len() == MISSED + 1).then_some(()))
-    })
-    .await?;
-    let took = met.elapsed();
-    back.shutdown().await?;
-    shutdown_all(members).await?;
-    Ok(took)
 }

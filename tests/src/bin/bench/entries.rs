@@ -18,7 +18,7 @@ use kukuri_tests::{
 };
 use tokio::time::{sleep, timeout};
 
-use crate::join::LIMIT;
+use crate::LIMIT;
 
 /// Bytes of a value, about what a setting or a reading has.
 const VALUE_BYTES: usize = 100;

@@ -28,7 +28,7 @@ use kukuri_tests::{
 use tokio::time::sleep;
 
 use crate::{
-    join::LIMIT,
+    LIMIT,
     posts::{POST_BYTES, Writers, verified},
 };
 

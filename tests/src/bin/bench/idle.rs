@@ -14,7 +14,7 @@ use serde_json::Value;
 use tokio::time::sleep;
 
 use crate::{
-    join::LIMIT,
+    LIMIT,
     lan::{dht_in, node_in},
 };
 

@@ -1,11 +1,8 @@
-//! Machines on a switch: mDNS, and a network that comes late.
+//! Machines on a switch: how soon mDNS finds a member.
 //!
 //! Each machine is a network namespace, each node a process in it.
 
-use std::{
-    net::Ipv4Addr,
-    time::{Duration, Instant},
-};
+use std::{net::Ipv4Addr, time::Duration};
 
 use anyhow::Context as _;
 use kukuri_infra_iroh::testnet::{PrivateDht, PrivateDhtConfig};
@@ -19,16 +16,7 @@ use kukuri_tests::{
 use rand::Rng as _;
 use serde_json::Value;
 
-use crate::{DHT_NODES, join::LIMIT};
-
-/// How long the late node has neither route nor DNS.
-const LATE: Duration = Duration::from_secs(20);
-
-/// How long it may take once it has both.
-const LATE_TARGET: Duration = Duration::from_secs(10);
-
-/// The name of the bootstrap node, which only a `hosts` file knows.
-const BOOTSTRAP_NAME: &str = "bootstrap.lab";
+use crate::{DHT_NODES, LIMIT};
 
 /// Port of the bootstrap node.
 const BOOTSTRAP_PORT: u16 = 6881;
@@ -86,7 +74,7 @@ async fn start(namespace: &Namespace, words: &[String]) -> anyhow::Result<Proces
 }
 
 /// Whether a line says that a peer became a neighbour.
-pub(crate) fn is_joined(line: &Value) -> bool {
+fn is_joined(line: &Value) -> bool {
     line["type"] == "peer_joined"
 }
 
@@ -128,48 +116,4 @@ async fn one_mdns(lan: &Lan) -> anyhow::Result<Duration> {
     joiner.stop().await?;
     member.stop().await?;
     Ok(Duration::from_millis(joined.saturating_sub(started)))
-}
-
-pub(crate) async fn late_network(trials: usize, at_once: usize) -> anyhow::Result<Report> {
-    let mut report = Report::begin(format!(
-        "started without route and DNS, both come after {} s: from then to the first neighbour",
-        LATE.as_secs()
-    ));
-    let times = Trials::run(trials, at_once, |_| one_late()).await?;
-    report.trials("", &times);
-    report.check(Check::failures(&times, 0));
-    report.check(Check::percentile(&times, 100, LATE_TARGET));
-    Ok(report)
-}
-
-async fn one_late() -> anyhow::Result<Duration> {
-    const DHT: usize = 0;
-    const MEMBER: usize = 1;
-    const LATECOMER: usize = 2;
-    let lan = Lan::new(3)?;
-    let host = lan.address(DHT);
-    let dht = dht_in(&lan.machines[DHT], host).await?;
-    lan.machines[MEMBER].set_hosts(&[(host, BOOTSTRAP_NAME)])?;
-    lan.disconnect(LATECOMER)?;
-    let topic = fresh_topic();
-    let args = NodeArgs {
-        dht: vec![format!("{BOOTSTRAP_NAME}:{BOOTSTRAP_PORT}")],
-        ..NodeArgs::in_topic(topic.as_str())
-    };
-    let member = node_in(&lan.machines[MEMBER], &args).await?;
-    let mut latecomer = node_in(&lan.machines[LATECOMER], &args).await?;
-    tokio::time::sleep(LATE).await;
-
-    lan.connect(LATECOMER)?;
-    lan.machines[LATECOMER].set_hosts(&[(host, BOOTSTRAP_NAME)])?;
-    let connected = Instant::now();
-    let joined = latecomer.wait_for(LATE_TARGET * 4, is_joined).await;
-    let took = connected.elapsed();
-    if let Err(error) = joined {
-        return Err(error.context(latecomer.story(topic.as_str()).await?));
-    }
-    latecomer.stop().await?;
-    member.stop().await?;
-    drop(dht);
-    Ok(took)
 }

@@ -11,29 +11,18 @@ mod crowd;
 mod delivery;
 mod entries;
 mod files;
-mod flood;
 mod growth;
-mod halves;
 mod history;
 mod idle;
-mod islands;
-mod join;
-mod known;
 mod lan;
-mod lossy;
-mod lossy_lan;
 mod store;
-mod tickets;
-mod topics;
-mod versus;
 #[cfg(feature = "window")]
 mod window;
 #[cfg(feature = "window")]
 mod window_pictures;
-mod writers;
 mod years;
 
-use std::process::ExitCode;
+use std::{process::ExitCode, time::Duration};
 
 use clap::{Parser, Subcommand};
 use kukuri_tests::{
@@ -46,6 +35,9 @@ use kukuri_tests::{
 /// Nodes of the private DHT in every measurement.
 const DHT_NODES: usize = 30;
 
+/// Time after which a trial has failed.
+const LIMIT: Duration = Duration::from_secs(20);
+
 /// Measures the figures of the design on this machine.
 #[derive(Parser)]
 #[command(version = None)]
@@ -56,59 +48,9 @@ struct Args {
 
 #[derive(Subcommand)]
 enum Figure {
-    /// Join by name, DHT only, one member present
-    Join {
-        #[arg(long, default_value_t = 100)]
-        trials: usize,
-    },
-    /// Two members start at the same time, DHT only
-    JoinBoth {
-        #[arg(long, default_value_t = 100)]
-        trials: usize,
-    },
-    /// Both of these with a third of the DHT's nodes dead
-    JoinDead {
-        #[arg(long, default_value_t = 100)]
-        trials: usize,
-    },
-    /// Against the driver of `distributed-topic-tracker` (needs root, for a namespace)
-    VersusStock {
-        #[arg(long, default_value_t = 20)]
-        trials: usize,
-        /// Runs inside the namespace already
-        #[arg(long, hide = true)]
-        inside: bool,
-    },
-    /// Two islands of five come to share a DHT (needs root, for namespaces)
-    Islands {
-        #[arg(long, default_value_t = 20)]
-        trials: usize,
-        /// Trials at the same time
-        #[arg(long, default_value_t = 4)]
-        at_once: usize,
-    },
-    /// Ten nodes are cut into two halves that both go on (needs root and iptables)
-    Halves {
-        #[arg(long, default_value_t = 10)]
-        trials: usize,
-        /// How long the cut lasts at least; QUIC gives a silent connection up after 15
-        #[arg(long, default_value_t = 30)]
-        seconds: u64,
-    },
-    /// Ten nodes, three packets of ten are lost (needs root and iptables)
-    Lossy {
-        #[arg(long, default_value_t = 5)]
-        trials: usize,
-    },
     /// Finding each other on real libtorrent nodes: a dead member's record, clocks that are apart,
     /// thirty at once (needs root, python3 with libtorrent, and faketime)
     Rendezvous(rendezvous::RendezvousArgs),
-    /// From a ticket for a private topic to the first post, by each way alone (needs root, for
-    /// namespaces)
-    Tickets {
-        #[arg(long, default_value_t = 20)]
-        trials: usize,
-    },
     /// A private topic beside a public one: posts, a newcomer, idling (needs root, for a namespace)
     BesidePublic {
         /// Posts in each
@@ -121,14 +63,6 @@ enum Figure {
         #[arg(long, default_value_t = 300)]
         seconds: u64,
     },
-    /// Started without route and DNS, both come after 20 s (needs root, for namespaces)
-    LateNetwork {
-        #[arg(long, default_value_t = 10)]
-        trials: usize,
-        /// Trials at the same time
-        #[arg(long, default_value_t = 2)]
-        at_once: usize,
-    },
     /// LAN by mDNS only: start to first neighbour (needs root, for namespaces)
     Mdns {
         #[arg(long, default_value_t = 30)]
@@ -139,14 +73,6 @@ enum Figure {
         #[arg(long, default_value_t = 1_000)]
         trials: usize,
     },
-    /// Twenty nodes in one process, twenty posts a second
-    Swarm {
-        #[arg(long, default_value_t = 1)]
-        trials: usize,
-        /// How long to post
-        #[arg(long, default_value_t = 30)]
-        seconds: u64,
-    },
     /// Five posts in a second to 5, 20 and 100 nodes: when the last of them has each
     Propagation {
         /// To each swarm
@@ -155,20 +81,6 @@ enum Figure {
     },
     /// Fifty nodes join at once through one
     Hub {
-        #[arg(long, default_value_t = 30)]
-        trials: usize,
-    },
-    /// Back after a while, with a hundred posts missed
-    Rejoin {
-        /// All at the same time
-        #[arg(long, default_value_t = 5)]
-        trials: usize,
-        /// How long it is away
-        #[arg(long, default_value_t = 300)]
-        seconds: u64,
-    },
-    /// Restart to the first neighbour by known peers only
-    RestartKnown {
         #[arg(long, default_value_t = 30)]
         trials: usize,
     },
@@ -195,33 +107,12 @@ enum Figure {
     Files(files::FilesArgs),
     /// A family's ten years of photos and posts, beside a tenth of that (needs root, for namespaces)
     Years(years::YearsArgs),
-    /// Five writers to the same keys, one packet of five is lost (needs root and iptables)
-    Writers {
-        #[arg(long, default_value_t = 10)]
-        trials: usize,
-    },
-    /// 10,000 events of one author in a minute: what others notice of it
-    Flood {
-        /// How long to flood, at that rate
-        #[arg(long, default_value_t = 60)]
-        seconds: u64,
-    },
     /// What an idle node costs (needs root, for a namespace)
     Idle {
         #[arg(long, default_value_t = 1)]
         trials: usize,
         /// How long to measure, after a minute
         #[arg(long, default_value_t = 300)]
-        seconds: u64,
-    },
-    /// What a node costs that is alone in many topics which nobody looks at (needs root, for a
-    /// namespace)
-    Topics {
-        /// How many; one node after the other for several
-        #[arg(long, value_delimiter = ',', default_value = "10,200,1000")]
-        topics: Vec<usize>,
-        /// How long to measure, after a minute
-        #[arg(long, default_value_t = 120)]
         seconds: u64,
     },
     /// How the cost of a node grows with its topics, with events and with members, as slopes (needs
@@ -308,42 +199,17 @@ async fn main() -> ExitCode {
 /// `Ok(false)` is a target that was missed and has been printed.
 async fn run(figure: Figure) -> anyhow::Result<bool> {
     let report = match figure {
-        Figure::Join { trials } => join::one_present(trials).await?,
-        Figure::JoinBoth { trials } => join::both_start(trials).await?,
-        Figure::JoinDead { trials } => join::third_dead(trials).await?,
-        Figure::VersusStock {
-            trials,
-            inside: true,
-        } => versus::inside(trials).await?,
-        Figure::VersusStock {
-            trials,
-            inside: false,
-        } => return versus::in_namespace(trials).await,
-        Figure::Islands { trials, at_once } => islands::measure(trials, at_once).await?,
-        Figure::Halves { trials, seconds } => {
-            halves::measure(trials, std::time::Duration::from_secs(seconds)).await?
-        }
-        Figure::Lossy { trials } => lossy::measure(trials).await?,
         Figure::Rendezvous(args) => return rendezvous::measure(&args).await,
-        Figure::LateNetwork { trials, at_once } => lan::late_network(trials, at_once).await?,
         Figure::Mdns { trials } => lan::mdns(trials).await?,
-        Figure::Tickets { trials } => tickets::measure(trials).await?,
         Figure::BesidePublic {
             posts,
             trials,
             seconds,
         } => beside_public::measure(posts, trials, seconds).await?,
         Figure::Publish { trials } => delivery::publish(trials).await?,
-        Figure::Swarm { trials, seconds } => delivery::swarm(trials, seconds).await?,
         Figure::Propagation { posts } => crowd::propagation(posts).await?,
         Figure::Hub { trials } => crowd::hub(trials).await?,
-        Figure::Rejoin { trials, seconds } => {
-            crowd::rejoin(trials, std::time::Duration::from_secs(seconds)).await?
-        }
-        Figure::RestartKnown { trials } => known::measure(trials).await?,
-        Figure::Flood { seconds } => flood::measure(seconds).await?,
         Figure::Idle { trials, seconds } => idle::measure(trials, seconds).await?,
-        Figure::Topics { topics, seconds } => topics::measure(&topics, seconds).await?,
         Figure::Growth(args) => return growth::measure(&args).await,
         Figure::Ingest { trials, events } => store::ingest(trials, events).await?,
         Figure::History { trials, events } => history::measure(trials, events).await?,
@@ -359,7 +225,6 @@ async fn run(figure: Figure) -> anyhow::Result<bool> {
             files::peer::serve(args).await?;
             return Ok(true);
         }
-        Figure::Writers { trials } => writers::measure(trials).await?,
         #[cfg(not(feature = "window"))]
         Figure::Window { .. } | Figure::WindowPictures { .. } => {
             anyhow::bail!("this build cannot drive a window: cargo xtask bench window")
@@ -402,40 +267,13 @@ fn shown(report: &Report) -> bool {
 async fn all(quick: bool) -> anyhow::Result<bool> {
     let few = |trials: usize, few: usize| if quick { few } else { trials };
     let figures = [
-        Figure::Join {
-            trials: few(100, 20),
-        },
-        Figure::JoinBoth {
-            trials: few(100, 20),
-        },
-        Figure::JoinDead {
-            trials: few(100, 10),
-        },
-        Figure::VersusStock {
-            trials: few(20, 3),
-            inside: false,
-        },
-        Figure::Islands {
-            trials: few(20, 2),
-            at_once: few(4, 2),
-        },
-        Figure::Halves {
-            trials: few(10, 2),
-            seconds: 30,
-        },
-        Figure::Lossy { trials: few(5, 1) },
         Figure::Rendezvous(rendezvous::RendezvousArgs {
             trials: few(20, 2),
             ..rendezvous::RendezvousArgs::default()
         }),
-        Figure::LateNetwork {
-            trials: few(10, 2),
-            at_once: 2,
-        },
         Figure::Mdns {
             trials: few(30, 10),
         },
-        Figure::Tickets { trials: few(20, 2) },
         Figure::BesidePublic {
             posts: few(2_000, 200),
             trials: few(10, 2),
@@ -444,31 +282,13 @@ async fn all(quick: bool) -> anyhow::Result<bool> {
         Figure::Publish {
             trials: few(1_000, 200),
         },
-        Figure::Swarm {
-            trials: 1,
-            seconds: few(30, 10) as u64,
-        },
         Figure::Propagation {
             posts: few(100, 20),
         },
         Figure::Hub { trials: few(30, 2) },
-        Figure::Rejoin {
-            trials: few(5, 2),
-            seconds: few(300, 20) as u64,
-        },
-        Figure::RestartKnown {
-            trials: few(30, 10),
-        },
-        Figure::Flood {
-            seconds: few(60, 15) as u64,
-        },
         Figure::Idle {
             trials: 1,
             seconds: few(300, 60) as u64,
-        },
-        Figure::Topics {
-            topics: vec![10, 200],
-            seconds: few(120, 60) as u64,
         },
         Figure::Growth(growth::GrowthArgs::default()),
         Figure::Ingest {
@@ -484,7 +304,6 @@ async fn all(quick: bool) -> anyhow::Result<bool> {
             entries: few(10_000, 1_000),
             keys: few(100_000, 10_000),
         },
-        Figure::Writers { trials: few(10, 1) },
         Figure::Search {
             trials: few(100, 20),
             events: few(1_000_000, 100_000) as u64,

@@ -26,7 +26,7 @@ use kukuri_tests::{
 use serde_json::json;
 use tokio::time::{Instant, sleep};
 
-use crate::{DHT_NODES, join::LIMIT, posts::Writers, store::fill};
+use crate::{DHT_NODES, LIMIT, posts::Writers, store::fill};
 
 /// How much later than an empty window the app may be usable.
 const START_MAX: Duration = Duration::from_millis(500);

@@ -19,7 +19,7 @@ use serde_json::{Value, json};
 use tokio::{sync::watch, task::JoinSet, time::timeout};
 
 use super::peer::Request;
-use crate::join::LIMIT;
+use crate::LIMIT;
 
 /// Files that are asked for at once, as on the side of iroh-blobs.
 const AT_ONCE: usize = 32;
