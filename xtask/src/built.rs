@@ -7,6 +7,7 @@ use anyhow::{Context as _, bail};
 use serde_json::Value;
 
 use crate::desktop;
+use crate::layers::HARNESSED;
 use crate::workspace::{self, Workspace};
 
 /// Names the file to which a program of this build writes its coverage counters.
@@ -18,7 +19,7 @@ pub const NOWHERE: &str = "/dev/null";
 /// Adds coverage counters to the measured crates.
 pub const INSTRUMENT: &str = "xtask/instrument.sh";
 
-/// Only Linux counts lines, and builds `kukuri-tests` with its namespaces and screens.
+/// Only Linux counts lines, and builds the harness with its namespaces and screens.
 pub const IS_LINUX: bool = cfg!(target_os = "linux");
 
 /// Packages that are built together. Cargo would give the dependencies of any other choice other features, and
@@ -35,19 +36,24 @@ impl Packages {
     /// The arguments that select them.
     pub fn args(self, workspace: &Workspace) -> Vec<&'static str> {
         match self {
-            Self::Product => [
-                &["--workspace", "--exclude", "xtask"][..],
-                desktop::unless_buildable(workspace),
-                if IS_LINUX {
-                    &[]
-                } else {
-                    &["--exclude", "kukuri-tests"]
-                },
-            ]
-            .concat(),
+            Self::Product => {
+                let mut args = vec!["--workspace", "--exclude", "xtask"];
+                args.extend(desktop::unless_buildable(workspace));
+                if !IS_LINUX {
+                    args.extend(exclude_harness());
+                }
+                args
+            }
             Self::Xtask => vec!["--package", "xtask"],
         }
     }
+}
+
+/// The arguments that leave out the harness and its users, which need the namespaces and screens of Linux.
+pub fn exclude_harness() -> impl Iterator<Item = &'static str> {
+    HARNESSED
+        .into_iter()
+        .flat_map(|package| ["--exclude", package])
 }
 
 /// A file that cargo built and that can be started.

@@ -559,10 +559,6 @@ fn npm_script(run: &Run<'_>, script: &str) -> anyhow::Result<()> {
 fn clippy(run: &Run<'_>) -> anyhow::Result<()> {
     for packages in [Packages::Product, Packages::Xtask] {
         let mut command = linter(run, &["clippy", "--all-targets"], packages);
-        // No test builds the bench, so only this notices when a change breaks it.
-        if built::IS_LINUX && matches!(packages, Packages::Product) {
-            command.arg("--features=kukuri-tests/bench");
-        }
         command.args(["--", "-D", "warnings"]);
         workspace::run(command)?;
     }
@@ -700,7 +696,7 @@ mod tests {
     #[test]
     fn every_ignored_test_runs_in_a_group() {
         let mut names = Vec::new();
-        for folder in ["crates", "tests/tests"] {
+        for folder in ["crates", "tests/tests", "tools/lab"] {
             ignored_in(&Workspace::here().root().join(folder), &mut names);
         }
         assert!(names.len() > 50, "{names:?}");

@@ -71,6 +71,14 @@ const TEST_EDGES: &[(&str, &str)] = &[
     ("kukuri-infra-keyring", "kukuri-application"),
 ];
 
+/// The harness and the packages that are built on it. They test and measure, and run only on Linux.
+pub const HARNESSED: [&str; 4] = [
+    "kukuri-harness",
+    "kukuri-lab",
+    "kukuri-bench",
+    "kukuri-tests",
+];
+
 /// The feature that holds fakes and mocks.
 const TESTING: &str = "testing";
 
@@ -248,16 +256,55 @@ pub const LAYERS: &[Layer] = &[
         ],
     },
     Layer {
-        package: "kukuri-tests",
+        package: "kukuri-harness",
         may_know: &[
             "kukuri-domain",
             "kukuri-application",
-            "kukuri-sim",
             "kukuri-infra-iroh",
             "kukuri-infra-db",
             "kukuri-infra-files",
             "kukuri-infra-keyring",
             "kukuri-infra-pictures",
+            "kukuri-node",
+        ],
+        must_not_use: &[],
+    },
+    Layer {
+        package: "kukuri-lab",
+        may_know: &[
+            "kukuri-domain",
+            "kukuri-application",
+            "kukuri-harness",
+            "kukuri-infra-iroh",
+            "kukuri-infra-db",
+            "kukuri-node",
+        ],
+        must_not_use: &[],
+    },
+    Layer {
+        package: "kukuri-bench",
+        may_know: &[
+            "kukuri-domain",
+            "kukuri-application",
+            "kukuri-harness",
+            "kukuri-sim",
+            "kukuri-infra-iroh",
+            "kukuri-infra-db",
+            "kukuri-infra-keyring",
+            "kukuri-node",
+        ],
+        must_not_use: &[],
+    },
+    Layer {
+        package: "kukuri-tests",
+        may_know: &[
+            "kukuri-domain",
+            "kukuri-application",
+            "kukuri-harness",
+            "kukuri-sim",
+            "kukuri-infra-iroh",
+            "kukuri-infra-db",
+            "kukuri-infra-keyring",
             "kukuri-node",
             "kukuri-pkarr-relay",
         ],
@@ -430,7 +477,7 @@ pub fn breaches(layers: &[Layer], packages: &[String], edges: &[Edge]) -> Vec<Br
 
 fn breach_of(layer: &Layer, edge: &Edge) -> Option<Breach> {
     let from = edge.from.clone();
-    let for_tests = edge.kind == Kind::Dev || layer.package == "kukuri-tests";
+    let for_tests = edge.kind == Kind::Dev || HARNESSED.contains(&layer.package);
     if edge.in_workspace {
         let is_test_edge = for_tests && TEST_EDGES.contains(&(layer.package, &edge.to));
         if !is_test_edge && !layer.may_know.contains(&edge.to.as_str()) {

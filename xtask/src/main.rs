@@ -61,7 +61,7 @@ enum Command {
     Bench(Passed),
 }
 
-/// Arguments for a binary of `kukuri-tests` or the simulator, which parses them itself (`--help` too).
+/// Arguments for a tool, which parses them itself (`--help` too).
 #[derive(clap::Args)]
 struct Passed {
     #[arg(trailing_var_arg = true, allow_hyphen_values = true)]
@@ -99,16 +99,16 @@ fn run(command: Command) -> anyhow::Result<bool> {
             &only(&["windows-tests", "windows-slow", "windows-scenario"]),
         ),
         Command::Arm => suite::RELEASE_CHECK.run(&workspace, &only(&["arm"])),
-        Command::Dht(passed) => workspace.become_test_binary("dht", "", &passed.args),
+        Command::Dht(passed) => workspace.become_tool("kukuri-tests", "dht", "", &passed.args),
         Command::Sim(passed) => workspace::become_command(workspace.simulator(&passed.args)),
-        Command::Lab(passed) => workspace.become_test_binary("lab", "", &passed.args),
+        Command::Lab(passed) => workspace.become_tool("kukuri-lab", "lab", "", &passed.args),
         Command::Bench(passed) => {
             let figure = passed.args.first().and_then(|figure| figure.to_str());
             if figure.is_some_and(|figure| figure.starts_with("window")) {
                 desktop::build_for_bench(&workspace)?;
-                return workspace.become_test_binary("bench", "bench,window", &passed.args);
+                return workspace.become_tool("kukuri-bench", "bench", "window", &passed.args);
             }
-            workspace.become_test_binary("bench", "bench", &passed.args)
+            workspace.become_tool("kukuri-bench", "bench", "", &passed.args)
         }
     }
 }

@@ -74,7 +74,7 @@ mod tests {
         assert!(
             error
                 .to_string()
-                .contains("one of application, bridge, cli, "),
+                .contains("one of application, bench, bridge, "),
             "{error}"
         );
     }

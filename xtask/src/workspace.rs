@@ -13,9 +13,6 @@ use serde_json::Value;
 use crate::timings::Timings;
 use crate::transcript;
 
-/// The package whose binaries `dht` and `bench` run.
-const TEST_PACKAGE: &str = "kukuri-tests";
-
 /// The package of the simulator.
 const SIM_PACKAGE: &str = "kukuri-sim";
 
@@ -88,17 +85,18 @@ impl Workspace {
         serde_json::from_slice(&output.stdout).context("cargo metadata did not print JSON")
     }
 
-    /// Builds a binary of `kukuri-tests` in the release profile and becomes it, so that signals
+    /// Builds a binary of a package in the release profile and becomes it, so that signals
     /// and the exit code are its own. Builds `kukuri` beside it, from the same libraries.
-    pub fn become_test_binary(
+    pub fn become_tool(
         &self,
+        package: &str,
         name: &str,
         features: &str,
         args: &[OsString],
     ) -> anyhow::Result<bool> {
         let mut build = self.cargo();
         build.args(["build", "--release", "--bin", name, "--bin", "kukuri"]);
-        build.args(["--package", TEST_PACKAGE, "--package", "kukuri-cli"]);
+        build.args(["--package", package, "--package", "kukuri-cli"]);
         build.args(["--no-default-features", "--features", features]);
         run(build)?;
         let mut binary = self.program(self.target().join("release").join(name));

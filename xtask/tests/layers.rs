@@ -2,7 +2,7 @@
 //! against workspaces that break it on purpose.
 
 use serde_json::{Value, json};
-use xtask::layers::{self, Breach, Kind, LAYERS};
+use xtask::layers::{self, Breach, HARNESSED, Kind, LAYERS};
 use xtask::workspace::Workspace;
 
 #[test]
@@ -61,6 +61,7 @@ fn an_edge_outside_the_table_is_a_breach_in_every_section() {
         ("kukuri-node", "kukuri-infra-iroh"),
         ("kukuri-terminal", "kukuri-wiring"),
         ("kukuri-tests", "kukuri-cli"),
+        ("kukuri-cli", "kukuri-harness"),
         ("xtask", "kukuri-domain"),
     ];
     let sections = [
@@ -132,7 +133,7 @@ fn only_the_tests_of_the_vaults_know_the_use_cases() {
 fn only_the_adapter_and_tests_decode_pictures() {
     for layer in LAYERS {
         let from = layer.package;
-        let may = ["kukuri-infra-pictures", "kukuri-tests"].contains(&from);
+        let may = from == "kukuri-infra-pictures" || HARNESSED.contains(&from);
         let found = workspace_with(from, outside("image", Value::Null));
         assert_eq!(found.is_empty(), may, "{from}");
         assert_eq!(workspace_with(from, outside("image", json!("dev"))), []);

@@ -6,9 +6,9 @@ use std::net::Ipv4Addr;
 
 use anyhow::Context as _;
 use clap::Parser;
+use kukuri_harness::public_dht::PublicDht;
 use kukuri_infra_iroh::testnet::{PrivateDht, PrivateDhtConfig};
 use kukuri_node::platform::StopSignals;
-use kukuri_tests::public_dht::PublicDht;
 
 /// A private Mainline DHT in the foreground, until Ctrl-C or SIGTERM.
 #[derive(Parser)]

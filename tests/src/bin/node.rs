@@ -1,7 +1,7 @@
-//! A node driven by lines of JSON on standard input; see `kukuri_tests::script`.
+//! A node driven by lines of JSON on standard input; see `kukuri_harness::script`.
 
 use clap::Parser;
-use kukuri_tests::{
+use kukuri_harness::{
     script::{NodeArgs, serve},
     trace,
 };

@@ -1,8 +1,8 @@
-//! The cases of `kukuri_tests::rendezvous` for the tests, which are built without the bench.
+//! The cases of `kukuri_harness::rendezvous` for the tests, which are built without the bench.
 
 use anyhow::ensure;
 use clap::Parser;
-use kukuri_tests::{
+use kukuri_harness::{
     rendezvous::{RendezvousArgs, measure},
     script::{NodeArgs, serve},
     trace,

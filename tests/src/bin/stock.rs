@@ -1,9 +1,9 @@
-//! A stock `distributed-topic-tracker` node driven by lines of JSON; see `kukuri_tests::stock`.
+//! A stock `distributed-topic-tracker` node driven by lines of JSON; see `kukuri_harness::stock`.
 
 use std::net::Ipv4Addr;
 
 use clap::Parser;
-use kukuri_tests::{stock, trace};
+use kukuri_harness::{stock, trace};
 
 /// A stock node driven by lines of JSON, for tests.
 #[derive(Parser)]

@@ -6,9 +6,9 @@ use kukuri_application::{
     views::{PostView, TopicEvent},
 };
 use kukuri_domain::{EventId, TopicName};
+use kukuri_harness::node::{NodeOptions, TestNode, eventually, fresh_topic, shutdown_all};
 use kukuri_infra_iroh::testnet::PrivateDht;
 use kukuri_node::{Code, client::ReadQuery};
-use kukuri_tests::node::{NodeOptions, TestNode, eventually, fresh_topic, shutdown_all};
 
 /// Waits until a post is seen as it should be.
 async fn seen(

@@ -4,8 +4,8 @@ use std::path::Path;
 
 use kukuri_application::testing::deadline;
 use kukuri_domain::{EventId, TopicName};
+use kukuri_harness::node::{NodeOptions, Profile, TestNode, eventually, fresh_topic, shutdown_all};
 use kukuri_infra_iroh::testnet::PrivateDht;
-use kukuri_tests::node::{NodeOptions, Profile, TestNode, eventually, fresh_topic, shutdown_all};
 use rusqlite::{Connection, OpenFlags};
 
 async fn start(dht: &PrivateDht, profile: &Profile) -> anyhow::Result<TestNode> {

@@ -27,14 +27,14 @@ use kukuri_application::testing::deadline;
 use kukuri_domain::{
     AuthorId, SignedEvent, TopicKeys, TopicName, UnixMs, VerifiedEvent, event::Draft,
 };
-use kukuri_infra_db::{Database, OpenOptions};
-use kukuri_infra_iroh::testnet::PrivateDht;
-use kukuri_node::platform::SystemClock;
-use kukuri_tests::{
+use kukuri_harness::{
     node::eventually,
     notices::Desktop,
     window::{AppProfile, Screen, Window, terminate},
 };
+use kukuri_infra_db::{Database, OpenOptions};
+use kukuri_infra_iroh::testnet::PrivateDht;
+use kukuri_node::platform::SystemClock;
 use nostr::{event::SignEvent as _, key::Keys};
 use serde_json::{Value, json};
 use tokio::{

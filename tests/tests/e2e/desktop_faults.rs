@@ -3,8 +3,8 @@
 //! Owns that the Connection view names it without the side panel. Run with `cargo xtask test desktop`.
 
 use anyhow::ensure;
+use kukuri_harness::window::{AppProfile, Screen, Window};
 use kukuri_infra_iroh::{probe, testnet::PrivateDht};
-use kukuri_tests::window::{AppProfile, Screen, Window};
 
 use crate::desktop::keep;
 

@@ -10,7 +10,7 @@ use kukuri_domain::{
     roster::{InviteSecret, Ticket},
     topic::GroupId,
 };
-use kukuri_tests::{
+use kukuri_harness::{
     notices::Desktop,
     window::{AppProfile, Screen, Window},
 };

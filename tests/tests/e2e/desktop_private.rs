@@ -8,7 +8,7 @@ use std::os::unix::fs::PermissionsExt as _;
 use anyhow::{Context as _, ensure};
 use kukuri_application::testing::deadline;
 use kukuri_domain::roster::OwnerKey;
-use kukuri_tests::{
+use kukuri_harness::{
     node::eventually,
     window::{AppProfile, Screen, Window},
 };

@@ -4,12 +4,12 @@ use std::collections::BTreeSet;
 
 use kukuri_application::{testing::deadline, views::EntryView};
 use kukuri_domain::{EntryKey, EntryValue, TopicName};
-use kukuri_node::client::{EntryQuery, EntryWrite};
-use kukuri_tests::{
+use kukuri_harness::{
     netns::{Internet, Lan},
     node::{NodeOptions, TestNode, eventually, fresh_topic, shutdown_all},
     script::{NodeArgs, Process, Request},
 };
+use kukuri_node::client::{EntryQuery, EntryWrite};
 use serde_json::Value;
 
 pub use crate::machines::dht;

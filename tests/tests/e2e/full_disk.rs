@@ -9,12 +9,12 @@ use kukuri_application::{
     ports::{EventStore as _, StoreTrouble},
     testing::deadline,
 };
-use kukuri_infra_db::{Database, OpenOptions};
-use kukuri_node::platform::SystemClock;
-use kukuri_tests::{
+use kukuri_harness::{
     disk::SmallDisk,
     node::{NodeOptions, Profile, TestNode, eventually, fresh_topic, shutdown_all},
 };
+use kukuri_infra_db::{Database, OpenOptions};
+use kukuri_node::platform::SystemClock;
 
 use crate::history::{history, holding, wait_for_all};
 

@@ -5,14 +5,14 @@ use kukuri_application::{
     testing::deadline,
 };
 use kukuri_domain::{EventId, SignedEvent, TopicKeys, TopicName, UnixMs, event::Draft};
+use kukuri_harness::{
+    node::{NodeOptions, Profile, TestNode, eventually, fresh_topic, shutdown_all},
+    script::unix_ms,
+};
 use kukuri_infra_db::{Database, OpenOptions};
 use kukuri_infra_iroh::testnet::PrivateDht;
 use kukuri_infra_keyring::LocalIdentity;
 use kukuri_node::platform::SystemClock;
-use kukuri_tests::{
-    node::{NodeOptions, Profile, TestNode, eventually, fresh_topic, shutdown_all},
-    script::unix_ms,
-};
 
 /// More than a member is asked for as the newest, and more than fits into one request.
 const HISTORY: u64 = 2_500;

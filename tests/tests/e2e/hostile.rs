@@ -10,12 +10,12 @@ use kukuri_domain::{
     event::Draft,
     wire::{GOSSIP_MAGIC, GOSSIP_VERSION, GossipFrame, WireEvent},
 };
-use kukuri_infra_keyring::LocalIdentity;
-use kukuri_tests::{
+use kukuri_harness::{
     node::{NodeOptions, TestNode, fresh_topic, shutdown_all},
     raw::{RawPeer, STOCK_MESSAGE_BYTES_MAX},
     script::unix_ms,
 };
+use kukuri_infra_keyring::LocalIdentity;
 
 /// How often each forgery is sent.
 const TIMES: u64 = 3;

@@ -10,14 +10,14 @@ use kukuri_application::{
     testing::deadline,
 };
 use kukuri_domain::{UnixMs, event::Draft, wire::GossipFrame};
-use kukuri_infra_keyring::LocalIdentity;
-use kukuri_tests::{
+use kukuri_harness::{
     netns::Namespace,
     node::fresh_topic,
     public_dht::{PORT, lead_names_here},
     script::{self, NodeArgs, Process, unix_ms},
     stock,
 };
+use kukuri_infra_keyring::LocalIdentity;
 use serde_json::Value;
 
 /// The stock driver often pauses for half a minute, so it gets the deadline twice.

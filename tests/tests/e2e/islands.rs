@@ -3,10 +3,10 @@
 use std::time::Duration;
 
 use kukuri_application::testing::deadline;
-use kukuri_infra_iroh::testnet::{PrivateDht, port_for_later};
-use kukuri_tests::node::{
+use kukuri_harness::node::{
     NodeOptions, TestNode, dht_config, eventually, fresh_topic, shutdown_all,
 };
+use kukuri_infra_iroh::testnet::{PrivateDht, port_for_later};
 
 /// Two rendezvous ticks of a small topic: the longest that the nodes wait by design.
 const TWO_TICKS: Duration = Duration::from_secs(120);

@@ -9,12 +9,12 @@ use kukuri_application::{
 use kukuri_domain::{
     EventId, SignedEvent, TopicKeys, TopicName, UnixMs, limits::EVENT_FUTURE_MS_MAX,
 };
-use kukuri_infra_db::{Database, OpenOptions};
-use kukuri_node::platform::SystemClock;
-use kukuri_tests::{
+use kukuri_harness::{
     node::fresh_topic,
     script::{NodeArgs, Process, Request, unix_ms},
 };
+use kukuri_infra_db::{Database, OpenOptions};
+use kukuri_node::platform::SystemClock;
 use rand::{Rng as _, SeedableRng as _, rngs::StdRng};
 use serde_json::Value;
 use tempfile::TempDir;

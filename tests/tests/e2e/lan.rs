@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use kukuri_application::testing::deadline;
-use kukuri_tests::{
+use kukuri_harness::{
     netns::{self, Lan},
     node::fresh_topic,
     script::{NodeArgs, Process, Request},

@@ -21,12 +21,12 @@ use kukuri_domain::{
     roster::{Act, EpochKeys, EpochSecret, Log, STATEMENT_KIND, Statement},
     wire::{self, GossipFrame, GroupRefusal, PresenceFrame},
 };
+use kukuri_harness::node::{NodeOptions, TestNode, eventually, shutdown_all};
 use kukuri_infra_iroh::{
     dht::{DhtSource, SlotTracker, TrackerPolicy},
     testnet::PrivateDht,
 };
 use kukuri_node::platform::SystemClock;
-use kukuri_tests::node::{NodeOptions, TestNode, eventually, shutdown_all};
 use tokio::{
     sync::{mpsc, watch},
     task::JoinSet,

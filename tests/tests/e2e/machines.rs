@@ -1,6 +1,6 @@
 //! Nodes and a private DHT on machines of their own, each a network namespace.
 
-use kukuri_tests::{
+use kukuri_harness::{
     netns::{Lan, Namespace},
     script::{NodeArgs, Process},
 };

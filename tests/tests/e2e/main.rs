@@ -17,7 +17,6 @@ mod hostile;
 mod interop;
 mod islands;
 mod kills;
-mod lab;
 mod lan;
 mod locked_out;
 mod machines;

@@ -2,8 +2,8 @@
 
 use kukuri_application::testing::deadline;
 use kukuri_domain::peer::FoundBy;
+use kukuri_harness::node::{NodeOptions, TestNode, fresh_topic, shutdown_all};
 use kukuri_infra_iroh::testnet::PrivateDht;
-use kukuri_tests::node::{NodeOptions, TestNode, fresh_topic, shutdown_all};
 
 /// Nodes of the private DHT: enough for lookups with more than one hop, quick to start.
 const DHT_NODES: usize = 12;

@@ -4,7 +4,7 @@ use std::net::Ipv4Addr;
 
 use anyhow::{Context as _, ensure};
 use kukuri_application::testing::deadline;
-use kukuri_tests::{
+use kukuri_harness::{
     netns::{Lan, Namespace},
     node::{eventually, fresh_topic},
     program::Kukuri,
@@ -13,7 +13,10 @@ use kukuri_tests::{
 
 use crate::machines::dht;
 
-const NAME_SERVER_SCRIPT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/captive_dns.py");
+const NAME_SERVER_SCRIPT: &str = concat!(
+    env!("CARGO_MANIFEST_DIR"),
+    "/../tools/harness/captive_dns.py"
+);
 const RELAY_SCRIPT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/mock_relay.py");
 
 /// The machine with the name server, the DHT and the relay. Every name leads to it.

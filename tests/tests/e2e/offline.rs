@@ -2,8 +2,8 @@
 
 use kukuri_application::{ports::PostState, testing::deadline};
 use kukuri_domain::{EventId, TopicName};
+use kukuri_harness::node::{NodeOptions, TestNode, eventually, fresh_topic, shutdown_all};
 use kukuri_infra_iroh::testnet::PrivateDht;
-use kukuri_tests::node::{NodeOptions, TestNode, eventually, fresh_topic, shutdown_all};
 
 async fn state(node: &TestNode, topic: &TopicName, id: EventId) -> anyhow::Result<PostState> {
     let posts = node.posts(topic).await?;

@@ -8,13 +8,13 @@ use kukuri_application::{
     views::{LogWhat, Role},
 };
 use kukuri_domain::TopicName;
-use kukuri_infra_iroh::testnet::PrivateDht;
-use kukuri_tests::{
+use kukuri_harness::{
     netns::{Internet, Lan, Namespace},
     node::{NodeOptions, Profile, TestNode, dht_config, eventually, shutdown_all},
     script::{NodeArgs, Process},
     tickets::{Says, enter, hears, post},
 };
+use kukuri_infra_iroh::testnet::PrivateDht;
 
 use crate::entries::dht;
 

@@ -1,6 +1,6 @@
 //! What a node in a process of its own leaves behind: nothing, however it ends.
 
-use kukuri_tests::script::{NodeArgs, Process};
+use kukuri_harness::script::{NodeArgs, Process};
 
 async fn node() -> anyhow::Result<Process> {
     let words = NodeArgs::default().to_words();

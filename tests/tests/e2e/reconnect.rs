@@ -11,7 +11,7 @@ use std::{
 
 use anyhow::Context as _;
 use kukuri_application::testing::deadline;
-use kukuri_tests::{
+use kukuri_harness::{
     netns::Lan,
     node::fresh_topic,
     script::{NodeArgs, Process, Request},

@@ -11,7 +11,7 @@ use kukuri_domain::{
     limits::{IDS_PER_FRAME_MAX, IDS_PER_REQUEST_MAX},
     wire::{GossipFrame, WireEvent},
 };
-use kukuri_tests::{
+use kukuri_harness::{
     node::{NodeOptions, TestNode, eventually, fresh_topic},
     raw::{RawPeer, RawTopic, STOCK_MESSAGE_BYTES_MAX},
 };

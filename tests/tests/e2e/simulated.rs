@@ -13,11 +13,11 @@ use futures_util::StreamExt as _;
 use iroh_gossip::api::{Event, GossipReceiver};
 use kukuri_application::testing::deadline;
 use kukuri_domain::{TopicKeys, TopicName};
-use kukuri_sim::{Plan, World, world::hops};
-use kukuri_tests::{
+use kukuri_harness::{
     node::{NodeOptions, TestNode, eventually, fresh_topic, shutdown_all},
     usage::cpu_seconds,
 };
+use kukuri_sim::{Plan, World, world::hops};
 use tokio::{task::JoinSet, time::sleep};
 
 const NODES: usize = 50;

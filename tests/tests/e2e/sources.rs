@@ -18,12 +18,12 @@ use kukuri_domain::{
     TopicKeys, TopicName,
     peer::{FoundBy, SourceKind},
 };
+use kukuri_harness::node::{
+    NodeOptions, Profile, TestNode, dht_config, eventually, fresh_topic, shutdown_all,
+};
 use kukuri_infra_db::{Database, OpenOptions};
 use kukuri_infra_iroh::testnet::PrivateDht;
 use kukuri_node::platform::SystemClock;
-use kukuri_tests::node::{
-    NodeOptions, Profile, TestNode, dht_config, eventually, fresh_topic, shutdown_all,
-};
 
 /// Every source that can be had on loopback; mDNS is a stand-in that hears nobody.
 const SOURCES: [SourceKind; 5] = [

@@ -6,8 +6,8 @@ use kukuri_application::{
     views::{Role, Standing},
 };
 use kukuri_domain::TopicName;
+use kukuri_harness::node::{NodeOptions, Profile, TestNode, eventually, shutdown_all};
 use kukuri_infra_iroh::testnet::PrivateDht;
-use kukuri_tests::node::{NodeOptions, Profile, TestNode, eventually, shutdown_all};
 
 use crate::private::member_at;
 

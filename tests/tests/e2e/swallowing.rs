@@ -12,7 +12,7 @@ use kukuri_application::{
     views::{Arrival, TopicEvent},
 };
 use kukuri_domain::{EventId, TopicKeys, TopicName, peer::PeerSpec, wire::WireEvent};
-use kukuri_tests::{
+use kukuri_harness::{
     node::{NodeOptions, TestNode, eventually, fresh_topic, next_where, shutdown_all},
     raw::{RawPeer, RawTopic, STOCK_MESSAGE_BYTES_MAX},
 };

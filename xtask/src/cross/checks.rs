@@ -10,15 +10,6 @@ use crate::suite::Run;
 use crate::workspace::{self, Workspace};
 use crate::{built, compose, front_end, launch};
 
-/// The packages whose tests run under Wine. Those of `kukuri-tests` make namespaces and screens of Linux.
-const PORTABLE: [&str; 5] = [
-    "--workspace",
-    "--exclude",
-    "xtask",
-    "--exclude",
-    "kukuri-tests",
-];
-
 /// Runs tests under Wine.
 ///
 /// # Errors
@@ -56,7 +47,8 @@ pub fn windows_scenario(run: &Run<'_>) -> anyhow::Result<()> {
 pub fn lint_windows(run: &Run<'_>) -> anyhow::Result<()> {
     front_end::build(run.workspace)?;
     let mut clippy = Target::Windows.cargo(run.workspace, &["clippy", "--all-targets"]);
-    clippy.args(["--workspace", "--exclude", "kukuri-tests", "--keep-going"]);
+    clippy.args(["--workspace", "--keep-going"]);
+    clippy.args(built::exclude_harness());
     built::for_one_use(clippy.args(["--", "-D", "warnings"]));
     workspace::run(clippy)
 }
@@ -90,7 +82,8 @@ fn build_for_wine(workspace: &Workspace) -> anyhow::Result<PathBuf> {
 
 fn cargo_for_wine(workspace: &Workspace, args: &[&str]) -> Command {
     let mut command = Target::Windows.cargo(workspace, args);
-    built::for_one_use(command.args(PORTABLE));
+    command.args(["--workspace", "--exclude", "xtask"]);
+    built::for_one_use(command.args(built::exclude_harness()));
     command
 }
 

@@ -6,7 +6,7 @@ use std::{fs::File, process::Stdio};
 
 use anyhow::{Context as _, ensure};
 use kukuri_application::testing::deadline;
-use kukuri_tests::{
+use kukuri_harness::{
     node::eventually,
     notices::Desktop,
     window::{AppProfile, Screen, Window},

@@ -11,7 +11,7 @@ use fantoccini::{
     elements::Element,
 };
 use kukuri_application::testing::deadline;
-use kukuri_tests::{
+use kukuri_harness::{
     node::eventually,
     notices::{Desktop, Notice},
     tray::Tray,

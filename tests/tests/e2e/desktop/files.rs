@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use anyhow::ensure;
-use kukuri_tests::{
+use kukuri_harness::{
     node::eventually,
     window::Window,
     x11::{self, Drag},

@@ -4,7 +4,7 @@
 //! Run with `cargo xtask test desktop`.
 
 use anyhow::ensure;
-use kukuri_tests::{
+use kukuri_harness::{
     notices::Desktop,
     window::{AppProfile, Screen, Window},
     x11,

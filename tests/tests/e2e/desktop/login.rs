@@ -4,7 +4,7 @@
 
 use anyhow::{Context as _, ensure};
 use kukuri_application::testing::deadline;
-use kukuri_tests::{
+use kukuri_harness::{
     node::eventually,
     notices::Desktop,
     tray::Tray,

@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use anyhow::ensure;
-use kukuri_tests::window::{AppProfile, Screen, Window};
+use kukuri_harness::window::{AppProfile, Screen, Window};
 use serde_json::json;
 
 use super::{WATCH, devices::says, keep};

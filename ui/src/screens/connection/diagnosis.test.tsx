@@ -33,7 +33,7 @@ const conclusion = (code: string): Conclusion => ({
 
 /** The codes that these commands have to name in the lab. */
 const namedBy = (tellers: string) =>
-  rows("tests/src/bin/lab/faults.rs", new RegExp(`\\((?:${tellers}), "(\\w+)"\\)`, "g")).flat();
+  rows("tools/lab/src/faults.rs", new RegExp(`\\((?:${tellers}), "(\\w+)"\\)`, "g")).flat();
 
 const NOTHING: Conclusion = { cause: null, remedy: null };
 const ALONE = topicOf("rust-jp");
