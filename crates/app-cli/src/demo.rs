@@ -107,6 +107,12 @@ async fn play(folder: &Path) -> Result<(), Failure> {
         time = report::ms(stopping.elapsed()),
         whole = report::ms(started.elapsed())
     ));
+    if cfg!(debug_assertions) {
+        line(&say!(
+            "these are the times of an unoptimised program; a build with --release is faster",
+            "以上は最適化していないプログラムでの時間です。--release でビルドすると速くなります"
+        ));
+    }
     report.verdict()
 }
 

@@ -4,10 +4,12 @@ use crate::program::{Home, run};
 
 #[test]
 fn three_nodes_find_each_other_and_hold_the_same_posts() {
-    check(&Home::new());
+    let out = check(&Home::new());
+    assert_eq!(out.contains("unoptimised"), cfg!(debug_assertions), "{out}");
 }
 
-pub fn check(home: &Home) {
+/// Runs the demo, and returns its output.
+pub fn check(home: &Home) -> String {
     let said = run(&mut home.bare(&["demo"]), "");
     said.check(0, &[]);
     assert!(said.out.contains("by DHT in"), "{said:#?}");
@@ -24,4 +26,5 @@ pub fn check(home: &Home) {
         assert!(has_row, "{label}: {said:#?}");
     }
     assert!(!home.path().exists(), "no profile was made");
+    said.out
 }
