@@ -157,7 +157,7 @@ pub const GROUPS: &[Group] = &[
     },
     Group {
         name: coverage::SLOW.name,
-        about: "every command runs twice, and a hundred members hear of a removal",
+        about: "the tests that wait on real timers, start many processes or simulate a crowd",
         needs: &[C_COMPILER],
         stage: Stage::System,
         run: |run| coverage::test_counted(run, &coverage::SLOW),

@@ -177,7 +177,9 @@ async fn a_deaf_member_is_healed(claim: Claim) -> anyhow::Result<()> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_member_whose_neighbours_swallow_everything_joins_through_others() -> anyhow::Result<()> {
+#[ignore = "slow: cargo xtask test slow"]
+async fn slow_a_member_whose_neighbours_swallow_everything_joins_through_others()
+-> anyhow::Result<()> {
     let (told, untold) = tokio::join!(
         a_deaf_member_is_healed(Claim::Everything),
         a_deaf_member_is_healed(Claim::NothingNew)

@@ -456,7 +456,8 @@ fn page(path: &str) -> String {
 }
 
 #[test]
-fn those_of_the_readme_and_the_guide_run() {
+#[ignore = "slow: cargo xtask test slow"]
+fn slow_those_of_the_readme_and_the_guide_run() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
     let guide = fs::read_dir(root.join("docs/guide")).expect("the guide is there");
     let guide = guide.map(|page| page.expect("readable").path());
@@ -474,7 +475,8 @@ fn those_of_the_readme_and_the_guide_run() {
 }
 
 #[test]
-fn those_of_the_help_run() {
+#[ignore = "slow: cargo xtask test slow"]
+fn slow_those_of_the_help_run() {
     let help = of_help(&page("docs/reference/cli.md"));
     assert!(help.len() > 30, "the page was not understood");
     let readings = help.into_iter().map(|(name, examples)| Reading {
