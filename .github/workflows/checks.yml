@@ -1,4 +1,4 @@
-# The README's tests on three systems. A tag `v*` also makes the packages, and attaches them to a draft release.
+# Lint and the README's tests on three systems. A tag `v*` also makes the packages, and attaches them to a draft release.
 name: checks
 
 on:
@@ -29,7 +29,7 @@ jobs:
         with:
           node-version: 22
       - run: rustup toolchain install ${{ env.RUSTUP_TOOLCHAIN }} --component clippy,rustfmt
-      - run: cargo xtask test
+      - run: cargo xtask test --full lint ordinary
 
   image:
     if: github.ref_type == 'tag'

@@ -1,4 +1,7 @@
-//! The build that the ordinary tests and the system groups share, and its programs.
+//! The two builds of the tests, and their programs.
+//!
+//! The plain build only runs the ordinary tests. The full build adds the desktop app and coverage counters, and
+//! all groups of CI share it. The app changes the features of many dependencies, so CI never makes the plain one.
 
 use std::path::PathBuf;
 use std::process::Command;
@@ -10,7 +13,7 @@ use crate::desktop;
 use crate::layers::HARNESSED;
 use crate::workspace::{self, Workspace};
 
-/// Names the file to which a program of this build writes its coverage counters.
+/// Names the file to which a program of the full build writes its coverage counters.
 pub const COUNTERS: &str = "LLVM_PROFILE_FILE";
 
 /// The file for counters that nobody reads.
@@ -28,6 +31,8 @@ pub const IS_LINUX: bool = cfg!(target_os = "linux");
 pub enum Packages {
     /// All but `xtask`, and without the desktop app where it cannot be built.
     Product,
+    /// All but `xtask` and the desktop app.
+    WithoutDesktop,
     /// `xtask`, whose dependencies are built already.
     Xtask,
 }
@@ -36,17 +41,20 @@ impl Packages {
     /// The arguments that select them.
     pub fn args(self, workspace: &Workspace) -> Vec<&'static str> {
         match self {
-            Self::Product => {
-                let mut args = vec!["--workspace", "--exclude", "xtask"];
-                args.extend(desktop::unless_buildable(workspace));
-                if !IS_LINUX {
-                    args.extend(exclude_harness());
-                }
-                args
-            }
+            Self::Product => select_workspace(desktop::unless_buildable(workspace)),
+            Self::WithoutDesktop => select_workspace(&["--exclude", desktop::PACKAGE]),
             Self::Xtask => vec!["--package", "xtask"],
         }
     }
+}
+
+fn select_workspace(exclusions: &[&'static str]) -> Vec<&'static str> {
+    let mut args = vec!["--workspace", "--exclude", "xtask"];
+    args.extend(exclusions);
+    if !IS_LINUX {
+        args.extend(exclude_harness());
+    }
+    args
 }
 
 /// The arguments that leave out the harness and its users, which need the namespaces and screens of Linux.
@@ -69,7 +77,15 @@ pub struct Executable {
     pub path: PathBuf,
 }
 
-/// A command of cargo that uses the shared build.
+/// A command of cargo that uses the plain build.
+pub fn plain_cargo(workspace: &Workspace, args: &[&str]) -> Command {
+    let mut command = workspace.cargo_with(args);
+    command.args(Packages::WithoutDesktop.args(workspace));
+    for_one_use(&mut command);
+    command
+}
+
+/// A command of cargo that uses the full build.
 pub fn cargo(workspace: &Workspace, args: &[&str]) -> Command {
     let mut command = workspace.cargo_with(args);
     command.args(Packages::Product.args(workspace));
@@ -151,6 +167,16 @@ mod tests {
     use serde_json::json;
 
     use super::*;
+
+    #[test]
+    fn the_plain_build_has_no_counters_and_no_desktop_app() {
+        let command = plain_cargo(&Workspace::here(), &["test"]);
+        let args: Vec<&str> = command.get_args().filter_map(|arg| arg.to_str()).collect();
+        let is_excluded = |pair: &[&str]| pair == ["--exclude", desktop::PACKAGE];
+        assert!(args.windows(2).any(is_excluded), "{args:?}");
+        let mut variables = command.get_envs();
+        assert!(variables.all(|(key, _)| key != "RUSTC_WORKSPACE_WRAPPER"));
+    }
 
     #[test]
     fn a_program_is_no_file_of_tests() {

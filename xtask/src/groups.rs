@@ -113,10 +113,10 @@ pub const GROUPS: &[Group] = &[
     },
     Group {
         name: "unit+integration",
-        about: "the ordinary tests pass, and cover 80 % of each layer",
+        about: "the ordinary tests pass; in the full build, they cover 80 % of each layer",
         needs: &[C_COMPILER],
         stage: Stage::Ordinary,
-        run: |run| coverage::test(run.workspace, run.only),
+        run: ordinary_tests,
     },
     Group {
         name: "doctests",
@@ -579,8 +579,23 @@ fn doc(run: &Run<'_>) -> anyhow::Result<()> {
     Ok(())
 }
 
+fn ordinary_tests(run: &Run<'_>) -> anyhow::Result<()> {
+    if run.is_full {
+        return coverage::test(run.workspace, run.only);
+    }
+    let tests = Tests::new(Selection::Ordinary, run.only);
+    tests.run(run.workspace, |verb| {
+        built::plain_cargo(run.workspace, verb)
+    })
+}
+
 fn doctests(run: &Run<'_>) -> anyhow::Result<()> {
-    let lines = workspace::run_and_read(built::cargo(run.workspace, &["test", "--doc"]))?;
+    let cargo = if run.is_full {
+        built::cargo
+    } else {
+        built::plain_cargo
+    };
+    let lines = workspace::run_and_read(cargo(run.workspace, &["test", "--doc"]))?;
     anyhow::ensure!(has_passed_test(&lines), "no example has run");
     Ok(())
 }

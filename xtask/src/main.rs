@@ -19,9 +19,9 @@ struct Cli {
 enum Command {
     /// Check format and layers, and run plain incremental tests: for every change
     Quick(quick::Args),
-    /// Run lint and the ordinary tests; needs no root, and installs nothing
+    /// Run the ordinary tests of Rust and of the page; needs no root, and installs nothing
     Test(suite::Args),
-    /// Install prerequisites, then run lint, the ordinary tests and the system groups; a skip fails
+    /// Install prerequisites, then run lint, `test --full` and the system groups; a skip fails
     Ci(suite::Args),
     /// Install prerequisites, then run the slow checks that precede a release; a skip fails
     ReleaseCheck(suite::Args),

@@ -27,13 +27,16 @@ pub struct Suite {
     stages: &'static [Stage],
     /// Whether it installs prerequisites, and then takes a skipped group for a failure.
     installs: bool,
+    /// Whether its ordinary tests use the full build even without `--full`.
+    is_full: bool,
 }
 
 /// `cargo xtask test`.
 pub const TEST: Suite = Suite {
     name: "test",
-    stages: &[Stage::Lint, Stage::Ordinary],
+    stages: &[Stage::Ordinary],
     installs: false,
+    is_full: false,
 };
 
 /// `cargo xtask ci`.
@@ -41,6 +44,7 @@ pub const CI: Suite = Suite {
     name: "ci",
     stages: &[Stage::Lint, Stage::Ordinary, Stage::System],
     installs: true,
+    is_full: true,
 };
 
 /// `cargo xtask release-check`.
@@ -48,6 +52,7 @@ pub const RELEASE_CHECK: Suite = Suite {
     name: "release-check",
     stages: &[Stage::Release],
     installs: true,
+    is_full: true,
 };
 
 /// What a suite was asked for.
@@ -59,6 +64,9 @@ pub struct Args {
     /// Repeat what failed in the last run, and go on with what it did not reach
     #[arg(long, conflicts_with = "groups")]
     pub failed: bool,
+    /// Run the ordinary tests as `ci` does: with the desktop app, and with coverage counters
+    #[arg(long)]
+    pub full: bool,
     /// Let the group `deny` use the advisory database on the disk, however old it is
     #[arg(long)]
     pub no_fetch: bool,
@@ -70,6 +78,8 @@ pub struct Run<'a> {
     pub workspace: &'a Workspace,
     /// The tests that `--failed` repeats. Empty for all tests of the group.
     pub only: &'a [String],
+    /// Whether the ordinary tests use the full build, as the system groups always do.
+    pub is_full: bool,
     /// Whether the advisory database must not be fetched.
     pub no_fetch: bool,
     flaky: RefCell<Vec<Failure>>,
@@ -141,8 +151,9 @@ impl Suite {
         if is_good {
             println!("took {minutes:.1} minutes")
         } else {
+            let full = if args.full { " --full" } else { "" };
             println!(
-                "took {minutes:.1} minutes; go on with cargo xtask {} --failed",
+                "took {minutes:.1} minutes; go on with cargo xtask {}{full} --failed",
                 self.name
             )
         }
@@ -187,6 +198,7 @@ impl Suite {
             let run = Run {
                 workspace,
                 only: &only,
+                is_full: self.is_full || args.full,
                 no_fetch: args.no_fetch,
                 flaky: RefCell::default(),
             };
@@ -347,8 +359,9 @@ mod tests {
     }
 
     #[test]
-    fn test_runs_no_system_group_and_allows_the_skip_that_fails_ci() {
+    fn test_runs_only_ordinary_groups_and_allows_the_skip_that_fails_ci() {
         let table = [
+            group("clippy", Stage::Lint, |_| Ok(())),
             Group {
                 needs: &[ABSENT],
                 ..group("rules", Stage::Ordinary, |_| Ok(()))
@@ -364,6 +377,16 @@ mod tests {
         assert_eq!(lines[1..], expected);
         assert!(pending.is_empty());
         assert!(check(&CI, &table, None).1.contains_key("rules"));
+    }
+
+    #[test]
+    fn ci_uses_the_full_build_and_test_does_not() {
+        let table = [group("unit", Stage::Ordinary, |run| {
+            anyhow::ensure!(run.is_full, "plain");
+            Ok(())
+        })];
+        assert!(check(&CI, &table, None).1.is_empty());
+        assert!(check(&TEST, &table, None).1.contains_key("unit"));
     }
 
     #[test]

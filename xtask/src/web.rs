@@ -15,7 +15,7 @@ pub const PROGRAM: Program = Program {
     needs: &[C_COMPILER, NODE],
 };
 
-/// Runs a script of Playwright against nodes of the shared build, which serve the page that they embed,
+/// Runs a script of Playwright against nodes of the full build, which serve the page that they embed,
 /// and against this checkout's site.
 ///
 /// # Errors
