@@ -33,6 +33,9 @@ problems! {
         NotesAreNotSafe => Refused,
             "a lost device can still read your notes; first remove it on a full device",
             "なくした端末がまだメモを読めます。先に全機能の端末でその端末を外してください";
+        NotesWaitForClock => Refused,
+            "you removed a device at a time that this clock has not reached; try your notes again in a few minutes",
+            "端末を外した時刻に、この端末の時計がまだ達していません。数分後にもう一度メモを試してください";
         NobodyToInvite { topic: TopicName } => NotFound,
             "you know nobody else in #{topic}",
             "#{topic} には、ほかに知っている人がいません",

@@ -13,6 +13,7 @@ use super::{
 };
 use crate::{
     Failure,
+    catalogue::problems::TalkProblem,
     engine::{
         PrivateError, TopicHandle,
         invitations::{Talk, all_talks},
@@ -38,6 +39,9 @@ impl Talks {
         let mut joined = self.joined_with(self.me()).await?;
         let stolen = joined.extract_if(.., |one| thefts.with_keys.contains(&one.talk.topic));
         let stolen = Vec::from_iter(stolen.map(|one| one.talk.topic));
+        if thefts.is_clock_behind && current(&joined).is_none() {
+            return Err(TalkProblem::NotesWaitForClock.into());
+        }
         self.leave_all(stolen).await?;
         if let Some(current) = current(&joined) {
             return Ok(current.topic.clone());
