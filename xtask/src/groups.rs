@@ -119,6 +119,13 @@ pub const GROUPS: &[Group] = &[
         run: ordinary_tests,
     },
     Group {
+        name: "bindings",
+        about: "the JSON that the Rust tests have just written fits the page's types",
+        needs: &[NODE],
+        stage: Stage::Ordinary,
+        run: |run| npm_script(run, "bindings"),
+    },
+    Group {
         name: "doctests",
         about: "the examples in the documentation run",
         needs: &[C_COMPILER],
