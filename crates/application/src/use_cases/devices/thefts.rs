@@ -18,7 +18,9 @@ use crate::{Failure, engine::Roster, views::StillInView};
 pub(crate) struct Thefts {
     /// Those of which he has a member key or the owner key.
     pub(crate) with_keys: BTreeSet<TopicId>,
-    /// Those, and the ones in which the device still has its place.
+    /// Those in which the device still has its place.
+    pub(crate) with_place: BTreeSet<TopicId>,
+    /// Both kinds.
     pub(crate) readable: BTreeSet<TopicId>,
     /// Whether the user reported a theft on this device.
     pub(crate) is_reported_here: bool,
@@ -45,7 +47,7 @@ impl Devices {
             thefts.is_clock_behind |=
                 now.secs() < record.new_keys_since(self.me(), *device, removal).secs();
             let with_place = topics.iter().filter(|topic| topic.own.has_place(*device));
-            thefts.readable.extend(with_place.map(|topic| topic.id()));
+            thefts.with_place.extend(with_place.map(|topic| topic.id()));
         }
         for topic in &topics {
             let is_here = topic.roster.has_owner_key;
@@ -55,9 +57,9 @@ impl Devices {
             let mut keys = topic.own.keys.values();
             if has_owner_key || keys.any(|key| key.is_in && is_exposed(&record, key)) {
                 thefts.with_keys.insert(topic.id());
-                thefts.readable.insert(topic.id());
             }
         }
+        thefts.readable = &thefts.with_keys | &thefts.with_place;
         Ok(thefts)
     }
 

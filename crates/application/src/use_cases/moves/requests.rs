@@ -168,8 +168,14 @@ impl Running {
         // A limited device can report a theft, but cannot take the thief out of the notes.
         if topic == notes_name(self.stored.profile.author) {
             let thefts = Box::pin(self.devices.find_thefts()).await?;
-            if thefts.readable.contains(&handle.keys().id) {
-                return Err(TalkProblem::NotesAreNotSafe.into());
+            let id = handle.keys().id;
+            if thefts.readable.contains(&id) {
+                let problem = if thefts.is_clock_behind && !thefts.with_place.contains(&id) {
+                    TalkProblem::NotesWaitForClock
+                } else {
+                    TalkProblem::NotesAreNotSafe
+                };
+                return Err(problem.into());
             }
         }
         let can_be_replaced =

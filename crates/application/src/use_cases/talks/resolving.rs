@@ -60,7 +60,7 @@ impl Talks {
         Box::pin(self.merge_notes(&thefts)).await
     }
 
-    /// Returns whether a stolen talk waits to be begun anew.
+    /// Returns whether a stolen talk, or the notes, wait to be begun anew.
     async fn resolve_requests(&self, devices: &Devices) -> Result<bool, Failure> {
         let _one_at_a_time = self.opening.lock().await;
         self.engine.all_topics().await;
@@ -84,7 +84,8 @@ impl Talks {
         Box::pin(self.move_posts(&thefts)).await?;
         Box::pin(self.merge_notes(&thefts)).await?;
         Box::pin(self.post_waiting_lines()).await?;
-        Box::pin(self.restart_stolen_talks(devices, &thefts)).await
+        let is_waiting = Box::pin(self.restart_stolen_talks(devices, &thefts)).await?;
+        Ok(is_waiting || (thefts.is_clock_behind && !thefts.with_keys.is_empty()))
     }
 
     async fn resolve(&self, request: &ReceivedRequest) -> Result<(), Failure> {
