@@ -3604,7 +3604,10 @@ export type Requests = {
   "community.dismiss": { args: { topic: TopicRef; person: AuthorId; keeps_labels: boolean }; result: null };
   /** What would change if the founder ended a moderator's role. Nothing changes. */
   "community.dismissal": { args: { topic: TopicRef; person: AuthorId }; result: DismissalView };
-  /** Makes this person the founder of a public topic, welcomes people, sets the description and posts the link. */
+  /**
+   * Founds a community: makes this person the founder, welcomes `people`, and sets the description unless it is
+   * blank. With an `announcement`, it posts that text and the link. After a failure, it can be repeated.
+   */
   "community.found": { args: { topic: TopicRef; people: Array<AuthorId>; about: string | null; announcement: string | null }; result: TopicView };
   /** The people and posts that hosts have hidden, the last hidden first. */
   "community.hidden": { args: { topic: TopicRef }; result: Array<HiddenView> };
