@@ -338,9 +338,15 @@ async fn who_was_removed_learns_nothing_more() -> anyhow::Result<()> {
     let asking = members.map(|member| removed.check_door_is_closed(member, &kept, new));
     tokio::join!(writing, join_all(asking)).0?;
 
-    // Each refusal at the door takes a second, so the ten seconds are over.
     for member in members {
-        assert_eq!(removed.dial(member).await?, DialReport::NotAMember);
+        // The old epoch carries statements for ten seconds more.
+        let has_left = || async {
+            let report = removed.dial(member).await?;
+            Ok((report == DialReport::NotAMember).then_some(()))
+        };
+        eventually(deadline(), has_left)
+            .await
+            .context("the member leaves the old epoch")?;
         removed.check_sync_is_refused(member, first).await;
         let has_all = || async {
             let posts = member.client().topic(&topic).await?.posts;
