@@ -81,8 +81,8 @@ fn a_thief_does_not_come_back_with_the_person_who_was_robbed() {
         devices(&ken)["checklist"]["lines"][0]["cure"]["what"] == "shut_out"
     });
     assert_eq!(count(&members(&mika)["members"][1]["devices"]), 1);
-    for stolen in [&phone, &copy] {
-        until("it is out", || standing(stolen) == "out");
+    for (what, stolen) in [("the phone is out", &phone), ("its copy is out", &copy)] {
+        until(what, || standing(stolen) == "out");
         assert_eq!(texts(stolen, "family"), [""; 0]);
     }
 }
