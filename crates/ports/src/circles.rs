@@ -195,22 +195,6 @@ pub async fn read_circle(
     Ok(Circle::new(name, founder, &store.labels(id).await?))
 }
 
-/// The circle of a public topic's chosen founder.
-///
-/// # Errors
-/// [`StoreError`].
-pub async fn chosen_circle(
-    store: &dyn EventLog,
-    book: &dyn TopicBook,
-    name: &TopicName,
-) -> Result<Option<Circle>, StoreError> {
-    let plain = TopicKeys::public(name.clone()).id;
-    match Founders::read(book, plain).await?.chosen {
-        Some(founder) => read_circle(store, name, founder).await.map(Some),
-        None => Ok(None),
-    }
-}
-
 /// Gives the uses in each chosen circle topic the id of its plain topic, and lists a use in both only once.
 /// `plains` has the plain topic of each such circle topic.
 pub fn merge_uses(uses: &mut Vec<FileUse>, plains: &BTreeMap<TopicId, TopicId>) {
