@@ -46,7 +46,9 @@ impl Discovery {
             self.log
                 .end(source, Some(peer), now, AttemptResult::Found, reason);
         }
-        let addresses = self.peers.became_neighbour(&peer, now.mono_ms);
+        let dialled_at = self.peers.became_neighbour(&peer, now.mono_ms);
+        // A peer that dials us may have moved since we dialled it. Without addresses, the driver takes its path.
+        let addresses = if inbound { Vec::new() } else { dialled_at };
         out.push(Effect::Remember {
             peer,
             contact: PeerContact::Reached(addresses),

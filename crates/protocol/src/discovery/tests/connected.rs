@@ -335,3 +335,27 @@ fn a_one_sided_neighbour_is_dialled_once() {
     world.run_until(60_000);
     assert_eq!(world.dials_to(5), 1);
 }
+
+#[test]
+fn a_peer_that_dials_us_is_not_remembered_at_its_old_address() {
+    let old = vec!["192.0.2.1:1".parse().expect("an address")];
+    let finds_it = Script::finds(1, vec![candidate(1, true)]);
+    let mut world = World::new(&[Known]).script(Known, finds_it).member(1);
+    let report = DialReport::Asked {
+        addresses: old.clone(),
+    };
+    world.answers.insert(peer(1), (20, Ok(report)));
+    world.start();
+    world.run_until(1_000);
+    world.tell(Input::NeighborDown(peer(1)));
+    world.has_neighbours([1]);
+
+    let remembered = world.seen.iter().filter_map(|(_, effect)| match effect {
+        Effect::Remember {
+            contact: kukuri_ports::PeerContact::Reached(addresses),
+            ..
+        } => Some(addresses.clone()),
+        _ => None,
+    });
+    assert_eq!(Vec::from_iter(remembered), [old, Vec::new()]);
+}
