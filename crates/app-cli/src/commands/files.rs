@@ -316,18 +316,18 @@ async fn keep_topic(args: &ProfileArgs, topic: &str, is_kept: bool) -> Result<()
         if is_kept && kept.missing > 0 && !console.is_json {
             let n = render::grouped(kept.missing);
             console.remark(&if is_joined {
-say!(
+                say!(
                     "not here yet: {n}; your node fetches them while it runs, as far as there is room",
                     "{n} 件はまだこの端末にありません。ノードが動いている間に、空きがある限り取得します",
                     n = n
                 )
-} else {
-say!(
+            } else {
+                say!(
                     "not here: {n}; your node fetches nothing in a topic that you have left",
                     "{n} 件はこの端末にありません。退出したトピックのファイルは取得できません",
                     n = n
                 )
-});
+            });
         }
         Ok(())
     })

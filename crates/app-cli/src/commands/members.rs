@@ -354,18 +354,18 @@ pub(super) async fn remove(args: &ProfileArgs, options: &RemoveArgs) -> Result<(
         let heard = waiting::heard(access, console, topic).await;
         console.answer(&json!({ "removed": person, "heard": heard.json() }), |_| {
             heard.below(if heard.is_pending() {
-say!(
+                say!(
                     "{who} is removed on this device, but still gets posts from members who have not heard of it",
                     "この端末では {who} を外しました。まだ知らないメンバーからは、引き続き投稿が届きます",
                     who = who
                 )
-} else {
-say!(
+            } else {
+                say!(
                     "{who} is removed; all invites are revoked, and the others get a new secret",
                     "{who} を外しました。招待はすべて取り消され、ほかのメンバーに新しい秘密が渡ります",
                     who = who
                 )
-})
+            })
         })
     })
     .await
@@ -439,18 +439,18 @@ pub(super) async fn owner(args: &ProfileArgs, options: &OwnerArgs) -> Result<(),
         console.answer(
             &json!({ "file": file, "is_here": is_here }),
             |_| if is_here {
-say!(
+                say!(
                     "the owner key is on this device and in {file}",
                     "所有者の鍵はこの端末と {file} にあります",
                     file = file.display()
                 )
-} else {
-say!(
+            } else {
+                say!(
                     "the owner key is in {file} and not on this device any more",
                     "所有者の鍵は {file} に移り、この端末にはもうありません",
                     file = file.display()
                 )
-},
+            },
         )
     })
     .await

@@ -52,16 +52,16 @@ async fn list(args: &ProfileArgs) -> Result<(), Failure> {
             None => {
                 let left = client.left_topics().await?;
                 console.remark(&if left.iter().any(|it| it.is_talk && it.name.as_str() == "@me") {
-say!(
+                    say!(
                         "you have left your notes; they come back with the next one: kukuri note TEXT",
                         "メモから退出しています。次のメモを書くと元に戻ります: kukuri note TEXT"
                     )
-} else {
-say!(
+                } else {
+                    say!(
                         "you have no notes; write one: kukuri note TEXT",
                         "メモはまだありません。書くには: kukuri note TEXT"
                     )
-});
+                });
                 Ok(())
             }
         }

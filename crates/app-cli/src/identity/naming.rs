@@ -43,16 +43,16 @@ pub(super) async fn run(args: &ProfileArgs, options: &NameArgs) -> Result<(), Fa
         let has_node = client.has_node() && access.own_node().is_none();
         console.answer(&told, |told| {
             let next = if has_node {
-say!(
+                say!(
                     "kukuri has told the members of your topics",
                     "参加しているトピックのメンバーに知らせました"
                 )
-} else {
-say!(
+            } else {
+                say!(
                     "no node is running; the next one tells the members of your topics",
                     "ノードは動いていません。次に動くノードが、参加しているトピックのメンバーに知らせます"
                 )
-};
+            };
             format!("{}\n{next}", shown(told))
         })
     })

@@ -257,18 +257,18 @@ pub fn browsers_removed(
     }
     if closed > 0 {
         lines.push(if is_heard {
-say!(
+            say!(
                 "invites that were made there and are closed now: {count}",
                 "そこで作った招待を {count} 件取り消しました",
                 count = closed
             )
-} else {
-say!(
+        } else {
+            say!(
                 "invites that were made there and are closed on this device: {count}; members who have not heard of it still let people in",
                 "そこで作った招待を、この端末で {count} 件取り消しました。まだ知らないメンバーは、その招待で人を入れてしまいます",
                 count = closed
             )
-});
+        });
     }
     if open > 0 {
         lines.push(say!(

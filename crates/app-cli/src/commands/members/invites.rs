@@ -91,18 +91,18 @@ pub async fn revoke(args: &ProfileArgs, topic: &str, invite: &str) -> Result<(),
         let closed = meant.map_or(open.len(), |_| 1);
         console.answer(&json!({ "closed": closed, "heard": heard.json() }), |_| {
             heard.below(if heard.is_pending() {
-say!(
+                say!(
                     "closed on this device: {n}; members who have not heard of it still let people in",
                     "この端末で取り消した招待: {n}。まだ知らないメンバーは、引き続き参加を受け付けます",
                     n = closed
                 )
-} else {
-say!(
+            } else {
+                say!(
                     "closed: {n}; nobody can join by them",
                     "取り消した招待: {n}。もう誰もそれで参加できません",
                     n = closed
                 )
-})
+            })
         })
     })
     .await

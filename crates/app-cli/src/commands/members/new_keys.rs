@@ -41,15 +41,15 @@ pub async fn confirm(args: &ProfileArgs, options: &ConfirmArgs) -> Result<(), Fa
         let person = person_among(client, people, topic, &options.person)?;
         let who = shown(&person);
         let words = if options.words.is_empty() {
-ask(say!(
+            ask(say!(
                     "Type the five words only if you know the voice of {who}. A thief can write in their name.\nwords: ",
                     "{who} さん本人の声だと分かる場合だけ、照合ワード 5 つを入力してください。文字のメッセージは、盗んだ人も本人の名前で送れます。\n照合ワード: ",
                     who = who
                 ))
                 .await?
-} else {
-options.words.join(" ")
-};
+        } else {
+            options.words.join(" ")
+        };
         // A node that was started for this command has yet to fetch the request.
         waiting::until_synced(access, console, topic).await;
         let confirmed = client.confirm_key(topic, person.pubkey, &words);
