@@ -18,6 +18,7 @@ pub mod file;
 mod id;
 pub mod language;
 pub mod limits;
+pub mod mailbox;
 pub mod peer;
 pub mod presence;
 pub mod roster;

@@ -294,3 +294,45 @@ pub const VALUES_PER_FRAME_MAX: u32 = 8_192;
 
 /// Greatest number of other holders that a `State` names for one file.
 pub const HOLDERS_NAMED_MAX: usize = 4;
+
+/// Parcels that a device has in one topic's mailbox: its head, and 15 for events.
+pub const MAILBOX_PARCELS: u8 = 16;
+
+/// Greatest number of devices for which a parcel is sealed. A larger topic writes nothing into its mailbox.
+pub const MAILBOX_DEVICES_MAX: usize = 32;
+
+/// Greatest padded body of a parcel, in bytes. With all slots the event has 50 kB, and many relays take 64.
+pub const PARCEL_BODY_BYTES_MAX: usize = 32 * 1024;
+
+/// Bytes of events in one parcel. The rest of its body is for the takings.
+pub const PARCEL_EVENTS_BYTES_MAX: usize = 30 * 1024;
+
+/// Greatest number of takings that a parcel names. Only a flood of the log leaves more that no other knows.
+pub const PARCEL_TAKINGS_MAX: usize = 60;
+
+/// Greatest number of receipts in a head.
+pub const PARCEL_RECEIPTS_MAX: usize = 200;
+
+/// Bytes of events that a device keeps in one topic's mailbox: 700 to 1,000 short posts.
+pub const MAILBOX_BYTES_MAX: usize = 400 * 1024;
+
+/// The part of [`MAILBOX_BYTES_MAX`] that statements may take.
+pub const MAILBOX_STATEMENT_BYTES_MAX: usize = 128 * 1024;
+
+/// How long a parcel lives, and an event is kept in the mailbox, in milliseconds (28 days).
+pub const PARCEL_LIFE_MS: u64 = 28 * 24 * 60 * 60_000;
+
+/// Greatest number of relays in one topic's mailbox.
+pub const TOPIC_RELAYS_MAX: usize = 6;
+
+/// Greatest number of relays in all mailboxes of a node.
+pub const NODE_RELAYS_MAX: usize = 8;
+
+/// Greatest number of relays in a proposal.
+pub const PROPOSED_RELAYS_MAX: usize = 3;
+
+/// Greatest length of a relay's URL, in bytes.
+pub const RELAY_URL_BYTES_MAX: usize = 200;
+
+/// Greatest message that is taken from a relay, in bytes.
+pub const RELAY_MESSAGE_BYTES_MAX: usize = 128 * 1024;

@@ -29,3 +29,5 @@ pub use sync::{
     AGENT_BYTES_MAX, Hello, RefuseReason, SYNC_ALPN, SYNC_VERSION, SetSummary, SyncFrame, Welcome,
     last_cut,
 };
+
+pub(crate) use sealed::{padded, unpadded};

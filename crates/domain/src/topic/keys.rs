@@ -44,6 +44,8 @@ pub mod label {
     pub const CALLS_SEED: &str = "kukuri v1 calls";
     /// Hash that a caller signs.
     pub const CALL: &str = "kukuri v1 call";
+    /// Tweak from a device key to its address in a mailbox, from the group id and that key.
+    pub const MAILBOX_ADDRESS: &str = "kukuri v1 mailbox address";
 }
 
 macro_rules! secret_bytes {

@@ -98,11 +98,7 @@ pub(super) fn seal_as(
     nonce: SealNonce,
     body: &[u8],
 ) -> Option<Vec<u8>> {
-    let length = LENGTH_BYTES + body.len();
-    let padded = PADDED_BYTES.into_iter().find(|padded| length <= *padded)?;
-    let mut plain = u16::try_from(body.len()).ok()?.to_be_bytes().to_vec();
-    plain.extend_from_slice(body);
-    plain.resize(padded, 0);
+    let plain = padded(body, &PADDED_BYTES)?;
     let payload = Payload {
         msg: &plain,
         aad: &bound_to(purpose, keys),
@@ -111,8 +107,19 @@ pub(super) fn seal_as(
     Some([&GOSSIP_MAGIC[..], &[SEALED_VERSION], &nonce, &sealed].concat())
 }
 
+/// The body's length, the body, and zeros up to the first of `lengths` that holds them.
+pub(crate) fn padded(body: &[u8], lengths: &[usize]) -> Option<Vec<u8>> {
+    let needed = LENGTH_BYTES + body.len();
+    let length = *lengths.iter().find(|length| needed <= **length)?;
+    let mut plain = Vec::with_capacity(length);
+    plain.extend(u16::try_from(body.len()).ok()?.to_be_bytes());
+    plain.extend_from_slice(body);
+    plain.resize(length, 0);
+    Some(plain)
+}
+
 /// The body without its length and the zeros behind it.
-fn unpadded(padded: &[u8]) -> Option<&[u8]> {
+pub(crate) fn unpadded(padded: &[u8]) -> Option<&[u8]> {
     let (length, rest) = padded.split_first_chunk()?;
     let (body, zeros) = rest.split_at_checked(usize::from(u16::from_be_bytes(*length)))?;
     zeros.iter().all(|byte| *byte == 0).then_some(body)

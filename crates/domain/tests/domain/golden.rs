@@ -20,6 +20,7 @@ use kukuri_domain::{
 };
 
 mod calls;
+mod mailbox;
 mod private_topics;
 mod published;
 
@@ -335,6 +336,7 @@ fn bytes_on_the_network_hold_still() {
     meet_vectors(&mut vectors);
     private_topics::vectors(&mut vectors);
     calls::vectors(&mut vectors);
+    mailbox::vectors(&mut vectors);
 
     if env::var_os("KUKURI_TEST_WRITE").is_some() {
         write_golden(&vectors);

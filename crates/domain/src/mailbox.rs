@@ -1,0 +1,17 @@
+//! The mailbox of a private topic: sealed parcels that its devices keep at Nostr relays.
+//!
+//! Owns the addresses under which devices write, the bytes of a parcel, and the URLs of relays. Must never put
+//! a name, an identity, a device key or a group id where a relay can read it.
+
+mod address;
+mod parcel;
+mod relay_url;
+
+pub use address::{Address, Tweak};
+pub use parcel::{
+    Contents, Envelope, HEAD, PARCEL_KIND, ParcelKey, ParcelLabel, Slot, fingerprint, packed_len,
+};
+pub use relay_url::{PROPOSAL_KEY, RelayUrl, RelayUrlError, read_proposal};
+
+/// Kind of the events that hold a small copy of a post's picture. No NIP defines it.
+pub const SMALL_COPY_KIND: u16 = 9_481;

@@ -1,0 +1,42 @@
+//! The vectors of the mailbox.
+
+use data_encoding::BASE64;
+use kukuri_domain::{
+    DeviceId, EventId, UnixMs,
+    mailbox::{Contents, Envelope, ParcelKey, ParcelLabel, Slot, Tweak, fingerprint},
+    roster::{EpochSecret, MemberSecret},
+    topic::GroupId,
+};
+
+use super::{HOUR, Vectors, event, put};
+
+pub fn vectors(vectors: &mut Vectors) {
+    let group = GroupId([0x11; 32]);
+    let device = DeviceId(MemberSecret::new([1; 32]).expect("a key").key().0);
+    let address = group.mailbox_address(device).expect("a key");
+    let contents = Contents {
+        sealed_for: fingerprint(&[device, DeviceId([2; 32])].into()),
+        takings: vec![EventId([3; 32])],
+        events: vec![event().into_signed().expect("an event")],
+        secret: Some((EventId([4; 32]), EpochSecret::from_bytes([5; 32]))),
+        receipts: vec![EventId([6; 32])],
+    };
+    // NIP-44 draws a nonce, so fixed bytes stand for a slot.
+    let slot = Slot::from_nip44(&BASE64.encode(&[7; 131])).expect("a slot");
+    let key = ParcelKey::from_bytes([8; 32]);
+    let envelope = Envelope::seal(&contents, address, &key, [0x55; 24], vec![slot]);
+    let draft = envelope.expect("it fits").draft(ParcelLabel {
+        number: 1,
+        created_at: HOUR * 3_600,
+        expires_at: UnixMs((HOUR + 28 * 24) * 3_600_000),
+    });
+    let content = BASE64.decode(draft.content.as_bytes()).expect("base64");
+    let id = draft.unsigned(address).expect("an event").compute_id();
+
+    let mut put = |what: &str, bytes: &[u8]| put(vectors, format!("mailbox/{what}"), bytes);
+    put("tweak", &Tweak::for_address(group, device).0);
+    put("address", &address.0);
+    put("sealed_for", &contents.sealed_for);
+    put("parcel/content", &content);
+    put("parcel/id", id.as_bytes());
+}
