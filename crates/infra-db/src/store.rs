@@ -53,6 +53,8 @@ mod tests {
             expiry::COUNTED,
             log::UNSENT,
             log::OWN,
+            log::OWN_EVENTS,
+            log::RECEIVED,
             log::RECEIPTS,
             posts::POSTS,
             posts::POSTS_FROM,

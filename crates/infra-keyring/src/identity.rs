@@ -4,8 +4,10 @@
 //! somebody, or sign anything but an event. Signing takes less than 0.1 ms (the test `signing_is_quick`
 //! prints it), too little to be worth the blocking pool. The receiver of the event checks the signature.
 
+use std::sync::Arc;
+
 use async_trait::async_trait;
-use kukuri_domain::{AuthorId, EventId, SignedEvent, event::Draft};
+use kukuri_domain::{AuthorId, EventId, SignedEvent, event::Draft, mailbox::Tweak};
 use kukuri_ports::{Identity, IdentityError, SecretBytes};
 use nostr::{
     key::{Keys, PublicKey, SecretKey},
@@ -70,6 +72,13 @@ impl Identity for LocalIdentity {
         // It may be sealed for somebody else.
         let text = nip44::decrypt(secret, &other, sealed).ok()?;
         Some(Zeroizing::new(text))
+    }
+
+    fn tweaked(&self, tweak: &Tweak) -> Option<Arc<dyn Identity>> {
+        let own = Zeroizing::new(self.keys.secret_key().to_secret_bytes());
+        let secret = SecretBytes::new(*tweak.apply_to_secret(&own)?);
+        // The sum was just made from a valid key.
+        Some(Arc::new(Self::from_secret(&secret).ok()?))
     }
 }
 

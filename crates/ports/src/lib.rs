@@ -14,6 +14,7 @@ mod group_questions;
 mod groups;
 pub mod meters;
 mod network;
+mod nostr_relays;
 mod pairing;
 mod pictures;
 mod probe;
@@ -49,6 +50,10 @@ pub use network::{
     DialReport, IncomingSync, NetworkChanges, NetworkError, NetworkStatus, OtherCopy, PeerEvent,
     PeerPath, SyncAnswer, SyncRequest, TopicLink, TopicNetwork,
 };
+pub use nostr_relays::{
+    FETCHED_PARCELS_MAX, FromRelay, NostrRelays, ParcelFilter, RelayConnection, RelayError,
+    RequestId, ToRelay,
+};
 pub use pairing::{PairingGuest, PairingLink, PairingListener, PairingProvider};
 pub use pictures::{Crop, NoPicture, Picture, Pictures, PreviewSize, Treatment};
 pub use probe::{RelayKind, UdpTarget};
@@ -65,11 +70,12 @@ pub use status::{DhtView, DiscoveryView, MdnsView, RelayView, TrafficView};
 pub use store::{
     AuthorBehind, BookmarkRecord, COMPLETE_SHOWN_MAX, Commit, DATED_AHEAD_COUNTED_MAX,
     DELETED_SHOWN_MS, EDITS_DELETED_MAX, Edited, EntryPage, EntryStore, EventLog, EventStore,
-    InboxItem, InboxReason, LISTED_POSTS_MAX, LISTED_POSTS_MIN, LastReply, Limits, Origin, Page,
-    PostState, PreferenceStore, REACTIONS_COUNTED_MAX, REACTORS_NAMED_MAX, REPLIES_COUNTED_MAX,
-    ReactionCount, Reading, Readings, Receipt, ReconcileError, ReplySummary, SearchHit, StoreError,
-    StoreTrouble, StoredBookmark, StoredEntry, StoredEvent, StoredPost, StoredProfile, StoredQuote,
-    Timeline, TopicSummary, Writer, horizon_max, kept_bytes, spared_authors,
+    InboxItem, InboxReason, LISTED_POSTS_MAX, LISTED_POSTS_MIN, LastReply, Limits, Origin,
+    OwnEvents, Page, PostState, PreferenceStore, REACTIONS_COUNTED_MAX, REACTORS_NAMED_MAX,
+    RECEIVED_SEARCHED_MAX, REPLIES_COUNTED_MAX, ReactionCount, Reading, Readings, Receipt,
+    ReconcileError, ReplySummary, SearchHit, StoreError, StoreTrouble, StoredBookmark, StoredEntry,
+    StoredEvent, StoredPost, StoredProfile, StoredQuote, Timeline, TopicSummary, Writer,
+    horizon_max, kept_bytes, spared_authors,
 };
 pub use store::{
     FileChange, FileIndex, FileKey, FileRecord, FileStatus, FileUse, FileUseQuery, ForgottenFile,

@@ -24,8 +24,9 @@ pub use files::{
 };
 pub use limits::Limits;
 pub use log::{
-    AuthorBehind, COMPLETE_SHOWN_MAX, Commit, EventLog, Origin, PostState, Receipt, ReconcileError,
-    StoredEvent, horizon_max, kept_bytes, spared_authors,
+    AuthorBehind, COMPLETE_SHOWN_MAX, Commit, EventLog, Origin, OwnEvents, PostState,
+    RECEIVED_SEARCHED_MAX, Receipt, ReconcileError, StoredEvent, horizon_max, kept_bytes,
+    spared_authors,
 };
 pub use preferences::{BookmarkRecord, PreferenceStore, Readings, StoredBookmark};
 pub use reading::{LISTED_POSTS_MAX, LISTED_POSTS_MIN, Reading};

@@ -5,9 +5,11 @@
 pub mod book;
 pub mod clock;
 pub mod contract;
+pub mod contract_relays;
 pub mod contract_vault;
 pub mod files;
 pub mod network;
+pub mod nostr_relays;
 pub mod pairing;
 pub mod store;
 pub mod vault;

@@ -1,9 +1,9 @@
 //! The vault of secrets, and the identity whose key never leaves it.
 
-use std::fmt;
+use std::{fmt, sync::Arc};
 
 use async_trait::async_trait;
-use kukuri_domain::{AuthorId, SignedEvent, event::Draft};
+use kukuri_domain::{AuthorId, SignedEvent, event::Draft, mailbox::Tweak};
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
 use zeroize::{Zeroize, ZeroizeOnDrop, Zeroizing};
@@ -200,4 +200,7 @@ pub trait Identity: Send + Sync {
     /// What `other` sealed for this author, or this author for `other`; `None` if it is not for these
     /// two.
     async fn open(&self, sealed: &str, other: AuthorId) -> Option<Zeroizing<String>>;
+
+    /// The identity whose public key is [`Tweak::apply`] of this one's; `None` if that is no key.
+    fn tweaked(&self, tweak: &Tweak) -> Option<Arc<dyn Identity>>;
 }

@@ -8,11 +8,11 @@ use std::{
 use async_trait::async_trait;
 use kukuri_domain::{
     AuthorId, EventId, EventOrder, PeerId, SignedEvent, TopicId, UnixMs, VerifiedEvent,
-    limits::EVENT_FUTURE_MS_MAX, wire::SetSummary,
+    event::STATEMENT_KIND, limits::EVENT_FUTURE_MS_MAX, mailbox::SMALL_COPY_KIND, wire::SetSummary,
 };
 use kukuri_ports::{
-    COMPLETE_SHOWN_MAX, Commit, DATED_AHEAD_COUNTED_MAX, EventLog, Limits, Origin, PostState,
-    Receipt, ReconcileError, StoreError, StoredEvent,
+    COMPLETE_SHOWN_MAX, Commit, DATED_AHEAD_COUNTED_MAX, EventLog, Limits, Origin, OwnEvents,
+    PostState, RECEIVED_SEARCHED_MAX, Receipt, ReconcileError, StoreError, StoredEvent,
     sync_set::{Step, SyncSet},
 };
 use rusqlite::{Connection, Row, params};
@@ -111,6 +111,31 @@ pub(super) const UNSENT: &str = concat!(
     ORDER BY o.created_at, o.ms, o.id
     LIMIT ?2"
 );
+
+/// A keyed event with an end has lost its place. `?2` and `?3` are seconds, which the index can use.
+pub(super) const OWN_EVENTS: &str = concat!(
+    "
+    SELECT e.*
+    FROM topic_events t
+    LEFT JOIN own_events o ON o.topic = t.topic AND o.id = t.id
+    CROSS JOIN events e ON e.id = t.id
+    WHERE t.topic = ?1 AND t.created_at BETWEEN ?2 AND ?3
+        AND NOT (t.keyed AND t.until IS NOT NULL)
+        AND (o.id IS NOT NULL OR t.id IN (SELECT unhex(wanted.value) FROM json_each(?4) wanted))
+        AND (e.kind = ?5) = ?6 AND ",
+    is_live!("?7"),
+    "
+    ORDER BY t.created_at DESC, t.ms DESC, t.id DESC"
+);
+
+/// The newest events of a topic, each with whether another device wrote it and it has another kind than `?3`.
+pub(super) const RECEIVED: &str = "
+    SELECT t.id, o.id IS NULL AND (SELECT e.kind FROM events e WHERE e.id = t.id) <> ?3
+    FROM topic_events t
+    LEFT JOIN own_events o ON o.topic = t.topic AND o.id = t.id
+    WHERE t.topic = ?1
+    ORDER BY t.created_at DESC, t.ms DESC, t.id DESC
+    LIMIT ?2";
 
 /// The own events in `e` that are dated ahead of the second `?2` and the millisecond `?3`, at most `?4`.
 macro_rules! dated_ahead {
@@ -369,6 +394,49 @@ impl EventLog for Database {
         let now = self.now();
         self.read(move |conn| sql::rows(conn, UNSENT, params![topic.0, limit, now], stored_event))
             .await
+    }
+
+    async fn own_events(
+        &self,
+        topic: TopicId,
+        query: OwnEvents,
+    ) -> Result<Vec<SignedEvent>, StoreError> {
+        let now = self.now();
+        self.read(move |conn| {
+            let values = params![
+                topic.0,
+                to_column(query.written.start.secs()),
+                to_column(query.written.end.secs()),
+                ids_column(&query.also),
+                SMALL_COPY_KIND,
+                query.are_small_copies,
+                now,
+            ];
+            let mut statement = conn.prepare_cached(OWN_EVENTS)?;
+            let events = statement.query_map(values, signed_event)?;
+            let is_outside = |event: &SignedEvent| !query.written.contains(&event.order().at());
+            query.fill(events.filter(|event| !event.as_ref().is_ok_and(is_outside)))
+        })
+        .await
+    }
+
+    async fn newest_received(
+        &self,
+        topic: TopicId,
+        limit: u32,
+    ) -> Result<Vec<EventId>, StoreError> {
+        self.read(move |conn| {
+            let values = params![topic.0, RECEIVED_SEARCHED_MAX, STATEMENT_KIND];
+            let id_if_received = |row: &Row<'_>| {
+                let is_received: bool = row.get(1)?;
+                is_received.then(|| event_id(row)).transpose()
+            };
+            let mut statement = conn.prepare_cached(RECEIVED)?;
+            let ids = statement.query_map(values, id_if_received)?;
+            let ids = ids.filter_map(Result::transpose);
+            ids.take(limit as usize).collect()
+        })
+        .await
     }
 
     async fn dated_ahead(

@@ -8,7 +8,9 @@ use std::{
 use async_trait::async_trait;
 use kukuri_domain::{
     AuthorId, EventId, EventOrder, PeerId, SignedEvent, TopicId, UnixMs, VerifiedEvent,
-    limits::EVENT_FUTURE_MS_MAX, wire::SetSummary,
+    limits::{EVENT_FUTURE_MS_MAX, PARCEL_EVENTS_BYTES_MAX},
+    mailbox::packed_len,
+    wire::SetSummary,
 };
 use thiserror::Error;
 use tokio::sync::watch;
@@ -182,6 +184,25 @@ pub trait EventLog: Send + Sync {
     /// [`StoreError`].
     async fn unsent(&self, topic: TopicId, limit: u32) -> Result<Vec<StoredEvent>, StoreError>;
 
+    /// The [live](Self::get_live) events that `query` selects, newest first, without writes that have lost their
+    /// key. The cost grows with the topic's events within its time.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn own_events(
+        &self,
+        topic: TopicId,
+        query: OwnEvents,
+    ) -> Result<Vec<SignedEvent>, StoreError>;
+
+    /// Up to `limit` ids of events that other devices wrote, newest first, without statements. Only the newest
+    /// [`RECEIVED_SEARCHED_MAX`] events are searched.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn newest_received(&self, topic: TopicId, limit: u32)
+    -> Result<Vec<EventId>, StoreError>;
+
     /// Up to `limit` own posts, edits, reactions and deletions that are [dated ahead](UnixMs::is_ahead_of) of
     /// `now` and have no receipt, oldest first. Members refuse them until their time has come.
     ///
@@ -252,6 +273,49 @@ pub trait EventLog: Send + Sync {
         message: Vec<u8>,
     ) -> Result<Vec<u8>, ReconcileError>;
 }
+
+/// Selects the events that this device keeps in a mailbox.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct OwnEvents {
+    /// When they were written.
+    pub written: Range<UnixMs>,
+    /// Events that count as written here although the store does not know it, as after a restore.
+    pub also: BTreeSet<EventId>,
+    /// Whether it selects the small copies of pictures, or all other events.
+    pub are_small_copies: bool,
+    /// Their greatest size together, by [`packed_len`].
+    pub bytes_max: usize,
+}
+
+impl OwnEvents {
+    /// Takes events until [`bytes_max`](Self::bytes_max) is reached, and skips those that fit no parcel.
+    ///
+    /// # Errors
+    /// The first among `events`.
+    pub fn fill<E>(
+        &self,
+        events: impl Iterator<Item = Result<SignedEvent, E>>,
+    ) -> Result<Vec<SignedEvent>, E> {
+        let mut room = self.bytes_max;
+        let mut taken = Vec::new();
+        for event in events {
+            let event = event?;
+            let bytes = packed_len(&event);
+            if bytes > PARCEL_EVENTS_BYTES_MAX || event.is_statement() {
+                continue;
+            }
+            let Some(rest) = room.checked_sub(bytes) else {
+                break;
+            };
+            room = rest;
+            taken.push(event);
+        }
+        Ok(taken)
+    }
+}
+
+/// The newest events among which [`EventLog::newest_received`] searches.
+pub const RECEIVED_SEARCHED_MAX: u32 = 4_096;
 
 /// Where an event that is to be stored came from, which decides how durable its commit is.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

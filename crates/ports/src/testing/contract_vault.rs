@@ -9,6 +9,7 @@ use kukuri_domain::{
     UnixMs,
     event::{Draft, ShapeError},
     limits::EVENT_BYTES_MAX,
+    mailbox::Tweak,
 };
 
 use super::vault::FakeIdentity;
@@ -233,6 +234,15 @@ pub async fn check_identity(identity: &dyn Identity) {
         signed.clone().verify().expect("a genuine event").id(),
         signed.id()
     );
+
+    let tweak = Tweak([7; 32]);
+    let tweaked = identity.tweaked(&tweak).expect("a key");
+    let signed = tweaked.sign(draft()).await.expect("a fine draft");
+    let author = signed.verify().expect("a genuine event").author();
+    assert_eq!(Some(author), tweak.apply(identity.author()));
+    let sealed = identity.seal("hi", author).await.expect("a key");
+    let opened = tweaked.open(&sealed, identity.author()).await;
+    assert_eq!(opened.as_deref().map(String::as_str), Some("hi"));
 
     let no_name = Draft {
         tags: vec![Vec::new()],

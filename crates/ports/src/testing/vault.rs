@@ -6,11 +6,11 @@
 use std::{
     collections::HashMap,
     future,
-    sync::{Mutex, MutexGuard},
+    sync::{Arc, Mutex, MutexGuard},
 };
 
 use async_trait::async_trait;
-use kukuri_domain::{AuthorId, SignedEvent, event::Draft};
+use kukuri_domain::{AuthorId, SignedEvent, event::Draft, mailbox::Tweak};
 use nostr::{
     event::SignEvent as _,
     key::{Keys, PublicKey, SecretKey},
@@ -296,12 +296,15 @@ impl Identity for FakeIdentity {
         let text = nip44::decrypt(secret, &other, sealed).ok()?;
         Some(Zeroizing::new(text))
     }
+
+    fn tweaked(&self, tweak: &Tweak) -> Option<Arc<dyn Identity>> {
+        let secret = tweak.apply_to_secret(&self.keys.secret_key().to_secret_bytes())?;
+        Some(Arc::new(Self::from_secret(&SecretBytes::new(*secret))))
+    }
 }
 
 #[cfg(test)]
 mod tests {
-    use std::sync::Arc;
-
     use kukuri_domain::UnixMs;
 
     use super::*;

@@ -1,6 +1,7 @@
 //! The contract of `ports::EventLog`: commits, receipts, deletions, the sync set and the ceiling.
 
 mod deletions;
+mod mailbox;
 pub(super) mod retention;
 mod sets;
 
@@ -35,6 +36,7 @@ where
     large_batches_are_taken(&*make().await).await;
     a_closed_store_says_so(&*make().await).await;
     deletions::check(&make).await;
+    mailbox::check(&*make().await).await;
     sets::check(make).await;
 }
 

@@ -2,6 +2,7 @@
 
 use std::{
     collections::{BTreeMap, BTreeSet},
+    convert::Infallible,
     ops::Range,
 };
 
@@ -12,14 +13,15 @@ use kukuri_domain::{
         Meaning,
         membership::{Member, deleted_at, is_deletable, replaces},
     },
+    mailbox::SMALL_COPY_KIND,
     wire::SetSummary,
 };
 use tokio::sync::watch;
 
 use super::{MemoryStore, Row, State, StoreFault, Topic};
 use crate::{
-    COMPLETE_SHOWN_MAX, Commit, EventLog, Limits, Origin, PostState, Receipt, ReconcileError,
-    StoreError, StoredEvent,
+    COMPLETE_SHOWN_MAX, Commit, EventLog, Limits, Origin, OwnEvents, PostState,
+    RECEIVED_SEARCHED_MAX, Receipt, ReconcileError, StoreError, StoredEvent,
     sync_set::{Step, SyncSet},
 };
 
@@ -240,6 +242,38 @@ impl EventLog for MemoryStore {
                 .values()
                 .filter(|r| r.own.as_ref().is_some_and(|o| o.sent_to == 0) && t.is_live(r));
             unsent.take(limit as usize).map(Row::stored).collect()
+        })
+    }
+
+    async fn own_events(
+        &self,
+        topic: TopicId,
+        query: OwnEvents,
+    ) -> Result<Vec<SignedEvent>, StoreError> {
+        self.read(topic, |t| {
+            let has_lost = |row: &Row| row.event.entry().is_some() && t.member(row).until.is_some();
+            let selected = t.rows.values().rev().filter(|row| {
+                (row.own.is_some() || query.also.contains(&row.event.id()))
+                    && query.written.contains(&row.event.order().at())
+                    && (row.event.kind() == SMALL_COPY_KIND) == query.are_small_copies
+                    && t.is_live(row)
+                    && !has_lost(row)
+            });
+            let Ok(events) = query.fill(selected.map(|row| Ok::<_, Infallible>(row.event.clone())));
+            events
+        })
+    }
+
+    async fn newest_received(
+        &self,
+        topic: TopicId,
+        limit: u32,
+    ) -> Result<Vec<EventId>, StoreError> {
+        self.read(topic, |t| {
+            let newest = t.rows.values().rev().take(RECEIVED_SEARCHED_MAX as usize);
+            let received = newest.filter(|row| row.own.is_none() && !row.event.is_statement());
+            let ids = received.map(|row| row.event.id());
+            ids.take(limit as usize).collect()
         })
     }
 

@@ -1,0 +1,190 @@
+//! Connections to Nostr relays, which hold the parcels of mailboxes.
+//!
+//! The messages are those of NIP-01. A relay is trusted for nothing: an adapter checks neither signatures nor
+//! whether an answer fits a request. It must never answer `AUTH`, and never follow a redirect.
+
+use async_trait::async_trait;
+use kukuri_domain::{
+    EventId, SignedEvent,
+    language::Words,
+    mailbox::{Address, RelayUrl},
+    words,
+};
+use serde::{Deserialize, Serialize};
+
+/// The `limit` of a fetch: twice a device's parcels, for a relay that has not yet deleted the replaced ones.
+pub const FETCHED_PARCELS_MAX: usize = 32;
+
+/// The most characters of a relay's own words that are kept.
+const DETAIL_CHARS_MAX: usize = 200;
+
+/// The id of a `REQ`, unique on its connection.
+pub type RequestId = u64;
+
+/// Dials relays.
+#[async_trait]
+pub trait NostrRelays: Send + Sync {
+    /// Opens a connection. The caller limits the time.
+    ///
+    /// # Errors
+    /// [`RelayError::NotAllowed`] or [`RelayError::SwitchedOff`] before any connection is made;
+    /// [`RelayError::Unreachable`].
+    async fn connect(&self, relay: &RelayUrl) -> Result<Box<dyn RelayConnection>, RelayError>;
+}
+
+/// An open connection. Dropping it closes it.
+#[async_trait]
+pub trait RelayConnection: Send {
+    /// Sends a message.
+    ///
+    /// # Errors
+    /// [`RelayError::Closed`].
+    async fn send(&mut self, message: ToRelay) -> Result<(), RelayError>;
+
+    /// Waits for the next message. Cancel safe.
+    ///
+    /// # Errors
+    /// [`RelayError::Closed`]; [`RelayError::Flooding`] for a message above
+    /// [`RELAY_MESSAGE_BYTES_MAX`](kukuri_domain::limits::RELAY_MESSAGE_BYTES_MAX).
+    async fn receive(&mut self) -> Result<FromRelay, RelayError>;
+}
+
+/// A message to a relay.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum ToRelay {
+    /// `EVENT`: store this parcel.
+    Event(SignedEvent),
+    /// `REQ`: send the stored parcels that match, then [`FromRelay::End`], then those that arrive.
+    Request(RequestId, ParcelFilter),
+    /// `CLOSE`: end a request.
+    Close(RequestId),
+    /// A ping of WebSocket.
+    Ping,
+}
+
+/// The filter of a request. Each also names the kind of parcels.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum ParcelFilter {
+    /// The parcels of one address, with the `limit` [`FETCHED_PARCELS_MAX`].
+    Stored(Address),
+    /// The parcels of these addresses, with the `limit` 0. Some relays send the stored ones all the same.
+    Live(Vec<Address>),
+    /// The parcel with this id.
+    Id(EventId),
+}
+
+/// A message from a relay.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum FromRelay {
+    /// `EVENT`: an event for a request.
+    Event(RequestId, SignedEvent),
+    /// `EOSE`: the end of the stored events of a request.
+    End(RequestId),
+    /// `OK` with `true`: the relay claims to have this event.
+    Accepted(EventId),
+    /// `OK` with `false`, and the relay's reason. Some relays name no event.
+    Rejected(Option<EventId>, String),
+    /// `CLOSED`: the relay has ended a request, and says why.
+    Closed(RequestId, String),
+    /// The answer to a ping.
+    Pong,
+    /// Anything else, such as `NOTICE` or `AUTH`, with its size in bytes.
+    Other(usize),
+}
+
+/// Why a relay cannot be used at the moment.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
+#[serde(tag = "kind", rename_all = "snake_case")]
+#[error("{}", self.words().en)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub enum RelayError {
+    /// It lacks TLS or has a private address, and `mailbox.allow` does not list it.
+    NotAllowed,
+    /// The network mode `lan` dials no relay.
+    SwitchedOff,
+    /// No connection came about.
+    Unreachable {
+        /// The system's words, in English.
+        detail: String,
+    },
+    /// The connection has ended.
+    Closed,
+    /// It did not answer in time.
+    Silent,
+    /// It refused a parcel or a request.
+    Refused {
+        /// Its own words, on one line.
+        detail: String,
+    },
+    /// It asks for fewer parcels or requests.
+    RateLimited,
+    /// It accepted a parcel, and did not give back the right one.
+    NotKept,
+    /// It sent too much that nobody asked for.
+    Flooding,
+}
+
+impl RelayError {
+    /// Classifies the reason of a refusal by its prefix (NIP-01).
+    pub fn from_refusal(reason: &str) -> Self {
+        if reason.starts_with("rate-limited") {
+            return Self::RateLimited;
+        }
+        let printable = reason.chars().filter(|c| c.is_ascii_graphic() || *c == ' ');
+        let detail = printable.take(DETAIL_CHARS_MAX).collect();
+        Self::Refused { detail }
+    }
+
+    /// The error in every language, to follow the relay's name and a colon.
+    pub fn words(&self) -> Words {
+        match self {
+            Self::NotAllowed => words!(
+                "it is private or lacks TLS, and `mailbox.allow` does not list it",
+                "非公開のアドレスか TLS なしのため、`mailbox.allow` への追加が必要です"
+            ),
+            Self::SwitchedOff => words!(
+                "the network mode `lan` contacts no server",
+                "ネットワークモード `lan` ではサーバーに接続しません"
+            ),
+            Self::Unreachable { detail } => words!(
+                "it cannot be reached ({detail})",
+                "接続できません（{detail}）"
+            ),
+            Self::Closed => words!("the connection was closed", "接続が切れました"),
+            Self::Silent => words!("it does not answer", "応答がありません"),
+            Self::Refused { detail } => words!(
+                "it refuses, saying \"{detail}\"",
+                "拒否されました（「{detail}」）"
+            ),
+            Self::RateLimited => words!(
+                "it asks to slow down",
+                "送信の間隔を空けるよう求められました"
+            ),
+            Self::NotKept => words!(
+                "it does not keep what it accepts",
+                "受け付けたデータを保管していません"
+            ),
+            Self::Flooding => words!(
+                "it sends too much that nobody asked for",
+                "要求していないデータを大量に送ってきます"
+            ),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_words_of_a_relay_are_short_and_plain() {
+        let reason = format!("blocked:\u{1b}[2J\n\u{202e}{}", "x".repeat(1_000));
+        let RelayError::Refused { detail } = RelayError::from_refusal(&reason) else {
+            panic!("a refusal");
+        };
+        assert!(detail.starts_with("blocked:[2Jxx"), "{detail}");
+        assert_eq!(detail.len(), DETAIL_CHARS_MAX);
+        let limited = RelayError::from_refusal("rate-limited: slow down");
+        assert_eq!(limited, RelayError::RateLimited);
+    }
+}

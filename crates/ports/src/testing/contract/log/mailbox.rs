@@ -1,0 +1,67 @@
+//! The queries of a mailbox.
+
+use kukuri_domain::{
+    EntryValue, EventId, Hlc, SignedEvent, TopicName, UnixMs,
+    event::Draft,
+    limits::PARCEL_EVENTS_BYTES_MAX,
+    mailbox::{SMALL_COPY_KIND, packed_len},
+};
+
+use super::{BASE, FakeIdentity, TOPIC};
+use crate::{EventLog, Origin, OwnEvents};
+
+pub(super) async fn check(store: &impl EventLog) {
+    let name: TopicName = "lobby".parse().expect("a name");
+    let at = |ms: u64| UnixMs(BASE.0 + ms);
+    let put = async |draft: Draft, origin: Origin| {
+        let event = FakeIdentity::from_seed(1).sign_now(draft).expect("a draft");
+        let verified = event.clone().verify().expect("genuine");
+        let stored = store.commit(TOPIC, vec![verified], origin).await;
+        stored.expect("commit");
+        event
+    };
+    let post = |text: &str, ms: u64| Draft::post(&name, text, at(ms));
+    let write = |ms: u64| {
+        let key = "door".parse().expect("a key");
+        let value = EntryValue::new(b"open".to_vec()).expect("a value");
+        let clock = Hlc::after(Hlc::default(), at(ms));
+        Draft::entry(&name, &key, Some(&value), clock, None)
+    };
+
+    put(post("too early", 0), Origin::Local).await;
+    let first = put(post("first", 1), Origin::Local).await;
+    let received = put(post("from another device", 2), Origin::Peer).await;
+    let restored = put(post("from an own parcel", 3), Origin::Peer).await;
+    let deleted = put(post("deleted", 4), Origin::Local).await;
+    let deletion = Draft::deletion(&name, &[(deleted.id(), deleted.kind())], at(5));
+    let deletion = put(deletion, Origin::Local).await;
+    put(write(6), Origin::Local).await;
+    let winner = put(write(7), Origin::Local).await;
+    put(post(&"x".repeat(PARCEL_EVENTS_BYTES_MAX), 8), Origin::Local).await;
+    let copy = Draft {
+        kind: SMALL_COPY_KIND,
+        ..post("", 9)
+    };
+    let copy = put(copy, Origin::Local).await;
+    put(post("too late", 10), Origin::Local).await;
+
+    let own = async |are_small_copies: bool, bytes_max: usize| -> Vec<EventId> {
+        let query = OwnEvents {
+            written: at(1)..at(10),
+            also: [restored.id()].into(),
+            are_small_copies,
+            bytes_max,
+        };
+        let events = store.own_events(TOPIC, query).await.expect("own_events");
+        events.iter().map(SignedEvent::id).collect()
+    };
+    let expected = [&winner, &deletion, &restored, &first].map(SignedEvent::id);
+    assert_eq!(own(false, usize::MAX).await, expected);
+    let two = packed_len(&winner) + packed_len(&deletion);
+    assert_eq!(own(false, two).await, expected[..2]);
+    assert_eq!(own(true, usize::MAX).await, [copy.id()]);
+
+    let newest = async |limit| store.newest_received(TOPIC, limit).await.expect("ids");
+    assert_eq!(newest(10).await, [restored.id(), received.id()]);
+    assert_eq!(newest(1).await, [restored.id()]);
+}

@@ -1,0 +1,317 @@
+//! Nostr relays in memory, which misbehave as told.
+
+use std::{
+    collections::{BTreeMap, VecDeque},
+    sync::{Arc, Mutex},
+    time::Duration,
+};
+
+use async_trait::async_trait;
+use kukuri_domain::{
+    SignedEvent, UnixMs,
+    mailbox::{Address, ParcelLabel, RelayUrl},
+};
+use tokio::{
+    sync::mpsc,
+    time::{Instant, sleep, sleep_until},
+};
+
+use super::lock;
+use crate::{
+    Clock, FromRelay, NostrRelays, ParcelFilter, RelayConnection, RelayError, RequestId, ToRelay,
+};
+
+const MINUTE: Duration = Duration::from_secs(60);
+
+/// How a relay behaves.
+#[derive(Clone, Default)]
+pub enum Conduct {
+    /// It keeps the latest parcel of each number until that expires.
+    #[default]
+    Honest,
+    /// It says `OK`, and stores nothing.
+    Swallows,
+    /// It serves the first parcel that it got for each number.
+    Replays,
+    /// It stores all parcels, and serves none that this selects.
+    Withholds(Arc<dyn Fn(&SignedEvent) -> bool + Send + Sync>),
+    /// It takes so many parcels in a minute.
+    RateLimits(usize),
+    /// It refuses every parcel with these words.
+    Refuses(&'static str),
+    /// It sends the stored parcels also to a subscription with the `limit` 0.
+    IgnoresLimit,
+    /// It accepts connections, and answers nothing.
+    Hangs,
+    /// It cannot be reached.
+    Down,
+}
+
+/// Any number of relays. Clones share them.
+#[derive(Clone)]
+pub struct FakeRelays {
+    clock: Arc<dyn Clock>,
+    state: Arc<Mutex<State>>,
+}
+
+#[derive(Default)]
+struct State {
+    relays: BTreeMap<RelayUrl, Relay>,
+    sent: Vec<SignedEvent>,
+    dials: usize,
+    round_trip: Duration,
+}
+
+type Parcels = BTreeMap<(Address, u8), (ParcelLabel, SignedEvent)>;
+
+#[derive(Default)]
+struct Relay {
+    conduct: Conduct,
+    latest: Parcels,
+    first: Parcels,
+    /// When it took the parcels of the last minute.
+    taken_at: VecDeque<Instant>,
+    clients: BTreeMap<usize, Client>,
+}
+
+struct Client {
+    /// Each message with the time at which it arrives.
+    inbox: mpsc::UnboundedSender<(Instant, FromRelay)>,
+    requests: BTreeMap<RequestId, ParcelFilter>,
+}
+
+struct Connection {
+    relays: FakeRelays,
+    url: RelayUrl,
+    client: usize,
+    inbox: mpsc::UnboundedReceiver<(Instant, FromRelay)>,
+    next: Option<(Instant, FromRelay)>,
+}
+
+impl FakeRelays {
+    /// No relay yet. `clock` tells the relays when a parcel has expired.
+    pub fn new(clock: Arc<dyn Clock>) -> Self {
+        let state = Arc::default();
+        Self { clock, state }
+    }
+
+    /// Starts a relay, or changes its conduct. [`Conduct::Down`] ends its connections.
+    pub fn set(&self, url: &RelayUrl, conduct: Conduct) {
+        let mut state = lock(&self.state);
+        let relay = state.relays.entry(url.clone()).or_default();
+        if matches!(conduct, Conduct::Down) {
+            relay.clients.clear();
+        }
+        relay.conduct = conduct;
+    }
+
+    /// Delays every answer. A dial takes three round trips.
+    pub fn set_round_trip(&self, round_trip: Duration) {
+        lock(&self.state).round_trip = round_trip;
+    }
+
+    /// Makes a relay forget the parcels that `is_lost` selects.
+    pub fn lose(&self, url: &RelayUrl, mut is_lost: impl FnMut(&SignedEvent) -> bool) {
+        if let Some(relay) = lock(&self.state).relays.get_mut(url) {
+            relay.latest.retain(|_, (_, parcel)| !is_lost(parcel));
+        }
+    }
+
+    /// The parcels that a relay has now.
+    pub fn stored(&self, url: &RelayUrl) -> Vec<SignedEvent> {
+        let now = self.clock.now().unix;
+        let state = lock(&self.state);
+        let relay = state.relays.get(url);
+        relay.map_or_else(Vec::new, |relay| unexpired(&relay.latest, now))
+    }
+
+    /// Every parcel that was ever sent to any relay, in order.
+    pub fn sent(&self) -> Vec<SignedEvent> {
+        lock(&self.state).sent.clone()
+    }
+
+    /// How often any URL was dialled.
+    pub fn dials(&self) -> usize {
+        lock(&self.state).dials
+    }
+
+    /// How many connections are open.
+    pub fn connections(&self) -> usize {
+        let state = lock(&self.state);
+        state.relays.values().map(|relay| relay.clients.len()).sum()
+    }
+}
+
+#[async_trait]
+impl NostrRelays for FakeRelays {
+    async fn connect(&self, url: &RelayUrl) -> Result<Box<dyn RelayConnection>, RelayError> {
+        let round_trip = lock(&self.state).round_trip;
+        if !round_trip.is_zero() {
+            sleep(3 * round_trip).await;
+        }
+        let mut state = lock(&self.state);
+        state.dials += 1;
+        let client = state.dials;
+        let relay = state.relays.get_mut(url);
+        let Some(relay) = relay.filter(|relay| !matches!(relay.conduct, Conduct::Down)) else {
+            let detail = "connection refused".to_owned();
+            return Err(RelayError::Unreachable { detail });
+        };
+        let (sender, inbox) = mpsc::unbounded_channel();
+        let entry = Client {
+            inbox: sender,
+            requests: BTreeMap::new(),
+        };
+        relay.clients.insert(client, entry);
+        Ok(Box::new(Connection {
+            relays: self.clone(),
+            url: url.clone(),
+            client,
+            inbox,
+            next: None,
+        }))
+    }
+}
+
+#[async_trait]
+impl RelayConnection for Connection {
+    async fn send(&mut self, message: ToRelay) -> Result<(), RelayError> {
+        let now = self.relays.clock.now().unix;
+        let state = &mut *lock(&self.relays.state);
+        let relay = state.relays.get_mut(&self.url);
+        let relay = relay.filter(|relay| relay.clients.contains_key(&self.client));
+        let relay = relay.ok_or(RelayError::Closed)?;
+        if let ToRelay::Event(parcel) = &message {
+            state.sent.push(parcel.clone());
+        }
+        let arrives_at = Instant::now() + state.round_trip;
+        for (client, answer) in relay.handle(self.client, message, now) {
+            // A client that has gone misses it.
+            let _ = relay.clients[&client].inbox.send((arrives_at, answer));
+        }
+        Ok(())
+    }
+
+    async fn receive(&mut self) -> Result<FromRelay, RelayError> {
+        if self.next.is_none() {
+            self.next = self.inbox.recv().await;
+        }
+        if let Some((at, _)) = self.next.as_ref().filter(|(at, _)| *at > Instant::now()) {
+            sleep_until(*at).await;
+        }
+        let (_, message) = self.next.take().ok_or(RelayError::Closed)?;
+        Ok(message)
+    }
+}
+
+impl Drop for Connection {
+    fn drop(&mut self) {
+        if let Some(relay) = lock(&self.relays.state).relays.get_mut(&self.url) {
+            relay.clients.remove(&self.client);
+        }
+    }
+}
+
+impl Relay {
+    /// Returns the answers, each with its client.
+    fn handle(&mut self, from: usize, message: ToRelay, now: UnixMs) -> Vec<(usize, FromRelay)> {
+        if matches!(self.conduct, Conduct::Hangs) {
+            return Vec::new();
+        }
+        match message {
+            ToRelay::Event(parcel) => self.take(from, &parcel, now),
+            ToRelay::Request(id, filter) => {
+                let mut parcels = match self.conduct {
+                    Conduct::Replays => unexpired(&self.first, now),
+                    _ => unexpired(&self.latest, now),
+                };
+                parcels.retain(|parcel| is_match(&filter, parcel) && !self.withholds(parcel));
+                if matches!(filter, ParcelFilter::Live(_))
+                    && !matches!(self.conduct, Conduct::IgnoresLimit)
+                {
+                    parcels.clear();
+                }
+                let client = self.clients.get_mut(&from).expect("it is connected");
+                client.requests.insert(id, filter);
+                let events = parcels.into_iter().map(|it| FromRelay::Event(id, it));
+                let answers = events.chain([FromRelay::End(id)]);
+                answers.map(|answer| (from, answer)).collect()
+            }
+            ToRelay::Close(id) => {
+                let client = self.clients.get_mut(&from).expect("it is connected");
+                client.requests.remove(&id);
+                Vec::new()
+            }
+            ToRelay::Ping => vec![(from, FromRelay::Pong)],
+        }
+    }
+
+    fn take(&mut self, from: usize, parcel: &SignedEvent, now: UnixMs) -> Vec<(usize, FromRelay)> {
+        let reject = |why: &str| vec![(from, FromRelay::Rejected(Some(parcel.id()), why.into()))];
+        let Some(label) = ParcelLabel::of(parcel).filter(|label| label.expires_at > now) else {
+            return reject("invalid: it has expired");
+        };
+        self.taken_at.retain(|at| at.elapsed() < MINUTE);
+        match self.conduct {
+            Conduct::Refuses(why) => return reject(why),
+            Conduct::RateLimits(most) if self.taken_at.len() >= most => {
+                return reject("rate-limited: slow down");
+            }
+            _ => self.taken_at.push_back(Instant::now()),
+        }
+        let mut answers = vec![(from, FromRelay::Accepted(parcel.id()))];
+        let key = (parcel.author(), label.number);
+        let is_older = self
+            .latest
+            .get(&key)
+            .is_some_and(|(old, _)| old.expires_at > now && old.created_at >= label.created_at);
+        if is_older || matches!(self.conduct, Conduct::Swallows) {
+            return answers;
+        }
+        self.latest.insert(key, (label, parcel.clone()));
+        self.first.entry(key).or_insert((label, parcel.clone()));
+        if !self.withholds(parcel) && !matches!(self.conduct, Conduct::Replays) {
+            for (number, client) in &self.clients {
+                let requests = client.requests.iter();
+                let matching = requests.filter(|(_, filter)| is_match(filter, parcel));
+                answers.extend(
+                    matching.map(|(id, _)| (*number, FromRelay::Event(*id, parcel.clone()))),
+                );
+            }
+        }
+        answers
+    }
+
+    fn withholds(&self, parcel: &SignedEvent) -> bool {
+        matches!(&self.conduct, Conduct::Withholds(selects) if selects(parcel))
+    }
+}
+
+fn unexpired(parcels: &Parcels, now: UnixMs) -> Vec<SignedEvent> {
+    let unexpired = parcels.values().filter(|(label, _)| label.expires_at > now);
+    unexpired.map(|(_, parcel)| parcel.clone()).collect()
+}
+
+fn is_match(filter: &ParcelFilter, parcel: &SignedEvent) -> bool {
+    match filter {
+        ParcelFilter::Stored(address) => parcel.author() == *address,
+        ParcelFilter::Live(addresses) => addresses.contains(&parcel.author()),
+        ParcelFilter::Id(id) => parcel.id() == *id,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::testing::{clock::ManualClock, contract_relays::check_relays};
+
+    #[tokio::test]
+    async fn the_fake_keeps_the_contract() {
+        let now = UnixMs(1_800_000_000_000);
+        let relays = FakeRelays::new(Arc::new(ManualClock::new(now)));
+        let url: RelayUrl = "wss://one.example".parse().expect("a URL");
+        relays.set(&url, Conduct::Honest);
+        let absent = "wss://two.example".parse().expect("a URL");
+        check_relays(&relays, &url, &absent, now).await;
+    }
+}
