@@ -7,6 +7,7 @@
 
 pub mod discovery;
 pub mod json;
+pub mod mailbox;
 pub mod membership;
 pub mod presence;
 pub mod safeguard;

@@ -12,7 +12,8 @@
 //! `calling` and `callers` (members who lost each other), `outbox` (changes that no member has heard),
 //! `unmet` (members who do not know this device), `comeback` (an owner's return), `closing` (used invites)
 //! and `refresh` (commands that wait for other members' logs). `admission` and `dismissal` answer peers,
-//! `commands`, `leaving` and `new_key` the user. `witnesses` finds out who has heard of a lost device.
+//! `commands`, `leaving` and `new_key` the user. `witnesses` finds out who has heard of a lost device, and
+//! `mailbox` takes what parcels bring.
 
 mod admission;
 mod asking;
@@ -34,6 +35,7 @@ mod keys;
 mod leaving;
 mod ledger;
 mod lots;
+mod mailbox;
 mod meeting;
 mod new_key;
 mod news;
@@ -92,6 +94,7 @@ use witnesses::Witnesses;
 pub use calling::OwnCall;
 pub use leaving::is_left;
 pub use lots::ROTATE_DAYS;
+pub use mailbox::{Members, PlacedDevice};
 pub use meeting::EndingInvite;
 pub use outbox::Unheard;
 pub use witnesses::WITNESSES;

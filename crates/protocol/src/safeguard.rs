@@ -119,6 +119,40 @@ safeguards! {
     CountLatePosts,
     /// An earlier comparison counts as "in step" only while it is true.
     AgeAgreements,
+    /// Accepting a proposal only adds relays to a mailbox.
+    AcceptOnlyAdds,
+    /// An address that gains a place during a read belongs to that read.
+    ReadNewAddresses,
+    /// The statements of all fetched parcels are in force before their events are taken.
+    StatementsFirst,
+    /// The events of a parcel wait for the takings that its writer knew.
+    WaitForTakings,
+    /// A device reads a mailbox before it writes into it.
+    ReadBeforeWriting,
+    /// A restored device compares logs before it writes into a mailbox.
+    CompareBeforeWriting,
+    /// A parcel is sealed only for the devices that have a place now.
+    SealForPlaces,
+    /// A device keeps the statements of others in its parcels too.
+    DepositOthersStatements,
+    /// An event is wanted in a mailbox as long as a parcel lives.
+    WantForParcelLife,
+    /// A head holds the secret of the epoch.
+    DepositSecret,
+    /// A parcel that was sealed for other devices is overwritten.
+    ResealParcels,
+    /// A parcel with a deleted event is overwritten.
+    EraseFromParcels,
+    /// A parcel that expires soon is overwritten.
+    RenewParcels,
+    /// A parcel is dated after the one that it replaces.
+    DateParcelsLater,
+    /// A parcel counts only when the relay has given it back.
+    ReadParcelsBack,
+    /// A post is "in the mailbox" only beside another person's head that opens here.
+    RequireAnotherHead,
+    /// While a topic warns of a lost device, only statements and warnings go into its mailbox.
+    HoldAfterLoss,
 }
 
 #[cfg(not(any(test, feature = "testing")))]

@@ -49,6 +49,10 @@ impl Membership {
             },
             Command::Leave => Ok(self.leave_topic(now)),
             Command::TakeLog(events) => self.take_log(events),
+            Command::TakeMail {
+                statements,
+                secrets,
+            } => Ok(self.take_mail(statements, secrets, now)),
             Command::Rotate if self.is_in() && !self.has_epochs(self.me.device, 0) => {
                 Err(Refused::NoEpochsLeft)
             }

@@ -19,7 +19,7 @@ use kukuri_domain::{
 };
 use kukuri_ports::{GroupChange, SecretBytes};
 
-use super::OwnCall;
+use super::{Members, OwnCall};
 
 /// Identifies a command of the user until its outcome is known.
 pub type CommandToken = u64;
@@ -110,6 +110,13 @@ pub enum Command {
     /// To merge the log that a paired device gave. If it gives this device a place, the device is in,
     /// also after leaving.
     TakeLog(Vec<VerifiedEvent>),
+    /// To take what parcels have brought, which is no comparison of logs. Answered by [`Done::Members`].
+    TakeMail {
+        /// Statements, in any order.
+        statements: Vec<VerifiedEvent>,
+        /// Epochs with their secrets.
+        secrets: Vec<(EventId, EpochSecret)>,
+    },
     /// To begin a new epoch.
     Rotate,
     /// To leave the topic with all own devices. A device that is not in leaves only for itself.
@@ -129,6 +136,8 @@ pub enum Done {
     MemberKey(MemberSecret),
     /// The member keys.
     MemberKeys(Vec<MemberSecret>),
+    /// What the mailbox needs of the log. All of it is stored.
+    Members(Box<Members>),
 }
 
 /// Why a command was not done. Nothing was changed.

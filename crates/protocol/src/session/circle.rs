@@ -1,4 +1,4 @@
-//! What a circle topic does besides: it follows its circle, and takes over events of its plain topic.
+//! What a circle topic does besides: it follows its circle.
 //!
 //! Must never store an event of somebody who has left the circle, also not one that was waiting.
 
@@ -36,24 +36,6 @@ impl Session {
         for peer in self.neighbours() {
             self.sync_with(peer, now);
         }
-    }
-
-    /// Takes events that arrived in the plain topic. They pass no bucket again, and come from this node itself.
-    pub(super) fn handed_over(&mut self, events: Vec<VerifiedEvent>, arrival: Arrival, now: Now) {
-        let mut taken = Vec::new();
-        for event in events {
-            if !self.is_known(&event.id()) && self.may_take(&event, now) {
-                let fingerprint = self.in_flight.fingerprint(&event.clone().into_signed());
-                self.in_flight.accept(event.id(), fingerprint);
-                taken.push(Taken {
-                    event,
-                    from: self.local,
-                    arrival,
-                    is_direct: false,
-                });
-            }
-        }
-        self.commit_taken(taken, None);
     }
 
     /// Whether the circle allows an event. Every other topic allows all.

@@ -227,6 +227,25 @@ impl Session {
         self.commit_taken(taken, is_history.then_some(from));
     }
 
+    /// Takes events of the plain topic or of the mailbox. They pass no bucket, and come from this node itself.
+    pub(super) fn handed_over(&mut self, events: Vec<VerifiedEvent>, arrival: Arrival, now: Now) {
+        let mut taken = Vec::new();
+        for event in events {
+            let is_new = !self.is_known(&event.id()) && !self.is_of_membership(&event);
+            if is_new && self.may_take(&event, now) {
+                let fingerprint = self.in_flight.fingerprint(&event.clone().into_signed());
+                self.in_flight.accept(event.id(), fingerprint);
+                taken.push(Taken {
+                    event,
+                    from: self.local,
+                    arrival,
+                    is_direct: false,
+                });
+            }
+        }
+        self.commit_taken(taken, None);
+    }
+
     /// Whether a genuine event is news, and one that the topic takes.
     pub(super) fn may_take(&mut self, event: &VerifiedEvent, now: Now) -> bool {
         let id = event.id();

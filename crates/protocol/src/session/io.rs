@@ -175,7 +175,7 @@ pub enum Input {
     Circle(Arc<Circle>),
     /// The circle has grown, and the store has what it held of the new keys.
     CircleGrew,
-    /// Events arrived in the plain topic of this circle topic.
+    /// Events arrived in the plain topic of this circle topic, or in the mailbox of this private one.
     Handed {
         /// The events.
         events: Vec<VerifiedEvent>,

@@ -137,8 +137,8 @@ impl Session {
         ) in events.into_iter().zip(is_new)
         {
             self.note_stored(event.id(), is_new);
-            if self.circle.is_some() && from == self.local {
-                // From the plain topic: it says nothing about gossip here, nor about any peer.
+            if from == self.local {
+                // From the plain topic or the mailbox: it says nothing about gossip here, nor about any peer.
                 if is_new {
                     self.acknowledge((event.id(), event.author()), from, false);
                     handed.push((event.order(), from));

@@ -1,0 +1,326 @@
+//! The mailboxes of a node: a pure, synchronous state machine (ADR 0093).
+//!
+//! Each device keeps its own recent events at a few Nostr relays, in 16 parcels that it overwrites. It stores
+//! nothing about a relay: on each connection it reads what is there, and mends that.
+//!
+//! 1. It reads the parcels of every address that has a place (`shelf`).
+//! 2. It gives their statements to the membership, and only then takes their events (`topic`).
+//! 3. It writes only after reading, and seals for the devices that have a place now (this file).
+//! 4. It wants its statements, its recent events and the epoch's secret there (`wanted`).
+//! 5. It overwrites the parcels that differ from that (`packing`), as fast as the `budget` allows.
+//! 6. It counts a parcel only when the relay has given it back (`link`), and tells the user no more (`status`).
+//!
+//! Must never do I/O, read a clock or hold a key.
+
+mod budget;
+mod io;
+mod link;
+mod packing;
+mod shelf;
+mod status;
+mod topic;
+mod wanted;
+
+use std::{
+    cmp::Reverse,
+    collections::{BTreeMap, BTreeSet},
+    mem,
+};
+
+use kukuri_domain::{DeviceId, Now, SignedEvent, TopicId, mailbox::RelayUrl};
+use kukuri_ports::{FromRelay, RelayError};
+
+use crate::safeguard::Safeguard;
+use link::Link;
+use topic::Topic;
+
+pub use io::{
+    Choice, ConnectionId, Effect, Input, Job, Letter, Mail, Parcel, Role, Snapshot, TopicInput,
+};
+pub use link::{ANSWER_MS, Outcome};
+pub use status::{Evidence, RelayState, Status};
+pub use wanted::{Pause, wanted_times};
+
+/// The addresses that one connection subscribes to. Those of less active topics are only fetched.
+const SUBSCRIBED_MAX: usize = 500;
+
+/// The mailboxes of all topics of one device.
+pub struct Mailboxes {
+    device: DeviceId,
+    topics: BTreeMap<TopicId, Topic>,
+    links: BTreeMap<RelayUrl, Link>,
+    last_connection: ConnectionId,
+    effects: Vec<Effect>,
+    wakes_at_ms: Option<u64>,
+}
+
+impl Mailboxes {
+    /// No topic has a mailbox yet.
+    pub fn new(device: DeviceId) -> Self {
+        Self {
+            device,
+            topics: BTreeMap::new(),
+            links: BTreeMap::new(),
+            last_connection: 0,
+            effects: Vec::new(),
+            wakes_at_ms: None,
+        }
+    }
+
+    /// Whether no topic has a mailbox.
+    pub fn is_empty(&self) -> bool {
+        self.topics.is_empty()
+    }
+
+    /// Takes one input and returns what is to be done, in order. `now.mono_ms` must not go back.
+    #[must_use = "effects that are not carried out are lost"]
+    pub fn handle(&mut self, input: Input, now: Now) -> Vec<Effect> {
+        match input {
+            Input::Chosen(choices) => self.choose(choices, now),
+            Input::Topic(id, input) => {
+                if let Some(topic) = self.topics.get_mut(&id) {
+                    topic.handle(input, now);
+                }
+            }
+            Input::NetworkChanged => {
+                for url in Vec::from_iter(self.links.keys().cloned()) {
+                    self.disconnect(&url, now);
+                }
+                self.links.values_mut().for_each(Link::end_pause);
+            }
+            Input::TryAgain => self.links.values_mut().for_each(Link::end_pause),
+            Input::Flush => self.topics.values_mut().for_each(Topic::release_receipts),
+            Input::Connected(connection) => {
+                if let Some((_, link)) = self.find_link(connection) {
+                    link.open(now);
+                }
+            }
+            Input::Received(connection, message) => self.receive(connection, message, now),
+            Input::Failed(connection, error) => {
+                if let Some((url, _)) = self.find_link(connection) {
+                    self.fail(&url, error, now);
+                }
+            }
+            Input::Sealed(connection, parcel) => self.send(connection, parcel, now),
+            Input::Tick => self.wakes_at_ms = None,
+        }
+        self.advance(now);
+        mem::take(&mut self.effects)
+    }
+
+    fn choose(&mut self, choices: Vec<Choice>, now: Now) {
+        let mut chosen = BTreeSet::new();
+        for Choice { group, relays } in choices {
+            let id = group.local_id();
+            let Some(own) = group.mailbox_address(self.device) else {
+                continue;
+            };
+            chosen.insert(id);
+            let topic = self.topics.entry(id);
+            let topic = topic.or_insert_with(|| Topic::new(group, own));
+            for url in topic.set_relays(relays, now) {
+                // The user has just asked for this relay, or for its clearing.
+                self.links.entry(url).or_default().end_pause();
+            }
+        }
+        for (id, topic) in &mut self.topics {
+            if !chosen.contains(id) {
+                topic.set_relays(BTreeMap::new(), now);
+            }
+        }
+    }
+
+    fn find_link(&mut self, connection: ConnectionId) -> Option<(RelayUrl, &mut Link)> {
+        let mut links = self.links.iter_mut();
+        let (url, link) = links.find(|(_, link)| link.connection() == Some(connection))?;
+        Some((url.clone(), link))
+    }
+
+    fn receive(&mut self, connection: ConnectionId, message: FromRelay, now: Now) {
+        let Some((url, link)) = self.find_link(connection) else {
+            return;
+        };
+        match link.receive(message, now) {
+            Ok(None) => {}
+            Ok(Some((id, report))) => {
+                if let Some(topic) = self.topics.get_mut(&id) {
+                    topic.take_report(&url, connection, report, now);
+                }
+            }
+            Err(error) => self.fail(&url, error, now),
+        }
+    }
+
+    /// Sends a sealed parcel, unless the members have changed while it was sealed.
+    fn send(&mut self, connection: ConnectionId, parcel: Option<SignedEvent>, now: Now) {
+        let mut links = self.links.values_mut();
+        let Some(link) = links.find(|link| link.connection() == Some(connection)) else {
+            return;
+        };
+        let Some(sealing) = link.take_sealing() else {
+            return;
+        };
+        match (self.topics.get_mut(&sealing.topic), parcel) {
+            (Some(topic), None) => topic.retry_later(now),
+            (Some(topic), Some(parcel)) if topic.version() == sealing.version => {
+                link.deposit(sealing, parcel, now);
+            }
+            _ => {}
+        }
+    }
+
+    fn fail(&mut self, url: &RelayUrl, error: RelayError, now: Now) {
+        tracing::debug!(relay = url.host(), %error, "a relay of a mailbox has failed");
+        if let Some(link) = self.links.get_mut(url) {
+            link.fail(error, now);
+        }
+        self.disconnect(url, now);
+        // A relay that is being cleared gets one try.
+        for (id, topic) in &mut self.topics {
+            if topic.remove_shelf_if(url, |shelf| shelf.role != Role::Use) {
+                self.effects.push(Effect::Cleared(*id, url.clone()));
+            }
+        }
+    }
+
+    fn disconnect(&mut self, url: &RelayUrl, now: Now) {
+        let connection = self.links.get_mut(url).and_then(Link::close);
+        self.effects.extend(connection.map(Effect::Disconnect));
+        for topic in self.topics.values_mut() {
+            topic.forget_read(url, now);
+        }
+    }
+
+    /// Does what is due.
+    fn advance(&mut self, now: Now) {
+        let urls = Vec::from_iter(self.links.keys().cloned());
+        for url in &urls {
+            if self.links[url].is_silent(now) {
+                self.fail(url, RelayError::Silent, now);
+            }
+        }
+        let mut has_news = false;
+        for (id, topic) in &mut self.topics {
+            let job = topic.next_job(&self.links, now);
+            let group = topic.group();
+            self.effects.extend(job.map(|job| Effect::Job(group, job)));
+            let changes = topic.review(now);
+            has_news |= changes.is_status_changed;
+            if !changes.dots.is_empty() {
+                self.effects.push(Effect::DotsChanged(*id, changes.dots));
+            }
+            let cleared = changes.cleared.into_iter();
+            self.effects
+                .extend(cleared.map(|url| Effect::Cleared(*id, url)));
+        }
+        self.topics.retain(|_, topic| !topic.is_over());
+        let mut wakes = Vec::new();
+        for url in &urls {
+            self.keep_connected(url, now);
+            self.read(url, now);
+            wakes.extend(self.write(url, now));
+            let is_done = self.topics.values().all(|topic| topic.is_done_at(url));
+            if let Some(link) = self.links.get_mut(url) {
+                has_news |= link.review(is_done, now);
+                self.effects.extend(link.take_messages());
+                wakes.extend(link.wakes_at_ms(now));
+            }
+        }
+        let topics = &self.topics;
+        self.links
+            .retain(|url, _| topics.values().any(|topic| topic.shelf(url).is_some()));
+        if has_news {
+            self.effects.push(Effect::StatusChanged);
+        }
+        wakes.extend(topics.values().filter_map(|topic| topic.wakes_at_ms(now)));
+        let next = wakes.into_iter().min();
+        if let Some(at_ms) = next
+            && self.wakes_at_ms != next
+        {
+            self.wakes_at_ms = next;
+            self.effects.push(Effect::Wake { at_ms });
+        }
+    }
+
+    fn keep_connected(&mut self, url: &RelayUrl, now: Now) {
+        let is_needed = self.topics.values().any(|topic| topic.uses(url));
+        let Some(link) = self.links.get_mut(url) else {
+            return;
+        };
+        if is_needed && link.may_dial(now) {
+            self.last_connection += 1;
+            link.dial(self.last_connection, now);
+            self.effects
+                .push(Effect::Connect(self.last_connection, url.clone()));
+            for topic in self.topics.values_mut() {
+                topic.forget_read(url, now);
+            }
+        } else if !is_needed && link.connection().is_some() {
+            self.disconnect(url, now);
+        }
+    }
+
+    /// Subscribes, and then fetches: a parcel that is written meanwhile comes one way or the other.
+    fn read(&mut self, url: &RelayUrl, now: Now) {
+        let Some(link) = self.links.get_mut(url).filter(|link| link.may_ask(now)) else {
+            return;
+        };
+        let mut topics = Vec::from_iter(self.topics.iter_mut());
+        topics.sort_by_key(|(_, topic)| Reverse(topic.active_at()));
+        for (id, topic) in &mut topics {
+            if topic.begin_read_if_due(url, link.connection(), now) {
+                link.unmute(**id);
+            }
+        }
+        let addresses = topics.iter().flat_map(|(id, topic)| {
+            let addresses = topic.subscribed_at(url);
+            addresses.map(|address| (address, **id))
+        });
+        link.subscribe(addresses.take(SUBSCRIBED_MAX).collect());
+        for (id, topic) in topics {
+            // A fetch could miss a parcel that is on its way.
+            while link.may_fetch()
+                && !link.is_writing(*id)
+                && let Some(address) = topic.take_unread(url)
+            {
+                link.fetch(*id, address, now);
+            }
+        }
+    }
+
+    /// Has the most urgent parcel for a relay sealed. Returns when the budget allows that, if it does not now.
+    ///
+    /// It also waits for the other topics at this relay: one of them may tell of a lost device that has a
+    /// place in this one.
+    fn write(&mut self, url: &RelayUrl, now: Now) -> Option<u64> {
+        let link = self.links.get(url).filter(|link| link.may_seal())?;
+        let mut topics = self.topics.values();
+        if topics.any(|topic| topic.is_awaited(url, link, now))
+            && Safeguard::ReadBeforeWriting.is_on()
+        {
+            return None;
+        }
+        let idle = self.topics.iter().filter(|(id, _)| !link.is_writing(**id));
+        let candidates = idle.filter_map(|(id, topic)| {
+            let (due, since_ms) = topic.next_due(url, &self.links, now)?;
+            Some((
+                (due.urgency, Reverse(since_ms), topic.active_at()),
+                *id,
+                due,
+            ))
+        });
+        let (_, id, due) = candidates.max_by_key(|(rank, ..)| *rank)?;
+        let at_ms = link.budget().allows_at_ms(due.urgency);
+        if at_ms > now.mono_ms {
+            return Some(at_ms);
+        }
+        let topic = &self.topics[&id];
+        let letter = topic.compose(url, due, now)?;
+        let group = topic.group();
+        let link = self.links.get_mut(url)?;
+        let connection = link.begin_sealing(id, topic.version(), &letter)?;
+        self.effects
+            .push(Effect::Seal(connection, group, Box::new(letter)));
+        None
+    }
+}

@@ -1,0 +1,191 @@
+//! Compares the own parcels at one relay with what is wanted, and says which to overwrite.
+//!
+//! Must never move a wanted event to another parcel: an interrupted repair would lose it.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kukuri_domain::{
+    EventId, SignedEvent, UnixMs,
+    limits::{MAILBOX_PARCELS, PARCEL_EVENTS_BYTES_MAX},
+    mailbox::{Contents, HEAD, ParcelLabel, SMALL_COPY_KIND, packed_len},
+};
+
+use super::{
+    Role,
+    budget::Urgency,
+    wanted::{LIFE_MS_LEAST, LIFE_MS_MAX, Wanted},
+};
+use crate::safeguard::Safeguard;
+
+/// The own parcels at a relay, by number.
+pub(super) type OwnParcels = BTreeMap<u8, OwnParcel>;
+
+/// An own parcel as a relay gave it.
+#[derive(Debug)]
+pub(super) struct OwnParcel {
+    pub(super) label: ParcelLabel,
+    /// `None` if it is blank, or does not open.
+    pub(super) summary: Option<Summary>,
+}
+
+/// The ids in a parcel.
+#[derive(Debug)]
+pub(super) struct Summary {
+    pub(super) sealed_for: [u8; 32],
+    pub(super) events: Vec<EventId>,
+    epoch: Option<EventId>,
+    receipts: BTreeSet<EventId>,
+}
+
+/// A parcel that is to be written.
+#[derive(Debug, PartialEq, Eq)]
+pub(super) struct Due {
+    pub(super) number: u8,
+    pub(super) urgency: Urgency,
+    pub(super) load: Load,
+}
+
+/// What a parcel is to hold.
+#[derive(Debug, PartialEq, Eq)]
+pub(super) enum Load {
+    /// Nothing, and it opens for nobody.
+    Blank,
+    /// The secret and the receipts.
+    Head,
+    /// These wanted events.
+    Events(Vec<EventId>),
+}
+
+impl OwnParcel {
+    pub(super) fn new(label: ParcelLabel, contents: Option<&Contents>) -> Self {
+        let summary = contents.map(|contents| Summary {
+            sealed_for: contents.sealed_for,
+            events: contents.events.iter().map(SignedEvent::id).collect(),
+            epoch: contents.secret.as_ref().map(|(epoch, _)| *epoch),
+            receipts: contents.receipts.iter().copied().collect(),
+        });
+        Self { label, summary }
+    }
+
+    pub(super) fn events(&self) -> impl Iterator<Item = EventId> {
+        self.summary.iter().flat_map(|it| it.events.iter().copied())
+    }
+
+    fn is_for_other_devices(&self, wanted: &Wanted) -> bool {
+        let summary = self.summary.as_ref();
+        summary.is_some_and(|it| it.sealed_for != wanted.sealed_for)
+            && Safeguard::ResealParcels.is_on()
+    }
+
+    fn needs_renewal(&self, now: UnixMs) -> bool {
+        let life_ms = self.label.expires_at.0.saturating_sub(now.0);
+        !(LIFE_MS_LEAST..=LIFE_MS_MAX).contains(&life_ms) && Safeguard::RenewParcels.is_on()
+    }
+}
+
+/// The parcels that have to be written, by number.
+pub(super) fn plan(role: Role, own: &OwnParcels, wanted: Option<&Wanted>, now: UnixMs) -> Vec<Due> {
+    match (role, wanted.filter(|wanted| wanted.may_write())) {
+        (Role::Use, None) => Vec::new(),
+        (Role::Use, Some(wanted)) => {
+            let head = plan_head(own.get(&HEAD), wanted, now);
+            head.into_iter()
+                .chain(pack(role, own, wanted, now))
+                .collect()
+        }
+        (Role::Leave, Some(wanted)) => {
+            let head = own.get(&HEAD).and_then(blank);
+            head.into_iter()
+                .chain(pack(role, own, wanted, now))
+                .collect()
+        }
+        (Role::Leave, None) | (Role::Clear, _) => own.values().filter_map(blank).collect(),
+    }
+}
+
+fn blank(parcel: &OwnParcel) -> Option<Due> {
+    parcel.summary.as_ref().map(|_| Due {
+        number: parcel.label.number,
+        urgency: Urgency::Erase,
+        load: Load::Blank,
+    })
+}
+
+fn plan_head(head: Option<&OwnParcel>, wanted: &Wanted, now: UnixMs) -> Option<Due> {
+    let urgency = match head.and_then(|head| Some((head, head.summary.as_ref()?))) {
+        None => Urgency::Upkeep,
+        Some((head, _)) if head.is_for_other_devices(wanted) => Urgency::Erase,
+        Some((_, has)) if has.epoch.is_some() && wanted.has_lost_device() => Urgency::Erase,
+        Some((head, has)) if has.epoch != wanted.epoch() || head.needs_renewal(now) => {
+            Urgency::Upkeep
+        }
+        Some((_, has)) if wanted.receipts.iter().all(|id| has.receipts.contains(id)) => {
+            return None;
+        }
+        Some(_) => Urgency::Receipts,
+    };
+    Some(Due {
+        number: HEAD,
+        urgency,
+        load: Load::Head,
+    })
+}
+
+/// Puts each missing event into the first parcel with room. All that is no longer wanted counts as room.
+fn pack(role: Role, own: &OwnParcels, wanted: &Wanted, now: UnixMs) -> Vec<Due> {
+    let belongs = |event: &&SignedEvent| role == Role::Use || event.is_statement();
+    let erases_rest = role == Role::Leave || wanted.has_lost_device();
+    let present = BTreeSet::from_iter(own.values().flat_map(OwnParcel::events));
+    let missing = wanted.events.iter().filter(belongs);
+    let mut missing = Vec::from_iter(missing.filter(|event| !present.contains(&event.id())));
+    // A removal counts only with the statements on which it builds. So does a leave.
+    let lacks_taking = missing
+        .iter()
+        .any(|event| wanted.members.takings.contains(&event.id()));
+    let urgency_of = |event: &&SignedEvent| match event.kind() {
+        _ if event.is_statement() && lacks_taking => Urgency::Removal,
+        _ if event.is_statement() => Urgency::Upkeep,
+        SMALL_COPY_KIND => Urgency::Picture,
+        _ => Urgency::Post,
+    };
+    let mut plan = Vec::new();
+    for number in HEAD + 1..MAILBOX_PARCELS {
+        let old = own.get(&number);
+        let mut kept = Vec::new();
+        let mut must_erase = old.is_some_and(|old| old.is_for_other_devices(wanted));
+        for id in old.into_iter().flat_map(OwnParcel::events) {
+            match wanted.get(id).filter(belongs) {
+                Some(event) => kept.push(event),
+                None if wanted.ended.contains(&id) => {
+                    must_erase |= Safeguard::EraseFromParcels.is_on()
+                }
+                None => must_erase |= erases_rest,
+            }
+        }
+        let must_renew = !kept.is_empty() && old.is_some_and(|old| old.needs_renewal(now));
+        let used: usize = kept.iter().map(|event| packed_len(event)).sum();
+        let mut room = PARCEL_EVENTS_BYTES_MAX.saturating_sub(used);
+        let added = Vec::from_iter(missing.extract_if(.., |event| {
+            let rest = room.checked_sub(packed_len(event));
+            room = rest.unwrap_or(room);
+            rest.is_some()
+        }));
+        let reasons = added.iter().map(urgency_of);
+        let reasons = reasons.chain(must_erase.then_some(Urgency::Erase));
+        let Some(urgency) = reasons.chain(must_renew.then_some(Urgency::Upkeep)).max() else {
+            continue;
+        };
+        let events = Vec::from_iter(kept.into_iter().chain(added).map(SignedEvent::id));
+        let load = if events.is_empty() {
+            Load::Blank
+        } else {
+            Load::Events(events)
+        };
+        plan.push(Due {
+            number,
+            urgency,
+            load,
+        });
+    }
+    plan
+}

@@ -1,0 +1,260 @@
+//! One topic at one relay: how far it was read on this connection, and what the relay has.
+//!
+//! Must never let an earlier parcel replace a later one of the same read.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kukuri_domain::{
+    EventId, Now, UnixMs,
+    mailbox::{Address, Contents, HEAD},
+};
+
+use super::{
+    ConnectionId, Parcel, Role,
+    budget::Urgency,
+    link::{ANSWER_MS, Link},
+    packing::{self, Due, OwnParcel, OwnParcels},
+    wanted::{DAY_MS, LIFE_MS_MAX, Wanted},
+};
+
+/// The least time between two heads that differ only in their receipts, in milliseconds.
+const RECEIPTS_EVERY_MS: u64 = 60_000;
+
+/// How long a read is evidence of what the relay has, in milliseconds. A working one is read daily.
+const EVIDENCE_MS: u64 = 2 * DAY_MS;
+
+/// A parcel's writer and number.
+pub(super) type ParcelId = (Address, u8);
+
+#[derive(Debug)]
+pub(super) struct Shelf {
+    pub(super) role: Role,
+    read: Read,
+    /// When a read last ended.
+    was_read_ms: Option<u64>,
+    pub(super) own: OwnParcels,
+    /// The heads of others that open here, with their expiry.
+    heads: BTreeMap<Address, UnixMs>,
+    /// The opened parcels that are not taken yet.
+    pub(super) waiting: BTreeMap<ParcelId, Waiting>,
+    pub(super) due: Vec<Due>,
+    /// Since when a parcel is due without a break.
+    due_since_ms: u64,
+    /// Before this time, receipts alone are no reason to write.
+    receipts_at_ms: u64,
+}
+
+#[derive(Debug)]
+pub(super) struct Waiting {
+    pub(super) contents: Contents,
+    /// Whether the membership has had its statements.
+    pub(super) is_merged: bool,
+}
+
+#[derive(Debug, Default)]
+struct Read {
+    /// `None` until it begins.
+    connection: Option<ConnectionId>,
+    /// Since when it is waited for.
+    since_ms: u64,
+    unread: BTreeSet<Address>,
+    /// The addresses that were asked for, and whose parcels are not opened yet.
+    asked: BTreeSet<Address>,
+    /// The date of the latest version of each parcel.
+    dates: BTreeMap<ParcelId, u64>,
+    ended_ms: Option<u64>,
+}
+
+impl Shelf {
+    pub(super) fn new(role: Role, now: Now) -> Self {
+        Self {
+            role,
+            read: Read {
+                since_ms: now.mono_ms,
+                ..Read::default()
+            },
+            was_read_ms: None,
+            own: OwnParcels::new(),
+            heads: BTreeMap::new(),
+            waiting: BTreeMap::new(),
+            due: Vec::new(),
+            due_since_ms: now.mono_ms,
+            receipts_at_ms: 0,
+        }
+    }
+
+    /// Makes the next connection read everything again. What the relay had stays known until then.
+    pub(super) fn forget_read(&mut self, now: Now) {
+        self.read = Read {
+            since_ms: now.mono_ms,
+            ..Read::default()
+        };
+        self.waiting.clear();
+    }
+
+    /// Whether it was not read on this connection, or a day ago.
+    pub(super) fn is_read_due(&self, now: Now) -> bool {
+        let ended_ms = self.read.ended_ms;
+        self.read.connection.is_none()
+            || ended_ms.is_some_and(|at_ms| at_ms + DAY_MS <= now.mono_ms)
+    }
+
+    pub(super) fn begin_read(
+        &mut self,
+        connection: Option<ConnectionId>,
+        addresses: BTreeSet<Address>,
+        now: Now,
+    ) {
+        self.forget_read(now);
+        self.read.connection = connection;
+        self.read.unread = addresses;
+    }
+
+    pub(super) fn is_read_on(&self, connection: ConnectionId) -> bool {
+        self.read.connection == Some(connection)
+    }
+
+    /// Adds an address to the read, which then goes on even if it had ended.
+    pub(super) fn add_unread(&mut self, address: Address, now: Now) {
+        if self.read.ended_ms.take().is_some() {
+            self.read.since_ms = now.mono_ms;
+        }
+        self.read.asked.remove(&address);
+        self.read.unread.insert(address);
+    }
+
+    pub(super) fn take_unread(&mut self) -> Option<Address> {
+        self.read.connection?;
+        let address = self.read.unread.pop_first()?;
+        self.read.asked.insert(address);
+        Some(address)
+    }
+
+    /// Keeps a parcel unless a later one of its number has come.
+    pub(super) fn add_parcel(&mut self, writer: Address, is_own: bool, parcel: Parcel) {
+        let Parcel { label, contents } = parcel;
+        let key = (writer, label.number);
+        if self.read.dates.get(&key) >= Some(&label.created_at) {
+            return;
+        }
+        self.read.dates.insert(key, label.created_at);
+        if is_own {
+            self.own
+                .insert(label.number, OwnParcel::new(label, contents.as_ref()));
+        } else if label.number == HEAD && contents.is_some() {
+            self.heads.insert(writer, label.expires_at);
+        } else if label.number == HEAD {
+            self.heads.remove(&writer);
+        }
+        self.waiting.remove(&key);
+        if let Some(contents) = contents.filter(|_| self.role != Role::Clear) {
+            let is_merged = false;
+            self.waiting.insert(
+                key,
+                Waiting {
+                    contents,
+                    is_merged,
+                },
+            );
+        }
+    }
+
+    /// The relay has given all parcels of an address. It has lost the others.
+    pub(super) fn end_fetch(&mut self, address: Address, is_own: bool) {
+        self.read.asked.remove(&address);
+        let has = |number: u8| self.read.dates.contains_key(&(address, number));
+        if is_own {
+            self.own.retain(|number, _| has(*number));
+        } else if !has(HEAD) {
+            self.heads.remove(&address);
+        }
+    }
+
+    /// Ends the read if nothing is left to fetch. Returns whether it did.
+    pub(super) fn end_read(&mut self, now: Now) -> bool {
+        let read = &mut self.read;
+        let is_fetched =
+            read.connection.is_some() && read.unread.is_empty() && read.asked.is_empty();
+        let ends = is_fetched && read.ended_ms.is_none();
+        if ends {
+            read.ended_ms = Some(now.mono_ms);
+            self.was_read_ms = Some(now.mono_ms);
+        }
+        ends
+    }
+
+    /// When the read on this connection ended.
+    pub(super) fn read_ended_ms(&self) -> Option<u64> {
+        self.read.ended_ms
+    }
+
+    /// Whether writing elsewhere waits for this read.
+    pub(super) fn is_awaited(&self, link: &Link, now: Now) -> bool {
+        self.read.ended_ms.is_none()
+            && !link.has_failed()
+            && now.mono_ms < self.read.since_ms + ANSWER_MS
+    }
+
+    /// Whether it was read lately enough to say what the relay has.
+    pub(super) fn is_known(&self, now: Now) -> bool {
+        self.was_read_ms
+            .is_some_and(|at_ms| now.mono_ms < at_ms + EVIDENCE_MS)
+    }
+
+    /// The relay has given back a parcel that was just written.
+    pub(super) fn add_stored(&mut self, parcel: OwnParcel, now: Now) {
+        if parcel.label.number == HEAD {
+            self.receipts_at_ms = now.mono_ms + RECEIPTS_EVERY_MS;
+        }
+        self.own.insert(parcel.label.number, parcel);
+    }
+
+    pub(super) fn release_receipts(&mut self) {
+        self.receipts_at_ms = 0;
+    }
+
+    pub(super) fn plan(&mut self, wanted: Option<&Wanted>, now: Now) {
+        if self.due.is_empty() {
+            self.due_since_ms = now.mono_ms;
+        }
+        self.due = packing::plan(self.role, &self.own, wanted, now.unix);
+    }
+
+    /// The most urgent parcel, and since when any is due.
+    pub(super) fn next_due(&self, now: Now) -> Option<(&Due, u64)> {
+        let is_ready =
+            |due: &&Due| due.urgency > Urgency::Receipts || self.receipts_at_ms <= now.mono_ms;
+        // Of equals, `max_by_key` returns the last.
+        let due = self.due.iter().rev().filter(is_ready);
+        Some((due.max_by_key(|due| due.urgency)?, self.due_since_ms))
+    }
+
+    /// The addresses whose heads open here, and were written within the last 28 days.
+    pub(super) fn users(&self, now: Now) -> impl Iterator<Item = Address> {
+        let lives = now.unix.0 + 1..=now.unix.0 + LIFE_MS_MAX;
+        let heads = self.heads.iter();
+        heads
+            .filter(move |(_, expires_at)| lives.contains(&expires_at.0))
+            .map(|(address, _)| *address)
+    }
+
+    /// The events that the relay has given back, sealed for the present devices.
+    pub(super) fn deposited(&self, wanted: &Wanted, now: Now) -> impl Iterator<Item = EventId> {
+        let sealed_for = Some(wanted.sealed_for);
+        let parcels = self.own.values().filter(move |parcel| {
+            parcel.label.expires_at > now.unix
+                && parcel.summary.as_ref().map(|it| it.sealed_for) == sealed_for
+        });
+        parcels.flat_map(OwnParcel::events)
+    }
+
+    /// The times at which something may become due.
+    pub(super) fn wakes_at_ms(&self) -> [Option<u64>; 2] {
+        let read = match self.read.ended_ms {
+            Some(at_ms) => at_ms + DAY_MS,
+            None => self.read.since_ms + ANSWER_MS,
+        };
+        let receipts = (!self.due.is_empty()).then_some(self.receipts_at_ms);
+        [Some(read), receipts]
+    }
+}

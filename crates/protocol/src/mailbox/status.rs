@@ -1,0 +1,202 @@
+//! What the user is told about a mailbox.
+//!
+//! Must never say that an event is in the mailbox unless a relay has given it back, and another person looks
+//! there.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    sync::Arc,
+};
+
+use kukuri_domain::{
+    AuthorId, DeviceId, EventId, Now, TopicId,
+    mailbox::{Address, RelayUrl},
+};
+use kukuri_ports::COMPLETE_SHOWN_MAX;
+use serde::{Deserialize, Serialize};
+
+use super::{
+    Mailboxes, Outcome, Pause, Role, budget::Urgency, link::Link, shelf::Shelf, topic::Topic,
+    wanted::Wanted,
+};
+use crate::safeguard::Safeguard;
+
+/// The mailbox of one topic.
+#[derive(Debug, Clone, Default)]
+pub struct Status {
+    /// Where each relay stands, and what it last did for any topic.
+    pub relays: BTreeMap<RelayUrl, (RelayState, Outcome)>,
+    /// The parcels that wait for their turn, at all relays together.
+    pub waiting: usize,
+    /// What the relays have shown.
+    pub evidence: Evidence,
+}
+
+/// What the relays of a topic have shown.
+#[derive(Debug, Clone, Default)]
+pub struct Evidence {
+    /// The own events and statements that are in the mailbox.
+    pub deposited: Arc<BTreeSet<EventId>>,
+    /// Whether all wanted statements are among them.
+    pub has_log: bool,
+    /// The other people who have no head at any relay; `None` until one was read.
+    pub missing: Option<BTreeSet<AuthorId>>,
+    /// Why posts stay out of it.
+    pub pause: Option<Pause>,
+}
+
+/// Where a relay stands for one topic.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+#[cfg_attr(
+    feature = "typescript",
+    derive(ts_rs::TS),
+    ts(rename = "MailboxRelayState")
+)]
+pub enum RelayState {
+    /// It is not contacted: no node runs, or this device is not in the topic.
+    Idle,
+    /// It is being dialled or read.
+    Reading,
+    /// Parcels wait for it.
+    Sending,
+    /// It was read, and has all that this device may put there.
+    Ready,
+    /// Its last failure stands.
+    Failing,
+    /// It is no longer used, and the own parcels there are being erased.
+    Clearing,
+}
+
+impl Evidence {
+    pub(super) fn gather(
+        shelves: &BTreeMap<RelayUrl, Shelf>,
+        wanted: &Wanted,
+        addresses: &BTreeMap<Address, DeviceId>,
+        now: Now,
+    ) -> Self {
+        let devices = &wanted.members.devices;
+        let mut deposited = BTreeSet::new();
+        let mut missing: Option<BTreeSet<AuthorId>> = None;
+        let is_evidence = |shelf: &&Shelf| shelf.role == Role::Use && shelf.is_known(now);
+        for shelf in shelves
+            .values()
+            .filter(is_evidence)
+            .filter(|_| wanted.members.is_in)
+        {
+            let users = shelf
+                .users(now)
+                .filter_map(|address| devices.get(addresses.get(&address)?));
+            let users = BTreeSet::from_iter(users.flat_map(|device| &device.others));
+            let everybody = || {
+                devices
+                    .values()
+                    .flat_map(|it| it.others.iter().copied())
+                    .collect()
+            };
+            missing
+                .get_or_insert_with(everybody)
+                .retain(|person| !users.contains(person));
+            if !users.is_empty() || !Safeguard::RequireAnotherHead.is_on() {
+                let events = shelf.deposited(wanted, now);
+                deposited.extend(events.filter(|id| wanted.get(*id).is_some()));
+            }
+        }
+        let mut statements = wanted.events.iter().filter(|event| event.is_statement());
+        Self {
+            has_log: !deposited.is_empty()
+                && statements.all(|event| deposited.contains(&event.id())),
+            deposited: Arc::new(deposited),
+            missing,
+            pause: wanted.pause,
+        }
+    }
+
+    /// The newest events that have gained or lost their dot.
+    pub(super) fn changed_dots(&self, before: &Self, wanted: &Wanted) -> Vec<EventId> {
+        let mut changed = Vec::from_iter(
+            self.deposited
+                .symmetric_difference(&before.deposited)
+                .copied(),
+        );
+        changed.retain(|id| !wanted.members.log.contains(id) && !wanted.ended.contains(id));
+        changed.sort_by_key(|id| std::cmp::Reverse(wanted.get(*id).map(|event| event.order())));
+        changed.truncate(COMPLETE_SHOWN_MAX);
+        changed
+    }
+
+    pub(super) fn differs_in_status(&self, before: &Self) -> bool {
+        self.missing != before.missing || self.pause != before.pause
+    }
+}
+
+impl Mailboxes {
+    /// The status of a topic's mailbox; `None` if it has none.
+    pub fn status(&self, topic: TopicId) -> Option<Status> {
+        let topic = self.topics.get(&topic)?;
+        let mut status = Status {
+            evidence: topic.evidence.clone(),
+            ..Status::default()
+        };
+        for (url, shelf, link) in self.shelves_of(topic) {
+            let due = shelf
+                .due
+                .iter()
+                .filter(|due| due.urgency > Urgency::Receipts);
+            let waiting = shelf.read_ended_ms().map(|_| due.count());
+            let state = match waiting {
+                _ if shelf.role != Role::Use => RelayState::Clearing,
+                _ if !topic.uses(url) && !topic.is_busy() => RelayState::Idle,
+                _ if link.outcome().failure.is_some() => RelayState::Failing,
+                None => RelayState::Reading,
+                Some(0) => RelayState::Ready,
+                Some(_) => RelayState::Sending,
+            };
+            status.waiting += waiting.unwrap_or(0);
+            status
+                .relays
+                .insert(url.clone(), (state, link.outcome().clone()));
+        }
+        Some(status)
+    }
+
+    /// What each relay last did.
+    pub fn outcomes(&self) -> BTreeMap<RelayUrl, Outcome> {
+        let links = self.links.iter();
+        links
+            .map(|(url, link)| (url.clone(), link.outcome().clone()))
+            .collect()
+    }
+
+    /// Whether a topic, or with `None` every topic, has read its relays and sent what it can. Only parcels may
+    /// be left that are no post or removal and have to wait for the budget. A relay that has failed is not
+    /// waited for.
+    pub fn is_settled(&self, topic: Option<TopicId>, now: Now) -> bool {
+        let mut topics = self
+            .topics
+            .iter()
+            .filter(|(id, _)| topic.is_none_or(|it| it == **id));
+        topics.all(|(id, topic)| {
+            let is_settled_at = |(url, shelf, link): (&RelayUrl, &Shelf, &Link)| {
+                let is_pressing = |urgency| {
+                    urgency >= Urgency::Post || link.budget().allows_at_ms(urgency) <= now.mono_ms
+                };
+                let is_done = shelf.read_ended_ms().is_some()
+                    && !link.is_writing(*id)
+                    && !shelf
+                        .next_due(now)
+                        .is_some_and(|(due, _)| is_pressing(due.urgency));
+                is_done || !topic.uses(url) || (link.has_failed() && !link.is_open())
+            };
+            topic.is_stuck() || (!topic.is_busy() && self.shelves_of(topic).all(is_settled_at))
+        })
+    }
+
+    fn shelves_of<'a>(
+        &'a self,
+        topic: &'a Topic,
+    ) -> impl Iterator<Item = (&'a RelayUrl, &'a Shelf, &'a Link)> {
+        let shelves = topic.shelves.iter();
+        shelves.filter_map(|(url, shelf)| Some((url, shelf, self.links.get(url)?)))
+    }
+}

@@ -1,0 +1,618 @@
+//! The mailbox of one topic, over all its relays.
+//!
+//! It has one job at a time, in this order: open parcels, merge their statements, load what the store and the log
+//! say now, take the rest of the parcels. Must never take an event before the statements that came with it are in
+//! force: a relay could drop a removal and deliver a post, which this device would pass to the removed one.
+
+use std::{collections::BTreeMap, mem};
+
+use kukuri_domain::{
+    DeviceId, EventId, Now, SignedEvent, UnixMs,
+    event::membership::is_deletion,
+    limits::PARCEL_LIFE_MS,
+    mailbox::{Address, Contents, ParcelLabel, RelayUrl},
+    topic::GroupId,
+};
+
+use super::{
+    ConnectionId, Job, Letter, Mail, Parcel, Role, Snapshot, TopicInput,
+    link::{Link, Report},
+    packing::{Due, Load, OwnParcel},
+    shelf::{ParcelId, Shelf, Waiting},
+    status::Evidence,
+    wanted::Wanted,
+};
+use crate::safeguard::Safeguard;
+
+/// The least time between two loads because of new events, in milliseconds.
+const LOAD_PAUSE_MS: u64 = 200;
+
+/// The most time between two loads, in milliseconds. Events and parcels age without a notice.
+const LOAD_EVERY_MS: u64 = 60 * 60_000;
+
+/// The same while a device is lost. No notice tells that the warning has ended.
+const LOAD_WHILE_LOST_EVERY_MS: u64 = 60_000;
+
+/// How long the events of one relay wait for the statements of the others, in milliseconds.
+const OTHER_RELAYS_MS: u64 = 2_000;
+
+/// The pause after a job has failed, in milliseconds.
+const RETRY_MS: u64 = 15_000;
+
+type Links = BTreeMap<RelayUrl, Link>;
+
+#[derive(Debug)]
+pub(super) struct Topic {
+    group: GroupId,
+    own: Address,
+    pub(super) shelves: BTreeMap<RelayUrl, Shelf>,
+    /// `None` until the first load.
+    pub(super) wanted: Option<Wanted>,
+    /// The addresses that have a place.
+    addresses: BTreeMap<Address, DeviceId>,
+    arrived: Vec<Arrival>,
+    job: Option<Running>,
+    /// Grows whenever a sealed parcel may have become outdated.
+    version: u64,
+    /// Whether nothing may be taken or written before the next load.
+    must_load: bool,
+    has_commits: bool,
+    loaded_ms: u64,
+    retry_at_ms: Option<u64>,
+    must_plan: bool,
+    pub(super) evidence: Evidence,
+}
+
+/// Parcels that are not opened yet.
+#[derive(Debug)]
+struct Arrival {
+    relay: RelayUrl,
+    connection: ConnectionId,
+    /// The address, if they are all that the relay has of it.
+    fetched: Option<Address>,
+    parcels: Vec<SignedEvent>,
+}
+
+/// The job that is under way.
+#[derive(Debug)]
+enum Running {
+    Open(Vec<Arrival>),
+    Merge,
+    Load,
+    Take(Vec<(RelayUrl, ParcelId)>),
+}
+
+/// What a [`review`](Topic::review) has found.
+#[derive(Debug, Default)]
+pub(super) struct Changes {
+    pub(super) dots: Vec<EventId>,
+    pub(super) is_status_changed: bool,
+    pub(super) cleared: Vec<RelayUrl>,
+}
+
+impl Topic {
+    pub(super) fn new(group: GroupId, own: Address) -> Self {
+        Self {
+            group,
+            own,
+            shelves: BTreeMap::new(),
+            wanted: None,
+            addresses: BTreeMap::new(),
+            arrived: Vec::new(),
+            job: None,
+            version: 0,
+            must_load: true,
+            has_commits: false,
+            loaded_ms: 0,
+            retry_at_ms: None,
+            must_plan: false,
+            evidence: Evidence::default(),
+        }
+    }
+
+    pub(super) fn group(&self) -> GroupId {
+        self.group
+    }
+
+    pub(super) fn version(&self) -> u64 {
+        self.version
+    }
+
+    pub(super) fn active_at(&self) -> UnixMs {
+        self.wanted
+            .as_ref()
+            .map(|it| it.active_at)
+            .unwrap_or_default()
+    }
+
+    pub(super) fn shelf(&self, url: &RelayUrl) -> Option<&Shelf> {
+        self.shelves.get(url)
+    }
+
+    pub(super) fn is_over(&self) -> bool {
+        self.shelves.is_empty() && self.job.is_none()
+    }
+
+    /// Returns the relays that are new, or have another role.
+    pub(super) fn set_relays(
+        &mut self,
+        relays: BTreeMap<RelayUrl, Role>,
+        now: Now,
+    ) -> Vec<RelayUrl> {
+        let before = self.shelves.len();
+        self.shelves
+            .retain(|url, shelf| relays.get(url) == Some(&shelf.role));
+        let has_dropped = self.shelves.len() < before;
+        let mut added = Vec::new();
+        for (url, role) in relays {
+            if !self.shelves.contains_key(&url) {
+                self.shelves.insert(url.clone(), Shelf::new(role, now));
+                added.push(url);
+            }
+        }
+        if has_dropped || !added.is_empty() {
+            self.handle(TopicInput::MembersChanged, now);
+            self.must_plan = true;
+        }
+        added
+    }
+
+    pub(super) fn remove_shelf_if(&mut self, url: &RelayUrl, is_meant: fn(&Shelf) -> bool) -> bool {
+        self.shelf(url).is_some_and(is_meant) && self.shelves.remove(url).is_some()
+    }
+
+    pub(super) fn handle(&mut self, input: TopicInput, now: Now) {
+        match input {
+            TopicInput::Committed => self.has_commits = true,
+            TopicInput::MembersChanged => {
+                self.must_load = true;
+                self.retry_at_ms = None;
+                self.version += 1;
+            }
+            TopicInput::Opened(parcels) => {
+                if let Some(Running::Open(arrivals)) = self.job.take() {
+                    self.add_parcels(arrivals, parcels);
+                }
+            }
+            TopicInput::Loaded(snapshot) => {
+                self.job = None;
+                self.set_wanted(*snapshot, now);
+            }
+            TopicInput::Stored => {
+                match self.job.take() {
+                    Some(Running::Take(taken)) => self.forget_parcels(&taken),
+                    _ => self.mark_merged(),
+                }
+                self.must_load = true;
+            }
+            TopicInput::Failed => {
+                self.job = None;
+                self.retry_later(now);
+            }
+        }
+    }
+
+    pub(super) fn retry_later(&mut self, now: Now) {
+        self.must_load = true;
+        self.retry_at_ms = Some(now.mono_ms + RETRY_MS);
+    }
+
+    pub(super) fn release_receipts(&mut self) {
+        self.shelves.values_mut().for_each(Shelf::release_receipts);
+    }
+
+    // --- reading -----------------------------------------------------------------------------
+
+    /// Whether it needs a connection to this relay. A device without a place does not.
+    pub(super) fn uses(&self, url: &RelayUrl) -> bool {
+        self.shelf(url)
+            .is_some_and(|shelf| match (shelf.role, &self.wanted) {
+                (Role::Clear, _) | (Role::Leave, Some(_)) => true,
+                (Role::Use, Some(wanted)) => wanted.members.is_in,
+                (_, None) => false,
+            })
+    }
+
+    /// Whether writing waits for its read of this relay.
+    pub(super) fn is_awaited(&self, url: &RelayUrl, link: &Link, now: Now) -> bool {
+        let is_meant = |shelf: &&Shelf| {
+            shelf.role != Role::Clear && (self.uses(url) || self.must_know_members())
+        };
+        let shelf = self.shelf(url).filter(is_meant);
+        self.retry_at_ms.is_none() && shelf.is_some_and(|shelf| shelf.is_awaited(link, now))
+    }
+
+    pub(super) fn forget_read(&mut self, url: &RelayUrl, now: Now) {
+        if let Some(shelf) = self.shelves.get_mut(url) {
+            shelf.forget_read(now);
+        }
+    }
+
+    /// Returns whether a read has begun.
+    pub(super) fn begin_read_if_due(
+        &mut self,
+        url: &RelayUrl,
+        connection: Option<ConnectionId>,
+        now: Now,
+    ) -> bool {
+        if !self.uses(url) {
+            self.forget_read(url, now);
+            return false;
+        }
+        let Some(shelf) = self.shelves.get_mut(url).filter(|it| it.is_read_due(now)) else {
+            return false;
+        };
+        let others = self.addresses.keys().filter(|_| shelf.role != Role::Clear);
+        let addresses = others.copied().chain([self.own]).collect();
+        shelf.begin_read(connection, addresses, now);
+        true
+    }
+
+    pub(super) fn subscribed_at(&self, url: &RelayUrl) -> impl Iterator<Item = Address> {
+        let is_used = self.uses(url) && self.shelves[url].role == Role::Use;
+        let addresses = self.addresses.keys().copied();
+        addresses.filter(move |address| is_used && *address != self.own)
+    }
+
+    pub(super) fn take_unread(&mut self, url: &RelayUrl) -> Option<Address> {
+        self.shelves.get_mut(url)?.take_unread()
+    }
+
+    pub(super) fn take_report(
+        &mut self,
+        url: &RelayUrl,
+        connection: ConnectionId,
+        report: Report,
+        now: Now,
+    ) {
+        let Some(shelf) = self.shelves.get_mut(url) else {
+            return;
+        };
+        let (fetched, parcels) = match report {
+            Report::Fetched(address, parcels) => (Some(address), parcels),
+            Report::Live(parcel) => (None, vec![parcel]),
+            Report::NotFetched(address) => return shelf.add_unread(address, now),
+            Report::Stored(parcel) => {
+                self.must_plan = true;
+                return shelf.add_stored(parcel, now);
+            }
+        };
+        self.arrived.push(Arrival {
+            relay: url.clone(),
+            connection,
+            fetched,
+            parcels,
+        });
+    }
+
+    fn add_parcels(&mut self, arrivals: Vec<Arrival>, opened: Vec<Option<Parcel>>) {
+        let mut opened = opened.into_iter();
+        for arrival in arrivals {
+            let parcels = Vec::from_iter(arrival.parcels.iter().zip(opened.by_ref()));
+            let shelf = self.shelves.get_mut(&arrival.relay);
+            let Some(shelf) = shelf.filter(|shelf| shelf.is_read_on(arrival.connection)) else {
+                continue;
+            };
+            for (event, parcel) in parcels {
+                let writer = event.author();
+                if let Some(parcel) = parcel {
+                    shelf.add_parcel(writer, writer == self.own, parcel);
+                }
+            }
+            if let Some(address) = arrival.fetched {
+                shelf.end_fetch(address, address == self.own);
+                // The store has to say which of their events have ended.
+                self.must_load |= address == self.own;
+            }
+        }
+        self.must_plan = true;
+    }
+
+    // --- jobs --------------------------------------------------------------------------------
+
+    pub(super) fn next_job(&mut self, links: &Links, now: Now) -> Option<Job> {
+        if self.job.is_some() {
+            return None;
+        }
+        let (running, job) = self.choose_job(links, now)?;
+        self.job = Some(running);
+        self.version += 1;
+        Some(job)
+    }
+
+    fn choose_job(&mut self, links: &Links, now: Now) -> Option<(Running, Job)> {
+        if !self.arrived.is_empty() {
+            let arrivals = mem::take(&mut self.arrived);
+            let parcels = arrivals.iter().flat_map(|it| it.parcels.iter().cloned());
+            let job = Job::Open(parcels.collect());
+            return Some((Running::Open(arrivals), job));
+        }
+        self.retry_at_ms.take_if(|at_ms| *at_ms <= now.mono_ms);
+        if self.retry_at_ms.is_some() {
+            return None;
+        }
+        if !Safeguard::StatementsFirst.is_on()
+            && let Some(job) =
+                self.take_job(|_, contents| self.new_statements(contents).next().is_none())
+        {
+            return Some(job);
+        }
+        if let Some(job) = self.merge_job() {
+            return Some(job);
+        }
+        if self.must_know_members() {
+            return Some(self.load_job());
+        }
+        for shelf in self.shelves.values_mut() {
+            self.must_plan |= shelf.end_read(now);
+        }
+        let is_awaiting = self.is_awaiting(links, now);
+        let may_take = |shelf: &Shelf, _: &Contents| {
+            let ended_ms = shelf.read_ended_ms();
+            ended_ms.is_some_and(|at_ms| !is_awaiting || at_ms + OTHER_RELAYS_MS <= now.mono_ms)
+        };
+        self.take_job(may_take).or_else(|| {
+            let is_due = self.loads_at_ms().is_some_and(|at_ms| at_ms <= now.mono_ms);
+            is_due.then(|| self.load_job())
+        })
+    }
+
+    fn needs_members(&self) -> bool {
+        self.shelves.values().any(|shelf| shelf.role != Role::Clear)
+    }
+
+    /// Whether a load is due or under way, without which it cannot tell who belongs to the topic.
+    fn must_know_members(&self) -> bool {
+        self.needs_members() && (self.must_load || self.wanted.is_none())
+    }
+
+    fn is_awaiting(&self, links: &Links, now: Now) -> bool {
+        let mut links = links.iter();
+        links.any(|(url, link)| self.is_awaited(url, link, now))
+    }
+
+    fn loads_at_ms(&self) -> Option<u64> {
+        let wanted = self.wanted.as_ref().filter(|_| self.needs_members())?;
+        let after_ms = if self.has_commits {
+            LOAD_PAUSE_MS
+        } else if wanted.has_lost_device() {
+            LOAD_WHILE_LOST_EVERY_MS
+        } else {
+            LOAD_EVERY_MS
+        };
+        Some(self.loaded_ms + after_ms)
+    }
+
+    fn load_job(&mut self) -> (Running, Job) {
+        self.must_load = false;
+        self.has_commits = false;
+        let own = self.shelves.values().flat_map(|shelf| shelf.own.values());
+        let held = own.flat_map(OwnParcel::events).collect();
+        (Running::Load, Job::Load(held))
+    }
+
+    fn set_wanted(&mut self, snapshot: Snapshot, now: Now) {
+        let devices = snapshot.members.devices.keys();
+        let known = BTreeMap::from_iter(
+            self.addresses
+                .iter()
+                .map(|(address, device)| (device, address)),
+        );
+        let address_of = |device: &DeviceId| {
+            let known = known.get(device).map(|address| **address);
+            Some((
+                known.or_else(|| self.group.mailbox_address(*device))?,
+                *device,
+            ))
+        };
+        let addresses = BTreeMap::from_iter(devices.filter_map(address_of));
+        let new = addresses
+            .keys()
+            .filter(|it| !self.addresses.contains_key(it));
+        for address in new.filter(|_| Safeguard::ReadNewAddresses.is_on()) {
+            let shelves = self.shelves.values_mut();
+            for shelf in shelves.filter(|shelf| shelf.role != Role::Clear) {
+                shelf.add_unread(*address, now);
+            }
+        }
+        self.addresses = addresses;
+        self.wanted = Some(Wanted::new(snapshot));
+        self.loaded_ms = now.mono_ms;
+        self.must_plan = true;
+    }
+
+    fn merge_job(&mut self) -> Option<(Running, Job)> {
+        let waiting = self
+            .shelves
+            .values()
+            .flat_map(|shelf| shelf.waiting.values());
+        let new = waiting
+            .filter(|it| !it.is_merged)
+            .flat_map(|it| self.new_statements(&it.contents));
+        let mut statements = Vec::from_iter(new.cloned());
+        if statements.is_empty() {
+            self.mark_merged();
+            return None;
+        }
+        // Only equal copies go: a forged statement may claim the id of a genuine one.
+        statements.sort_by_key(SignedEvent::order);
+        statements.dedup();
+        Some((Running::Merge, Job::Merge(statements)))
+    }
+
+    fn new_statements<'a>(
+        &'a self,
+        contents: &'a Contents,
+    ) -> impl Iterator<Item = &'a SignedEvent> {
+        let is_known = |id| {
+            self.wanted
+                .as_ref()
+                .is_some_and(|it| it.members.log.contains(&id))
+        };
+        let events = contents.events.iter();
+        events.filter(move |event| event.is_statement() && !is_known(event.id()))
+    }
+
+    fn mark_merged(&mut self) {
+        for shelf in self.shelves.values_mut() {
+            shelf
+                .waiting
+                .values_mut()
+                .for_each(|it| it.is_merged = true);
+        }
+    }
+
+    /// Takes the parcels whose writers have a place, and whose takings are in the log. The others stay: a later
+    /// statement may free them.
+    fn take_job(&self, may_take: impl Fn(&Shelf, &Contents) -> bool) -> Option<(Running, Job)> {
+        let members = &self.wanted.as_ref().filter(|it| it.members.is_in)?.members;
+        let knows_takings = |contents: &Contents| {
+            contents.takings.iter().all(|id| members.log.contains(id))
+                || !Safeguard::WaitForTakings.is_on()
+        };
+        let mut taken = Vec::new();
+        let mut mail = Mail::default();
+        let shelves = self.shelves.iter();
+        for (url, shelf) in shelves.filter(|(_, it)| it.role == Role::Use) {
+            for (id @ (writer, _), Waiting { contents, .. }) in &shelf.waiting {
+                let is_ready = may_take(shelf, contents) && knows_takings(contents);
+                let Some(device) = self.addresses.get(writer).filter(|_| is_ready) else {
+                    continue;
+                };
+                taken.push((url.clone(), *id));
+                let events = contents.events.iter();
+                mail.events
+                    .extend(events.filter(|event| !event.is_statement()).cloned());
+                mail.secrets.extend(contents.secret.clone());
+                let endpoints = members.devices[device].endpoints.iter();
+                for endpoint in endpoints.filter(|_| *writer != self.own) {
+                    mail.receipts
+                        .entry(*endpoint)
+                        .or_default()
+                        .extend(&contents.receipts);
+                }
+            }
+        }
+        mail.events
+            .sort_by_key(|event| (!is_deletion(event.kind()), event.order()));
+        mail.events.dedup();
+        (!taken.is_empty()).then_some((Running::Take(taken), Job::Take(mail)))
+    }
+
+    fn forget_parcels(&mut self, taken: &[(RelayUrl, ParcelId)]) {
+        for (url, id) in taken {
+            if let Some(shelf) = self.shelves.get_mut(url) {
+                shelf.waiting.remove(id);
+            }
+        }
+    }
+
+    // --- writing -----------------------------------------------------------------------------
+
+    /// Whether it has dealt with all that has arrived, and knows the present members.
+    fn is_current(&self) -> bool {
+        self.job.is_none() && self.retry_at_ms.is_none() && !self.must_know_members()
+    }
+
+    /// Plans anew if anything has changed, and lets go of the relays that are cleared.
+    pub(super) fn review(&mut self, now: Now) -> Changes {
+        let mut changes = Changes::default();
+        if !self.is_current() || !mem::take(&mut self.must_plan) {
+            return changes;
+        }
+        for shelf in self.shelves.values_mut() {
+            shelf.plan(self.wanted.as_ref(), now);
+        }
+        let is_cleared = |_: &RelayUrl, shelf: &mut Shelf| {
+            shelf.role != Role::Use && shelf.read_ended_ms().is_some() && shelf.due.is_empty()
+        };
+        changes.cleared = self
+            .shelves
+            .extract_if(.., is_cleared)
+            .map(|(url, _)| url)
+            .collect();
+        if let Some(wanted) = &self.wanted {
+            let evidence = Evidence::gather(&self.shelves, wanted, &self.addresses, now);
+            let before = mem::replace(&mut self.evidence, evidence);
+            changes.dots = self.evidence.changed_dots(&before, wanted);
+            changes.is_status_changed = self.evidence.differs_in_status(&before);
+        }
+        changes
+    }
+
+    /// The parcel that goes to this relay next, and since when any is due. There is none before the relay was
+    /// read, nor while another relay of the topic is awaited.
+    pub(super) fn next_due(&self, url: &RelayUrl, links: &Links, now: Now) -> Option<(&Due, u64)> {
+        let shelf = self
+            .shelf(url)
+            .filter(|_| self.uses(url) && self.is_current())?;
+        let has_read = shelf.read_ended_ms().is_some() && !self.is_awaiting(links, now);
+        if !has_read && (Safeguard::ReadBeforeWriting.is_on() || shelf.role != Role::Use) {
+            return None;
+        }
+        shelf.next_due(now)
+    }
+
+    pub(super) fn compose(&self, url: &RelayUrl, due: &Due, now: Now) -> Option<Letter> {
+        let old = self.shelf(url)?.own.get(&due.number);
+        let old = old.filter(|_| Safeguard::DateParcelsLater.is_on());
+        let earliest = old.map_or(0, |old| old.label.created_at.saturating_add(1));
+        let mut letter = Letter {
+            label: ParcelLabel {
+                number: due.number,
+                created_at: now.unix.secs().max(earliest),
+                expires_at: UnixMs(now.unix.secs() * 1_000 + PARCEL_LIFE_MS),
+            },
+            contents: Contents::default(),
+            readers: Vec::new(),
+        };
+        let wanted = match (&due.load, &self.wanted) {
+            (Load::Blank, _) => return Some(letter),
+            (_, wanted) => wanted.as_ref()?,
+        };
+        let contents = &mut letter.contents;
+        contents.sealed_for = wanted.sealed_for;
+        contents.takings.clone_from(&wanted.members.last_takings);
+        if let Load::Events(ids) = &due.load {
+            contents
+                .events
+                .extend(ids.iter().filter_map(|id| wanted.get(*id)).cloned());
+        } else {
+            contents.secret.clone_from(&wanted.members.secret);
+            contents.receipts.clone_from(&wanted.receipts);
+        }
+        let readers = wanted.members.readers.iter();
+        letter
+            .readers
+            .extend(readers.filter_map(|device| self.group.mailbox_address(*device)));
+        Some(letter)
+    }
+
+    /// Whether nothing is left to read or to write at this relay.
+    pub(super) fn is_done_at(&self, url: &RelayUrl) -> bool {
+        let shelf = self.shelf(url).filter(|_| self.uses(url));
+        shelf
+            .is_none_or(|it| self.is_current() && it.read_ended_ms().is_some() && it.due.is_empty())
+    }
+
+    /// Whether it has a job, or news from the store for which one is about to begin.
+    pub(super) fn is_busy(&self) -> bool {
+        let has_news = self.has_commits && self.needs_members();
+        self.retry_at_ms.is_none() && (!self.is_current() || has_news)
+    }
+
+    pub(super) fn is_stuck(&self) -> bool {
+        self.retry_at_ms.is_some()
+    }
+
+    pub(super) fn wakes_at_ms(&self, now: Now) -> Option<u64> {
+        let shelves = self.shelves.values();
+        let with_mail = shelves.clone().filter(|shelf| !shelf.waiting.is_empty());
+        let takes = with_mail.map(|shelf| Some(shelf.read_ended_ms()? + OTHER_RELAYS_MS));
+        let times = shelves.flat_map(Shelf::wakes_at_ms).chain(takes);
+        let times = times
+            .chain([self.retry_at_ms, self.loads_at_ms()])
+            .flatten();
+        times.filter(|at_ms| *at_ms > now.mono_ms).min()
+    }
+}

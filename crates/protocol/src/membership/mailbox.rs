@@ -1,0 +1,161 @@
+//! What a membership takes from the mailbox, and what the mailbox needs of it.
+//!
+//! Must never count a parcel as a comparison of logs: a relay may have hidden any other one.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kukuri_domain::{
+    AuthorId, DeviceId, EventId, Now, PeerId, SignedEvent, VerifiedEvent,
+    limits::{MAILBOX_STATEMENT_BYTES_MAX, PARCEL_EVENTS_BYTES_MAX},
+    mailbox::packed_len,
+    roster::{Act, EpochSecret, Log, Statement},
+};
+
+use super::{Done, Membership, Way};
+use crate::safeguard::Safeguard;
+
+/// A private topic's log as its mailbox sees it.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Members {
+    /// The devices that have a place.
+    pub devices: BTreeMap<DeviceId, PlacedDevice>,
+    /// The devices for which parcels are sealed: those with a place, and this one.
+    pub readers: BTreeSet<DeviceId>,
+    /// The ids of all statements.
+    pub log: BTreeSet<EventId>,
+    /// The statements that took somebody out.
+    pub takings: BTreeSet<EventId>,
+    /// Those of them that no other one knows.
+    pub last_takings: Vec<EventId>,
+    /// The statements that entered last, parents first.
+    pub statements: Vec<SignedEvent>,
+    /// The best good epoch whose secret is here.
+    pub secret: Option<(EventId, EpochSecret)>,
+    /// See [`Membership::is_in`].
+    pub is_in: bool,
+    /// See [`Membership::is_unanswered`].
+    pub is_unanswered: bool,
+}
+
+/// A device that has a place.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct PlacedDevice {
+    /// Whose it is. Empty if it is this person's.
+    pub others: BTreeSet<AuthorId>,
+    /// Its endpoints that no other device names. A member could name another's, and confirm posts for it.
+    pub endpoints: BTreeSet<PeerId>,
+}
+
+impl Membership {
+    pub(super) fn take_mail(
+        &mut self,
+        statements: Vec<VerifiedEvent>,
+        secrets: Vec<(EventId, EpochSecret)>,
+        now: Now,
+    ) -> Done {
+        self.hear(None, Way::Stream, statements);
+        for (epoch, secret) in secrets {
+            if self.is_in() && !self.secrets.contains_key(&epoch) {
+                self.told_secret(epoch, secret);
+            }
+        }
+        Done::Members(Box::new(self.members(now)))
+    }
+
+    /// The log as the mailbox sees it. It may hold statements that are not stored yet.
+    pub fn members(&self, now: Now) -> Members {
+        let statements = Vec::from_iter(self.log.iter().flat_map(Log::statements));
+        let devices = self.placed_devices();
+        let mut readers = BTreeSet::from_iter(devices.keys().copied());
+        readers.insert(self.me.device);
+        if !Safeguard::SealForPlaces.is_on() {
+            readers.extend(statements.iter().filter_map(|one| match one.act() {
+                Act::Join(join) => Some(join.claim.device),
+                Act::Device { device, .. } => Some(*device),
+                _ => None,
+            }));
+        }
+        let best = self.best_epoch().filter(|_| self.is_in());
+        Members {
+            devices,
+            readers,
+            log: statements.iter().map(|one| one.id()).collect(),
+            takings: self.state.takings.clone(),
+            last_takings: last_takings(&statements, &self.state.takings),
+            statements: self.last_statements(&statements),
+            secret: best.and_then(|epoch| Some((epoch, self.secrets.get(&epoch)?.clone()))),
+            is_in: self.is_in(),
+            is_unanswered: self.is_unanswered(now.unix),
+        }
+    }
+
+    fn placed_devices(&self) -> BTreeMap<DeviceId, PlacedDevice> {
+        let places = &self.state.places;
+        let mut named_by: BTreeMap<PeerId, BTreeSet<DeviceId>> = BTreeMap::new();
+        let mut devices: BTreeMap<DeviceId, PlacedDevice> = BTreeMap::new();
+        for place in places {
+            named_by
+                .entry(place.endpoint)
+                .or_default()
+                .insert(place.device);
+        }
+        for place in places {
+            let device = devices.entry(place.device).or_default();
+            let member = self.state.members.get(&place.member);
+            device
+                .others
+                .extend(member.iter().flat_map(|member| &member.people));
+            if named_by[&place.endpoint].len() == 1 {
+                device.endpoints.insert(place.endpoint);
+            }
+        }
+        for device in devices.values_mut() {
+            if device.others.contains(&self.me.person) {
+                device.others.clear();
+            }
+        }
+        devices
+    }
+
+    fn last_statements(&self, statements: &[&Statement]) -> Vec<SignedEvent> {
+        let is_own = |one: &Statement| {
+            let mut keys = self.members.iter().map(|member| member.key().0);
+            one.by().0 == self.me.device.0
+                || self
+                    .owner
+                    .as_ref()
+                    .is_some_and(|owner| owner.key() == one.by())
+                || keys.any(|key| key == one.by().0)
+        };
+        let mut room = MAILBOX_STATEMENT_BYTES_MAX;
+        let newest = statements.iter().rev();
+        let mut events: Vec<SignedEvent> = newest
+            .filter(|one| Safeguard::DepositOthersStatements.is_on() || is_own(one))
+            .filter_map(|one| Some(self.events.get(&one.id())?.clone().into_signed()))
+            .filter(|event| packed_len(event) <= PARCEL_EVENTS_BYTES_MAX)
+            .map_while(|event| {
+                room = room.checked_sub(packed_len(&event))?;
+                Some(event)
+            })
+            .collect();
+        events.reverse();
+        events
+    }
+}
+
+/// The takings that no other taking knows. `statements` has parents first.
+fn last_takings(statements: &[&Statement], takings: &BTreeSet<EventId>) -> Vec<EventId> {
+    let mut known = BTreeSet::new();
+    let mut last = Vec::new();
+    for one in statements.iter().rev() {
+        let is_known = known.contains(&one.id());
+        let is_taking = takings.contains(&one.id());
+        if is_taking && !is_known {
+            last.push(one.id());
+        }
+        if is_taking || is_known {
+            known.extend(one.parents().iter().copied());
+        }
+    }
+    last
+}
