@@ -217,6 +217,7 @@ impl Client {
             clock,
             profile,
             engine: None,
+            mailboxes: None,
             safety_words: Default::default(),
             founded_names: Default::default(),
         };
@@ -266,6 +267,19 @@ impl Client {
             Way::Local(local) => local.stored().now(),
             Way::Remote(remote) => remote.now(),
         }
+    }
+
+    /// Gives a node in this process up to two seconds to send its parcels, before it stops.
+    pub fn flush_mailboxes(&self) -> BoxFuture<'_, ()> {
+        Box::pin(async move {
+            if let Way::Local(Local::Running(node)) = &self.way
+                && let Some(mailboxes) = &node.stored.mailboxes
+            {
+                mailboxes
+                    .flush(None, crate::use_cases::mailbox::QUIT_PATIENCE)
+                    .await;
+            }
+        })
     }
 
     /// Cancels the operations of a node in this process, and waits until they have finished.

@@ -8,6 +8,7 @@ mod actor;
 mod addresses;
 mod attempts;
 mod audience;
+pub(crate) mod changes;
 mod circle;
 mod closed;
 mod comparison;
@@ -23,6 +24,7 @@ mod handle;
 pub mod invitations;
 mod leaving;
 mod listeners;
+mod mail;
 pub mod members;
 pub(crate) mod pins;
 mod presence;
@@ -30,6 +32,7 @@ mod private;
 mod replacing;
 mod resending;
 pub(crate) mod reserve;
+pub(crate) mod reserved_keys;
 mod roster;
 mod sources;
 mod stopped;
@@ -602,9 +605,15 @@ impl Engine {
         self.inner.audience.notify_on_log_change(wake);
     }
 
+    /// What has changed in the private topics. It has one reader, the mailboxes.
+    pub(crate) fn changes(&self) -> &changes::ChangeLog {
+        &self.inner.audience.changes
+    }
+
     /// Tells every topic that the machine's network, or the reach of a source, has changed.
     pub fn network_changed(&self) -> BoxFuture<'_, ()> {
         Box::pin(async move {
+            self.changes().add(|changes| changes.has_new_network = true);
             for topic in self.topics() {
                 topic.network_changed().await;
                 if let Some(circle) = topic.circle_topic() {

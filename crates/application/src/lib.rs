@@ -26,5 +26,6 @@ pub use client::Client;
 pub use kukuri_ports as ports;
 pub use kukuri_protocol as protocol;
 pub use use_cases::{
-    backup, browsers, doctor, erase, files, keys, notices, operations, pairing, profile, rescue,
+    backup, browsers, doctor, erase, files, keys, mailbox, notices, operations, pairing, profile,
+    rescue,
 };

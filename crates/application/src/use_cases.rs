@@ -19,6 +19,8 @@ pub mod erase;
 pub mod files;
 pub mod keys;
 pub(crate) mod last_copies;
+pub mod mailbox;
+pub(crate) mod mailbox_record;
 pub(crate) mod members;
 pub(crate) mod moves;
 pub mod notices;

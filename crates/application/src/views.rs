@@ -20,6 +20,7 @@ mod files;
 mod inbox;
 mod json;
 mod machines;
+mod mailbox;
 mod members;
 mod moves;
 mod new_keys;
@@ -80,8 +81,12 @@ pub use inbox::{
 pub use kukuri_ports::{DhtView, DiscoveryView, MdnsView, RelayView, TrafficView};
 pub use kukuri_protocol::{
     discovery::{AttemptResult, AttemptView, SourceReasons, SourceState, SourceView},
+    mailbox::{Pause as MailboxPause, RelayState as MailboxRelayState},
     membership::Standing,
     session::{Arrival, Counters, FlowView, StalledView},
+};
+pub use mailbox::{
+    MailboxFailure, MailboxProposal, MailboxRelay, MailboxView, SwitchedOnView, UnfitRelay,
 };
 pub use members::{
     Access, DeviceView, HeardView, InviteView, LogEntryView, LogView, LogWhat, MemberChange,
@@ -798,6 +803,10 @@ pub struct TopicView {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub replaces: Option<Box<ReplacesView>>,
+    /// Its mailbox; absent if this device uses no relay for it, and nobody proposes one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub mailbox: Option<Box<MailboxView>>,
     /// The founder whom the user follows in a public topic.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]

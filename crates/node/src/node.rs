@@ -147,15 +147,16 @@ impl Node {
         self.engine.attempts()
     }
 
-    /// Stops within [`SHUTDOWN_MAX`]: takes no more work, leaves the topics, closes the endpoint,
+    /// Stops within [`SHUTDOWN_MAX`]: sends its parcels, takes no more work, leaves the topics, closes the endpoint,
     /// closes the database, and frees the profile. A part that hangs does not keep the later
     /// parts from stopping.
     ///
     /// # Errors
     /// [`StopError`] for the first part that did not stop cleanly.
     pub async fn shutdown(mut self) -> Result<(), StopError> {
-        self.watch.abort_all();
         let end = Instant::now() + SHUTDOWN_MAX;
+        self.client.flush_mailboxes().await;
+        self.watch.abort_all();
         let before_closing = end - CLOSE_MAX;
         let late = |part| move |_elapsed| StopError::TimedOut { part };
         let operations = timeout_at(before_closing, self.client.stop_operations())

@@ -5,8 +5,8 @@ use kukuri_application::{
         Remedy, Words,
         problems::{
             AttachmentRemedy, BackupRemedy, BrowserRemedy, CommunityRemedy, FileRemedy, KeyRemedy,
-            MemberRemedy, MisplacedSecret, MoveRemedy, NodeRemedy, PairingRemedy, PostRemedy,
-            TalkRemedy, TopicRemedy, UserFileRemedy,
+            MailboxRemedy, MemberRemedy, MisplacedSecret, MoveRemedy, NodeRemedy, PairingRemedy,
+            PostRemedy, TalkRemedy, TopicRemedy, UserFileRemedy,
         },
     },
     ports::KeyStore,
@@ -73,6 +73,7 @@ fn spelling(remedy: &Remedy) -> Spelling {
         Remedy::Community(remedy) => community(remedy),
         Remedy::File(remedy) => file(remedy),
         Remedy::Key(remedy) => key(remedy),
+        Remedy::Mailbox(remedy) => mailbox(remedy),
         Remedy::Member(remedy) => member(remedy),
         Remedy::Node(remedy) => node(remedy),
         Remedy::Pairing(remedy) => pairing(remedy),
@@ -342,6 +343,16 @@ fn talk(remedy: &TalkRemedy) -> Spelling {
             "自分の別の端末で実行してください",
         ),
         AskTomorrow | AskToBeInvited => Plain,
+    }
+}
+
+fn mailbox(remedy: &MailboxRemedy) -> Spelling {
+    use MailboxRemedy::*;
+    match remedy {
+        ChooseOtherRelay => run("topic mailbox TOPIC URL"),
+        DropRelayFirst => run("topic mailbox TOPIC --drop URL"),
+        SwitchMailboxOn { topic } => Run(format!("topic mailbox {} --on", argument(topic))),
+        ShowMailbox { topic } => Run(format!("topic mailbox {}", argument(topic))),
     }
 }
 

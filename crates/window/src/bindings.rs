@@ -168,7 +168,9 @@ impl Types {
         types.visit::<LogView>();
         types.visit::<Loss>();
         types.visit::<MembersView>();
+        types.visit::<kukuri_application::views::MailboxView>();
         types.visit::<kukuri_application::views::MoveOfferView>();
+        types.visit::<kukuri_application::views::SwitchedOnView>();
         types.visit::<NewsBatch>();
         types.visit::<OfferState>();
         types.visit::<OperationResult>();

@@ -35,6 +35,7 @@ mod fields;
 mod files;
 mod front_ends;
 mod keys;
+mod mailboxes;
 mod membership;
 mod moves;
 mod node;
@@ -56,6 +57,7 @@ pub use fields::MisplacedSecret;
 pub use files::{FileProblem, FileRemedy};
 pub use front_ends::FrontEndProblem;
 pub use keys::{KeyProblem, KeyRemedy};
+pub use mailboxes::{MailboxProblem, MailboxRemedy};
 pub use membership::{MemberProblem, MemberRemedy};
 pub use moves::{MoveProblem, MoveRemedy};
 pub use node::{NodeProblem, NodeRemedy};
@@ -75,6 +77,7 @@ problem_areas! {
     File(FileProblem),
     FrontEnd(FrontEndProblem),
     Key(KeyProblem),
+    Mailbox(MailboxProblem),
     Member(MemberProblem),
     Move(MoveProblem),
     Node(NodeProblem),
@@ -93,6 +96,7 @@ remedy_areas! {
     Community(CommunityRemedy),
     File(FileRemedy),
     Key(KeyRemedy),
+    Mailbox(MailboxRemedy),
     Member(MemberRemedy),
     Move(MoveRemedy),
     Node(NodeRemedy),

@@ -14,7 +14,7 @@
 
 use kukuri_domain::{
     AuthorId, DeviceId, EntryKey, EventId, EventRef, FileId, PeerId, TopicId, TopicName, TopicRef,
-    UnixMs, circle::Word,
+    UnixMs, circle::Word, mailbox::RelayUrl,
 };
 use kukuri_protocol::membership::Command;
 use zeroize::Zeroizing;
@@ -41,13 +41,13 @@ use crate::{
         ContactView, DeviceKind, DeviceRemovedView, DismissalView, EntryView, ExplainView,
         FileDetails, FileProgress, FileTotal, FileUsage, ForgottenView, FoundView, FoundedView,
         HeardView, HiddenView, InboxItemView, InspectedFile, InviteView, InvitedView, KeptFiles,
-        KeyRequestView, LeavePreview, LeftTopicView, LinkPreview, LogView, Loss, MembersView,
-        MoveOfferView, NameMark, NotificationView, NotifyLevel, OfferState, OperationResult,
-        OperationView, OwnDevicesView, OwnedTopicView, PairingOffer, PeerView, PersonView,
-        PhotosView, PlayableFile, PostView, PresenceView, ProfileView, PushObservation,
+        KeyRequestView, LeavePreview, LeftTopicView, LinkPreview, LogView, Loss, MailboxView,
+        MembersView, MoveOfferView, NameMark, NotificationView, NotifyLevel, OfferState,
+        OperationResult, OperationView, OwnDevicesView, OwnedTopicView, PairingOffer, PeerView,
+        PersonView, PhotosView, PlayableFile, PostView, PresenceView, ProfileView, PushObservation,
         ReceiptsView, RemadeView, RemovalView, RequestView, SentRequestView, SentView, StatusView,
-        SyncView, TicketPreview, TicketView, TopicPreferences, TopicView, UnreadView, WaitingView,
-        WebObservation, WebReach,
+        SwitchedOnView, SyncView, TicketPreview, TicketView, TopicPreferences, TopicView,
+        UnreadView, WaitingView, WebObservation, WebReach,
     },
 };
 
@@ -186,6 +186,67 @@ requests! {
         #[serde(default)] nickname: Option<String>,
     } -> TopicView,
     pub fn set_topic_nickname = local.node()?.set_topic_nickname(&topic, nickname.as_deref());
+
+    // Mailboxes
+
+    /// The mailbox of a private topic on this device.
+    ///
+    /// # Errors
+    /// [`Code::NotPrivate`], [`Code::NotJoined`]; [`Code::Refused`] for the notes.
+    "mailbox.show" [Window, Browser] MailboxShow { topic: TopicRef } -> MailboxView,
+    pub fn mailbox = local.show_mailbox(&topic);
+
+    /// The relays of the setting `mailbox.suggested`, in the order in which they are tried. It contacts none.
+    ///
+    /// # Errors
+    /// [`Code::NoNode`].
+    "mailbox.suggested" [Window, Browser] MailboxSuggested -> Vec<RelayUrl>,
+    pub fn suggested_relays = local.node()?.suggest_relays();
+
+    /// Tries relays, adds them to a topic's mailbox, and proposes them to the members. Without `relays`, a mailbox
+    /// that is off gets the first three suggested ones that pass.
+    ///
+    /// # Errors
+    /// [`Code::Refused`] if a named relay fails the trial, if every suggested one does, or if they are too many;
+    /// [`Code::Usage`], [`Code::NoNode`], and those of [`mailbox`](Self::mailbox).
+    "mailbox.add" [Window, Browser] MailboxAdd {
+        topic: TopicRef,
+        #[serde(default)] relays: Vec<String>,
+    } -> SwitchedOnView,
+    pub fn add_mailbox_relays = local.node()?.add_relays(&topic, &relays);
+
+    /// Accepts or declines the relays that a member proposes. `relays` are those that the user was shown; without
+    /// any, it answers the present proposal.
+    ///
+    /// # Errors
+    /// [`Code::NotFound`] without a proposal; [`Code::Refused`] if it has changed, or if they are too many;
+    /// [`Code::NoNode`], and those of [`mailbox`](Self::mailbox).
+    "mailbox.answer" [Window, Browser] MailboxAnswer {
+        topic: TopicRef,
+        accept: bool,
+        #[serde(default)] relays: Vec<String>,
+    } -> MailboxView,
+    pub fn answer_mailbox = local.node()?.answer_proposal(&topic, accept, &relays);
+
+    /// Takes relays from a topic's mailbox and from the talks that have them through it, or without `relays`
+    /// switches it off. The node then tries once to erase its parcels there.
+    ///
+    /// # Errors
+    /// [`Code::NotFound`] for a relay that the topic never used; [`Code::Usage`], [`Code::NoNode`], and those of
+    /// [`mailbox`](Self::mailbox).
+    "mailbox.drop" [Window, Browser] MailboxDrop {
+        topic: TopicRef,
+        #[serde(default)] relays: Vec<String>,
+    } -> MailboxView,
+    pub fn drop_mailbox_relays = local.node()?.drop_relays(&topic, &relays);
+
+    /// Waits at most `timeout_ms` until the topic's relays are read and have its posts and removals, or have
+    /// failed. A topic without a mailbox answers at once. It also works in a topic that was just left.
+    ///
+    /// # Errors
+    /// [`Code::NotJoined`], [`Code::NoNode`].
+    "mailbox.flush" [] MailboxFlush { topic: TopicRef, timeout_ms: u64 } -> MailboxView,
+    pub fn flush_mailbox = local.node()?.flush_mailbox(&topic, timeout_ms);
 
     // Private topics
 

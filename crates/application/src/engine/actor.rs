@@ -135,7 +135,7 @@ pub(super) struct Actor {
     tasks: TaskSet<Done>,
     timers: Timers,
     intake: Intake,
-    /// Each commit that began under the present circle holds a receiver.
+    /// Each commit holds a receiver. Whoever waits for the commits so far takes it, and leaves a new one.
     commits: watch::Sender<()>,
     verifier: Arc<Verifier>,
     /// Writes to entries that those who listen were not told of yet.
@@ -390,6 +390,15 @@ impl Actor {
             Command::Hand { events, arrival } => {
                 self.tell_session(session::Input::Handed { events, arrival });
             }
+            Command::Mail { events, reply } => {
+                // Commands go before the channel of the writers, and the same parcels may have changed those.
+                self.tell_writers();
+                let arrival = Arrival::Fetched;
+                self.tell_session(session::Input::Handed { events, arrival });
+                let commits = std::mem::replace(&mut self.commits, watch::Sender::new(()));
+                // The mailbox may have stopped.
+                let _ = reply.send(commits);
+            }
             Command::NetworkChanged => {
                 self.tell_discovery(discovery::Input::NetworkChanged);
                 if let Some(group) = &self.group
@@ -520,6 +529,10 @@ impl Actor {
                 self.intake.end_commit(events);
                 match outcome {
                     Ok(commits) => {
+                        if self.group.is_some() {
+                            let changes = &self.audience.changes;
+                            changes.add(|changes| changes.events.extend([self.keys.id]));
+                        }
                         let is_new = commits.iter().map(|c| c.is_new).collect();
                         self.tell_session(session::Input::Committed { commit, is_new });
                     }

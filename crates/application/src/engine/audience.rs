@@ -13,7 +13,7 @@ use kukuri_domain::{AuthorId, PeerId, TopicId, TopicKeys, TopicName};
 use tokio::sync::{Notify, OwnedMutexGuard, broadcast};
 
 use crate::{
-    engine::{pins::pinned_by, successions::is_succession_key, topic_names::SPELLING_KEY},
+    engine::{changes::ChangeLog, pins::pinned_by, reserved_keys::describes_topic},
     views::{AuthorView, Changed, NamedTopic, NodeEvent, TopicEvent},
 };
 
@@ -38,6 +38,7 @@ pub(super) struct Audience {
     sleepers: RwLock<Vec<(EventFilter, Weak<Notify>)>>,
     /// Tasks that sleep until the log of a private topic changes.
     log_sleepers: RwLock<Vec<Weak<Notify>>>,
+    pub(super) changes: ChangeLog,
     muted: RwLock<HashSet<AuthorId>>,
     names: RwLock<HashMap<AuthorId, String>>,
     /// Private topics that were renamed after they started.
@@ -54,6 +55,7 @@ impl Audience {
             news: broadcast::channel(NEWS_CAPACITY).0,
             sleepers: RwLock::default(),
             log_sleepers: RwLock::default(),
+            changes: ChangeLog::default(),
             muted: RwLock::default(),
             names: RwLock::default(),
             renamed: RwLock::default(),
@@ -190,8 +192,7 @@ impl Audience {
     /// What is shown of something that happened, with the names of those who did it; nothing of
     /// muted authors.
     pub(super) fn shown(&self, mut event: TopicEvent) -> Option<TopicEvent> {
-        if matches!(&event, TopicEvent::Entry { entry } if entry.key.as_str() == SPELLING_KEY || is_succession_key(&entry.key))
-        {
+        if matches!(&event, TopicEvent::Entry { entry } if describes_topic(&entry.key)) {
             self.broadcast(NodeEvent::changed(Changed::Names));
             return None;
         }

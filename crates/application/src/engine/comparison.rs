@@ -20,7 +20,7 @@ use crate::{
     ports::{
         ReconcileError, StoreError, SyncAnswer, SyncRequest, TopicSummary, sync_set::SKIP_CURRENT,
     },
-    views::{InStepView, OutOfStepView, Standing, TopicEvent},
+    views::{InStepView, OutOfStepView, Standing},
 };
 
 /// How long a member may take to answer.
@@ -169,10 +169,7 @@ impl TopicHandle {
             return Ok(());
         };
         ids.retain(|id| events.iter().any(|event| event.id() == *id));
-        for (id, state) in ports.store.record_held(self.keys.id, peer, ids).await? {
-            self.announce(TopicEvent::PostState { id, state });
-        }
-        Ok(())
+        self.take_receipts(peer, ids).await
     }
 
     /// Makes the session exchange with a member whatever one of them lacks.

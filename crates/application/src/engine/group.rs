@@ -412,6 +412,8 @@ impl GroupActor {
                     if has_changed_roster {
                         topic.audience.log_changed();
                     }
+                    let changes = &topic.audience.changes;
+                    changes.add(|changes| changes.members.extend([topic.keys.id]));
                 }
             }
             Err(trouble) => self.not_stored(trouble),

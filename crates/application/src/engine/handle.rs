@@ -66,6 +66,11 @@ pub(super) enum Command {
         events: Vec<VerifiedEvent>,
         arrival: Arrival,
     },
+    /// These events arrived in the mailbox. The reply closes when their commit has ended.
+    Mail {
+        events: Vec<VerifiedEvent>,
+        reply: oneshot::Sender<watch::Sender<()>>,
+    },
 }
 
 /// What the actor knows at one moment.

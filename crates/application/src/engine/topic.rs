@@ -548,6 +548,7 @@ impl TopicHandle {
             founder: None,
             replaced: None,
             replaces: None,
+            mailbox: None,
             circle_id: None,
             title: None,
             original_title: None,

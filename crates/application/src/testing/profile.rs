@@ -44,6 +44,7 @@ use crate::{
         browsers::BrowserServices,
         files::{FileServices, FileSettings},
         keys::{ProfileKeys, open_or_create_keys},
+        mailbox::MailboxServices,
         operations::Progress,
         profile::{
             FileCensus, ProfileFiles, ProfileState, SavedKeys, Snapshot, StagedDatabase,
@@ -101,6 +102,8 @@ pub struct FakeProfile {
     pub limit_bytes_least: u64,
     /// How its next node serves browsers.
     pub browsers: Option<BrowserServices>,
+    /// How its next node reaches the relays of mailboxes.
+    pub mailbox: Option<MailboxServices>,
     folder: Arc<Mutex<Folder>>,
     backup_disk: Arc<Mutex<BackupDisk>>,
 }
@@ -192,6 +195,7 @@ impl Default for FakeProfile {
             topic_bytes_max: None,
             limit_bytes_least: Settings::default().limit_bytes_least,
             browsers: None,
+            mailbox: None,
         }
     }
 }
@@ -222,6 +226,7 @@ impl FakeProfile {
             topic_bytes_max: self.topic_bytes_max,
             limit_bytes_least: self.limit_bytes_least,
             browsers: None,
+            mailbox: self.mailbox.clone(),
             clock: self.clock.clone(),
             folder: Arc::new(Mutex::new(folder)),
             backup_disk: Arc::new(Mutex::new(lock(&self.backup_disk).fork())),
@@ -344,6 +349,7 @@ impl FakeProfile {
             files: Some(self.file_services()),
             file_network: Some(hub.network(me.endpoint)),
             browsers: self.browsers.clone(),
+            mailbox: self.mailbox.clone(),
             ..Services::default()
         };
         let settings = Settings {

@@ -29,6 +29,7 @@ use crate::{
         devices::Devices,
         doctor::Doctor,
         files::{FileServices, Files, Library},
+        mailbox::{MailboxServices, Mailboxes},
         moves::Moves,
         operations::Operations,
         profile::ProfileFiles,
@@ -87,6 +88,8 @@ pub struct Services {
     pub file_network: Option<Arc<dyn FileNetwork>>,
     /// Whether traffic costs money.
     pub metering: Option<Arc<dyn Metering>>,
+    /// How the relays of mailboxes are reached.
+    pub mailbox: Option<MailboxServices>,
     /// How browsers are served.
     pub browsers: Option<BrowserServices>,
     /// The machine's name, which is the device's name until the user chooses one.
@@ -120,6 +123,8 @@ pub(crate) struct Stored {
     pub(crate) browsers: Option<Arc<Browsers>>,
     /// The engine of a running node, which has the circles at hand.
     pub(crate) engine: Option<Engine>,
+    /// The mailboxes of a running node, which know what the relays have.
+    pub(crate) mailboxes: Option<Mailboxes>,
     pub(crate) safety_words: SafetyWordsCache,
     pub(crate) founded_names: FoundedNames,
 }
@@ -208,6 +213,12 @@ impl Running {
             files.clone(),
         );
         tasks.spawn(moves.clone().run().instrument(error_span!("moves")));
+        let mailboxes = services.mailbox.clone().map(|services| {
+            let (mailboxes, running) =
+                Mailboxes::start(engine.clone(), ports.clone(), devices.clone(), services);
+            tasks.spawn(running.instrument(error_span!("mailbox")));
+            mailboxes
+        });
         let browsers = services.browsers.clone();
         let browsers = browsers.map(|it| Arc::new(Browsers::new(it, ports.clock.clone())));
         Self {
@@ -221,6 +232,7 @@ impl Running {
                 clock: ports.clock.clone(),
                 profile,
                 engine: Some(engine.clone()),
+                mailboxes,
                 safety_words: Default::default(),
                 founded_names: Default::default(),
             },

@@ -10,8 +10,7 @@ use crate::{
     Failure,
     catalogue::problems::{FrontEndProblem, PostProblem},
     engine::{
-        Condition, EntryWrite, Posted, TopicHandle, pins::pinned_by,
-        successions::is_succession_key, topic_names::SPELLING_KEY,
+        Condition, EntryWrite, Posted, TopicHandle, pins::pinned_by, reserved_keys::describes_topic,
     },
     ports::{EntryPage, StoredEntry},
     use_cases::{
@@ -272,9 +271,7 @@ impl Stored {
         let mut stored = Vec::new();
         let mut after = query.after.clone();
         let now = self.now();
-        let is_own = |key: &EntryKey| {
-            key.as_str() == SPELLING_KEY || pinned_by(key).is_some() || is_succession_key(key)
-        };
+        let is_own = |key: &EntryKey| describes_topic(key) || pinned_by(key).is_some();
         while stored.len() < limit as usize {
             let page = EntryPage {
                 prefix: query.prefix.clone(),

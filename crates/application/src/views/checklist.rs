@@ -121,6 +121,10 @@ pub struct ChecklistLine {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<AuthorView>>", optional))]
     pub newcomers: Vec<AuthorView>,
+    /// Whether the line is open and the topic has a mailbox. A thief can then read without meeting a member.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
+    pub has_mailbox: bool,
 }
 
 /// The open invites of a topic that were made before a theft.
@@ -148,6 +152,7 @@ impl ChecklistLine {
             replacement: None,
             open_invites: None,
             newcomers: Vec::new(),
+            has_mailbox: false,
         }
     }
 

@@ -39,6 +39,11 @@ pub struct DeliveryView {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_on_own_device: bool,
+    /// Whether a relay has given it back, and another person uses that relay. It says nothing of the post's files,
+    /// and only a running node knows it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
+    pub is_in_mailbox: bool,
 }
 
 impl DeliveryView {
@@ -54,6 +59,7 @@ impl DeliveryView {
             people: None,
             files_unconfirmed_since: None,
             is_on_own_device: false,
+            is_in_mailbox: false,
         }
     }
 
@@ -69,6 +75,7 @@ impl DeliveryView {
             people: Some(people),
             files_unconfirmed_since: None,
             is_on_own_device: false,
+            is_in_mailbox: false,
         }
     }
 }

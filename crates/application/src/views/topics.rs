@@ -136,6 +136,10 @@ pub struct SyncView {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub limits: Option<LimitsView>,
+    /// The topic's mailbox afterwards; absent if this device uses none. It changes neither `met` nor `complete`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub mailbox: Option<super::MailboxView>,
     /// The files that have not moved.
     #[serde(flatten)]
     pub missing: super::MissingFiles,

@@ -425,6 +425,7 @@ pub(crate) fn topic() -> TopicView {
         founder: None,
         replaced: None,
         replaces: None,
+        mailbox: None,
         circle_id: None,
         title: None,
         original_title: None,

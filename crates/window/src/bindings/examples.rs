@@ -263,6 +263,7 @@ fn devices() -> OwnDevicesView {
                     admins: vec![author(None)],
                 }),
                 newcomers: vec![author(None)],
+                has_mailbox: true,
                 replacement: Some(kukuri_application::views::Replacement::Phone {
                     people: vec![author(None)],
                     words: "able acorn actor adobe agent".to_owned(),
@@ -408,6 +409,7 @@ fn topic(state: Option<ConnectionState>) -> TopicView {
         founder: None,
         replaced: None,
         replaces: None,
+        mailbox: None,
         circle_id: None,
         title: is_known.then(|| "Hall".to_owned()),
         original_title: is_known.then(|| "Lobby".to_owned()),

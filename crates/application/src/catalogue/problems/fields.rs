@@ -4,7 +4,10 @@ use kukuri_domain::{EntryKey, EventId, EventRef, PeerId, TopicName, TopicRef, ro
 use serde::{Deserialize, Serialize};
 
 use super::Remedy;
-use crate::{catalogue::Language, ports::KeyStore};
+use crate::{
+    catalogue::Language,
+    ports::{KeyStore, RelayError},
+};
 
 /// A value that a text of the catalogue can name.
 pub(super) trait Field {
@@ -30,6 +33,12 @@ fields! {
 }
 
 impl Field for Box<Remedy> {
+    fn text(&self, language: Language) -> String {
+        self.words().get(language).to_owned()
+    }
+}
+
+impl Field for RelayError {
     fn text(&self, language: Language) -> String {
         self.words().get(language).to_owned()
     }

@@ -24,6 +24,7 @@ pub(crate) fn alone() -> ExplainView {
         founder: None,
         replaced: None,
         replaces: None,
+        mailbox: None,
         circle_id: None,
         title: None,
         original_title: None,

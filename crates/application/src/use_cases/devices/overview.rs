@@ -17,7 +17,10 @@ use super::{
 use crate::{
     Failure,
     engine::invitations::{all_received, all_talks},
-    use_cases::device_record::{Record, Removal, Status},
+    use_cases::{
+        device_record::{Record, Removal, Status},
+        mailbox_record::{CHOICES, find_proposal},
+    },
     views::{
         ChecklistLine, ChecklistView, Cure, DeviceKind, OwnDeviceView, OwnDevicesView,
         RemovedDeviceView,
@@ -146,6 +149,7 @@ impl Devices {
             return Ok(lines);
         }
         let talks = all_talks(self.ports.store.as_ref()).await?;
+        let mailboxes = self.ports.book.record(CHOICES).await?.unwrap_or_default();
         for topic in topics {
             if !has_line(record, topic, self.me()) {
                 continue;
@@ -180,6 +184,12 @@ impl Devices {
                 if let Some(cure) = cure {
                     line = ChecklistLine::new(line.topic, line.topic_id, cure);
                 }
+            }
+            if line.is_open() {
+                let now = self.ports.clock.now().unix;
+                let proposal = find_proposal(self.ports.store.as_ref(), topic.id(), now).await?;
+                line.has_mailbox =
+                    proposal.is_some() || !mailboxes.relays_of(topic.id()).is_empty();
             }
             lines.push(line);
         }

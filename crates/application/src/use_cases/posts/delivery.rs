@@ -54,6 +54,7 @@ struct Held {
     unconfirmed: BTreeMap<PeerId, UnixMs>,
     /// Who has replied or reacted to it.
     answered_by: BTreeSet<AuthorId>,
+    is_in_mailbox: bool,
 }
 
 impl Held {
@@ -165,6 +166,11 @@ impl<'a> Deliveries<'a> {
         let now = self.stored.now();
         let ids = events.iter().map(SignedEvent::id).collect();
         let mut receipts = store.receipts(topic, ids, limit).await?;
+        let mailbox = match &self.stored.mailboxes {
+            Some(mailboxes) if !receipts.is_empty() => mailboxes.status(topic).await,
+            _ => None,
+        };
+        let deposited = mailbox.map(|it| it.evidence.deposited).unwrap_or_default();
         let mut all = BTreeMap::new();
         for event in events {
             let Some(receipts) = receipts.remove(&event.id()) else {
@@ -172,7 +178,10 @@ impl<'a> Deliveries<'a> {
             };
             let files = event.files().into_iter().map(|file| file.id);
             let keys = BTreeSet::from_iter(files.map(|file| FileKey { topic, file }));
-            let mut held = Held::default();
+            let mut held = Held {
+                is_in_mailbox: deposited.contains(&event.id()),
+                ..Held::default()
+            };
             let Some(library) = self.stored.library.as_ref().filter(|_| !keys.is_empty()) else {
                 held.receipts = receipts;
                 all.insert(event.id(), held);
@@ -280,6 +289,7 @@ impl<'a> Deliveries<'a> {
         }
         Ok(DeliveryView {
             is_on_own_device,
+            is_in_mailbox: held.is_in_mailbox,
             files_unconfirmed_since: counted.into_iter().filter_map(Result::err).min(),
             ..view
         })

@@ -144,6 +144,7 @@ impl Stored {
         }
         Box::pin(self.add_founders(topics)).await?;
         Box::pin(self.add_successions(topics)).await?;
+        Box::pin(self.add_mailboxes(topics)).await?;
         Box::pin(self.add_titles(topics)).await
     }
 

@@ -153,6 +153,7 @@ impl Stored {
             founder: None,
             replaced: None,
             replaces: None,
+            mailbox: None,
             circle_id: None,
             title: None,
             original_title: None,

@@ -43,10 +43,13 @@ impl Running {
         // Unlike an addition, this cannot overflow.
         let end = sleep(Duration::from_millis(timeout_ms)).deadline();
         let files = self.files.as_deref().filter(|_| !without_files);
+        if let Some(mailboxes) = &self.stored.mailboxes {
+            mailboxes.try_again().await;
+        }
         if let Some(topic) = topic {
-            return Ok(vec![
-                sync_until(&self.resolve_handle(topic).await?, files, end).await?,
-            ]);
+            let mut views = vec![sync_until(&self.resolve_handle(topic).await?, files, end).await?];
+            self.sync_mailboxes(&mut views, end).await?;
+            return Ok(views);
         }
         for joined in self.stored.book.list_joined().await? {
             self.engine.resume(joined.id).await?;
@@ -55,7 +58,8 @@ impl Running {
         let (hidden, shown): (Vec<_>, Vec<_>) =
             topics.partition(|topic| topic.keys().is_of_devices());
         hidden.iter().for_each(TopicHandle::look_at);
-        let views = try_join_all(shown.iter().map(|topic| sync_until(topic, files, end))).await?;
+        let mut views =
+            try_join_all(shown.iter().map(|topic| sync_until(topic, files, end))).await?;
         // The other devices are often off, so only those that are connected by now are waited for.
         for topic in &hidden {
             let members = connected_members(topic).await;
@@ -63,7 +67,29 @@ impl Running {
                 sync_until(topic, None, end).await?;
             }
         }
+        self.sync_mailboxes(&mut views, end).await?;
         Ok(views)
+    }
+
+    /// Waits for the mailboxes, which have worked meanwhile, and adds what they reached.
+    async fn sync_mailboxes(&self, views: &mut [SyncView], end: Instant) -> Result<(), Failure> {
+        let Some(mailboxes) = &self.stored.mailboxes else {
+            return Ok(());
+        };
+        for view in views {
+            if !self
+                .stored
+                .load_mailbox(view.topic_id)
+                .await?
+                .relays
+                .is_empty()
+            {
+                let patience = end.saturating_duration_since(Instant::now());
+                mailboxes.flush(Some(view.topic_id), patience).await;
+                view.mailbox = Some(self.stored.load_mailbox(view.topic_id).await?);
+            }
+        }
+        Ok(())
     }
 }
 
@@ -102,6 +128,7 @@ async fn sync_until(
         met,
         complete: dated_ahead == 0 && outcomes.iter().all(|best| *best == Comparison::Equal),
         limits: topic.limits().await,
+        mailbox: None,
     })
 }
 

@@ -1,0 +1,68 @@
+//! The mailbox of a private topic.
+
+use kukuri_domain::TopicName;
+
+use crate::ports::RelayError;
+
+problems! {
+    /// A problem with a topic's mailbox.
+    MailboxProblem {
+        MailboxNeedsPrivateTopic { topic: TopicName } => NotPrivate,
+            "#{topic} is public, and only private topics and talks have a mailbox",
+            "#{topic} は公開トピックです。メールボックスは非公開トピックとトークでのみ使えます";
+        NoMailboxForOneself => Refused,
+            "your notes and your devices' own topic cannot have a mailbox",
+            "自分用のメモと端末間の同期には、メールボックスを使えません";
+        InvalidRelayUrl => Usage,
+            "this is not the address of a mailbox server, such as wss://relay.example",
+            "メールボックスのサーバーのアドレスではありません。wss://relay.example の形で指定してください";
+        RelayUnfit { relay: String, why: RelayError } => Refused,
+            "{relay} cannot hold the mailbox: {why}",
+            "{relay} はメールボックスに使えません: {why}",
+            remedy = MailboxRemedy::ChooseOtherRelay,
+            note = ("nothing was changed", "何も変更していません");
+        NoRelayFit { relay: String, why: RelayError } => Refused,
+            "none of the suggested servers can hold the mailbox now. {relay}: {why}",
+            "候補のサーバーは、いまはどれもメールボックスに使えません。{relay}: {why}",
+            remedy = MailboxRemedy::ChooseOtherRelay,
+            note = ("nothing was changed", "何も変更していません");
+        NoRelaySuggested => NotFound,
+            "the setting `mailbox.suggested` names no server that this node can add",
+            "設定 `mailbox.suggested` に、追加できるサーバーがありません",
+            remedy = MailboxRemedy::ChooseOtherRelay;
+        TooManyRelays { in_topic: usize, in_all: usize } => Refused,
+            "a topic can use {in_topic} mailbox servers, and all topics together {in_all}",
+            "メールボックスのサーバーは、1 つのトピックで {in_topic} 台、全トピックで合わせて {in_all} 台までです",
+            remedy = MailboxRemedy::DropRelayFirst,
+            note = ("nothing was changed", "何も変更していません");
+        NoMailboxProposal { topic: TopicName } => NotFound,
+            "no member has suggested a mailbox for #{topic}",
+            "#{topic} では、メールボックスは提案されていません",
+            remedy = MailboxRemedy::SwitchMailboxOn { topic: topic.clone() };
+        MailboxProposalChanged { topic: TopicName } => Refused,
+            "other servers are suggested for #{topic} by now",
+            "#{topic} で提案されているサーバーが変わりました",
+            remedy = MailboxRemedy::ShowMailbox { topic: topic.clone() },
+            note = ("nothing was changed", "何も変更していません");
+        RelayNotUsed { topic: TopicName, relay: String } => NotFound,
+            "the mailbox of #{topic} does not use {relay}",
+            "#{topic} のメールボックスは {relay} を使っていません",
+            remedy = MailboxRemedy::ShowMailbox { topic: topic.clone() };
+    }
+}
+
+remedies! {
+    /// A remedy that concerns mailboxes.
+    MailboxRemedy {
+        ChooseOtherRelay =>
+            "try again later, or name another server",
+            "あとでもう一度試すか、別のサーバーを指定してください";
+        DropRelayFirst =>
+            "remove a server from a mailbox first",
+            "先に、メールボックスからサーバーを 1 台外してください";
+        SwitchMailboxOn { topic: TopicName } =>
+            "switch the mailbox on yourself",
+            "自分でメールボックスをオンにしてください";
+        ShowMailbox { topic: TopicName } => "look at the mailbox", "メールボックスを確認してください";
+    }
+}

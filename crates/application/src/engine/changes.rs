@@ -1,0 +1,46 @@
+//! Which private topics have stored something since the mailboxes last asked.
+//!
+//! Unlike a subscriber, its reader misses nothing and is not woken once for each event.
+
+use std::{
+    collections::BTreeSet,
+    mem,
+    sync::{Mutex, PoisonError},
+};
+
+use kukuri_domain::TopicId;
+use tokio::sync::Notify;
+
+/// Changes that nobody has taken yet.
+#[derive(Debug, Default)]
+pub(crate) struct Changes {
+    /// The topics that have stored events.
+    pub(crate) events: BTreeSet<TopicId>,
+    /// The topics whose membership has stored something.
+    pub(crate) members: BTreeSet<TopicId>,
+    /// Whether the machine has slept, or has another network.
+    pub(crate) has_new_network: bool,
+}
+
+/// Collects [`Changes`] for one reader.
+#[derive(Debug, Default)]
+pub(crate) struct ChangeLog {
+    pending: Mutex<Changes>,
+    added: Notify,
+}
+
+impl ChangeLog {
+    pub(super) fn add(&self, change: impl FnOnce(&mut Changes)) {
+        change(&mut self.pending.lock().unwrap_or_else(PoisonError::into_inner));
+        self.added.notify_one();
+    }
+
+    /// Waits until there may be something to [`take`](Self::take). Cancel safe.
+    pub(crate) async fn wait(&self) {
+        self.added.notified().await;
+    }
+
+    pub(crate) fn take(&self) -> Changes {
+        mem::take(&mut self.pending.lock().unwrap_or_else(PoisonError::into_inner))
+    }
+}

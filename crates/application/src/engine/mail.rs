@@ -1,0 +1,110 @@
+//! Where the statements, secrets, events and receipts of a mailbox enter a private topic.
+//!
+//! They pass the checks that those of a peer pass. Must never answer before they are stored.
+
+use std::collections::BTreeSet;
+
+use kukuri_domain::{EventId, PeerId, SignedEvent, TopicId, roster::EpochSecret};
+use kukuri_protocol::membership::{self, Done, Members, Refused};
+use tokio::sync::oneshot;
+
+use super::{
+    Engine, GroupError, GroupHandle, PrivateError, Stopped, TopicClosed, TopicHandle,
+    group::genuine, handle::Command, stopped::is_leave_due,
+};
+use crate::{ports::StoreError, views::TopicEvent};
+
+impl Engine {
+    /// Gives statements and secrets to the membership of a topic that runs or was left. Returns what its log says
+    /// then.
+    pub(crate) async fn take_statements(
+        &self,
+        id: TopicId,
+        statements: Vec<SignedEvent>,
+        secrets: Vec<(EventId, EpochSecret)>,
+    ) -> Result<Members, PrivateError> {
+        let has_statements = !statements.is_empty();
+        let command = membership::Command::TakeMail {
+            statements: genuine(statements).await,
+            secrets,
+        };
+        if let Some(group) = self.topic(&id).and_then(|topic| topic.group) {
+            return Ok(members_after(&group, command).await?);
+        }
+        let _one_at_a_time = self.inner.changing.lock().await;
+        if self.stopped(id).await? != Some(Stopped::Left) {
+            return Err(GroupError::from(TopicClosed).into());
+        }
+        let book = &self.inner.ports.book;
+        if is_leave_due(&book.group_records(id).await?) {
+            self.resume_farewell(id).await?;
+        }
+        if has_statements {
+            self.end_farewell(id).await;
+        }
+        let stored = book.group(id).await?.ok_or(GroupError::from(TopicClosed))?;
+        let (membership, statements) = self.membership_of(stored)?;
+        if !has_statements {
+            return Ok(membership.members(self.inner.ports.clock.now()));
+        }
+        let hidden = self.run_hidden(membership, statements);
+        let members = members_after(&hidden.group, command).await;
+        hidden.end().await;
+        self.resume_farewell(id).await?;
+        Ok(members?)
+    }
+}
+
+impl TopicHandle {
+    /// Stores the genuine ones of these events that the topic takes. Returns `false` if the store takes nothing
+    /// at the moment.
+    pub(crate) async fn take_events(
+        &self,
+        mut events: Vec<SignedEvent>,
+    ) -> Result<bool, StoreError> {
+        let ids = events.iter().map(SignedEvent::id).collect();
+        let missing = BTreeSet::from_iter(self.ports.store.missing(self.keys.id, ids).await?);
+        events.retain(|event| missing.contains(&event.id()));
+        if events.is_empty() {
+            return Ok(true);
+        }
+        let events = genuine(events).await;
+        let (reply, commits) = oneshot::channel();
+        // A closed topic drops `reply`, and so fails below.
+        let _ = self.commands.send(Command::Mail { events, reply }).await;
+        commits
+            .await
+            .map_err(|_| StoreError::Closed)?
+            .closed()
+            .await;
+        let snapshot = self.snapshot(false).await.map_err(|_| StoreError::Closed)?;
+        Ok(snapshot.stalled.is_none())
+    }
+
+    /// Records that a device holds these events, and tells the listeners of the own ones.
+    pub(crate) async fn take_receipts(
+        &self,
+        peer: PeerId,
+        ids: Vec<EventId>,
+    ) -> Result<(), StoreError> {
+        for (id, state) in self
+            .ports
+            .store
+            .record_held(self.keys.id, peer, ids)
+            .await?
+        {
+            self.announce(TopicEvent::PostState { id, state });
+        }
+        Ok(())
+    }
+}
+
+async fn members_after(
+    group: &GroupHandle,
+    command: membership::Command,
+) -> Result<Members, GroupError> {
+    match group.command(command).await? {
+        Done::Members(members) => Ok(*members),
+        _ => Err(Refused::NoSuchThing.into()),
+    }
+}

@@ -1,0 +1,255 @@
+//! The mailboxes of private topics: posts wait, sealed, at Nostr relays (ADR 0093).
+//!
+//! This file follows the user's choices and the topics. `driver` carries out what `protocol::mailbox` decides,
+//! with `jobs` for the store and the log and `parcels` for the keys. `losses` knows where a lost device could read,
+//! and `trial` tries a new relay. Must never contact a relay that the user has not chosen or accepted.
+
+mod driver;
+mod jobs;
+mod losses;
+mod parcels;
+mod requests;
+mod trial;
+
+use std::{collections::BTreeMap, sync::Arc, time::Duration};
+
+use kukuri_domain::{TopicId, TopicName, mailbox::RelayUrl};
+use kukuri_protocol::mailbox::{Choice, Role, Status};
+use tokio::{
+    sync::{Mutex, Notify, mpsc, oneshot},
+    time::timeout,
+};
+
+use crate::{
+    Failure,
+    engine::{Engine, Ports, Stopped, invitations::all_talks},
+    ports::NostrRelays,
+    use_cases::{
+        devices::Devices,
+        mailbox_record::{CHOICES, Choices, TopicChoice},
+    },
+    views::TopicEvent,
+};
+use driver::{Driver, Request};
+use jobs::Jobs;
+use losses::Losses;
+
+pub use parcels::open_parcel;
+
+/// Requests that may wait for the driver.
+const REQUESTS_CAPACITY: usize = 64;
+
+/// How long a node that stops waits for its parcels.
+pub(crate) const QUIT_PATIENCE: Duration = Duration::from_secs(2);
+
+/// What a node needs for mailboxes.
+#[derive(Clone)]
+pub struct MailboxServices {
+    /// Dials relays.
+    pub relays: Arc<dyn NostrRelays>,
+    /// The relays that are tried, in order, when the user names none.
+    pub suggested: Vec<RelayUrl>,
+}
+
+/// The mailboxes of a node. Cheap to clone.
+#[derive(Clone)]
+pub(crate) struct Mailboxes {
+    engine: Engine,
+    ports: Ports,
+    services: MailboxServices,
+    losses: Arc<Losses>,
+    requests: mpsc::Sender<Request>,
+    /// Held during a review, so that the driver gets the latest one last.
+    reviewing: Arc<Mutex<()>>,
+}
+
+impl Mailboxes {
+    /// Returns the handle, and the future that does the work until it is dropped.
+    pub(crate) fn start(
+        engine: Engine,
+        ports: Ports,
+        devices: Devices,
+        services: MailboxServices,
+    ) -> (Self, impl Future<Output = ()> + Send + use<>) {
+        let (requests, inbox) = mpsc::channel(REQUESTS_CAPACITY);
+        let losses = Arc::new(Losses::new(engine.clone(), ports.clone(), devices));
+        let jobs = Jobs {
+            engine: engine.clone(),
+            ports: ports.clone(),
+            losses: losses.clone(),
+        };
+        let driver = Driver::new(jobs, services.relays.clone(), inbox);
+        let changed = Arc::new(Notify::new());
+        engine.notify_on(triggers_review, &changed);
+        engine.notify_on_log_change(&changed);
+        let this = Self {
+            engine,
+            ports,
+            services,
+            losses,
+            requests,
+            reviewing: Arc::default(),
+        };
+        let following = this.clone().follow(changed);
+        let running = async {
+            tokio::join!(biased; Box::pin(driver.run()), Box::pin(following));
+        };
+        (this, running)
+    }
+
+    /// The status of a topic's mailbox; `None` if it has none.
+    pub(crate) async fn status(&self, topic: TopicId) -> Option<Status> {
+        let (reply, status) = oneshot::channel();
+        // Both fail only while the node stops.
+        self.requests
+            .send(Request::Status(topic, reply))
+            .await
+            .ok()?;
+        status.await.ok()?
+    }
+
+    /// Waits until a topic, or with `None` every topic, has read its relays and sent what it can, or `patience`
+    /// is over.
+    pub(crate) async fn flush(&self, topic: Option<TopicId>, patience: Duration) {
+        let (reply, settled) = oneshot::channel();
+        let flushing = async {
+            self.review_or_warn().await;
+            self.send(Request::Flush(topic, reply)).await;
+            // It fails only while the node stops.
+            let _ = settled.await;
+        };
+        if timeout(patience, Box::pin(flushing)).await.is_err() {
+            tracing::debug!("the mailbox has not sent everything in time");
+        }
+    }
+
+    /// Ends the pauses of failed relays.
+    pub(crate) async fn try_again(&self) {
+        self.send(Request::TryAgain).await;
+    }
+
+    /// Changes the user's choices, and acts on them.
+    async fn change<R>(&self, change: impl FnOnce(&mut Choices) -> R) -> Result<R, Failure> {
+        let outcome = self.ports.book.update_record(CHOICES, change).await?;
+        self.review().await?;
+        Ok(outcome)
+    }
+
+    async fn follow(self, changed: Arc<Notify>) {
+        loop {
+            changed.notified().await;
+            self.review_or_warn().await;
+        }
+    }
+
+    async fn review_or_warn(&self) {
+        if let Err(failure) = self.review().await {
+            tracing::warn!(why = %failure.in_one_line(), "failed to read which topics have a mailbox");
+        }
+    }
+
+    /// Tells the driver which relays each topic has now.
+    async fn review(&self) -> Result<(), Failure> {
+        let _one_at_a_time = self.reviewing.lock().await;
+        let book = &self.ports.book;
+        if book.record(CHOICES).await?.is_none() {
+            return Ok(());
+        }
+        // A talk must not write before the topics have started that may tell of a lost device.
+        self.engine.all_topics().await;
+        let record = Box::pin(self.pass_on_to_talks()).await?;
+        let mut choices = Vec::new();
+        for choice in record.all() {
+            let relays = self.assign_roles(choice).await?;
+            if !relays.is_empty() {
+                let group = choice.group();
+                choices.push(Choice { group, relays });
+            }
+        }
+        if !choices.is_empty() {
+            let lost = Box::pin(self.losses.find()).await?;
+            self.send(Request::Lost(lost)).await;
+        }
+        self.send(Request::Choose(choices)).await;
+        Ok(())
+    }
+
+    /// Gives each talk the relays of the private topics that its two people share. Returns all choices.
+    async fn pass_on_to_talks(&self) -> Result<Choices, Failure> {
+        let book = &self.ports.book;
+        let record = book.record(CHOICES).await?.unwrap_or_default();
+        let talks = all_talks(self.ports.store.as_ref()).await?;
+        let me = self.ports.identity.author();
+        let mut heirs = Vec::new();
+        for from in record
+            .all()
+            .filter(|it| it.has_relays())
+            .map(TopicChoice::id)
+        {
+            if talks.iter().any(|talk| talk.topic == from) || self.engine.topic(&from).is_none() {
+                continue;
+            }
+            let roster = self.engine.running_roster(from).await;
+            let others = roster
+                .filter(|it| it.is_in)
+                .map(|it| it.others(me))
+                .unwrap_or_default();
+            let shared = talks.iter().filter(|talk| others.contains(&talk.person));
+            let running =
+                shared.filter_map(|talk| Some(self.engine.topic(&talk.topic)?.group()?.id()));
+            heirs.extend(running.map(|talk| (talk, from)));
+        }
+        let inherit = |choices: &mut Choices| {
+            for (talk, from) in heirs {
+                choices.inherit(talk, from);
+            }
+            choices.clone()
+        };
+        Ok(book.update_record(CHOICES, inherit).await?)
+    }
+
+    /// What this device does at each relay of a topic.
+    async fn assign_roles(
+        &self,
+        choice: &TopicChoice,
+    ) -> Result<BTreeMap<RelayUrl, Role>, Failure> {
+        let id = choice.id();
+        let book = &self.ports.book;
+        let role = if book.joined_topic(id).await?.is_some() {
+            self.engine.topic(&id).map(|_| Role::Use)
+        } else {
+            match self.engine.stopped(id).await? {
+                // The user may move back.
+                Some(Stopped::Replaced) => None,
+                _ if !choice.has_relays() => {
+                    book.update_record(CHOICES, |choices| choices.forget(id))
+                        .await?;
+                    None
+                }
+                Some(Stopped::Left) => Some(Role::Leave),
+                Some(Stopped::Out) | None => Some(Role::Clear),
+            }
+        };
+        let clearing = choice
+            .clearing()
+            .iter()
+            .map(|relay| (relay.clone(), Role::Clear));
+        let used = choice
+            .relays()
+            .into_iter()
+            .filter_map(|relay| Some((relay, role?)));
+        Ok(clearing.chain(used).collect())
+    }
+
+    async fn send(&self, request: Request) {
+        // It fails only while the node stops.
+        let _ = self.requests.send(request).await;
+    }
+}
+
+fn triggers_review(_: &TopicName, event: &TopicEvent) -> bool {
+    matches!(
+        event,
+        TopicEvent::TopicJoined | TopicEvent::TopicLeft | TopicEvent::Standing { .. }
+    )
+}

@@ -1,0 +1,314 @@
+//! Drives `protocol::mailbox`: its effects become tasks, and their ends its inputs.
+//!
+//! Owns the connections and the tasks. It waits for nothing but what happens next, and decides nothing.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    sync::Arc,
+    time::Duration,
+};
+
+use kukuri_domain::{DeviceId, TopicId, mailbox::RelayUrl};
+use kukuri_protocol::mailbox::{
+    Choice, ConnectionId, Effect, Input, Mailboxes, Outcome, Status, TopicInput,
+};
+use tokio::{
+    sync::{mpsc, oneshot},
+    task::{AbortHandle, JoinSet},
+    time::{Instant, sleep_until},
+};
+use tracing::{Instrument as _, error_span};
+
+use super::{jobs::Jobs, parcels::seal_parcel};
+use crate::{
+    ports::{NostrRelays, RelayError, ToRelay},
+    views::{Changed, NodeEvent},
+};
+
+/// Messages of relays that may wait, each up to 128 KiB. Beyond that, TCP makes the relays wait.
+const RECEIVED_CAPACITY: usize = 16;
+
+/// Messages that may wait for one relay: several times what a connection has under way.
+const OUTGOING_CAPACITY: usize = 256;
+
+/// What the use cases ask of the driver.
+pub(super) enum Request {
+    /// These topics have a mailbox from now on.
+    Choose(Vec<Choice>),
+    /// These topics warn of a lost device now.
+    Lost(BTreeSet<TopicId>),
+    Status(TopicId, oneshot::Sender<Option<Status>>),
+    /// Reply when this topic, or every one, has settled.
+    Flush(Option<TopicId>, oneshot::Sender<()>),
+    TryAgain,
+}
+
+/// What a task ends with.
+enum Ended {
+    Input(Input),
+    /// The outcome of a job, and the topics that warn of a lost device if the job has looked.
+    Job(TopicId, TopicInput, Option<BTreeSet<TopicId>>),
+    Nothing,
+}
+
+pub(super) struct Driver {
+    machine: Mailboxes,
+    jobs: Jobs,
+    relays: Arc<dyn NostrRelays>,
+    requests: mpsc::Receiver<Request>,
+    connections: BTreeMap<ConnectionId, (mpsc::Sender<ToRelay>, AbortHandle)>,
+    to_driver: mpsc::Sender<Input>,
+    received: mpsc::Receiver<Input>,
+    tasks: JoinSet<Ended>,
+    /// The writes of records. A flush waits for them.
+    writes: JoinSet<()>,
+    saved: BTreeMap<RelayUrl, Outcome>,
+    lost: BTreeSet<TopicId>,
+    flushes: Vec<(Option<TopicId>, oneshot::Sender<()>)>,
+    wakes_at: Option<Instant>,
+}
+
+impl Driver {
+    pub(super) fn new(
+        jobs: Jobs,
+        relays: Arc<dyn NostrRelays>,
+        requests: mpsc::Receiver<Request>,
+    ) -> Self {
+        let (to_driver, received) = mpsc::channel(RECEIVED_CAPACITY);
+        Self {
+            machine: Mailboxes::new(DeviceId(jobs.ports.device.author().0)),
+            jobs,
+            relays,
+            requests,
+            connections: BTreeMap::new(),
+            to_driver,
+            received,
+            tasks: JoinSet::new(),
+            writes: JoinSet::new(),
+            saved: BTreeMap::new(),
+            lost: BTreeSet::new(),
+            flushes: Vec::new(),
+            wakes_at: None,
+        }
+    }
+
+    pub(super) async fn run(mut self) {
+        let engine = self.jobs.engine.clone();
+        loop {
+            let wakes_at = self.wakes_at;
+            tokio::select! {
+                biased;
+                // First, so that no parcel is sent for members who have just changed.
+                () = engine.changes().wait(), if !self.machine.is_empty() => self.take_changes(),
+                Some(request) = self.requests.recv() => self.on_request(request),
+                Some(ended) = self.tasks.join_next() => match ended {
+                    Ok(ended) => self.on_ended(ended),
+                    Err(error) if error.is_cancelled() => {}
+                    Err(error) => tracing::error!(%error, "a task of a mailbox failed"),
+                },
+                Some(_) = self.writes.join_next() => {}
+                Some(input) = self.received.recv() => self.drive(input),
+                () = sleep_until(wakes_at.unwrap_or_else(Instant::now)), if wakes_at.is_some() => {
+                    self.wakes_at = None;
+                    self.drive(Input::Tick);
+                }
+            }
+            self.answer_flushes();
+        }
+    }
+
+    fn take_changes(&mut self) {
+        let changes = self.jobs.engine.changes().take();
+        for topic in changes.members {
+            self.drive(Input::Topic(topic, TopicInput::MembersChanged));
+        }
+        if changes.has_new_network {
+            self.drive(Input::NetworkChanged);
+        }
+        for topic in changes.events {
+            self.drive(Input::Topic(topic, TopicInput::Committed));
+        }
+    }
+
+    fn on_request(&mut self, request: Request) {
+        match request {
+            Request::Choose(choices) => {
+                // A new topic loads everything, and needs no changes from before.
+                self.take_changes();
+                self.drive(Input::Chosen(choices));
+            }
+            Request::Lost(lost) => self.set_lost(lost),
+            Request::Status(topic, reply) => {
+                // The asker may have gone.
+                let _ = reply.send(self.machine.status(topic));
+            }
+            Request::Flush(topic, reply) => {
+                self.flushes.push((topic, reply));
+            }
+            Request::TryAgain => self.drive(Input::TryAgain),
+        }
+    }
+
+    fn on_ended(&mut self, ended: Ended) {
+        match ended {
+            Ended::Input(input) => self.drive(input),
+            Ended::Job(topic, outcome, lost) => {
+                if let Some(lost) = lost {
+                    self.set_lost(lost);
+                }
+                self.drive(Input::Topic(topic, outcome));
+            }
+            Ended::Nothing => {}
+        }
+    }
+
+    /// A removal in one topic begins the warning in another, whose own log has not changed.
+    fn set_lost(&mut self, lost: BTreeSet<TopicId>) {
+        let changed = &self.lost ^ &lost;
+        self.lost = lost;
+        for topic in changed {
+            self.drive(Input::Topic(topic, TopicInput::MembersChanged));
+        }
+    }
+
+    fn answer_flushes(&mut self) {
+        self.flushes.retain(|(_, reply)| !reply.is_closed());
+        if self.flushes.is_empty() {
+            return;
+        }
+        self.drive(Input::Flush);
+        let now = self.jobs.ports.clock.now();
+        if self
+            .flushes
+            .iter()
+            .any(|(topic, _)| self.machine.is_settled(*topic, now))
+        {
+            self.save_outcomes();
+        }
+        if self.writes.is_empty() {
+            let settled = self
+                .flushes
+                .extract_if(.., |(topic, _)| self.machine.is_settled(*topic, now));
+            for (_, reply) in settled {
+                // The caller may have gone.
+                let _ = reply.send(());
+            }
+        }
+    }
+
+    fn save_outcomes(&mut self) {
+        let outcomes = self.machine.outcomes();
+        if outcomes != self.saved && self.writes.is_empty() {
+            self.saved.clone_from(&outcomes);
+            self.writes
+                .spawn(self.jobs.clone().save_outcomes(outcomes).in_current_span());
+        }
+    }
+
+    fn drive(&mut self, input: Input) {
+        let now = self.jobs.ports.clock.now();
+        for effect in self.machine.handle(input, now) {
+            self.carry_out(effect);
+        }
+    }
+
+    fn carry_out(&mut self, effect: Effect) {
+        let jobs = &self.jobs;
+        match effect {
+            Effect::Connect(id, url) => {
+                let (sender, outgoing) = mpsc::channel(OUTGOING_CAPACITY);
+                let span = error_span!("relay", host = url.host());
+                let talking = converse(
+                    self.relays.clone(),
+                    url,
+                    id,
+                    outgoing,
+                    self.to_driver.clone(),
+                );
+                let task = self.tasks.spawn(talking.instrument(span));
+                self.connections.insert(id, (sender, task));
+            }
+            Effect::Disconnect(id) => {
+                if let Some((_, task)) = self.connections.remove(&id) {
+                    task.abort();
+                }
+            }
+            Effect::Send(id, message) => {
+                let sender = self.connections.get(&id).map(|(sender, _)| sender);
+                // A closed one has reported its failure already.
+                if let Some(Err(mpsc::error::TrySendError::Full(_))) =
+                    sender.map(|it| it.try_send(message))
+                {
+                    self.tasks
+                        .spawn(async move { Ended::Input(Input::Failed(id, RelayError::Silent)) });
+                }
+            }
+            Effect::Job(group, job) => {
+                let topic = group.local_id();
+                let jobs = jobs.clone();
+                let running = async move {
+                    let (outcome, lost) = Box::pin(jobs.run(group, job)).await;
+                    Ended::Job(topic, outcome, lost)
+                };
+                self.tasks
+                    .spawn(running.instrument(error_span!("topic", id = %topic.short())));
+            }
+            Effect::Seal(id, group, letter) => {
+                let key = jobs.address_key(group);
+                self.tasks.spawn(async move {
+                    let sealing = async { seal_parcel(key?.as_ref(), &letter).await };
+                    Ended::Input(Input::Sealed(id, sealing.await))
+                });
+            }
+            Effect::Cleared(topic, url) => {
+                self.writes
+                    .spawn(jobs.clone().forget_cleared(topic, url).in_current_span());
+            }
+            Effect::DotsChanged(topic, ids) => {
+                let announcing = jobs.clone().announce_dots(topic, ids).in_current_span();
+                self.tasks.spawn(async {
+                    announcing.await;
+                    Ended::Nothing
+                });
+            }
+            Effect::StatusChanged => {
+                // Screens read their topics again at this one. Released clients know no other.
+                jobs.engine.broadcast(NodeEvent::changed(Changed::Names));
+                self.save_outcomes();
+            }
+            Effect::Wake { at_ms } => {
+                let after_ms = at_ms.saturating_sub(jobs.ports.clock.now().mono_ms);
+                self.wakes_at = Some(Instant::now() + Duration::from_millis(after_ms));
+            }
+        }
+    }
+}
+
+/// Dials a relay, and passes messages both ways until the connection fails.
+async fn converse(
+    relays: Arc<dyn NostrRelays>,
+    url: RelayUrl,
+    id: ConnectionId,
+    mut outgoing: mpsc::Receiver<ToRelay>,
+    driver: mpsc::Sender<Input>,
+) -> Ended {
+    let report = async |input: Input| {
+        // The driver owns this task, and outlives it.
+        let _ = driver.send(input).await;
+    };
+    let talking = async {
+        let mut connection = relays.connect(&url).await?;
+        report(Input::Connected(id)).await;
+        loop {
+            tokio::select! {
+                biased;
+                message = outgoing.recv() => connection.send(message.ok_or(RelayError::Closed)?).await?,
+                message = connection.receive() => report(Input::Received(id, message?)).await,
+            }
+        }
+    };
+    let Err::<std::convert::Infallible, RelayError>(error) = talking.await;
+    // Through the channel, so that it comes after the last message.
+    report(Input::Failed(id, error)).await;
+    Ended::Nothing
+}

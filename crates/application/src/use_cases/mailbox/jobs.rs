@@ -1,0 +1,239 @@
+//! What the mailboxes ask of the store, the topics and the records.
+//!
+//! Must never read the members before the events: see [`Snapshot`].
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    sync::Arc,
+};
+
+use kukuri_domain::{
+    DeviceId, EventId, SignedEvent, TopicId,
+    limits::{MAILBOX_BYTES_MAX, PARCEL_RECEIPTS_MAX},
+    mailbox::{RelayUrl, SMALL_COPY_KIND, Tweak},
+    topic::GroupId,
+};
+use kukuri_protocol::mailbox::{Job, Mail, Outcome, Snapshot, TopicInput, wanted_times};
+
+use super::{
+    losses::{Losses, is_warning},
+    open_parcel,
+};
+use crate::{
+    Failure,
+    engine::{Engine, Ports, Stopped},
+    ports::{Identity, OwnEvents, StoreError},
+    use_cases::mailbox_record::{CHOICES, OUTCOMES, TopicChoice},
+    views::{Changed, NodeEvent, TopicEvent},
+};
+
+#[derive(Clone)]
+pub(super) struct Jobs {
+    pub(super) engine: Engine,
+    pub(super) ports: Ports,
+    pub(super) losses: Arc<Losses>,
+}
+
+impl Jobs {
+    /// This device's key in a topic's mailbox.
+    pub(super) fn address_key(&self, group: GroupId) -> Option<Arc<dyn Identity>> {
+        let device = &self.ports.device;
+        device.tweaked(&Tweak::for_address(group, DeviceId(device.author().0)))
+    }
+
+    /// Returns the outcome, and after a load the topics that warn of a lost device.
+    pub(super) async fn run(
+        &self,
+        group: GroupId,
+        job: Job,
+    ) -> (TopicInput, Option<BTreeSet<TopicId>>) {
+        let topic = group.local_id();
+        let outcome = match job {
+            Job::Open(parcels) => Ok((self.open(group, parcels).await, None)),
+            Job::Merge(statements) => {
+                let merged = self.engine.take_statements(topic, statements, Vec::new());
+                merged
+                    .await
+                    .map(|_| (TopicInput::Stored, None))
+                    .map_err(Failure::from)
+            }
+            Job::Load(held) => {
+                let loaded = self.load(topic, held).await;
+                loaded.map(|(snapshot, lost)| (TopicInput::Loaded(Box::new(snapshot)), Some(lost)))
+            }
+            Job::Take(mail) => self.take(topic, mail).await.map(|outcome| (outcome, None)),
+        };
+        outcome.unwrap_or_else(|failure| {
+            tracing::debug!(why = %failure.in_one_line(), "a mailbox tries again later");
+            (TopicInput::Failed, None)
+        })
+    }
+
+    async fn open(&self, group: GroupId, parcels: Vec<SignedEvent>) -> TopicInput {
+        let key = self.address_key(group);
+        let mut opened = Vec::new();
+        for parcel in parcels {
+            opened.push(match &key {
+                Some(key) => open_parcel(key.as_ref(), parcel).await,
+                None => None,
+            });
+            // Each takes up to a few milliseconds.
+            tokio::task::yield_now().await;
+        }
+        TopicInput::Opened(opened)
+    }
+
+    async fn take(&self, id: TopicId, mail: Mail) -> Result<TopicInput, Failure> {
+        let topic = self.engine.topic(&id).ok_or_else(Failure::closed)?;
+        if !mail.secrets.is_empty() {
+            self.engine
+                .take_statements(id, Vec::new(), mail.secrets)
+                .await?;
+        }
+        if !topic.take_events(mail.events).await? {
+            return Ok(TopicInput::Failed);
+        }
+        for (peer, ids) in mail.receipts.into_iter().filter(|(_, ids)| !ids.is_empty()) {
+            topic.take_receipts(peer, Vec::from_iter(ids)).await?;
+        }
+        Ok(TopicInput::Stored)
+    }
+
+    async fn load(
+        &self,
+        topic: TopicId,
+        held: BTreeSet<EventId>,
+    ) -> Result<(Snapshot, BTreeSet<TopicId>), Failure> {
+        let store = &self.ports.store;
+        let query = |are_small_copies| OwnEvents {
+            written: wanted_times(self.ports.clock.now().unix),
+            also: held.clone(),
+            are_small_copies,
+            bytes_max: MAILBOX_BYTES_MAX,
+        };
+        let mut events = store.own_events(topic, query(false)).await?;
+        let mut small_copies = store.own_events(topic, query(true)).await?;
+        let orphans = self.find_orphans(topic, &small_copies).await?;
+        small_copies.retain(|copy| !orphans.contains(&copy.id()));
+        let mut unwanted = held;
+        for event in events.iter().chain(&small_copies) {
+            unwanted.remove(&event.id());
+        }
+        let ended = &self.find_ended(topic, unwanted).await? | &orphans;
+        let receipts = store
+            .newest_received(topic, PARCEL_RECEIPTS_MAX as u32)
+            .await?;
+        let newest = store.newest(topic, 1, None).await?.pop();
+
+        let members = self
+            .engine
+            .take_statements(topic, Vec::new(), Vec::new())
+            .await?;
+        let lost = Box::pin(self.losses.find()).await?;
+        let has_lost_device =
+            lost.contains(&topic) || Box::pin(self.losses.is_replaced(topic)).await?;
+        if has_lost_device {
+            events.retain(is_warning);
+            small_copies.clear();
+        }
+        let snapshot = Snapshot {
+            events,
+            small_copies,
+            ended,
+            receipts,
+            active_at: newest.map(|it| it.event.order().at()).unwrap_or_default(),
+            members,
+            has_lost_device,
+        };
+        Ok((snapshot, lost))
+    }
+
+    /// Those of the events that are stored and no longer live.
+    async fn find_ended(
+        &self,
+        topic: TopicId,
+        mut ids: BTreeSet<EventId>,
+    ) -> Result<BTreeSet<EventId>, StoreError> {
+        let store = &self.ports.store;
+        for live in store.get_live(topic, ids.iter().copied().collect()).await? {
+            ids.remove(&live.event.id());
+        }
+        for missing in store.missing(topic, ids.iter().copied().collect()).await? {
+            ids.remove(&missing);
+        }
+        Ok(ids)
+    }
+
+    /// The small copies whose posts have ended. A deletion by an earlier release does not name them.
+    async fn find_orphans(
+        &self,
+        topic: TopicId,
+        copies: &[SignedEvent],
+    ) -> Result<BTreeSet<EventId>, StoreError> {
+        let post_of = |copy: &SignedEvent| -> Option<EventId> {
+            copy.tags().find(|tag| tag[0] == "e")?.get(1)?.parse().ok()
+        };
+        let ended = self
+            .find_ended(topic, copies.iter().filter_map(post_of).collect())
+            .await?;
+        let orphans = copies
+            .iter()
+            .filter(|copy| post_of(copy).is_some_and(|post| ended.contains(&post)));
+        Ok(orphans.map(SignedEvent::id).collect())
+    }
+
+    /// Makes screens read the delivery of these events again.
+    pub(super) async fn announce_dots(self, id: TopicId, events: Vec<EventId>) {
+        let Some(topic) = self.engine.topic(&id) else {
+            return;
+        };
+        match self.ports.store.get(id, events).await {
+            Ok(events) => {
+                for stored in events
+                    .into_iter()
+                    .filter(|it| it.event.kind() != SMALL_COPY_KIND)
+                {
+                    let id = stored.event.id();
+                    let state = stored.state;
+                    topic.announce(TopicEvent::PostState { id, state });
+                }
+            }
+            Err(error) => tracing::debug!(%error, "screens do not learn what is in the mailbox"),
+        }
+    }
+
+    pub(super) async fn forget_cleared(self, topic: TopicId, relay: RelayUrl) {
+        let book = &self.ports.book;
+        let forgetting = async {
+            let is_kept = book.joined_topic(topic).await?.is_some()
+                || self.engine.stopped(topic).await? == Some(Stopped::Replaced);
+            let forgotten =
+                book.update_record(CHOICES, |it| it.forget_cleared(topic, &relay, is_kept));
+            forgotten.await
+        };
+        match forgetting.await {
+            Ok(()) => self.engine.broadcast(NodeEvent::changed(Changed::Names)),
+            Err(error) => tracing::warn!(%error, "a relay will be cleared once more"),
+        }
+    }
+
+    /// Stores what the relays last did, and forgets those that no topic uses.
+    pub(super) async fn save_outcomes(self, outcomes: BTreeMap<RelayUrl, Outcome>) {
+        let book = &self.ports.book;
+        let saving = async {
+            let choices = book.record(CHOICES).await?.unwrap_or_default();
+            let used = BTreeSet::from_iter(choices.all().flat_map(TopicChoice::relays));
+            let update = |saved: &mut BTreeMap<RelayUrl, Outcome>| {
+                for (relay, outcome) in outcomes {
+                    let earlier = saved.remove(&relay).unwrap_or_default();
+                    saved.insert(relay, outcome.after(earlier));
+                }
+                saved.retain(|relay, _| used.contains(relay));
+            };
+            book.update_record(OUTCOMES, update).await
+        };
+        if let Err(error) = saving.await {
+            tracing::debug!(%error, "failed to store what the relays of mailboxes last did");
+        }
+    }
+}

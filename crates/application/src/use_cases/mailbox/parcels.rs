@@ -1,0 +1,49 @@
+//! Seals and opens parcels with the key of an address.
+
+use kukuri_domain::{
+    SignedEvent,
+    mailbox::{Envelope, ParcelKey, ParcelLabel, Slot},
+};
+use kukuri_protocol::mailbox::{Letter, Parcel};
+use rand::seq::SliceRandom as _;
+
+use crate::ports::Identity;
+
+/// Seals a letter under a new key, and signs it as `writer`. Returns `None` if the key fails.
+pub(super) async fn seal_parcel(writer: &dyn Identity, letter: &Letter) -> Option<SignedEvent> {
+    let warn = |error: &_| tracing::warn!(%error, "a parcel was not sealed");
+    let key = ParcelKey::from_bytes(rand::random());
+    let mut slots = Vec::new();
+    for reader in &letter.readers {
+        let sealed = writer.seal(&key.to_hex(), *reader).await;
+        slots.push(Slot::from_nip44(&sealed.inspect_err(warn).ok()?)?);
+    }
+    slots.shuffle(&mut rand::rng());
+    let envelope = Envelope::seal(
+        &letter.contents,
+        writer.author(),
+        &key,
+        rand::random(),
+        slots,
+    )?;
+    let signed = writer.sign(envelope.draft(letter.label)).await;
+    signed.inspect_err(warn).ok()
+}
+
+/// Checks a parcel's signature, and opens it if a slot is for `reader`. Returns `None` if it is no genuine parcel.
+pub async fn open_parcel(reader: &dyn Identity, event: SignedEvent) -> Option<Parcel> {
+    let label = ParcelLabel::of(&event)?;
+    // A relay may send anything.
+    let event = event.verify().ok()?;
+    let writer = event.author();
+    let mut contents = None;
+    if let Some(envelope) = Envelope::decode(event.content()) {
+        for slot in &envelope.slots {
+            if let Some(text) = reader.open(&slot.to_nip44(), writer).await {
+                contents = ParcelKey::from_hex(&text).and_then(|key| envelope.open(writer, &key));
+                break;
+            }
+        }
+    }
+    Some(Parcel { label, contents })
+}

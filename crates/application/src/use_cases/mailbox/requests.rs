@@ -1,0 +1,452 @@
+//! The requests that show a mailbox, add relays to it, answer a proposal, and drop relays.
+
+use std::{collections::BTreeSet, time::Duration};
+
+use futures_util::future::join_all;
+use kukuri_domain::{
+    TopicId, TopicName, TopicRef,
+    limits::PROPOSED_RELAYS_MAX,
+    mailbox::{PROPOSAL_KEY, RelayUrl},
+    topic::{GroupId, Visibility},
+};
+use kukuri_protocol::{mailbox::Status, membership::Refused, safeguard::Safeguard};
+
+use super::{Mailboxes, trial::Trial};
+use crate::{
+    Failure,
+    catalogue::problems::MailboxProblem,
+    engine::{GroupError, Roster, TopicHandle, invitations::all_talks},
+    use_cases::{
+        context::{Local, Running, Stored},
+        mailbox_record::{CHOICES, Choices, OUTCOMES, Proposal, find_proposal},
+        preferences::{json, write},
+    },
+    views::{
+        Changed, MailboxFailure, MailboxProposal, MailboxRelay, MailboxRelayState, MailboxView,
+        NodeEvent, Standing, SwitchedOnView, TopicView, UnfitRelay,
+    },
+};
+
+/// A topic that can have a mailbox.
+struct Target {
+    topic: TopicHandle,
+    group: GroupId,
+    is_talk: bool,
+}
+
+impl Local {
+    pub(crate) async fn show_mailbox(&self, topic: &TopicRef) -> Result<MailboxView, Failure> {
+        let stored = self.stored();
+        let topic = stored.find_topic(topic).await?;
+        stored
+            .check_mailbox_topic(topic.id, topic.name, topic.visibility)
+            .await?;
+        stored.load_mailbox(topic.id).await
+    }
+}
+
+impl Running {
+    pub(crate) async fn suggest_relays(&self) -> Result<Vec<RelayUrl>, Failure> {
+        Ok(self.mailboxes()?.services.suggested.clone())
+    }
+
+    /// Adds typed relays, which must all pass the trial. Without any, it takes the first suggested ones that do.
+    pub(crate) async fn add_relays(
+        &self,
+        topic: &TopicRef,
+        typed: &[String],
+    ) -> Result<SwitchedOnView, Failure> {
+        let typed = parse_relays(typed)?;
+        let target = self.resolve_mailbox(topic).await?;
+        let mailboxes = self.mailboxes()?;
+        let group = target.group;
+        let id = group.local_id();
+        match target.topic.group().map(|group| group.standing()) {
+            Some(Standing::In) => {}
+            _ => return Err(GroupError::from(Refused::NotAMember).into()),
+        }
+        if typed.is_empty() && target.is_talk {
+            mailboxes
+                .change(|choices| choices.allow_inheriting(group))
+                .await?;
+        }
+        let choices = self.stored.load_choices().await?;
+        let used = choices.relays_of(id);
+        let mut unfit = Vec::new();
+        let added = if !typed.is_empty() {
+            choices.clone().add(group, &typed)?;
+            let new = Vec::from_iter(typed.iter().filter(|it| !used.contains(it)).cloned());
+            if let Some(UnfitRelay { url, error }) =
+                try_relays(mailboxes, &new).await?.into_iter().next()
+            {
+                let relay = url.host().to_owned();
+                return Err(MailboxProblem::RelayUnfit { relay, why: error }.into());
+            }
+            typed
+        } else if used.is_empty() {
+            find_fit_relays(mailboxes, choices, group, &mut unfit).await?
+        } else {
+            Vec::new()
+        };
+        if !added.is_empty() {
+            mailboxes
+                .change(|choices| choices.add(group, &added))
+                .await??;
+            let others = used.into_iter().filter(|relay| !added.contains(relay));
+            let proposed = added
+                .iter()
+                .cloned()
+                .chain(others)
+                .take(PROPOSED_RELAYS_MAX);
+            self.propose(&target.topic, proposed.collect()).await?;
+        }
+        let mailbox = self.announce_mailbox(id).await?;
+        Ok(SwitchedOnView { mailbox, unfit })
+    }
+
+    /// Accepts or declines the relays of the proposal. `seen` are those that the user was shown, or else empty.
+    pub(crate) async fn answer_proposal(
+        &self,
+        topic: &TopicRef,
+        is_accepted: bool,
+        seen: &[String],
+    ) -> Result<MailboxView, Failure> {
+        let seen = parse_relays(seen)?;
+        let Target { topic, group, .. } = self.resolve_mailbox(topic).await?;
+        let id = group.local_id();
+        let Some(proposal) = self.stored.find_members_proposal(id).await? else {
+            return Err(MailboxProblem::NoMailboxProposal {
+                topic: topic.name(),
+            }
+            .into());
+        };
+        if !seen.iter().all(|relay| proposal.relays.contains(relay)) {
+            return Err(MailboxProblem::MailboxProposalChanged {
+                topic: topic.name(),
+            }
+            .into());
+        }
+        let answer = |choices: &mut Choices| {
+            // The question names only the open ones. Without any, the user takes back an earlier no.
+            let open = proposal
+                .relays
+                .iter()
+                .filter(|relay| !choices.has_answered(id, relay));
+            let candidates = [seen, open.cloned().collect(), proposal.relays.clone()];
+            let relays = candidates
+                .into_iter()
+                .find(|relays| !relays.is_empty())
+                .unwrap_or_default();
+            if !is_accepted {
+                choices.decline(group, &relays);
+                return Ok(());
+            }
+            if !Safeguard::AcceptOnlyAdds.is_on() {
+                choices.switch_off(group);
+            }
+            choices.add(group, &relays)
+        };
+        self.mailboxes()?.change(answer).await??;
+        self.announce_mailbox(id).await
+    }
+
+    /// Drops these relays, or without any switches the mailbox off.
+    pub(crate) async fn drop_relays(
+        &self,
+        topic: &TopicRef,
+        typed: &[String],
+    ) -> Result<MailboxView, Failure> {
+        let typed = BTreeSet::from_iter(parse_relays(typed)?);
+        let Target { topic, group, .. } = self.resolve_mailbox(topic).await?;
+        let id = group.local_id();
+        let choices = self.stored.load_choices().await?;
+        if let Some(unknown) = typed.iter().find(|relay| !choices.has_answered(id, relay)) {
+            let relay = unknown.to_string();
+            return Err(MailboxProblem::RelayNotUsed {
+                topic: topic.name(),
+                relay,
+            }
+            .into());
+        }
+        let proposal = find_proposal(self.stored.store.as_ref(), id, self.stored.now()).await?;
+        let drop = |choices: &mut Choices| {
+            if typed.is_empty() {
+                choices.switch_off(group);
+                choices.decline(group, proposal.as_ref().map_or(&[], |it| &it.relays));
+            } else {
+                choices.drop_relays(group, &typed);
+            }
+            choices.relays_of(id)
+        };
+        let used = self.mailboxes()?.change(drop).await?;
+        let is_in = topic
+            .group()
+            .is_some_and(|it| it.standing() == Standing::In);
+        if let Some(mut own) = proposal.filter(|it| is_in && it.by == self.stored.profile.author) {
+            own.relays.retain(|relay| used.contains(relay));
+            self.propose(&topic, own.relays).await?;
+        }
+        self.announce_mailbox(id).await
+    }
+
+    pub(crate) async fn flush_mailbox(
+        &self,
+        topic: &TopicRef,
+        timeout_ms: u64,
+    ) -> Result<MailboxView, Failure> {
+        let id = self.stored.find_readable(topic).await?.id;
+        if let Some(mailboxes) = &self.stored.mailboxes {
+            mailboxes
+                .flush(Some(id), Duration::from_millis(timeout_ms))
+                .await;
+        }
+        self.stored.load_mailbox(id).await
+    }
+
+    fn mailboxes(&self) -> Result<&Mailboxes, Failure> {
+        self.stored.mailboxes.as_ref().ok_or_else(Failure::no_node)
+    }
+
+    async fn resolve_mailbox(&self, topic: &TopicRef) -> Result<Target, Failure> {
+        let topic = self.resolve_handle(topic).await?;
+        let keys = topic.keys();
+        let is_talk = self
+            .stored
+            .check_mailbox_topic(keys.id, topic.name(), keys.visibility)
+            .await?;
+        let group = keys.group;
+        Ok(Target {
+            topic,
+            group,
+            is_talk,
+        })
+    }
+
+    /// Writes the proposal unless it is that already. Without relays, deletes it.
+    async fn propose(&self, topic: &TopicHandle, relays: Vec<RelayUrl>) -> Result<(), Failure> {
+        let current = self.stored.find_members_proposal(topic.keys().id).await?;
+        if current.map(|it| it.relays).unwrap_or_default() != relays {
+            let value = (!relays.is_empty()).then(|| json(&relays)).transpose()?;
+            topic
+                .write_entries(vec![write(PROPOSAL_KEY, value)?])
+                .await?;
+        }
+        Ok(())
+    }
+
+    /// Makes other screens read the topics again, and returns the mailbox.
+    async fn announce_mailbox(&self, topic: TopicId) -> Result<MailboxView, Failure> {
+        self.engine.broadcast(NodeEvent::changed(Changed::Names));
+        self.stored.load_mailbox(topic).await
+    }
+}
+
+impl Stored {
+    /// Adds its mailbox to the view of each private topic that has a relay or an open proposal.
+    pub(crate) async fn add_mailboxes(&self, views: &mut [TopicView]) -> Result<(), Failure> {
+        let is_private = |view: &TopicView| view.visibility == Visibility::Private;
+        if !views.iter().any(is_private) {
+            return Ok(());
+        }
+        let choices = self.load_choices().await?;
+        for view in views.iter_mut().filter(|view| is_private(view)) {
+            let mailbox = self.build_mailbox(&choices, view.id).await?;
+            view.mailbox = (mailbox != MailboxView::default()).then(|| Box::new(mailbox));
+        }
+        Ok(())
+    }
+
+    pub(crate) async fn load_mailbox(&self, topic: TopicId) -> Result<MailboxView, Failure> {
+        self.build_mailbox(&self.load_choices().await?, topic).await
+    }
+
+    async fn load_choices(&self) -> Result<Choices, Failure> {
+        Ok(self.book.record(CHOICES).await?.unwrap_or_default())
+    }
+
+    async fn build_mailbox(
+        &self,
+        choices: &Choices,
+        topic: TopicId,
+    ) -> Result<MailboxView, Failure> {
+        let mut view = MailboxView {
+            proposal: self.find_open_proposal(choices, topic).await?,
+            ..MailboxView::default()
+        };
+        let Some(choice) = choices.get(topic).filter(|choice| choice.has_relays()) else {
+            return Ok(view);
+        };
+        let Status {
+            mut relays,
+            waiting,
+            evidence,
+        } = match &self.mailboxes {
+            Some(mailboxes) => mailboxes.status(topic).await.unwrap_or_default(),
+            None => Status::default(),
+        };
+        let mut saved = self.book.record(OUTCOMES).await?.unwrap_or_default();
+        let used = choice
+            .relays()
+            .into_iter()
+            .map(|url| (url, MailboxRelayState::Idle));
+        let clearing = choice
+            .clearing()
+            .iter()
+            .map(|url| (url.clone(), MailboxRelayState::Clearing));
+        for (url, state) in used.chain(clearing) {
+            let (state, outcome) = relays.remove(&url).unwrap_or((state, Default::default()));
+            let outcome = outcome.after(saved.remove(&url).unwrap_or_default());
+            view.relays.push(MailboxRelay {
+                is_inherited: choice.is_inherited(&url),
+                url,
+                state,
+                read_at: outcome.read_at,
+                stored_at: outcome.stored_at,
+                failure: outcome
+                    .failure
+                    .map(|(error, at)| MailboxFailure { error, at }),
+            });
+        }
+        if let Some(people) = evidence.missing {
+            let missing = view.missing.insert(Vec::new());
+            for person in people {
+                missing.push(self.get_profile(person).await?.author);
+            }
+        }
+        Ok(MailboxView {
+            pause: evidence.pause,
+            waiting,
+            has_log: evidence.has_log,
+            ..view
+        })
+    }
+
+    async fn find_open_proposal(
+        &self,
+        choices: &Choices,
+        topic: TopicId,
+    ) -> Result<Option<MailboxProposal>, Failure> {
+        let Some(Proposal { by, mut relays }) =
+            find_proposal(self.store.as_ref(), topic, self.now()).await?
+        else {
+            return Ok(None);
+        };
+        relays.retain(|relay| !choices.has_answered(topic, relay));
+        if relays.is_empty() || self.find_members_proposal(topic).await?.is_none() {
+            return Ok(None);
+        }
+        let by = self.get_profile(by).await?.author;
+        Ok(Some(MailboxProposal { by, relays }))
+    }
+
+    /// The proposal, if its author and the user are still members.
+    async fn find_members_proposal(&self, topic: TopicId) -> Result<Option<Proposal>, Failure> {
+        let Some(proposal) = find_proposal(self.store.as_ref(), topic, self.now()).await? else {
+            return Ok(None);
+        };
+        let roster = match &self.engine {
+            Some(engine) => engine.roster(topic).await?,
+            None => self
+                .book
+                .group(topic)
+                .await?
+                .and_then(|group| Roster::stored(group, self.now())),
+        };
+        let people = roster.map(|roster| roster.people()).unwrap_or_default();
+        Ok(
+            (people.contains(&proposal.by) && people.contains(&self.profile.author))
+                .then_some(proposal),
+        )
+    }
+
+    /// Refuses a topic that can have no mailbox. Returns whether it is a talk.
+    async fn check_mailbox_topic(
+        &self,
+        id: TopicId,
+        name: TopicName,
+        visibility: Visibility,
+    ) -> Result<bool, Failure> {
+        if visibility == Visibility::Public {
+            return Err(MailboxProblem::MailboxNeedsPrivateTopic { topic: name }.into());
+        }
+        let talks = all_talks(self.store.as_ref()).await?;
+        let with = talks
+            .iter()
+            .find(|talk| talk.topic == id)
+            .map(|talk| talk.person);
+        if name.is_of_devices() || with == Some(self.profile.author) {
+            return Err(MailboxProblem::NoMailboxForOneself.into());
+        }
+        Ok(with.is_some())
+    }
+}
+
+/// Reads typed URLs, each once.
+fn parse_relays(typed: &[String]) -> Result<Vec<RelayUrl>, MailboxProblem> {
+    let mut seen = BTreeSet::new();
+    let mut relays = Vec::new();
+    for text in typed {
+        let relay: RelayUrl = text.parse().map_err(|_| MailboxProblem::InvalidRelayUrl)?;
+        if seen.insert(relay.clone()) {
+            relays.push(relay);
+        }
+    }
+    Ok(relays)
+}
+
+/// Tries relays side by side, and returns those that fail.
+async fn try_relays(
+    mailboxes: &Mailboxes,
+    relays: &[RelayUrl],
+) -> Result<Vec<UnfitRelay>, Failure> {
+    let trial = Trial::prepare(&mailboxes.ports).await?;
+    let dialler = mailboxes.services.relays.as_ref();
+    let mut trials = Vec::new();
+    for url in relays {
+        trials.push(trial.run(dialler, url));
+    }
+    let outcomes = relays.iter().cloned().zip(join_all(trials).await);
+    let unfit = outcomes.filter_map(|(url, outcome)| {
+        Some(UnfitRelay {
+            url,
+            error: outcome.err()?,
+        })
+    });
+    Ok(unfit.collect())
+}
+
+/// The first suggested relays that pass the trial. It contacts no more than it has to.
+async fn find_fit_relays(
+    mailboxes: &Mailboxes,
+    choices: Choices,
+    group: GroupId,
+    unfit: &mut Vec<UnfitRelay>,
+) -> Result<Vec<RelayUrl>, Failure> {
+    let mut candidates = mailboxes.services.suggested.iter();
+    let mut fit: Vec<RelayUrl> = Vec::new();
+    loop {
+        let passed = fit.len();
+        while fit.len() < PROPOSED_RELAYS_MAX
+            && let Some(candidate) = candidates.next()
+        {
+            fit.push(candidate.clone());
+            if choices.clone().add(group, &fit).is_err() {
+                fit.pop();
+            }
+        }
+        if fit.len() == passed {
+            break;
+        }
+        unfit.extend(try_relays(mailboxes, &fit[passed..]).await?);
+        fit.retain(|url| unfit.iter().all(|it| it.url != *url));
+    }
+    match (fit.is_empty(), unfit.first()) {
+        (false, _) => Ok(fit),
+        (true, None) => Err(MailboxProblem::NoRelaySuggested.into()),
+        (true, Some(first)) => {
+            let relay = first.url.host().to_owned();
+            let why = first.error.clone();
+            Err(MailboxProblem::NoRelayFit { relay, why }.into())
+        }
+    }
+}

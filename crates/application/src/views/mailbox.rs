@@ -1,0 +1,97 @@
+//! The mailbox of a private topic.
+
+use kukuri_domain::{UnixMs, mailbox::RelayUrl};
+use serde::{Deserialize, Serialize};
+
+use super::{AuthorView, MailboxPause, MailboxRelayState, json};
+use crate::ports::RelayError;
+
+/// The mailbox of a private topic on this device.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct MailboxView {
+    /// The relays that this device uses, and those that it is clearing.
+    pub relays: Vec<MailboxRelay>,
+    /// The proposal that the user has yet to answer.
+    pub proposal: Option<MailboxProposal>,
+    /// The other members who use none of these relays; `None` until one was read.
+    pub missing: Option<Vec<AuthorView>>,
+    /// Why posts stay out of it.
+    pub pause: Option<MailboxPause>,
+    /// The parcels that wait for their turn, at all relays together.
+    pub waiting: usize,
+    /// Whether the topic's log, with every removal, is in the mailbox.
+    pub has_log: bool,
+}
+
+impl MailboxView {
+    /// Whether this device uses a relay.
+    pub fn is_on(&self) -> bool {
+        let mut relays = self.relays.iter();
+        relays.any(|relay| relay.state != MailboxRelayState::Clearing)
+    }
+}
+
+/// One relay of a mailbox. Its times and its failure are those of all topics that use it.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct MailboxRelay {
+    /// Its URL. The path may be a secret of the members.
+    pub url: RelayUrl,
+    /// Where it stands.
+    pub state: MailboxRelayState,
+    /// Whether a talk has it from a topic that its two people share.
+    pub is_inherited: bool,
+    /// When it last answered a fetch.
+    #[serde(with = "json::time_option")]
+    #[cfg_attr(feature = "typescript", ts(type = "string | null"))]
+    pub read_at: Option<UnixMs>,
+    /// When it last gave back a parcel that it had been sent.
+    #[serde(with = "json::time_option")]
+    #[cfg_attr(feature = "typescript", ts(type = "string | null"))]
+    pub stored_at: Option<UnixMs>,
+    /// Its last failure, unless it has recovered.
+    pub failure: Option<MailboxFailure>,
+}
+
+/// A failure of a relay.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct MailboxFailure {
+    /// What went wrong.
+    pub error: RelayError,
+    /// When.
+    #[serde(with = "json::time")]
+    #[cfg_attr(feature = "typescript", ts(type = "string"))]
+    pub at: UnixMs,
+}
+
+/// Relays that a member proposes, and that the user has neither accepted nor declined.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct MailboxProposal {
+    /// The member. A thief of their device can write in their name.
+    pub by: AuthorView,
+    /// The relays.
+    pub relays: Vec<RelayUrl>,
+}
+
+/// A mailbox after relays were added.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct SwitchedOnView {
+    /// The mailbox.
+    pub mailbox: MailboxView,
+    /// The suggested relays that were tried, and failed.
+    pub unfit: Vec<UnfitRelay>,
+}
+
+/// A relay that has failed the trial.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct UnfitRelay {
+    /// Its URL.
+    pub url: RelayUrl,
+    /// Why.
+    pub error: RelayError,
+}
