@@ -16,6 +16,7 @@ pub mod entry;
 pub mod event;
 pub mod file;
 mod id;
+pub mod ip;
 pub mod language;
 pub mod limits;
 pub mod mailbox;
