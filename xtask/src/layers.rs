@@ -130,6 +130,11 @@ pub const LAYERS: &[Layer] = &[
         must_not_use: &["iroh*", "n0-mainline", "sea-orm*", "rusqlite*"],
     },
     Layer {
+        package: "kukuri-infra-nostr",
+        may_know: &["kukuri-domain", "kukuri-ports"],
+        must_not_use: ADAPTED,
+    },
+    Layer {
         package: "kukuri-infra-metrics",
         may_know: &["kukuri-domain", "kukuri-application"],
         must_not_use: ADAPTED,
@@ -174,6 +179,7 @@ pub const LAYERS: &[Layer] = &[
             "kukuri-infra-files",
             "kukuri-infra-keyring",
             "kukuri-infra-metrics",
+            "kukuri-infra-nostr",
             "kukuri-infra-pictures",
             "kukuri-infra-push",
             "kukuri-node",
@@ -305,6 +311,7 @@ pub const LAYERS: &[Layer] = &[
             "kukuri-infra-iroh",
             "kukuri-infra-db",
             "kukuri-infra-keyring",
+            "kukuri-infra-nostr",
             "kukuri-node",
             "kukuri-pkarr-relay",
         ],

@@ -21,7 +21,8 @@ pub use document::{KeyView, default_document, shown};
 pub use keys::{KEYS, Key, Kind};
 pub use settings::{
     ChosenStore, DhtSettings, DiscoverySettings, KeyringSettings, KeyringStore, LogFormat,
-    LogSettings, NetworkMode, NetworkSettings, PublishAddresses, Settings, WebSettings,
+    LogSettings, MailboxSettings, NetworkMode, NetworkSettings, PublishAddresses, Settings,
+    WebSettings,
 };
 pub use sources::{ENV_PREFIX, RESERVED_VARIABLES};
 pub use values::parse_address;

@@ -22,11 +22,7 @@ pub(crate) async fn config(settings: &Settings) -> Result<HttpsConfig, Failure> 
         None
     });
     let file = settings.network.ca_file.clone();
-    let servers = servers(settings);
-    let uses_tls = !servers.iter().all(|url| url.starts_with("http:"))
-        || proxy.is_some()
-        || settings.web.public_url.is_some()
-        || settings.web.app_url.is_some();
+    let uses_tls = uses_tls(settings, proxy.as_ref());
     let read = tokio::task::spawn_blocking(move || {
         let mut authorities = match file {
             Some(path) => {
@@ -46,6 +42,14 @@ pub(crate) async fn config(settings: &Settings) -> Result<HttpsConfig, Failure> 
     let read = read.await;
     let authorities = read.map_err(Failure::unexpected)??;
     Ok(HttpsConfig { proxy, authorities })
+}
+
+/// Whether the settings name a server with TLS. Only then does [`config`] read the system's certificates.
+pub(crate) fn uses_tls(settings: &Settings, proxy: Option<&Proxy>) -> bool {
+    !servers(settings).iter().all(|url| url.starts_with("http:"))
+        || proxy.is_some()
+        || settings.web.public_url.is_some()
+        || settings.web.app_url.is_some()
 }
 
 /// The proxy that the environment names for the node's servers.

@@ -17,6 +17,7 @@ mod codes;
 mod dht_nodes;
 mod https;
 pub mod keys;
+mod mailbox;
 mod metrics;
 mod open;
 mod place;

@@ -48,6 +48,7 @@ use crate::{
     dht_nodes::{self, DhtNodes},
     https,
     keys::{KeySource, Opened},
+    mailbox,
     metrics::Meters,
     place::Place,
     profile::before_creating_database,
@@ -215,6 +216,7 @@ pub async fn start(plan: Plan) -> Result<Running, Failure> {
         database.keep_names_in(names, false).await;
         services.doctor = Some(checks::doctor(place));
         services.host_name = host_name();
+        services.mailbox = Some(mailbox::services(&settings, &https));
         services.metering = Some(Arc::new(SystemMetering::default()));
         services.profile = Some(Arc::new(place.unattended()));
         services.archives = Some(Arc::new(BackupFiles(place.home.clone())));

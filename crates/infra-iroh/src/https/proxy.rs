@@ -68,7 +68,7 @@ impl Proxy {
     }
 
     /// The URL with user and password.
-    pub(crate) fn url(&self) -> Url {
+    pub fn url(&self) -> Url {
         self.0.clone()
     }
 }

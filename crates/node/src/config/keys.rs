@@ -165,6 +165,19 @@ pub const KEYS: &[Key] = &[
         "days after which a private topic gets a new secret; 0 for never",
     ),
     key(
+        "mailbox.suggested",
+        Kind::List,
+        "[\"wss://nos.lol\", \"wss://relay.primal.net\", \"wss://offchain.pub\", \"wss://relay.damus.io\", \
+         \"wss://relay.ditto.pub\", \"wss://nostr21.com\", \"wss://yabu.me\", \"wss://nostr.einundzwanzig.space\"]",
+        "Nostr relays that kukuri tries, in this order, when you switch on a mailbox without naming any",
+    ),
+    key(
+        "mailbox.allow",
+        Kind::List,
+        "[]",
+        "URLs of Nostr relays that a mailbox may use although they have a private address or lack TLS",
+    ),
+    key(
         "storage.topic_bytes_max",
         Kind::Number,
         "1073741824",

@@ -9,7 +9,7 @@ use kukuri_application::{
     ports::KeyStore,
     protocol::membership::ROTATE_DAYS,
 };
-use kukuri_domain::{TopicName, peer::PeerSpec};
+use kukuri_domain::{TopicName, mailbox::RelayUrl, peer::PeerSpec};
 use serde::{Deserialize, Serialize};
 use url::Url;
 
@@ -29,6 +29,8 @@ pub struct Settings {
     pub discovery: DiscoverySettings,
     /// `topics.*`
     pub topics: TopicSettings,
+    /// `mailbox.*`
+    pub mailbox: MailboxSettings,
     /// `storage.*`
     pub storage: StorageSettings,
     /// `files.*`, `storage.files_bytes_max` and `storage.disk_free_min`
@@ -200,6 +202,37 @@ impl Default for TopicSettings {
     }
 }
 
+/// Public relays of different owners, from the default lists of Damus, Jumble and bitchat.
+const SUGGESTED_RELAYS: [&str; 8] = [
+    "wss://nos.lol",
+    "wss://relay.primal.net",
+    "wss://offchain.pub",
+    "wss://relay.damus.io",
+    "wss://relay.ditto.pub",
+    "wss://nostr21.com",
+    "wss://yabu.me",
+    "wss://nostr.einundzwanzig.space",
+];
+
+/// `mailbox.*`
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct MailboxSettings {
+    /// `mailbox.suggested`: the relays that are tried, in order, when the user names none. Each stands once.
+    pub suggested: Vec<RelayUrl>,
+    /// `mailbox.allow`: the relays that may have a private address, or lack TLS.
+    pub allow: Vec<RelayUrl>,
+}
+
+impl Default for MailboxSettings {
+    fn default() -> Self {
+        let parse = |url: &str| url.parse().expect("a URL without a mistake");
+        Self {
+            suggested: SUGGESTED_RELAYS.map(parse).into(),
+            allow: Vec::new(),
+        }
+    }
+}
+
 /// `storage.*`
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct StorageSettings {
@@ -345,6 +378,7 @@ impl Settings {
                 dht: read_dht(&mut r)?,
             },
             topics: read_topics(&mut r)?,
+            mailbox: read_mailbox(&mut r)?,
             storage: read_storage(&mut r)?,
             files: read_files(&mut r)?,
             keyring: KeyringSettings {
@@ -493,6 +527,24 @@ fn read_topics(r: &mut Reader) -> Result<TopicSettings, ConfigError> {
     Ok(settings)
 }
 
+fn read_mailbox(r: &mut Reader) -> Result<MailboxSettings, ConfigError> {
+    const SUGGESTED: &str = "mailbox.suggested";
+    let mut settings = MailboxSettings {
+        allow: r.list_of("mailbox.allow", parse_relay)?,
+        ..MailboxSettings::default()
+    };
+    // An empty list suggests none.
+    if r.is_set(SUGGESTED) {
+        settings.suggested.clear();
+        for relay in r.list_of(SUGGESTED, parse_relay)? {
+            if !settings.suggested.contains(&relay) {
+                settings.suggested.push(relay);
+            }
+        }
+    }
+    Ok(settings)
+}
+
 fn read_storage(r: &mut Reader) -> Result<StorageSettings, ConfigError> {
     let default = StorageSettings::default().topic_bytes_max;
     Ok(StorageSettings {
@@ -608,6 +660,15 @@ fn parse_url(text: &str) -> Result<String, String> {
             "'{text}' is not a URL: expected https://host or http://host"
         )),
     }
+}
+
+/// The message shows only the start of the text: a path may be a secret, and reports quote such messages.
+fn parse_relay(text: &str) -> Result<RelayUrl, String> {
+    text.parse().map_err(|error| {
+        let rest = text.split_once("://").map_or(text, |(_, rest)| rest);
+        let host = rest.split(['/', '?', '#']).next().unwrap_or_default();
+        format!("the item with '{host}': {error}")
+    })
 }
 
 fn parse_peer(text: &str) -> Result<PeerSpec, String> {

@@ -344,6 +344,28 @@ fn topics_of_a_first_start_are_names_and_may_be_none() {
 }
 
 #[test]
+fn suggested_relays_stand_once_and_may_be_none() {
+    let suggested = |list: &str| {
+        let settings = load_from(&format!("mailbox.suggested = {list}\n"), &[], &[]);
+        settings.expect("valid").mailbox.suggested
+    };
+    assert_eq!(suggested("[]"), []);
+    assert_eq!(suggested("['a.example', 'wss://a.example/']").len(), 1);
+    let key = KEYS.iter().find(|key| key.name == "mailbox.suggested");
+    let documented = suggested(key.expect("a key").default);
+    assert_eq!(documented, Settings::default().mailbox.suggested);
+}
+
+#[test]
+fn the_path_of_a_relay_is_not_repeated() {
+    let settings = typed("mailbox.allow", "'ws://a.example/secret'");
+    assert!(!format!("{settings:?}").contains("secret"));
+    let message = refused("mailbox.allow = 'https://a.example/secret'\n", &[], &[]);
+    assert!(message.contains("'a.example'"), "{message}");
+    assert!(!message.contains("secret"), "{message}");
+}
+
+#[test]
 fn a_value_that_looks_like_a_number_stays_text() {
     let settings = load_from("", &[("KUKURI_KEYRING__PASSPHRASE_FILE", "123")], &[]);
     let file = settings.expect("valid").keyring.passphrase_file;

@@ -39,7 +39,17 @@ fn effects() -> Vec<Effect> {
             file_services(Path::new("kukuri.db"), settings).settings
         )
     };
+    let allowed: Look = |settings: &Settings| {
+        let config = mailbox::relays_config(settings, &Default::default());
+        format!("{:?}", config.allowed)
+    };
+    let suggested: Look = |settings: &Settings| {
+        let services = mailbox::services(settings, &Default::default());
+        format!("{:?}", services.suggested)
+    };
     vec![
+        ("mailbox.allow", "ws://a.example", allowed, "a.example"),
+        ("mailbox.suggested", "a.example", suggested, "a.example"),
         ("files.fetch", "all", files, "fetch: All"),
         ("files.metered", "yes", files, "is_metered: Some(true)"),
         ("files.carry", "false", files, "carry: false"),
@@ -301,6 +311,15 @@ fn by_default_a_node_publishes_its_relay_and_its_addresses() {
         network_config(&hidden, &Copies::default()).published,
         PublishedAddresses::Relay
     );
+}
+
+#[test]
+fn only_the_mode_lan_dials_no_relay_of_a_mailbox() {
+    for (mode, is_enabled) in [("internet", true), ("serverless", true), ("lan", false)] {
+        let settings = settings(vec![format!("network.mode={mode}")]);
+        let config = mailbox::relays_config(&settings, &Default::default());
+        assert_eq!(config.is_enabled, is_enabled, "{mode}");
+    }
 }
 
 #[test]

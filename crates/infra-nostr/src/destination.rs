@@ -1,0 +1,72 @@
+//! Where a connection to a relay may go: to the public internet over TLS, or to a URL that the user has listed.
+
+use std::{io, net::SocketAddr, time::Duration};
+
+use kukuri_domain::{ip::is_public, mailbox::RelayUrl};
+use kukuri_ports::RelayError;
+use url::{Host, Url};
+
+use crate::{RelaysConfig, unreachable};
+
+/// Longest wait for a name behind a proxy, where often no name server answers.
+const PROXIED_LOOKUP_MAX: Duration = Duration::from_secs(2);
+
+/// The first hop to a relay.
+pub(crate) enum Destination {
+    /// The relay's own sockets.
+    Direct(Vec<SocketAddr>),
+    /// A proxy, which resolves the relay's name itself.
+    Proxy(Url),
+}
+
+/// The URL of the request that opens the WebSocket.
+pub(crate) fn http_url(relay: &RelayUrl) -> Result<Url, RelayError> {
+    let url = relay.as_str().replacen("ws", "http", 1);
+    Url::parse(&url).map_err(|error| unreachable(&error))
+}
+
+/// Checks a relay, whose [`http_url`] is `url`, and finds the way to it.
+pub(crate) async fn find(
+    relay: &RelayUrl,
+    url: &Url,
+    config: &RelaysConfig,
+) -> Result<Destination, RelayError> {
+    let is_listed = config.allowed.contains(relay);
+    if !is_listed && !relay.is_secure() {
+        return Err(RelayError::NotAllowed);
+    }
+    let proxy = relay.is_secure().then(|| (config.find_proxy)(url));
+    let Some(proxy) = proxy.flatten() else {
+        let sockets = resolve(url).await.map_err(|error| unreachable(&error))?;
+        if !is_listed {
+            check_public(&sockets)?;
+        }
+        return Ok(Destination::Direct(sockets));
+    };
+    // A name that only the proxy can resolve is left to it. The certificate must still be valid for that name.
+    if !is_listed
+        && let Ok(Ok(sockets)) = tokio::time::timeout(PROXIED_LOOKUP_MAX, resolve(url)).await
+    {
+        check_public(&sockets)?;
+    }
+    Ok(Destination::Proxy(proxy))
+}
+
+async fn resolve(url: &Url) -> io::Result<Vec<SocketAddr>> {
+    let port = url.port_or_known_default().unwrap_or_default();
+    // `Url` also reads spellings such as `0x7f.1` as an address, and the client dials those without a look-up.
+    Ok(match url.host() {
+        Some(Host::Ipv4(ip)) => vec![(ip, port).into()],
+        Some(Host::Ipv6(ip)) => vec![(ip, port).into()],
+        Some(Host::Domain(name)) => tokio::net::lookup_host((name, port)).await?.collect(),
+        None => Vec::new(),
+    })
+}
+
+fn check_public(sockets: &[SocketAddr]) -> Result<(), RelayError> {
+    if sockets.iter().all(|socket| is_public(socket.ip())) {
+        Ok(())
+    } else {
+        Err(RelayError::NotAllowed)
+    }
+}

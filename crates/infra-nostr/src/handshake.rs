@@ -1,0 +1,43 @@
+//! The opening handshake of WebSocket (RFC 6455, section 4.1).
+
+use data_encoding::BASE64;
+use kukuri_ports::RelayError;
+use reqwest::{Client, StatusCode, Upgraded, header};
+use url::Url;
+
+use crate::request_failed;
+
+/// The text that a server appends to the key before it hashes it.
+const ACCEPT_SUFFIX: &str = "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
+
+/// Some front servers refuse a client without a name. It has no version: the kind of a parcel tells as much.
+const USER_AGENT: &str = "kukuri";
+
+/// Asks for the upgrade, and returns the stream on which frames follow.
+pub(crate) async fn upgrade(client: &Client, url: Url) -> Result<Upgraded, RelayError> {
+    let key = BASE64.encode(&rand::random::<[u8; 16]>());
+    let request = client
+        .get(url)
+        .header(header::USER_AGENT, USER_AGENT)
+        .header(header::CONNECTION, "Upgrade")
+        .header(header::UPGRADE, "websocket")
+        .header(header::SEC_WEBSOCKET_VERSION, "13")
+        .header(header::SEC_WEBSOCKET_KEY, &key);
+    let response = request.send().await.map_err(request_failed)?;
+    let status = response.status();
+    if status != StatusCode::SWITCHING_PROTOCOLS {
+        let detail = format!("the server answers {status}");
+        return Err(RelayError::Unreachable { detail });
+    }
+    let accept = response.headers().get(header::SEC_WEBSOCKET_ACCEPT);
+    if accept.is_none_or(|accept| *accept != expected_accept(&key)) {
+        let detail = "the server does not speak WebSocket".to_owned();
+        return Err(RelayError::Unreachable { detail });
+    }
+    response.upgrade().await.map_err(request_failed)
+}
+
+fn expected_accept(key: &str) -> String {
+    let hash = sha1_smol::Sha1::from(format!("{key}{ACCEPT_SUFFIX}"));
+    BASE64.encode(&hash.digest().bytes())
+}

@@ -1,0 +1,43 @@
+//! Composes what mailboxes need: the way to Nostr relays, with the node's proxy and certificate authorities.
+//!
+//! Must cost a node without a mailbox nothing, so the system's certificates are read at the first dial.
+
+use std::sync::Arc;
+
+use kukuri_application::mailbox::MailboxServices;
+use kukuri_infra_iroh::https::{HttpsConfig, Proxy};
+use kukuri_infra_nostr::{RelaysConfig, WebSocketRelays};
+use kukuri_node::{Settings, config::NetworkMode};
+
+/// The adapter, and the relays to suggest. Contacts none.
+pub(crate) fn services(settings: &Settings, https: &HttpsConfig) -> MailboxServices {
+    MailboxServices {
+        relays: Arc::new(WebSocketRelays::new(relays_config(settings, https))),
+        suggested: settings.mailbox.suggested.clone(),
+    }
+}
+
+pub(crate) fn relays_config(settings: &Settings, https: &HttpsConfig) -> RelaysConfig {
+    let has_system_roots = crate::https::uses_tls(settings, https.proxy.as_ref());
+    let https = https.clone();
+    RelaysConfig {
+        is_enabled: settings.network.mode != NetworkMode::Lan,
+        allowed: settings.mailbox.allow.clone(),
+        load_tls: Arc::new(move || {
+            let mut https = https.clone();
+            if !has_system_roots {
+                https.authorities.add_system();
+            }
+            https.client_tls()
+        }),
+        find_proxy: Box::new(|url| {
+            // A value that is no Unicode is no URL.
+            let found = Proxy::for_servers(&[url.to_string()], |name| std::env::var(name).ok());
+            let proxy = found.unwrap_or_else(|error| {
+                tracing::warn!("{error}");
+                None
+            });
+            proxy.as_ref().map(Proxy::url)
+        }),
+    }
+}
