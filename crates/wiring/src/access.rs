@@ -169,7 +169,7 @@ impl Access {
         Self::offline(place, false, Some(lock)).await
     }
 
-    async fn read_only(place: &Place) -> Result<Self, Failure> {
+    pub(crate) async fn read_only(place: &Place) -> Result<Self, Failure> {
         if !place.home.database().exists() {
             let profile = place.home.profile().to_owned();
             let folder = place.shown_home();

@@ -12,8 +12,11 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     catalogue::{Words, causes::Cause},
-    ports::Reason,
+    ports::{Reason, RelayError},
+    views::MailboxPause,
 };
+
+pub use words::explain_pause;
 
 /// What a check found, or why nothing was looked at. Sizes and times are texts such as "1.2 MiB" and
 /// "58 min", which are the same in every language.
@@ -358,6 +361,51 @@ pub enum Finding {
         browser: String,
         /// Why, in English.
         text: String,
+    },
+    /// A relay of a mailbox has answered, and not failed since.
+    MailboxServerWorks {
+        /// Its host. Its path may be a secret.
+        host: String,
+        /// How long ago it last answered.
+        secs: u64,
+    },
+    /// A relay of a mailbox has neither answered nor failed yet.
+    MailboxServerUntried {
+        /// Its host.
+        host: String,
+    },
+    /// A relay of a mailbox has failed, and not recovered.
+    MailboxServerFailed {
+        /// Its host.
+        host: String,
+        /// How long ago.
+        secs: u64,
+        /// What went wrong.
+        error: RelayError,
+    },
+    /// A member proposes relays, and the user has not answered.
+    MailboxProposed {
+        /// In which topic.
+        topic: TopicName,
+    },
+    /// Own posts stay out of a mailbox.
+    MailboxPaused {
+        /// That of which topic.
+        topic: TopicName,
+        /// Why.
+        pause: MailboxPause,
+    },
+    /// Some members use no relay of a mailbox.
+    MailboxUnused {
+        /// That of which topic.
+        topic: TopicName,
+        /// Their names, or the first digits of their keys.
+        people: Vec<String>,
+    },
+    /// Parcels wait for their turn at the relays.
+    MailboxParcelsWait {
+        /// How many.
+        count: usize,
     },
     /// The host has the app, and a relay answers.
     AppServed {

@@ -10,7 +10,7 @@ use std::{
 };
 
 use async_trait::async_trait;
-use kukuri_domain::TopicName;
+use kukuri_domain::{TopicName, UnixMs};
 use tokio::time::sleep;
 
 use crate::{
@@ -18,7 +18,7 @@ use crate::{
     catalogue::problems::BrowserProblem,
     ports::{Reason, RelayKind, UdpTarget},
     use_cases::doctor::{DatabaseFile, FileRoom, NodeState, Probe, RelayError, VaultState},
-    views::{AutoBackupView, SiteObservation},
+    views::{AutoBackupView, SiteObservation, TopicView},
 };
 
 /// The number of nodes in the fake DHT.
@@ -51,6 +51,8 @@ pub struct FakeProbe {
     pub auto_backups: Option<AutoBackupView>,
     /// The answer of [`Probe::unsaved_topics`].
     pub unsaved_topics: Vec<TopicName>,
+    /// The answer of [`Probe::stored_topics`].
+    pub stored_topics: (Vec<TopicView>, UnixMs),
     /// The answer of [`Probe::vault`].
     pub vault: Result<VaultState, Failure>,
     /// The answer of [`Probe::is_clock_synchronised`].
@@ -85,6 +87,7 @@ impl Default for FakeProbe {
             files: Ok(None),
             auto_backups: None,
             unsaved_topics: Vec::new(),
+            stored_topics: (Vec::new(), UnixMs(0)),
             vault: Ok(VaultState::NoSealedFile),
             is_clock_synchronised: None,
             usual_address: None,
@@ -164,6 +167,10 @@ impl Probe for FakeProbe {
 
     async fn unsaved_topics(&self) -> Result<Vec<TopicName>, Failure> {
         Ok(self.unsaved_topics.clone())
+    }
+
+    async fn stored_topics(&self) -> Result<(Vec<TopicView>, UnixMs), Failure> {
+        Ok(self.stored_topics.clone())
     }
 
     async fn vault(&self) -> Result<VaultState, Failure> {

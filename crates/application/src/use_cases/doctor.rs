@@ -5,6 +5,7 @@
 
 mod app;
 mod judge;
+mod mailboxes;
 mod members;
 mod network;
 mod probe;
@@ -149,6 +150,11 @@ impl Doctor {
                 run.check(CheckName::Members, members).await?;
             }
         }
+        // They share a released name, because an earlier client cannot read a check with a new one.
+        for outcome in self.judge_mailboxes(node).await {
+            run.check(CheckName::PrivateTopics, async { outcome })
+                .await?;
+        }
         Ok(run.finish())
     }
 
@@ -193,6 +199,18 @@ impl Doctor {
         let mut run = Run::new(ignore);
         let Ok(()) = self.check_network(&mut run, None).await;
         run.finish()
+    }
+
+    /// What the node knows of the mailboxes, or else the database.
+    async fn judge_mailboxes(&self, node: Option<&Node>) -> Vec<Outcome> {
+        if let Some(Node { client, status }) = node {
+            return mailboxes::judge(&status.topics, client.now());
+        }
+        match timeout(CHECK_MAX, self.probe.stored_topics()).await {
+            Ok(Ok((topics, now))) => mailboxes::judge(&topics, now),
+            // The check of the database reports one that is missing, fails or hangs.
+            Ok(Err(_)) | Err(_) => Vec::new(),
+        }
     }
 
     /// Checks what can keep a node from its peers.

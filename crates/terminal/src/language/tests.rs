@@ -34,6 +34,10 @@ fn every<T: DeserializeOwned + Debug>() -> Vec<T> {
         "url": "https://home.example", "date": "2026-01-31", "folder": "/mnt", "days": 8,
         "files": 34, "posts": 3, "last": "2 GiB",
     });
+    fields["host"] = json!("one.example");
+    fields["error"] = json!({ "kind": "silent" });
+    fields["pause"] = json!("restored");
+    fields["people"] = json!(["ken"]);
     let example = |kind: &str| {
         fields["kind"] = json!(kind);
         // `why` is a text, a reason, or words in both languages.

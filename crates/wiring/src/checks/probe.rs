@@ -17,9 +17,9 @@ use kukuri_application::{
         Clock as _, KeyStore, Reason, RelayKind, StoreError, Timeline as _, TopicBook as _,
         UdpTarget, VaultError,
     },
-    views::{AutoBackupView, SiteObservation},
+    views::{AutoBackupView, SiteObservation, TopicView},
 };
-use kukuri_domain::{AuthorId, TopicName};
+use kukuri_domain::{AuthorId, TopicName, UnixMs};
 use kukuri_infra_db::{Database, check_room};
 use kukuri_infra_iroh::probe::{self, RelayFailure};
 use kukuri_infra_keyring::OsVault;
@@ -31,7 +31,7 @@ use kukuri_node::{
     platform::SystemClock,
 };
 
-use crate::{archive, https, keys, place::Place, start};
+use crate::{Access, archive, https, keys, place::Place, start};
 
 pub(super) struct SystemProbe(pub(super) Place);
 
@@ -131,6 +131,14 @@ impl Probe for SystemProbe {
 
     async fn unsaved_topics(&self) -> Result<Vec<TopicName>, Failure> {
         archive::auto_backups(&self.0).list_unsaved().await
+    }
+
+    async fn stored_topics(&self) -> Result<(Vec<TopicView>, UnixMs), Failure> {
+        let access = Box::pin(Access::read_only(&self.0)).await?;
+        let topics = access.client().topics().await;
+        let now = access.client().now();
+        access.close().await?;
+        Ok((topics?, now))
     }
 
     async fn vault(&self) -> Result<VaultState, Failure> {

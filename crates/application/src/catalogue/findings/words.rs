@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use kukuri_domain::{TopicName, words};
+use kukuri_domain::{TopicName, limits::MAILBOX_DEVICES_MAX, words};
 
 use crate::{
     catalogue::{
@@ -10,7 +10,50 @@ use crate::{
         findings::{Finding, TopicRoom},
     },
     ports::Reason,
+    views::MailboxPause,
 };
+
+/// Why own posts stay out of a mailbox, as a sentence without its last stop.
+pub fn explain_pause(pause: MailboxPause) -> Words {
+    let Words { en, ja } = match pause {
+        MailboxPause::LostDevice => words!(
+            "a lost device could read them there",
+            "なくした端末に読まれるおそれがあるため"
+        ),
+        MailboxPause::Restored => words!(
+            "this device was restored, and must first be online together with a member",
+            "この端末は復元後、まだメンバーと同時にオンラインになっていないため"
+        ),
+        MailboxPause::TooManyDevices => words!(
+            "the topic has more than {MAILBOX_DEVICES_MAX} devices",
+            "トピックの端末が {MAILBOX_DEVICES_MAX} 台を超えているため"
+        ),
+        MailboxPause::FloodedLog => words!(
+            "a member has flooded the topic's log",
+            "トピックの記録に大量の書き込みをしたメンバーがいるため"
+        ),
+    };
+    words!(
+        "your messages stay out of the mailbox: {en}",
+        "{ja}、メッセージをメールボックスに入れていません"
+    )
+}
+
+/// "4 min ago"
+fn time_ago(secs: u64) -> Words {
+    let minutes = secs / 60;
+    let hours = minutes / 60;
+    let days = hours / 24;
+    if secs < 90 {
+        words!("{secs} s ago", "{secs} 秒前")
+    } else if minutes < 90 {
+        words!("{minutes} min ago", "{minutes} 分前")
+    } else if hours < 48 {
+        words!("{hours} h ago", "{hours} 時間前")
+    } else {
+        words!("{days} days ago", "{days} 日前")
+    }
+}
 
 impl Finding {
     /// The finding in every language.
@@ -320,6 +363,47 @@ impl Finding {
             Finding::PushFailed { browser, text } => words!(
                 "the last notification to {browser} failed: {text}",
                 "{browser} への最後の通知を送れませんでした: {text}"
+            ),
+            Finding::MailboxServerWorks { host, secs } => {
+                let Words { en, ja } = time_ago(*secs);
+                words!(
+                    "the mailbox server {host} last answered {en}",
+                    "メールボックスのサーバー {host} の最後の応答は {ja}です"
+                )
+            }
+            Finding::MailboxServerUntried { host } => words!(
+                "the mailbox server {host} has not answered yet",
+                "メールボックスのサーバー {host} からは、まだ応答がありません"
+            ),
+            Finding::MailboxServerFailed { host, secs, error } => {
+                let Words { en, ja } = time_ago(*secs);
+                let Words {
+                    en: why_en,
+                    ja: why_ja,
+                } = error.words();
+                words!(
+                    "the mailbox server {host} failed {en}: {why_en}",
+                    "メールボックスのサーバー {host} で {ja}にエラー: {why_ja}"
+                )
+            }
+            Finding::MailboxProposed { topic } => words!(
+                "#{topic}: a member suggests a mailbox, and you have not answered",
+                "#{topic}: メールボックスの提案に、まだ返事をしていません"
+            ),
+            Finding::MailboxPaused { topic, pause } => {
+                let Words { en, ja } = explain_pause(*pause);
+                words!("#{topic}: {en}", "#{topic}: {ja}")
+            }
+            Finding::MailboxUnused { topic, people } => {
+                let people = people.join(", ");
+                words!(
+                    "#{topic}: the mailbox is not used by {people}",
+                    "#{topic}: メールボックスを使っていないメンバー: {people}"
+                )
+            }
+            Finding::MailboxParcelsWait { count } => words!(
+                "parcels that wait for a mailbox server: {count}",
+                "メールボックスへの送信待ち: {count} 件"
             ),
             Finding::AppServed { url, files } => words!(
                 "{url} has its {files} files intact, and a relay answers",

@@ -19,7 +19,7 @@ use crate::{
     ports::{Reason, RelayKind, UdpTarget},
     views::{
         AuthorView, AutoBackupView, ExplainView, FileUsage, OwnDevicesView, PeerView,
-        PushObservation, SiteObservation, StatusView, WebObservation,
+        PushObservation, SiteObservation, StatusView, TopicView, WebObservation,
     },
 };
 
@@ -66,6 +66,12 @@ pub trait Probe: Send + Sync {
     /// # Errors
     /// Those of [`database`](Self::database).
     async fn unsaved_topics(&self) -> Result<Vec<TopicName>, Failure>;
+
+    /// The joined topics as the database has them, and the present time.
+    ///
+    /// # Errors
+    /// Those of [`database`](Self::database), and that there is none yet.
+    async fn stored_topics(&self) -> Result<(Vec<TopicView>, UnixMs), Failure>;
 
     /// Tests the vault that has the keys, or that a new profile would use.
     ///

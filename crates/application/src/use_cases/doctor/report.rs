@@ -14,7 +14,8 @@ use serde_json::Value;
 
 use crate::{
     Failure,
-    catalogue::{causes::Conclusion, size::size_text},
+    catalogue::{causes::Conclusion, findings::Finding, size::size_text},
+    ports::RelayError,
     use_cases::doctor::NodeReports,
     views::{CheckResult, ChecksView, ExplainView, PeerView, StatusView, TopicView},
 };
@@ -183,10 +184,42 @@ impl Report {
                 CheckResult::Skipped => "-",
             };
             let name = json_word(&check.name);
-            let detail = self.placeholders.text(&check.detail);
+            let named = check.finding.as_ref().and_then(|it| self.rename(it));
+            let detail = named.map_or_else(|| check.detail.clone(), |it| it.to_string());
+            let detail = self.placeholders.text(&detail);
             format!("{result:<6} {name:<14} {detail} ({} ms)", check.took_ms)
         });
         checks.collect()
+    }
+
+    /// A finding about a mailbox with placeholders for its host or its people; `None` for any other. These may
+    /// consist of plain words, such as `relay.local`, which a redacted text keeps.
+    fn rename(&mut self, finding: &Finding) -> Option<Finding> {
+        let mut finding = finding.clone();
+        match &mut finding {
+            Finding::MailboxServerFailed {
+                host,
+                error: RelayError::Unreachable { detail } | RelayError::Refused { detail },
+                ..
+            } => {
+                let name = host.rsplit_once(':').map_or(host.as_str(), |(it, _)| it);
+                let placeholder = self.placeholders.of(Kind::Address, &[host]);
+                *detail = detail.replace(name, &placeholder);
+                *host = placeholder;
+            }
+            Finding::MailboxServerFailed { host, .. }
+            | Finding::MailboxServerWorks { host, .. }
+            | Finding::MailboxServerUntried { host } => {
+                *host = self.placeholders.of(Kind::Address, &[host]);
+            }
+            Finding::MailboxUnused { people, .. } => {
+                for name in people {
+                    *name = self.placeholders.of(Kind::Person, &[name]);
+                }
+            }
+            _ => return None,
+        }
+        Some(finding)
     }
 
     fn node(&mut self) -> Vec<String> {

@@ -22,7 +22,10 @@ use crate::{
         vault::FakeIdentity,
     },
     use_cases::doctor::{DatabaseFile, FileRoom, NodeState, RelayError, TopicUsage},
-    views::{ExplainView, FileUsage, Standing},
+    views::{
+        AuthorView, ExplainView, FileUsage, MailboxFailure, MailboxRelay, MailboxRelayState,
+        MailboxView, Standing,
+    },
 };
 
 const DHT: &str = "dht.test:6881";
@@ -84,6 +87,78 @@ fn named(found: &ChecksView, name: CheckName) -> &CheckView {
 
 fn cause(found: &Conclusion) -> Option<Cause> {
     found.diagnosis.as_ref().map(|found| found.cause)
+}
+
+/// The checks of a profile without a node, whose mailbox has names of plain words.
+async fn checks_of_a_mailbox() -> ChecksView {
+    let now = UnixMs(600_000);
+    let relay = |url: &str, error: Option<crate::ports::RelayError>| MailboxRelay {
+        url: url.parse().expect("a URL"),
+        state: MailboxRelayState::Idle,
+        is_inherited: false,
+        read_at: Some(UnixMs(0)),
+        stored_at: None,
+        failure: error.map(|error| MailboxFailure { error, at: now }),
+    };
+    let detail = "no address for relay.local".to_owned();
+    let unreachable = crate::ports::RelayError::Unreachable { detail };
+    let mailbox = MailboxView {
+        relays: vec![
+            relay("wss://relay.local:7/secret", Some(unreachable)),
+            relay("wss://server.local/secret", None),
+        ],
+        missing: Some(vec![AuthorView {
+            pubkey: AuthorId([2; 32]),
+            name: Some("Nobody".to_owned()),
+        }]),
+        ..MailboxView::default()
+    };
+    let mut topic = alone().topic;
+    topic.mailbox = Some(Box::new(mailbox));
+    let mut talk = topic.clone();
+    talk.mailbox.as_mut().expect("a mailbox").missing = None;
+    checks(|probe| probe.stored_topics = (vec![topic, talk], now)).await
+}
+
+#[tokio::test(start_paused = true)]
+async fn each_relay_of_a_mailbox_is_reported_once_without_its_path() {
+    let found = checks_of_a_mailbox().await;
+    let mut checks = found.checks;
+    checks.retain(|check| check.name == CheckName::PrivateTopics);
+    let results = Vec::from_iter(checks.iter().map(|check| check.result));
+    assert_eq!(
+        results,
+        [CheckResult::Warn, CheckResult::Ok, CheckResult::Ok]
+    );
+    assert_eq!(
+        checks[0].detail,
+        "the mailbox server relay.local:7 failed 0 s ago: it cannot be reached (no address for relay.local)"
+    );
+    assert_eq!(
+        checks[1].detail,
+        "the mailbox server server.local last answered 10 min ago"
+    );
+    assert!(checks[2].detail.ends_with("is not used by Nobody"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_report_names_neither_the_servers_nor_the_people_of_a_mailbox() {
+    let environment = report::Environment {
+        system: Vec::new(),
+        settings: Vec::new(),
+        log: Ok("2026-01-01T00:00:00Z WARN relay{host=server.local}: failed".to_owned()),
+    };
+    let text = report::Report::default().write(&checks_of_a_mailbox().await, &environment);
+    for private in [".local", "/secret", "Nobody"] {
+        assert!(!text.contains(private), "{private}: {text}");
+    }
+    for kept in [
+        "the mailbox server address-1 failed 0 s ago: it cannot be reached",
+        "the mailbox server address-2 last answered 10 min ago",
+        "the mailbox is not used by person-1",
+    ] {
+        assert!(text.contains(kept), "{kept}: {text}");
+    }
 }
 
 /// A node in one topic, without neighbours and without a relay. Without sources, its status is garbled.

@@ -99,6 +99,7 @@ fn fields(text: &str, placeholders: &mut Placeholders) -> String {
         let kind = match name {
             "topic" => Kind::Topic,
             "peer" => Kind::Peer,
+            "host" | "relay" => Kind::Address,
             "author" | "name" => Kind::Person,
             _ => return format!("{}={}", placeholders.text(name), placeholders.text(value)),
         };
