@@ -1055,6 +1055,7 @@ mod erase;
 mod files;
 mod help;
 mod identity;
+mod mailbox;
 mod messages;
 mod quotes;
 mod shared;
@@ -1075,6 +1076,7 @@ pub use files::{
 };
 pub use help::{help_text, in_users_language, wrong_usage_failure, wrong_usage_text};
 pub use identity::{ExportArgs, IdentityArgs, IdentityCommand, ImportArgs, NameArgs};
+pub use mailbox::MailboxArgs;
 pub use messages::{ForwardArgs, NoteArgs, PinArgs};
 pub use quotes::QuoteArgs;
 pub use shell::{ShellCommand, ShellLine};

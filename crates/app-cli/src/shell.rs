@@ -16,7 +16,7 @@ use std::{
 use kukuri_application::views::NamedTopic;
 use kukuri_domain::{TopicRef, words};
 use kukuri_node::{Client, Code, Failure, client::ReadQuery};
-use kukuri_terminal::{console::Console, language::say, render};
+use kukuri_terminal::{console::Console, language::say, mailbox, render};
 use kukuri_wiring::{Access, Need};
 use serde_json::json;
 
@@ -75,6 +75,8 @@ struct Shell<'a> {
     access: &'a Access,
     console: Console,
     topic: Option<NamedTopic>,
+    /// Whether this device used a mailbox there when the topic was chosen.
+    has_mailbox: bool,
     /// What was written last, to see it off.
     last: Option<(NamedTopic, Sent)>,
     /// How long a conditional write waits for a member.
@@ -96,21 +98,19 @@ impl<'a> Shell<'a> {
         }
         let client = access.client();
         let topic = match topic {
-            Some(topic) => Some(client.topic(topic).await?.named()),
+            Some(topic) => Some(client.topic(topic).await?),
             None => {
                 let mut joined = client.topics().await?.into_iter();
                 // Of several none is meant more than another.
-                joined
-                    .next()
-                    .filter(|_| joined.next().is_none())
-                    .map(|topic| topic.named())
+                joined.next().filter(|_| joined.next().is_none())
             }
         };
         Ok(Self {
             args,
             access,
             console,
-            topic,
+            has_mailbox: topic.as_ref().and_then(mailbox::in_use).is_some(),
+            topic: topic.map(|topic| topic.named()),
             last: None,
             wait,
             looks_for_members: false,
@@ -137,6 +137,7 @@ impl<'a> Shell<'a> {
             client: self.client(),
             console: self.console,
             topic: self.topic()?.clone(),
+            has_mailbox: self.has_mailbox,
         })
     }
 
@@ -238,13 +239,14 @@ impl<'a> Shell<'a> {
         let topic = self.topic()?.clone();
         let posted = self.client().post(&topic, text).await?;
         self.last = Some((topic, Sent::Post(posted.event.id())));
-        posts::answer_posted(self.console, &posted)
+        posts::answer_posted(self.console, &posted, self.has_mailbox)
     }
 
     async fn use_topic(&mut self, topic: &str) -> Result<(), Failure> {
         let topic: TopicRef = topic.parse()?;
         let view = self.client().topic(&topic).await?;
         self.topic = Some(view.named());
+        self.has_mailbox = mailbox::in_use(&view).is_some();
         for warning in render::limit_warnings(&view.name, view.limits) {
             self.console.remark(&warning);
         }

@@ -9,6 +9,7 @@ mod commands;
 mod community;
 mod files;
 mod lines;
+mod mailbox;
 mod members;
 mod output;
 mod own_posts;
@@ -46,6 +47,7 @@ use crate::{
 use arrivals::Arrivals;
 use clock::ClockWatch;
 use files::{Finished, Transfers};
+use mailbox::MailboxWatch;
 use members::{Arrival as MemberArrival, Members, News};
 use own_posts::OwnPosts;
 use shown::Shown;
@@ -94,6 +96,7 @@ pub struct Chat {
     changed_at: Option<Instant>,
     key_requests: KeyRequests,
     community: community::Told,
+    mailbox: MailboxWatch,
     own: OwnPosts,
     transfers: Transfers,
     members: Members,
@@ -115,6 +118,7 @@ enum Step {
     Typed(Option<Typed>),
     Event(Box<Option<TopicEvent>>),
     Transfer(Box<Result<Finished, Failure>>),
+    Mailbox,
     Signal,
     Due,
 }
@@ -162,6 +166,7 @@ impl Chat {
             changed_at: None,
             key_requests: KeyRequests::default(),
             community: community::Told::default(),
+            mailbox: MailboxWatch::default(),
             own: OwnPosts::default(),
             transfers: Transfers::new(copy),
             members: Members::default(),
@@ -189,6 +194,7 @@ impl Chat {
                 line = typed.recv(), if self.leaving_by.is_none() => Step::Typed(line),
                 event = events.next() => Step::Event(Box::new(event)),
                 ended = self.transfers.next() => Step::Transfer(Box::new(ended)),
+                () = self.mailbox.changed() => Step::Mailbox,
                 () = guard.asked() => Step::Signal,
                 () = sleep_until(due.unwrap_or_else(Instant::now)), if due.is_some() => Step::Due,
             };
@@ -228,6 +234,8 @@ impl Chat {
         }
         self.tell_members();
         self.show_key_requests().await;
+        self.mailbox.listen(&self.client, joined).await;
+        self.show_mailbox().await;
         Ok(events)
     }
 
@@ -298,10 +306,11 @@ impl Chat {
                 None => return Err(Failure::closed()),
             },
             Step::Transfer(ended) => self.finish_transfer(*ended),
+            Step::Mailbox => self.show_mailbox().await,
             Step::Due => self.take_due().await?,
         }
         let has_time_left = self.leaving_by.is_none_or(|by| Instant::now() < by);
-        let is_done = self.leaving_by.is_some() && (self.own.all_held() || !has_time_left);
+        let is_done = self.leaving_by.is_some() && (self.own.are_handed_over() || !has_time_left);
         Ok(is_done.then_some(Ended::Left))
     }
 
@@ -548,7 +557,7 @@ impl Chat {
     async fn show_alone(&mut self) -> Result<(), Failure> {
         if self.alone_at.take().is_some() {
             let explain = self.client.explain(&self.topic).await?;
-            self.remark(&render::alone(&explain.sources));
+            self.remark(&render::alone(&explain.sources, self.mailbox.is_on));
             self.show_clock().await?;
         }
         Ok(())

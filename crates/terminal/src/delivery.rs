@@ -6,7 +6,7 @@ use kukuri_application::{
     ports::PostState,
     views::{DeliveryView, Reach},
 };
-use kukuri_domain::{EventId, TopicRef};
+use kukuri_domain::{EventId, SignedEvent, TopicRef};
 use kukuri_node::Client;
 
 use crate::{language::say, render::with_doubt};
@@ -18,37 +18,55 @@ pub struct Delivery {
     pub state: PostState,
     /// The people who have it.
     pub people: DeliveryView,
+    /// Whether this device uses a mailbox in the event's topic.
+    pub has_mailbox: bool,
 }
 
 impl Delivery {
-    /// Asks the node whose the peers are that hold an event.
+    /// Asks the node whose the peers are that hold an event, and whether it is in the mailbox.
     pub async fn of(
         client: &Client,
         topic: impl Into<TopicRef>,
         id: EventId,
         state: PostState,
+        has_mailbox: bool,
     ) -> Self {
-        let people = match state.held_by {
-            0 => DeliveryView::default(),
-            _ => {
-                // The node of an earlier release counts only devices.
-                let counted = client.receipts(topic, id).await.ok();
-                counted
-                    .and_then(|counted| counted.delivery)
-                    .unwrap_or(DeliveryView::public(true))
-            }
-        };
-        Self { state, people }
+        let is_held = state.held_by > 0;
+        let mut people = DeliveryView::public(is_held);
+        if is_held || has_mailbox {
+            // The node of an earlier release counts only devices.
+            let counted = client.receipts(topic, id).await.ok();
+            people = counted.and_then(|it| it.delivery).unwrap_or(people);
+        }
+        Self {
+            state,
+            people,
+            has_mailbox,
+        }
+    }
+
+    /// Whether it can arrive without this device: another one holds it, or it is in the mailbox.
+    pub fn is_handed_over(self) -> bool {
+        self.state.held_by > 0 || self.people.is_in_mailbox
     }
 
     /// The answer of a command that has sent the event.
     pub fn sentence(self) -> String {
         let state = say!("stored here", "保存済み");
         match (self.people.reach, self.state.held_by, self.state.sent_to) {
+            (Reach::Somebody, ..) if self.people.is_in_mailbox => {
+                format!("{} · {}", mark(self.people), in_the_mailbox())
+            }
             (Reach::Somebody | Reach::Everybody, ..) => mark(self.people),
+            (Reach::Waiting, ..) if self.people.is_in_mailbox => mark(self.people),
             (Reach::Waiting, ..) if self.people.is_on_own_device => say!(
                 "{state}; so far only another device of yours has confirmed it",
                 "{state}。今のところ、受け取りを確認したのは自分の別の端末だけです",
+                state = state
+            ),
+            (Reach::Waiting, 0, 0) if self.has_mailbox => say!(
+                "{state}; it goes out through the mailbox, or when another member is online",
+                "{state}。メールボックス経由で、またはほかのメンバーがオンラインになったときに送られます",
                 state = state
             ),
             (Reach::Waiting, 0, 0) => say!(
@@ -68,6 +86,7 @@ impl Delivery {
 /// What stands beside an own post: "stored here · 3 of 4 have it".
 pub fn mark(delivery: DeliveryView) -> String {
     let who = match (delivery.reach, delivery.confirmed.zip(delivery.people)) {
+        (Reach::Waiting, _) if delivery.is_in_mailbox => in_the_mailbox(),
         (Reach::Waiting, _) if delivery.is_on_own_device => {
             say!("your other device has it", "自分の別の端末に届きました")
         }
@@ -92,9 +111,62 @@ pub fn mark(delivery: DeliveryView) -> String {
     format!("{} · {who}", say!("stored here", "保存済み"))
 }
 
+/// The [`mark`] of a post. Its files do not go into the mailbox.
+pub fn mark_of_post(post: &SignedEvent, delivery: DeliveryView) -> String {
+    if is_only_in_mailbox(delivery) && !post.files().is_empty() {
+        keep_running_for_files(&mark(delivery))
+    } else {
+        mark(delivery)
+    }
+}
+
+/// Whether an event is in the mailbox, and no other person has confirmed it.
+pub fn is_only_in_mailbox(delivery: DeliveryView) -> bool {
+    delivery.is_in_mailbox && delivery.reach == Reach::Waiting
+}
+
+/// Adds to the words for an event in the mailbox that its files are not there.
+pub fn keep_running_for_files(mark: &str) -> String {
+    say!(
+        "{mark}; keep kukuri running for the files",
+        "{mark}。ファイルを届けるには kukuri を起動したままにしてください",
+        mark = mark
+    )
+}
+
+/// The words for the dot.
+pub fn in_the_mailbox() -> String {
+    say!("in the mailbox", "メールボックスに入りました")
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_mailbox_is_named_on_evidence_and_until_everybody_has_it() {
+        for (confirmed, is_in_mailbox, expected) in [
+            (
+                0,
+                false,
+                "; it goes out through the mailbox, or when another member is online",
+            ),
+            (0, true, " · in the mailbox"),
+            (1, false, " · 1 of 2 has it"),
+            (1, true, " · 1 of 2 has it · in the mailbox"),
+            (2, true, " · everybody has it"),
+        ] {
+            let delivery = Delivery {
+                state: PostState::default(),
+                people: DeliveryView {
+                    is_in_mailbox,
+                    ..DeliveryView::private(confirmed, 2)
+                },
+                has_mailbox: true,
+            };
+            assert_eq!(delivery.sentence(), format!("stored here{expected}"));
+        }
+    }
 
     #[test]
     fn only_people_who_confirmed_have_it() {
@@ -124,10 +196,12 @@ mod tests {
             (0, 1, private(1, 1), " · everybody has it"),
         ] {
             let state = PostState { sent_to, held_by };
-            assert_eq!(
-                Delivery { state, people }.sentence(),
-                format!("stored here{expected}")
-            );
+            let delivery = Delivery {
+                state,
+                people,
+                has_mailbox: false,
+            };
+            assert_eq!(delivery.sentence(), format!("stored here{expected}"));
         }
     }
 

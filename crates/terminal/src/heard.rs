@@ -9,7 +9,7 @@ use kukuri_domain::{PeerId, TopicRef};
 use kukuri_node::Client;
 use tokio::time::{Instant, sleep};
 
-use crate::{language::say, text};
+use crate::{language::say, mailbox, text};
 
 /// The time in which a member who is already connected hears of a change.
 pub const CONNECTED_WITHIN: Duration = Duration::from_secs(2);
@@ -24,6 +24,11 @@ pub enum Heard {
     ByMember,
     /// Only the user's own device of this name has it.
     ByOwnDevice(String),
+    /// No member has confirmed it, and it is in the mailbox.
+    InMailbox,
+    /// No member has confirmed it, and nothing shows whether it is in the mailbox: no node runs, or the topic was
+    /// left.
+    LeftToMailbox,
     /// Only this device has it.
     NotYet,
     /// The topic has no other person.
@@ -33,31 +38,41 @@ pub enum Heard {
 }
 
 impl Heard {
-    /// Waits up to `timeout` until a member has heard. Once an own device has the change, it waits only
-    /// for members who are connected.
+    /// Waits as [`wait_for_all`] does, and says how far the change has come.
     pub async fn wait(client: &Client, topic: &TopicRef, timeout: Duration) -> Self {
-        let mut deadline = Instant::now() + timeout;
-        loop {
-            let Ok(view) = client.heard(topic).await else {
-                return Self::Unknown;
-            };
-            if view.heard || !view.has_others || Instant::now() >= deadline {
-                return Self::of(client, &view).await;
-            }
-            if view.own_device.is_some() {
-                deadline = deadline.min(Instant::now() + CONNECTED_WITHIN);
-            }
-            sleep(POLL_EVERY).await;
+        if !timeout.is_zero() {
+            wait_for_all(client, std::slice::from_ref(topic), timeout).await;
+        }
+        match client.heard(topic).await {
+            Ok(view) => Self::of(client, &view).await,
+            Err(_) => Self::Unknown,
         }
     }
 
-    /// Reads a view, and looks up the name of the own device in it.
+    /// Reads a view, and looks up the mailbox and the name of the own device in it.
     pub async fn of(client: &Client, view: &HeardView) -> Self {
-        match view.own_device {
-            _ if !view.has_others => Self::NobodyToTell,
-            _ if view.heard => Self::ByMember,
-            Some(device) => Self::ByOwnDevice(device_name(client, device).await),
-            None => Self::NotYet,
+        if !view.has_others {
+            return Self::NobodyToTell;
+        }
+        if view.heard {
+            return Self::ByMember;
+        }
+        let topic = TopicRef::IdPrefix(view.topic_id.to_string());
+        match (mailbox::find(client, topic).await, view.own_device) {
+            (Some(mailbox), _) if mailbox.has_log => Self::InMailbox,
+            (_, Some(device)) => Self::ByOwnDevice(device_name(client, device).await),
+            (Some(mailbox), None) if mailbox.is_on() && !client.has_node() => Self::LeftToMailbox,
+            (_, None) => Self::NotYet,
+        }
+    }
+
+    /// The same after a leave of a topic that `had_mailbox`. The node forgets the relays when it has tried them.
+    #[must_use]
+    pub fn after_leave(self, had_mailbox: bool) -> Self {
+        if had_mailbox && self == Self::NotYet {
+            Self::LeftToMailbox
+        } else {
+            self
         }
     }
 
@@ -70,7 +85,9 @@ impl Heard {
     pub fn json(&self) -> Option<bool> {
         match self {
             Self::ByMember => Some(true),
-            Self::ByOwnDevice(_) | Self::NotYet => Some(false),
+            Self::ByOwnDevice(_) | Self::InMailbox | Self::LeftToMailbox | Self::NotYet => {
+                Some(false)
+            }
             Self::NobodyToTell | Self::Unknown => None,
         }
     }
@@ -86,6 +103,14 @@ impl Heard {
                 "no member has confirmed it yet; your device {device} has it, and passes it on while it runs",
                 "メンバーからの確認はまだありません。あなたの端末 {device} には届いていて、動いている間にメンバーへ伝えます",
                 device = device
+            ),
+            Self::InMailbox => say!(
+                "it is in the mailbox; members who use that hear of it at their next start",
+                "メールボックスに入りました。使っているメンバーには、次の起動時に届きます"
+            ),
+            Self::LeftToMailbox => say!(
+                "no member has confirmed it yet, but they may get it from the mailbox; to be sure, keep your node running: kukuri up",
+                "メンバーからの確認はまだありませんが、メールボックス経由で届く場合があります。確実に伝えるには、ノードを動かし続けてください: kukuri up"
             ),
             Self::NotYet => {
                 say!(
@@ -103,6 +128,33 @@ impl Heard {
             Some(line) => format!("{done}\n{line}"),
             None => done,
         }
+    }
+}
+
+/// Waits up to `timeout` until a member of each topic has heard, and beside that for the topics' mailboxes.
+pub async fn wait_for_all(client: &Client, topics: &[TopicRef], timeout: Duration) {
+    let deadline = Instant::now() + timeout;
+    let members = async {
+        for topic in topics {
+            wait_for_member(client, topic, deadline).await;
+        }
+        // The members who are away need the mailbox all the same.
+        false
+    };
+    let mailboxes = mailbox::flush_logs(client, topics, mailbox::patience(timeout));
+    mailbox::wait_for_both(members, mailboxes).await;
+}
+
+/// Once an own device has the change, it waits only for members who are connected.
+async fn wait_for_member(client: &Client, topic: &TopicRef, mut deadline: Instant) {
+    while let Ok(view) = client.heard(topic).await {
+        if view.heard || !view.has_others || Instant::now() >= deadline {
+            return;
+        }
+        if view.own_device.is_some() {
+            deadline = deadline.min(Instant::now() + CONNECTED_WITHIN);
+        }
+        sleep(POLL_EVERY).await;
     }
 }
 
@@ -151,6 +203,12 @@ mod tests {
                 Heard::NotYet,
                 Some(false),
                 "keep your node running: kukuri up",
+            ),
+            (Heard::InMailbox, Some(false), "at their next start"),
+            (
+                Heard::NotYet.after_leave(true),
+                Some(false),
+                "to be sure, keep your node running: kukuri up",
             ),
             (Heard::NobodyToTell, None, "done"),
             (Heard::Unknown, None, "done"),

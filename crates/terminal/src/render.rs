@@ -20,6 +20,7 @@ mod layout;
 pub mod leaving;
 mod limits;
 mod lost;
+pub mod mailbox;
 mod members;
 mod moves;
 pub mod names;
@@ -45,7 +46,7 @@ use kukuri_application::{
 use kukuri_domain::{AuthorId, SignedEvent, TopicName, UnixMs};
 use kukuri_node::config::KeyView;
 
-use crate::{delivery::mark, language::say, screen, text};
+use crate::{delivery::mark_of_post, language::say, screen, text};
 use figures::table;
 
 pub use backups::{
@@ -154,7 +155,7 @@ impl<Tz: TimeZone> Render<Tz> {
         };
         let (shown, left_out) = self.text_of(post, whom, content, columns);
         let shown = match delivery.filter(|_| post.author.pubkey == self.own) {
-            Some(delivery) => with_state(&shown, &mark(delivery), columns),
+            Some(delivery) => with_state(&shown, &mark_of_post(&post.event, delivery), columns),
             None => shown,
         };
         self.with_details(post, shown, left_out, columns)
@@ -289,7 +290,7 @@ impl<Tz: TimeZone> Render<Tz> {
         delivery: DeliveryView,
         columns: usize,
     ) -> String {
-        let states = mark(delivery);
+        let states = mark_of_post(event, delivery);
         let room = columns
             .min(COLUMNS_MAX)
             .saturating_sub(text::width(&states) + 10);

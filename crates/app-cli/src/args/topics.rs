@@ -12,6 +12,7 @@ use super::{
     community::{FOUNDER_EXAMPLES, FounderArgs, ModeratorCommand, PAGE_EXAMPLES, TopicPageArgs},
     entries::ttl_ms,
     files::{PhotoArgs, TOPIC_PHOTO_EXAMPLES},
+    mailbox::{MAILBOX_EXAMPLES, MailboxArgs},
     shared,
 };
 
@@ -230,6 +231,12 @@ pub enum TopicCommand {
         #[arg(help = shared::topic())]
         topic: String,
     },
+    #[command(about = pick(
+        "Show or change the mailbox, in which messages wait until the members are online",
+        "メンバーがオンラインになるまでメッセージを預かるメールボックスを表示、変更する",
+    ))]
+    #[command(after_help = MAILBOX_EXAMPLES)]
+    Mailbox(MailboxArgs),
     #[command(about = pick(
         "Remove somebody from a private topic, and give the others a new secret",
         "非公開トピックから人を外し、ほかのメンバーに新しい秘密を渡す",

@@ -19,7 +19,7 @@ use kukuri_wiring::Need;
 use serde_json::json;
 
 use super::{
-    sending::{Sending, Sent},
+    sending::{Sending, Sent, with_deposit},
     with_client,
 };
 use crate::args::ProfileArgs;
@@ -135,10 +135,10 @@ impl Target<'_> {
         let Some(SentView { id, mut state }) = sent else {
             return (None, None);
         };
-        self.sending
-            .wait_for_holder(console, Sent::Post(id), &mut state)
+        let (_, delivery) = self
+            .sending
+            .deliver(console, Sent::Post(id), &mut state)
             .await;
-        let delivery = Delivery::of(self.client, &self.topic, id, state).await;
         (Some(SentView { id, state }), Some(delivery))
     }
 }
@@ -206,7 +206,9 @@ pub async fn react(
         };
         let (sent, delivery) = target.follow(console, sent).await;
         let answer = json!({ "reacted": true, "changed": sent.is_some(), "sent": sent });
-        console.answer(&answer, |_| render::reacted(id, sign, delivery))
+        console.answer(&with_deposit(answer, delivery), |_| {
+            render::reacted(id, sign, delivery)
+        })
     })
     .await
 }
@@ -242,7 +244,9 @@ pub async fn undo(
         let id = target.id();
         let (sent, delivery) = target.follow(console, sent).await;
         let answer = json!({ "reacted": false, "changed": sent.is_some(), "sent": sent });
-        console.answer(&answer, |_| render::reaction_undone(id, delivery))
+        console.answer(&with_deposit(answer, delivery), |_| {
+            render::reaction_undone(id, delivery)
+        })
     })
     .await
 }
@@ -259,7 +263,9 @@ pub async fn edit(args: &ProfileArgs, about: AboutPost<'_>, text: &str) -> Resul
         };
         let (sent, delivery) = target.follow(console, sent).await;
         let answer = json!({ "edited": true, "changed": sent.is_some(), "sent": sent });
-        console.answer(&answer, |_| render::edited(id, delivery))
+        console.answer(&with_deposit(answer, delivery), |_| {
+            render::edited(id, delivery)
+        })
     })
     .await
 }
@@ -274,7 +280,9 @@ pub async fn delete(args: &ProfileArgs, about: AboutPost<'_>) -> Result<(), Fail
         };
         let (sent, delivery) = target.follow(console, sent).await;
         let answer = json!({ "deleted": true, "changed": sent.is_some(), "sent": sent });
-        console.answer(&answer, |_| render::deleted(id, delivery))
+        console.answer(&with_deposit(answer, delivery), |_| {
+            render::deleted(id, delivery)
+        })
     })
     .await
 }

@@ -170,8 +170,7 @@ async fn remove(
         waiting::until_heard(access, console, &topics).await;
         let heard = least_heard(client, &topics).await;
         let own = with_answers(client, &heard).await?;
-        let mut answer = json!(removed);
-        answer["heard"] = json!(heard.json());
+        let mut answer = waiting::with_heard(json!(removed), &heard);
         answer["files_only_there"] = json!(only_there);
         answer["checklist"] = json!(own.checklist);
         console.answer(&answer, |_| {
@@ -257,10 +256,12 @@ async fn least_heard(client: &Client, topics: &[TopicRef]) -> Heard {
     }
     let reach = |heard: &Heard| match heard {
         Heard::NotYet => 0,
-        Heard::ByOwnDevice(_) => 1,
-        Heard::Unknown => 2,
-        Heard::ByMember => 3,
-        Heard::NobodyToTell => 4,
+        Heard::LeftToMailbox => 1,
+        Heard::ByOwnDevice(_) => 2,
+        Heard::InMailbox => 3,
+        Heard::Unknown => 4,
+        Heard::ByMember => 5,
+        Heard::NobodyToTell => 6,
     };
     let least = all.into_iter().min_by_key(reach);
     least.unwrap_or(Heard::NobodyToTell)

@@ -28,7 +28,7 @@ use kukuri_terminal::{
     console::Console,
     delivery::Delivery,
     language::say,
-    quoting,
+    mailbox, quoting,
     render::{self, Render},
 };
 use kukuri_wiring::Need;
@@ -123,14 +123,16 @@ async fn written(
         let kv = KvTopic::open(access.client(), console, &topic).await?;
         kv.check_location(&write, has_terminal()).await?;
         let began = Instant::now();
-        let mut wait = sending::wait_of(wait, write.file.is_some());
+        let wait = sending::wait_of(wait, write.file.is_some());
+        let mut waited = Duration::ZERO;
         if is_conditional(&write.entry)
             && !sync::before_write(kv.client, console, &topic, wait).await?
         {
             // Both waits are for a member, so they share `--wait`.
-            wait = wait.saturating_sub(began.elapsed());
+            waited = began.elapsed();
         }
-        let sending = Sending::begin(access, &topic, wait).await?;
+        let mut sending = Sending::begin(access, &topic, wait).await?;
+        sending.count_waited(waited);
         let mut entry = kv.write(write).await?;
         if sending.follow_entry(console, &mut entry).await != entry.revision
             && let Some(again) = kv.client.entry(&topic, entry.key.clone()).await?
@@ -193,6 +195,8 @@ pub struct KvTopic<'a> {
     pub console: Console,
     /// In which topic.
     pub topic: NamedTopic,
+    /// Whether this device uses a mailbox there.
+    pub has_mailbox: bool,
 }
 
 impl<'a> KvTopic<'a> {
@@ -212,6 +216,7 @@ impl<'a> KvTopic<'a> {
             client,
             console,
             topic,
+            has_mailbox: mailbox::in_use(&view).is_some(),
         })
     }
 
@@ -273,13 +278,12 @@ impl<'a> KvTopic<'a> {
 
     /// Says what was written, and how far it has come.
     pub async fn answer_written(&self, entry: &EntryView) -> Result<(), Failure> {
-        if self.console.is_json {
-            self.console.json(&self.with_topic(entry))
-        } else {
-            let delivery =
-                Delivery::of(self.client, &self.topic, entry.revision, entry.state).await;
-            self.console.text(&render::entry_written(entry, delivery))
-        }
+        let id = entry.revision;
+        let delivery =
+            Delivery::of(self.client, &self.topic, id, entry.state, self.has_mailbox).await;
+        let answer = sending::with_deposit(self.with_topic(entry), Some(delivery));
+        self.console
+            .answer(&answer, |_| render::entry_written(entry, delivery))
     }
 
     /// The entries whose keys begin so, page by page.

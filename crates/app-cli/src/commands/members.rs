@@ -352,7 +352,8 @@ pub(super) async fn remove(args: &ProfileArgs, options: &RemoveArgs) -> Result<(
         let removed = client.remove_member(topic, person.pubkey, since);
         waiting::announced(console, waiting::comparing_logs(), removed).await?;
         let heard = waiting::heard(access, console, topic).await;
-        console.answer(&json!({ "removed": person, "heard": heard.json() }), |_| {
+        let answer = waiting::with_heard(json!({ "removed": person }), &heard);
+        console.answer(&answer, |_| {
             heard.below(if heard.is_pending() {
                 say!(
                     "{who} is removed on this device, but still gets posts from members who have not heard of it",
@@ -471,7 +472,7 @@ pub(super) async fn return_as_owner(
         let heard = waiting::heard(access, console, &(&view.named()).into()).await;
         let warnings = coming_back::warnings(client, &view).await;
         let waits_alone = warnings.contains(&MemberWarning::ReturnWaits);
-        let mut form = json!(view);
+        let mut form = waiting::with_heard(json!(view), &heard);
         form["heard"] = json!(heard.json().or(waits_alone.then_some(false)));
         console.answer(&form, |_| {
             let mut lines = vec![say!(

@@ -5,6 +5,7 @@ use std::time::Duration;
 use kukuri_domain::TopicRef;
 use kukuri_node::Failure;
 use kukuri_terminal::{
+    delivery::in_the_mailbox,
     language::say,
     references::{learn, post_ref},
 };
@@ -12,7 +13,7 @@ use kukuri_wiring::Need;
 use serde_json::json;
 
 use super::{
-    sending::{Sending, Sent},
+    sending::{Sending, Sent, with_deposit},
     sync, with_client,
 };
 use crate::args::{PinArgs, ProfileArgs};
@@ -35,14 +36,17 @@ pub async fn pin(args: &ProfileArgs, options: &PinArgs) -> Result<(), Failure> {
         let mut sending = Sending::begin(access, &topic, wait).await?;
         let id = post.found(client, &topic, None).await?.event.id();
         let mut sent = client.set_pin(&topic, id, is_pinned).await?;
+        let mut delivery = None;
         if let Some(sent) = &mut sent {
             let write = Sent::Post(sent.id);
-            sending
-                .wait_for_holder(console, write, &mut sent.state)
-                .await;
+            delivery = Some(sending.deliver(console, write, &mut sent.state).await.1);
         }
         let changed = sent.is_some();
         let answer = json!({ "pinned": is_pinned, "changed": changed, "id": id, "sent": sent });
+        let answer = with_deposit(answer, delivery);
+        if delivery.is_some_and(|it| it.people.is_in_mailbox) {
+            console.remark(&in_the_mailbox());
+        }
         let id = id.short();
         console.answer(&answer, |_| match (is_pinned, changed) {
             (true, true) => say!("pinned {id}", "{id} をピン留めしました", id = id),

@@ -12,7 +12,7 @@ use kukuri_domain::{
 use kukuri_node::{Code, Failure};
 use kukuri_terminal::{
     console::{self, Console},
-    delivery::Delivery,
+    delivery::{Delivery, is_only_in_mailbox, mark_of_post},
     input,
     keyboard::END_OF_INPUT,
     language::say,
@@ -77,12 +77,25 @@ pub fn text_given(args: &ProfileArgs, text: Option<&str>) -> Result<String, Fail
 }
 
 /// Says what was posted, and how far it has come.
-pub fn answer_posted(console: Console, posted: &PostView) -> Result<(), Failure> {
+pub fn answer_posted(
+    console: Console,
+    posted: &PostView,
+    has_mailbox: bool,
+) -> Result<(), Failure> {
     let state = posted.state;
     let people = posted.delivery.unwrap_or_default();
     console.answer(posted, |_| {
         let files = posted.files.iter().map(render::file_line);
-        let delivery = Delivery { state, people }.sentence();
+        let delivery = Delivery {
+            state,
+            people,
+            has_mailbox,
+        };
+        let delivery = if is_only_in_mailbox(people) {
+            mark_of_post(&posted.event, people)
+        } else {
+            delivery.sentence()
+        };
         let hidden_by = posted.hidden_by.as_ref();
         let outside = posted
             .role

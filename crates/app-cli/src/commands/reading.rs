@@ -13,6 +13,7 @@ use kukuri_terminal::{
     console::Console,
     first_lines::FirstLines,
     language::say,
+    mailbox,
     references::{author_of, learn, with_quote},
     render::{self, Render, Rest},
 };
@@ -187,6 +188,12 @@ async fn show_page(
     lines.mark_seen(client, query.topic.clone()).await?;
     if let Some(hold) = lines.take_hold(&page.topic) {
         console.remark(&render::hold(hold));
+    }
+    for notice in render::mailbox::notices(&page.topic) {
+        console.remark(&notice);
+    }
+    if console.is_terminal && !client.has_node() && mailbox::in_use(&page.topic).is_some() {
+        console.remark(&render::mailbox::not_read(&page.topic));
     }
     if let Some(community) = &community {
         show_waiting(console, &topic.name, community);

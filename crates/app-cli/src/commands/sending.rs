@@ -1,29 +1,30 @@
 //! An own event on its way out of a one-shot command.
 //!
-//! Owns the wait for a member to receive it, where the node was started for this command and ends
-//! with it. Must never wait on a node that goes on running.
+//! Owns the wait for a member to receive it and for the mailbox, where the node was started for this command and
+//! ends with it. Must never wait on a node that goes on running.
 
-use std::time::Duration;
+use std::{cell::Cell, time::Duration};
 
 use kukuri_application::{
     ports::PostState,
-    views::{EntryView, FileView, NamedTopic, PostView, Standing, TopicEvent},
+    views::{EntryView, FileView, NamedTopic, PostView, Reach, TopicEvent, TopicView},
 };
 use kukuri_domain::{EntryKey, EventId, FileId, TopicRef};
 use kukuri_node::{Client, Failure, TopicEvents};
 use kukuri_terminal::{
     console::{Console, aside},
-    delivery::Delivery,
+    delivery::{Delivery, in_the_mailbox, is_only_in_mailbox, keep_running_for_files},
     files,
     language::say,
-    render,
+    mailbox, render,
 };
 use kukuri_wiring::Access;
+use serde_json::{Value, json};
 use tokio::time::{Instant, timeout_at};
 
 use super::{
     posts::answer_posted,
-    waiting::{announced, stored_here},
+    waiting::{announced, stored_here, through_shared},
 };
 use crate::args::FILE_WAIT_SECS;
 
@@ -57,6 +58,14 @@ pub async fn warn_of_only_here(
     }
 }
 
+/// Adds `is_in_mailbox` to the answer of a command, if its event is there.
+pub fn with_deposit(mut answer: Value, delivery: Option<Delivery>) -> Value {
+    if delivery.is_some_and(|it| it.people.is_in_mailbox) {
+        answer["is_in_mailbox"] = json!(true);
+    }
+    answer
+}
+
 /// Something that was said or written.
 #[derive(Debug, Clone)]
 pub enum Sent {
@@ -74,6 +83,10 @@ pub struct Sending<'a> {
     events: TopicEvents,
     /// How long to wait; nothing where a node runs that sends it later.
     wait: Duration,
+    /// How long to wait for the mailbox, likewise.
+    mailbox_wait: Duration,
+    /// The topic when the command began.
+    view: TopicView,
     /// The topic, if it is the user's notes.
     notes: Option<NamedTopic>,
 }
@@ -100,39 +113,116 @@ impl<'a> Sending<'a> {
         let with = view.talk.as_ref().map(|talk| talk.with.pubkey);
         let notes = (with == Some(client.author())).then(|| view.named());
         let has_receiver = notes.is_none() || client.own_devices().await?.devices.len() > 1;
+        let wait = if access.own_node().is_some() && has_receiver {
+            wait
+        } else {
+            Duration::ZERO
+        };
         Ok(Self {
             access,
             client,
             topic: topic.clone(),
             events,
-            wait: if access.own_node().is_some() && has_receiver {
-                wait
-            } else {
-                Duration::ZERO
-            },
+            wait,
+            mailbox_wait: mailbox::patience(wait),
+            view,
             notes,
         })
     }
 
-    /// Waits until somebody has said that they hold the event, and follows its state till then. Says
-    /// so if members refuse it for its time. Returns its id, which is another one if an entry was
-    /// written anew meanwhile, because the first member to come showed that this clock is ahead.
-    pub async fn wait_for_holder(
+    /// Counts an earlier wait for a member against `--wait`.
+    pub fn count_waited(&mut self, waited: Duration) {
+        self.wait = self.wait.saturating_sub(waited);
+    }
+
+    /// Waits until somebody holds the event, and beside that until it is in the mailbox. Returns how far it has
+    /// come, and its id, which is another one if an entry was written anew meanwhile.
+    pub async fn deliver(
         &mut self,
         console: Console,
         sent: Sent,
         state: &mut PostState,
-    ) -> EventId {
-        let (mut sent, written) = match sent {
-            Sent::Post(id) => (id, None),
-            Sent::Entry(key, id) => (id, Some(key)),
+    ) -> (EventId, Delivery) {
+        self.deliver_with_files(console, sent, state, false).await
+    }
+
+    /// The same. Files do not go into the mailbox, so with them it does not end the wait for a member.
+    async fn deliver_with_files(
+        &mut self,
+        console: Console,
+        sent: Sent,
+        state: &mut PostState,
+        has_files: bool,
+    ) -> (EventId, Delivery) {
+        let (id, written) = match sent {
+            Sent::Post(id) => (Cell::new(id), None),
+            Sent::Entry(key, id) => (Cell::new(id), Some(key)),
         };
+        let client = self.client;
+        let topic = self.topic.clone();
+        let within = self.mailbox_wait;
+        let has_mailbox = self.has_mailbox();
+        let read_delivery =
+            async |state| Delivery::of(client, &topic, id.get(), state, has_mailbox).await;
+        if !has_mailbox || within.is_zero() {
+            self.wait_for_holder(console, written, &id, state).await;
+            if let Some(why) = self.find_blocked_mailbox() {
+                console.remark(&why);
+            }
+            return (id.get(), read_delivery(*state).await);
+        }
+        let talk = mailbox::unopened_talk(&self.view).map(|talk| talk.with.pubkey);
+        let member = async {
+            self.wait_for_holder(console, written, &id, state).await;
+            read_delivery(*state).await.people.reach == Reach::Everybody
+        };
+        let deposit = async {
+            if let Some(person) = talk {
+                let is_ready = through_shared(client, console, person, within).await;
+                let view = client.topic(&topic).await.ok().and_then(|it| it.talk);
+                return is_ready && !has_files && view.is_some_and(|it| it.hold.is_none());
+            }
+            let mailbox = mailbox::flush(client, &topic, within).await;
+            let people = read_delivery(PostState::default()).await.people;
+            if people.is_in_mailbox && has_files {
+                console.remark(&keep_running_for_files(&in_the_mailbox()));
+            }
+            let is_needed = people.reach != Reach::Everybody && people.people != Some(0);
+            if let Some(mailbox) = mailbox.filter(|_| is_needed && !people.is_in_mailbox) {
+                console.remark(&render::mailbox::not_deposited(&mailbox));
+            }
+            people.is_in_mailbox && !has_files
+        };
+        Box::pin(mailbox::wait_for_both(member, deposit)).await;
+        (id.get(), read_delivery(*state).await)
+    }
+
+    fn has_mailbox(&self) -> bool {
+        mailbox::in_use(&self.view).is_some()
+    }
+
+    /// Why a node that goes on running cannot use the mailbox at the moment. A new one has not tried yet.
+    fn find_blocked_mailbox(&self) -> Option<String> {
+        let mailbox = mailbox::in_use(&self.view).filter(|_| self.access.own_node().is_none());
+        mailbox.and_then(render::mailbox::blocked)
+    }
+
+    /// Waits until somebody has said that they hold the event, and follows its state till then. Says
+    /// so if members refuse it for its time. `sent` becomes another one if the entry of the key `written` was
+    /// written anew meanwhile, because the first member to come showed that this clock is ahead.
+    async fn wait_for_holder(
+        &mut self,
+        console: Console,
+        written: Option<EntryKey>,
+        sent: &Cell<EventId>,
+        state: &mut PostState,
+    ) {
         if state.held_by > 0 {
-            return sent;
+            return;
         }
         if self.wait.is_zero() {
             self.say_clock(console).await;
-            return sent;
+            return;
         }
         console.remark(&stored_here());
         let deadline = Instant::now() + self.wait;
@@ -140,12 +230,15 @@ impl<'a> Sending<'a> {
         while state.held_by == 0 {
             let until = clock_at.map_or(deadline, |at| at.min(deadline));
             match timeout_at(until, self.events.next()).await {
-                Ok(Some(TopicEvent::PostState { id, state: now })) if id == sent => *state = now,
+                Ok(Some(TopicEvent::PostState { id, state: now })) if id == sent.get() => {
+                    *state = now
+                }
                 Ok(Some(TopicEvent::Entry { entry }))
                     if written.as_ref() == Some(&entry.key)
                         && entry.author.pubkey == self.client.author() =>
                 {
-                    (sent, *state) = (entry.revision, entry.state);
+                    sent.set(entry.revision);
+                    *state = entry.state;
                 }
                 Ok(Some(_)) => {}
                 Err(_) if until < deadline => {
@@ -156,7 +249,6 @@ impl<'a> Sending<'a> {
                 Ok(None) | Err(_) => break,
             }
         }
-        sent
     }
 
     /// Waits until another device has each of the files, and updates them. It shares the time with the wait for
@@ -189,11 +281,14 @@ impl<'a> Sending<'a> {
     }
 
     /// Waits until somebody holds a write and its file. Returns the id of the write, as
-    /// [`wait_for_holder`](Self::wait_for_holder) does.
-    pub async fn follow_entry(mut self, console: Console, entry: &mut EntryView) -> EventId {
+    /// [`deliver`](Self::deliver) does.
+    pub async fn follow_entry(&mut self, console: Console, entry: &mut EntryView) -> EventId {
         let began = Instant::now();
         let sent = Sent::Entry(entry.key.clone(), entry.revision);
-        let id = self.wait_for_holder(console, sent, &mut entry.state).await;
+        let has_file = entry.file.is_some();
+        let (id, _) = self
+            .deliver_with_files(console, sent, &mut entry.state, has_file)
+            .await;
         if let Some(file) = entry.file.as_deref_mut() {
             self.wait_for_copies(console, began, std::slice::from_mut(file))
                 .await;
@@ -221,7 +316,7 @@ impl<'a> Sending<'a> {
                 ),
             });
         }
-        answer_posted(console, &post)?;
+        answer_posted(console, &post, self.has_mailbox())?;
         self.say_way_of_lines(console).await;
         let ids = post.files.iter().map(|file| file.id);
         warn_of_only_here(self.access, console, self.topic, ids).await;
@@ -236,17 +331,21 @@ impl<'a> Sending<'a> {
         };
         let Some(talk) = view
             .talk
+            .as_ref()
             .filter(|talk| !talk.is_over || talk.hold.is_some())
         else {
             return;
         };
         if let Some(hold) = talk.hold {
             console.remark(&render::hold(hold));
-        } else if view.standing == Some(Standing::Waiting) || talk.has_come == Some(false) {
+        } else if mailbox::unopened_talk(&view).is_some() {
             console.remark(&say!(
                 "until the talk opens, your messages go sealed through a private topic that you share",
                 "会話が始まるまで、メッセージは暗号化され、共通の非公開トピックを経由して送られます"
             ));
+        }
+        if let Some(line) = render::mailbox::meet_once(&view) {
+            console.remark(&line);
         }
     }
 
@@ -256,11 +355,16 @@ impl<'a> Sending<'a> {
         let topic = self.topic.clone();
         let id = post.event.id();
         let began = Instant::now();
-        self.wait_for_holder(console, Sent::Post(id), &mut post.state)
+        let has_files = !post.files.is_empty();
+        let (_, mut delivery) = self
+            .deliver_with_files(console, Sent::Post(id), &mut post.state, has_files)
             .await;
         self.wait_for_copies(console, began, &mut post.files).await;
-        if post.state.held_by > 0 {
-            post.delivery = Some(Delivery::of(client, topic, id, post.state).await.people);
+        if has_files {
+            delivery = Delivery::of(client, topic, id, post.state, delivery.has_mailbox).await;
+        }
+        if delivery.is_handed_over() {
+            post.delivery = Some(delivery.people);
         }
     }
 
@@ -291,18 +395,27 @@ impl<'a> Sending<'a> {
         let mut sending = Self::begin(access, &topic, wait).await?;
         let client = access.client();
         // What is not shown any more, or was written over, needs nobody.
-        match sent {
+        let id = match sent {
             Sent::Post(id) => {
                 if let Some(mut post) = client.posts(&topic, vec![id]).await?.pop() {
                     sending.follow_post(console, &mut post).await;
                 }
+                id
             }
             Sent::Entry(key, id) => {
                 let found = client.entry(&topic, key).await?;
-                if let Some(mut entry) = found.filter(|entry| entry.revision == id) {
-                    sending.follow_entry(console, &mut entry).await;
+                match found.filter(|entry| entry.revision == id) {
+                    Some(mut entry) => sending.follow_entry(console, &mut entry).await,
+                    None => id,
                 }
             }
+        };
+        let has_mailbox = sending.has_mailbox();
+        let delivery = Delivery::of(client, &topic, id, PostState::default(), has_mailbox).await;
+        if is_only_in_mailbox(delivery.people)
+            && let Some(mailbox) = mailbox::find(client, &topic).await
+        {
+            console.remark(&render::mailbox::last_deposited(&mailbox));
         }
         Ok(())
     }

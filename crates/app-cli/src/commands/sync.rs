@@ -93,7 +93,9 @@ pub async fn before_read(
 ) -> Result<(), Failure> {
     let topics = sync(client, console, Some(topic.clone()), wait, Extent::Events).await?;
     if !has_met(&topics) {
-        return Err(nobody_answered());
+        let mailboxes = topics.iter().filter_map(|topic| topic.mailbox.as_ref());
+        let reached = mailboxes.flat_map(render::mailbox::synced);
+        return Err(reached.fold(nobody_answered(), Failure::detail));
     }
     for incomplete in topics.iter().filter(|topic| !topic.complete) {
         console.remark(&render::synced(incomplete));

@@ -153,7 +153,8 @@ async fn wait_for_others(
         return waiting::announced(console, waiting::asking_to_be_let_in(), let_in).await;
     }
     if access.own_node().is_some() {
-        waiting::until_held(console, &topic.name, events).await;
+        let person = topic.talk.as_ref().map(|talk| talk.with.pubkey);
+        waiting::until_held(access.client(), console, &topic.name, person, events).await;
         waiting::until_own_device_has(access, console, id).await;
     }
     Ok(topic)

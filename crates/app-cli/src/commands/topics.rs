@@ -3,6 +3,7 @@
 mod erasing;
 mod leaving;
 pub mod links;
+mod mailbox;
 
 use kukuri_domain::{TopicKeys, TopicName, TopicRef, topic::Visibility};
 use kukuri_node::{Client, Failure};
@@ -65,6 +66,7 @@ pub async fn run(args: &ProfileArgs, command: &TopicCommand) -> Result<(), Failu
             members::invites::list(args, topic.as_deref().unwrap_or_default(), *all).await
         }
         TopicCommand::Members { topic } => members::members(args, topic).await,
+        TopicCommand::Mailbox(options) => mailbox::run(args, options).await,
         TopicCommand::Remove(options) => members::remove(args, options).await,
         TopicCommand::Confirm(options) => members::new_keys::confirm(args, options).await,
         TopicCommand::Remake(options) => members::new_keys::remake(args, options).await,

@@ -1,19 +1,22 @@
 //! The waits of a command whose node ends with it.
 //!
-//! Owns how long such a command waits for other members. Must never wait silently for more than a second.
+//! Owns how long such a command waits for other members and for mailboxes. Must never wait silently for more than a second.
 
 use std::{pin::pin, time::Duration};
 
 use kukuri_application::views::TopicEvent;
-use kukuri_domain::{TopicName, TopicRef};
+use kukuri_domain::{AuthorId, TopicName, TopicRef};
 use kukuri_node::{Client, Failure, client::NodeEvents};
 use kukuri_terminal::{
     console::Console,
-    heard::{CONNECTED_WITHIN, Heard},
+    heard::{self, CONNECTED_WITHIN, Heard},
     language::say,
+    mailbox::{self, FLUSH_WITHIN},
+    render,
 };
 use kukuri_wiring::Access;
-use tokio::time::{Instant, timeout};
+use serde_json::{Value, json};
+use tokio::time::timeout;
 
 /// How long a command waits for other members. Those who are away get its events later.
 const MEMBER_WITHIN: Duration = Duration::from_secs(10);
@@ -36,31 +39,59 @@ pub async fn until_connected(access: &Access, console: Console, topic: &TopicRef
     for_member(access, console, connected(access.client(), topic)).await;
 }
 
-/// Waits until a member has heard of this device's latest removal, invite or leave in a topic. A node that
-/// goes on running waits only for those who are connected.
-pub async fn heard(access: &Access, console: Console, topic: &TopicRef) -> Heard {
-    let client = access.client();
-    if access.own_node().is_none() {
-        return Heard::wait(client, topic, CONNECTED_WITHIN).await;
-    }
-    let heard = Heard::wait(client, topic, MEMBER_WITHIN);
-    announced(console, looking_for_member(MEMBER_WITHIN), heard).await
-}
-
-/// Waits until a member of each private topic has heard of this device's changes.
-pub async fn until_heard(access: &Access, console: Console, topics: &[TopicRef]) {
-    let within = match access.own_node() {
+/// How long a command waits for a member. A node that goes on running waits only for those who are connected.
+pub fn member_patience(access: &Access) -> Duration {
+    match access.own_node() {
         Some(_) => MEMBER_WITHIN,
         None => CONNECTED_WITHIN,
+    }
+}
+
+/// Waits until a member has heard of this device's latest removal, invite or leave in a topic, and for its mailbox.
+pub async fn heard(access: &Access, console: Console, topic: &TopicRef) -> Heard {
+    let client = access.client();
+    let waiting = Heard::wait(client, topic, member_patience(access));
+    let heard = if access.own_node().is_some() {
+        announced(console, looking_for_member(MEMBER_WITHIN), waiting).await
+    } else {
+        waiting.await
     };
-    let deadline = Instant::now() + within;
-    let all = async {
-        for topic in topics {
-            let left = deadline.saturating_duration_since(Instant::now());
-            Heard::wait(access.client(), topic, left).await;
-        }
-    };
+    if heard.is_pending() {
+        warn_of_mailboxes(client, console, std::slice::from_ref(topic)).await;
+    }
+    heard
+}
+
+/// Waits until a member of each private topic has heard of this device's changes, and for their mailboxes.
+pub async fn until_heard(access: &Access, console: Console, topics: &[TopicRef]) {
+    let client = access.client();
+    let within = member_patience(access);
+    let all = heard::wait_for_all(client, topics, within);
     announced(console, looking_for_member(within), all).await;
+    warn_of_mailboxes(client, console, topics).await;
+}
+
+/// Adds `heard` to the answer of a command, and `is_in_mailbox` if the change waits there.
+pub fn with_heard(mut answer: Value, heard: &Heard) -> Value {
+    answer["heard"] = json!(heard.json());
+    if *heard == Heard::InMailbox {
+        answer["is_in_mailbox"] = json!(true);
+    }
+    answer
+}
+
+/// Says why a mailbox lacks the log of its topic, if the topic has somebody to tell.
+async fn warn_of_mailboxes(client: &Client, console: Console, topics: &[TopicRef]) {
+    for topic in topics {
+        // The relays of a topic that was left have nothing to show.
+        if let Ok(view) = client.topic(topic).await
+            && let Some(mailbox) = mailbox::in_use(&view).filter(|it| !it.has_log)
+            && client.heard(topic).await.is_ok_and(|it| it.has_others)
+        {
+            let why = render::mailbox::not_deposited(mailbox);
+            console.remark(&format!("#{}: {why}", view.name));
+        }
+    }
 }
 
 /// Waits until a member of a private topic is connected, if it has other members.
@@ -101,7 +132,7 @@ pub async fn until_own_device_has(access: &Access, console: Console, topic: Topi
     for_member(access, console, synced).await;
 }
 
-/// Waits until a member of any topic is connected.
+/// Waits until a member of any topic is connected, and for the mailboxes, which may have requests too.
 pub async fn until_anybody_is_connected(access: &Access, console: Console) {
     let client = access.client();
     let anybody = async {
@@ -114,11 +145,31 @@ pub async fn until_anybody_is_connected(access: &Access, console: Console) {
             events.next().await?;
         }
     };
-    for_member(access, console, anybody).await;
+    if access.own_node().is_none() {
+        return;
+    }
+    let member = async {
+        let found = timeout(MEMBER_WITHIN, anybody).await;
+        found.is_ok()
+    };
+    let mailboxes = async {
+        let topics = mailbox::flush_topics(client, MEMBER_WITHIN, |it| it.talk.is_none()).await;
+        let mut mailboxes = topics.iter().filter_map(mailbox::in_use);
+        mailboxes.any(mailbox::has_ready_relay)
+    };
+    let both = mailbox::wait_for_both(member, mailboxes);
+    announced(console, looking_for_member(MEMBER_WITHIN), both).await;
 }
 
-/// Waits until a member of a topic other than `own` holds an event that this node sent there.
-pub async fn until_held(console: Console, own: &TopicName, events: &mut NodeEvents) {
+/// Waits until a member of a topic other than `own` holds an event that this node sent there, and for the
+/// mailboxes that carry a request to `person`.
+pub async fn until_held(
+    client: &Client,
+    console: Console,
+    own: &TopicName,
+    person: Option<AuthorId>,
+    events: &mut NodeEvents,
+) {
     let held = async {
         while let Some(event) = events.next().await {
             if let TopicEvent::PostState { state, .. } = event.event
@@ -129,8 +180,35 @@ pub async fn until_held(console: Console, own: &TopicName, events: &mut NodeEven
             }
         }
     };
-    // The event is stored, and the next node sends it.
-    let _ = timeout(MEMBER_WITHIN, announced(console, stored_here(), held)).await;
+    let member = async {
+        // The event is stored, and the next node sends it.
+        let _ = timeout(MEMBER_WITHIN, held).await;
+        false
+    };
+    let mailboxes = async {
+        match person {
+            Some(person) => through_shared(client, console, person, FLUSH_WITHIN).await,
+            None => false,
+        }
+    };
+    let both = mailbox::wait_for_both(member, mailboxes);
+    announced(console, stored_here(), both).await;
+}
+
+/// Waits for the mailboxes that carry the request and the first messages of a talk with `person`. Returns whether
+/// one has them, and says why if none has.
+pub async fn through_shared(
+    client: &Client,
+    console: Console,
+    person: AuthorId,
+    within: Duration,
+) -> bool {
+    let shared = mailbox::flush_shared(client, person, within).await;
+    let is_ready = shared.iter().any(|it| mailbox::is_ready_for(it, person));
+    if let Some(first) = shared.first().filter(|_| !is_ready) {
+        console.remark(&render::mailbox::not_deposited(first));
+    }
+    is_ready
 }
 
 /// The line of a command that waits for any member.

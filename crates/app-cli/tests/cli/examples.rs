@@ -26,7 +26,10 @@ use crate::{
 };
 
 /// Commands that are not run here, by a part of them, and why.
-const NOT_HERE: [(&str, &str); 33] = [
+const NOT_HERE: [(&str, &str); 36] = [
+    ("mailbox family --on", "it asks public servers"),
+    ("wss://", "it calls another machine"),
+    ("mailbox family --accept", "it needs another member"),
     ("cargo ", "it builds the program"),
     (
         "kukuri demo",

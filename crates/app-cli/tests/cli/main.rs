@@ -37,6 +37,7 @@ mod leaving;
 mod life_cycle;
 mod links;
 mod losses;
+mod mailbox;
 mod messages;
 mod metrics;
 mod monitoring;

@@ -224,7 +224,9 @@ impl Chat {
         self.has_left = true;
         let heard = match view.standing {
             Some(Standing::In) => {
-                Heard::wait(&self.client, &(&self.topic).into(), heard::CONNECTED_WITHIN).await
+                Heard::wait(&self.client, &(&self.topic).into(), heard::CONNECTED_WITHIN)
+                    .await
+                    .after_leave(self.mailbox.is_on)
             }
             _ => Heard::NobodyToTell,
         };

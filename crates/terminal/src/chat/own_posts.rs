@@ -7,7 +7,7 @@ use kukuri_domain::{EventId, SignedEvent};
 use tokio::time::Instant;
 
 use crate::{
-    delivery::{Delivery, mark},
+    delivery::{Delivery, is_only_in_mailbox, mark},
     language::say,
     render,
 };
@@ -27,7 +27,7 @@ struct OwnPost {
     delivery: Delivery,
     /// When a line about the state is due.
     settled_at: Option<Instant>,
-    /// One line is enough.
+    /// One line is enough, beside that about the mailbox.
     is_told: bool,
 }
 
@@ -80,7 +80,7 @@ impl OwnPosts {
         for post in self.posts.values_mut() {
             if post.settled_at.is_some_and(|at| at <= now) {
                 post.settled_at = None;
-                post.is_told = true;
+                post.is_told = !is_only_in_mailbox(post.delivery.people);
                 due.push((post.event.clone(), post.delivery.people));
             }
         }
@@ -96,11 +96,11 @@ impl OwnPosts {
         }
     }
 
-    /// Whether another member holds every post.
-    pub(super) fn all_held(&self) -> bool {
+    /// Whether every post is with another member, or in the mailbox.
+    pub(super) fn are_handed_over(&self) -> bool {
         self.posts
             .values()
-            .all(|post| post.delivery.state.held_by > 0)
+            .all(|post| post.delivery.is_handed_over())
     }
 
     /// What is to be said at the end about posts that nobody confirmed.
@@ -108,13 +108,21 @@ impl OwnPosts {
         let open: Vec<PostState> = self
             .posts
             .values()
+            .filter(|post| !post.delivery.is_handed_over())
             .map(|post| post.delivery.state)
-            .filter(|state| state.held_by == 0)
             .collect();
         let unsent = open.iter().filter(|state| state.sent_to == 0).count() as u64;
         let unconfirmed = open.len() as u64 - unsent;
         let mut parts = Vec::new();
-        if unsent > 0 {
+        let has_mailbox = self.posts.values().any(|post| post.delivery.has_mailbox);
+        if unsent > 0 && has_mailbox {
+            let posts = render::counted::posts(unsent);
+            parts.push(say!(
+                "{posts} stored here, and not known to be in the mailbox; kukuri tries again whenever it runs",
+                "{posts}を保存しました。メールボックスに入ったかは確認できていません。kukuri の起動中に再び送ります",
+                posts = posts
+            ));
+        } else if unsent > 0 {
             let posts = render::counted::posts(unsent);
             parts.push(say!(
                 "{posts} stored here, not sent yet; kukuri tries again when it finds a member",
@@ -152,6 +160,22 @@ mod tests {
         Delivery {
             state: PostState { sent_to, held_by },
             people: DeliveryView::private(held_by as usize, 4),
+            has_mailbox: false,
+        }
+    }
+
+    #[test]
+    fn a_post_in_the_mailbox_is_not_open_and_gets_another_line_when_somebody_has_it() {
+        let now = Instant::now();
+        let mut own = OwnPosts::default();
+        own.add(event(1), state(0, 0));
+        let mut deposited = state(0, 0);
+        deposited.people.is_in_mailbox = true;
+        for delivery in [deposited, state(0, 1)] {
+            own.record(event(1).id(), delivery, false, now);
+            assert_eq!(own.take_all(), [(event(1), delivery.people)]);
+            assert!(own.are_handed_over());
+            assert_eq!(own.what_is_open(), None);
         }
     }
 
@@ -184,7 +208,7 @@ mod tests {
             own.record(event(1).id(), delivery, false, Instant::now());
             assert_eq!(own.next_settled(), None);
         }
-        assert!(own.all_held());
+        assert!(own.are_handed_over());
     }
 
     #[test]
@@ -194,18 +218,18 @@ mod tests {
         own.add(event(1), state(0, 0));
         own.record(event(1).id(), state(1, 1), true, now);
         assert_eq!(own.next_settled(), None);
-        assert!(own.all_held());
+        assert!(own.are_handed_over());
         assert_eq!(own.what_is_open(), None);
     }
 
     #[test]
     fn what_nobody_confirmed_is_told_at_the_end() {
         let mut own = OwnPosts::default();
-        assert!(own.all_held());
+        assert!(own.are_handed_over());
         own.add(event(1), state(0, 0));
         own.add(event(2), state(1, 0));
         own.add(event(3), state(1, 1));
-        assert!(!own.all_held());
+        assert!(!own.are_handed_over());
         let open = own.what_is_open().expect("two are open");
         assert!(open.contains("1 post stored here, not sent yet"), "{open}");
         assert!(open.contains("1 post sent"), "{open}");

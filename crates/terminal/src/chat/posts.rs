@@ -183,7 +183,12 @@ impl Chat {
             self.output
                 .print_replaceable(name_of(post.event.id()), &lines);
         }
-        self.own.add(post.event, Delivery { state, people });
+        let delivery = Delivery {
+            state,
+            people,
+            has_mailbox: self.mailbox.is_on,
+        };
+        self.own.add(post.event, delivery);
     }
 
     /// Whether the post is still to be shown; then its day stands above it.
@@ -219,7 +224,7 @@ impl Chat {
         let Some(event) = self.own.event(id).cloned() else {
             return;
         };
-        let delivery = Delivery::of(&self.client, &self.topic, id, state).await;
+        let delivery = Delivery::of(&self.client, &self.topic, id, state, self.mailbox.is_on).await;
         let mut post = PostView::bare(event, self.client.now(), state);
         self.community.mark_own(&mut post);
         let lines = self

@@ -329,7 +329,14 @@ fn checklist_line(line: &ChecklistLine) -> String {
         LineState::Partly => '~',
         LineState::Done => 'x',
     };
-    let step = format!("[{mark}] #{}: {}", line.topic, cure(line));
+    let mut step = format!("[{mark}] #{}: {}", line.topic, cure(line));
+    if line.has_mailbox && line.state() != LineState::Done {
+        step = say!(
+            "{step}\n    This topic has a mailbox: until this line is done, a thief may read there without being online with anybody",
+            "{step}\n    このトピックにはメールボックスがあります。この項目が終わるまで、盗んだ人は誰とも同時にオンラインにならずに読めるおそれがあります",
+            step = step
+        );
+    }
     if line.newcomers.is_empty() {
         return step;
     }
@@ -408,7 +415,7 @@ pub(super) fn person_name(person: &AuthorView) -> String {
 }
 
 /// "ken, jun and baba"
-fn people(all: &[AuthorView]) -> String {
+pub(super) fn people(all: &[AuthorView]) -> String {
     let names = Vec::from_iter(all.iter().map(person_name));
     match names.split_last() {
         Some((last, others)) if !others.is_empty() => say!(

@@ -102,6 +102,12 @@ pub fn erasure(topic: &NamedTopic, posts: u64, has_owner_key: bool, heard: &Hear
             id = topic.id.short()
         ));
     }
+    if *heard == Heard::LeftToMailbox {
+        lines.push(say!(
+            "No member has confirmed yet that you left, and afterwards this device cannot tell them.",
+            "あなたの退出を確認したメンバーはまだいません。消去すると、この端末からは伝えられなくなります。"
+        ));
+    }
     if *heard == Heard::NotYet {
         lines.push(say!(
             "No member has heard yet that you left, and afterwards this device cannot tell them.",

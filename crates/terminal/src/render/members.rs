@@ -43,7 +43,7 @@ pub fn looking(sources: &[SourceView]) -> String {
 }
 
 /// Nobody was found so far: what came of asking, and what that means.
-pub fn alone(sources: &[SourceView]) -> String {
+pub fn alone(sources: &[SourceView], has_mailbox: bool) -> String {
     let asked: Vec<String> = sources
         .iter()
         .filter(|source| source.enabled && source.source != SourceKind::Ticket)
@@ -63,6 +63,15 @@ pub fn alone(sources: &[SourceView]) -> String {
         return say!(
             "kukuri cannot find anybody: every way of looking for members is switched off",
             "メンバーを見つけられません。探す方法がすべて無効になっています"
+        );
+    }
+    if has_mailbox {
+        return say!(
+            "nobody here yet   {asked}\n\
+             kukuri keeps looking; your posts go out through the mailbox, or when somebody comes",
+            "まだ誰もいません   {asked}\n\
+             引き続き探します。投稿はメールボックス経由で、または誰かが来たときに送ります",
+            asked = asked.join(" · ")
         );
     }
     say!(

@@ -163,6 +163,7 @@ pub fn node_status(status: &StatusView, peers: &[PeerView], now: UnixMs) -> Stri
         let members = compared_members(topic, peers, now).into_iter();
         lines.extend(members.map(|line| format!("#{name}: {line}")));
     }
+    lines.extend(super::mailbox::status(&status.topics, now));
     lines.join("\n")
 }
 
@@ -194,6 +195,7 @@ pub fn status(status: &StatusView, topic: &TopicView, peers: &[PeerView], now: U
     ));
     lines.extend(network_lines(status));
     lines.extend(compared_members(topic, peers, now));
+    lines.extend(super::mailbox::status(std::slice::from_ref(topic), now));
     let c = &topic.counters;
     lines.push(say!(
         "since the start: {stored} stored, {known} known already, {forged} forged, {refused} refused, {malformed} malformed, {foreign} of other programs",

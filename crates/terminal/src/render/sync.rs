@@ -32,6 +32,7 @@ pub fn synced(view: &SyncView) -> String {
             topic = topic
         ),
     }];
+    lines.extend(view.mailbox.iter().flat_map(super::mailbox::synced));
     lines.extend(super::standing::dated_ahead(view.dated_ahead));
     if missing.files_only_here > 0 {
         lines.push(say!(

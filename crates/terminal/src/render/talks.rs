@@ -122,6 +122,7 @@ impl<Tz: TimeZone> Render<Tz> {
         };
         let lines = talk.lines.iter().map(|line| self.first_line(line, COLUMNS));
         let parts = lines.chain([state]).chain(talk.hold.map(hold));
+        let parts = parts.chain(super::mailbox::meet_once(topic));
         let state = parts.collect::<Vec<_>>().join("\n");
         let Some(words) = &talk.words else {
             return state;

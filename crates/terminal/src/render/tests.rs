@@ -58,6 +58,7 @@ pub(crate) fn file(n: usize, name: &str) -> FileView {
         duration_ms: None,
         waveform: None,
         poster: None,
+        small_copy: None,
         availability: Availability::default(),
     }
 }
@@ -333,6 +334,7 @@ fn what_is_sent_says_how_far_it_came() {
                 held_by,
             },
             people: DeliveryView::public(held_by > 0),
+            has_mailbox: false,
         })
     };
     let id = EventId([0x3f; 32]);
@@ -501,11 +503,12 @@ fn the_first_lines_say_who_can_see_you_and_what_is_asked() {
         "looking for members   known peers tried at 0.0 s · LAN off · DHT found at 0.9 s"
     );
     assert_eq!(
-        alone(&sources()),
+        alone(&sources(), false),
         "nobody here yet   known peers: none remembered · DHT: reached 3f3f3f3f\n\
          kukuri keeps looking; it stores your posts, and sends them when somebody comes"
     );
-    assert!(alone(&[]).contains("switched off"));
+    assert!(alone(&[], false).contains("switched off"));
+    assert!(alone(&sources(), true).contains("through the mailbox"));
 }
 
 #[test]

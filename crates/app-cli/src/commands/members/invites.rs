@@ -39,8 +39,7 @@ pub async fn invite(args: &ProfileArgs, options: &InviteArgs) -> Result<(), Fail
         if options.qr {
             aside(&qr::code(&made.ticket)?);
         }
-        let mut form = json!(made);
-        form["heard"] = json!(heard.json());
+        let mut form = waiting::with_heard(json!(made), &heard);
         form["label"] = json!(options.label);
         let Some(out) = out else {
             return console.answer(&form, |_| made.ticket.clone());
@@ -89,7 +88,8 @@ pub async fn revoke(args: &ProfileArgs, topic: &str, invite: &str) -> Result<(),
         waiting::announced(console, waiting::comparing_logs(), revoked).await?;
         let heard = waiting::heard(access, console, topic).await;
         let closed = meant.map_or(open.len(), |_| 1);
-        console.answer(&json!({ "closed": closed, "heard": heard.json() }), |_| {
+        let answer = waiting::with_heard(json!({ "closed": closed }), &heard);
+        console.answer(&answer, |_| {
             heard.below(if heard.is_pending() {
                 say!(
                     "closed on this device: {n}; members who have not heard of it still let people in",

@@ -55,7 +55,7 @@ pub async fn confirm(args: &ProfileArgs, options: &ConfirmArgs) -> Result<(), Fa
         let confirmed = client.confirm_key(topic, person.pubkey, &words);
         waiting::announced(console, waiting::comparing_logs(), confirmed).await?;
         let heard = waiting::heard(access, console, topic).await;
-        let form = json!({ "confirmed": person, "heard": heard.json() });
+        let form = waiting::with_heard(json!({ "confirmed": person }), &heard);
         console.answer(&form, |_| {
             heard.below(say!(
                 "{who} has a new key. Their old keys are removed, and all invites are revoked",

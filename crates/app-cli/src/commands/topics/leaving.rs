@@ -10,7 +10,7 @@ use kukuri_terminal::{
     console::Console,
     heard::Heard,
     language::say,
-    render,
+    mailbox, render,
 };
 use kukuri_wiring::{Access, Need};
 use serde_json::json;
@@ -80,7 +80,8 @@ async fn leave_now(
     }
     let left = client.leave(&topic).await?;
     let heard = if is_in {
-        waiting::heard(access, console, &(&topic).into()).await
+        let heard = waiting::heard(access, console, &(&topic).into()).await;
+        heard.after_leave(mailbox::in_use(&view).is_some())
     } else {
         Heard::NobodyToTell
     };

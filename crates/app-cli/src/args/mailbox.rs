@@ -1,0 +1,83 @@
+//! `kukuri topic mailbox`, as types.
+
+use clap::{ArgGroup, Args};
+use kukuri_terminal::language::pick;
+
+use super::{
+    after_help::{AfterHelp, Examples, Text},
+    shared,
+};
+
+/// What `kukuri topic mailbox` takes.
+#[derive(Debug, Args)]
+#[command(group(ArgGroup::new("change").args(["urls", "on", "accept", "decline", "drop", "off"])))]
+pub struct MailboxArgs {
+    #[arg(help = shared::topic())]
+    pub topic: String,
+    #[arg(help = pick(
+        "Test these servers, use them, and suggest them to the members: wss://relay.example",
+        "これらのサーバーを試して使い、メンバーに提案する: wss://relay.example",
+    ))]
+    #[arg(value_name = "URL")]
+    pub urls: Vec<String>,
+    #[arg(help = pick(
+        "Do the same with the first three working servers of the setting mailbox.suggested",
+        "設定 mailbox.suggested のうち、使える最初の 3 台で同じことをする",
+    ))]
+    #[arg(long)]
+    pub on: bool,
+    #[arg(help = pick(
+        "Use the servers that a member suggests",
+        "メンバーが提案したサーバーを使う",
+    ))]
+    #[arg(long)]
+    pub accept: bool,
+    #[arg(help = pick(
+        "Say no to the servers that a member suggests; kukuri contacts none of them",
+        "メンバーが提案したサーバーを使わない。どのサーバーにも接続しない",
+    ))]
+    #[arg(long)]
+    pub decline: bool,
+    #[arg(help = pick(
+        "Stop using this server; may be given several times",
+        "このサーバーを使うのをやめる。複数回指定できる",
+    ))]
+    #[arg(long, value_name = "URL")]
+    pub drop: Vec<String>,
+    #[arg(help = pick("Stop using all servers", "すべてのサーバーを使うのをやめる"))]
+    #[arg(long)]
+    pub off: bool,
+    #[arg(help = pick(
+        "Do not ask whether to contact the servers of --on",
+        "--on のサーバーに接続してよいかを尋ねない",
+    ))]
+    #[arg(long)]
+    pub yes: bool,
+}
+
+pub(super) const MAILBOX_EXAMPLES: AfterHelp = AfterHelp(&[
+    Text(
+        "Messages wait for up to three weeks, locked, on servers (Nostr relays), so members need not be online\n\
+         together. The servers' owners cannot read them. They see your internet address, with whom you write,\n\
+         and when. Files do not go there. The mailbox is untried on public relays.",
+        "メッセージを暗号化したまま最長 3 週間サーバー（Nostr リレー）に預けるので、同時にオンラインになる\n\
+         必要がなくなります。運営者は内容を読めませんが、IP アドレス、やり取りの相手、その時刻はわかります。\n\
+         ファイルは預けません。公開リレーでの動作はまだ確認されていません。",
+    ),
+    Text(
+        "Each device chooses for itself, and your talks with the members use the same servers. Without an option\n\
+         the command shows what each server last did. After --drop and --off, kukuri tries once to erase your\n\
+         parcels there.",
+        "使うかどうかは端末ごとに選びます。メンバーとの会話にも同じサーバーを使います。オプションなしでは、\n\
+         各サーバーの最新の状態を表示します。--drop と --off の後は、預けたデータの消去を一度だけ試みます。",
+    ),
+    Examples(&[
+        "kukuri topic create family --private",
+        "kukuri topic mailbox family",
+        "kukuri topic mailbox family --on",
+        "kukuri topic mailbox family wss://one.example wss://two.example",
+        "kukuri topic mailbox family --accept",
+        "kukuri topic mailbox family --drop wss://two.example",
+        "kukuri topic mailbox family --off",
+    ]),
+]);

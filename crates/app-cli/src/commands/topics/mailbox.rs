@@ -1,0 +1,223 @@
+//! `kukuri topic mailbox`
+//!
+//! Must never contact a server before it has named it, with the warning. Must never ask a script.
+
+use std::time::Duration;
+
+use kukuri_application::{
+    catalogue::problems::MailboxProblem,
+    views::{MailboxView, TopicView},
+};
+use kukuri_domain::{TopicRef, mailbox::RelayUrl, words};
+use kukuri_node::{Client, Code, Failure};
+use kukuri_terminal::{
+    asking::{ask, has_terminal, is_yes},
+    console::{Console, aside},
+    heard::CONNECTED_WITHIN,
+    language::say,
+    mailbox::{self, FLUSH_WITHIN},
+    render::mailbox as lines,
+};
+use kukuri_wiring::{Access, Need};
+use serde_json::{Value, json};
+
+use crate::{
+    args::{MailboxArgs, ProfileArgs},
+    commands::{waiting, with_client, with_node},
+};
+
+/// Runs the command.
+pub(super) async fn run(args: &ProfileArgs, options: &MailboxArgs) -> Result<(), Failure> {
+    let topic: TopicRef = options.topic.parse()?;
+    let added = parse_urls(&options.urls)?;
+    let dropped = parse_urls(&options.drop)?;
+    let adds = options.on || !added.is_empty();
+    let drops = options.off || !dropped.is_empty();
+    if !(adds || drops || options.accept || options.decline) {
+        return with_client(args, Need::Read, async |access, console| {
+            let target = Target::open(access, console, &topic).await?;
+            target.show(json!({}), None).await
+        })
+        .await;
+    }
+    with_node(args, async |access, console| {
+        let target = Target::open(access, console, &topic).await?;
+        if adds {
+            target.add(&added, options.yes).await
+        } else if drops {
+            target.drop_relays(&dropped).await
+        } else {
+            target.answer(options.accept).await
+        }
+    })
+    .await
+}
+
+/// A topic that can have a mailbox.
+struct Target<'a> {
+    access: &'a Access,
+    client: &'a Client,
+    console: Console,
+    topic: TopicRef,
+    /// The mailbox when the command began.
+    before: MailboxView,
+}
+
+impl<'a> Target<'a> {
+    async fn open(access: &'a Access, console: Console, topic: &TopicRef) -> Result<Self, Failure> {
+        let client = access.client();
+        Ok(Self {
+            access,
+            client,
+            console,
+            topic: topic.clone(),
+            before: client.mailbox(topic.clone()).await?,
+        })
+    }
+
+    /// Adds typed relays, or without any the suggested ones.
+    async fn add(&self, typed: &[RelayUrl], is_agreed: bool) -> Result<(), Failure> {
+        let is_new = |url: &RelayUrl| !self.before.is_on() || !has_relay(&self.before, url);
+        if typed.iter().any(is_new) {
+            self.console.remark(&lines::consent(typed));
+        } else if !self.before.is_on() {
+            self.confirm_suggested(is_agreed).await?;
+        }
+        let adding = self
+            .client
+            .add_mailbox_relays(self.topic.clone(), to_texts(typed));
+        let added = waiting::announced(self.console, lines::trying(), adding).await?;
+        for relay in &added.unfit {
+            self.console.remark(&lines::unfit(relay));
+        }
+        self.flush().await?;
+        let missing = self.client.mailbox(self.topic.clone()).await?.missing;
+        // A talk that takes its relays from a shared topic proposes nothing.
+        let has_own_relay = added.mailbox.relays.iter().any(|it| !it.is_inherited);
+        let mut has_reached_member = None;
+        if has_own_relay && missing.is_none_or(|missing| !missing.is_empty()) {
+            has_reached_member = Some(self.reach_member().await?);
+        }
+        let fields = json!({ "unfit": added.unfit, "has_reached_member": has_reached_member });
+        self.show(fields, has_reached_member.map(lines::proposed))
+            .await
+    }
+
+    /// Names the suggested relays, and asks on a terminal whether to contact them.
+    async fn confirm_suggested(&self, is_agreed: bool) -> Result<(), Failure> {
+        let suggested = self.client.suggested_relays().await?;
+        if suggested.is_empty() {
+            // A talk may still inherit some. Otherwise the node refuses.
+            return Ok(());
+        }
+        let suggestion = lines::suggestion(&suggested);
+        if is_agreed || !has_terminal() {
+            self.console.remark(&suggestion);
+            return Ok(());
+        }
+        aside(&suggestion);
+        let question = say!(
+            "Switch the mailbox on? [y/N] ",
+            "メールボックスをオンにしますか？ [y/N] "
+        );
+        if is_yes(&ask(question).await?) {
+            return Ok(());
+        }
+        let message = words!("the mailbox stays off", "メールボックスはオフのままです");
+        Err(Failure::new(Code::NotConfirmed, message))
+    }
+
+    /// Tries to give the proposal to a member, and returns whether one has it.
+    async fn reach_member(&self) -> Result<bool, Failure> {
+        let within = waiting::member_patience(self.access);
+        let within_ms = within.as_secs() * 1_000;
+        let syncing = self
+            .client
+            .sync_topics(Some(self.topic.clone()), within_ms, true);
+        let synced = if within > CONNECTED_WITHIN {
+            let line = waiting::looking_for_member(within);
+            waiting::announced(self.console, line, syncing).await?
+        } else {
+            syncing.await?
+        };
+        Ok(synced.iter().any(|it| it.complete))
+    }
+
+    async fn answer(&self, is_accepted: bool) -> Result<(), Failure> {
+        let before = &self.before;
+        let proposal = before.proposal.as_ref().or(before.declined.as_ref());
+        let seen = proposal.map_or(&[][..], |proposal| &proposal.relays);
+        if is_accepted && !seen.is_empty() {
+            self.console.remark(&lines::consent(seen));
+        }
+        self.client
+            .answer_mailbox(self.topic.clone(), is_accepted, to_texts(seen))
+            .await?;
+        if is_accepted {
+            self.flush().await?;
+        }
+        self.show(json!({}), None).await
+    }
+
+    /// Drops typed relays, or without any all.
+    async fn drop_relays(&self, typed: &[RelayUrl]) -> Result<(), Failure> {
+        self.client
+            .drop_mailbox_relays(self.topic.clone(), to_texts(typed))
+            .await?;
+        self.flush().await?;
+        let after = self.client.mailbox(self.topic.clone()).await?;
+        let urls = self.before.relays.iter().map(|relay| relay.url.clone());
+        let cleared = Vec::from_iter(urls.filter(|url| !has_relay(&after, url)));
+        let remark = (!cleared.is_empty()).then(|| lines::erased(&cleared));
+        self.show(json!({}), remark).await
+    }
+
+    /// Waits until the parcels of the topic are written or erased, and those of the talks, which follow it.
+    async fn flush(&self) -> Result<(), Failure> {
+        let id = self.client.topic(&self.topic).await?.id;
+        let is_concerned = |topic: &TopicView| topic.id == id || topic.talk.is_some();
+        let flushing = mailbox::flush_topics(self.client, FLUSH_WITHIN, is_concerned);
+        waiting::announced(self.console, waiting_for_servers(FLUSH_WITHIN), flushing).await;
+        Ok(())
+    }
+
+    /// Prints the mailbox as it is now, with further `fields` in JSON or a `last` line.
+    async fn show(&self, mut fields: Value, last: Option<String>) -> Result<(), Failure> {
+        let topic = self.client.topic(&self.topic).await?;
+        let mailbox = topic.mailbox.as_deref().cloned().unwrap_or_default();
+        if let Value::Object(own) = json!(mailbox) {
+            for (name, value) in own {
+                fields[name] = value;
+            }
+        }
+        fields["topic"] = json!(topic.name);
+        fields["topic_id"] = json!(topic.id);
+        fields["is_on"] = json!(mailbox.is_on());
+        self.console.answer(&fields, |_| {
+            let page = lines::page(&topic, &mailbox, self.client.now());
+            Vec::from_iter([page].into_iter().chain(last)).join("\n")
+        })
+    }
+}
+
+/// Reads typed URLs, so that a wrong one is refused before a node starts.
+fn parse_urls(typed: &[String]) -> Result<Vec<RelayUrl>, MailboxProblem> {
+    let parse = |text: &String| text.parse().map_err(|_| MailboxProblem::InvalidRelayUrl);
+    typed.iter().map(parse).collect()
+}
+
+fn to_texts(relays: &[RelayUrl]) -> Vec<String> {
+    relays.iter().map(RelayUrl::to_string).collect()
+}
+
+fn has_relay(mailbox: &MailboxView, url: &RelayUrl) -> bool {
+    mailbox.relays.iter().any(|relay| relay.url == *url)
+}
+
+fn waiting_for_servers(within: Duration) -> String {
+    say!(
+        "waiting for the servers, for up to {n} seconds",
+        "サーバーの応答を待っています（最長 {n} 秒）",
+        n = within.as_secs()
+    )
+}

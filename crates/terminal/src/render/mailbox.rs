@@ -1,0 +1,424 @@
+//! The mailbox of a private topic: its servers, its proposal, and what keeps posts out of it.
+//!
+//! Must never show a server's own words unescaped. Only the mailbox's own page shows the path of a URL, which may
+//! be a secret of the members.
+
+#[cfg(test)]
+mod tests;
+
+use std::collections::BTreeMap;
+
+use kukuri_application::{
+    catalogue::findings::explain_pause,
+    ports::RelayError,
+    views::{MailboxProposal, MailboxRelay, MailboxRelayState, MailboxView, TopicView, UnfitRelay},
+};
+use kukuri_domain::{UnixMs, mailbox::RelayUrl};
+
+use super::{
+    devices::{people, person_name},
+    figures::duration,
+};
+use crate::{
+    language::{chosen, say},
+    mailbox::{in_use, unopened_talk},
+    quoting::{column, literal, name_or_id},
+    text,
+};
+
+/// `kukuri topic mailbox`
+pub fn page(topic: &TopicView, mailbox: &MailboxView, now: UnixMs) -> String {
+    let name = column(&topic.name, topic.id);
+    let argument = name_or_id(topic);
+    let mut lines = vec![if mailbox.is_on() {
+        say!(
+            "#{name}: the mailbox is on",
+            "#{name}: メールボックスはオンです",
+            name = name
+        )
+    } else {
+        say!(
+            "#{name}: the mailbox is off",
+            "#{name}: メールボックスはオフです",
+            name = name
+        )
+    }];
+    for relay in &mailbox.relays {
+        lines.push(format!("  {}  {}", relay.url, describe_relay(relay, now)));
+    }
+    lines.extend(list_shortfalls(mailbox));
+    let is_idle = |relay: &MailboxRelay| relay.state == MailboxRelayState::Idle;
+    if mailbox.is_on() && topic.state.is_none() {
+        lines.push(say!(
+            "no node is running; to exchange posts with the mailbox, and to see who uses it: kukuri sync {topic}",
+            "ノードは動いていません。メールボックスと送受信し、誰が使っているかを確認するには: kukuri sync {topic}",
+            topic = argument
+        ));
+    } else if mailbox.is_on() && mailbox.relays.iter().all(is_idle) {
+        lines.push(say!(
+            "kukuri contacts these servers only while this device is in the topic",
+            "これらのサーバーには、この端末がトピックに入っている間だけ接続します"
+        ));
+    }
+    lines.extend(meet_once(topic));
+    if let Some(failing) = mailbox.relays.iter().find(|relay| is_failing(relay)) {
+        lines.push(say!(
+            "kukuri tries a failing server again by itself; to stop using it: kukuri topic mailbox {topic} --drop {url}",
+            "エラーになったサーバーには自動で再接続します。使うのをやめるには: kukuri topic mailbox {topic} --drop {url}",
+            topic = argument,
+            url = literal(failing.url.as_str()).unwrap_or_else(|| "URL".to_owned())
+        ));
+    }
+    match (&mailbox.proposal, &mailbox.declined) {
+        (Some(open), _) => lines.push(question(topic, open)),
+        (None, Some(declined)) => lines.push(say!(
+            "you have said no to {servers}, which {who} suggests; to use it after all: kukuri topic mailbox {topic} --accept",
+            "{who} さんが提案した {servers} は使わない設定です。やはり使うには: kukuri topic mailbox {topic} --accept",
+            servers = hosts(&declined.relays),
+            who = person_name(&declined.by),
+            topic = argument
+        )),
+        (None, None) if mailbox.is_on() => {}
+        (None, None) => lines.push(say!(
+            "With a mailbox, messages arrive although you are never online together. To switch it on: kukuri topic mailbox {topic} --on",
+            "メールボックスを使うと、同時にオンラインにならなくてもメッセージが届きます。オンにするには: kukuri topic mailbox {topic} --on",
+            topic = argument
+        )),
+    }
+    lines.join("\n")
+}
+
+/// What a mailbox does, and what its servers learn.
+pub fn warning() -> String {
+    say!(
+        "Messages wait there for up to three weeks, locked, so you need not be online together.\n\
+         The servers' owners cannot read them. They see your internet address, with whom you write, and when.\n\
+         This also covers your talks with these members.",
+        "メッセージは暗号化されたまま最長 3 週間保管されるので、同時にオンラインになる必要がなくなります。\n\
+         サーバーの運営者は内容を読めませんが、あなたの IP アドレス、やり取りの相手、その時刻はわかります。\n\
+         このトピックのメンバーとの会話にも使われます。"
+    )
+}
+
+/// What `--on` says before it contacts any of the suggested servers.
+pub fn suggestion(suggested: &[RelayUrl]) -> String {
+    say!(
+        "kukuri tries these servers in order, and keeps the mailbox on the first three that work: {servers}.\n\
+         {warning}\n\
+         They are Nostr relays that other people run. The mailbox is untried on public relays.",
+        "次のサーバーを順に試し、使えた最初の 3 台にメールボックスを置きます: {servers}\n\
+         {warning}\n\
+         これらは第三者が運営する Nostr リレーです。公開リレーでの動作はまだ確認されていません。",
+        servers = hosts(suggested),
+        warning = warning()
+    )
+}
+
+/// What a command says that names servers, or accepts them.
+pub fn consent(relays: &[RelayUrl]) -> String {
+    say!(
+        "A mailbox on {servers}:\n{warning}",
+        "{servers} にメールボックスを置きます。\n{warning}",
+        servers = hosts(relays),
+        warning = warning()
+    )
+}
+
+/// The line while servers are tried.
+pub fn trying() -> String {
+    say!(
+        "testing the servers, which can take a minute (Ctrl-C stops)",
+        "サーバーを試しています。1 分ほどかかることがあります（Ctrl-C で中止）"
+    )
+}
+
+/// A suggested server that has failed the trial.
+pub fn unfit(relay: &UnfitRelay) -> String {
+    say!(
+        "{host} is left out: {why}",
+        "{host} は使いません: {why}",
+        host = relay.url.host(),
+        why = describe_error(&relay.error)
+    )
+}
+
+/// How the others learn of the user's proposal.
+pub fn proposed(has_reached_member: bool) -> String {
+    if has_reached_member {
+        say!(
+            "A member has your suggestion. The others are asked when they are next online together with a member who has it.",
+            "提案がメンバーに届きました。ほかのメンバーには、提案を受け取った人と同時にオンラインになったときに届きます。"
+        )
+    } else {
+        say!(
+            "The others are asked only when they are next online together with you, or with a member who has your suggestion.\n\
+             They can also switch on the same servers themselves.",
+            "提案は、あなたか、提案を受け取ったメンバーと同時にオンラインになったときに届きます。\n\
+             各自が同じサーバーでオンにすることもできます。"
+        )
+    }
+}
+
+/// What became of the own parcels at servers that are no longer used.
+pub fn erased(relays: &[RelayUrl]) -> String {
+    say!(
+        "kukuri has tried once to ask {servers} to erase your parcels; a server may keep copies",
+        "{servers} に、預けたデータの消去を一度だけ依頼しようとしました。サーバーにコピーが残ることもあります",
+        servers = hosts(relays)
+    )
+}
+
+/// What stands with a conversation: an open proposal, a pause, and what a new talk still needs.
+pub fn notices(topic: &TopicView) -> Vec<String> {
+    let Some(mailbox) = &topic.mailbox else {
+        return Vec::new();
+    };
+    let proposal = mailbox.proposal.iter().map(|open| question(topic, open));
+    let pause = describe_pause(mailbox);
+    proposal.chain(pause).chain(meet_once(topic)).collect()
+}
+
+/// What a talk with a mailbox needs to open.
+pub fn meet_once(topic: &TopicView) -> Option<String> {
+    let talk = in_use(topic).and(unopened_talk(topic))?;
+    Some(say!(
+        "Open kukuri at the same time as {who} once. After that you need not.",
+        "一度だけ、{who} さんと同時に kukuri を開いてください。その後は必要ありません。",
+        who = person_name(&talk.with)
+    ))
+}
+
+/// The remark of `kukuri read`, which reads no mailbox by itself.
+pub fn not_read(topic: &TopicView) -> String {
+    say!(
+        "no node is running, so this may lack what waits in the mailbox; to fetch it: kukuri sync {topic}",
+        "ノードが動いていないため、メールボックスに未受信の投稿があるかもしれません。受信するには: kukuri sync {topic}",
+        topic = name_or_id(topic)
+    )
+}
+
+/// The lines of `kukuri status`: each server once, then what each topic lacks.
+pub fn status(topics: &[TopicView], now: UnixMs) -> Vec<String> {
+    let mailboxes = topics.iter().filter_map(|topic| topic.mailbox.as_deref());
+    let relays = mailboxes.flat_map(|mailbox| &mailbox.relays);
+    let used = relays.filter(|relay| relay.state != MailboxRelayState::Clearing);
+    let mut lines = Vec::new();
+    for relay in BTreeMap::from_iter(used.map(|relay| (&relay.url, relay))).into_values() {
+        let line = say!(
+            "mailbox server {host}: {outcome}",
+            "メールボックスのサーバー {host}: {outcome}",
+            host = relay.url.host(),
+            outcome = describe_outcome(relay, now)
+        );
+        lines.push(if is_failing(relay) {
+            say!("warning: {line}", "注意: {line}", line = line)
+        } else {
+            line
+        });
+    }
+    for topic in topics {
+        let Some(mailbox) = &topic.mailbox else {
+            continue;
+        };
+        let name = column(&topic.name, topic.id);
+        let proposal = mailbox.proposal.iter().map(|open| question(topic, open));
+        let of_topic = list_shortfalls(mailbox).into_iter().chain(proposal);
+        lines.extend(of_topic.map(|line| format!("#{name}: {line}")));
+    }
+    lines
+}
+
+/// What a sync has reached in a mailbox.
+pub fn synced(mailbox: &MailboxView) -> Vec<String> {
+    let hosts_in = |states: &[MailboxRelayState]| {
+        let relays = mailbox.relays.iter();
+        let relays = relays.filter(|relay| states.contains(&relay.state));
+        let urls = Vec::from_iter(relays.map(|relay| relay.url.clone()));
+        (!urls.is_empty()).then(|| hosts(&urls))
+    };
+    let read = hosts_in(&[MailboxRelayState::Ready, MailboxRelayState::Sending]);
+    let is_done = hosts_in(&[MailboxRelayState::Sending]).is_none() && mailbox.pause.is_none();
+    let reached = read.map(|servers| {
+        if is_done {
+            say!(
+                "in step with the mailbox on {servers}",
+                "{servers} のメールボックスと送受信しました",
+                servers = servers
+            )
+        } else {
+            say!(
+                "read the mailbox on {servers}",
+                "{servers} のメールボックスから受信しました",
+                servers = servers
+            )
+        }
+    });
+    reached.into_iter().chain(list_obstacles(mailbox)).collect()
+}
+
+/// Why an own event is not in the mailbox after the wait for it.
+pub fn not_deposited(mailbox: &MailboxView) -> String {
+    let head = say!("not in the mailbox", "メールボックスには入っていません");
+    let lines = [head].into_iter().chain(list_obstacles(mailbox));
+    Vec::from_iter(lines).join("\n  ")
+}
+
+/// What keeps a running node from putting any post into the mailbox, as far as it knows.
+pub fn blocked(mailbox: &MailboxView) -> Option<String> {
+    let is_useless =
+        |relay: &MailboxRelay| is_failing(relay) || relay.state == MailboxRelayState::Clearing;
+    let is_blocked = mailbox.pause.is_some() || mailbox.relays.iter().all(is_useless);
+    is_blocked.then(|| not_deposited(mailbox))
+}
+
+/// That the last of many writes is in the mailbox, and what still waits.
+pub fn last_deposited(mailbox: &MailboxView) -> String {
+    let head = say!(
+        "the last write is in the mailbox",
+        "最後の書き込みはメールボックスに入りました"
+    );
+    let lines = [head].into_iter().chain(describe_waiting(mailbox));
+    Vec::from_iter(lines).join("\n  ")
+}
+
+/// A member's proposal, with the commands that answer it.
+fn question(topic: &TopicView, proposal: &MailboxProposal) -> String {
+    let who = person_name(&proposal.by);
+    let servers = hosts(&proposal.relays);
+    let head = if proposal.relays.len() == 1 {
+        say!(
+            "{who} suggests a mailbox on the server {servers}.",
+            "{who} さんが、サーバー {servers} にメールボックスを置くことを提案しています。",
+            who = who,
+            servers = servers
+        )
+    } else {
+        say!(
+            "{who} suggests a mailbox on the servers {servers}.",
+            "{who} さんが、サーバー {servers} にメールボックスを置くことを提案しています。",
+            who = who,
+            servers = servers
+        )
+    };
+    let answers = say!(
+        "use it: kukuri topic mailbox {topic} --accept\nno: kukuri topic mailbox {topic} --decline",
+        "使う: kukuri topic mailbox {topic} --accept\n使わない: kukuri topic mailbox {topic} --decline",
+        topic = name_or_id(topic)
+    );
+    [head, warning(), answers].join("\n").replace('\n', "\n  ")
+}
+
+/// The servers that have failed or not answered, and the [shortfalls](list_shortfalls).
+fn list_obstacles(mailbox: &MailboxView) -> Vec<String> {
+    let of_relays = mailbox.relays.iter().filter_map(|relay| {
+        let why = match &relay.failure {
+            Some(failure) if is_failing(relay) => describe_error(&failure.error),
+            _ if relay.state == MailboxRelayState::Reading => {
+                say!("it has not answered yet", "まだ応答がありません")
+            }
+            _ => return None,
+        };
+        Some(say!(
+            "mailbox server {host}: {why}",
+            "メールボックスのサーバー {host}: {why}",
+            host = relay.url.host(),
+            why = why
+        ))
+    });
+    of_relays.chain(list_shortfalls(mailbox)).collect()
+}
+
+/// The pause, the members who do not use the mailbox, and the parcels that wait.
+fn list_shortfalls(mailbox: &MailboxView) -> Vec<String> {
+    let missing = match mailbox.missing.as_deref().unwrap_or_default() {
+        [] => None,
+        [one] => Some(say!(
+            "{who} does not use this mailbox",
+            "{who} さんはこのメールボックスを使っていません",
+            who = person_name(one)
+        )),
+        several => Some(say!(
+            "{who} do not use this mailbox",
+            "{who} さんはこのメールボックスを使っていません",
+            who = people(several)
+        )),
+    };
+    let all = [describe_pause(mailbox), missing, describe_waiting(mailbox)];
+    all.into_iter().flatten().collect()
+}
+
+fn describe_pause(mailbox: &MailboxView) -> Option<String> {
+    mailbox.pause.map(|pause| chosen(explain_pause(pause)))
+}
+
+fn describe_waiting(mailbox: &MailboxView) -> Option<String> {
+    (mailbox.waiting > 0).then(|| {
+        say!(
+            "parcels that wait for their turn, and go into the mailbox while kukuri runs: {n}",
+            "メールボックスへの送信待ち（kukuri の起動中に順に送ります）: {n} 件",
+            n = mailbox.waiting
+        )
+    })
+}
+
+fn describe_relay(relay: &MailboxRelay, now: UnixMs) -> String {
+    if relay.state == MailboxRelayState::Clearing {
+        return say!(
+            "no longer used; kukuri will try once to erase your parcels there",
+            "使用を終了しました。預けたデータの消去を一度だけ試みます"
+        );
+    }
+    let outcome = describe_outcome(relay, now);
+    if relay.is_inherited {
+        say!(
+            "{outcome} (from a topic that you share)",
+            "{outcome}（共通のトピックから引き継ぎ）",
+            outcome = outcome
+        )
+    } else {
+        outcome
+    }
+}
+
+/// A server's last failure, or else its last successes.
+fn describe_outcome(relay: &MailboxRelay, now: UnixMs) -> String {
+    let ago = |at: UnixMs| duration(now.0.saturating_sub(at.0));
+    match (&relay.failure, relay.read_at, relay.stored_at) {
+        (Some(failure), ..) => say!(
+            "failed {time} ago: {why}",
+            "{time}前にエラー: {why}",
+            time = ago(failure.at),
+            why = describe_error(&failure.error)
+        ),
+        (None, Some(read), Some(stored)) => say!(
+            "read {read} ago, written {stored} ago",
+            "{read}前に受信、{stored}前に送信",
+            read = ago(read),
+            stored = ago(stored)
+        ),
+        (None, Some(read), None) => say!("read {read} ago", "{read}前に受信", read = ago(read)),
+        (None, None, _) => say!("no answer yet", "まだ応答がありません"),
+    }
+}
+
+fn describe_error(error: &RelayError) -> String {
+    text::one_line(&chosen(error.words()))
+}
+
+fn is_failing(relay: &MailboxRelay) -> bool {
+    relay.failure.is_some() && relay.state != MailboxRelayState::Clearing
+}
+
+/// "one.example, two.example and three.example"
+fn hosts(relays: &[RelayUrl]) -> String {
+    let hosts = Vec::from_iter(relays.iter().map(RelayUrl::host));
+    match hosts.split_last() {
+        Some((last, others)) if !others.is_empty() => say!(
+            "{others} and {last}",
+            "{others} と {last}",
+            others = others.join(", "),
+            last = last
+        ),
+        _ => hosts.concat(),
+    }
+}

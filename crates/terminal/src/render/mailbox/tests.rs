@@ -1,0 +1,205 @@
+//! The lines about mailboxes, in both languages.
+
+use kukuri_application::views::{AuthorView, MailboxFailure, MailboxPause, Standing, TalkView};
+use kukuri_domain::{AuthorId, peer::ConnectionState};
+
+use super::*;
+use crate::language::in_japanese;
+
+const NOW: UnixMs = UnixMs(600_000);
+
+fn person(name: &str) -> AuthorView {
+    AuthorView {
+        pubkey: AuthorId([2; 32]),
+        name: Some(name.to_owned()),
+    }
+}
+
+fn ready(url: &str) -> MailboxRelay {
+    MailboxRelay {
+        url: url.parse().expect("a URL"),
+        state: MailboxRelayState::Ready,
+        is_inherited: false,
+        read_at: Some(UnixMs(0)),
+        stored_at: Some(UnixMs(595_000)),
+        failure: None,
+    }
+}
+
+fn refusing(url: &str) -> MailboxRelay {
+    let detail = "full\x1b[2J".to_owned();
+    MailboxRelay {
+        state: MailboxRelayState::Failing,
+        failure: Some(MailboxFailure {
+            error: RelayError::Refused { detail },
+            at: UnixMs(480_000),
+        }),
+        ..ready(url)
+    }
+}
+
+fn on(relays: Vec<MailboxRelay>) -> MailboxView {
+    MailboxView {
+        relays,
+        ..MailboxView::default()
+    }
+}
+
+fn family(mailbox: &MailboxView) -> TopicView {
+    TopicView {
+        name: "family".parse().expect("a name"),
+        state: Some(ConnectionState::Alone),
+        mailbox: Some(Box::new(mailbox.clone())),
+        ..crate::render::tests::topic()
+    }
+}
+
+fn page_of(mailbox: &MailboxView) -> String {
+    page(&family(mailbox), mailbox, NOW)
+}
+
+fn proposal() -> MailboxProposal {
+    let urls = ["one.example", "wss://two.example/secret"];
+    MailboxProposal {
+        by: person("mika\x07"),
+        relays: urls.map(|url| url.parse().expect("a URL")).into(),
+    }
+}
+
+#[test]
+fn the_page_says_what_each_server_last_did_and_who_is_missing() {
+    let mailbox = MailboxView {
+        missing: Some(vec![person("taro")]),
+        waiting: 3,
+        ..on(vec![ready("one.example"), refusing("ws://[::1]:7/~x")])
+    };
+    let expected = [
+        "#family: the mailbox is on",
+        "  wss://one.example  read 10 min ago, written 5 s ago",
+        r#"  ws://[::1]:7/~x  failed 2 min ago: it refuses, saying "full\x1b[2J""#,
+        "taro does not use this mailbox",
+        "parcels that wait for their turn, and go into the mailbox while kukuri runs: 3",
+        r#"kukuri tries a failing server again by itself; to stop using it: kukuri topic mailbox family --drop "ws://[::1]:7/~x""#,
+    ];
+    assert_eq!(page_of(&mailbox), expected.join("\n"));
+    let japanese = in_japanese(|| page_of(&mailbox));
+    assert!(japanese.lines().all(|line| !line.is_ascii()), "{japanese}");
+}
+
+#[test]
+fn a_proposal_names_its_author_its_hosts_and_both_answers() {
+    let open = MailboxView {
+        proposal: Some(proposal()),
+        ..MailboxView::default()
+    };
+    let topic = family(&open);
+    let everywhere = [
+        page_of(&open),
+        notices(&topic).concat(),
+        status(&[topic], NOW).concat(),
+    ];
+    for shown in everywhere {
+        for part in [
+            r"mika\x07 suggests a mailbox on the servers one.example and two.example.",
+            "They see your internet address, with whom you write, and when.",
+            "use it: kukuri topic mailbox family --accept",
+            "no: kukuri topic mailbox family --decline",
+        ] {
+            assert!(shown.contains(part), "{part}: {shown}");
+        }
+        assert!(!shown.contains("secret"), "{shown}");
+    }
+}
+
+#[test]
+fn a_declined_proposal_is_only_on_the_page() {
+    let declined = MailboxView {
+        declined: Some(proposal()),
+        ..MailboxView::default()
+    };
+    let shown = page_of(&declined);
+    assert_eq!(shown.lines().count(), 2, "{shown}");
+    assert!(shown.ends_with("family --accept"), "{shown}");
+    assert!(notices(&family(&declined)).is_empty());
+    assert!(status(&[family(&declined)], NOW).is_empty());
+}
+
+#[test]
+fn the_status_names_each_server_once_and_without_its_path() {
+    let mailbox = on(vec![ready("one.example/secret"), refusing("two.example")]);
+    let paused = MailboxView {
+        pause: Some(MailboxPause::LostDevice),
+        ..mailbox.clone()
+    };
+    let expected = [
+        "mailbox server one.example: read 10 min ago, written 5 s ago",
+        r#"warning: mailbox server two.example: failed 2 min ago: it refuses, saying "full\x1b[2J""#,
+        "#family: your messages stay out of the mailbox: a lost device could read them there",
+    ];
+    assert_eq!(status(&[family(&mailbox), family(&paused)], NOW), expected);
+}
+
+#[test]
+fn a_sync_is_in_step_only_with_servers_that_have_everything() {
+    let first = |state, pause| {
+        let relay = MailboxRelay {
+            state,
+            ..ready("one.example")
+        };
+        let mailbox = MailboxView {
+            pause,
+            ..on(vec![relay])
+        };
+        synced(&mailbox).remove(0)
+    };
+    let read = "read the mailbox on one.example";
+    assert_eq!(
+        first(MailboxRelayState::Ready, None),
+        "in step with the mailbox on one.example"
+    );
+    assert_eq!(first(MailboxRelayState::Sending, None), read);
+    assert_eq!(
+        first(MailboxRelayState::Ready, Some(MailboxPause::Restored)),
+        read
+    );
+    assert_eq!(
+        first(MailboxRelayState::Reading, None),
+        "mailbox server one.example: it has not answered yet"
+    );
+}
+
+#[test]
+fn one_working_server_is_enough_for_a_running_node() {
+    let mixed = on(vec![ready("one.example"), refusing("two.example")]);
+    assert_eq!(blocked(&mixed), None);
+    let said = blocked(&on(vec![refusing("two.example")])).expect("a warning");
+    assert!(said.contains("two.example: it refuses"), "{said}");
+}
+
+#[test]
+fn only_a_talk_with_a_mailbox_that_has_not_opened_asks_for_one_meeting() {
+    let said = |mailbox: &MailboxView, standing| {
+        let talk = TalkView {
+            with: person("jun"),
+            has_come: None,
+            is_over: false,
+            has_lost_device: false,
+            words: None,
+            message: None,
+            lines: Vec::new(),
+            hold: None,
+        };
+        meet_once(&TopicView {
+            standing: Some(standing),
+            talk: Some(talk),
+            ..family(mailbox)
+        })
+    };
+    let mailbox = on(vec![ready("one.example")]);
+    assert_eq!(
+        said(&mailbox, Standing::Waiting).as_deref(),
+        Some("Open kukuri at the same time as jun once. After that you need not.")
+    );
+    assert_eq!(said(&mailbox, Standing::In), None);
+    assert_eq!(said(&MailboxView::default(), Standing::Waiting), None);
+}
