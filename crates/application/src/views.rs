@@ -71,8 +71,8 @@ pub use discovery::ExplainView;
 pub use entries::{EntryView, Outcome};
 pub use files::{
     Availability, FileDetails, FileProgress, FileState, FileUsage, FileView, ForgottenView,
-    InspectedFile, KeptFiles, MissingFiles, PersonPhoto, PhotosView, PlayableFile, TopicFile,
-    TopicPhoto,
+    InspectedFile, KeptFiles, MissingFiles, PersonPhoto, PhotosView, PlayableFile, SmallCopyView,
+    TopicFile, TopicPhoto,
 };
 pub use inbox::{
     FirstLine, FirstMessage, FoundedView, Hold, InboxItemView, InvitedView, RequestView,

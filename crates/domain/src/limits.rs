@@ -322,6 +322,9 @@ pub const MAILBOX_STATEMENT_BYTES_MAX: usize = 128 * 1024;
 /// How long a parcel lives, and an event is kept in the mailbox, in milliseconds (28 days).
 pub const PARCEL_LIFE_MS: u64 = 28 * 24 * 60 * 60_000;
 
+/// Greatest size of the JPEG in a small copy, in bytes. In base64 it still fits into a parcel.
+pub const SMALL_COPY_BYTES_MAX: usize = 20 * 1024;
+
 /// Greatest number of relays in one topic's mailbox.
 pub const TOPIC_RELAYS_MAX: usize = 6;
 

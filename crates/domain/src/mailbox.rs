@@ -6,12 +6,11 @@
 mod address;
 mod parcel;
 mod relay_url;
+mod small_copy;
 
 pub use address::{Address, Tweak};
 pub use parcel::{
     Contents, Envelope, HEAD, PARCEL_KIND, ParcelKey, ParcelLabel, Slot, fingerprint, packed_len,
 };
 pub use relay_url::{PROPOSAL_KEY, RelayUrl, RelayUrlError, read_proposal};
-
-/// Kind of the events that hold a small copy of a post's picture. No NIP defines it.
-pub const SMALL_COPY_KIND: u16 = 9_481;
+pub use small_copy::{SMALL_COPY_KIND, SmallCopy};

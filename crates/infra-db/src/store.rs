@@ -54,6 +54,7 @@ mod tests {
             log::UNSENT,
             log::OWN,
             log::OWN_EVENTS,
+            log::SMALL_COPIES,
             log::RECEIVED,
             log::RECEIPTS,
             posts::POSTS,

@@ -6,10 +6,18 @@ use image::{
         jpeg::JpegEncoder,
         png::{CompressionType, FilterType, PngEncoder},
     },
+    imageops,
 };
+use kukuri_domain::limits::SMALL_COPY_BYTES_MAX;
 use kukuri_ports::{NoPicture, Picture};
 
 const JPEG_QUALITY: u8 = 85;
+
+/// A small copy has a fixed number of bytes, and shows more with more pixels than with finer ones.
+const SMALL_COPY_QUALITY: u8 = 55;
+
+/// Longest side of a small copy, in pixels.
+pub(crate) const SMALL_COPY_SIDE: u32 = 480;
 
 /// An opaque PNG stays a PNG below this size.
 const SCREENSHOT_BYTES_MAX: usize = 1 << 20;
@@ -33,7 +41,7 @@ pub(crate) fn picture(image: &DynamicImage) -> Result<Picture, NoPicture> {
         if image.has_alpha() {
             png(image)?
         } else {
-            jpeg(image)?
+            jpeg(image, JPEG_QUALITY)?
         },
     ))
 }
@@ -46,16 +54,35 @@ pub(crate) fn screenshot(image: &DynamicImage) -> Result<Picture, NoPicture> {
     }
     Ok(describe(
         image,
-        std::cmp::min_by_key(png, jpeg(image)?, Vec::len),
+        std::cmp::min_by_key(png, jpeg(image, JPEG_QUALITY)?, Vec::len),
     ))
 }
 
-/// A picture without transparency, so that it shows in any theme. It lies on a light ground, unless it is
-/// nearly white itself.
+/// A picture without transparency, so that it shows in any theme.
 pub(crate) fn preview(image: &DynamicImage) -> Result<Picture, NoPicture> {
-    let Some(rgba) = image.as_rgba8() else {
-        return picture(image);
-    };
+    match flatten(image) {
+        Some(flat) => screenshot(&flat),
+        None => picture(image),
+    }
+}
+
+/// A JPEG that fits into a small copy. Each try has an eighth less on a side, and even noise fits after ten.
+pub(crate) fn small_copy(image: DynamicImage) -> Result<Picture, NoPicture> {
+    let image = flatten(&image).unwrap_or(image);
+    let mut side = image.width().max(image.height()).min(SMALL_COPY_SIDE);
+    loop {
+        let scaled = image.resize(side, side, imageops::FilterType::CatmullRom);
+        let file = jpeg(&scaled, SMALL_COPY_QUALITY)?;
+        if file.len() <= SMALL_COPY_BYTES_MAX {
+            return Ok(describe(&scaled, file));
+        }
+        side = side * 7 / 8;
+    }
+}
+
+/// Puts a transparent picture on a light ground, unless it is nearly white itself. `None` for an opaque one.
+fn flatten(image: &DynamicImage) -> Option<DynamicImage> {
+    let rgba = image.as_rgba8()?;
     let mut light = 0;
     let mut visible = 0;
     for pixel in rgba.pixels() {
@@ -64,7 +91,7 @@ pub(crate) fn preview(image: &DynamicImage) -> Result<Picture, NoPicture> {
         visible += 3 * alpha;
     }
     let is_light = light > LIGHTNESS_MAX * visible;
-    screenshot(&on_ground(
+    Some(on_ground(
         image,
         if is_light { DARK_GROUND } else { LIGHT_GROUND },
     ))
@@ -103,9 +130,9 @@ fn describe(image: &DynamicImage, bytes: Vec<u8>) -> Picture {
     }
 }
 
-fn jpeg(image: &DynamicImage) -> Result<Vec<u8>, NoPicture> {
+fn jpeg(image: &DynamicImage, quality: u8) -> Result<Vec<u8>, NoPicture> {
     let mut file = Vec::new();
-    JpegEncoder::new_with_quality(&mut file, JPEG_QUALITY)
+    JpegEncoder::new_with_quality(&mut file, quality)
         .write_image(
             image.as_bytes(),
             image.width(),

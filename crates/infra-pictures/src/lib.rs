@@ -98,6 +98,7 @@ fn prepare(bytes: Bytes, format: ImageFormat, treatment: Treatment) -> Result<Pi
             let square = decode(parts)?.square(crop, PHOTO_SIDE);
             encode::within(PHOTO_BYTES_MAX, &square, encode::picture)
         }
+        Treatment::SmallCopy => encode::small_copy(decode(parts)?.fit(encode::SMALL_COPY_SIDE)),
         Treatment::Encode if parts.is_animated => {
             let animation = match format {
                 ImageFormat::Png => container::png::animation(&bytes),

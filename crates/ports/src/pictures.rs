@@ -56,6 +56,9 @@ pub enum Treatment {
     Original,
     /// Scale a square of it to 256 pixels.
     Photo(Crop),
+    /// Make it a JPEG of 480 pixels, and scale that down until it has at most
+    /// [`SMALL_COPY_BYTES_MAX`](kukuri_domain::limits::SMALL_COPY_BYTES_MAX). Of an animation the first frame.
+    SmallCopy,
 }
 
 /// A square of an upright picture. Each number is from 0 to 1; any other counts as the nearer of the two.

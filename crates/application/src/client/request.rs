@@ -45,9 +45,9 @@ use crate::{
         MembersView, MoveOfferView, NameMark, NotificationView, NotifyLevel, OfferState,
         OperationResult, OperationView, OwnDevicesView, OwnedTopicView, PairingOffer, PeerView,
         PersonView, PhotosView, PlayableFile, PostView, PresenceView, ProfileView, PushObservation,
-        ReceiptsView, RemadeView, RemovalView, RequestView, SentRequestView, SentView, StatusView,
-        SwitchedOnView, SyncView, TicketPreview, TicketView, TopicPreferences, TopicView,
-        UnreadView, WaitingView, WebObservation, WebReach,
+        ReceiptsView, RemadeView, RemovalView, RequestView, SentRequestView, SentView,
+        SmallCopyView, StatusView, SwitchedOnView, SyncView, TicketPreview, TicketView,
+        TopicPreferences, TopicView, UnreadView, WaitingView, WebObservation, WebReach,
     },
 };
 
@@ -1147,6 +1147,13 @@ requests! {
     /// [`Code::Refused`] if it is hidden; [`Code::NoPicture`], [`Code::FileNotHere`], [`Code::DiskFull`].
     "file.preview" [] FilePreview { topic_id: TopicId, file: FileId, size: PreviewSize } -> String,
     pub fn preview = local.locate_preview(topic_id, file, size);
+
+    /// The picture in the event that a file of a post names as its `small_copy`, encoded anew.
+    ///
+    /// # Errors
+    /// [`Code::NotFound`] unless its post names it now; [`Code::NoPicture`].
+    "file.small_copy" [] FileSmallCopy { topic_id: TopicId, id: EventId } -> SmallCopyView,
+    pub fn small_copy = local.show_small_copy(topic_id, id);
 
     /// The room that files take.
     ///

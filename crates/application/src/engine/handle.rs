@@ -161,7 +161,7 @@ pub struct TopicHandle {
     pub(super) listeners: Weak<Listeners>,
     pub(super) attention: Arc<Notify>,
     pub(super) last_own_at: Arc<AtomicU64>,
-    /// Held while entries are written, or events are sent again.
+    /// Held while entries or small copies are written, and while events are deleted or sent again.
     pub(super) entry_writing: Arc<Mutex<()>>,
     pub(super) audience: Arc<Audience>,
     /// Who belongs to a private topic.

@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use kukuri_domain::{
     EventId, SignedEvent,
     event::{Draft, Meaning},
+    mailbox::SmallCopy,
 };
 
 use super::{PostError, TopicClosed, TopicHandle, handle::Command};
@@ -57,13 +58,31 @@ impl TopicHandle {
         copies: &mut BTreeMap<EventId, EventId>,
         replaced: &mut Vec<SignedEvent>,
     ) -> Result<(), PostError> {
-        let unwanted = never_to_be_seen(&events);
-        for event in events {
+        let mut small_copies = Vec::new();
+        for event in &events {
+            small_copies.push(self.list_small_copies(event).await?);
+        }
+        let unwanted = never_to_be_seen(&[events.clone(), small_copies.concat()].concat());
+        for (event, small_copies) in events.into_iter().zip(small_copies) {
+            let mut resent = None;
             if !unwanted.contains(&event.id()) {
                 let copy = Draft::copy_of(&event, self.next_own_time(), copies);
-                copies.insert(event.id(), self.publish(copy).await?.id);
+                let posted = self.publish(copy).await?;
+                copies.insert(event.id(), posted.id);
+                resent = Some(posted.event.order());
             }
             replaced.push(event);
+            replaced.extend(small_copies.iter().cloned());
+            // A small copy has the time of its post, so it moves with the post.
+            for event in &small_copies {
+                if let Some(small) = SmallCopy::read(event)
+                    && let Some((post, jpeg)) = resent.zip(small.jpeg())
+                    && !unwanted.contains(&small.id())
+                {
+                    let draft = Draft::small_copy(self.keys.tag(), post, small.file, &jpeg);
+                    self.publish(draft).await?;
+                }
+            }
         }
         Ok(())
     }

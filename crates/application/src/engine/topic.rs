@@ -5,10 +5,10 @@ use std::{iter, sync::atomic::Ordering};
 use kukuri_domain::{
     Attachment, AuthorId, ClockView, EventId, EventOrder, PeerId, SignedEvent, SwarmId, TopicId,
     TopicKeys, TopicName, UnixMs,
-    event::{
-        Draft, EDIT_KIND, Meaning, PhotoOf, Profile, Quoted, ShapeError, is_post, next_own_at,
-    },
+    event::{Draft, Meaning, PhotoOf, Profile, Quoted, ShapeError, is_post, next_own_at},
+    file::FileHash,
     limits::{EVENT_BYTES_MAX, REACTION_BYTES_MAX},
+    mailbox::SmallCopy,
     roster::KeyRequest,
 };
 use kukuri_protocol::{discovery::Neighbour, safeguard::Safeguard};
@@ -124,6 +124,36 @@ impl TopicHandle {
             .await
     }
 
+    /// Writes the small copy of a picture of an own post, unless the post was deleted or sent again meanwhile. Doing
+    /// it again changes nothing.
+    pub(crate) async fn add_small_copy(
+        &self,
+        post: EventOrder,
+        file: FileHash,
+        jpeg: &[u8],
+    ) -> Result<(), PostError> {
+        let _one_at_a_time = self.entry_writing.lock().await;
+        let live = self.ports.store.get_live(self.keys.id, vec![post.id]);
+        if !live.await?.is_empty() {
+            let draft = Draft::small_copy(self.keys.tag(), post, file, jpeg);
+            self.publish(draft).await?;
+        }
+        Ok(())
+    }
+
+    /// The stored small copies of an event, live or not. Only a post with pictures has any.
+    pub(super) async fn list_small_copies(
+        &self,
+        post: &SignedEvent,
+    ) -> Result<Vec<SignedEvent>, StoreError> {
+        if self.group.is_none() || post.files().is_empty() {
+            return Ok(Vec::new());
+        }
+        let mut copies = self.ports.store.small_copies(self.keys.id, post).await?;
+        copies.retain(|event| SmallCopy::read(event).is_some_and(|copy| copy.belongs_to(post)));
+        Ok(copies)
+    }
+
     /// Like [`post`](Self::post), with another post in it. Without words it is a repost.
     ///
     /// # Errors
@@ -178,7 +208,7 @@ impl TopicHandle {
             .await
     }
 
-    /// Asks everybody to delete an own event of the topic: a post with its edits, one edit, or a
+    /// Asks everybody to delete an own event of the topic: a post with its edits and small copies, one edit, or a
     /// reaction.
     ///
     /// # Errors
@@ -196,15 +226,20 @@ impl TopicHandle {
                 Ok(Vec::new())
             }
         };
+        // No small copy may be written between this list and the deletion.
+        let _one_at_a_time = self.entry_writing.lock().await;
+        let copies = self.list_small_copies(&event).await?;
         let mut deleted = edits().await?;
-        let posted = self.publish_deletion(&event, &deleted).await?;
+        let mut parts = deleted.clone();
+        parts.extend(copies.iter().map(SignedEvent::id));
+        let posted = self.publish_deletion(&event, parts).await?;
         // One deletion names only so many edits, and each edit has a text of the post.
         loop {
             let rest = edits().await?;
             if rest.is_empty() || rest == deleted {
                 return Ok(posted);
             }
-            self.publish_deletion(&event, &rest).await?;
+            self.publish_deletion(&event, rest.clone()).await?;
             deleted = rest;
         }
     }
@@ -212,17 +247,14 @@ impl TopicHandle {
     async fn publish_deletion(
         &self,
         event: &SignedEvent,
-        edits: &[EventId],
+        parts: Vec<EventId>,
     ) -> Result<Posted, PostError> {
         // A deletion ends no event that is later than itself, and the clock may have gone back.
         let topic = self.half_with(event.id()).await?;
-        let stored = self.ports.store.get(topic, edits.to_vec()).await?;
-        let ended = stored.iter().map(|edit| &edit.event).chain([event]);
+        let stored = self.ports.store.get(topic, parts).await?;
+        let ended = iter::once(event).chain(stored.iter().map(|part| &part.event));
+        let targets = Vec::from_iter(ended.clone().map(|ended| (ended.id(), ended.kind())));
         let at = ended.fold(self.next_own_time(), |at, ended| at.max(ended.order().at()));
-        let edits = edits.iter().map(|edit| (*edit, EDIT_KIND));
-        let targets: Vec<(EventId, u16)> = iter::once((event.id(), event.kind()))
-            .chain(edits)
-            .collect();
         self.publish(Draft::deletion(self.keys.tag(), &targets, at))
             .await
     }

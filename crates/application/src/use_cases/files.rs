@@ -34,6 +34,7 @@ mod room;
 mod serving;
 mod settings;
 mod slots;
+mod small_copies;
 mod syncing;
 mod wanting;
 
@@ -61,6 +62,7 @@ use links::Links;
 use members::Directory;
 use queue::Queue;
 use replication::Replication;
+use small_copies::Backlog;
 use wanting::Arrivals;
 
 pub use attaching::{FileForm, Playback};
@@ -113,6 +115,7 @@ pub(crate) struct Files {
     queue: Queue,
     replication: Replication,
     holders: Holders,
+    small_copies: Backlog,
     arrivals: tokio::sync::Mutex<Arrivals>,
     /// Notified when the photos may have changed.
     photos_changed: Arc<Notify>,
@@ -139,6 +142,7 @@ impl Files {
             queue: Queue::default(),
             replication: Replication::default(),
             holders: Holders::default(),
+            small_copies: Backlog::default(),
             arrivals: tokio::sync::Mutex::default(),
             photos_changed: Arc::default(),
             publishing_photos: tokio::sync::Mutex::default(),
@@ -155,6 +159,7 @@ impl Files {
         // On the heap, since the caller's stack may be small.
         tokio::join!(
             Box::pin(self.serve(streams)),
+            Box::pin(self.write_small_copies()),
             Box::pin(async {
                 while let Err(failure) = self.resume().await {
                     tracing::warn!(why = %failure.in_one_line(), "failed to look over the stored files");

@@ -1,6 +1,9 @@
 //! Files as they are shown.
 
-use kukuri_domain::{Attachment, AuthorId, FileId, SignedEvent, TopicId, UnixMs, file::MediaKind};
+use data_encoding::BASE64;
+use kukuri_domain::{
+    Attachment, AuthorId, EventId, FileId, SignedEvent, TopicId, UnixMs, file::MediaKind,
+};
 use serde::{Deserialize, Serialize};
 
 use super::{AuthorView, json};
@@ -48,6 +51,10 @@ pub struct FileView {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub poster: Option<usize>,
+    /// The event with the author's small copy of a picture that is not here. A `post` event never has it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub small_copy: Option<EventId>,
     /// What this device has of it. In a `post` or `entry` event it is always absent.
     #[serde(flatten)]
     pub availability: Availability,
@@ -89,6 +96,7 @@ impl FileView {
             duration_ms: file.duration_ms,
             waveform: Some(file.waveform).filter(|bars| !bars.is_empty()),
             poster: poster.map(|index| index + 1),
+            small_copy: None,
             availability: Availability::default(),
         }
     }
@@ -208,6 +216,20 @@ pub struct PlayableFile {
     /// Its MIME type, by its bytes.
     #[serde(rename = "type")]
     pub mime: String,
+}
+
+/// A small copy, as the node has encoded it anew.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SmallCopyView {
+    /// A JPEG or a PNG.
+    pub base64: String,
+}
+
+impl SmallCopyView {
+    /// The picture's bytes; `None` if the text is no base64.
+    pub fn decode(&self) -> Option<Vec<u8>> {
+        BASE64.decode(self.base64.as_bytes()).ok()
+    }
 }
 
 /// A file of the user, as it would be sent.

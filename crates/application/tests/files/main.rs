@@ -11,6 +11,7 @@ mod pins;
 mod posting;
 mod reserve;
 mod room;
+mod small_copies;
 mod support;
 mod syncing;
 mod transfer;

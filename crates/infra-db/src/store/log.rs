@@ -8,7 +8,10 @@ use std::{
 use async_trait::async_trait;
 use kukuri_domain::{
     AuthorId, EventId, EventOrder, PeerId, SignedEvent, TopicId, UnixMs, VerifiedEvent,
-    event::STATEMENT_KIND, limits::EVENT_FUTURE_MS_MAX, mailbox::SMALL_COPY_KIND, wire::SetSummary,
+    event::STATEMENT_KIND,
+    limits::{EVENT_FUTURE_MS_MAX, POST_FILES_MAX},
+    mailbox::SMALL_COPY_KIND,
+    wire::SetSummary,
 };
 use kukuri_ports::{
     COMPLETE_SHOWN_MAX, Commit, DATED_AHEAD_COUNTED_MAX, EventLog, Limits, Origin, OwnEvents,
@@ -127,6 +130,13 @@ pub(super) const OWN_EVENTS: &str = concat!(
     "
     ORDER BY t.created_at DESC, t.ms DESC, t.id DESC"
 );
+
+pub(super) const SMALL_COPIES: &str = "
+    SELECT e.*
+    FROM topic_events t CROSS JOIN events e ON e.id = t.id
+    WHERE t.topic = ?1 AND t.created_at = ?2 AND t.ms = ?3 AND e.author = ?4 AND e.kind = ?5
+    ORDER BY t.id
+    LIMIT ?6";
 
 /// The newest events of a topic, each with whether another device wrote it and it has another kind than `?3`.
 pub(super) const RECEIVED: &str = "
@@ -416,6 +426,21 @@ impl EventLog for Database {
             let events = statement.query_map(values, signed_event)?;
             let is_outside = |event: &SignedEvent| !query.written.contains(&event.order().at());
             query.fill(events.filter(|event| !event.as_ref().is_ok_and(is_outside)))
+        })
+        .await
+    }
+
+    async fn small_copies(
+        &self,
+        topic: TopicId,
+        post: &SignedEvent,
+    ) -> Result<Vec<SignedEvent>, StoreError> {
+        let (created_at, ms, _) = place_of(post.order());
+        let author = post.author();
+        let limit = to_column(POST_FILES_MAX as u64);
+        self.read(move |conn| {
+            let values = params![topic.0, created_at, ms, author.0, SMALL_COPY_KIND, limit];
+            sql::rows(conn, SMALL_COPIES, values, signed_event)
         })
         .await
     }

@@ -98,6 +98,7 @@ fn place_and_camera_are_in_no_photo() {
     for picture in [
         send(&file),
         prepare(&file, Treatment::Photo(Crop::MIDDLE)).expect("a photo"),
+        prepare(&file, Treatment::SmallCopy).expect("a small copy"),
     ] {
         assert!(!contains(&picture.bytes, b"Heron"));
     }

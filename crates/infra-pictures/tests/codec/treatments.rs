@@ -1,7 +1,7 @@
 //! Size, format and placeholder of what the codec makes.
 
 use image::{AnimationDecoder as _, GenericImageView as _, ImageFormat, RgbaImage, codecs};
-use kukuri_domain::limits::PHOTO_BYTES_MAX;
+use kukuri_domain::limits::{PHOTO_BYTES_MAX, SMALL_COPY_BYTES_MAX};
 use kukuri_infra_pictures::Codec;
 use kukuri_ports::{Crop, Pictures as _, PreviewSize, Treatment};
 
@@ -206,4 +206,26 @@ fn an_animation_keeps_its_frames_and_their_times() {
         &send(&fixture("animated.gif")).bytes,
         b"NETSCAPE2.0\x03\x01\0\0\0"
     ));
+}
+
+#[test]
+fn a_small_copy_is_a_jpeg_that_shrinks_until_it_fits() {
+    let copy = |image: image::DynamicImage| {
+        let file = encode(&image, ImageFormat::Png);
+        let copy = prepare(&file, Treatment::SmallCopy).expect("a small copy");
+        assert_eq!(format(&copy), ImageFormat::Jpeg);
+        assert!(copy.bytes.len() <= SMALL_COPY_BYTES_MAX);
+        copy
+    };
+    let calm = copy(quarters(800, 600, CARD));
+    assert_eq!((calm.width, calm.height), (480, 360));
+    assert_quarters(&calm, CARD, "calm");
+
+    let noisy = copy(noise(480, 480).into_rgb8().into());
+    assert_eq!(noisy.width, noisy.height);
+    assert!((200..480).contains(&noisy.width), "{}", noisy.width);
+
+    assert_eq!(pixels(&copy(noise(40, 30))).dimensions(), (40, 30));
+    let long = copy(quarters(1, 4_000, CARD));
+    assert_eq!(pixels(&long).dimensions(), (1, 480));
 }

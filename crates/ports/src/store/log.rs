@@ -195,6 +195,18 @@ pub trait EventLog: Send + Sync {
         query: OwnEvents,
     ) -> Result<Vec<SignedEvent>, StoreError>;
 
+    /// The stored events that may be [small copies](kukuri_domain::mailbox::SmallCopy) for a post: those of that
+    /// kind with its author and its time, live or not. At most
+    /// [`POST_FILES_MAX`](kukuri_domain::limits::POST_FILES_MAX), in the order of their ids.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn small_copies(
+        &self,
+        topic: TopicId,
+        post: &SignedEvent,
+    ) -> Result<Vec<SignedEvent>, StoreError>;
+
     /// Up to `limit` ids of events that other devices wrote, newest first, without statements. Only the newest
     /// [`RECEIVED_SEARCHED_MAX`] events are searched.
     ///

@@ -11,6 +11,7 @@ use bytes::Bytes;
 use kukuri_domain::{
     FileId,
     file::{Digest, Outline, safe_name},
+    limits::SMALL_COPY_BYTES_MAX,
 };
 
 use super::lock;
@@ -364,6 +365,9 @@ impl Pictures for FakePictures {
         }
         if treatment != Treatment::Original && bytes.ends_with(Self::LOCATION) {
             bytes.truncate(bytes.len() - Self::LOCATION.len());
+        }
+        if treatment == Treatment::SmallCopy {
+            bytes.truncate(SMALL_COPY_BYTES_MAX);
         }
         Ok(Picture {
             bytes,

@@ -9,6 +9,7 @@ use kukuri_domain::{
     EventId, EventOrder, Now, PeerId, SignedEvent, VerifiedEvent,
     event::{Meaning, Reply},
     limits::IDS_PER_FRAME_MAX,
+    mailbox::SmallCopy,
     roster::KEY_REQUEST_KIND,
     wire::GossipFrame,
 };
@@ -239,7 +240,8 @@ impl Session {
                 self.push(Effect::NoteKeyRequest(event));
             }
             Meaning::Other if event.photo_of().is_some() => self.show_changed([event.id()]),
-            Meaning::Endpoint(_) | Meaning::Other => {}
+            Meaning::Other => self.show_changed(SmallCopy::read(&event).map(|copy| copy.post)),
+            Meaning::Endpoint(_) => {}
         }
     }
 

@@ -9,6 +9,7 @@ use std::{
     sync::Arc,
 };
 
+use bytes::Bytes;
 use kukuri_domain::{
     FileId, PeerId, TopicId, UnixMs,
     file::{FileHash, MediaKind, MediaType, Outline, PieceSet, with_ending},
@@ -32,6 +33,7 @@ use crate::{
     ports::{
         Clock, EventStore, FileChange, FileError, FileKey, FileRecord, FileStatus, FileStore,
         FileUseQuery, ForgottenFile, NoPicture, Pictures, PreviewSize, StagedFile, TopicBook,
+        Treatment,
     },
     use_cases::backup::BackedUpFiles,
     views::{Availability, FileState, FileUsage},
@@ -303,17 +305,10 @@ impl Library {
         if let Some(path) = self.store.preview(key.file, size).await {
             return Ok(path);
         }
-        if key.file.size() > PICTURE_BYTES_MAX {
-            return Err(NoPicture::TooLarge.into());
-        }
         // Only those that are being decoded are in memory.
         let _turn = self.decoding.acquire().await;
-        self.verify(key.file).await?;
-        let mut bytes = Vec::with_capacity(key.file.size() as usize);
-        for index in 0..key.file.pieces() {
-            bytes.extend(self.store.read_piece(key.file, index).await?);
-        }
-        let picture = self.pictures.preview(bytes.into(), size).await?;
+        let bytes = self.read_picture(key.file).await?;
+        let picture = self.pictures.preview(bytes, size).await?;
         let reservation = self
             .reserve(Need::of(key, picture.bytes.len() as u64, false))
             .await;
@@ -327,6 +322,26 @@ impl Library {
             .store
             .put_preview(key.file, size, picture.bytes)
             .await?)
+    }
+
+    /// The JPEG for the small copy of a picture that is here.
+    pub(super) async fn scale_down(&self, file: FileId) -> Result<Bytes, Failure> {
+        let _turn = self.decoding.acquire().await;
+        let bytes = self.read_picture(file).await?;
+        let picture = self.pictures.prepare(bytes, Treatment::SmallCopy).await?;
+        Ok(picture.bytes)
+    }
+
+    async fn read_picture(&self, file: FileId) -> Result<Bytes, Failure> {
+        if file.size() > PICTURE_BYTES_MAX {
+            return Err(NoPicture::TooLarge.into());
+        }
+        self.verify(file).await?;
+        let mut bytes = Vec::with_capacity(file.size() as usize);
+        for index in 0..file.pieces() {
+            bytes.extend(self.store.read_piece(file, index).await?);
+        }
+        Ok(bytes.into())
     }
 
     pub(crate) async fn change(&self, changes: Vec<(FileKey, FileChange)>) -> Result<(), Failure> {

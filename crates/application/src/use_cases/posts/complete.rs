@@ -93,6 +93,10 @@ impl Local {
                 .add_availability(self.running(), topic, files)
                 .await?;
         }
+        for post in &mut posts {
+            let topic = post.earlier_topic_id.unwrap_or(topic);
+            Box::pin(stored.add_small_copies(topic, post)).await?;
+        }
         posts.retain(|post| post.earlier_topic_id.is_none());
         let me = stored.profile.author;
         let own = posts.iter().filter(|post| post.author.pubkey == me);

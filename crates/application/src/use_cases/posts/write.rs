@@ -59,7 +59,7 @@ impl Running {
             .await)
     }
 
-    /// Completes the view of a post that was stored a moment ago, and sees to its receipts.
+    /// Completes the view of a post that was stored a moment ago, and sees to its receipts and small copies.
     pub(crate) async fn finish_new_post(
         &self,
         handle: &TopicHandle,
@@ -67,6 +67,9 @@ impl Running {
     ) -> PostView {
         let topic = handle.keys().id;
         let name = handle.name();
+        if let Some(files) = &self.files {
+            files.request_small_copies(topic, &post);
+        }
         let completing = async {
             let deliveries = Deliveries::new(&self.stored, Some(self));
             post.delivery = Some(deliveries.unconfirmed(topic).await?);

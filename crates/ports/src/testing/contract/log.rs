@@ -37,6 +37,7 @@ where
     a_closed_store_says_so(&*make().await).await;
     deletions::check(&make).await;
     mailbox::check(&*make().await).await;
+    mailbox::check_small_copies(&*make().await).await;
     sets::check(make).await;
 }
 

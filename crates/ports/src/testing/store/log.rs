@@ -13,6 +13,7 @@ use kukuri_domain::{
         Meaning,
         membership::{Member, deleted_at, is_deletable, replaces},
     },
+    limits::POST_FILES_MAX,
     mailbox::SMALL_COPY_KIND,
     wire::SetSummary,
 };
@@ -261,6 +262,21 @@ impl EventLog for MemoryStore {
             });
             let Ok(events) = query.fill(selected.map(|row| Ok::<_, Infallible>(row.event.clone())));
             events
+        })
+    }
+
+    async fn small_copies(
+        &self,
+        topic: TopicId,
+        post: &SignedEvent,
+    ) -> Result<Vec<SignedEvent>, StoreError> {
+        self.read(topic, |t| {
+            let copies = t.rows.values().map(|row| &row.event).filter(|event| {
+                event.kind() == SMALL_COPY_KIND
+                    && event.author() == post.author()
+                    && event.order().at() == post.order().at()
+            });
+            copies.take(POST_FILES_MAX).cloned().collect()
         })
     }
 

@@ -35,6 +35,7 @@ pub(super) fn picture() -> FileView {
         duration_ms: None,
         waveform: None,
         poster: None,
+        small_copy: None,
         availability: Availability::default(),
     }
 }

@@ -3,7 +3,8 @@
 use kukuri_domain::{
     EntryValue, EventId, Hlc, SignedEvent, TopicName, UnixMs,
     event::Draft,
-    limits::PARCEL_EVENTS_BYTES_MAX,
+    file::FileHash,
+    limits::{PARCEL_EVENTS_BYTES_MAX, POST_FILES_MAX},
     mailbox::{SMALL_COPY_KIND, packed_len},
 };
 
@@ -64,4 +65,39 @@ pub(super) async fn check(store: &impl EventLog) {
     let newest = async |limit| store.newest_received(TOPIC, limit).await.expect("ids");
     assert_eq!(newest(10).await, [restored.id(), received.id()]);
     assert_eq!(newest(1).await, [restored.id()]);
+}
+
+pub(super) async fn check_small_copies(store: &impl EventLog) {
+    let name: TopicName = "lobby".parse().expect("a name");
+    let sign = |author, draft| {
+        let event = FakeIdentity::from_seed(author).sign_now(draft);
+        event.expect("a draft")
+    };
+    let put = async |event: SignedEvent| {
+        let verified = event.clone().verify().expect("genuine");
+        let stored = store.commit(TOPIC, vec![verified], Origin::Peer).await;
+        stored.expect("commit");
+        event
+    };
+    let copy = |author, of: &SignedEvent, file: u8| {
+        let draft = Draft::small_copy(&name, of.order(), FileHash([file; 32]), b"a picture");
+        sign(author, draft)
+    };
+    let post = sign(1, Draft::post(&name, "a post", BASE));
+    let later = sign(1, Draft::post(&name, "later", UnixMs(BASE.0 + 1)));
+    let found = async || store.small_copies(TOPIC, &post).await.expect("copies");
+
+    let mut copies = vec![put(copy(1, &post, 0)).await];
+    put(post.clone()).await;
+    put(copy(2, &post, 1)).await;
+    put(copy(1, &later, 2)).await;
+    let deletion = Draft::deletion(&name, &[(copies[0].id(), SMALL_COPY_KIND)], BASE);
+    put(sign(1, deletion)).await;
+    assert_eq!(found().await, copies);
+
+    for file in 1..=POST_FILES_MAX as u8 {
+        copies.push(put(copy(1, &post, file)).await);
+    }
+    copies.sort_by_key(SignedEvent::id);
+    assert_eq!(found().await, copies[..POST_FILES_MAX]);
 }
