@@ -45,6 +45,7 @@ export const filesEn = {
     other: files,
   },
   showPicture: "Show photo",
+  smallCopy: "Small copy",
   showAlways: "Always show this person’s photos",
   morePictures: (n: number) => `${grouped(n)} more`,
   progress: (have: string, size: string) => `${have} of ${size}`,

@@ -40,6 +40,7 @@ export const filesJa: typeof filesEn = {
     other: (n) => `ファイル ${g(n)} 件`,
   },
   showPicture: "写真を表示",
+  smallCopy: "縮小版",
   showAlways: "この人の写真は常に表示",
   morePictures: (n) => `ほか ${g(n)} 枚`,
   progress: (have, size) => `${size} 中 ${have}${size.replace(/^[\d.]+/, "")}`,

@@ -20,7 +20,10 @@ export type Transport = {
   call: <K extends CommandName>(name: K, args: Args<K>, id?: string) => Promise<Result<K>>;
   /** Calls back with every batch until the window ends or the returned function is called. */
   subscribe: (onBatch: (batch: NewsBatch) => void) => Promise<() => void>;
-  /** The address of a picture that is here, as Rust has encoded it anew with at most this many pixels a side. */
+  /**
+   * The address of a picture that is here, as Rust has encoded it anew with at most this many pixels a side.
+   * In place of a file's id it takes the file's `small_copy`.
+   */
   pictureUrl: (topic: TopicId, file: FileId, side: 640 | 2048) => string;
   /** Only in a browser. */
   browser?: BrowserSide;

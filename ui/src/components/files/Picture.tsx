@@ -12,6 +12,7 @@ import { useContacts } from "../../stores/people/contacts";
 import { fetchFile, showFilesOf, stopFile } from "../../stores/files/files";
 import { useTopics } from "../../stores/topics/topics";
 import { moveFocus } from "../focus";
+import { SmallCopy } from "./SmallCopy";
 import { useFile } from "./useFile";
 import { useRetry } from "./useRetry";
 
@@ -50,6 +51,9 @@ export function Picture(props: PictureProps) {
     () => (needsPlaceholder ? placeholderOf(file.blurhash ?? "") : null),
     [needsPlaceholder, file.blurhash],
   );
+  // A picture that needs a click shows nothing before it. The copy stays while the real one loads.
+  const showsCopy = needsPlaceholder && phase !== "offered" && outcome !== "loaded";
+  const copy = showsCopy ? file.small_copy : undefined;
   const label = cleanText(file.alt ?? file.name);
   const image =
     hasImage && outcome !== "broken" ? (
@@ -81,6 +85,9 @@ export function Picture(props: PictureProps) {
             { backgroundImage: `url(${placeholder})`, "--shape": shapeOf(file) } as CSSProperties
           }
         />
+      )}
+      {copy === undefined ? null : (
+        <SmallCopy key={copy} topic={topic} id={copy} isInView={isInView} />
       )}
       {onOpen === undefined ? (
         image

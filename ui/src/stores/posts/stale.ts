@@ -1,6 +1,7 @@
 // Finds the posts on screen that events have outdated, and reads them again in batches. Events say that
 // something changed; only a read gives a post's reactions, its parent and who has it.
 import { create } from "zustand";
+import { isPicture } from "../../domain/files";
 import { PAGE } from "../../domain/window";
 import * as ipc from "../../ipc";
 import type { PostView } from "../../ipc/bindings";
@@ -45,7 +46,12 @@ export function collectStale(topic: string, news: TopicNews): void {
     (reply !== null &&
       (arrived.has(id) || arrived.has(reply.parent) || changed.has(reply.parent))) ||
     (delivery !== undefined && (hasOtherMembers || arrived.has(id)));
-  const stale = heldIn(topic).filter((post) => isStale(post) || hasOtherHolders(post, news));
+  // The small copy of a picture may have come before its post.
+  const mayHaveCopies = ({ event: { id }, files = [] }: PostView) =>
+    arrived.has(id) && files.some(isPicture);
+  const stale = heldIn(topic).filter(
+    (post) => isStale(post) || mayHaveCopies(post) || hasOtherHolders(post, news),
+  );
   if (stale.length === 0) return;
   const waiting = useStale.getState();
   if (Object.keys(waiting).length === 0) setTimeout(readCollected, COLLECT_MS);
