@@ -6,6 +6,7 @@ import { addAlbum } from "./ipc/mock/album";
 import { losePhone } from "./ipc/mock/devices";
 import { addFamily, FAMILY, KEN_TALK } from "./ipc/mock/family";
 import { addLeft } from "./ipc/mock/leaving";
+import { IN_USE, PROPOSED } from "./ipc/mock/mailbox";
 import { ANEW, REQUESTS } from "./ipc/mock/talks";
 import { arriveWrite, written } from "./ipc/mock/entries";
 import { arrive } from "./ipc/mock/world";
@@ -41,6 +42,10 @@ const mock = newMock({
 if (wanted.has("family")) {
   addFamily(mock.world);
   keep("topic", topicId(wanted.has("talk") ? KEN_TALK : FAMILY));
+}
+const family = mock.world.topics.get(FAMILY);
+if (wanted.has("mailbox") && family !== undefined) {
+  family.mailbox = wanted.get("mailbox") === "proposed" ? PROPOSED : IN_USE;
 }
 if (wanted.has("album")) addAlbum(mock.world);
 if (wanted.has("full")) mock.world.settings.files_bytes_max = 36 * 2 ** 20;

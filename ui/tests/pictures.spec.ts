@@ -353,6 +353,12 @@ const receipts = async (page: Page) => {
   await page.locator(".delivery").last().click();
   await page.locator(".receipts li").first().waitFor();
 };
+const mailbox = inOrder(feed, async (page) => {
+  await page.locator(".head-topic [aria-haspopup=menu]").click();
+  await page.locator(".menu-item", { has: page.locator(".lucide-mailbox") }).click();
+  await page.locator(".mailbox-host").first().waitFor();
+  await page.mouse.move(640, 10);
+});
 const bubbleTools = async (page: Page) => {
   await page.locator(".bubble").nth(2).hover();
 };
@@ -733,6 +739,14 @@ const PICTURES: readonly Picture[] = [
   },
   { name: "receipts-light", query: "family", steps: receipts },
   { name: "receipts-dark-ja", query: "family&theme=dark&lang=ja", size: NARROW, steps: receipts },
+  { name: "mailbox-off-light", query: "family", size: NARROW, steps: mailbox },
+  {
+    name: "mailbox-on-dark-ja",
+    query: "family&mailbox&theme=dark&lang=ja",
+    size: NARROW,
+    steps: mailbox,
+  },
+  { name: "mailbox-proposal-light", query: "family&mailbox=proposed", size: NARROW, steps: feed },
   { name: "bubble-tools-dark-ja", query: "family&talk&theme=dark&lang=ja", steps: bubbleTools },
   { name: "bubbles-markdown-light", query: "family", steps: richBubbles },
   { name: "emoji-light", query: "family", steps: emojiPicker("") },

@@ -1,22 +1,35 @@
 // Which of the user's posts carry a mark or words about who has them. Pure. The node decides who has a post.
-import type { PostView, Reach, ReadView } from "../ipc/bindings";
+import type { DeliveryView, PostView, Reach, ReadView } from "../ipc/bindings";
+import { filesOf } from "./files";
 import { writtenAt } from "./post";
 
-const reachOf = (post: PostView | undefined): Reach | undefined =>
-  post?.deleted_at === null ? post.delivery?.reach : undefined;
+/** The mark of a post. `mailbox` stands between `waiting` and `somebody`. */
+export type Mark = Reach | "mailbox";
+
+export const markOf = ({ reach, is_in_mailbox }: DeliveryView): Mark =>
+  reach === "waiting" && is_in_mailbox === true ? "mailbox" : reach;
+
+const markOn = (post: PostView | undefined): Mark | undefined =>
+  post?.deleted_at === null && post.delivery !== undefined ? markOf(post.delivery) : undefined;
+
+/** Whether a post is in the mailbox, which takes no files, and nobody else has its files. */
+export const leavesFilesBehind = (post: PostView): boolean =>
+  markOn(post) === "mailbox" && filesOf(post).length > 0;
 
 /**
  * Whether a post shows its mark. `neighbour` is the next post of its group towards the one that has
  * the time: it speaks for both while their states are the same.
  */
 export const showsMark = (post: PostView, neighbour: PostView | undefined): boolean =>
-  reachOf(post) !== undefined && reachOf(post) !== reachOf(neighbour);
+  markOn(post) !== undefined && markOn(post) !== markOn(neighbour);
 
 /** The user's posts that nobody has answered. */
 export type Unanswered = {
   /** The id of the last one that arrived. */
   arrived: string | null;
-  /** The id of the last one that waits. */
+  /** The id of the last one that is in the mailbox, and has not arrived. */
+  inMailbox: string | null;
+  /** The id of the last one that waits on this device. */
   waiting: string | null;
   /** When the first one that waits was written. */
   waitingSince: number | null;
@@ -25,10 +38,13 @@ export type Unanswered = {
 /** Looks at the user's posts after the last post of anybody else. `posts` is oldest first. */
 export function unansweredIn(posts: readonly PostView[], own: string): Unanswered {
   const mine = posts.slice(posts.findLastIndex((post) => post.event.pubkey !== own) + 1);
-  const waiting = mine.filter((post) => reachOf(post) === "waiting");
-  const arrived = mine.findLast((post) => (reachOf(post) ?? "waiting") !== "waiting");
+  const waiting = mine.filter((post) => markOn(post) === "waiting");
+  const arrived = mine.findLast(
+    (post) => markOn(post) === "somebody" || markOn(post) === "everybody",
+  );
   return {
     arrived: arrived?.event.id ?? null,
+    inMailbox: mine.findLast((post) => markOn(post) === "mailbox")?.event.id ?? null,
     waiting: waiting.at(-1)?.event.id ?? null,
     waitingSince: waiting[0] === undefined ? null : writtenAt(waiting[0]),
   };

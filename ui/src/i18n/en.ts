@@ -16,6 +16,7 @@ import { filesEn } from "./files.en";
 import { frameEn } from "./frame.en";
 import { homeEn, inboxEn } from "./inbox.en";
 import { keysEn } from "./keys.en";
+import { mailboxEn } from "./mailbox.en";
 import { movesEn } from "./moves.en";
 import { limitsEn } from "./limits.en";
 import { messagesEn } from "./messages.en";
@@ -752,6 +753,7 @@ export const en = {
   devices: devicesEn,
   newKeys: keysEn,
   moves: movesEn,
+  mailbox: mailboxEn,
   frame: frameEn,
   home: homeEn,
   inbox: inboxEn,

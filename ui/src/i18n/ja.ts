@@ -16,6 +16,7 @@ import { filesJa } from "./files.ja";
 import { frameJa } from "./frame.ja";
 import { homeJa, inboxJa } from "./inbox.ja";
 import { keysJa } from "./keys.ja";
+import { mailboxJa } from "./mailbox.ja";
 import { movesJa } from "./moves.ja";
 import { limitsJa } from "./limits.ja";
 import { messagesJa } from "./messages.ja";
@@ -719,6 +720,7 @@ export const ja: Text = {
   devices: devicesJa,
   newKeys: keysJa,
   moves: movesJa,
+  mailbox: mailboxJa,
   frame: frameJa,
   home: homeJa,
   inbox: inboxJa,

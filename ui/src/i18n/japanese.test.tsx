@@ -24,7 +24,7 @@ const LATIN = new Set(
 
 /** What people wrote and are called, keys of the keyboard, folders, the names of licences. */
 const FOREIGN =
-  "bdi[lang], bdi[title], kbd, code, mark, .name, .key, .post-text, .found-text, .inbox-text, .entry-value, .input, .facts dd, .safety-words";
+  "bdi[lang], bdi[title], kbd, code, mark, .name, .key, .post-text, .found-text, .inbox-text, .entry-value, .input, .facts dd, .safety-words, .mailbox-host";
 
 const texts = (element: Element): string[] => {
   const all: string[] = [];
@@ -153,6 +153,14 @@ const SCREENS: [string, Partial<Scene>, Step?][] = [
   ["a new admin", PRIVATE, ofMember(/管理者/)],
   ["the changes of a topic", PRIVATE, ofTopic(/履歴/)],
   ["a new key", PRIVATE, ofTopic(/暗号化/)],
+  [
+    "a mailbox",
+    PRIVATE,
+    async (user) => {
+      await ofTopic(/メールボックス/)(user);
+      await screen.findByText("one.example");
+    },
+  ],
   ["leaving a private topic", PRIVATE, ofTopic(/から退出/)],
   ["a window without topics", { isEmpty: true }],
   ...[0, 1, 2, 3, 4, 5, 6, 7, 8, 9].map((group): [string, Partial<Scene>, Step] => [

@@ -337,6 +337,8 @@ export type ChecklistLine = {
   open_invites?: OpenInvites;
   /** The members who have joined since the theft by such an invite. They are no witnesses. */
   newcomers?: Array<AuthorView>;
+  /** Whether the line is open and the topic has a mailbox. A thief can then read without meeting a member. */
+  has_mailbox?: boolean;
 };
 
 /** The steps until no removed device can read or return. It knows only the topics of this device. */
@@ -583,6 +585,11 @@ export type DeliveryView = {
   files_unconfirmed_since: string | null;
   /** Whether a paired device has it, while nobody else has confirmed it. That device may have passed it on. */
   is_on_own_device?: boolean;
+  /**
+   * Whether a relay has given it back, and another person uses that relay. It says nothing of the post's files,
+   * and only a running node knows it.
+   */
+  is_in_mailbox?: boolean;
 };
 
 /** What a device may do for its person. */
@@ -928,6 +935,8 @@ export type FileView = {
   waveform?: Array<number>;
   /** The number of the picture in the same post that stands for this video. */
   poster?: number;
+  /** The event with the author's small copy of a picture that is not here. A `post` event never has it. */
+  small_copy?: EventId;
   /** Whether it is here, and if not, why. */
   state: FileState;
   /** The bytes that are here. */
@@ -1734,6 +1743,62 @@ export type Loss = {
   is_wiped: boolean;
   /** The person's owner keys were on it. */
   had_owner_keys: boolean;
+};
+
+/** A failure of a relay. */
+export type MailboxFailure = {
+  /** What went wrong. */
+  error: RelayError;
+  /** When. */
+  at: string;
+};
+
+/** Why a device keeps its posts out of a mailbox. It still reads. */
+export type MailboxPause = "lost_device" | "restored" | "too_many_devices" | "flooded_log";
+
+/** Relays that a member proposes, and that this device does not use. */
+export type MailboxProposal = {
+  /** The member. A thief of their device can write in their name. */
+  by: AuthorView;
+  /** The relays. */
+  relays: Array<RelayUrl>;
+};
+
+/** One relay of a mailbox. Its times and its failure are those of all topics that use it. */
+export type MailboxRelay = {
+  /** Its URL. The path may be a secret of the members. */
+  url: RelayUrl;
+  /** Where it stands. */
+  state: MailboxRelayState;
+  /** Whether a talk has it from a topic that its two people share. */
+  is_inherited: boolean;
+  /** When it last answered a fetch. */
+  read_at: string | null;
+  /** When it last gave back a parcel that it had been sent. */
+  stored_at: string | null;
+  /** Its last failure, unless it has recovered. */
+  failure: MailboxFailure | null;
+};
+
+/** Where a relay stands for one topic. */
+export type MailboxRelayState = "idle" | "reading" | "sending" | "ready" | "failing" | "clearing";
+
+/** The mailbox of a private topic on this device. */
+export type MailboxView = {
+  /** The relays that this device uses, and those that it is clearing. */
+  relays: Array<MailboxRelay>;
+  /** The proposal that the user has yet to answer. */
+  proposal: MailboxProposal | null;
+  /** The proposal, if the user has declined all of its relays. They can still accept it. */
+  declined: MailboxProposal | null;
+  /** The other members who use none of these relays; `None` until one was read. */
+  missing: Array<AuthorView> | null;
+  /** Why posts stay out of it. */
+  pause: MailboxPause | null;
+  /** The parcels that wait for their turn, at all relays together. */
+  waiting: number;
+  /** Whether the topic's log, with every removal, is in the mailbox. */
+  has_log: boolean;
 };
 
 /** Where discovery on the local network stands. */
@@ -2753,6 +2818,43 @@ export type RefusedFile = {
   error: AppError;
 };
 
+/** Why a relay cannot be used at the moment. */
+export type RelayError =
+  | {
+    "kind": "not_allowed"
+  }
+  | {
+    "kind": "switched_off"
+  }
+  | {
+    "kind": "unreachable";
+    /** The system's words, in English. */
+    detail: string;
+  }
+  | {
+    "kind": "closed"
+  }
+  | {
+    "kind": "silent"
+  }
+  | {
+    "kind": "refused";
+    /** Its own words, on one line. */
+    detail: string;
+  }
+  | {
+    "kind": "rate_limited"
+  }
+  | {
+    "kind": "not_kept"
+  }
+  | {
+    "kind": "flooding"
+  };
+
+/** The URL of a Nostr relay. Its path may be a secret, so `Debug` shows only the host. */
+export type RelayUrl = string;
+
 /** Where the connection to a relay stands, by which members behind NATs are reached. */
 export type RelayView = {
   /** Whether relays are used. */
@@ -3180,6 +3282,14 @@ export type StoreTrouble = "disk_full" | "disk_low" | "read_only" | "database";
 /** Whose clock is probably wrong. */
 export type Suspect = "ours" | "theirs" | "unclear";
 
+/** A mailbox after relays were added. */
+export type SwitchedOnView = {
+  /** The mailbox. */
+  mailbox: MailboxView;
+  /** The suggested relays that were tried, and failed. */
+  unfit: Array<UnfitRelay>;
+};
+
 /** The other one in a private topic of two. */
 export type TalkView = {
   /** Who. */
@@ -3312,6 +3422,8 @@ export type TopicView = {
   replaced?: ReplacedView;
   /** The topic whose place it takes; absent if there is none. */
   replaces?: ReplacesView;
+  /** Its mailbox; absent if this device uses no relay for it, and nobody proposes one. */
+  mailbox?: MailboxView;
   /** The founder whom the user follows in a public topic. */
   founder?: AuthorView;
   /** The id of that founder's circle topic. */
@@ -3391,6 +3503,14 @@ export type TypingView = {
   topic_id: TopicId;
   /** Who. */
   author: AuthorView;
+};
+
+/** A relay that has failed the trial. */
+export type UnfitRelay = {
+  /** Its URL. */
+  url: RelayUrl;
+  /** Why. */
+  error: RelayError;
 };
 
 /** Milliseconds since the Unix epoch, UTC. */
@@ -3720,6 +3840,25 @@ export type Requests = {
   /** Looks for members of every topic at once, as after a change of the network. */
   "look_again": { args: Record<string, never>; result: null };
   /**
+   * Tries relays, adds them to a topic's mailbox, and proposes them to the members. Without `relays`, a mailbox
+   * that is off gets the first three suggested ones that pass.
+   */
+  "mailbox.add": { args: { topic: TopicRef; relays: Array<string> }; result: SwitchedOnView };
+  /**
+   * Accepts or declines the relays that a member proposes. `relays` are those that the user was shown; without
+   * any, it answers the present proposal.
+   */
+  "mailbox.answer": { args: { topic: TopicRef; accept: boolean; relays: Array<string> }; result: MailboxView };
+  /**
+   * Takes relays from a topic's mailbox and from the talks that have them through it, or without `relays`
+   * switches it off. The node then tries once to erase its parcels there.
+   */
+  "mailbox.drop": { args: { topic: TopicRef; relays: Array<string> }; result: MailboxView };
+  /** The mailbox of a private topic on this device. */
+  "mailbox.show": { args: { topic: TopicRef }; result: MailboxView };
+  /** The relays of the setting `mailbox.suggested`, in the order in which they are tried. It contacts none. */
+  "mailbox.suggested": { args: Record<string, never>; result: Array<RelayUrl> };
+  /**
    * Notes that a topic was read up to and including this post. With `seen`, the late posts up to there stay
    * unread unless it names them.
    */
@@ -4013,6 +4152,11 @@ export const METHODS: readonly string[] = [
   "link.join",
   "link.preview",
   "look_again",
+  "mailbox.add",
+  "mailbox.answer",
+  "mailbox.drop",
+  "mailbox.show",
+  "mailbox.suggested",
   "mark_read",
   "mute",
   "muted",
@@ -4170,6 +4314,11 @@ export const BROWSER_METHODS: readonly string[] = [
   "link.join",
   "link.preview",
   "look_again",
+  "mailbox.add",
+  "mailbox.answer",
+  "mailbox.drop",
+  "mailbox.show",
+  "mailbox.suggested",
   "mark_read",
   "mute",
   "muted",

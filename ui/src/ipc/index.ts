@@ -162,6 +162,16 @@ export const nameAdmin = (topic: TopicId, person: string) =>
   call("topic.admin", { topic: ref(topic), person });
 export const rotateTopicSecret = (topic: TopicId) =>
   call("rotate_topic_secret", { topic: ref(topic) });
+export const mailbox = (topic: TopicId) => call("mailbox.show", { topic: ref(topic) });
+export const suggestedRelays = () => call("mailbox.suggested", {});
+/** Without relays it tries the suggested ones. */
+export const addRelays = (topic: TopicId, relays: string[]) =>
+  call("mailbox.add", { topic: ref(topic), relays });
+export const answerMailbox = (topic: TopicId, accept: boolean, relays: string[]) =>
+  call("mailbox.answer", { topic: ref(topic), accept, relays });
+/** Without relays it switches the mailbox off. */
+export const dropRelays = (topic: TopicId, relays: string[]) =>
+  call("mailbox.drop", { topic: ref(topic), relays });
 export const readPosts = (query: ReadQuery) => call("read", { ...query, topic: ref(query.topic) });
 export const readFrom = (topic: TopicId, id: string, limit: number) =>
   call("read.from", { topic: ref(topic), id, limit });

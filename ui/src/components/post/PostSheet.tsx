@@ -1,6 +1,7 @@
 // What a long press on a post offers: reactions, who has it, and its menu. The post stays in sight above.
 import { useLayoutEffect, useRef, useState } from "react";
 import { ChevronRight, Ellipsis, SmilePlus } from "lucide-react";
+import { leavesFilesBehind, markOf } from "../../domain/delivery";
 import { isolated, nameOf } from "../../domain/names";
 import { writtenAt } from "../../domain/post";
 import { tallied } from "../../domain/reactions";
@@ -148,10 +149,11 @@ function Delivery({ topic, post, delivery, onOpen }: DeliveryProps) {
   return (
     <button type="button" className="menu-item sheet-delivery" onClick={onOpen}>
       <span aria-hidden="true">
-        <ReachSign reach={delivery.reach} label={words} />
+        <ReachSign reach={markOf(delivery)} label={words} />
       </span>
       <span className="grow">
         {words}{" "}
+        {leavesFilesBehind(post) ? <span className="help">{t.mailbox.delivery.files} </span> : null}
         {names.length === 0 ? null : (
           <span className="help ellipsis">
             {t.phone.waitsFor(t.conversation.among(names, lacking.length - names.length))}

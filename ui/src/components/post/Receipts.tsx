@@ -1,5 +1,6 @@
 // Lists who has an own post and its files, and since when.
 import { hasRead } from "../../domain/delivery";
+import { filesOf } from "../../domain/files";
 import { isolated, nameOf } from "../../domain/names";
 import { moment } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
@@ -7,6 +8,7 @@ import * as ipc from "../../ipc";
 import type { DeliveryView, PostView, RecipientView } from "../../ipc/bindings";
 import { useHasNamesake } from "../../stores/people/contacts";
 import { useIsOnline, useReadMarks } from "../../stores/people/presence";
+import { useTopic } from "../../stores/topics/topics";
 import { Avatar } from "../Avatar";
 import { Name, NameKey } from "../Name";
 import { Popover } from "../Popover";
@@ -40,15 +42,25 @@ export function Receipts({ topic, post, delivery, anchor, align, onClose }: Rece
   const readers = useReadMarks(topic).filter((mark) => hasRead(mark, post));
 
   const listed = recipients === "failed" ? [] : recipients;
+  const lacking = listed.filter((one) => !one.has_it);
+  const isInMailbox = delivery.is_in_mailbox === true && reach !== "everybody";
+  const missing = useTopic(topic)?.mailbox?.missing ?? [];
+  const fromMembers = (some: readonly RecipientView[]) => {
+    const names = some.slice(0, NAMED_MAX).map((one) => isolated(nameOf(one.author)));
+    return names.length === 0 ? null : c.getsItFromAny(names, some.length - names.length);
+  };
   const note = (): string | null => {
     if (recipients === "failed") return c.holdersUnknown;
+    if (isInMailbox) {
+      const isMissing = ({ author }: RecipientView) =>
+        missing.some(({ pubkey }) => pubkey === author.pubkey);
+      return fromMembers(lacking.filter(isMissing));
+    }
     if (delivery.is_on_own_device === true && people !== 0) return c.whyWaiting.ownDevice;
     if (people === null) return reach === "waiting" ? c.whyWaiting.public : c.passedOn;
     if (people === 0) return c.nobodyElse;
     if (reach === "waiting") return c.whyWaiting[people === 1 ? "talk" : "private"];
-    const lacking = listed.filter((one) => !one.has_it);
-    const names = lacking.slice(0, NAMED_MAX).map((one) => isolated(nameOf(one.author)));
-    return names.length === 0 ? null : c.getsItFromAny(names, lacking.length - names.length);
+    return fromMembers(lacking);
   };
   return (
     <Popover
@@ -70,7 +82,12 @@ export function Receipts({ topic, post, delivery, anchor, align, onClose }: Rece
           ))}
         </ul>
       )}
-      <p className="receipts-note">{note()}</p>
+      <p className="receipts-note">
+        {isInMailbox
+          ? `${t.mailbox.delivery[filesOf(post).length > 0 ? "waitsWithoutFiles" : "waits"]} `
+          : null}
+        {note()}
+      </p>
     </Popover>
   );
 }

@@ -1,4 +1,5 @@
 // "edited", the time of a post, and the mark of who has it.
+import { markOf } from "../../domain/delivery";
 import { writtenAt } from "../../domain/post";
 import { clock, fullTime } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
@@ -49,7 +50,7 @@ export function Stamp(props: StampProps) {
         <button
           type="button"
           className="delivery"
-          data-state={delivery.reach}
+          data-state={markOf(delivery)}
           aria-haspopup="dialog"
           aria-expanded={props.areReceiptsShown}
           onClick={props.onReceipts}

@@ -1,7 +1,9 @@
-// Who has an own post: a ring waits, a ring with a check has reached somebody, a filled knot everybody.
+// Who has an own post: a ring waits, a ring with a dot is in the mailbox, a ring with a check has reached
+// somebody, a filled knot everybody.
+import { markOf, type Mark } from "../../domain/delivery";
 import { useLanguage, useText, type Text } from "../../i18n";
 import { withUnconfirmed } from "../../i18n/unconfirmed";
-import type { DeliveryView, Language, Reach } from "../../ipc/bindings";
+import type { DeliveryView, Language } from "../../ipc/bindings";
 
 export const deliveryWords = (delivery: DeliveryView, t: Text, language: Language): string =>
   withUnconfirmed(reachWords(delivery, t), delivery.files_unconfirmed_since, t, language);
@@ -9,6 +11,7 @@ export const deliveryWords = (delivery: DeliveryView, t: Text, language: Languag
 function reachWords(delivery: DeliveryView, t: Text): string {
   const c = t.conversation;
   const { reach, confirmed, people } = delivery;
+  if (markOf(delivery) === "mailbox") return t.mailbox.delivery.mark;
   if (delivery.is_on_own_device === true) return c.onOwnDevice;
   if (reach !== "somebody") return reach === "waiting" ? c.waiting : c.everybodyHasIt;
   return confirmed === null || people === null ? c.somebodyHasIt : c.someHaveIt(confirmed, people);
@@ -19,10 +22,10 @@ export function DeliveryMark({ delivery }: { delivery: DeliveryView | undefined 
   const t = useText();
   const language = useLanguage();
   if (delivery === undefined) return null;
-  return <ReachSign reach={delivery.reach} label={deliveryWords(delivery, t, language)} />;
+  return <ReachSign reach={markOf(delivery)} label={deliveryWords(delivery, t, language)} />;
 }
 
-export function ReachSign({ reach, label }: { reach: Reach; label: string }) {
+export function ReachSign({ reach, label }: { reach: Mark; label: string }) {
   return (
     <svg
       className={`reach reach-${reach}`}
@@ -33,7 +36,8 @@ export function ReachSign({ reach, label }: { reach: Reach; label: string }) {
       aria-label={label}
     >
       <circle cx="7" cy="7" r="5.6" />
-      {reach === "waiting" ? null : <path d="M4.5 7.2l1.7 1.7l3.3-3.5" />}
+      {reach === "mailbox" ? <circle className="reach-dot" cx="7" cy="7" r="2.4" /> : null}
+      {reach === "somebody" || reach === "everybody" ? <path d="M4.5 7.2l1.7 1.7l3.3-3.5" /> : null}
     </svg>
   );
 }

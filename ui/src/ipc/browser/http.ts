@@ -17,9 +17,9 @@ const DOUBT_MS = 2000;
 const ANSWER_MS = 30_000;
 /** For a request to a node that is lost already. */
 const LOST_ANSWER_MS = 4000;
-/** For the methods that encode pictures or check a large file. */
+/** For the methods that encode pictures, check a large file or try servers. */
 const SLOW_ANSWER_MS = 180_000;
-const SLOW: readonly Method[] = ["post_files", "set_photo", "download"];
+const SLOW: readonly Method[] = ["post_files", "set_photo", "download", "mailbox.add"];
 /** The node holds a wait for the sign-in for 25 s. */
 const SIGN_IN_MS = 35_000;
 /** The pauses before a request without an answer is repeated. */
@@ -27,7 +27,7 @@ const REPEAT_AFTER_MS = [100, 700];
 
 /** The methods that change nothing if they come twice. All others get an id. */
 const IDEMPOTENT =
-  /^(?:read|posts|posts\.late|thread|receipts|search|inbox|status|session|peers|presence|explain|person|profile|muted|typing|active|mark_read|init_p2p|notifies|find_secret|check_cause|draft\.\w+|file\.look|topic\.(?:is_new|members|log|heard|unheard|key_requests|left|invites|preferences)|\w+\.(?:list|get))$/;
+  /^(?:read|posts|posts\.late|thread|receipts|search|inbox|status|session|peers|presence|explain|person|profile|muted|typing|active|mark_read|init_p2p|notifies|find_secret|check_cause|draft\.\w+|file\.look|mailbox\.(?:show|suggested)|topic\.(?:is_new|members|log|heard|unheard|key_requests|left|invites|preferences)|\w+\.(?:list|get))$/;
 
 function parsed(text: string): { result?: unknown; error?: AppError; session_ended?: boolean } {
   try {

@@ -22,6 +22,7 @@ import { fileAnswers, takeDrafted, withFiles } from "./files";
 import { leavingAnswers } from "./leaving";
 import { LEA, MINATO, OTHERS, PEERS } from "./people";
 import { generated, generatedIndex, HUGE, made, nextId } from "./posts";
+import { NO_MAILBOX, SUGGESTED } from "./mailbox";
 import { presenceAnswers } from "./presence";
 import { peersIn, privateAnswers } from "./private";
 import { talkAnswers } from "./talks";
@@ -47,6 +48,7 @@ const BLOCKED = {
 };
 
 const noFounders = () => fail("refused", "the mock has no founders");
+const noServers = () => fail("refused", "the mock has no servers");
 
 export function answersOf(world: World): Answers {
   const topic = (name: string) =>
@@ -335,6 +337,11 @@ export function answersOf(world: World): Answers {
     "community.set_founder": noFounders,
     "community.welcome_first": noFounders,
     "read.all": noFounders,
+    "mailbox.show": ({ topic: name }) => topic(name).mailbox ?? NO_MAILBOX,
+    "mailbox.suggested": () => SUGGESTED,
+    "mailbox.add": noServers,
+    "mailbox.answer": noServers,
+    "mailbox.drop": noServers,
     "pin.list": () => [],
     "pin.set": () => null,
     "bookmark.add": ({ topic: name, id }) => {

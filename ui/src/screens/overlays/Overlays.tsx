@@ -8,6 +8,7 @@ import { DeleteEntryDialog, EntryDialog } from "../entries/EntryDialog";
 import { ForgetDialog } from "../files/ForgetDialog";
 import { PhotoDialog } from "../files/PhotoDialog";
 import { Viewer } from "../files/Viewer";
+import { MailboxDialog } from "../mailbox/MailboxDialog";
 import { PersonCard } from "../person/PersonCard";
 import { ChangesDialog } from "../private/ChangesDialog";
 import { CheckInvite } from "../private/CheckInvite";
@@ -104,6 +105,7 @@ export function Overlays() {
     case "remove":
     case "removed":
     case "admin":
+    case "mailbox":
       return <TopicOverlay overlay={overlay} onClose={close} />;
     case "palette":
       return <Palette onClose={close} />;
@@ -167,7 +169,7 @@ export function Overlays() {
 type TopicOverlayProps = {
   overlay: Extract<
     Overlay,
-    { kind: "leave" | "erase" | "rename" | "invite" | "remove" | "removed" | "admin" }
+    { kind: "leave" | "erase" | "rename" | "invite" | "remove" | "removed" | "admin" | "mailbox" }
   >;
   onClose: () => void;
 };
@@ -193,5 +195,7 @@ function TopicOverlay({ overlay, onClose }: TopicOverlayProps) {
       );
     case "admin":
       return <AdminDialog topic={topic} pubkey={overlay.pubkey} onClose={onClose} />;
+    case "mailbox":
+      return <MailboxDialog key={topic.id} topic={topic} onClose={onClose} />;
   }
 }

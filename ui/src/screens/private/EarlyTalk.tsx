@@ -4,10 +4,12 @@ import { Button } from "../../components/Button";
 import { Composer } from "../../components/Composer";
 import { useRead } from "../../components/useRead";
 import { linesOf, withPosts } from "../../domain/first-lines";
+import { needsOneMeeting } from "../../domain/mailbox";
 import { isolated, titleOf } from "../../domain/names";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { TalkView, TopicView } from "../../ipc/bindings";
+import { useTopics } from "../../stores/topics/topics";
 import { useView } from "../../stores/app/view";
 import { FirstLines } from "./FirstLines";
 import { HoldNotice } from "./HoldNotice";
@@ -26,6 +28,7 @@ export function EarlyTalk({ topic, talk }: { topic: TopicView; talk: TalkView })
   const { id } = topic;
   const { value, reload } = useRead(readNewest, [id], [topic]);
   const name = isolated(titleOf(topic));
+  const awaitsMeeting = useTopics(({ topics }) => needsOneMeeting(topic, topics));
   const discard = () => {
     useView.getState().setOverlay({ kind: "leave", topic: id });
   };
@@ -33,7 +36,7 @@ export function EarlyTalk({ topic, talk }: { topic: TopicView; talk: TalkView })
     <section className="timeline conversation early-talk" aria-label={t.timeline}>
       <div className="timeline-notice">
         <p className="help" role="status">
-          {t.reading.opensLater(name)}
+          {(awaitsMeeting ? t.mailbox.writeAndMeetOnce : t.reading.opensLater)(name)}
         </p>
         {topic.standing === "waiting" ? (
           <Button size="small" look="quiet" onClick={discard}>

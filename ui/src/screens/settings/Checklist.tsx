@@ -18,6 +18,7 @@ import { useTitles, useTopics } from "../../stores/topics/topics";
 import { ADD_DEVICE_ID } from "./AddDevice";
 import { DeclineBackups } from "./AutoBackups";
 import { Line, opening, type Action } from "./ChecklistRow";
+import { MailboxRisk } from "./MailboxRisk";
 import { Remade } from "./Remake";
 import { knotOf, sentenceOf, TopicLine } from "./TopicLine";
 
@@ -67,6 +68,7 @@ export function Checklist() {
               knot={knotOf(line)}
               name={isolated(title(line.topic))}
               actions={[]}
+              note={<MailboxRisk line={line} />}
               newcomers={line.newcomers}
             >
               {p.elsewhere(ownDeviceName(peer_id, view, t))} {sentenceOf(line, t)}

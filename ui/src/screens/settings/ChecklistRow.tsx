@@ -17,12 +17,14 @@ type LineProps = {
   actions: readonly Action[];
   /** Stands in place of the sentence. */
   step?: ReactNode;
+  /** Stands below the sentence or the step. */
+  note?: ReactNode;
   /** Who has joined since the theft. */
   newcomers?: readonly AuthorView[] | undefined;
   children?: ReactNode;
 };
 
-export function Line({ knot, name, actions, step, newcomers = [], children }: LineProps) {
+export function Line({ knot, name, actions, step, note, newcomers = [], children }: LineProps) {
   const p = useText().devices.checklist;
   const withKey = (one: AuthorView) => `${isolated(nameOf(one))} (${shortNpub(one.npub)})`;
   const nameId = useId();
@@ -34,6 +36,7 @@ export function Line({ knot, name, actions, step, newcomers = [], children }: Li
           {name}
         </p>
         {step ?? <p className="checklist-cure">{children}</p>}
+        {note}
         {newcomers.length === 0 ? null : (
           <Notice kind="warn">{p.newcomers(newcomers.map(withKey))}</Notice>
         )}

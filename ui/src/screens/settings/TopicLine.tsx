@@ -13,6 +13,7 @@ import { useRoster } from "../../stores/private/roster";
 import { useTitles, useTopics } from "../../stores/topics/topics";
 import { useView } from "../../stores/app/view";
 import { Line, opening, type Action } from "./ChecklistRow";
+import { MailboxRisk } from "./MailboxRisk";
 import { keepsCure, ReplacementStep } from "./Replacement";
 
 type TopicLineProps = { line: ChecklistLine; mayTalkAnew: boolean };
@@ -50,6 +51,7 @@ export function TopicLine({ line, mayTalkAnew }: TopicLineProps) {
       knot={knotOf(line)}
       name={isolated(title(name))}
       actions={actions}
+      note={<MailboxRisk line={line} />}
       newcomers={line.newcomers}
       step={
         <>

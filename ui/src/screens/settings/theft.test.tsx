@@ -4,9 +4,11 @@ import { expect, it, vi } from "vitest";
 import type { ChecklistLine, ChecklistView, RemadeView } from "../../ipc/bindings";
 import { topicId } from "../../ipc/mock";
 import { losePhone } from "../../ipc/mock/devices";
+import { IN_USE } from "../../ipc/mock/mailbox";
 import { KEN, LEA } from "../../ipc/mock/people";
 import { useDevices } from "../../stores/devices/devices";
 import { useView } from "../../stores/app/view";
+import { useTopics } from "../../stores/topics/topics";
 import { answerWith, argsOf, openApp, type Answers } from "../../testing/app";
 
 const TOPIC = "北村家";
@@ -37,6 +39,18 @@ async function openChecklist(list: Partial<ChecklistView>, answers: Answers = {}
     user.click(await checklist.findByRole("button", { name }));
   return { mock, user, checklist, show, press };
 }
+
+it("an open line names its mailbox, and claims a pause only if there is one", async () => {
+  const { mock, checklist, show } = await openChecklist({ lines: [LINE] });
+  expect(checklist.queryByText(/mailbox/)).toBeNull();
+  await show({ lines: [{ ...LINE, has_mailbox: true }] });
+  expect(checklist.getByText(/has a mailbox/)).not.toHaveTextContent("puts no messages");
+  Object.assign(mock.world.topics.get(TOPIC) ?? {}, {
+    mailbox: { ...IN_USE, pause: "lost_device" },
+  });
+  useTopics.getState().refresh();
+  await checklist.findByText(/a thief can read there.*puts no messages/);
+});
 
 it("open invites are revoked in one step, or by whom the line names", async () => {
   const open_invites = { count: 2, can_revoke: true, admins: [KEN] };

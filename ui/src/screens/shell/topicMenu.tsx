@@ -9,6 +9,7 @@ import {
   Keyboard,
   KeyRound,
   LogOut,
+  Mailbox,
   Pencil,
   Pin,
   PinOff,
@@ -18,6 +19,7 @@ import {
 import { copyText } from "../../components/clipboard";
 import type { MenuItem } from "../../components/Menu";
 import { groupOf, isMember, takesInvites } from "../../domain/groups";
+import { canHaveMailbox } from "../../domain/mailbox";
 import { isNotes, originalTitleOf, titleOf } from "../../domain/names";
 import type { Text } from "../../i18n";
 import type { TopicView } from "../../ipc/bindings";
@@ -59,7 +61,8 @@ function renameAndLeave(topic: TopicView, t: Text): MenuItem[] {
 }
 
 export function headerMenu(topic: TopicView, t: Text): MenuItem[] {
-  const open = (kind: "invite" | "changes" | "new-key") => opens({ kind, topic: topic.id });
+  const open = (kind: "invite" | "changes" | "new-key" | "mailbox") =>
+    opens({ kind, topic: topic.id });
   const items: MenuItem[] = [];
   if (takesInvites(topic)) {
     items.push(
@@ -68,6 +71,7 @@ export function headerMenu(topic: TopicView, t: Text): MenuItem[] {
     );
   }
   if (isMember(topic)) items.push(item("key", t.private.newKey, KeyRound, open("new-key")));
+  if (canHaveMailbox(topic)) items.push(item("mailbox", t.mailbox.title, Mailbox, open("mailbox")));
   if (!isTouch())
     items.push(item("keys", t.frame.shortcuts, Keyboard, opens({ kind: "shortcuts" })));
   return [...items, ...renameAndLeave(topic, t)];

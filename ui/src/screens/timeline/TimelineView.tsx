@@ -5,9 +5,10 @@ import { isChosenByKeys, isSelectedByKeys, isTyping } from "../../components/foc
 import { Notice, ReadFailed } from "../../components/Notice";
 import { OtherCopy } from "../../components/OtherCopy";
 import { changesOf, type Change } from "../../domain/changes";
-import { readersOf, unansweredIn } from "../../domain/delivery";
+import { leavesFilesBehind, readersOf, unansweredIn } from "../../domain/delivery";
 import { filesOf } from "../../domain/files";
 import { isMember } from "../../domain/groups";
+import { needsOneMeeting } from "../../domain/mailbox";
 import { isEarlier, successorOf } from "../../domain/moves";
 import { isNotes, isolated, titleOf } from "../../domain/names";
 import { isDatedAhead, newestOf, unreadAfterMark } from "../../domain/unread";
@@ -33,6 +34,7 @@ import { useTopics } from "../../stores/topics/topics";
 import { hasOpen, useView } from "../../stores/app/view";
 import { useAsOf } from "../browsers/NodeNotice";
 import { CommunityLine } from "../community/CommunityLine";
+import { MailboxNotices } from "../mailbox/MailboxNotices";
 import { Unheard } from "../private/Heard";
 import { NotIn } from "../private/NotIn";
 import { MovedAway, Replaced } from "../private/Replaced";
@@ -78,6 +80,7 @@ export function TimelineView({ topic, own }: TimelineProps) {
   const isPrivate = topic.visibility === "private";
   const isIn = !isPrivate || isMember(topic);
   const movedTo = useTopics(({ topics }) => successorOf(topics, id)?.id);
+  const awaitsMeeting = useTopics(({ topics }) => needsOneMeeting(topic, topics));
   const isTalk = topic.talk !== undefined;
   const title = titleOf(topic);
   const log = isTalk ? undefined : roster?.log;
@@ -159,6 +162,10 @@ export function TimelineView({ topic, own }: TimelineProps) {
     }
     if (waiting !== null) deliveryNotes.set(waiting, t.conversation.waitsFor(isolated(title)));
   }
+  const { note, noteWithFiles } = t.mailbox.delivery;
+  if (unanswered.inMailbox !== null) deliveryNotes.set(unanswered.inMailbox, note);
+  const withFiles = posts.findLast(leavesFilesBehind);
+  if (withFiles !== undefined) deliveryNotes.set(withFiles.event.id, noteWithFiles);
   const marks = readMarks.filter((mark) => members?.has(mark.person) === true);
   for (const [post, count] of readersOf(posts, own.pubkey, marks)) {
     deliveryNotes.set(post, isTalk ? t.reading.read : t.reading.readBy(count));
@@ -202,6 +209,10 @@ export function TimelineView({ topic, own }: TimelineProps) {
     else return;
     event.preventDefault();
   };
+  /** For a button that has the focus, and is about to go. */
+  const keepFocus = () => {
+    if (isChosenByKeys()) composer.current?.focus();
+  };
   const onUp = () => {
     const last = posts.findLast(
       (post) => post.event.pubkey === own.pubkey && post.deleted_at === null && !isEarlier(post),
@@ -230,16 +241,19 @@ export function TimelineView({ topic, own }: TimelineProps) {
           <Notice kind="info">{t.private.receiving(inviterOf(topic.id))}</Notice>
         </div>
       ) : null}
+      {awaitsMeeting ? (
+        <div className="timeline-notice">
+          <Notice kind="info">{t.mailbox.meetOnce(isolated(title))}</Notice>
+        </div>
+      ) : null}
       <Warnings topic={id} />
+      {isIn ? <MailboxNotices topic={topic} onAnswered={keepFocus} /> : null}
       {isIn ? <DatedAhead topic={topic} /> : null}
       <LateLine
         topic={topic}
         onScreen={onScreen}
         onJump={(post) => feed.current?.jump(post)}
-        onDismiss={() => {
-          // The button that has the focus is about to go.
-          if (isChosenByKeys()) composer.current?.focus();
-        }}
+        onDismiss={keepFocus}
       />
       {timeline?.isLoaded !== true ? (
         <Placeholders isShown={timeline?.error == null} />
@@ -306,7 +320,7 @@ export function TimelineView({ topic, own }: TimelineProps) {
             <>
               <StatusLine
                 topic={topic}
-                waitingSince={areAllAway ? unanswered.waitingSince : null}
+                waitingSince={areAllAway && !awaitsMeeting ? unanswered.waitingSince : null}
               />
               <CommunityLine topic={id} />
               <Trouble topic={topic} />

@@ -77,6 +77,7 @@ export type Overlay =
   /** In a private topic: makes an invite, shows the open ones, and what was changed. */
   | { kind: "invite"; topic: TopicId }
   | { kind: "invites" | "changes" | "new-key"; topic: TopicId }
+  | { kind: "mailbox"; topic: TopicId }
   /** A member of a private topic, who is removed or made an admin. */
   | { kind: "remove" | "admin"; topic: TopicId; pubkey: string }
   /** A member who lost a device, and whose new key is confirmed. */

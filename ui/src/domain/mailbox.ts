@@ -1,0 +1,31 @@
+// What the page reads from the mailbox of a private topic. Pure.
+import type { MailboxPause, MailboxView, TopicView } from "../ipc/bindings";
+import { isMember } from "./groups";
+import { isNotes } from "./names";
+
+/** The host of a server, with its port. The rest of its address may be a secret of the members. */
+export const hostOf = (url: string): string => url.split("/")[2] ?? "";
+
+export const canHaveMailbox = (topic: TopicView): boolean => isMember(topic) && !isNotes(topic);
+
+/** Whether this device uses a server. */
+export const isOn = (mailbox: MailboxView | undefined): boolean =>
+  mailbox?.relays.some(({ state }) => state !== "clearing") ?? false;
+
+/** Why posts stay out of a mailbox that is on. */
+export const pauseOf = (mailbox: MailboxView | undefined): MailboxPause | null =>
+  isOn(mailbox) ? (mailbox?.pause ?? null) : null;
+
+/**
+ * Whether a talk has not opened, and its two people will need no further meeting once it has. Only the topics that
+ * they share can tell whether the other uses a mailbox.
+ */
+export function needsOneMeeting(topic: TopicView, topics: readonly TopicView[]): boolean {
+  const { talk, standing, mailbox } = topic;
+  if (talk === undefined || talk.is_over) return false;
+  if (standing !== "waiting" && talk.has_come !== false) return false;
+  const isMissing = (other: TopicView) =>
+    other.talk === undefined &&
+    other.mailbox?.missing?.some(({ pubkey }) => pubkey === talk.with.pubkey) === true;
+  return isOn(mailbox) && pauseOf(mailbox) === null && !topics.some(isMissing);
+}

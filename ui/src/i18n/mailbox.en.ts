@@ -1,0 +1,108 @@
+// What the window says about the mailbox of a private topic, in English. A relay is a "server".
+import { grouped } from "../domain/time";
+import { conversationEn } from "./conversation.en";
+
+const listed = (names: readonly string[]) => conversationEn.among(names, 0);
+const servers = (hosts: readonly string[]) =>
+  `${hosts.length === 1 ? "the server" : "the servers"} ${listed(hosts)}`;
+const meetOnce = (name: string) =>
+  `Open kukuri at the same time as ${name} once. After that you need not.`;
+
+const SEEN = "They see your internet address, with whom you write, and when.";
+
+export const mailboxEn = {
+  title: "Mailbox",
+  facts: {
+    waits: "Messages wait on servers for up to three weeks, so you need not be online together.",
+    locked: "Messages are locked. The servers’ owners cannot read them.",
+    seen: "The servers’ owners see your internet address, with whom you write, and when.",
+    members: "Each member is asked first. It also covers your talks with them.",
+    untried: "This is new, and untried on public servers.",
+  },
+  isOn: "The mailbox is on. Messages wait on these servers for up to three weeks.",
+  seenAndUntried: `The servers’ owners cannot read messages. ${SEEN} The mailbox is untried on public servers.`,
+  tries: "kukuri tries these servers, and uses up to three that work:",
+  inherits: "This talk uses the servers of the private topics that you share.",
+  inheritsOrTries:
+    "This talk uses the servers of the private topics that you share. If they have none, kukuri tries these, and uses up to three:",
+  switchOn: "Switch on",
+  switchOff: "Switch off",
+  trying: "Trying the servers. This can take a minute.",
+  notChanged: "Could not change the mailbox",
+  unfit: "Tried, and not used",
+  own: {
+    open: "Add your own server",
+    label: "Address of the server",
+    help: "A Nostr relay. kukuri tries it, and suggests it to the others.",
+    add: "Add",
+  },
+  proposal: {
+    byOther: (name: string, hosts: readonly string[]) =>
+      `${name} suggests a mailbox on ${servers(hosts)}.`,
+    byOwn: (hosts: readonly string[]) =>
+      `One of your devices suggests a mailbox on ${servers(hosts)}.`,
+    means: (coversTalks: boolean) =>
+      `Messages wait there for up to three weeks, locked, so you need not be online together. The servers’ owners cannot read them. ${SEEN}${coversTalks ? " This also covers your talks with these members." : ""}`,
+    accept: "Use it",
+    decline: "No",
+  },
+
+  servers: "Servers",
+  states: {
+    idle: "Not connected",
+    reading: "Connecting…",
+    sending: "Sending…",
+    ready: "Working",
+    failing: "Not working",
+    clearing: "No longer used. Erasing your messages there…",
+  },
+  readAt: (when: string) => `last read ${when}`,
+  storedAt: (when: string) => `last stored ${when}`,
+  failedAt: (why: string, when: string) => `${why} (${when})`,
+  errors: {
+    not_allowed: "Private or unencrypted, and not listed in the setting mailbox.allow",
+    switched_off: "Not contacted, because kukuri is set to use only the local network",
+    unreachable: "Cannot be reached",
+    closed: "The connection was closed",
+    silent: "Does not answer",
+    refused: "Refused",
+    rate_limited: "Asks to slow down",
+    not_kept: "Does not keep messages",
+    flooding: "Sends too much unwanted data",
+  },
+  inherited: "From a topic that you share",
+  showAddress: "Show the address",
+  hideAddress: "Hide the address",
+  remove: "Remove",
+  missing: (names: readonly string[]) =>
+    `${listed(names)} ${names.length === 1 ? "does" : "do"} not use this mailbox.`,
+  waiting: (n: number) =>
+    `${grouped(n)} ${n === 1 ? "update waits" : "updates wait"} to be sent. Keep kukuri running.`,
+  paused: "Your messages stay out of the mailbox for now.",
+  pauses: {
+    lost_device:
+      "Your messages stay out of the mailbox while a lost device could read them. They arrive when you are online together.",
+    restored:
+      "This device was restored from a backup. Your messages stay out of the mailbox until it has been online with a member once.",
+    too_many_devices:
+      "Your messages stay out of the mailbox, because this topic has more than 32 devices.",
+    flooded_log:
+      "Your messages stay out of the mailbox, because a member has removed too many devices at once.",
+  },
+
+  delivery: {
+    mark: "In the mailbox",
+    note: "in the mailbox",
+    noteWithFiles: "in the mailbox · keep kukuri running for the files",
+    files: "Keep kukuri running for the files.",
+    waits: "It waits in the mailbox, also while this device is off.",
+    waitsWithoutFiles:
+      "It waits in the mailbox without its files. Keep kukuri running for the files.",
+  },
+  meetOnce,
+  writeAndMeetOnce: (name: string) => `You can write now. ${meetOnce(name)}`,
+  theft: {
+    risk: "It has a mailbox. Until this step is done, a thief can read there without being online with anybody.",
+    paused: "This device puts no messages there meanwhile.",
+  },
+};

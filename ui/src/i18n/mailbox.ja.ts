@@ -1,0 +1,104 @@
+// What the window says about the mailbox of a private topic, in Japanese.
+import { grouped } from "../domain/time";
+import type { mailboxEn } from "./mailbox.en";
+
+const meetOnce = (name: string) =>
+  `一度だけ、${name} さんと同時に kukuri を開いてください。その後は同時に開く必要はありません。`;
+
+const SEEN = "ただし、あなたの IP アドレスと、いつ誰とやり取りしたかは分かります。";
+
+export const mailboxJa: typeof mailboxEn = {
+  title: "メールボックス",
+  facts: {
+    waits: "メッセージをサーバーが最長 3 週間預かるので、同時にオンラインでなくても届きます。",
+    locked: "メッセージは暗号化され、サーバーの運営者には読めません。",
+    seen: SEEN,
+    members: "使うかどうかは、各メンバーが選びます。メンバーとの会話にも使われます。",
+    untried: "新しい機能で、公開サーバーではまだ試されていません。",
+  },
+  isOn: "オンになっています。次のサーバーがメッセージを最長 3 週間預かります。",
+  seenAndUntried: `サーバーの運営者はメッセージを読めません。${SEEN}この機能は、公開サーバーではまだ試されていません。`,
+  tries: "次のサーバーを試し、使えるものを 3 台まで使います。",
+  inherits: "この会話では、共通の非公開トピックのサーバーを使います。",
+  inheritsOrTries:
+    "この会話では、共通の非公開トピックのサーバーを使います。ない場合は次のサーバーを試し、3 台まで使います。",
+  switchOn: "オンにする",
+  switchOff: "オフにする",
+  trying: "サーバーを試しています。1 分ほどかかることがあります。",
+  notChanged: "メールボックスを変更できませんでした",
+  unfit: "使えなかったサーバー",
+  own: {
+    open: "自分のサーバーを追加",
+    label: "サーバーのアドレス",
+    help: "Nostr リレーを指定します。使えるか試してから、ほかの人にも提案します。",
+    add: "追加",
+  },
+  proposal: {
+    byOther: (name, hosts) =>
+      `${name} さんがメールボックスを提案しています。サーバーは ${hosts.join("、")} です。`,
+    byOwn: (hosts) =>
+      `自分の端末の 1 つがメールボックスを提案しています。サーバーは ${hosts.join("、")} です。`,
+    means: (coversTalks) =>
+      `暗号化したメッセージを最長 3 週間預かるので、同時にオンラインでなくても届きます。サーバーの運営者には読めません。${SEEN}${coversTalks ? "メンバーとの会話にも使われます。" : ""}`,
+    accept: "使う",
+    decline: "使わない",
+  },
+
+  servers: "サーバー",
+  states: {
+    idle: "未接続",
+    reading: "接続中…",
+    sending: "送信中…",
+    ready: "正常",
+    failing: "使えません",
+    clearing: "使用をやめました。預けたメッセージを消去中…",
+  },
+  readAt: (when) => `最終受信 ${when}`,
+  storedAt: (when) => `最終保存 ${when}`,
+  failedAt: (why, when) => `${why}（${when}）`,
+  errors: {
+    not_allowed: "非公開のアドレスか暗号化のない接続のため、設定 mailbox.allow への追加が必要です",
+    switched_off: "ローカルネットワークだけを使う設定のため、接続しません",
+    unreachable: "接続できません",
+    closed: "接続が切れました",
+    silent: "応答がありません",
+    refused: "拒否されました",
+    rate_limited: "送信の間隔を空けるよう求められました",
+    not_kept: "メッセージが保管されません",
+    flooding: "不要なデータを大量に送ってきます",
+  },
+  inherited: "共通のトピックのサーバー",
+  showAddress: "アドレスを表示",
+  hideAddress: "アドレスを隠す",
+  remove: "外す",
+  missing: (names) =>
+    `${names.map((name) => `${name} さん`).join("、")}は、このメールボックスを使っていません。`,
+  waiting: (n) => `${grouped(n)} 件の更新が送信待ちです。kukuri は起動したままにしてください。`,
+  paused: "いまは、メッセージをメールボックスに預けません。",
+  pauses: {
+    lost_device:
+      "なくした端末に読まれるおそれがある間は、メッセージをメールボックスに預けません。同時にオンラインになると届きます。",
+    restored:
+      "この端末はバックアップから復元されました。メンバーと一度つながるまで、メッセージをメールボックスに預けません。",
+    too_many_devices:
+      "このトピックの端末が 32 台を超えているため、メッセージをメールボックスに預けません。",
+    flooded_log: "メンバーが一度に大量の端末を外したため、メッセージをメールボックスに預けません。",
+  },
+
+  delivery: {
+    mark: "メールボックスに預けました",
+    note: "メールボックスに預けました",
+    noteWithFiles:
+      "メールボックスに預けました。ファイルが届くまで、kukuri は起動したままにしてください",
+    files: "ファイルが届くまで、kukuri は起動したままにしてください。",
+    waits: "この端末の電源を切っても、メールボックスから届きます。",
+    waitsWithoutFiles:
+      "メールボックスにファイルは入りません。ファイルが届くまで、kukuri は起動したままにしてください。",
+  },
+  meetOnce,
+  writeAndMeetOnce: (name) => `メッセージは今から書けます。${meetOnce(name)}`,
+  theft: {
+    risk: "ここにはメールボックスがあります。この手順が終わるまで、盗んだ人は誰ともつながらずに中身を読めます。",
+    paused: "その間、この端末はメッセージを預けません。",
+  },
+};

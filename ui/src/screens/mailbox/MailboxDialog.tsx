@@ -1,0 +1,212 @@
+// The mailbox of a private topic or a talk. It must name every server before a press makes the node contact it.
+import { useRef, useState } from "react";
+import { Eye, FlaskConical, Lock, Mailbox, Users } from "lucide-react";
+import { Button } from "../../components/Button";
+import { Dialog } from "../../components/Dialog";
+import { moveFocus } from "../../components/focus";
+import { ErrorNotice, Notice } from "../../components/Notice";
+import { KnotSign } from "../../components/signs/KnotSign";
+import { Told } from "../../components/Told";
+import { useAsking } from "../../components/useAsking";
+import { usePoll } from "../../components/usePoll";
+import { useRead } from "../../components/useRead";
+import { hostOf, isOn, pauseOf } from "../../domain/mailbox";
+import { isolated, nameOf } from "../../domain/names";
+import { useText } from "../../i18n";
+import * as ipc from "../../ipc";
+import type { MailboxView, TopicView, UnfitRelay } from "../../ipc/bindings";
+import { useOwn } from "../../stores/app/app";
+import { useToasts } from "../../stores/app/toasts";
+import { addServers, answerProposal, dropServers } from "../../stores/private/mailbox";
+import { Fact } from "../private/RemoveDialog";
+import { pauseText, proposalText } from "./sentences";
+import { OwnServer, Servers, Unfit } from "./Servers";
+
+/** No event tells of a server's times and state. */
+const ASK_MS = 2000;
+
+export function MailboxDialog({ topic, onClose }: { topic: TopicView; onClose: () => void }) {
+  const t = useText();
+  const p = t.mailbox;
+  const { id } = topic;
+  const isTalk = topic.talk !== undefined;
+  const own = useOwn()?.pubkey;
+  const { value: mailbox, error: unread, reload } = useRead(ipc.mailbox, [id]);
+  const { value: suggested, error: unsuggested } = useRead(ipc.suggestedRelays, []);
+  usePoll(true, ASK_MS, reload);
+  const { isBusy, error, ask } = useAsking();
+  const [isTrying, setTrying] = useState(false);
+  // Whoever types a server must not switch on with other servers by a slip, so those are not offered meanwhile.
+  const [isTyping, setTyping] = useState(false);
+  const [unfit, setUnfit] = useState<readonly UnfitRelay[]>([]);
+  const body = useRef<HTMLDivElement>(null);
+
+  const stopTyping = () => {
+    setTyping(false);
+    // The pressed button is about to go.
+    moveFocus(body.current?.closest<HTMLElement>("[role=dialog]"));
+  };
+  const change = async (act: () => Promise<void>) => {
+    if (isBusy) return;
+    setUnfit([]);
+    const failed = await ask(async () => {
+      await act();
+      await reload();
+      stopTyping();
+    });
+    // A trial may outlast the dialog.
+    if (failed !== null && body.current === null) {
+      useToasts
+        .getState()
+        .show({ kind: "error", text: (now) => now.mailbox.notChanged, error: failed });
+    }
+  };
+  const add = (urls: string[]) =>
+    void change(async () => {
+      setTrying(true);
+      setUnfit(await addServers(id, urls).finally(() => setTrying(false)));
+    });
+  const drop = (urls: string[]) => void change(() => dropServers(id, urls));
+
+  const isOff = mailbox !== null && !isOn(mailbox);
+  const offer = mailbox?.proposal ?? mailbox?.declined ?? null;
+  // A talk can also take the servers of a shared topic again.
+  const canSwitchOn = offer !== null || (suggested !== null && (suggested.length > 0 || isTalk));
+  const isOnlyOwn = isOff && suggested !== null && !canSwitchOn;
+  const switchOn = () => {
+    if (offer === null) add([]);
+    else void change(() => answerProposal(id, offer, true));
+  };
+  const failure = error ?? unread ?? (isOff && offer === null ? unsuggested : null);
+  return (
+    <Dialog
+      title={p.title}
+      onClose={onClose}
+      footer={
+        <>
+          {mailbox === null || isOff ? null : (
+            <Button onClick={() => drop([])}>{p.switchOff}</Button>
+          )}
+          <Button onClick={onClose}>{t.close}</Button>
+          {isOff && canSwitchOn && !isTyping ? (
+            <Button look="main" aria-busy={isBusy} onClick={switchOn}>
+              {p.switchOn}
+            </Button>
+          ) : null}
+        </>
+      }
+    >
+      <div ref={body} className="mailbox">
+        {mailbox === null ? null : (
+          <>
+            {isOff ? <Facts isTalk={isTalk} /> : <Summary mailbox={mailbox} />}
+            {isOff && offer === null && suggested !== null && !isTyping ? (
+              <Suggested urls={suggested} isTalk={isTalk} />
+            ) : null}
+            {isOff && offer !== null ? (
+              <p>
+                <Told text={proposalText(offer, own, t)} />
+              </p>
+            ) : null}
+            <Servers relays={mailbox.relays} onRemove={(url) => drop([url])} />
+            {isOff || offer === null ? null : (
+              <Notice kind="info">
+                <Told text={proposalText(offer, own, t)} />
+                <div className="notice-actions">
+                  <Button size="small" onClick={switchOn}>
+                    {p.proposal.accept}
+                  </Button>
+                </div>
+              </Notice>
+            )}
+            <Unfit relays={unfit} />
+            {isTyping || isOnlyOwn ? (
+              <OwnServer onAdd={(url) => add([url])} onCancel={isOnlyOwn ? null : stopTyping} />
+            ) : (
+              <button type="button" className="link dialog-note" onClick={() => setTyping(true)}>
+                {p.own.open}
+              </button>
+            )}
+          </>
+        )}
+        <div role="status">
+          {isTrying ? (
+            <p ref={reveal} className="heard">
+              <KnotSign kind="trying" />
+              {p.trying}
+            </p>
+          ) : null}
+        </div>
+        {failure === null ? null : (
+          <div ref={reveal}>
+            <ErrorNotice error={failure} />
+          </div>
+        )}
+        {mailbox === null || isOff ? null : <p className="help dialog-note">{p.seenAndUntried}</p>}
+      </div>
+    </Dialog>
+  );
+}
+
+/** On a phone the dialog is higher than the screen, and its end is out of sight. */
+function reveal(element: HTMLElement | null): void {
+  element?.scrollIntoView({ block: "nearest" });
+}
+
+function Facts({ isTalk }: { isTalk: boolean }) {
+  const p = useText().mailbox.facts;
+  return (
+    <ul className="facts-list">
+      <Fact icon={Mailbox}>{p.waits}</Fact>
+      <Fact icon={Lock}>{p.locked}</Fact>
+      <Fact icon={Eye}>{p.seen}</Fact>
+      {isTalk ? null : <Fact icon={Users}>{p.members}</Fact>}
+      <Fact icon={FlaskConical}>{p.untried}</Fact>
+    </ul>
+  );
+}
+
+function Suggested({ urls, isTalk }: { urls: readonly string[]; isTalk: boolean }) {
+  const p = useText().mailbox;
+  if (urls.length === 0) return isTalk ? <p>{p.inherits}</p> : null;
+  return (
+    <>
+      <p>{isTalk ? p.inheritsOrTries : p.tries}</p>
+      <ul className="mailbox-suggested">
+        {urls.map((url) => (
+          <li key={url} className="mailbox-host">
+            {hostOf(url)}
+          </li>
+        ))}
+      </ul>
+    </>
+  );
+}
+
+/** Of a mailbox that is on: what it does or why it does not, whom it misses, and what waits. */
+function Summary({ mailbox }: { mailbox: MailboxView }) {
+  const t = useText();
+  const p = t.mailbox;
+  const pause = pauseOf(mailbox);
+  const missing = (mailbox.missing ?? []).map((author) => isolated(nameOf(author)));
+  return (
+    <>
+      {pause === null ? (
+        <p className="dialog-text">{p.isOn}</p>
+      ) : (
+        <Notice kind="warn">{pauseText(pause, t)}</Notice>
+      )}
+      {missing.length === 0 ? null : (
+        <Notice kind="info">
+          <Told text={p.missing(missing)} />
+        </Notice>
+      )}
+      {mailbox.waiting === 0 ? null : (
+        <p className="heard">
+          <KnotSign kind="trying" />
+          {p.waiting(mailbox.waiting)}
+        </p>
+      )}
+    </>
+  );
+}

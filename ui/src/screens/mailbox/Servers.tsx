@@ -1,0 +1,160 @@
+// The servers of a mailbox with what each last did, and the form that adds one's own.
+import { useId, useState } from "react";
+import { Button, FoldButton } from "../../components/Button";
+import { Field } from "../../components/Field";
+import { KnotSign } from "../../components/signs/KnotSign";
+import type { Knot } from "../../domain/lanes";
+import { hostOf } from "../../domain/mailbox";
+import { moment } from "../../domain/time";
+import { useLanguage, useText } from "../../i18n";
+import type { MailboxRelay, MailboxRelayState, RelayError, UnfitRelay } from "../../ipc/bindings";
+import { errorText } from "./sentences";
+
+const KNOTS: Record<MailboxRelayState, Knot> = {
+  idle: "waiting",
+  reading: "trying",
+  sending: "trying",
+  ready: "done",
+  failing: "broken",
+  clearing: "not-used",
+};
+
+type ServersProps = { relays: readonly MailboxRelay[]; onRemove: (url: string) => void };
+
+export function Servers({ relays, onRemove }: ServersProps) {
+  const p = useText().mailbox;
+  if (relays.length === 0) return null;
+  return (
+    <ul className="mailbox-servers" aria-label={p.servers}>
+      {relays.map((relay) => (
+        <Server key={relay.url} relay={relay} onRemove={() => onRemove(relay.url)} />
+      ))}
+    </ul>
+  );
+}
+
+function Server({ relay, onRemove }: { relay: MailboxRelay; onRemove: () => void }) {
+  const t = useText();
+  const p = t.mailbox;
+  const language = useLanguage();
+  const hostId = useId();
+  const [isAddressShown, setAddressShown] = useState(false);
+  const { url, state, failure, read_at, stored_at } = relay;
+  const host = hostOf(url);
+  const when = (time: string) => {
+    const { isToday, date, clock } = moment(Date.parse(time), Date.now(), language);
+    return isToday ? clock : `${date} ${clock}`;
+  };
+  const facts = [
+    ...(state === "failing" && failure !== null ? [] : [p.states[state] ?? p.states.idle]),
+    ...(read_at === null ? [] : [p.readAt(when(read_at))]),
+    ...(stored_at === null ? [] : [p.storedAt(when(stored_at))]),
+  ];
+  return (
+    <li>
+      <KnotSign kind={KNOTS[state] ?? "waiting"} />
+      <div className="grow">
+        <p id={hostId} className="mailbox-host">
+          {host}
+        </p>
+        {failure === null ? null : <Failure error={failure.error} when={when(failure.at)} />}
+        <p className="person-how">{facts.join(t.between)}</p>
+        {relay.is_inherited ? <p className="person-how">{p.inherited}</p> : null}
+        {url === `wss://${host}` ? null : (
+          <FoldButton
+            isOpen={isAddressShown}
+            onToggle={setAddressShown}
+            words={[p.showAddress, p.hideAddress]}
+          />
+        )}
+        {isAddressShown ? <p className="mailbox-detail selectable">{url}</p> : null}
+      </div>
+      {state === "clearing" ? null : (
+        <Button size="small" look="quiet" aria-describedby={hostId} onClick={onRemove}>
+          {p.remove}
+        </Button>
+      )}
+    </li>
+  );
+}
+
+/** The suggested servers that have just failed their trial. */
+export function Unfit({ relays }: { relays: readonly UnfitRelay[] }) {
+  const p = useText().mailbox;
+  if (relays.length === 0) return null;
+  return (
+    <>
+      <h3 className="setting-label dialog-note">{p.unfit}</h3>
+      <ul className="mailbox-servers" aria-label={p.unfit}>
+        {relays.map(({ url, error }) => (
+          <li key={url}>
+            <KnotSign kind="not-used" />
+            <div className="grow">
+              <p className="mailbox-host">{hostOf(url)}</p>
+              <Failure error={error} />
+            </div>
+          </li>
+        ))}
+      </ul>
+    </>
+  );
+}
+
+function Failure({ error, when }: { error: RelayError; when?: string }) {
+  const t = useText();
+  const text = errorText(error, t);
+  return (
+    <>
+      <p className="person-how">{when === undefined ? text : t.mailbox.failedAt(text, when)}</p>
+      {"detail" in error ? (
+        <p className="mailbox-detail selectable" lang="en">
+          {error.detail}
+        </p>
+      ) : null}
+    </>
+  );
+}
+
+type OwnServerProps = {
+  onAdd: (url: string) => void;
+  /** Null if there is no other way to switch on. */
+  onCancel: (() => void) | null;
+};
+
+export function OwnServer({ onAdd, onCancel }: OwnServerProps) {
+  const t = useText();
+  const p = t.mailbox.own;
+  const [url, setUrl] = useState("");
+  return (
+    <form
+      className="dialog-note"
+      onSubmit={(event) => {
+        event.preventDefault();
+        onAdd(url);
+      }}
+    >
+      <Field
+        required
+        autoFocus
+        autoCapitalize="none"
+        autoComplete="off"
+        inputMode="url"
+        label={p.label}
+        placeholder="wss://"
+        help={p.help}
+        value={url}
+        onText={setUrl}
+      />
+      <div className="device-buttons">
+        <Button type="submit" look="main" size="small">
+          {p.add}
+        </Button>
+        {onCancel === null ? null : (
+          <Button size="small" onClick={onCancel}>
+            {t.cancel}
+          </Button>
+        )}
+      </div>
+    </form>
+  );
+}

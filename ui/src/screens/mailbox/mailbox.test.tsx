@@ -1,0 +1,237 @@
+// The mailbox on the page. `tests/web/mailbox.spec.ts` has real nodes and a real server.
+import { act, screen, waitFor, within } from "@testing-library/react";
+import { expect, it, vi } from "vitest";
+import { CommandFailed } from "../../ipc";
+import type { MailboxView, PostView, SwitchedOnView, TopicView } from "../../ipc/bindings";
+import { nodeTooOld } from "../../ipc/browser/errors";
+import { topicId, type Mock, type World } from "../../ipc/mock";
+import { completed } from "../../ipc/mock/conversation";
+import { mockError } from "../../ipc/mock/errors";
+import { FAMILY, familyOf, KEN_TALK } from "../../ipc/mock/family";
+import { IN_USE, NO_MAILBOX, PROPOSED, WORKING } from "../../ipc/mock/mailbox";
+import { useTopics } from "../../stores/topics/topics";
+import { answerWith, applyEvents, argsOf, openFamily } from "../../testing/app";
+import { en } from "../../i18n/en";
+import { headerMenu } from "../shell/topicMenu";
+
+type App = Awaited<ReturnType<typeof openFamily>>;
+
+const ON: MailboxView = { ...NO_MAILBOX, relays: [WORKING] };
+const ID = `id:${topicId(FAMILY)}`;
+const PROPOSED_URLS = ["wss://one.example", "wss://two.example"];
+
+function viewOf({ topics }: World, key: string): TopicView {
+  const topic = topics.get(key);
+  if (topic === undefined) throw new Error(`no topic ${key}`);
+  return topic;
+}
+
+function change({ world }: Mock, key: string, fields: Partial<TopicView>): void {
+  Object.assign(viewOf(world, key), fields);
+  act(() => {
+    const { topics, set } = useTopics.getState();
+    set(topics.map((one) => (one.id === topicId(key) ? { ...one, ...fields } : one)));
+  });
+}
+
+/** Gives the mock's topic this mailbox without telling the page, and returns it. */
+const become = ({ world }: Mock, mailbox: MailboxView) => (viewOf(world, FAMILY).mailbox = mailbox);
+
+const openWith = (mailbox: MailboxView, key = FAMILY) =>
+  openFamily(key, {}, (world) => {
+    viewOf(world, key).mailbox = mailbox;
+  });
+
+async function openDialog({ user }: App) {
+  await user.click(
+    within(screen.getByRole("main")).getAllByRole("button", { name: "More" })[0] ?? document.body,
+  );
+  await user.click(screen.getByRole("menuitem", { name: "Mailbox" }));
+  const dialog = within(await screen.findByRole("dialog", { name: "Mailbox" }));
+  const press = async (name: string) => user.click(await dialog.findByRole("button", { name }));
+  return { dialog, press };
+}
+
+it("only a private topic and a talk that one is in have it in their menu", async () => {
+  const { world } = (await openFamily()).mock;
+  const hasIt = (topic: TopicView) => headerMenu(topic, en).some(({ key }) => key === "mailbox");
+  const family = viewOf(world, FAMILY);
+  const notes = { with: world.own, has_come: true, is_over: false, words: null };
+  expect([family, viewOf(world, KEN_TALK)].map(hasIt)).toEqual([true, true]);
+  const others: Partial<TopicView>[] = [
+    { visibility: "public" },
+    { standing: "out" },
+    { talk: notes },
+  ];
+  expect(others.map((fields) => hasIt({ ...family, ...fields }))).toEqual([false, false, false]);
+});
+
+it("names the servers before it switches on, and then tells which failed", async () => {
+  const app = await openFamily();
+  let finish = (_view: SwitchedOnView): void => undefined;
+  const add = vi.fn(() => new Promise((done) => (finish = done)) as never);
+  answerWith(app.mock, { "mailbox.add": add });
+  const { dialog, press } = await openDialog(app);
+  await dialog.findByText("five.example");
+  dialog.getByText(/see your internet address/);
+  dialog.getByText(/untried on public servers/);
+  await app.user.keyboard("{Enter}");
+  expect(add).not.toHaveBeenCalled();
+
+  await press("Switch on");
+  await press("Switch on");
+  expect(add.mock.calls).toEqual([[{ topic: ID, relays: [] }]]);
+  expect(dialog.getByRole("status")).toHaveTextContent("Trying the servers");
+  const unfit = [{ url: "wss://one.example", error: { kind: "not_kept" } } as const];
+  finish({ mailbox: become(app.mock, ON), unfit });
+  expect(await dialog.findByRole("list", { name: "Servers" })).toHaveTextContent("Working");
+  expect(dialog.getByRole("list", { name: /not used/ })).toHaveTextContent(
+    /one.example.*Does not keep/,
+  );
+  expect(dialog.getByRole("status")).toBeEmptyDOMElement();
+  await app.user.keyboard("{Escape}");
+  expect(screen.queryByRole("dialog")).toBeNull();
+});
+
+it("keeps a typed server that fails, and tells of a failure after the dialog was closed", async () => {
+  const app = await openFamily();
+  const { dialog, press } = await openDialog(app);
+  await press("Add your own server");
+  expect(dialog.queryByRole("button", { name: "Switch on" })).toBeNull();
+  await app.user.keyboard("home.example{Enter}");
+  await dialog.findByText(/the mock has no servers/i);
+  expect(argsOf(app.mock, "mailbox.add")).toEqual([{ topic: FAMILY, relays: ["home.example"] }]);
+  expect(dialog.getByRole("textbox")).toHaveValue("home.example");
+
+  let fail = (_error: unknown): void => undefined;
+  answerWith(app.mock, { "mailbox.add": () => new Promise((_, no) => (fail = no)) as never });
+  await press("Add");
+  await app.user.keyboard("{Escape}");
+  fail(new CommandFailed(mockError("refused", "it does not answer")));
+  await screen.findByText("Could not change the mailbox");
+});
+
+it("shows each server's state as text, and its path only on request", async () => {
+  const app = await openWith(IN_USE);
+  const { dialog, press } = await openDialog(app);
+  await dialog.findByText("blocked: <b>pay</b> at https://two.example");
+  const text = () => screen.getByRole("dialog").innerHTML;
+  expect(screen.getByRole("dialog")).toHaveTextContent(
+    /Ken does not use this mailbox.*2\supdates wait/,
+  );
+  expect(text()).not.toContain("k7Qx2");
+  await press("Show the address");
+  dialog.getByText(WORKING.url);
+
+  await app.user.click(dialog.getByRole("button", { name: "Remove", description: "two.example" }));
+  await press("Switch off");
+  expect(argsOf(app.mock, "mailbox.drop")).toEqual([
+    { topic: FAMILY, relays: ["wss://two.example"] },
+    { topic: FAMILY, relays: [] },
+  ]);
+
+  // No event tells of this.
+  become(app.mock, { ...ON, relays: [{ ...WORKING, state: "clearing" }] });
+  await dialog.findByText(/Erasing your messages/);
+  dialog.getByRole("button", { name: "Switch on" });
+});
+
+it("one tap answers for the servers that were shown, and a no can be taken back", async () => {
+  const app = await openWith(PROPOSED);
+  const declined = { ...NO_MAILBOX, declined: PROPOSED.proposal };
+  const answer = vi.fn(({ accept }: { accept: boolean }) =>
+    become(app.mock, accept ? ON : declined),
+  );
+  answerWith(app.mock, { "mailbox.answer": answer });
+  const question = screen.getByRole("region", { name: "Mailbox" });
+  expect(question).toHaveTextContent(
+    /Mika suggests a mailbox on the servers one.example and two.example/,
+  );
+  expect(question).toHaveTextContent(/see your internet address.*covers your talks/);
+  await app.user.click(within(question).getByRole("button", { name: "No" }));
+  await waitFor(() => expect(question).not.toBeInTheDocument());
+
+  const { dialog, press } = await openDialog(app);
+  await dialog.findByText("two.example");
+  expect(dialog.queryByText("five.example")).toBeNull();
+  await press("Switch on");
+  await dialog.findByRole("button", { name: "Switch off" });
+  expect(answer.mock.calls).toEqual(
+    [false, true].map((accept) => [{ topic: ID, accept, relays: PROPOSED_URLS }]),
+  );
+});
+
+it("an older node is asked to be updated, and nothing is offered", async () => {
+  const app = await openFamily();
+  const lacks = () => {
+    throw nodeTooOld();
+  };
+  answerWith(app.mock, { "mailbox.show": lacks, "mailbox.suggested": lacks });
+  const { dialog } = await openDialog(app);
+  expect(await dialog.findByRole("alert")).toHaveTextContent("update kukuri");
+  expect(dialog.queryByRole("button", { name: /^Switch|server/ })).toBeNull();
+});
+
+it("the conversation says why posts stay out, also for a reason that it does not know", async () => {
+  const { mock } = await openWith({ ...ON, pause: "lost_device" });
+  screen.getByText(/stay out of the mailbox while a lost device/);
+  change(mock, FAMILY, { mailbox: { ...ON, pause: "newer" as never } });
+  screen.getByText(/stay out of the mailbox for now/);
+  change(mock, FAMILY, { mailbox: { ...NO_MAILBOX, pause: "lost_device" } });
+  expect(screen.queryByText(/stay out of the mailbox/)).toBeNull();
+});
+
+it("a post gains and loses its dot, and no hint contradicts it", async () => {
+  const { mock, user } = await openWith(ON, KEN_TALK);
+  const { world } = mock;
+  const own = () => world.posts.get(KEN_TALK)?.at(-1) as PostView;
+  const waiting = {
+    reach: "waiting",
+    confirmed: 0,
+    people: 1,
+    files_unconfirmed_since: null,
+  } as const;
+  const tell = (is_in_mailbox: boolean, fields: Partial<PostView> = {}) => {
+    const post = {
+      ...completed(world, KEN_TALK, own()),
+      delivery: { ...waiting, is_in_mailbox },
+      ...fields,
+    };
+    answerWith(mock, { posts: () => [post] });
+    act(() => {
+      applyEvents([
+        { type: "post_state", topic: KEN_TALK, id: own().event.id, state: own().state },
+      ]);
+    });
+  };
+  screen.getByText(/^waiting for/);
+  tell(true);
+  await screen.findByText("in the mailbox");
+  expect(screen.queryByText(/^waiting for/)).toBeNull();
+  await user.click(screen.getByRole("button", { name: /In the mailbox/, expanded: false }));
+  const details = screen.getByRole("dialog", { name: "Who has it" });
+  expect(details).toHaveTextContent("also while this device is off");
+  expect(details).not.toHaveTextContent("both online");
+
+  tell(false);
+  await screen.findByText(/^waiting for/);
+  expect(details).toHaveTextContent("both online");
+  expect(document.querySelector(".timeline .reach-dot")).toBeNull();
+});
+
+it("both people of a talk that has not opened are told to meet once", async () => {
+  const { mock } = await openWith(ON, KEN_TALK);
+  const { ken } = familyOf(mock.world);
+  const sentence = () => screen.queryByText(/Open kukuri at the same time as .Ken. once/);
+  expect(sentence()).toBeNull();
+  const talk = { with: ken, has_come: false, is_over: false, words: null };
+  change(mock, KEN_TALK, { talk });
+  expect(sentence()).not.toBeNull();
+  change(mock, KEN_TALK, { standing: "waiting", talk: { ...talk, has_come: null } });
+  expect(sentence()).toHaveTextContent("You can write now");
+
+  // Ken has said no, so they will have to meet each time.
+  change(mock, FAMILY, { mailbox: { ...ON, missing: [ken] } });
+  expect(sentence()).toBeNull();
+  screen.getByText(/talk opens when you and/);
+});

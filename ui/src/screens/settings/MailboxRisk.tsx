@@ -1,0 +1,16 @@
+// What a mailbox means for a line of the checklist that is still open.
+import { pauseOf } from "../../domain/mailbox";
+import { useText } from "../../i18n";
+import type { ChecklistLine } from "../../ipc/bindings";
+import { useTopic } from "../../stores/topics/topics";
+
+export function MailboxRisk({ line }: { line: ChecklistLine }) {
+  const p = useText().mailbox.theft;
+  const isPaused = pauseOf(useTopic(line.topic_id)?.mailbox) !== null;
+  if (line.has_mailbox !== true) return null;
+  return (
+    <p className="checklist-cure mailbox-risk">
+      {p.risk} {isPaused ? p.paused : null}
+    </p>
+  );
+}

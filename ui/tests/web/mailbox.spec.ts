@@ -1,0 +1,134 @@
+// People who are never online together, with a real Nostr relay on the loopback as their mailbox.
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import type { Page } from "@playwright/test";
+import {
+  end,
+  expect,
+  freePort,
+  isListening,
+  type KukuriNode,
+  type Nodes,
+  OFTEN,
+  test as base,
+} from "./nodes";
+import { postTexts, write } from "./page";
+
+/** A Python with the packages of the relay. `cargo xtask ci web` installs one. */
+const PYTHON = process.env["NOSTR_RELAY_PYTHON"] ?? "";
+const SCRIPT = join(import.meta.dirname, "../../../tools/harness/mailbox_relay.py");
+
+const topic = "family";
+
+/** With the fixture `server`: the URL of a relay. */
+const test = base.extend<{ server: string }>({
+  server: async ({}, provide) => {
+    if (!PYTHON) throw new Error("Set NOSTR_RELAY_PYTHON to a Python that runs mailbox_relay.py.");
+    const port = await freePort();
+    const folder = mkdtempSync(join(tmpdir(), "kukuri-mailbox-"));
+    const args = [SCRIPT, "nostr-sdk", String(port), folder, "--until-eof"];
+    const relay = spawn(PYTHON, args, { stdio: ["pipe", "ignore", "inherit"] });
+    await once(relay, "spawn");
+    await expect.poll(() => isListening(port), OFTEN).toBe(true);
+    await provide(`ws://127.0.0.1:${port}`);
+    await end(relay, "SIGKILL");
+    rmSync(folder, { recursive: true, force: true });
+  },
+});
+
+const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
+
+const viewAt = async (node: KukuriNode) =>
+  (await node.request("topic.list", {})).find((one) => one.name === topic);
+
+/** Mika and Ken in a private topic. Their nodes know no server but this one. */
+async function family(nodes: Nodes, server: string): Promise<[KukuriNode, KukuriNode]> {
+  const [mika, ken] = await nodes.pair({
+    // The mode `lan` dials no relay.
+    "network.mode": "serverless",
+    "discovery.dht.enabled": "false",
+    "mailbox.suggested": server,
+    "mailbox.allow": server,
+  });
+  await mika.request("topic.create", { name: topic });
+  const { ticket } = await mika.request("topic.invite", { topic, once: true });
+  await ken.request("topic.accept", { ticket });
+  await expect.poll(() => viewAt(ken), OFTEN).toMatchObject({ standing: "in" });
+  return [mika, ken];
+}
+
+async function open(node: KukuriNode, page: Page): Promise<void> {
+  await node.signIn(page);
+  await page.locator(".list-scroll .row", { hasText: topic }).click();
+}
+
+test("a post waits in the mailbox while nobody is online", async ({
+  page,
+  browser,
+  nodes,
+  server,
+}) => {
+  const [mika, ken] = await family(nodes, server);
+  const host = new URL(server).host;
+  await open(mika, page);
+  await page.locator(".head-topic [aria-haspopup=menu]").click();
+  await page.getByRole("menuitem", { name: "Mailbox" }).click();
+  const dialog = page.getByRole("dialog");
+  await expect(dialog).toContainText(host);
+  await button(page, "Switch on").click();
+  await expect(dialog).toContainText("Ken does not use this mailbox");
+
+  const kens = await browser.newPage();
+  await open(ken, kens);
+  const question = kens.getByRole("region", { name: "Mailbox" });
+  await expect(question).toContainText(`Mika suggests a mailbox on the server ${host}`);
+  await button(kens, "Use it").click();
+  await expect(question).toBeHidden();
+  await expect(dialog).not.toContainText("does not use");
+  await expect(dialog).toContainText("Working");
+  await kens.close();
+  await ken.stop();
+
+  await page.keyboard.press("Escape");
+  await write(page, "good morning");
+  await expect(page.locator("main .delivery")).toHaveAttribute("data-state", "mailbox");
+  await expect(page.locator(".delivery-note")).toHaveText("in the mailbox");
+  await mika.stop();
+
+  await ken.start();
+  await expect.poll(() => viewAt(ken), OFTEN).toMatchObject({ unread: 1 });
+  await open(ken, page);
+  await expect(postTexts(page)).toHaveText(["good morning"]);
+});
+
+test("a new talk asks both people to meet once @long", async ({ page, nodes, server }) => {
+  const [mika, ken] = await family(nodes, server);
+  await mika.request("mailbox.add", { topic });
+  await expect.poll(async () => (await viewAt(ken))?.mailbox?.proposal, OFTEN).toBeTruthy();
+  await ken.request("mailbox.answer", { topic, accept: true });
+  await expect.poll(async () => (await viewAt(mika))?.mailbox?.missing, OFTEN).toEqual([]);
+  const person = (await ken.request("status", {})).author.pubkey;
+  await ken.stop();
+
+  await mika.request("talk", { person });
+  await mika.signIn(page);
+  await page.locator(".list-scroll .row", { hasText: "Ken" }).first().click();
+  await expect(page.getByText(/Open kukuri at the same time as .Ken. once/)).toBeVisible();
+  const writtenAt = Date.now();
+  await write(page, "are you free?");
+  // A first line has no dot, and the node may have to wait for its turn at the relay.
+  const isStored = async () => {
+    const [relay] = (await mika.request("mailbox.show", { topic })).relays;
+    return relay?.state === "ready" && Date.parse(relay.stored_at ?? "") > writtenAt;
+  };
+  await expect.poll(isStored, OFTEN).toBe(true);
+  await mika.stop();
+
+  await ken.start();
+  await ken.signIn(page);
+  await page.locator(".list-scroll .row", { hasText: "are you free?" }).click();
+  await expect(page.getByText(/Open kukuri at the same time as .Mika. once/)).toBeVisible();
+});
