@@ -36,6 +36,18 @@ services:
     volumes:
       - ken:/data
 
+  # Optional: a Nostr relay for mailboxes. It runs only with `docker compose --profile mailbox up -d`.
+  mailbox:
+    image: scsibug/nostr-rs-relay:0.9.0
+    profiles: [mailbox]
+    restart: unless-stopped
+    # Only Caddy may reach it: the relay itself lets anybody in.
+    ports:
+      - 127.0.0.1:4890:8080
+    volumes:
+      - ./mailbox.toml:/usr/src/app/config.toml:ro
+      - mailbox:/usr/src/app/db
+
   # Listens on the ports 80 and 443 of the machine.
   caddy:
     image: caddy:2
@@ -48,4 +60,5 @@ services:
 volumes:
   mika:
   ken:
+  mailbox:
   caddy:
