@@ -56,6 +56,13 @@ impl WebSocketRelays {
         }
     }
 
+    async fn dial(&self, relay: &RelayUrl) -> Result<Connection, RelayError> {
+        let url = destination::http_url(relay)?;
+        let destination = destination::find(relay, &url, &self.config).await?;
+        let client = self.build_client(&url, destination).await?;
+        handshake::upgrade(&client, url).await.map(Connection::new)
+    }
+
     async fn load_tls(&self) -> io::Result<rustls::ClientConfig> {
         let load = async || {
             let load = self.config.load_tls.clone();
@@ -98,11 +105,10 @@ impl NostrRelays for WebSocketRelays {
         if !self.config.is_enabled {
             return Err(RelayError::SwitchedOff);
         }
-        let url = destination::http_url(relay)?;
-        let destination = destination::find(relay, &url, &self.config).await?;
-        let client = self.build_client(&url, destination).await?;
-        let stream = handshake::upgrade(&client, url).await?;
-        Ok(Box::new(Connection::new(stream)))
+        let dialled = self.dial(relay).await;
+        let error = dialled.as_ref().err().map(tracing::field::display);
+        tracing::debug!(host = relay.host(), error, "a Nostr relay was dialled");
+        Ok(Box::new(dialled?))
     }
 }
 
