@@ -15,6 +15,7 @@ import asyncio
 import json
 import logging
 import os
+import signal
 import socket
 import sys
 import threading
@@ -112,6 +113,8 @@ def main() -> None:
     parser.add_argument("--default-size", action="store_true", help="nostr-relay: keep its 4,096 characters")
     options = parser.parse_args()
     options.folder.mkdir(parents=True, exist_ok=True)
+    # Ctrl-C in the lab reaches the relays too, and needs no traceback.
+    signal.signal(signal.SIGINT, signal.SIG_DFL)
     asyncio.run(programs[options.program](options))
 
 

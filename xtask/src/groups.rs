@@ -11,14 +11,15 @@ use crate::bundle::Platform;
 use crate::prerequisite::{
     ARM_COMPILER, ARM_STD, BINFMT, C_COMPILER, CADDY, CARGO_DENY, CHROMIUM, CJK_FONTS, CLANG,
     CLIPPY, COMPOSE, CXX_COMPILER, DBUS, DEBOOTSTRAP, DOCKER, DPKG_DEV, FAKETIME, FFMPEG, FIREFOX,
-    GNOME_KEYRING, IPROUTE2, IPTABLES, IROH_RELAY, LIBTORRENT, MINGW, NETNS, NGINX, NODE, NSIS,
-    OPENSSL, PIP, POWERSHELL, PROMETHEUS, PYTHON, Prerequisite, QEMU, RPM, RUSTFMT, SHELLS, STRACE,
-    TINYPROXY, WASM_STD, WEBDRIVER, WEBKITGTK, WINDOWS_STD, XDOTOOL, XVFB,
+    GNOME_KEYRING, IPROUTE2, IPTABLES, IROH_RELAY, LIBTORRENT, MINGW, NETNS, NGINX, NODE,
+    NOSTR_RELAYS, NSIS, OPENSSL, PIP, POWERSHELL, PROMETHEUS, PYTHON, Prerequisite, QEMU, RPM,
+    RUSTFMT, SHELLS, STRACE, TINYPROXY, VENV, WASM_STD, WEBDRIVER, WEBKITGTK, WINDOWS_STD, XDOTOOL,
+    XVFB,
 };
 use crate::runner::{Selection, Tests};
 use crate::suite::Run;
 use crate::workspace::{self, Workspace};
-use crate::{bundle, compose, coverage, cross, front_end, layers, release, site, web};
+use crate::{bundle, compose, coverage, cross, front_end, layers, relays, release, site, web};
 
 /// How many cases each property test of a parser must survive.
 const PARSER_CASES: &str = "100000";
@@ -203,6 +204,21 @@ pub const GROUPS: &[Group] = &[
         run: |run| system_tests(run, "lab"),
     },
     Group {
+        name: "mailbox",
+        about: "nodes that never meet talk through real Nostr relays",
+        needs: &[
+            C_COMPILER,
+            IPROUTE2,
+            NETNS,
+            VENV,
+            NOSTR_RELAYS,
+            FAKETIME,
+            CADDY,
+        ],
+        stage: Stage::System,
+        run: |run| system_tests(run, "nostr"),
+    },
+    Group {
         name: "trace",
         about: "what reaches the disk and the sockets, as seen by strace",
         needs: &[C_COMPILER, STRACE],
@@ -268,8 +284,19 @@ pub const GROUPS: &[Group] = &[
         name: "web",
         about: "the page in Chromium against real nodes, also behind Caddy and nginx, and through a relay",
         needs: &[
-            C_COMPILER, CLANG, WASM_STD, IROH_RELAY, NODE, CHROMIUM, CJK_FONTS, CADDY, NGINX,
-            OPENSSL, FAKETIME,
+            C_COMPILER,
+            CLANG,
+            WASM_STD,
+            IROH_RELAY,
+            NODE,
+            CHROMIUM,
+            CJK_FONTS,
+            CADDY,
+            NGINX,
+            OPENSSL,
+            FAKETIME,
+            VENV,
+            NOSTR_RELAYS,
         ],
         stage: Stage::System,
         run: |run| web::test(run, "web"),
@@ -380,8 +407,19 @@ pub const GROUPS: &[Group] = &[
         name: "versions",
         about: "the program of each released commit shares a topic with this one",
         needs: &[
-            C_COMPILER, CLANG, WASM_STD, IROH_RELAY, NODE, CHROMIUM, IPROUTE2, IPTABLES, NETNS,
-            PIP, LIBTORRENT,
+            C_COMPILER,
+            CLANG,
+            WASM_STD,
+            IROH_RELAY,
+            NODE,
+            CHROMIUM,
+            IPROUTE2,
+            IPTABLES,
+            NETNS,
+            PIP,
+            LIBTORRENT,
+            VENV,
+            NOSTR_RELAYS,
         ],
         stage: Stage::Release,
         run: release::versions,
@@ -522,8 +560,23 @@ pub const GROUPS: &[Group] = &[
         name: "long-web",
         about: "the page against real nodes: slow links, restarts and rarer ways",
         needs: &[
-            C_COMPILER, FFMPEG, FIREFOX, WEBKITGTK, XVFB, CLANG, WASM_STD, IROH_RELAY, NODE,
-            CHROMIUM, CJK_FONTS, IPROUTE2, IPTABLES, NETNS, OPENSSL,
+            C_COMPILER,
+            FFMPEG,
+            FIREFOX,
+            WEBKITGTK,
+            XVFB,
+            CLANG,
+            WASM_STD,
+            IROH_RELAY,
+            NODE,
+            CHROMIUM,
+            CJK_FONTS,
+            IPROUTE2,
+            IPTABLES,
+            NETNS,
+            OPENSSL,
+            VENV,
+            NOSTR_RELAYS,
         ],
         stage: Stage::Release,
         run: |run| web::test(run, "web:long"),
@@ -546,6 +599,8 @@ pub const GROUPS: &[Group] = &[
             WEBKITGTK,
             DBUS,
             GNOME_KEYRING,
+            VENV,
+            NOSTR_RELAYS,
         ],
         stage: Stage::Release,
         run: release::long_lab,
@@ -634,7 +689,11 @@ fn system_tests_within(run: &Run<'_>, mark: &str, within: &str) -> anyhow::Resul
             within,
             ..Tests::new(Selection::Marked(mark), only)
         };
-        tests.run(run.workspace, |verb| built::cargo(run.workspace, verb))
+        tests.run(run.workspace, |verb| {
+            let mut command = built::cargo(run.workspace, verb);
+            relays::name_python(run.workspace, &mut command);
+            command
+        })
     })
 }
 
@@ -733,6 +792,7 @@ mod tests {
             "desktop_",
             "alone_",
             "lab_",
+            "nostr_",
             "foreign_",
         ];
         let has_group = |name: &String| marks.iter().any(|mark| name.starts_with(mark));

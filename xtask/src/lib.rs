@@ -19,6 +19,7 @@ pub mod launch;
 pub mod layers;
 pub mod prerequisite;
 pub mod quick;
+pub mod relays;
 pub mod release;
 pub mod runner;
 pub mod site;

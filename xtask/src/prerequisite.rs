@@ -7,7 +7,7 @@ use std::path::Path;
 
 use crate::cross::{ARM_GCC, Target};
 use crate::workspace::{self, Workspace};
-use crate::{compose, front_end, site};
+use crate::{compose, front_end, relays, site};
 
 /// Something that a machine has or lacks.
 pub struct Prerequisite {
@@ -153,6 +153,20 @@ pub const LIBTORRENT: Prerequisite = Prerequisite {
         version(workspace, "python3", &["-c", program])
     },
     install: Install::Command("python3 -m pip install --break-system-packages libtorrent"),
+};
+
+/// What makes the environment of the next one.
+pub const VENV: Prerequisite = Prerequisite {
+    name: "venv for Python",
+    check: |workspace| is_there(workspace, "python3", &["-c", "import ensurepip, venv"]),
+    install: Install::Apt(&["python3-venv"]),
+};
+
+/// Two real Nostr relays, for mailboxes.
+pub const NOSTR_RELAYS: Prerequisite = Prerequisite {
+    name: "Nostr relays",
+    check: relays::check,
+    install: Install::Command(relays::INSTALL),
 };
 
 /// A relay of our own for nodes behind NAT, from the makers of iroh.

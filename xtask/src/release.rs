@@ -7,7 +7,7 @@ use anyhow::Context as _;
 
 use crate::suite::Run;
 use crate::workspace::{self, Workspace, emptied};
-use crate::{built, bundle, launch, web};
+use crate::{built, bundle, launch, relays, web};
 
 /// The released commits, whose programs must go on working with this one.
 const RELEASED: &[&str] = &["46bb2d7", "d49ef97", "6b2e89b", "4ab66e26"];
@@ -137,6 +137,7 @@ fn released_site(workspace: &Workspace, commit: &str) -> anyhow::Result<Option<P
 
 fn lab(workspace: &Workspace, folder: &Path) -> Command {
     let mut command = workspace.program(folder.join("lab"));
+    relays::name_python(workspace, &mut command);
     command.env(built::COUNTERS, built::NOWHERE);
     command
 }

@@ -5,7 +5,7 @@ use std::path::Path;
 use crate::launch::Program;
 use crate::prerequisite::{C_COMPILER, NODE};
 use crate::suite::Run;
-use crate::{built, front_end, site, workspace};
+use crate::{built, front_end, relays, site, workspace};
 
 /// What `cargo xtask web` starts.
 pub const PROGRAM: Program = Program {
@@ -37,6 +37,7 @@ pub fn test_site(run: &Run<'_>, script: &str, site: &Path) -> anyhow::Result<()>
         command.env("KUKURI_PROGRAM", &program);
         command.env("KUKURI_SITE", site);
         command.env_remove("KUKURI_PAGE");
+        relays::name_python(run.workspace, &mut command);
         command.env(built::COUNTERS, built::NOWHERE);
         workspace::run(command)
     })

@@ -20,6 +20,7 @@ mod kills;
 mod lan;
 mod locked_out;
 mod machines;
+mod mailbox;
 mod meeting;
 mod name_servers;
 mod offline;

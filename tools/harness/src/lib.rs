@@ -7,8 +7,10 @@
 pub mod burst;
 pub mod disk;
 pub mod large_dht;
+pub mod mailbox;
 pub mod netns;
 pub mod node;
+pub mod nostr_relay;
 #[cfg(feature = "window")]
 pub mod notices;
 pub mod posts;

@@ -282,7 +282,8 @@ impl Kukuri {
         kill_process(pid, Signal::INT)?;
         let ended = timeout(deadline(), node.child.0.wait()).await;
         let status = ended.context("the node does not stop")??;
-        ensure!(status.success(), "the node stopped with {status}");
+        let said = fs::read_to_string(self.file("said"))?;
+        ensure!(status.success(), "the node stopped with {status}\n{said}");
         Ok(())
     }
 

@@ -57,6 +57,7 @@ Examples:
   cargo xtask lab all
 
 It needs root, iproute2, iptables, openssl, tinyproxy, and python3 with libtorrent; `cargo xtask doctor` looks for them.
+The mailbox scenarios and `versions` need the relays that `cargo xtask ci mailbox` installs.
 Ctrl-C ends it and removes everything.";
 
 /// Runs kukuri on machines of its own: behind routers, with loss, cut apart, with something broken.
@@ -85,7 +86,7 @@ struct Args {
 /// How much of it.
 #[derive(Debug, Clone, clap::Args)]
 pub(crate) struct Options {
-    /// How long `churn` goes on, and how long `dht-idle`, `dht-many` and `dht-liars` measure
+    /// How long `churn` goes on, and how long `dht-idle`, `dht-many`, `dht-liars` and `mailbox` measure
     #[arg(long, value_name = "N", default_value_t = 600)]
     seconds: u64,
 
@@ -121,7 +122,7 @@ pub(crate) struct Options {
     #[arg(long, value_name = "PROGRAM")]
     older: Option<PathBuf>,
 
-    /// The kukuri that `lines` and `odd-lines` measure, in place of this build's
+    /// The kukuri that `lines`, `odd-lines` and the mailbox scenarios measure, in place of this build's
     #[arg(long, value_name = "PROGRAM")]
     program: Option<PathBuf>,
 

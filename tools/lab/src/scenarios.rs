@@ -8,6 +8,7 @@ mod flood;
 mod homes;
 pub(crate) mod lines;
 mod local;
+mod mailbox;
 mod rough;
 mod tickets;
 mod topics;
@@ -192,6 +193,18 @@ pub(crate) const SCENARIOS: &[Scenario] = &[
         about: "the same with jitter, with reordering, and with a queue of 500 ms",
         in_ci: false,
         run: |options| Box::pin(lines::lines(options, lines::ODD)),
+    },
+    Scenario {
+        name: "mailbox",
+        about: "a node in three topics and ten talks with three Nostr relays: waits, traffic and processor time",
+        in_ci: false,
+        run: |options| Box::pin(mailbox::measure(options)),
+    },
+    Scenario {
+        name: "mailbox-kill",
+        about: "a post reaches a mailbox 100 ms away before its node is killed",
+        in_ci: false,
+        run: |options| Box::pin(mailbox::kill(options)),
     },
     Scenario {
         name: "restart",

@@ -3,6 +3,7 @@
 mod coming_back;
 mod files;
 mod full;
+mod mailbox;
 mod presence;
 pub(super) mod private;
 
@@ -57,6 +58,7 @@ pub(super) async fn versions(older: Option<PathBuf>) -> anyhow::Result<Report> {
     if private::share(&older, &mut report).await? {
         presence::pass(&older, &mut report).await?;
         files::pass(&older, &mut report).await?;
+        mailbox::pass(&older, &mut report).await?;
         coming_back::pass_by(&older, &mut report).await?;
     }
     Ok(report)

@@ -73,7 +73,7 @@ pub(crate) async fn let_in(admin: &Kukuri, new: &Kukuri, topic: TopicId) -> anyh
 }
 
 /// Begins a talk between two people who share a topic.
-pub(super) async fn talk(asker: &Kukuri, asked: &Kukuri) -> anyhow::Result<TopicId> {
+pub(crate) async fn talk(asker: &Kukuri, asked: &Kukuri) -> anyhow::Result<TopicId> {
     let talk = asker.client()?.talk(asked.client()?.author()).await?.id;
     accept_request(asked, talk).await?;
     pass(asked, asker, talk).await?;

@@ -1,0 +1,68 @@
+//! The proposal of a mailbox and a small copy pass through an older program, which may know neither.
+
+use std::path::Path;
+
+use anyhow::ensure;
+use kukuri_harness::{
+    mailbox::{make_profile, switch_on, wait_for_proposal},
+    netns::Lan,
+    node::fresh_topic,
+    nostr_relay::{NostrRelay, RelayProgram},
+    program::Kukuri,
+    stats::Report,
+};
+
+use super::{equal, private::admit};
+use crate::scenarios::{coming_back::steps::run, post_limit, up};
+
+const PICTURE: &str = concat!(
+    env!("CARGO_MANIFEST_DIR"),
+    "/../../crates/app-tauri/icons/icon.png"
+);
+
+/// The older program is the second node. The third gets everything from it alone.
+pub(super) async fn pass(older: &Path, report: &mut Report) -> anyhow::Result<()> {
+    let lan = Lan::new(3)?;
+    let place = Some((&lan.machines[0], lan.address(0)));
+    let relay = NostrRelay::start(RelayProgram::LocalRelay, place).await?;
+    let mut nodes = vec![make_profile(&lan.machines[0], &[relay.url()])?];
+    for machine in &lan.machines[1..] {
+        nodes.push(Kukuri::new(machine, &[("network.mode", "lan")])?);
+    }
+    nodes[1].set_program(Some(older));
+    up(&mut nodes).await?;
+    let topic = fresh_topic();
+    let id = nodes[0].client()?.create_private(topic.clone()).await?.id;
+    for newcomer in &nodes[1..] {
+        admit(&nodes[0], newcomer, &topic).await?;
+    }
+    let before = equal(&nodes, id).await?;
+    nodes[2].stop().await?;
+
+    switch_on(&nodes[0], &topic).await?;
+    run(
+        &nodes[0],
+        &["post", topic.as_str(), "look", "--attach", PICTURE],
+    )
+    .await?;
+    // This waits for the small copy.
+    let patience_ms = u64::try_from(post_limit().as_millis())?;
+    nodes[0]
+        .client()?
+        .flush_mailbox(&topic, patience_ms)
+        .await?;
+    let events = equal(&nodes[..2], id).await?;
+    ensure!(
+        events == before + 3,
+        "a proposal, a post and a small copy were expected; {before} events became {events}"
+    );
+
+    nodes[0].stop().await?;
+    nodes[2].up().await?;
+    equal(&nodes[1..], id).await?;
+    wait_for_proposal(&nodes[2], &topic).await?;
+    report.note(format!(
+        "with a mailbox and a small copy: the sets are equal, {events} events"
+    ));
+    Ok(())
+}
