@@ -5,6 +5,7 @@
 //! Owns the values, which mean nothing. Must never be read by the window.
 
 mod files;
+mod mailbox;
 
 use std::fmt::Write as _;
 
@@ -82,6 +83,7 @@ pub(super) fn rendered() -> String {
     file.add("TicketPreview", claims());
     file.add("InviteView[]", invites());
     file.add("LogView", log());
+    file.add("MailboxView[]", mailbox::pauses());
     file.add("MembersView", members());
     let batch = NewsBatch {
         events: events(),
@@ -119,12 +121,16 @@ pub(super) fn rendered() -> String {
         at,
     };
     let receipts = ReceiptsView {
-        delivery: Some(DeliveryView::private(1, 2)),
+        delivery: Some(DeliveryView {
+            is_in_mailbox: true,
+            ..DeliveryView::private(1, 2)
+        }),
         recipients: [Some(AT), None].map(recipient).into(),
     };
     file.add("ReceiptsView", receipts);
     file.add("RequestView[]", requests());
     file.add("SettingsView[]", settings());
+    file.add("SwitchedOnView", mailbox::switched_on());
     file.add("TicketView", ticket());
     let imports = file.imports.join(", ");
     format!(
@@ -409,7 +415,7 @@ fn topic(state: Option<ConnectionState>) -> TopicView {
         founder: None,
         replaced: None,
         replaces: None,
-        mailbox: None,
+        mailbox: (!is_known).then(Box::default),
         circle_id: None,
         title: is_known.then(|| "Hall".to_owned()),
         original_title: is_known.then(|| "Lobby".to_owned()),

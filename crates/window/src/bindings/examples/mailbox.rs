@@ -1,0 +1,76 @@
+//! The examples of mailboxes.
+
+use kukuri_application::{
+    ports::RelayError,
+    views::{
+        MailboxFailure, MailboxPause, MailboxProposal, MailboxRelay, MailboxRelayState,
+        MailboxView, SwitchedOnView, UnfitRelay,
+    },
+};
+use kukuri_domain::mailbox::RelayUrl;
+
+use super::{AT, author};
+
+fn url() -> RelayUrl {
+    "wss://relay.example".parse().expect("a URL")
+}
+
+fn relay(state: MailboxRelayState) -> MailboxRelay {
+    let is_failing = state == MailboxRelayState::Failing;
+    MailboxRelay {
+        url: url(),
+        state,
+        is_inherited: is_failing,
+        read_at: is_failing.then_some(AT),
+        stored_at: is_failing.then_some(AT),
+        failure: is_failing.then_some(MailboxFailure {
+            error: RelayError::Silent,
+            at: AT,
+        }),
+    }
+}
+
+/// A mailbox with every field, and a relay in each state.
+fn paused(pause: MailboxPause) -> MailboxView {
+    use MailboxRelayState::{Clearing, Failing, Idle, Reading, Ready, Sending};
+    let proposal = MailboxProposal {
+        by: author(None),
+        relays: vec![url()],
+    };
+    MailboxView {
+        relays: [Idle, Reading, Sending, Ready, Failing, Clearing]
+            .map(relay)
+            .into(),
+        proposal: Some(proposal.clone()),
+        declined: Some(proposal),
+        missing: Some(vec![author(None)]),
+        pause: Some(pause),
+        waiting: 1,
+        has_log: true,
+    }
+}
+
+pub(super) fn pauses() -> [MailboxView; 4] {
+    use MailboxPause::{FloodedLog, LostDevice, Restored, TooManyDevices};
+    [LostDevice, Restored, TooManyDevices, FloodedLog].map(paused)
+}
+
+/// An empty mailbox, and each error.
+pub(super) fn switched_on() -> SwitchedOnView {
+    let detail = || "some words".to_owned();
+    let errors = [
+        RelayError::NotAllowed,
+        RelayError::SwitchedOff,
+        RelayError::Unreachable { detail: detail() },
+        RelayError::Closed,
+        RelayError::Silent,
+        RelayError::Refused { detail: detail() },
+        RelayError::RateLimited,
+        RelayError::NotKept,
+        RelayError::Flooding,
+    ];
+    SwitchedOnView {
+        mailbox: MailboxView::default(),
+        unfit: errors.map(|error| UnfitRelay { url: url(), error }).into(),
+    }
+}
