@@ -114,7 +114,11 @@ pub fn mark(delivery: DeliveryView) -> String {
 /// The [`mark`] of a post. Its files do not go into the mailbox.
 pub fn mark_of_post(post: &SignedEvent, delivery: DeliveryView) -> String {
     if is_only_in_mailbox(delivery) && !post.files().is_empty() {
-        keep_running_for_files(&mark(delivery))
+        say!(
+            "{mark}; keep kukuri running for the files",
+            "{mark}。ファイルを届けるには kukuri を起動したままにしてください",
+            mark = mark(delivery)
+        )
     } else {
         mark(delivery)
     }
@@ -123,15 +127,6 @@ pub fn mark_of_post(post: &SignedEvent, delivery: DeliveryView) -> String {
 /// Whether an event is in the mailbox, and no other person has confirmed it.
 pub fn is_only_in_mailbox(delivery: DeliveryView) -> bool {
     delivery.is_in_mailbox && delivery.reach == Reach::Waiting
-}
-
-/// Adds to the words for an event in the mailbox that its files are not there.
-pub fn keep_running_for_files(mark: &str) -> String {
-    say!(
-        "{mark}; keep kukuri running for the files",
-        "{mark}。ファイルを届けるには kukuri を起動したままにしてください",
-        mark = mark
-    )
 }
 
 /// The words for the dot.

@@ -105,7 +105,7 @@ impl Heard {
                 device = device
             ),
             Self::InMailbox => say!(
-                "it is in the mailbox; members who use that hear of it at their next start",
+                "it is in the mailbox, where the members who use it find it at their next start",
                 "メールボックスに入りました。使っているメンバーには、次の起動時に届きます"
             ),
             Self::LeftToMailbox => say!(

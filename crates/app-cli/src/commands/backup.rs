@@ -25,7 +25,7 @@ use kukuri_terminal::{
     text,
 };
 use kukuri_wiring::{
-    Reason,
+    Access, Need, Reason,
     archive::{BackupInput, BackupOutput, auto_backups},
     user_file,
 };
@@ -167,7 +167,7 @@ pub async fn restore(args: &ProfileArgs, options: &RestoreArgs) -> Result<(), Fa
     } else {
         BackupInput::open(&file)?
     };
-    let _lock = hold(args, &place).await?;
+    let lock = hold(args, &place).await?;
     let source = passphrase_from(options.passphrase_file.as_deref(), &file, Reason::Backup);
     let archive = input.with_passphrase(source);
     let profile = Arc::new(place);
@@ -211,6 +211,24 @@ pub async fn restore(args: &ProfileArgs, options: &RestoreArgs) -> Result<(), Fa
         "automatic backups are off on this device; switch them on: kukuri backup --auto FOLDER",
         "この端末では自動バックアップがオフです。オンにするには: kukuri backup --auto FOLDER"
     ));
+    drop(lock);
+    if let Err(failure) = name_mailboxes(args, console).await {
+        // The profile is restored all the same, and `status` names them.
+        tracing::warn!(why = %failure.in_one_line(), "failed to list the restored mailboxes");
+    }
+    Ok(())
+}
+
+/// Names the relays that the next node of a restored profile will contact.
+async fn name_mailboxes(args: &ProfileArgs, console: Console) -> Result<(), Failure> {
+    // The log has been started.
+    let place = place_of(args)?;
+    let access = Box::pin(Access::open(&place, Need::Read, &|_, _| Ok(()))).await?;
+    let topics = access.client().topics().await;
+    access.close().await?;
+    for line in topics?.iter().filter_map(render::mailbox::restored) {
+        console.remark(&line);
+    }
     Ok(())
 }
 

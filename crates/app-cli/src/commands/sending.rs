@@ -13,7 +13,7 @@ use kukuri_domain::{EntryKey, EventId, FileId, TopicRef};
 use kukuri_node::{Client, Failure, TopicEvents};
 use kukuri_terminal::{
     console::{Console, aside},
-    delivery::{Delivery, in_the_mailbox, is_only_in_mailbox, keep_running_for_files},
+    delivery::{Delivery, in_the_mailbox, is_only_in_mailbox},
     files,
     language::say,
     mailbox, render,
@@ -185,7 +185,7 @@ impl<'a> Sending<'a> {
             let mailbox = mailbox::flush(client, &topic, within).await;
             let people = read_delivery(PostState::default()).await.people;
             if people.is_in_mailbox && has_files {
-                console.remark(&keep_running_for_files(&in_the_mailbox()));
+                console.remark(&in_the_mailbox());
             }
             let is_needed = people.reach != Reach::Everybody && people.people != Some(0);
             if let Some(mailbox) = mailbox.filter(|_| is_needed && !people.is_in_mailbox) {

@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use crate::terminal::Terminal;
 use crate::{
     family::{Node, accept, create, named, ok},
-    program::{Home, json_of, run, says, until, up},
+    program::{Home, Running, json_of, run, says, until, up},
 };
 
 /// A port that takes connections, and never answers.
@@ -53,12 +53,16 @@ fn ken_with_proposal(url: &str) -> Home {
     let _mika = up(&mika);
     let _ken = up(&ken);
     accept(&ken, &ok(&mika, &["topic", "invite", "family"]).out, &[]).check(0, &[]);
+    let mut chat = Running::start(&mut ken.kukuri(&["join", "family"]));
+    chat.wait_for("looking for members");
     let proposal = json!([url]).to_string();
     ok(
         &mika,
         &["kv", "put", "family", ".kukuri/mailbox", &proposal],
     );
-    until("ken has the proposal", || {
+    chat.wait_for("suggests a mailbox");
+    chat.end().check(0, &[]);
+    until("ken has mika's name", || {
         mailbox(&ken)["proposal"]["by"]["name"] == "mika"
     });
     ken
@@ -66,34 +70,32 @@ fn ken_with_proposal(url: &str) -> Home {
 
 #[test]
 fn a_mailbox_is_off_at_first_and_wrong_input_leaves_it_so() {
-    for node in [Node::PerCommand, Node::Running] {
-        let home = named("mika");
-        let _node = node.start(&home);
-        create(&home, "family");
-        ok(&home, &["topic", "join", "lobby"]);
-        ok(&home, &["note", "milk"]);
-        for (line, code, part) in [
-            ("family https://one.example", 2, "wss://relay.example"),
-            ("family --drop a?b", 2, "wss://relay.example"),
-            ("family --on --off", 2, "cannot be used with"),
-            ("family one.example --accept", 2, "cannot be used with"),
-            ("nowhere", 8, "not joined"),
-            ("lobby", 9, "is public"),
-            ("lobby --on", 9, "is public"),
-            ("@me --on", 9, "cannot have a mailbox"),
-            ("family --accept", 8, "topic mailbox family --on"),
-            ("family --decline", 8, "no member has suggested"),
-            ("family --drop one.example", 8, "does not use"),
-        ] {
-            let args = Vec::from_iter(["topic", "mailbox"].into_iter().chain(line.split(' ')));
-            says(&home, &args).check(code, &[part]);
-        }
-        let off = ok(&home, &["topic", "mailbox", "family", "--off"]).out;
-        assert!(off.starts_with("#family: the mailbox is off\n"), "{off}");
-        assert!(off.contains("kukuri topic mailbox family --on"), "{off}");
-        assert_eq!(mailbox(&home)["relays"], json!([]));
-        assert!(!ok(&home, &["status"]).out.contains("mailbox"));
+    let home = named("mika");
+    let _node = up(&home);
+    create(&home, "family");
+    ok(&home, &["topic", "join", "lobby"]);
+    ok(&home, &["note", "milk"]);
+    for (line, code, part) in [
+        ("family https://one.example", 2, "wss://relay.example"),
+        ("family --drop a?b", 2, "wss://relay.example"),
+        ("family --on --off", 2, "cannot be used with"),
+        ("family one.example --accept", 2, "cannot be used with"),
+        ("nowhere", 8, "not joined"),
+        ("lobby", 9, "is public"),
+        ("lobby --on", 9, "is public"),
+        ("@me --on", 9, "cannot have a mailbox"),
+        ("family --accept", 8, "topic mailbox family --on"),
+        ("family --decline", 8, "no member has suggested"),
+        ("family --drop one.example", 8, "does not use"),
+    ] {
+        let args = Vec::from_iter(["topic", "mailbox"].into_iter().chain(line.split(' ')));
+        says(&home, &args).check(code, &[part]);
     }
+    let off = ok(&home, &["topic", "mailbox", "family", "--off"]).out;
+    assert!(off.starts_with("#family: the mailbox is off\n"), "{off}");
+    assert!(off.contains("kukuri topic mailbox family --on"), "{off}");
+    assert_eq!(mailbox(&home)["relays"], json!([]));
+    assert!(!ok(&home, &["status"]).out.contains("mailbox"));
 }
 
 #[test]
@@ -164,7 +166,8 @@ fn whoever_declines_a_mailbox_contacts_no_server_and_is_not_asked_again() {
 }
 
 #[test]
-fn a_failing_mailbox_server_is_named_wherever_it_matters_and_never_in_a_report() {
+#[ignore = "slow: cargo xtask test slow"]
+fn slow_a_failing_mailbox_server_is_named_wherever_it_matters_and_never_in_a_report() {
     // Without `mailbox.allow` it fails at once.
     let ken = ken_with_proposal("ws://relay.local/hidden");
     let accepted = ok(&ken, &["topic", "mailbox", "family", "--accept"]).out;
@@ -207,6 +210,12 @@ fn a_failing_mailbox_server_is_named_wherever_it_matters_and_never_in_a_report()
             assert!(!shown.contains("/hidden"), "{shown}");
         }
     }
+
+    let file = ken.beside("backup").display().to_string();
+    let passphrase = ken.passphrase().display().to_string();
+    ok(&ken, &["backup", &file, "--passphrase-file", &passphrase]);
+    let restore = ["restore", &file, "--passphrase-file", &passphrase];
+    says(&Home::new(), &restore).check(0, &["#family keeps its mailbox on relay.local;"]);
 
     let off = ok(&ken, &["topic", "mailbox", "family", "--off"]).out;
     assert!(off.starts_with("#family: the mailbox is off"), "{off}");

@@ -11,9 +11,13 @@ use std::collections::BTreeMap;
 use kukuri_application::{
     catalogue::findings::explain_pause,
     ports::RelayError,
-    views::{MailboxProposal, MailboxRelay, MailboxRelayState, MailboxView, TopicView, UnfitRelay},
+    views::{
+        MailboxPause, MailboxProposal, MailboxRelay, MailboxRelayState, MailboxView, TopicView,
+        UnfitRelay,
+    },
 };
-use kukuri_domain::{UnixMs, mailbox::RelayUrl};
+use kukuri_domain::{UnixMs, limits::PARCEL_EVENTS_BYTES_MAX, mailbox::RelayUrl};
+use kukuri_node::size::size_text;
 
 use super::{
     devices::{people, person_name},
@@ -162,8 +166,8 @@ pub fn proposed(has_reached_member: bool) -> String {
 /// What became of the own parcels at servers that are no longer used.
 pub fn erased(relays: &[RelayUrl]) -> String {
     say!(
-        "kukuri has tried once to ask {servers} to erase your parcels; a server may keep copies",
-        "{servers} に、預けたデータの消去を一度だけ依頼しようとしました。サーバーにコピーが残ることもあります",
+        "kukuri has tried once to have your parcels erased on {servers}. That is only a request: a server may keep copies",
+        "{servers} に預けたデータの消去を一度だけ試みました。消去は依頼にすぎず、サーバーにコピーが残ることもあります",
         servers = hosts(relays)
     )
 }
@@ -195,6 +199,22 @@ pub fn not_read(topic: &TopicView) -> String {
         "ノードが動いていないため、メールボックスに未受信の投稿があるかもしれません。受信するには: kukuri sync {topic}",
         topic = name_or_id(topic)
     )
+}
+
+/// What `kukuri restore` says of a topic's own relays, which the backup has brought.
+pub fn restored(topic: &TopicView) -> Option<String> {
+    let relays = in_use(topic)?.relays.iter();
+    let own = relays.filter(|it| !it.is_inherited && it.state != MailboxRelayState::Clearing);
+    let urls = Vec::from_iter(own.map(|relay| relay.url.clone()));
+    (!urls.is_empty()).then(|| {
+        say!(
+            "#{name} keeps its mailbox on {servers}; to stop using it: kukuri topic mailbox {topic} --off",
+            "#{name} では、引き続き {servers} のメールボックスを使います。やめるには: kukuri topic mailbox {topic} --off",
+            name = column(&topic.name, topic.id),
+            servers = hosts(&urls),
+            topic = name_or_id(topic)
+        )
+    })
 }
 
 /// The lines of `kukuri status`: each server once, then what each topic lacks.
@@ -259,7 +279,15 @@ pub fn synced(mailbox: &MailboxView) -> Vec<String> {
 /// Why an own event is not in the mailbox after the wait for it.
 pub fn not_deposited(mailbox: &MailboxView) -> String {
     let head = say!("not in the mailbox", "メールボックスには入っていません");
-    let lines = [head].into_iter().chain(list_obstacles(mailbox));
+    let mut reasons = list_obstacles(mailbox);
+    if reasons.is_empty() {
+        reasons.push(say!(
+            "what has more than {size}, or finds no room there, waits for a member",
+            "{size} を超えるものや入りきらないものは、メンバーがオンラインになるまで待機します",
+            size = size_text(PARCEL_EVENTS_BYTES_MAX as u64)
+        ));
+    }
+    let lines = [head].into_iter().chain(reasons);
     Vec::from_iter(lines).join("\n  ")
 }
 
@@ -330,7 +358,10 @@ fn list_obstacles(mailbox: &MailboxView) -> Vec<String> {
 
 /// The pause, the members who do not use the mailbox, and the parcels that wait.
 fn list_shortfalls(mailbox: &MailboxView) -> Vec<String> {
-    let missing = match mailbox.missing.as_deref().unwrap_or_default() {
+    // A restored device cannot open the heads of the others before they have sealed for it.
+    let is_known = mailbox.pause != Some(MailboxPause::Restored);
+    let missing = mailbox.missing.as_deref().filter(|_| is_known);
+    let missing = match missing.unwrap_or_default() {
         [] => None,
         [one] => Some(say!(
             "{who} does not use this mailbox",

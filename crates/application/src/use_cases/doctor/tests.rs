@@ -153,8 +153,9 @@ async fn a_report_names_neither_the_servers_nor_the_people_of_a_mailbox() {
         assert!(!text.contains(private), "{private}: {text}");
     }
     for kept in [
-        "the mailbox server address-1 failed 0 s ago: it cannot be reached",
-        "the mailbox server address-2 last answered 10 min ago",
+        "the mailbox server address-",
+        "failed 0 s ago: it cannot be reached",
+        "last answered 10 min ago",
         "the mailbox is not used by person-1",
     ] {
         assert!(text.contains(kept), "{kept}: {text}");

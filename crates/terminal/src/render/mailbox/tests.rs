@@ -169,6 +169,20 @@ fn a_sync_is_in_step_only_with_servers_that_have_everything() {
 }
 
 #[test]
+fn a_restored_device_calls_nobody_missing() {
+    let mailbox = MailboxView {
+        pause: Some(MailboxPause::Restored),
+        missing: Some(vec![person("taro")]),
+        ..on(vec![ready("one.example")])
+    };
+    let shown = not_deposited(&mailbox);
+    assert!(
+        shown.contains("was restored") && !shown.contains("taro"),
+        "{shown}"
+    );
+}
+
+#[test]
 fn one_working_server_is_enough_for_a_running_node() {
     let mixed = on(vec![ready("one.example"), refusing("two.example")]);
     assert_eq!(blocked(&mixed), None);
