@@ -31,6 +31,11 @@ pub const COPY: &str = "copy";
 /// The keys of entries.
 pub const KEYS: [&str; 2] = ["scan", "deed"];
 
+pub type Relay = &'static str;
+
+/// The relays of mailboxes. Nodes suggest the first two.
+pub const RELAYS: [Relay; 3] = ["one", "two", "thiefs"];
+
 /// A device, written `mika.laptop`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Device {
@@ -90,10 +95,22 @@ pub enum Act {
     Fetches(Device, Fetch),
     /// `DEVICE clock +MINUTES`: from now on its clock is so far ahead. A settle puts a wrong one right.
     Clock(Device, u64),
-    /// `cut DEVICE DEVICE`
+    /// `cut DEVICE DEVICE`. A device that is cut from all others reaches no relay either.
     Cut(Device, Device),
-    /// `heal`: ends all cuts.
+    /// `apart`: from now on no two devices meet, and all reach the relays.
+    Apart,
+    /// `meet DEVICE DEVICE`: excepts these two from that.
+    Meet(Device, Device),
+    /// `heal`: ends all cuts, and being apart.
     Heal,
+    /// `DEVICE [crash WRITES] visit`: it starts anew, runs until its mailboxes are quiet, and stops.
+    Visit(Device, Mode),
+    /// `rounds`: all devices stop and are apart, and the relay `one` is honest. Its users visit until nothing is new.
+    Rounds,
+    /// `relay RELAY MOOD`
+    SetMood(Relay, Mood),
+    /// `relay RELAY loses STEP`: it forgets one of every so many parcels.
+    LoseParcels(Relay, usize),
     /// `wait MINUTES`: all timers run. After more than ten minutes, the counts of holders are checked.
     Wait(u64),
     /// `sleep HOURS`: only the wall clock moves, as when all machines sleep.
@@ -107,6 +124,34 @@ pub enum Act {
     Show(Device),
     /// `expect ...`
     Expect(Expectation),
+}
+
+/// How a relay behaves.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Mood {
+    /// `honest`
+    Honest,
+    /// `swallows`: it says `OK`, and stores nothing.
+    Swallows,
+    /// `replays`: it serves the first version of each parcel.
+    Replays,
+    /// `hides-removals`: it withholds exactly the parcels with a removal or a leave.
+    HidesRemovals,
+    /// `hides PERSON`: it withholds their parcels.
+    Hides(Person),
+    /// `down`
+    Down,
+}
+
+/// What a user does with a mailbox.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum MailboxChoice {
+    /// `add RELAY`, or `on` for the suggested ones.
+    Add(Option<Relay>),
+    /// `accept` or `decline`
+    Answer(bool),
+    /// `drop RELAY`, or `off` for all.
+    Drop(Option<Relay>),
 }
 
 /// The devices that the user of a restore calls lost.
@@ -171,6 +216,10 @@ pub enum Command {
     AcceptInvite(Topic),
     /// `post TOPIC`
     Post(Topic),
+    /// `post-long TOPIC BYTES`. With 29,500 bytes it does not fit into the parcel that has the statements.
+    PostLong(Topic, usize),
+    /// `mailbox PLACE CHOICE`
+    Mailbox(Destination, MailboxChoice),
     /// `resend TOPIC`: sends the posts again that are dated ahead.
     Resend(Topic),
     /// `read PLACE`: marks its newest post as read.
@@ -264,6 +313,8 @@ pub enum Expectation {
     Ok,
     /// `expect DEVICE reads TOPIC`, or `misses`: it has the latest post of the topic, or lacks it.
     Reads(Device, Topic, bool),
+    /// `expect DEVICE dot TOPIC`, or `ring`: whether its last visit showed the latest post "in the mailbox".
+    Dot(Device, Topic, bool),
     /// `expect DEVICE has FILE`, or `lacks`: whether the whole file is on its disk.
     Has(Device, u32, bool),
     /// `expect DEVICE in TOPIC`, or `out`: what it says of itself.
@@ -298,7 +349,11 @@ impl Act {
         let mut words = Words(line.split_whitespace());
         let act = match words.next()? {
             "cut" => Self::Cut(words.device()?, words.device()?),
+            "apart" => Self::Apart,
+            "meet" => Self::Meet(words.device()?, words.device()?),
             "heal" => Self::Heal,
+            "rounds" => Self::Rounds,
+            "relay" => words.act_of_relay()?,
             "wait" => Self::Wait(words.number()?),
             "sleep" => Self::Sleep(words.number()?),
             "settle" => Self::Settle,
@@ -371,6 +426,37 @@ impl<'a> Words<'a> {
         }
     }
 
+    fn relay(&mut self) -> Option<Relay> {
+        known(&RELAYS, self.next()?)
+    }
+
+    fn mailbox_choice(&mut self) -> Option<MailboxChoice> {
+        Some(match self.next()? {
+            "on" => MailboxChoice::Add(None),
+            "add" => MailboxChoice::Add(Some(self.relay()?)),
+            "accept" => MailboxChoice::Answer(true),
+            "decline" => MailboxChoice::Answer(false),
+            "off" => MailboxChoice::Drop(None),
+            "drop" => MailboxChoice::Drop(Some(self.relay()?)),
+            _ => return None,
+        })
+    }
+
+    fn act_of_relay(&mut self) -> Option<Act> {
+        let relay = self.relay()?;
+        let mood = match self.next()? {
+            "loses" => return Some(Act::LoseParcels(relay, self.number().filter(|it| *it > 0)?)),
+            "honest" => Mood::Honest,
+            "swallows" => Mood::Swallows,
+            "replays" => Mood::Replays,
+            "hides-removals" => Mood::HidesRemovals,
+            "hides" => Mood::Hides(self.person()?),
+            "down" => Mood::Down,
+            _ => return None,
+        };
+        Some(Act::SetMood(relay, mood))
+    }
+
     fn act_of_person(&mut self, person: Person) -> Option<Act> {
         match self.next()? {
             "away" => Some(Act::Away(person)),
@@ -412,6 +498,7 @@ impl<'a> Words<'a> {
             verb => (Mode::Once, verb),
         };
         Some(match verb {
+            "visit" => Act::Visit(device, mode),
             "restore" => Act::Restore(device, mode, self.number()?, self.lost(device)?),
             verb => Act::Run(device, mode, self.command(device, verb)?),
         })
@@ -443,6 +530,8 @@ impl<'a> Words<'a> {
             "force" => Command::Force(self.number()?),
             "accept-invite" => Command::AcceptInvite(self.topic()?),
             "post" => Command::Post(self.topic()?),
+            "post-long" => Command::PostLong(self.topic()?, self.number()?),
+            "mailbox" => Command::Mailbox(self.place()?, self.mailbox_choice()?),
             "resend" => Command::Resend(self.topic()?),
             "read" => Command::Read(self.place()?),
             "attach" => Command::Attach(self.place()?, self.number()?, self.size()?),
@@ -493,6 +582,7 @@ impl<'a> Words<'a> {
         let verb = self.next()?;
         Some(match verb {
             "reads" | "misses" => Expectation::Reads(device, self.topic()?, verb == "reads"),
+            "dot" | "ring" => Expectation::Dot(device, self.topic()?, verb == "dot"),
             "has" | "lacks" => Expectation::Has(device, self.number()?, verb == "has"),
             "in" | "out" => Expectation::IsIn(device, self.topic()?, verb == "in"),
             "lists" | "omits" => {

@@ -37,6 +37,11 @@ impl Statements {
         self.0[&id].1
     }
 
+    /// What these statements say. Parents come first.
+    pub fn roster_of(&self, ids: &[EventId]) -> Option<Roster> {
+        Roster::of(ids.iter().map(|id| self.get(*id).clone()))
+    }
+
     /// What the logs of a topic on these disks say together.
     pub fn union<'a>(
         &self,
@@ -63,6 +68,8 @@ pub struct Post {
 pub struct Disk {
     /// The owner keys and member keys.
     pub keys: BTreeSet<(TopicId, GroupSecretName)>,
+    /// The epochs whose secrets it has.
+    pub epochs: BTreeSet<EventId>,
     /// The statements of each private topic, parents first.
     pub logs: BTreeMap<TopicId, Vec<EventId>>,
     /// The posts of each private topic.
@@ -117,6 +124,8 @@ impl Disk {
                     GroupSecretName::Owner | GroupSecretName::Member(_)
                 ) {
                     disk.keys.insert((topic, secret.name));
+                } else if let GroupSecretName::Epoch(epoch) = secret.name {
+                    disk.epochs.insert(epoch);
                 }
             }
             for event in stored.statements {

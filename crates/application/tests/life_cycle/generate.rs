@@ -3,6 +3,7 @@
 mod episodes;
 mod files;
 mod losses;
+mod mailboxes;
 mod reading;
 
 use rand::{Rng as _, SeedableRng as _, rngs::StdRng, seq::IteratorRandom as _};
@@ -12,7 +13,7 @@ use crate::{
     model::{DeviceState, Model, Verdict},
 };
 
-/// The acts of a run before its recovery, without those that `episodes`, `files` and `reading` put between them.
+/// The acts of a run before its recovery, without those that the modules beside `losses` put between them.
 const ACTS: usize = 40;
 
 /// Devices that a person uses at the same time.
@@ -52,6 +53,7 @@ pub struct Generator {
     small_files: Vec<(u32, Topic)>,
     episodes: episodes::Episodes,
     files: files::Files,
+    mailboxes: mailboxes::Mailboxes,
     reading: reading::Reading,
     /// A ticket that somebody is likely to accept next.
     fresh_ticket: Option<u32>,
@@ -75,6 +77,7 @@ impl Generator {
             small_files: Vec::new(),
             episodes: episodes::Episodes::new(seed),
             files: files::Files::new(seed),
+            mailboxes: mailboxes::Mailboxes::new(seed),
             reading: reading::Reading::new(seed),
             fresh_ticket: None,
             since_settle: 0,
@@ -84,10 +87,14 @@ impl Generator {
 
     /// The next line of the script, if it has one.
     pub fn next(&mut self, model: &Model) -> Option<String> {
+        if self.mailboxes.is_apart {
+            return self.go_on_apart(model);
+        }
         if self.acts < ACTS
             && self.planned.is_empty()
             && let Some(line) = self
-                .play_episode(model)
+                .use_mailboxes(model)
+                .or_else(|| self.play_episode(model))
                 .or_else(|| self.read_or_set_clock(model))
                 .or_else(|| self.use_files(model))
         {

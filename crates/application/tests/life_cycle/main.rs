@@ -13,9 +13,11 @@ mod faults;
 mod generate;
 mod history;
 mod model;
+mod relays;
 mod roster;
 mod runs;
 mod simulation;
+mod sittings;
 mod stories;
 mod tally;
 mod world;
@@ -80,6 +82,10 @@ fn check_limits_are_rare(total: &Tally) {
     assert!(
         total.of(Finding::UnreadBounded) < total.of(Finding::UnreadExact),
         "the model decides too few unread counts"
+    );
+    assert!(
+        total.of(Finding::Paused) < total.of(Finding::Deposited),
+        "devices keep their posts out of the mailbox in half of the visits, or more"
     );
     let apart = limits(&[
         Limit::NoCall,

@@ -112,6 +112,16 @@ impl Roster {
         self.log.history(statement).contains(&other)
     }
 
+    /// What a statement and those on which it builds say. `None` if it is not in the log.
+    pub fn known_to(&self, statement: EventId) -> Option<Self> {
+        let history = self.log.history(statement);
+        let known = self
+            .log
+            .statements()
+            .filter(|it| history.contains(&it.id()));
+        Self::of(known.cloned())
+    }
+
     /// Whether the log has the `Invite` of a key. The owner's `Join` names one that never existed.
     pub fn has_invite(&self, invite: InviteKey) -> bool {
         let mut statements = self.log.statements();

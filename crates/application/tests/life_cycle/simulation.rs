@@ -9,10 +9,12 @@ mod in_step;
 mod invariants;
 mod last_copies;
 mod losses;
+mod mailboxes;
 mod meetings;
 mod moves;
 mod notes;
 mod open_invites;
+mod parcels;
 mod reading;
 mod recovery;
 mod requests;
@@ -21,6 +23,7 @@ mod restoring;
 mod returns;
 mod shifts;
 mod talks;
+mod visits;
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -140,6 +143,7 @@ pub struct Simulation {
     misdated: BTreeMap<EventId, UnixMs>,
     talks: BTreeMap<TopicId, talks::Talk>,
     meetings: meetings::Meetings,
+    mailboxes: mailboxes::Mailboxes,
     returns: returns::Returns,
     shifts: shifts::Shifts,
     requests: Vec<requests::Request>,
@@ -187,6 +191,7 @@ impl Simulation {
             misdated: BTreeMap::new(),
             talks: BTreeMap::new(),
             meetings: meetings::Meetings::default(),
+            mailboxes: mailboxes::Mailboxes::default(),
             returns: returns::Returns::default(),
             shifts: shifts::Shifts::default(),
             requests: Vec::new(),
@@ -333,7 +338,15 @@ impl Simulation {
             Act::Clock(device, minutes) if exists(device) => self.world.set_clock(device, minutes),
             Act::Cut(one, other) if exists(one) && exists(other) => self.world.cut(one, other),
             Act::Show(device) if exists(device) => self.show(device).await,
+            Act::Apart => self.world.keep_apart(),
+            Act::Meet(one, other) if exists(one) && exists(other) => self.world.meet(one, other),
             Act::Heal => self.world.heal(),
+            Act::Visit(device, mode) if is_at_hand(device) => {
+                return self.visit(device, mode).await;
+            }
+            Act::Rounds => self.make_rounds().await?,
+            Act::SetMood(relay, mood) => self.set_mood(relay, mood),
+            Act::LoseParcels(relay, step) => self.lose_parcels(relay, step),
             Act::Wait(minutes) => {
                 sleep(Duration::from_secs(minutes * 60)).await;
                 if minutes > CLAIM_MINUTES {
@@ -388,6 +401,11 @@ impl Simulation {
                     self.disks[&device].has_post(self.ids[topic], post),
                     expected,
                 )
+            }
+            Expectation::Dot(device, topic, expected) => {
+                let post = self.latest_posts[topic];
+                let visits = &self.mailboxes.visits;
+                (visits.has_dot(device, self.ids[topic], post), expected)
             }
             Expectation::Has(device, file, expected) => {
                 (self.has_file(device, self.file(file).id), expected)
@@ -477,7 +495,7 @@ impl Simulation {
     }
 }
 
-fn by_id(topic: TopicId) -> TopicRef {
+pub fn by_id(topic: TopicId) -> TopicRef {
     TopicRef::IdPrefix(topic.to_string())
 }
 

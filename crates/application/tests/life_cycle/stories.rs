@@ -10,23 +10,26 @@ fn play(story: &str) {
     assert!(run.violation.is_none(), "\n{run}");
 }
 
-fn check(safeguard: Safeguard, story: &str) {
+/// Without the safeguard, `invariant` must break first, or any one if there is none.
+fn check(safeguard: Safeguard, invariant: Option<u8>, story: &str) {
     play(story);
     let mut acts = lines(story);
     acts.retain(|line| !line.starts_with("expect "));
     let without = Run::play(0, Some(safeguard), &acts);
+    let broken = without.violation.as_ref().map(|one| one.invariant);
     assert!(
-        without.violation.is_some(),
-        "no invariant misses the safeguard:\n{without}"
+        broken.is_some() && invariant.is_none_or(|_| broken == invariant),
+        "the invariant does not miss the safeguard:\n{without}"
     );
 }
 
 macro_rules! stories {
-    ($($safeguard:ident: $name:ident,)+) => {
+    ($($safeguard:ident $(for $invariant:literal)?: $name:ident,)+) => {
         $(
             #[test]
             fn $name() {
-                check(Safeguard::$safeguard, include_str!(concat!("stories/", stringify!($name), ".txt")));
+                let story = include_str!(concat!("stories/", stringify!($name), ".txt"));
+                check(Safeguard::$safeguard, None$(.or(Some($invariant)))?, story);
             }
         )+
 
@@ -86,6 +89,23 @@ stories! {
     CountOpenInvites: an_invite_stands_in_a_post,
     KeepLastCopies: a_member_is_gone_for_good,
     BackUpBeforeEviction: only_the_backup_has_a_members_photo,
+    AcceptOnlyAdds for 33: everybody_accepts_the_thiefs_relay,
+    ReadNewAddresses for 33: a_newcomer_posts_before_a_member_knows_her,
+    StatementsFirst for 28: a_post_waits_beside_its_authors_removal,
+    WaitForTakings for 27: a_relay_drops_only_the_removal,
+    ReadBeforeWriting for 34: a_removal_waits_in_the_mailbox,
+    CompareBeforeWriting for 34: a_restored_device_cannot_open_the_removal,
+    SealForPlaces for 27: a_removed_member_has_every_parcel,
+    DepositOthersStatements for 33: a_restored_device_has_met_only_one_member,
+    WantForParcelLife for 32: a_deletion_is_three_weeks_old,
+    DepositSecret for 35: the_new_epoch_goes_through_the_mailbox,
+    ResealParcels for 31: a_parcel_is_older_than_a_removal,
+    EraseFromParcels for 31: another_device_deletes_a_waiting_post,
+    RenewParcels for 33: a_member_comes_after_four_weeks,
+    DateParcelsLater for 31: a_clock_is_put_back_before_a_removal,
+    ReadParcelsBack for 30: a_relay_says_ok_and_stores_nothing,
+    RequireAnotherHead for 30: a_removed_member_goes_on_posting,
+    HoldAfterLoss for 36: a_stolen_laptop_is_still_in_a_topic_with_a_mailbox,
 }
 
 #[test]
@@ -113,6 +133,33 @@ fn files_stay_and_are_counted(
     story: &str,
 ) {
     play(story);
+}
+
+/// Stories of mailboxes that need no safeguard of their own.
+#[rstest]
+fn mailboxes_keep_their_promises(
+    #[files("tests/life_cycle/stories/mailboxes/*.txt")]
+    #[mode = str]
+    story: &str,
+) {
+    play(story);
+}
+
+/// The device that writes a removal, or the one that reads it, is killed between any two commits.
+/// Its name makes it a part of `release-check life-cycle`.
+#[rstest]
+#[ignore = "plays a story once for each commit: `cargo xtask release-check life-cycle`"]
+fn generated_runs_with_a_crash_shut_the_removed_out(#[values("remove", "visit")] verb: &str) {
+    let story = include_str!("stories/killed_around_a_removal.txt");
+    for writes in 0.. {
+        let story = story.replace(&format!("*{verb}"), &format!("crash {writes} {verb}"));
+        let run = Run::play(0, None, &lines(&story.replace('*', "")));
+        assert!(run.violation.is_none(), "\n{run}");
+        if !run.to_string().contains("# crashed") {
+            assert!(writes > 1, "the act has too few commits:\n{run}");
+            break;
+        }
+    }
 }
 
 /// Shrunk runs that once failed.

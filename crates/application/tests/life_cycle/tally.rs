@@ -18,6 +18,17 @@ pub enum Finding {
     /// At a settle, the model knows the unread count of a topic that was read, or only its bounds.
     UnreadExact,
     UnreadBounded,
+    /// A parcel was sent, and checked.
+    Parcel,
+    /// A visit has left a deposit at an honest relay, or the device has said why it keeps its posts out.
+    Deposited,
+    Paused,
+    /// A visit has found another device's deposit.
+    Collected,
+    /// A post had the dot at the end of a visit.
+    Dot,
+    /// A device has all that another one has, although they no longer meet.
+    Converged,
     Limit(Limit),
 }
 

@@ -28,6 +28,7 @@ use crate::{
     acts::{Device, PEOPLE, Person},
     clock::DeviceClock,
     history::{History, Network, UNREACHABLE_AFTER},
+    relays::Relays,
 };
 
 const START: UnixMs = UnixMs(1_795_252_400_000);
@@ -42,6 +43,7 @@ pub struct World {
     /// Also of the devices that are gone.
     pub peers: BTreeMap<Device, PeerId>,
     pub history: History,
+    pub relays: Relays,
     hub: Hub,
     link: FakeLink,
     directory: FakeDirectory,
@@ -50,6 +52,8 @@ pub struct World {
     clocks: BTreeMap<Device, Arc<DeviceClock>>,
     slept_ms: i64,
     cuts: Vec<(Device, Device)>,
+    /// While devices are apart, the pairs that do not meet. Unlike cuts, these leave the way to the relays.
+    apart: Option<Vec<(Device, Device)>>,
     backups: BTreeMap<u32, Backup>,
 }
 
@@ -76,18 +80,21 @@ pub struct Machine {
 impl World {
     /// Everybody has a laptop that runs and is in the public topic.
     pub async fn new() -> Self {
+        let clock = Arc::new(TokioClock::new(START));
         let mut world = Self {
             machines: BTreeMap::new(),
             authors: BTreeMap::new(),
             peers: BTreeMap::new(),
             history: History::default(),
+            relays: Relays::new(clock.clone()),
             hub: Hub::new(),
             link: FakeLink::default(),
             directory: FakeDirectory::default(),
-            clock: Arc::new(TokioClock::new(START)),
+            clock,
             clocks: BTreeMap::new(),
             slept_ms: 0,
             cuts: Vec::new(),
+            apart: None,
             backups: BTreeMap::new(),
         };
         world.hub.stop_recording();
@@ -158,6 +165,7 @@ impl World {
             listener: Some(Arc::new(FakeListener::default())),
             push: None,
         });
+        self.relays.lay_line(device, &mut machine.profile).await;
         let sources = vec![self.directory.source(peer)];
         let node = machine.profile.start_with(&self.hub, &self.link, sources);
         let node = node.await;
@@ -170,6 +178,7 @@ impl World {
     pub async fn stop(&mut self, device: Device) {
         let machine = self.machines.get_mut(&device).expect("it exists");
         if let Some(node) = machine.node.take() {
+            self.relays.set_line(device, false);
             self.hub.network(self.peers[&device]).shutdown().await;
             node.stop().await;
             // Nothing that is left of the process reaches the disk.
@@ -212,20 +221,75 @@ impl World {
         self.record_network();
     }
 
-    pub fn heal(&mut self) {
-        for (one, other) in self.cuts.drain(..) {
+    /// From now on no two devices meet, also those that are added later.
+    pub fn keep_apart(&mut self) {
+        self.apart = Some(Vec::new());
+        for device in self.devices() {
+            self.part_from_all(device);
+        }
+        self.record_network();
+    }
+
+    fn part_from_all(&mut self, device: Device) {
+        let Some(apart) = &mut self.apart else {
+            return;
+        };
+        for &other in self.machines.keys().filter(|other| **other != device) {
+            self.hub
+                .set_connected(self.peers[&device], self.peers[&other], false);
+            apart.push((device, other));
+        }
+    }
+
+    /// Lets two devices that are apart meet, unless their path is cut.
+    pub fn meet(&mut self, one: Device, other: Device) {
+        if let Some(apart) = &mut self.apart {
+            apart.retain(|pair| ![(one, other), (other, one)].contains(pair));
+        }
+        if !has_pair(&self.cuts, one, other) {
             self.hub
                 .set_connected(self.peers[&one], self.peers[&other], true);
         }
         self.record_network();
     }
 
-    fn record_network(&mut self) {
+    /// Whether all paths of a device are cut, as when it has no network.
+    pub fn is_cut_off(&self, device: Device) -> bool {
+        let mut others = self.machines.keys().filter(|other| **other != device);
+        !self.cuts.is_empty() && others.all(|other| has_pair(&self.cuts, device, *other))
+    }
+
+    /// Whether a device has a path to no other one that runs.
+    pub fn is_alone(&self, device: Device) -> bool {
+        let Network { running, cuts } = self.network();
+        let mut others = running.into_iter().filter(|other| *other != device);
+        others.all(|other| has_pair(&cuts, device, other))
+    }
+
+    pub fn heal(&mut self) {
+        let apart = self.apart.take().unwrap_or_default();
+        for (one, other) in self.cuts.drain(..).chain(apart) {
+            self.hub
+                .set_connected(self.peers[&one], self.peers[&other], true);
+        }
+        self.record_network();
+    }
+
+    fn network(&self) -> Network {
         let running = self.machines.iter().filter(|(_, one)| one.node.is_some());
-        self.history.record(Network {
+        let cuts = self.cuts.iter().chain(self.apart.iter().flatten());
+        Network {
             running: running.map(|(device, _)| *device).collect(),
-            cuts: self.cuts.clone(),
-        });
+            cuts: cuts.copied().collect(),
+        }
+    }
+
+    fn record_network(&mut self) {
+        let network = self.network();
+        for &device in &network.running {
+            self.relays.set_line(device, !self.is_cut_off(device));
+        }
+        self.history.record(network);
     }
 
     /// All machines sleep: the wall clock moves and no timer runs. Each node then notices it.
@@ -381,10 +445,15 @@ impl World {
             browsers: Arc::default(),
         };
         self.machines.insert(device, machine);
+        self.part_from_all(device);
         self.start(device).await
     }
 }
 
 pub fn topic_name(name: &str) -> TopicName {
     name.parse().expect("a valid name")
+}
+
+fn has_pair(pairs: &[(Device, Device)], one: Device, other: Device) -> bool {
+    pairs.contains(&(one, other)) || pairs.contains(&(other, one))
 }

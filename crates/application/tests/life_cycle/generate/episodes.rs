@@ -30,7 +30,7 @@ pub(super) struct Episodes {
     /// The devices that have switched automatic backups on.
     pub(super) with_backups: Vec<Device>,
     /// The acts that follow, last first.
-    planned: Vec<String>,
+    pub(super) planned: Vec<String>,
 }
 
 impl Episodes {

@@ -60,6 +60,7 @@ impl Simulation {
             | Command::Sync(place)
             | Command::Revoke(place)
             | Command::Read(place)
+            | Command::Mailbox(place, _)
                 if self.id_of(device, place).await.is_err() =>
             {
                 Outcome::Skipped
@@ -391,7 +392,10 @@ impl Simulation {
                 let author = self.world.authors[asker.person];
                 client.confirm_key(by_id(topic), author, &words).await?;
             }
-            Command::Post(topic) => {
+            Command::Mailbox(place, choice) => {
+                self.choose_mailbox(device, client, place, choice).await?;
+            }
+            Command::Post(topic) | Command::PostLong(topic, _) => {
                 // The terminal joins what it is told to post to. That must never be a public topic.
                 let is_named = self.named.contains(&(device, self.ids[topic]));
                 let topic = if is_named && !self.moves.may_rename(topic) {
@@ -399,7 +403,11 @@ impl Simulation {
                 } else {
                     self.ids[topic]
                 };
-                let post = client.post(by_id(topic), USUAL_TEXT).await?;
+                let text = match command {
+                    Command::PostLong(_, bytes) => &"x".repeat(bytes),
+                    _ => USUAL_TEXT,
+                };
+                let post = client.post(by_id(topic), text).await?;
                 if self.world.has_wrong_clock(device) {
                     self.misdated
                         .insert(post.event.id(), post.event.order().at());
@@ -561,7 +569,9 @@ impl Simulation {
                 self.model.accept(by, ticket, now, said);
             }
             (
-                Command::Post(topic) | Command::Attach(Destination::Topic(topic), ..),
+                Command::Post(topic)
+                | Command::PostLong(topic, _)
+                | Command::Attach(Destination::Topic(topic), ..),
                 Some(Answer::Event(id)),
             ) => self.record_post(by, topic, id),
             (Command::Put(Destination::Topic(topic), ..), Some(Answer::Event(id))) => {
@@ -591,6 +601,8 @@ impl Simulation {
                 disk.keys.retain(|(of, _)| *of != id);
                 disk.posts.remove(&id);
                 self.reading.forget_topic(by, id);
+                let written = &mut self.mailboxes.written;
+                written.retain(|_, it| (it.by, it.topic) != (by, id));
                 self.give_up_files(by, |file| file.topic == id);
             }
             (Command::ExportOwner(topic), _) => {
@@ -617,6 +629,7 @@ impl Simulation {
 
     pub(super) fn record_post(&mut self, by: Device, topic: Topic, id: EventId) {
         self.latest_posts.insert(topic, id);
+        self.record_written(by, self.ids[topic], id, None);
         self.bar(by, topic, id);
     }
 
@@ -710,6 +723,8 @@ fn topic_of(command: Command) -> Option<Topic> {
         | Command::Confirm(Destination::Topic(topic), _)
         | Command::ReturnAlone(topic)
         | Command::Post(topic)
+        | Command::PostLong(topic, _)
+        | Command::Mailbox(Destination::Topic(topic), _)
         | Command::Resend(topic)
         | Command::Attach(Destination::Topic(topic), ..)
         | Command::Put(Destination::Topic(topic), ..)

@@ -134,7 +134,9 @@ impl Simulation {
             None => {
                 let index = self.numbered_files[&number];
                 self.files[index].fate = Fate::MayGo;
-                (index, client.delete(by_id(topic), event).await?.id)
+                let deletion = client.delete(by_id(topic), event).await?.id;
+                self.record_written(by, topic, deletion, Some(event));
+                (index, deletion)
             }
         };
         self.files[index].fate = Fate::Deleted(deletion);

@@ -10,7 +10,7 @@ const PROBE_STEP: Duration = Duration::from_secs(15);
 const PROBE_STEPS: u32 = 8;
 
 impl Simulation {
-    /// Invariants 1, 2, 3, 8 to 10, 12, 18, 23, 25 and 26, which hold after every act.
+    /// Invariants 1, 2, 3, 8 to 10, 12, 18, 23, 25 to 27, 36 and 37, which hold after every act.
     pub(super) async fn check_disks(&mut self) -> Checked {
         self.check_files_exist()?;
         self.record_copies();
@@ -67,6 +67,7 @@ impl Simulation {
             }
             self.check_no_file_leaked(device)?;
         }
+        self.check_parcels(&earlier)?;
         self.check_notes_are_private()?;
         self.check_talks_are_private()
     }
@@ -196,8 +197,9 @@ impl Simulation {
             }
             ensure!(4, post.is_ok(), "{device} cannot post to {title}: {post:?}");
             let post = post.expect("it was checked");
-            if let Some(topic) = topic {
-                self.record_post(device, topic, post);
+            match topic {
+                Some(topic) => self.record_post(device, topic, post),
+                None => self.record_written(device, id, post, None),
             }
             posts.push(post);
         }
