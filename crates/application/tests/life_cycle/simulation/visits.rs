@@ -489,7 +489,13 @@ impl Simulation {
             for &device in &devices {
                 self.visit(device, Mode::Once).await?;
             }
-            if round > 1 && self.disks == before {
+            // Only what invariant 35 compares counts as news.
+            let is_as_before = |device: &Device| {
+                let old = &before[device];
+                let new = &self.disks[device];
+                old.logs == new.logs && old.epochs == new.epochs && old.posts == new.posts
+            };
+            if round > 1 && devices.iter().all(is_as_before) {
                 return self.check_rounds(&devices, &first);
             }
         }
