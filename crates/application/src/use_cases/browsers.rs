@@ -4,10 +4,10 @@
 //! configuration names it, a browser is signed in, or a code is open. Browsers and codes from anywhere
 //! open the tunnel instead. Must never keep a cookie or a token on the disk, only their hashes.
 
-mod mailbox;
 mod offers;
 mod ports;
 mod push;
+mod queue;
 mod repeats;
 mod requests;
 mod secret;
@@ -33,12 +33,12 @@ use crate::{
     ports::Clock,
     views::{BrowserId, WebObservation, WebReach},
 };
-use mailbox::Mailbox;
 use offers::Offers;
 pub use ports::{
     BrowserRecord, BrowserStore, JournalEntry, PushError, PushService, WebAddress, WebListener,
 };
 use push::PendingAlerts;
+use queue::PushQueue;
 pub use repeats::RequestKey;
 use sessions::Session;
 pub use sessions::{Attendance, Credentials};
@@ -71,7 +71,7 @@ pub(crate) struct Browsers {
 struct State {
     records: Vec<BrowserRecord>,
     sessions: HashMap<BrowserId, Arc<Session>>,
-    mailboxes: HashMap<BrowserId, Mailbox>,
+    queues: HashMap<BrowserId, PushQueue>,
     offers: Offers,
 }
 

@@ -8,7 +8,7 @@ use futures_util::{
 use serde_json::{Value, json};
 use tokio::time::{Instant, sleep_until};
 
-use super::{Browsers, State, mailbox::Mailbox, signed_in};
+use super::{Browsers, State, queue::PushQueue, signed_in};
 use crate::{
     Failure,
     catalogue::{Language, problems::BrowserProblem},
@@ -26,8 +26,8 @@ const PADDING_BYTES: usize = 512;
 pub(super) type PendingAlerts = BoxFuture<'static, Result<BoxStream<'static, Alert>, Failure>>;
 
 impl State {
-    pub(super) fn mailbox(&mut self, browser: &BrowserId) -> &mut Mailbox {
-        self.mailboxes.entry(browser.clone()).or_default()
+    pub(super) fn queue(&mut self, browser: &BrowserId) -> &mut PushQueue {
+        self.queues.entry(browser.clone()).or_default()
     }
 
     fn subscriptions(&self) -> Vec<(BrowserId, PushForm)> {
@@ -37,7 +37,7 @@ impl State {
 
     fn next_due(&self) -> Option<Instant> {
         let subscribed = self.records.iter().filter(|record| record.push.is_some());
-        let due = |id: &BrowserId| self.mailboxes.get(id)?.next_due(self.has_stream(id));
+        let due = |id: &BrowserId| self.queues.get(id)?.next_due(self.has_stream(id));
         subscribed.filter_map(|record| due(&record.id)).min()
     }
 }
@@ -81,10 +81,10 @@ impl Browsers {
     ) -> Result<(), Failure> {
         let mut state = self.state().await?;
         state.record(browser)?;
-        let mailbox = state.mailbox(browser);
-        mailbox.confirm(Instant::now());
+        let queue = state.queue(browser);
+        queue.confirm(Instant::now());
         if has_seen_all {
-            mailbox.clear();
+            queue.clear();
         }
         Ok(())
     }
@@ -155,13 +155,13 @@ impl Browsers {
                 biased;
                 alert = alerts.next() => match alert {
                     Some(Alert::Notice(notice)) => {
-                        self.each_mailbox(|it| it.add(notice.clone(), Instant::now())).await?;
+                        self.each_queue(|it| it.add(notice.clone(), Instant::now())).await?;
                     }
                     Some(Alert::Withdrawal(withdrawal)) => self.withdraw(&withdrawal, unread).await?,
                     // Everything was read, here or on another device.
                     Some(Alert::Count(0)) => {
                         unread = 0;
-                        self.each_mailbox(Mailbox::clear).await?;
+                        self.each_queue(PushQueue::clear).await?;
                     }
                     Some(Alert::Count(count)) => unread = count,
                     None => return Ok(()),
@@ -177,10 +177,10 @@ impl Browsers {
         }
     }
 
-    async fn each_mailbox(&self, change: impl Fn(&mut Mailbox)) -> Result<(), Failure> {
+    async fn each_queue(&self, change: impl Fn(&mut PushQueue)) -> Result<(), Failure> {
         let mut state = self.state().await?;
         for (browser, _) in state.subscriptions() {
-            change(state.mailbox(&browser));
+            change(state.queue(&browser));
         }
         Ok(())
     }
@@ -194,21 +194,21 @@ impl Browsers {
         let mut due = {
             let mut state = self.state().await?;
             let has_stream = state.has_stream(browser);
-            state.mailbox(browser).take_due(has_stream, Instant::now())
+            state.queue(browser).take_due(has_stream, Instant::now())
         };
         while let Some(notice) = due.pop() {
             let sent = self.send(browser, to, message(&notice, unread, to)).await?;
             let mut state = self.state().await?;
             // The browser may have signed out meanwhile.
-            let Some(mailbox) = state.mailboxes.get_mut(browser) else {
+            let Some(queue) = state.queues.get_mut(browser) else {
                 break;
             };
             if let Err(PushError::Unavailable { retry_after, .. }) = sent {
                 due.push(notice);
-                mailbox.postpone(due, retry_after, Instant::now());
+                queue.postpone(due, retry_after, Instant::now());
                 break;
             }
-            mailbox.settle(&notice, sent.is_ok(), Instant::now());
+            queue.settle(&notice, sent.is_ok(), Instant::now());
         }
         Ok(())
     }
@@ -218,7 +218,7 @@ impl Browsers {
         let mut showing = Vec::new();
         let mut state = self.state().await?;
         for (browser, to) in state.subscriptions() {
-            let shown = state.mailbox(&browser).withdraw(withdrawal);
+            let shown = state.queue(&browser).withdraw(withdrawal);
             if let Some(post) = shown.filter(|_| to.can_withdraw && !state.is_online(&browser)) {
                 showing.push((browser, to, post));
             }

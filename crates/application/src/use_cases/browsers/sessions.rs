@@ -76,8 +76,8 @@ impl State {
     }
 
     pub(super) fn is_online(&self, browser: &BrowserId) -> bool {
-        let mailbox = self.mailboxes.get(browser);
-        let until = mailbox.and_then(|mailbox| mailbox.confirmed_until());
+        let queue = self.queues.get(browser);
+        let until = queue.and_then(|queue| queue.confirmed_until());
         self.has_stream(browser) && until.is_some_and(|until| until > Instant::now())
     }
 
@@ -212,7 +212,7 @@ impl Browsers {
             Ok(())
         };
         self.update(&mut state, sign_out).await?;
-        state.mailboxes.remove(browser);
+        state.queues.remove(browser);
         if let Some(session) = state.sessions.remove(browser) {
             session.signed_out.cancel();
         }

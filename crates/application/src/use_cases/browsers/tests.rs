@@ -7,8 +7,8 @@ use kukuri_domain::{TopicName, TopicRef};
 use serde_json::{Value, json};
 
 use super::{
-    mailbox::RETRIES_MAX,
     offers::{OFFERS_MAX, WRONG_TRIES_MAX},
+    queue::RETRIES_MAX,
     sessions::{BROWSERS_MAX, REMOVAL_MS, STREAMS_MAX},
     *,
 };

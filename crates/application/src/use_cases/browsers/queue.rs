@@ -29,7 +29,7 @@ const ASKED_PAUSE_MAX: Duration = Duration::from_secs(60 * 60);
 pub(super) const RETRIES_MAX: u32 = 16;
 
 #[derive(Default)]
-pub(super) struct Mailbox {
+pub(super) struct PushQueue {
     waiting: Pacer,
     confirmed_at: Option<Instant>,
     /// Failures in a row that may pass, and the time of the next try.
@@ -38,7 +38,7 @@ pub(super) struct Mailbox {
     shown: BTreeMap<TopicId, EventId>,
 }
 
-impl Mailbox {
+impl PushQueue {
     /// Notes that the page is there.
     pub(super) fn confirm(&mut self, now: Instant) {
         self.confirmed_at = Some(now);
