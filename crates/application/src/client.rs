@@ -272,11 +272,8 @@ impl Client {
     /// Gives a node in this process up to two seconds to send its parcels, before it stops.
     pub fn flush_mailboxes(&self) -> BoxFuture<'_, ()> {
         Box::pin(async move {
-            if let Way::Local(Local::Running(node)) = &self.way
-                && let Some(mailboxes) = &node.stored.mailboxes
-            {
-                mailboxes
-                    .flush(None, crate::use_cases::mailbox::QUIT_PATIENCE)
+            if let Way::Local(Local::Running(node)) = &self.way {
+                node.flush_parcels(None, crate::use_cases::mailbox::QUIT_PATIENCE)
                     .await;
             }
         })

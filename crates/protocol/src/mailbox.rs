@@ -87,6 +87,10 @@ impl Mailboxes {
                     self.disconnect(&url, now);
                 }
                 self.links.values_mut().for_each(Link::end_pause);
+                // A sleep may have lasted for weeks, in which events and parcels have aged.
+                for topic in self.topics.values_mut() {
+                    topic.handle(TopicInput::MembersChanged, now);
+                }
             }
             Input::TryAgain => self.links.values_mut().for_each(Link::end_pause),
             Input::Flush => self.topics.values_mut().for_each(Topic::release_receipts),
@@ -218,7 +222,16 @@ impl Mailboxes {
         for url in &urls {
             self.keep_connected(url, now);
             self.read(url, now);
-            wakes.extend(self.write(url, now));
+        }
+        // Any relay may have a removal, and any topic may tell of a lost device that has a place in another.
+        let is_reading = self
+            .topics
+            .values()
+            .any(|it| it.is_awaited(&self.links, now));
+        for url in &urls {
+            if !is_reading || !Safeguard::ReadBeforeWriting.is_on() {
+                wakes.extend(self.write(url, now));
+            }
             let is_done = self.topics.values().all(|topic| topic.is_done_at(url));
             if let Some(link) = self.links.get_mut(url) {
                 has_news |= link.review(is_done, now);
@@ -289,20 +302,11 @@ impl Mailboxes {
     }
 
     /// Has the most urgent parcel for a relay sealed. Returns when the budget allows that, if it does not now.
-    ///
-    /// It also waits for the other topics at this relay: one of them may tell of a lost device that has a
-    /// place in this one.
     fn write(&mut self, url: &RelayUrl, now: Now) -> Option<u64> {
         let link = self.links.get(url).filter(|link| link.may_seal())?;
-        let mut topics = self.topics.values();
-        if topics.any(|topic| topic.is_awaited(url, link, now))
-            && Safeguard::ReadBeforeWriting.is_on()
-        {
-            return None;
-        }
         let idle = self.topics.iter().filter(|(id, _)| !link.is_writing(**id));
         let candidates = idle.filter_map(|(id, topic)| {
-            let (due, since_ms) = topic.next_due(url, &self.links, now)?;
+            let (due, since_ms) = topic.next_due(url, now)?;
             Some((
                 (due.urgency, Reverse(since_ms), topic.active_at()),
                 *id,

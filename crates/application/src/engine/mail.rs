@@ -2,9 +2,9 @@
 //!
 //! They pass the checks that those of a peer pass. Must never answer before they are stored.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
-use kukuri_domain::{EventId, PeerId, SignedEvent, TopicId, roster::EpochSecret};
+use kukuri_domain::{DeviceId, EventId, PeerId, SignedEvent, TopicId, roster::EpochSecret};
 use kukuri_protocol::membership::{self, Done, Members, Refused};
 use tokio::sync::oneshot;
 
@@ -20,12 +20,16 @@ impl Engine {
     pub(crate) async fn take_statements(
         &self,
         id: TopicId,
-        statements: Vec<SignedEvent>,
+        statements: BTreeMap<DeviceId, Vec<SignedEvent>>,
         secrets: Vec<(EventId, EpochSecret)>,
     ) -> Result<Members, PrivateError> {
         let has_statements = !statements.is_empty();
+        let mut verified = BTreeMap::new();
+        for (writer, events) in statements {
+            verified.insert(writer, genuine(events).await);
+        }
         let command = membership::Command::TakeMail {
-            statements: genuine(statements).await,
+            statements: verified,
             secrets,
         };
         if let Some(group) = self.topic(&id).and_then(|topic| topic.group) {

@@ -14,6 +14,8 @@ pub struct MailboxView {
     pub relays: Vec<MailboxRelay>,
     /// The proposal that the user has yet to answer.
     pub proposal: Option<MailboxProposal>,
+    /// The proposal, if the user has declined all of its relays. They can still accept it.
+    pub declined: Option<MailboxProposal>,
     /// The other members who use none of these relays; `None` until one was read.
     pub missing: Option<Vec<AuthorView>>,
     /// Why posts stay out of it.
@@ -66,7 +68,7 @@ pub struct MailboxFailure {
     pub at: UnixMs,
 }
 
-/// Relays that a member proposes, and that the user has neither accepted nor declined.
+/// Relays that a member proposes, and that this device does not use.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct MailboxProposal {

@@ -5,7 +5,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kukuri_domain::{
-    EventId, PeerId, SignedEvent, TopicId, UnixMs,
+    DeviceId, EventId, PeerId, SignedEvent, TopicId, UnixMs,
     mailbox::{Address, Contents, ParcelLabel, RelayUrl},
     roster::EpochSecret,
     topic::GroupId,
@@ -110,8 +110,8 @@ pub enum Effect {
 pub enum Job {
     /// Check the signatures of these parcels, and open those that are for this device.
     Open(Vec<SignedEvent>),
-    /// Give these statements to the membership, and wait until they are stored and in force.
-    Merge(Vec<SignedEvent>),
+    /// Give the statements of these writers to the membership, and wait until they are stored and in force.
+    Merge(BTreeMap<DeviceId, Vec<SignedEvent>>),
     /// Make a [`Snapshot`]. The own parcels hold these events.
     Load(BTreeSet<EventId>),
     /// Store the rest of what parcels have brought.

@@ -20,6 +20,9 @@ use super::{
 /// The least time between two heads that differ only in their receipts, in milliseconds.
 const RECEIPTS_EVERY_MS: u64 = 60_000;
 
+/// How long the parcels of one relay wait for those of the others, in milliseconds.
+const OTHER_RELAYS_MS: u64 = 2_000;
+
 /// How long a read is evidence of what the relay has, in milliseconds. A working one is read daily.
 const EVIDENCE_MS: u64 = 2 * DAY_MS;
 
@@ -62,6 +65,9 @@ struct Read {
     asked: BTreeSet<Address>,
     /// The date of the latest version of each parcel.
     dates: BTreeMap<ParcelId, u64>,
+    /// When all its parcels were opened.
+    fetched_ms: Option<u64>,
+    /// When their statements were in force too.
     ended_ms: Option<u64>,
 }
 
@@ -119,6 +125,7 @@ impl Shelf {
         if self.read.ended_ms.take().is_some() {
             self.read.since_ms = now.mono_ms;
         }
+        self.read.fetched_ms = None;
         self.read.asked.remove(&address);
         self.read.unread.insert(address);
     }
@@ -170,14 +177,30 @@ impl Shelf {
         }
     }
 
-    /// Ends the read if nothing is left to fetch. Returns whether it did.
-    pub(super) fn end_read(&mut self, now: Now) -> bool {
+    /// Notes the time if nothing is left to fetch.
+    pub(super) fn note_fetched(&mut self, now: Now) {
         let read = &mut self.read;
-        let is_fetched =
-            read.connection.is_some() && read.unread.is_empty() && read.asked.is_empty();
-        let ends = is_fetched && read.ended_ms.is_none();
+        if read.connection.is_some() && read.unread.is_empty() && read.asked.is_empty() {
+            read.fetched_ms.get_or_insert(now.mono_ms);
+        }
+    }
+
+    pub(super) fn is_fetched(&self) -> bool {
+        self.read.fetched_ms.is_some()
+    }
+
+    /// Whether its parcels may be used: all are here, and no other relay is being fetched, or not for long.
+    pub(super) fn is_ripe(&self, are_others_fetching: bool, now: Now) -> bool {
+        let fetched_ms = self.read.fetched_ms;
+        fetched_ms
+            .is_some_and(|at_ms| !are_others_fetching || at_ms + OTHER_RELAYS_MS <= now.mono_ms)
+    }
+
+    /// Returns whether the read had not ended yet.
+    pub(super) fn end_read(&mut self, now: Now) -> bool {
+        let ends = self.read.ended_ms.is_none();
         if ends {
-            read.ended_ms = Some(now.mono_ms);
+            self.read.ended_ms = Some(now.mono_ms);
             self.was_read_ms = Some(now.mono_ms);
         }
         ends
@@ -188,7 +211,7 @@ impl Shelf {
         self.read.ended_ms
     }
 
-    /// Whether writing elsewhere waits for this read.
+    /// Whether writing waits for this read.
     pub(super) fn is_awaited(&self, link: &Link, now: Now) -> bool {
         self.read.ended_ms.is_none()
             && !link.has_failed()
@@ -249,12 +272,20 @@ impl Shelf {
     }
 
     /// The times at which something may become due.
-    pub(super) fn wakes_at_ms(&self) -> [Option<u64>; 2] {
+    pub(super) fn wakes_at_ms(&self) -> [Option<u64>; 3] {
         let read = match self.read.ended_ms {
             Some(at_ms) => at_ms + DAY_MS,
             None => self.read.since_ms + ANSWER_MS,
         };
         let receipts = (!self.due.is_empty()).then_some(self.receipts_at_ms);
-        [Some(read), receipts]
+        let ripe = self
+            .read
+            .fetched_ms
+            .filter(|_| self.read.ended_ms.is_none() || !self.waiting.is_empty());
+        [
+            Some(read),
+            receipts,
+            ripe.map(|at_ms| at_ms + OTHER_RELAYS_MS),
+        ]
     }
 }

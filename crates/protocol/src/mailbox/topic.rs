@@ -1,7 +1,7 @@
 //! The mailbox of one topic, over all its relays.
 //!
-//! It has one job at a time, in this order: open parcels, merge their statements, load what the store and the log
-//! say now, take the rest of the parcels. Must never take an event before the statements that came with it are in
+//! It has one job at a time, in this order: open parcels, load what the store and the log say now, merge the
+//! parcels' statements, take the rest. Must never take an event before the statements that came with it are in
 //! force: a relay could drop a removal and deliver a post, which this device would pass to the removed one.
 
 use std::{collections::BTreeMap, mem};
@@ -32,9 +32,6 @@ const LOAD_EVERY_MS: u64 = 60 * 60_000;
 
 /// The same while a device is lost. No notice tells that the warning has ended.
 const LOAD_WHILE_LOST_EVERY_MS: u64 = 60_000;
-
-/// How long the events of one relay wait for the statements of the others, in milliseconds.
-const OTHER_RELAYS_MS: u64 = 2_000;
 
 /// The pause after a job has failed, in milliseconds.
 const RETRY_MS: u64 = 15_000;
@@ -77,7 +74,8 @@ struct Arrival {
 #[derive(Debug)]
 enum Running {
     Open(Vec<Arrival>),
-    Merge,
+    /// The waiting parcels of these relays.
+    Merge(Vec<RelayUrl>),
     Load,
     Take(Vec<(RelayUrl, ParcelId)>),
 }
@@ -181,7 +179,8 @@ impl Topic {
             TopicInput::Stored => {
                 match self.job.take() {
                     Some(Running::Take(taken)) => self.forget_parcels(&taken),
-                    _ => self.mark_merged(),
+                    Some(Running::Merge(relays)) => self.mark_merged(&relays),
+                    _ => {}
                 }
                 self.must_load = true;
             }
@@ -213,13 +212,20 @@ impl Topic {
             })
     }
 
-    /// Whether writing waits for its read of this relay.
-    pub(super) fn is_awaited(&self, url: &RelayUrl, link: &Link, now: Now) -> bool {
-        let is_meant = |shelf: &&Shelf| {
-            shelf.role != Role::Clear && (self.uses(url) || self.must_know_members())
-        };
-        let shelf = self.shelf(url).filter(is_meant);
-        self.retry_at_ms.is_none() && shelf.is_some_and(|shelf| shelf.is_awaited(link, now))
+    /// Whether writing waits for one of its reads.
+    pub(super) fn is_awaited(&self, links: &Links, now: Now) -> bool {
+        self.retry_at_ms.is_none() && self.awaited_shelves(links, now).next().is_some()
+    }
+
+    fn awaited_shelves<'a>(
+        &'a self,
+        links: &'a Links,
+        now: Now,
+    ) -> impl Iterator<Item = &'a Shelf> {
+        self.shelves.iter().filter_map(move |(url, shelf)| {
+            let will_read = shelf.role != Role::Clear && (self.uses(url) || self.wanted.is_none());
+            (will_read && shelf.is_awaited(links.get(url)?, now)).then_some(shelf)
+        })
     }
 
     pub(super) fn forget_read(&mut self, url: &RelayUrl, now: Now) {
@@ -333,28 +339,33 @@ impl Topic {
         }
         if !Safeguard::StatementsFirst.is_on()
             && let Some(job) =
-                self.take_job(|_, contents| self.new_statements(contents).next().is_none())
+                self.take_job(|_, parcel| self.new_statements(&parcel.contents).next().is_none())
         {
             return Some(job);
         }
-        if let Some(job) = self.merge_job() {
-            return Some(job);
+        for shelf in self.shelves.values_mut() {
+            shelf.note_fetched(now);
         }
+        let are_others_fetching = self.awaited_shelves(links, now).any(|it| !it.is_fetched());
+        let mut shelves = Vec::from_iter(self.shelves.iter());
+        shelves.retain(|(_, shelf)| shelf.is_ripe(are_others_fetching, now));
+        let ripe = Vec::from_iter(shelves.into_iter().map(|(url, _)| url.clone()));
         if self.must_know_members() {
             return Some(self.load_job());
         }
-        for shelf in self.shelves.values_mut() {
-            self.must_plan |= shelf.end_read(now);
+        let statements = self.statements_at(&ripe);
+        if !statements.is_empty() {
+            return Some((Running::Merge(ripe), Job::Merge(statements)));
         }
-        let is_awaiting = self.is_awaiting(links, now);
-        let may_take = |shelf: &Shelf, _: &Contents| {
-            let ended_ms = shelf.read_ended_ms();
-            ended_ms.is_some_and(|at_ms| !is_awaiting || at_ms + OTHER_RELAYS_MS <= now.mono_ms)
-        };
-        self.take_job(may_take).or_else(|| {
-            let is_due = self.loads_at_ms().is_some_and(|at_ms| at_ms <= now.mono_ms);
-            is_due.then(|| self.load_job())
-        })
+        self.mark_merged(&ripe);
+        for (url, shelf) in &mut self.shelves {
+            self.must_plan |= ripe.contains(url) && shelf.end_read(now);
+        }
+        self.take_job(|shelf, parcel| shelf.read_ended_ms().is_some() && parcel.is_merged)
+            .or_else(|| {
+                let is_due = self.loads_at_ms().is_some_and(|at_ms| at_ms <= now.mono_ms);
+                is_due.then(|| self.load_job())
+            })
     }
 
     fn needs_members(&self) -> bool {
@@ -364,11 +375,6 @@ impl Topic {
     /// Whether a load is due or under way, without which it cannot tell who belongs to the topic.
     fn must_know_members(&self) -> bool {
         self.needs_members() && (self.must_load || self.wanted.is_none())
-    }
-
-    fn is_awaiting(&self, links: &Links, now: Now) -> bool {
-        let mut links = links.iter();
-        links.any(|(url, link)| self.is_awaited(url, link, now))
     }
 
     fn loads_at_ms(&self) -> Option<u64> {
@@ -421,23 +427,23 @@ impl Topic {
         self.must_plan = true;
     }
 
-    fn merge_job(&mut self) -> Option<(Running, Job)> {
-        let waiting = self
-            .shelves
-            .values()
-            .flat_map(|shelf| shelf.waiting.values());
-        let new = waiting
-            .filter(|it| !it.is_merged)
-            .flat_map(|it| self.new_statements(&it.contents));
-        let mut statements = Vec::from_iter(new.cloned());
-        if statements.is_empty() {
-            self.mark_merged();
-            return None;
+    /// The new statements that wait at these relays, by the device that wrote their parcel.
+    fn statements_at(&self, relays: &[RelayUrl]) -> BTreeMap<DeviceId, Vec<SignedEvent>> {
+        let mut by_writer: BTreeMap<DeviceId, Vec<SignedEvent>> = BTreeMap::new();
+        let waiting = relays.iter().flat_map(|url| &self.shelves[url].waiting);
+        for ((writer, _), parcel) in waiting.filter(|(_, parcel)| !parcel.is_merged) {
+            if let Some(device) = self.addresses.get(writer) {
+                let new = self.new_statements(&parcel.contents).cloned();
+                by_writer.entry(*device).or_default().extend(new);
+            }
         }
-        // Only equal copies go: a forged statement may claim the id of a genuine one.
-        statements.sort_by_key(SignedEvent::order);
-        statements.dedup();
-        Some((Running::Merge, Job::Merge(statements)))
+        by_writer.retain(|_, statements| {
+            // Only equal copies go: a forged statement may claim the id of a genuine one.
+            statements.sort_by_key(SignedEvent::order);
+            statements.dedup();
+            !statements.is_empty()
+        });
+        by_writer
     }
 
     fn new_statements<'a>(
@@ -453,8 +459,12 @@ impl Topic {
         events.filter(move |event| event.is_statement() && !is_known(event.id()))
     }
 
-    fn mark_merged(&mut self) {
-        for shelf in self.shelves.values_mut() {
+    fn mark_merged(&mut self, relays: &[RelayUrl]) {
+        for (_, shelf) in self
+            .shelves
+            .iter_mut()
+            .filter(|(url, _)| relays.contains(url))
+        {
             shelf
                 .waiting
                 .values_mut()
@@ -464,7 +474,7 @@ impl Topic {
 
     /// Takes the parcels whose writers have a place, and whose takings are in the log. The others stay: a later
     /// statement may free them.
-    fn take_job(&self, may_take: impl Fn(&Shelf, &Contents) -> bool) -> Option<(Running, Job)> {
+    fn take_job(&self, may_take: impl Fn(&Shelf, &Waiting) -> bool) -> Option<(Running, Job)> {
         let members = &self.wanted.as_ref().filter(|it| it.members.is_in)?.members;
         let knows_takings = |contents: &Contents| {
             contents.takings.iter().all(|id| members.log.contains(id))
@@ -474,8 +484,8 @@ impl Topic {
         let mut mail = Mail::default();
         let shelves = self.shelves.iter();
         for (url, shelf) in shelves.filter(|(_, it)| it.role == Role::Use) {
-            for (id @ (writer, _), Waiting { contents, .. }) in &shelf.waiting {
-                let is_ready = may_take(shelf, contents) && knows_takings(contents);
+            for (id @ (writer, _), parcel @ Waiting { contents, .. }) in &shelf.waiting {
+                let is_ready = may_take(shelf, parcel) && knows_takings(contents);
                 let Some(device) = self.addresses.get(writer).filter(|_| is_ready) else {
                     continue;
                 };
@@ -540,17 +550,15 @@ impl Topic {
         changes
     }
 
-    /// The parcel that goes to this relay next, and since when any is due. There is none before the relay was
-    /// read, nor while another relay of the topic is awaited.
-    pub(super) fn next_due(&self, url: &RelayUrl, links: &Links, now: Now) -> Option<(&Due, u64)> {
+    /// The parcel that goes to this relay next, and since when any is due. There is none before it was read.
+    pub(super) fn next_due(&self, url: &RelayUrl, now: Now) -> Option<(&Due, u64)> {
         let shelf = self
             .shelf(url)
             .filter(|_| self.uses(url) && self.is_current())?;
-        let has_read = shelf.read_ended_ms().is_some() && !self.is_awaiting(links, now);
-        if !has_read && (Safeguard::ReadBeforeWriting.is_on() || shelf.role != Role::Use) {
-            return None;
-        }
-        shelf.next_due(now)
+        let must_read = Safeguard::ReadBeforeWriting.is_on() || shelf.role != Role::Use;
+        shelf
+            .next_due(now)
+            .filter(|_| shelf.read_ended_ms().is_some() || !must_read)
     }
 
     pub(super) fn compose(&self, url: &RelayUrl, due: &Due, now: Now) -> Option<Letter> {
@@ -606,10 +614,7 @@ impl Topic {
     }
 
     pub(super) fn wakes_at_ms(&self, now: Now) -> Option<u64> {
-        let shelves = self.shelves.values();
-        let with_mail = shelves.clone().filter(|shelf| !shelf.waiting.is_empty());
-        let takes = with_mail.map(|shelf| Some(shelf.read_ended_ms()? + OTHER_RELAYS_MS));
-        let times = shelves.flat_map(Shelf::wakes_at_ms).chain(takes);
+        let times = self.shelves.values().flat_map(Shelf::wakes_at_ms);
         let times = times
             .chain([self.retry_at_ms, self.loads_at_ms()])
             .flatten();

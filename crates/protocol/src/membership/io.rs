@@ -6,7 +6,10 @@
 //! The driver owes an outcome for every [`Effect::Store`], [`Effect::Ask`], [`Effect::SignClaim`],
 //! [`Effect::SignEpoch`] and [`Effect::Draw`]: exactly one input each, in any order, also on failure.
 
-use std::{collections::BTreeSet, sync::Arc};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    sync::Arc,
+};
 
 use kukuri_domain::{
     AuthorId, DeviceId, EventId, PeerId, SignedEvent, UnixMs, VerifiedEvent,
@@ -112,8 +115,8 @@ pub enum Command {
     TakeLog(Vec<VerifiedEvent>),
     /// To take what parcels have brought, which is no comparison of logs. Answered by [`Done::Members`].
     TakeMail {
-        /// Statements, in any order.
-        statements: Vec<VerifiedEvent>,
+        /// The statements in the parcels of each device.
+        statements: BTreeMap<DeviceId, Vec<VerifiedEvent>>,
         /// Epochs with their secrets.
         secrets: Vec<(EventId, EpochSecret)>,
     },

@@ -8,7 +8,7 @@ use kukuri_domain::{
     AuthorId, DeviceId, EventId, Now, PeerId, SignedEvent, VerifiedEvent,
     limits::{MAILBOX_STATEMENT_BYTES_MAX, PARCEL_EVENTS_BYTES_MAX},
     mailbox::packed_len,
-    roster::{Act, EpochSecret, Log, Statement},
+    roster::{Act, EpochSecret, Log, State, Statement},
 };
 
 use super::{Done, Membership, Way};
@@ -49,17 +49,40 @@ pub struct PlacedDevice {
 impl Membership {
     pub(super) fn take_mail(
         &mut self,
-        statements: Vec<VerifiedEvent>,
+        statements: BTreeMap<DeviceId, Vec<VerifiedEvent>>,
         secrets: Vec<(EventId, EpochSecret)>,
         now: Now,
     ) -> Done {
-        self.hear(None, Way::Stream, statements);
+        self.hear_writers(statements);
         for (epoch, secret) in secrets {
             if self.is_in() && !self.secrets.contains_key(&epoch) {
                 self.told_secret(epoch, secret);
             }
         }
         Done::Members(Box::new(self.members(now)))
+    }
+
+    /// Takes the statements of the writers who stay, and then those of each other writer who still has a place,
+    /// such as one who leaves. So a removed device adds nothing in the read that brings its removal: it could
+    /// bring a new identity by an invite that has ended.
+    fn hear_writers(&mut self, mut statements: BTreeMap<DeviceId, Vec<VerifiedEvent>>) {
+        let Some(log) = self.log.as_ref().filter(|_| !statements.is_empty()) else {
+            return;
+        };
+        let has_place =
+            |state: &State, writer: &DeviceId| state.places.iter().any(|it| it.device == *writer);
+        let mut joined = log.clone();
+        let all = statements.values().flatten();
+        joined.add_all(all.filter_map(|event| Statement::read(event, self.group).ok()));
+        let state = joined.state();
+        let staying = statements.extract_if(.., |writer, _| has_place(&state, writer));
+        let events = staying.flat_map(|(_, events)| events).collect();
+        self.hear(None, Way::Stream, events);
+        for (writer, events) in statements {
+            if has_place(&self.state, &writer) {
+                self.hear(None, Way::Stream, events);
+            }
+        }
     }
 
     /// The log as the mailbox sees it. It may hold statements that are not stored yet.

@@ -13,6 +13,7 @@ mod hearing;
 mod keys;
 mod leaving;
 mod limits;
+mod mail;
 mod new_key;
 mod removing;
 mod restoring;

@@ -10,7 +10,7 @@ use std::{
 use kukuri_domain::{
     DeviceId, EventId, SignedEvent, TopicId,
     limits::{MAILBOX_BYTES_MAX, PARCEL_RECEIPTS_MAX},
-    mailbox::{RelayUrl, SMALL_COPY_KIND, Tweak},
+    mailbox::{RelayUrl, SMALL_COPY_KIND, SmallCopy, Tweak},
     topic::GroupId,
 };
 use kukuri_protocol::mailbox::{Job, Mail, Outcome, Snapshot, TopicInput, wanted_times};
@@ -87,7 +87,7 @@ impl Jobs {
         let topic = self.engine.topic(&id).ok_or_else(Failure::closed)?;
         if !mail.secrets.is_empty() {
             self.engine
-                .take_statements(id, Vec::new(), mail.secrets)
+                .take_statements(id, BTreeMap::new(), mail.secrets)
                 .await?;
         }
         if !topic.take_events(mail.events).await? {
@@ -127,7 +127,7 @@ impl Jobs {
 
         let members = self
             .engine
-            .take_statements(topic, Vec::new(), Vec::new())
+            .take_statements(topic, BTreeMap::new(), Vec::new())
             .await?;
         let lost = Box::pin(self.losses.find()).await?;
         let has_lost_device =
@@ -170,16 +170,11 @@ impl Jobs {
         topic: TopicId,
         copies: &[SignedEvent],
     ) -> Result<BTreeSet<EventId>, StoreError> {
-        let post_of = |copy: &SignedEvent| -> Option<EventId> {
-            copy.tags().find(|tag| tag[0] == "e")?.get(1)?.parse().ok()
-        };
-        let ended = self
-            .find_ended(topic, copies.iter().filter_map(post_of).collect())
-            .await?;
-        let orphans = copies
-            .iter()
-            .filter(|copy| post_of(copy).is_some_and(|post| ended.contains(&post)));
-        Ok(orphans.map(SignedEvent::id).collect())
+        let copies = Vec::from_iter(copies.iter().filter_map(SmallCopy::read));
+        let posts = copies.iter().map(|copy| copy.post).collect();
+        let ended = self.find_ended(topic, posts).await?;
+        let orphans = copies.iter().filter(|copy| ended.contains(&copy.post));
+        Ok(orphans.map(SmallCopy::id).collect())
     }
 
     /// Makes screens read the delivery of these events again.

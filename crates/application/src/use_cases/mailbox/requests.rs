@@ -195,12 +195,19 @@ impl Running {
         timeout_ms: u64,
     ) -> Result<MailboxView, Failure> {
         let id = self.stored.find_readable(topic).await?.id;
-        if let Some(mailboxes) = &self.stored.mailboxes {
-            mailboxes
-                .flush(Some(id), Duration::from_millis(timeout_ms))
-                .await;
-        }
+        self.flush_parcels(Some(id), Duration::from_millis(timeout_ms))
+            .await;
         self.stored.load_mailbox(id).await
+    }
+
+    /// Waits for the small copies that are being made, and then for the parcels of a topic or of all.
+    pub(crate) async fn flush_parcels(&self, topic: Option<TopicId>, patience: Duration) {
+        if let Some(mailboxes) = &self.stored.mailboxes {
+            let began = tokio::time::Instant::now();
+            self.finish_small_copies(patience).await;
+            let rest = patience.saturating_sub(began.elapsed());
+            mailboxes.flush(topic, rest).await;
+        }
     }
 
     fn mailboxes(&self) -> Result<&Mailboxes, Failure> {
@@ -242,7 +249,7 @@ impl Running {
 }
 
 impl Stored {
-    /// Adds its mailbox to the view of each private topic that has a relay or an open proposal.
+    /// Adds its mailbox to the view of each private topic that has a relay or a proposal.
     pub(crate) async fn add_mailboxes(&self, views: &mut [TopicView]) -> Result<(), Failure> {
         let is_private = |view: &TopicView| view.visibility == Visibility::Private;
         if !views.iter().any(is_private) {
@@ -269,10 +276,7 @@ impl Stored {
         choices: &Choices,
         topic: TopicId,
     ) -> Result<MailboxView, Failure> {
-        let mut view = MailboxView {
-            proposal: self.find_open_proposal(choices, topic).await?,
-            ..MailboxView::default()
-        };
+        let mut view = self.show_proposal(choices, topic).await?;
         let Some(choice) = choices.get(topic).filter(|choice| choice.has_relays()) else {
             return Ok(view);
         };
@@ -321,22 +325,34 @@ impl Stored {
         })
     }
 
-    async fn find_open_proposal(
+    /// A view with only the open or the declined proposal.
+    async fn show_proposal(
         &self,
         choices: &Choices,
         topic: TopicId,
-    ) -> Result<Option<MailboxProposal>, Failure> {
-        let Some(Proposal { by, mut relays }) =
-            find_proposal(self.store.as_ref(), topic, self.now()).await?
-        else {
-            return Ok(None);
+    ) -> Result<MailboxView, Failure> {
+        let mut view = MailboxView::default();
+        let proposal = find_proposal(self.store.as_ref(), topic, self.now()).await?;
+        let Some(Proposal { by, mut relays }) = proposal else {
+            return Ok(view);
         };
-        relays.retain(|relay| !choices.has_answered(topic, relay));
-        if relays.is_empty() || self.find_members_proposal(topic).await?.is_none() {
-            return Ok(None);
+        let used = choices.relays_of(topic);
+        let is_open = relays
+            .iter()
+            .any(|relay| !choices.has_answered(topic, relay));
+        let is_declined = relays.iter().all(|relay| !used.contains(relay));
+        // Last, because it reads the log.
+        if !(is_open || is_declined) || self.find_members_proposal(topic).await?.is_none() {
+            return Ok(view);
         }
         let by = self.get_profile(by).await?.author;
-        Ok(Some(MailboxProposal { by, relays }))
+        if is_open {
+            relays.retain(|relay| !choices.has_answered(topic, relay));
+            view.proposal = Some(MailboxProposal { by, relays });
+        } else {
+            view.declined = Some(MailboxProposal { by, relays });
+        }
+        Ok(view)
     }
 
     /// The proposal, if its author and the user are still members.
