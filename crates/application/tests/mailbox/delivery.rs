@@ -1,0 +1,327 @@
+//! What arrives between people who are never online together.
+
+use kukuri_application::{
+    client::{EntryQuery, EntryWrite},
+    views::{Reach, Standing, TopicEvent},
+};
+use kukuri_domain::{EntryKey, EntryValue, TopicRef, limits::PARCEL_EVENTS_BYTES_MAX};
+use tokio::time::timeout;
+
+use crate::support::*;
+
+#[tokio::test(start_paused = true)]
+async fn a_post_gets_its_dot_arrives_unread_and_is_confirmed() {
+    let world = World::default();
+    let [mut oma, mut jun, mut mika] = world.family_using(&[ONE, TWO]).await;
+    world.start(&mut oma).await;
+    settle().await;
+    let mut events = oma.client().subscribe(home()).await.expect("subscribed");
+    let id = oma.say("good morning").await;
+    let announced = async {
+        while !matches!(events.next().await, Some(TopicEvent::PostState { id: it, .. }) if it == id)
+        {
+        }
+    };
+    timeout(SECOND, announced)
+        .await
+        .expect("the screen is told");
+    let delivery = oma.delivery(id).await;
+    assert_eq!(
+        (delivery.reach, delivery.is_in_mailbox),
+        (Reach::Waiting, true)
+    );
+    oma.stop().await;
+
+    world
+        .sit(&mut jun, async |jun| {
+            assert_eq!(jun.texts().await, ["good morning"]);
+            let topic = jun.client().topic(home()).await.expect("joined");
+            assert_eq!((topic.unread, topic.complete_with), (1, Some(0)));
+        })
+        .await;
+    let confirmed = async |oma: &Person| oma.delivery(id).await.confirmed;
+    assert_eq!(world.sit(&mut oma, confirmed).await, Some(1));
+    world.sit(&mut mika, async |_| {}).await;
+    assert_eq!(world.sit(&mut oma, confirmed).await, Some(2));
+}
+
+#[tokio::test(start_paused = true)]
+async fn entries_edits_and_deletions_arrive_and_a_deleted_post_leaves_the_relay() {
+    let world = World::default();
+    let [mut oma, mut jun] = world.family_using(&[ONE]).await;
+    let key: EntryKey = "wifi".parse().expect("a key");
+    let (dinner, code) = world
+        .sit(&mut oma, async |oma| {
+            let value = EntryValue::new(b"heron".to_vec()).expect("a value");
+            let write = EntryWrite::new(key.clone(), Some(value));
+            oma.client()
+                .write_entries(home(), vec![write])
+                .await
+                .expect("written");
+            (oma.say("dinner").await, oma.say("door code 4711").await)
+        })
+        .await;
+    assert!(jun.finds("4711", world.relays.stored(&url(ONE))).await);
+    world.sit(&mut jun, async |_| {}).await;
+
+    world
+        .sit(&mut oma, async |oma| {
+            oma.client()
+                .edit(home(), dinner, "dinner at 7")
+                .await
+                .expect("edited");
+            oma.client().delete(home(), code).await.expect("deleted");
+        })
+        .await;
+    assert!(!jun.finds("4711", world.relays.stored(&url(ONE))).await);
+    world
+        .sit(&mut jun, async |jun| {
+            assert_eq!(jun.texts().await, ["dinner at 7"]);
+            let query = EntryQuery {
+                topic: home().into(),
+                prefix: String::new(),
+                after: None,
+                limit: 10,
+            };
+            let entries = jun.client().entries(query).await.expect("listed").entries;
+            // The proposal is not among them.
+            assert_eq!(
+                Vec::from_iter(entries.iter().map(|entry| &entry.key)),
+                [&key]
+            );
+        })
+        .await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_removal_arrives_and_the_removed_member_opens_nothing_more() {
+    let world = World::default();
+    let [mut mika, mut jun, mut taro] = world.family_using(&[ONE]).await;
+    world
+        .sit(&mut jun, async |jun| jun.say("before").await)
+        .await;
+    world
+        .sit(&mut mika, async |mika| {
+            mika.client()
+                .remove_member(home(), taro.author, None)
+                .await
+                .expect("removed");
+            let flushed = mika
+                .client()
+                .flush_mailbox(home(), 5_000)
+                .await
+                .expect("flushed");
+            assert!(flushed.has_log);
+            mika.say("after").await
+        })
+        .await;
+    world
+        .sit(&mut jun, async |jun| {
+            assert_eq!(
+                jun.client()
+                    .members(home())
+                    .await
+                    .expect("listed")
+                    .members
+                    .len(),
+                2
+            );
+            jun.say("afterwards").await;
+            assert_eq!(jun.texts().await, ["before", "after", "afterwards"]);
+        })
+        .await;
+
+    assert!(taro.finds("before", world.relays.sent()).await);
+    assert!(!taro.finds("after", world.relays.sent()).await);
+    assert!(!taro.finds("before", world.relays.stored(&url(ONE))).await);
+    world
+        .sit(&mut taro, async |taro| {
+            let id = taro.say("anybody there?").await;
+            settle().await;
+            assert!(!taro.delivery(id).await.is_in_mailbox);
+        })
+        .await;
+    world
+        .sit(&mut mika, async |mika| {
+            assert_eq!(mika.texts().await, ["before", "after", "afterwards"]);
+            // A mailbox is no comparison of logs.
+            assert!(!mika.client().heard(home()).await.expect("read").heard);
+        })
+        .await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_leave_arrives_and_the_posts_of_who_left_go_from_the_relay() {
+    let world = World::default();
+    let [mut mika, mut jun] = world.family_using(&[ONE]).await;
+    world
+        .sit(&mut jun, async |jun| jun.say("goodbye").await)
+        .await;
+    world
+        .sit(&mut jun, async |jun| {
+            jun.client().leave(home()).await.expect("left")
+        })
+        .await;
+    assert!(!mika.finds("goodbye", world.relays.stored(&url(ONE))).await);
+    let dials = world.relays.dials();
+    world.sit(&mut jun, async |_| {}).await;
+    assert_eq!(world.relays.dials(), dials);
+
+    let members = world
+        .sit(&mut mika, async |mika| mika.client().members(home()).await)
+        .await;
+    let left = members.expect("listed").left;
+    assert_eq!(
+        Vec::from_iter(left.iter().map(|it| it.pubkey)),
+        [jun.author]
+    );
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_talk_begins_through_the_shared_topic_and_then_has_its_relays() {
+    let world = World::default();
+    let [mut oma, mut jun] = world.family_using(&[ONE]).await;
+    let talk = world
+        .sit(&mut oma, async |oma| {
+            let talk = oma.client().talk(jun.author).await.expect("asked");
+            oma.say_in(&talk.named(), "are you there?").await;
+            TopicRef::from(&talk.named())
+        })
+        .await;
+    world
+        .sit(&mut jun, async |jun| {
+            let view = jun.client().talk(oma.author).await.expect("accepted");
+            assert_eq!(view.talk.expect("a talk").lines[0].text, "are you there?");
+        })
+        .await;
+
+    world.start(&mut oma).await;
+    world
+        .sit(&mut jun, async |jun| {
+            settle().await;
+            let view = jun.client().topic(talk.clone()).await.expect("joined");
+            assert_eq!(view.standing, Some(Standing::In));
+            assert!(view.mailbox.expect("a mailbox").relays[0].is_inherited);
+        })
+        .await;
+    oma.stop().await;
+
+    world
+        .sit(&mut jun, async |jun| {
+            jun.say_in(talk.clone(), "now I am").await
+        })
+        .await;
+    let texts = world
+        .sit(&mut oma, async |oma| oma.texts_in(talk).await)
+        .await;
+    assert_eq!(texts, ["are you there?", "now I am"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_full_mailbox_keeps_the_newest_posts_and_only_those_have_a_dot() {
+    let world = World::default();
+    let [mut oma, mut jun] = world.family_using(&[ONE]).await;
+    let with_dot = world
+        .sit(&mut oma, async |oma| {
+            let mut ids = Vec::new();
+            for number in 0..50 {
+                ids.push(oma.say(&format!("{number:>10000}")).await);
+            }
+            ids.push(oma.say(&"x".repeat(PARCEL_EVENTS_BYTES_MAX)).await);
+            oma.client()
+                .flush_mailbox(home(), 600_000)
+                .await
+                .expect("flushed");
+            let mut with_dot = Vec::new();
+            for (number, id) in ids.into_iter().enumerate() {
+                if oma.delivery(id).await.is_in_mailbox {
+                    with_dot.push(number.to_string());
+                }
+            }
+            with_dot
+        })
+        .await;
+    assert!((28..40).contains(&with_dot.len()), "{with_dot:?}");
+    assert_eq!(with_dot.last().map(String::as_str), Some("49"));
+    let texts = world.sit(&mut jun, async |jun| jun.texts().await).await;
+    assert!(
+        with_dot
+            .iter()
+            .all(|number| texts.iter().any(|text| text.trim() == number))
+    );
+}
+
+#[tokio::test(start_paused = true)]
+async fn sync_uses_the_mailbox_and_has_met_nobody() {
+    let world = World::default();
+    let [mut oma, mut jun] = world.family_using(&[ONE]).await;
+    world.relays.set_round_trip(SECOND / 10);
+    world.start(&mut oma).await;
+    oma.say("by cron").await;
+    let synced = oma
+        .client()
+        .sync(None, 3_000)
+        .await
+        .expect("synced")
+        .remove(0);
+    assert!(!synced.met && !synced.complete);
+    assert!(
+        synced.mailbox.expect("a mailbox").relays[0]
+            .stored_at
+            .is_some()
+    );
+    oma.stop().await;
+    let shown = oma.profile.offline().mailbox(home()).await.expect("shown");
+    assert!(shown.relays[0].stored_at.is_some());
+
+    world.start(&mut jun).await;
+    jun.client().sync(None, 3_000).await.expect("synced");
+    assert_eq!(jun.texts().await, ["by cron"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn posts_that_a_full_disk_refused_are_taken_when_it_has_room() {
+    let world = World::default();
+    let [mut oma, mut jun] = world.family_using(&[ONE]).await;
+    world
+        .sit(&mut oma, async |oma| {
+            for number in 0..40 {
+                oma.say(&number.to_string()).await;
+            }
+        })
+        .await;
+    jun.profile.store().set_room(Some(0));
+    world.start(&mut jun).await;
+    settle().await;
+    assert_eq!(jun.texts().await.len(), 0);
+    jun.profile.store().set_room(None);
+    settle().await;
+    assert_eq!(jun.texts().await.len(), 40);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_start_with_the_clock_a_year_wrong_does_not_harm_the_next() {
+    for ahead_ms in [365 * DAY_MS, -365 * DAY_MS] {
+        let world = World::default();
+        let [mut oma, mut jun] = world.family_using(&[ONE]).await;
+        world
+            .sit(&mut oma, async |oma| oma.say("before").await)
+            .await;
+        oma.clock.set_ahead_ms(ahead_ms);
+        world.sit(&mut oma, async |_| {}).await;
+        oma.clock.set_ahead_ms(0);
+        world
+            .sit(&mut oma, async |oma| {
+                let id = oma.say("after").await;
+                settle().await;
+                assert!(oma.delivery(id).await.is_in_mailbox, "{ahead_ms}");
+            })
+            .await;
+        world
+            .sit(&mut jun, async |jun| {
+                assert_eq!(jun.texts().await, ["before", "after"], "{ahead_ms}");
+                assert_eq!(jun.mailbox().await.missing, Some(Vec::new()), "{ahead_ms}");
+            })
+            .await;
+    }
+}

@@ -1,0 +1,9 @@
+//! Mailboxes of whole nodes on fake ports. The clock is paused, so times are those of the rules alone.
+//!
+//! The life cycle simulation shows that each rule is needed; these tests show what users and relays see.
+
+mod choices;
+mod delivery;
+mod losses;
+mod relays;
+mod support;
