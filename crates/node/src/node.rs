@@ -147,9 +147,9 @@ impl Node {
         self.engine.attempts()
     }
 
-    /// Stops within [`SHUTDOWN_MAX`]: sends its parcels, takes no more work, leaves the topics, closes the endpoint,
-    /// closes the database, and frees the profile. A part that hangs does not keep the later
-    /// parts from stopping.
+    /// Stops within [`SHUTDOWN_MAX`]: sends its parcels, takes no more work, leaves the topics, closes the
+    /// endpoint and the database, and frees the profile. A part that hangs does not keep the later parts from
+    /// stopping.
     ///
     /// # Errors
     /// [`StopError`] for the first part that did not stop cleanly.
@@ -172,10 +172,13 @@ impl Node {
         let topics = timeout_at(before_closing, self.engine.shutdown())
             .await
             .map_err(late("a topic"));
-        let network = timeout_at(before_closing, self.ports.network.shutdown())
-            .await
-            .map_err(late("the network"));
-        let store = match timeout_at(end, self.ports.store.close()).await {
+        // Side by side, because the parcels may have taken the time that goodbyes need.
+        let (network, store) = tokio::join!(
+            timeout_at(end, self.ports.network.shutdown()),
+            timeout_at(end, self.ports.store.close()),
+        );
+        let network = network.map_err(late("the network"));
+        let store = match store {
             Ok(closed) => closed.map_err(StopError::Store),
             Err(elapsed) => Err(late("the database")(elapsed)),
         };
