@@ -52,6 +52,10 @@ const TOPICS: [(&str, std::ops::Range<usize>); 3] =
     [("family", 1..4), ("club", 4..8), ("work", 8..11)];
 const PEOPLE: usize = 11;
 
+/// The topics and talks of the first node, and of each other one.
+const MAILBOXES_OF_FIRST: usize = TOPICS.len() + PEOPLE - 1;
+const MAILBOXES_OF_OTHER: usize = 2;
+
 /// What each of the three others in the family writes in a busy week.
 const POSTS_EACH: usize = 200;
 const PICTURES_EACH: usize = 7;
@@ -174,7 +178,7 @@ pub(super) async fn measure(options: Options) -> anyhow::Result<Report> {
         seconds(answers_after),
         (stage.count_bytes().await? - before) / 1e6
     ));
-    deposit_and_kill(&mut stage.nodes[0]).await?;
+    deposit_and_kill(&mut stage.nodes[0], MAILBOXES_OF_FIRST).await?;
 
     let window = Duration::from_secs(options.seconds);
     measure_day(&mut stage, [&plain, &with_dht], window, &mut report).await?;
@@ -220,42 +224,55 @@ async fn write_week(nodes: &mut [Kukuri], family: &TopicName) -> anyhow::Result<
     let (reader, others) = nodes.split_at_mut(1);
     let (writers, others) = others.split_at_mut(TOPICS[0].1.len());
     reader[0].kill();
-    try_join_all(others.iter_mut().map(deposit_and_kill)).await?;
+    let deposit = |node| deposit_and_kill(node, MAILBOXES_OF_OTHER);
+    try_join_all(others.iter_mut().map(deposit)).await?;
 
     let pictures = fs::read_dir(PICTURES)?.map(|file| Ok(file?.path()));
     let mut pictures = pictures.collect::<anyhow::Result<Vec<PathBuf>>>()?;
     pictures.sort();
-    let mut posts = Vec::new();
-    for (writer, pictures) in writers.iter().zip(pictures.chunks(PICTURES_EACH)) {
-        for number in 0..POSTS_EACH {
-            let text = format!("{number}: we are on our way, and will be there at about six");
-            posts.push(writer.post(family, &text).await?);
-        }
-        for picture in pictures {
-            let picture = picture.to_string_lossy();
-            run(
-                writer,
-                &["post", family.as_str(), "look", "--attach", &picture],
-            )
-            .await?;
-        }
-        // This waits for the small copies, which the kill would cut short.
-        writer.client()?.flush_mailbox(family, 3_000).await?;
-    }
-    try_join_all(writers.iter_mut().map(deposit_and_kill)).await?;
+    let shares = writers.iter().zip(pictures.chunks(PICTURES_EACH));
+    let writing = shares.map(|(writer, pictures)| write_share(writer, family, pictures));
+    let posts = try_join_all(writing).await?.concat();
+    try_join_all(writers.iter_mut().map(deposit)).await?;
     Ok(posts)
 }
 
-/// Waits until all mailboxes of a node are as wanted.
+/// Writes one person's part of the week. Returns the posts without a picture.
+async fn write_share(
+    writer: &Kukuri,
+    family: &TopicName,
+    pictures: &[PathBuf],
+) -> anyhow::Result<Vec<EventId>> {
+    let mut posts = Vec::new();
+    for number in 0..POSTS_EACH {
+        let text = format!("{number}: we are on our way, and will be there at about six");
+        posts.push(writer.post(family, &text).await?);
+    }
+    for picture in pictures {
+        let picture = picture.to_string_lossy();
+        run(
+            writer,
+            &["post", family.as_str(), "look", "--attach", &picture],
+        )
+        .await?;
+    }
+    // This waits for the small copies, which the kill would cut short.
+    writer.client()?.flush_mailbox(family, 3_000).await?;
+    Ok(posts)
+}
+
+/// Waits until all mailboxes of a node are as wanted. A node that starts does not list all `count` at once.
 async fn wait_for_all(
     node: &Kukuri,
+    count: usize,
     is_wanted: fn(&MailboxView) -> bool,
     limit: Duration,
 ) -> anyhow::Result<()> {
     let look = || async {
         let topics = node.client()?.topics().await?;
-        let mut mailboxes = topics.iter().filter_map(|topic| topic.mailbox.as_deref());
-        Ok(mailboxes.all(is_wanted).then_some(()))
+        let mailboxes = topics.iter().filter_map(|topic| topic.mailbox.as_deref());
+        let wanted = mailboxes.filter(|mailbox| is_wanted(mailbox));
+        Ok((wanted.count() == count).then_some(()))
     };
     eventually(limit, look).await
 }
@@ -266,12 +283,12 @@ fn is_read(mailbox: &MailboxView) -> bool {
 }
 
 /// Brings all parcels of a node to the relays. Each start allows a new burst, which saves minutes of waiting.
-async fn deposit_and_kill(node: &mut Kukuri) -> anyhow::Result<()> {
+async fn deposit_and_kill(node: &mut Kukuri, mailboxes: usize) -> anyhow::Result<()> {
     let started = Instant::now();
     loop {
-        let read = wait_for_all(node, is_read, post_limit()).await;
+        let read = wait_for_all(node, mailboxes, is_read, post_limit()).await;
         read.context("the mailboxes are not read")?;
-        let is_done = wait_for_all(node, is_ready, BURST).await.is_ok();
+        let is_done = wait_for_all(node, mailboxes, is_ready, BURST).await.is_ok();
         if !is_done && started.elapsed() > post_limit() {
             anyhow::bail!("parcels still wait:\n{}", run(node, &["status"]).await?);
         }
@@ -293,15 +310,14 @@ async fn measure_day(
     let before = stage.count_bytes().await?;
     stage.nodes[0].up().await?;
     let node = &stage.nodes[0];
-    let read = wait_for_all(node, is_ready, post_limit()).await;
+    let read = wait_for_all(node, MAILBOXES_OF_FIRST, is_ready, post_limit()).await;
     read.context("the mailboxes are not read")?;
+    // The receipts that follow a read belong to it, and not to each idle minute.
+    sleep(BURST).await;
     let after_read = stage.count_bytes().await?;
-    let topics = node.client()?.topics().await?;
-    let mailboxes = topics.iter().filter(|topic| topic.mailbox.is_some());
     let read_mb = (after_read - before) / 1e6;
     report.note(format!(
-        "one read of {} mailboxes: {read_mb:.2} MB; {:.2} s of a core, with the node's start",
-        mailboxes.count(),
+        "one read of {MAILBOXES_OF_FIRST} mailboxes: {read_mb:.2} MB; {:.2} s of a core, with the node's start",
         cpu_seconds(node.pid()?)?
     ));
 
