@@ -794,6 +794,7 @@ mod tests {
             "lab_",
             "nostr_",
             "foreign_",
+            "generated_runs_",
         ];
         let has_group = |name: &String| marks.iter().any(|mark| name.starts_with(mark));
         names.retain(|name| !has_group(name) && name != release::FAULTS_TEST);
