@@ -139,12 +139,12 @@ impl RelayError {
     pub fn words(&self) -> Words {
         match self {
             Self::NotAllowed => words!(
-                "it is private or lacks TLS, and `mailbox.allow` does not list it",
-                "非公開のアドレスか TLS なしのため、`mailbox.allow` への追加が必要です"
+                "it is private or lacks TLS, and the setting mailbox.allow does not list it",
+                "非公開のアドレスか TLS なしのため、設定 mailbox.allow への追加が必要です"
             ),
             Self::SwitchedOff => words!(
-                "the network mode `lan` contacts no server",
-                "ネットワークモード `lan` ではサーバーに接続しません"
+                "the network mode \"lan\" contacts no server",
+                "ネットワークモード「lan」ではサーバーに接続しません"
             ),
             Self::Unreachable { detail } => words!(
                 "it cannot be reached ({detail})",

@@ -76,6 +76,8 @@ export const mailboxEn = {
   remove: "Remove",
   missing: (names: readonly string[]) =>
     `${listed(names)} ${names.length === 1 ? "does" : "do"} not use this mailbox.`,
+  unaware: (names: readonly string[]) =>
+    `This device cannot open the messages of ${listed(names)}. They do not know it yet, or it was removed.`,
   waiting: (n: number) =>
     `${grouped(n)} ${n === 1 ? "update waits" : "updates wait"} to be sent. Keep kukuri running.`,
   paused: "Your messages stay out of the mailbox for now.",

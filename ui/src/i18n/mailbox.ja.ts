@@ -73,6 +73,8 @@ export const mailboxJa: typeof mailboxEn = {
   remove: "外す",
   missing: (names) =>
     `${names.map((name) => `${name} さん`).join("、")}は、このメールボックスを使っていません。`,
+  unaware: (names) =>
+    `${names.map((name) => `${name} さん`).join("、")}のメッセージは、この端末では開けません。この端末がまだ知られていないか、トピックから外されています。`,
   waiting: (n) => `${grouped(n)} 件の更新が送信待ちです。kukuri は起動したままにしてください。`,
   paused: "いまは、メッセージをメールボックスに預けません。",
   pauses: {

@@ -1323,6 +1323,51 @@ export type Finding =
     text: string;
   }
   | {
+    "kind": "mailbox_server_works";
+    /** Its host. Its path may be a secret. */
+    host: string;
+    /** How long ago it last answered. */
+    secs: number;
+  }
+  | {
+    "kind": "mailbox_server_untried";
+    /** Its host. */
+    host: string;
+  }
+  | {
+    "kind": "mailbox_server_failed";
+    /** Its host. */
+    host: string;
+    /** How long ago. */
+    secs: number;
+    /** What went wrong. */
+    error: RelayError;
+  }
+  | {
+    "kind": "mailbox_proposed";
+    /** In which topic. */
+    topic: TopicName;
+  }
+  | {
+    "kind": "mailbox_paused";
+    /** That of which topic. */
+    topic: TopicName;
+    /** Why. */
+    pause: MailboxPause;
+  }
+  | {
+    "kind": "mailbox_unused";
+    /** That of which topic. */
+    topic: TopicName;
+    /** Their names, or the first digits of their keys. */
+    people: Array<string>;
+  }
+  | {
+    "kind": "mailbox_parcels_wait";
+    /** How many. */
+    count: number;
+  }
+  | {
     "kind": "app_served";
     /** The host. */
     url: string;
@@ -1368,6 +1413,8 @@ export type FirstLine = {
   is_cut: boolean;
   /** Whether the other person wrote it, and the user has not seen it on this device. */
   is_new: boolean;
+  /** Whether the user wrote it, and it waits in the mailbox of a shared topic. */
+  is_in_mailbox?: boolean;
 };
 
 /** The newest post of a talk that this person has not entered yet. */
@@ -1793,6 +1840,8 @@ export type MailboxView = {
   declined: MailboxProposal | null;
   /** The other members who use none of these relays; `None` until one was read. */
   missing: Array<AuthorView> | null;
+  /** The members who use it and seal nothing for this device. They do not know it yet, or it was removed. */
+  unaware: Array<AuthorView>;
   /** Why posts stay out of it. */
   pause: MailboxPause | null;
   /** The parcels that wait for their turn, at all relays together. */

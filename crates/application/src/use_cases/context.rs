@@ -214,8 +214,13 @@ impl Running {
         );
         tasks.spawn(moves.clone().run().instrument(error_span!("moves")));
         let mailboxes = services.mailbox.clone().map(|services| {
-            let (mailboxes, running) =
-                Mailboxes::start(engine.clone(), ports.clone(), devices.clone(), services);
+            let (mailboxes, running) = Mailboxes::start(
+                engine.clone(),
+                ports.clone(),
+                devices.clone(),
+                talks.clone(),
+                services,
+            );
             tasks.spawn(running.instrument(error_span!("mailbox")));
             mailboxes
         });

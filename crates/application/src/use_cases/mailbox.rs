@@ -27,6 +27,7 @@ use crate::{
     use_cases::{
         devices::Devices,
         mailbox_record::{CHOICES, Choices, TopicChoice},
+        talks::Talks,
     },
     views::TopicEvent,
 };
@@ -69,6 +70,7 @@ impl Mailboxes {
         engine: Engine,
         ports: Ports,
         devices: Devices,
+        talks: Talks,
         services: MailboxServices,
     ) -> (Self, impl Future<Output = ()> + Send + use<>) {
         let (requests, inbox) = mpsc::channel(REQUESTS_CAPACITY);
@@ -77,6 +79,7 @@ impl Mailboxes {
             engine: engine.clone(),
             ports: ports.clone(),
             losses: losses.clone(),
+            talks,
         };
         let driver = Driver::new(jobs, services.relays.clone(), inbox);
         let changed = Arc::new(Notify::new());

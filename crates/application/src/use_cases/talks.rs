@@ -19,7 +19,7 @@ mod resolving;
 mod tests;
 mod to_self;
 
-use std::{cmp::Reverse, sync::Arc};
+use std::{cmp::Reverse, collections::BTreeMap, sync::Arc};
 
 use kukuri_domain::{
     AuthorId, EventId, TopicId, TopicName, UnixMs, limits::ASKED_PER_DAY_MAX, roster::Ticket,
@@ -55,7 +55,7 @@ pub(crate) struct Talks {
     /// Held while a talk is opened or a request answered, so that no person gets two talks.
     opening: Arc<Mutex<()>>,
     /// Held while lines are sent, so that the newest event has the newest lines.
-    sent_lines: Arc<Mutex<first_messages::Sent>>,
+    sent_lines: Arc<Mutex<BTreeMap<TopicId, first_messages::Sent>>>,
 }
 
 impl Talks {

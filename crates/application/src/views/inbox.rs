@@ -132,6 +132,10 @@ pub struct FirstLine {
     pub is_cut: bool,
     /// Whether the other person wrote it, and the user has not seen it on this device.
     pub is_new: bool,
+    /// Whether the user wrote it, and it waits in the mailbox of a shared topic.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
+    pub is_in_mailbox: bool,
 }
 
 /// Why messages stay on this device until their talk opens.

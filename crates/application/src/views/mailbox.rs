@@ -18,6 +18,8 @@ pub struct MailboxView {
     pub declined: Option<MailboxProposal>,
     /// The other members who use none of these relays; `None` until one was read.
     pub missing: Option<Vec<AuthorView>>,
+    /// The members who use it and seal nothing for this device. They do not know it yet, or it was removed.
+    pub unaware: Vec<AuthorView>,
     /// Why posts stay out of it.
     pub pause: Option<MailboxPause>,
     /// The parcels that wait for their turn, at all relays together.

@@ -263,7 +263,9 @@ impl Line {
         let Some(group) = self.find_group(event.author()).await else {
             return;
         };
-        let Parcel { label, contents } = open(&self.key, group, event);
+        let Parcel {
+            label, contents, ..
+        } = open(&self.key, group, event);
         let mut ledger = lock(&self.ledger);
         let sent = Arc::new(Sent {
             by: self.device,

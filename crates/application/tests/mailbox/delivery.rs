@@ -139,6 +139,9 @@ async fn a_removal_arrives_and_the_removed_member_opens_nothing_more() {
             let id = taro.say("anybody there?").await;
             settle().await;
             assert!(!taro.delivery(id).await.is_in_mailbox);
+            let mailbox = taro.mailbox().await;
+            assert_eq!(mailbox.missing, Some(Vec::new()));
+            assert_eq!(mailbox.unaware.len(), 2);
         })
         .await;
     world
@@ -184,7 +187,9 @@ async fn a_talk_begins_through_the_shared_topic_and_then_has_its_relays() {
     let talk = world
         .sit(&mut oma, async |oma| {
             let talk = oma.client().talk(jun.author).await.expect("asked");
-            oma.say_in(&talk.named(), "are you there?").await;
+            let id = oma.say_in(&talk.named(), "are you there?").await;
+            settle().await;
+            assert!(oma.delivery_in(&talk.named(), id).await.is_in_mailbox);
             TopicRef::from(&talk.named())
         })
         .await;
@@ -192,6 +197,12 @@ async fn a_talk_begins_through_the_shared_topic_and_then_has_its_relays() {
         .sit(&mut jun, async |jun| {
             let view = jun.client().talk(oma.author).await.expect("accepted");
             assert_eq!(view.talk.expect("a talk").lines[0].text, "are you there?");
+            jun.say_in(talk.clone(), "in a moment").await;
+            settle().await;
+            let view = jun.client().topic(talk.clone()).await.expect("joined");
+            let lines = view.talk.expect("a talk").lines;
+            let dots = Vec::from_iter(lines.iter().map(|line| line.is_in_mailbox));
+            assert_eq!(dots, [false, true]);
         })
         .await;
 
@@ -214,7 +225,7 @@ async fn a_talk_begins_through_the_shared_topic_and_then_has_its_relays() {
     let texts = world
         .sit(&mut oma, async |oma| oma.texts_in(talk).await)
         .await;
-    assert_eq!(texts, ["are you there?", "now I am"]);
+    assert_eq!(texts, ["are you there?", "in a moment", "now I am"]);
 }
 
 #[tokio::test(start_paused = true)]

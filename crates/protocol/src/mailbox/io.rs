@@ -125,6 +125,8 @@ pub struct Parcel {
     pub label: ParcelLabel,
     /// `None` if it does not open here.
     pub contents: Option<Contents>,
+    /// Whether it opens for nobody.
+    pub is_blank: bool,
 }
 
 /// What parcels have brought beside statements. Nobody has checked the events or the secrets.

@@ -36,8 +36,8 @@ pub(super) struct Shelf {
     /// When a read last ended.
     was_read_ms: Option<u64>,
     pub(super) own: OwnParcels,
-    /// The heads of others that open here, with their expiry.
-    heads: BTreeMap<Address, UnixMs>,
+    /// The heads of others, unless they are blank.
+    heads: BTreeMap<Address, Head>,
     /// The opened parcels that are not taken yet.
     pub(super) waiting: BTreeMap<ParcelId, Waiting>,
     pub(super) due: Vec<Due>,
@@ -45,6 +45,12 @@ pub(super) struct Shelf {
     due_since_ms: u64,
     /// Before this time, receipts alone are no reason to write.
     receipts_at_ms: u64,
+}
+
+#[derive(Debug)]
+struct Head {
+    expires_at: UnixMs,
+    opens_here: bool,
 }
 
 #[derive(Debug)]
@@ -139,7 +145,11 @@ impl Shelf {
 
     /// Keeps a parcel unless a later one of its number has come.
     pub(super) fn add_parcel(&mut self, writer: Address, is_own: bool, parcel: Parcel) {
-        let Parcel { label, contents } = parcel;
+        let Parcel {
+            label,
+            contents,
+            is_blank,
+        } = parcel;
         let key = (writer, label.number);
         if self.read.dates.get(&key) >= Some(&label.created_at) {
             return;
@@ -148,10 +158,14 @@ impl Shelf {
         if is_own {
             self.own
                 .insert(label.number, OwnParcel::new(label, contents.as_ref()));
-        } else if label.number == HEAD && contents.is_some() {
-            self.heads.insert(writer, label.expires_at);
-        } else if label.number == HEAD {
+        } else if label.number == HEAD && is_blank {
             self.heads.remove(&writer);
+        } else if label.number == HEAD {
+            let head = Head {
+                expires_at: label.expires_at,
+                opens_here: contents.is_some(),
+            };
+            self.heads.insert(writer, head);
         }
         self.waiting.remove(&key);
         if let Some(contents) = contents.filter(|_| self.role != Role::Clear) {
@@ -252,13 +266,13 @@ impl Shelf {
         Some((due.max_by_key(|due| due.urgency)?, self.due_since_ms))
     }
 
-    /// The addresses whose heads open here, and were written within the last 28 days.
-    pub(super) fn users(&self, now: Now) -> impl Iterator<Item = Address> {
+    /// The addresses whose heads were written within the last 28 days, each with whether it opens here.
+    pub(super) fn users(&self, now: Now) -> impl Iterator<Item = (Address, bool)> {
         let lives = now.unix.0 + 1..=now.unix.0 + LIFE_MS_MAX;
         let heads = self.heads.iter();
         heads
-            .filter(move |(_, expires_at)| lives.contains(&expires_at.0))
-            .map(|(address, _)| *address)
+            .filter(move |(_, head)| lives.contains(&head.expires_at.0))
+            .map(|(address, head)| (*address, head.opens_here))
     }
 
     /// The events that the relay has given back, sealed for the present devices.

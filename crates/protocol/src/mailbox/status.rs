@@ -41,6 +41,8 @@ pub struct Evidence {
     pub has_log: bool,
     /// The other people who have no head at any relay; `None` until one was read.
     pub missing: Option<BTreeSet<AuthorId>>,
+    /// The other people who have heads, none of which opens here.
+    pub unaware: BTreeSet<AuthorId>,
     /// Why posts stay out of it.
     pub pause: Option<Pause>,
 }
@@ -69,6 +71,14 @@ pub enum RelayState {
 }
 
 impl Evidence {
+    /// Whether an event is in the mailbox, and this person uses it.
+    pub fn waits_for(&self, person: AuthorId, event: EventId) -> bool {
+        let missing = self.missing.as_ref();
+        self.deposited.contains(&event)
+            && missing.is_some_and(|people| !people.contains(&person))
+            && !self.unaware.contains(&person)
+    }
+
     pub(super) fn gather(
         shelves: &BTreeMap<RelayUrl, Shelf>,
         wanted: &Wanted,
@@ -77,37 +87,39 @@ impl Evidence {
     ) -> Self {
         let devices = &wanted.members.devices;
         let mut deposited = BTreeSet::new();
-        let mut missing: Option<BTreeSet<AuthorId>> = None;
+        // The people with a head, and whether any of theirs opens here.
+        let mut users = BTreeMap::<AuthorId, bool>::new();
+        let mut was_read = false;
         let is_evidence = |shelf: &&Shelf| shelf.role == Role::Use && shelf.is_known(now);
         for shelf in shelves
             .values()
             .filter(is_evidence)
             .filter(|_| wanted.members.is_in)
         {
-            let users = shelf
-                .users(now)
-                .filter_map(|address| devices.get(addresses.get(&address)?));
-            let users = BTreeSet::from_iter(users.flat_map(|device| &device.others));
-            let everybody = || {
-                devices
-                    .values()
-                    .flat_map(|it| it.others.iter().copied())
-                    .collect()
-            };
-            missing
-                .get_or_insert_with(everybody)
-                .retain(|person| !users.contains(person));
-            if !users.is_empty() || !Safeguard::RequireAnotherHead.is_on() {
+            was_read = true;
+            let mut has_reader = false;
+            for (address, opens_here) in shelf.users(now) {
+                let device = addresses.get(&address).and_then(|id| devices.get(id));
+                for person in device.into_iter().flat_map(|device| &device.others) {
+                    *users.entry(*person).or_default() |= opens_here;
+                    has_reader |= opens_here;
+                }
+            }
+            if has_reader || !Safeguard::RequireAnotherHead.is_on() {
                 let events = shelf.deposited(wanted, now);
                 deposited.extend(events.filter(|id| wanted.get(*id).is_some()));
             }
         }
+        let everybody = devices.values().flat_map(|it| it.others.iter().copied());
+        let missing = everybody.filter(|person| !users.contains_key(person));
+        let unaware = users.iter().filter(|(_, opens_here)| !**opens_here);
         let mut statements = wanted.events.iter().filter(|event| event.is_statement());
         Self {
             has_log: !deposited.is_empty()
                 && statements.all(|event| deposited.contains(&event.id())),
             deposited: Arc::new(deposited),
-            missing,
+            missing: was_read.then(|| missing.collect()),
+            unaware: unaware.map(|(person, _)| *person).collect(),
             pause: wanted.pause,
         }
     }
@@ -126,7 +138,9 @@ impl Evidence {
     }
 
     pub(super) fn differs_in_status(&self, before: &Self) -> bool {
-        self.missing != before.missing || self.pause != before.pause
+        self.missing != before.missing
+            || self.unaware != before.unaware
+            || self.pause != before.pause
     }
 }
 

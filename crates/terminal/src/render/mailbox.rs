@@ -11,10 +11,7 @@ use std::collections::BTreeMap;
 use kukuri_application::{
     catalogue::findings::explain_pause,
     ports::RelayError,
-    views::{
-        MailboxPause, MailboxProposal, MailboxRelay, MailboxRelayState, MailboxView, TopicView,
-        UnfitRelay,
-    },
+    views::{MailboxProposal, MailboxRelay, MailboxRelayState, MailboxView, TopicView, UnfitRelay},
 };
 use kukuri_domain::{UnixMs, limits::PARCEL_EVENTS_BYTES_MAX, mailbox::RelayUrl};
 use kukuri_node::size::size_text;
@@ -358,10 +355,7 @@ fn list_obstacles(mailbox: &MailboxView) -> Vec<String> {
 
 /// The pause, the members who do not use the mailbox, and the parcels that wait.
 fn list_shortfalls(mailbox: &MailboxView) -> Vec<String> {
-    // A restored device cannot open the heads of the others before they have sealed for it.
-    let is_known = mailbox.pause != Some(MailboxPause::Restored);
-    let missing = mailbox.missing.as_deref().filter(|_| is_known);
-    let missing = match missing.unwrap_or_default() {
+    let missing = match mailbox.missing.as_deref().unwrap_or_default() {
         [] => None,
         [one] => Some(say!(
             "{who} does not use this mailbox",
@@ -374,7 +368,19 @@ fn list_shortfalls(mailbox: &MailboxView) -> Vec<String> {
             who = people(several)
         )),
     };
-    let all = [describe_pause(mailbox), missing, describe_waiting(mailbox)];
+    let unaware = (!mailbox.unaware.is_empty()).then(|| {
+        say!(
+            "this device cannot open the messages of {who}: they do not know it yet, or it was removed",
+            "{who} さんのメッセージは、この端末では開けません。この端末がまだ知られていないか、トピックから外されています",
+            who = people(&mailbox.unaware)
+        )
+    });
+    let all = [
+        describe_pause(mailbox),
+        missing,
+        unaware,
+        describe_waiting(mailbox),
+    ];
     all.into_iter().flatten().collect()
 }
 

@@ -10,6 +10,7 @@ use kukuri_domain::EventId;
 
 use super::{Layout, NAME_COLUMNS, Render, layout::TextArea};
 use crate::{
+    delivery::in_the_mailbox,
     language::say,
     profile_flags::ProfileFlags,
     quoting::{column, name_or_id},
@@ -20,7 +21,7 @@ use crate::{
 const COLUMNS: usize = 80;
 
 impl<Tz: TimeZone> Render<Tz> {
-    /// A message whose post is not here yet, in the form of a post. It has no mark of delivery.
+    /// A message whose post is not here yet, in the form of a post. Nobody confirms it.
     pub fn first_line(&self, line: &FirstLine, columns: usize) -> String {
         let time = self.local(line.at).map_or_else(
             || "--:--".to_owned(),
@@ -40,6 +41,9 @@ impl<Tz: TimeZone> Render<Tz> {
                 "… (the rest comes when the talk opens)",
                 "…（続きは会話が始まると届きます）"
             );
+        }
+        if line.is_in_mailbox {
+            content += &format!(" · {}", in_the_mailbox());
         }
         if line.files > 0 {
             content += &say!(

@@ -11,6 +11,7 @@ export const NO_MAILBOX: MailboxView = {
   proposal: null,
   declined: null,
   missing: null,
+  unaware: [],
   pause: null,
   waiting: 0,
   has_log: false,

@@ -189,6 +189,7 @@ function Summary({ mailbox }: { mailbox: MailboxView }) {
   const p = t.mailbox;
   const pause = pauseOf(mailbox);
   const missing = (mailbox.missing ?? []).map((author) => isolated(nameOf(author)));
+  const unaware = mailbox.unaware.map((author) => isolated(nameOf(author)));
   return (
     <>
       {pause === null ? (
@@ -199,6 +200,11 @@ function Summary({ mailbox }: { mailbox: MailboxView }) {
       {missing.length === 0 ? null : (
         <Notice kind="info">
           <Told text={p.missing(missing)} />
+        </Notice>
+      )}
+      {unaware.length === 0 ? null : (
+        <Notice kind="warn">
+          <Told text={p.unaware(unaware)} />
         </Notice>
       )}
       {mailbox.waiting === 0 ? null : (

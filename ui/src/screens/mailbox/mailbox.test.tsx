@@ -235,3 +235,27 @@ it("both people of a talk that has not opened are told to meet once", async () =
   expect(sentence()).toBeNull();
   screen.getByText(/talk opens when you and/);
 });
+
+it("a first line gets the dot once it is in the mailbox", async () => {
+  const { mock } = await openWith(ON, KEN_TALK);
+  const { ken } = familyOf(mock.world);
+  const at = new Date().toISOString();
+  const line = { id: null, author: ken, at, text: "hi", files: 0, is_cut: false, is_new: false };
+  const talk = { with: ken, has_come: null, is_over: false, words: null };
+  const dot = () => document.querySelector(".first-lines .reach-dot");
+  change(mock, KEN_TALK, { standing: "waiting", talk: { ...talk, lines: [line] } });
+  screen.getByText("hi");
+  expect(dot()).toBeNull();
+  change(mock, KEN_TALK, { talk: { ...talk, lines: [{ ...line, is_in_mailbox: true }] } });
+  expect(dot()).not.toBeNull();
+});
+
+it("says whose messages this device cannot open", async () => {
+  const app = await openWith(ON);
+  const unaware = { ...ON, unaware: [familyOf(app.mock.world).ken] };
+  change(app.mock, FAMILY, { mailbox: unaware });
+  await openDialog(app);
+  await waitFor(() =>
+    expect(screen.getByRole("dialog")).toHaveTextContent(/cannot open the messages of .?Ken/),
+  );
+});

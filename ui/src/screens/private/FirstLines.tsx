@@ -1,6 +1,7 @@
 // The messages of a talk whose posts are not here yet, as bubbles. They have no tick: nobody confirms them.
 import { useEffect, useState } from "react";
 import { Button } from "../../components/Button";
+import { ReachSign } from "../../components/signs/DeliveryMark";
 import { linesOf } from "../../domain/first-lines";
 import { langOf } from "../../domain/language";
 import { nameOf } from "../../domain/names";
@@ -101,9 +102,12 @@ function Line({ line, onChange }: LineProps) {
         </p>
         {line.is_cut ? <span className="help">{t.reading.restFollows}</span> : null}
         {files > 0 ? <span className="help">{t.reading.filesFollow}</span> : null}
-        <time className="stamp help" dateTime={line.at}>
-          {day + clock(at, language)}
-        </time>
+        <span className="stamp help">
+          <time dateTime={line.at}>{day + clock(at, language)}</time>
+          {line.is_in_mailbox === true ? (
+            <ReachSign reach="mailbox" label={t.mailbox.delivery.mark} />
+          ) : null}
+        </span>
       </div>
       {id === null || !isOwn ? null : (
         <p className="line-actions">

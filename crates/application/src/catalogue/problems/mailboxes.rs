@@ -55,8 +55,8 @@ remedies! {
     /// A remedy that concerns mailboxes.
     MailboxRemedy {
         ChooseOtherRelay =>
-            "try again later, or name another server",
-            "あとでもう一度試すか、別のサーバーを指定してください";
+            "check the address and the connection, or name another server",
+            "アドレスと接続を確かめるか、別のサーバーを指定してください";
         DropRelayFirst =>
             "remove a server from a mailbox first",
             "先に、メールボックスからサーバーを 1 台外してください";

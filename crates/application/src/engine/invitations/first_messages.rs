@@ -104,6 +104,11 @@ impl Sealed {
             gone,
         }
     }
+
+    /// Oldest first.
+    pub(crate) fn lines(&self) -> &[Line] {
+        &self.lines
+    }
 }
 
 /// Reads an opened seal. Returns `None` for a ticket, and for a message beyond the limits.

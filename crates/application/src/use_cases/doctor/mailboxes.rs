@@ -9,7 +9,7 @@ use kukuri_domain::UnixMs;
 use super::Outcome;
 use crate::{
     catalogue::findings::Finding,
-    views::{AuthorView, MailboxPause, MailboxRelay, MailboxRelayState, TopicView},
+    views::{AuthorView, MailboxRelay, MailboxRelayState, TopicView},
 };
 
 /// One outcome for each relay, then those of the topics. Empty without a mailbox or a proposal.
@@ -34,8 +34,7 @@ pub(super) fn judge(topics: &[TopicView], now: UnixMs) -> Vec<Outcome> {
             of_topics.push(Outcome::warn(Finding::MailboxPaused { topic, pause }));
         }
         let people = Vec::from_iter(mailbox.missing.iter().flatten().map(name_of));
-        // A restored device cannot open the heads of the others before they have sealed for it.
-        if !people.is_empty() && mailbox.pause != Some(MailboxPause::Restored) {
+        if !people.is_empty() {
             let topic = topic();
             of_topics.push(Outcome::ok(Finding::MailboxUnused { topic, people }));
         }

@@ -9,6 +9,7 @@ use std::{
 
 use kukuri_domain::{
     DeviceId, EventId, SignedEvent, TopicId,
+    event::INVITATION_KIND,
     limits::{MAILBOX_BYTES_MAX, PARCEL_RECEIPTS_MAX},
     mailbox::{RelayUrl, SMALL_COPY_KIND, SmallCopy, Tweak},
     topic::GroupId,
@@ -23,7 +24,10 @@ use crate::{
     Failure,
     engine::{Engine, Ports, Stopped},
     ports::{Identity, OwnEvents, StoreError},
-    use_cases::mailbox_record::{CHOICES, OUTCOMES, TopicChoice},
+    use_cases::{
+        mailbox_record::{CHOICES, OUTCOMES, TopicChoice},
+        talks::Talks,
+    },
     views::{Changed, NodeEvent, TopicEvent},
 };
 
@@ -32,6 +36,7 @@ pub(super) struct Jobs {
     pub(super) engine: Engine,
     pub(super) ports: Ports,
     pub(super) losses: Arc<Losses>,
+    pub(super) talks: Talks,
 }
 
 impl Jobs {
@@ -177,24 +182,32 @@ impl Jobs {
         Ok(orphans.map(SmallCopy::id).collect())
     }
 
-    /// Makes screens read the delivery of these events again.
+    /// Makes screens read the delivery of these events again, and that of the first lines in them.
     pub(super) async fn announce_dots(self, id: TopicId, events: Vec<EventId>) {
-        let Some(topic) = self.engine.topic(&id) else {
-            return;
-        };
-        match self.ports.store.get(id, events).await {
-            Ok(events) => {
-                for stored in events
-                    .into_iter()
-                    .filter(|it| it.event.kind() != SMALL_COPY_KIND)
-                {
-                    let id = stored.event.id();
-                    let state = stored.state;
-                    topic.announce(TopicEvent::PostState { id, state });
-                }
+        let announcing = async {
+            for (talk, posts) in self.talks.list_posts_sent_in(&events).await? {
+                self.announce_states(talk, posts).await?;
+                self.engine.broadcast(NodeEvent::changed(Changed::Inbox));
             }
-            Err(error) => tracing::debug!(%error, "screens do not learn what is in the mailbox"),
+            self.announce_states(id, events).await
+        };
+        if let Err(failure) = announcing.await {
+            tracing::debug!(why = %failure.in_one_line(), "screens do not learn what is in the mailbox");
         }
+    }
+
+    async fn announce_states(&self, id: TopicId, events: Vec<EventId>) -> Result<(), Failure> {
+        let Some(topic) = self.engine.topic(&id) else {
+            return Ok(());
+        };
+        for stored in self.ports.store.get(id, events).await? {
+            if ![SMALL_COPY_KIND, INVITATION_KIND].contains(&stored.event.kind()) {
+                let id = stored.event.id();
+                let state = stored.state;
+                topic.announce(TopicEvent::PostState { id, state });
+            }
+        }
+        Ok(())
     }
 
     pub(super) async fn forget_cleared(self, topic: TopicId, relay: RelayUrl) {

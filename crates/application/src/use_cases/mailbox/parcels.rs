@@ -36,8 +36,9 @@ pub async fn open_parcel(reader: &dyn Identity, event: SignedEvent) -> Option<Pa
     // A relay may send anything.
     let event = event.verify().ok()?;
     let writer = event.author();
+    let envelope = Envelope::decode(event.content()).filter(|it| !it.slots.is_empty());
     let mut contents = None;
-    if let Some(envelope) = Envelope::decode(event.content()) {
+    if let Some(envelope) = &envelope {
         for slot in &envelope.slots {
             if let Some(text) = reader.open(&slot.to_nip44(), writer).await {
                 contents = ParcelKey::from_hex(&text).and_then(|key| envelope.open(writer, &key));
@@ -45,5 +46,9 @@ pub async fn open_parcel(reader: &dyn Identity, event: SignedEvent) -> Option<Pa
             }
         }
     }
-    Some(Parcel { label, contents })
+    Some(Parcel {
+        label,
+        contents,
+        is_blank: envelope.is_none(),
+    })
 }

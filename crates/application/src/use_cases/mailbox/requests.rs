@@ -317,6 +317,9 @@ impl Stored {
                 missing.push(self.get_profile(person).await?.author);
             }
         }
+        for person in evidence.unaware {
+            view.unaware.push(self.get_profile(person).await?.author);
+        }
         Ok(MailboxView {
             pause: evidence.pause,
             waiting,

@@ -166,9 +166,12 @@ impl<'a> Deliveries<'a> {
         let now = self.stored.now();
         let ids = events.iter().map(SignedEvent::id).collect();
         let mut receipts = store.receipts(topic, ids, limit).await?;
-        let mailbox = match &self.stored.mailboxes {
-            Some(mailboxes) if !receipts.is_empty() => mailboxes.status(topic).await,
-            _ => None,
+        let (mailbox, first_lines) = match self.node.zip(self.stored.mailboxes.as_ref()) {
+            Some((node, mailboxes)) if !receipts.is_empty() => (
+                mailboxes.status(topic).await,
+                node.talks.list_lines_in_mailbox(topic, mailboxes).await,
+            ),
+            _ => (None, Vec::new()),
         };
         let deposited = mailbox.map(|it| it.evidence.deposited).unwrap_or_default();
         let mut all = BTreeMap::new();
@@ -179,7 +182,8 @@ impl<'a> Deliveries<'a> {
             let files = event.files().into_iter().map(|file| file.id);
             let keys = BTreeSet::from_iter(files.map(|file| FileKey { topic, file }));
             let mut held = Held {
-                is_in_mailbox: deposited.contains(&event.id()),
+                is_in_mailbox: deposited.contains(&event.id())
+                    || first_lines.iter().any(|line| line.at == event.order().at()),
                 ..Held::default()
             };
             let Some(library) = self.stored.library.as_ref().filter(|_| !keys.is_empty()) else {

@@ -4,7 +4,7 @@
 
 use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
-use kukuri_domain::{EventId, TopicId, TopicName, UnixMs};
+use kukuri_domain::{AuthorId, EventId, TopicId, TopicName, UnixMs};
 use tokio::{sync::Notify, time::sleep};
 
 use super::{JoinedTalk, Talks};
@@ -12,11 +12,11 @@ use crate::{
     Failure,
     engine::invitations::{
         Talk,
-        first_messages::{LINES_MAX, Line, Noted, Sealed, noted},
+        first_messages::{LINES_MAX, Line, Noted, Sealed, noted, post_at},
         waiting_lines::waiting_in,
     },
     ports::Page,
-    use_cases::{devices::Devices, preferences::json},
+    use_cases::{devices::Devices, mailbox::Mailboxes, preferences::json},
     views::{Hold, TopicEvent},
 };
 
@@ -29,9 +29,14 @@ const RECHECK: Duration = Duration::from_secs(60);
 /// The newest own posts of a talk among which its first lines are looked for.
 const POSTS_READ_MAX: u32 = 1_000;
 
-/// What was sent for each talk, with the end of the request that it followed. After a restart it goes once
-/// more, which the receiver does not notice.
-pub(super) type Sent = BTreeMap<TopicId, (UnixMs, Sealed)>;
+/// What was last sent for a talk. After a restart it goes once more, which the receiver does not notice.
+pub(super) struct Sent {
+    to: AuthorId,
+    /// The end of the request that it followed, and the lines.
+    message: (UnixMs, Sealed),
+    /// Its event in each shared topic.
+    events: Vec<(TopicId, EventId)>,
+}
 
 /// For each talk, the newest event with lines that its listeners have heard of.
 type Announced = BTreeMap<TopicId, EventId>;
@@ -91,6 +96,46 @@ impl Talks {
         let is_over_limit = lines.len() > LINES_MAX || !lines.iter().all(Line::is_whole);
         let hold = self.hold_for(joined.talk.person, devices).await?;
         Ok(hold.or(is_over_limit.then_some(Hold::OverLimit)))
+    }
+
+    /// The own lines of a talk that wait whole in a shared topic's mailbox, where the other person looks.
+    pub(crate) async fn list_lines_in_mailbox(
+        &self,
+        talk: TopicId,
+        mailboxes: &Mailboxes,
+    ) -> Vec<Line> {
+        let sent = self.sent_lines.lock().await;
+        let Some(sent) = sent.get(&talk) else {
+            return Vec::new();
+        };
+        for (topic, event) in &sent.events {
+            let status = mailboxes.status(*topic).await;
+            if status.is_some_and(|it| it.evidence.waits_for(sent.to, *event)) {
+                let lines = sent.message.1.lines().iter();
+                return lines.filter(|line| line.is_whole()).cloned().collect();
+            }
+        }
+        Vec::new()
+    }
+
+    /// For each talk whose lines are in one of these events, the own posts among the lines.
+    pub(crate) async fn list_posts_sent_in(
+        &self,
+        events: &[EventId],
+    ) -> Result<Vec<(TopicId, Vec<EventId>)>, Failure> {
+        let store = self.ports.store.as_ref();
+        let mut talks = Vec::new();
+        for (talk, sent) in self.sent_lines.lock().await.iter() {
+            if sent.events.iter().any(|(_, id)| events.contains(id)) {
+                let mut posts = Vec::new();
+                for line in sent.message.1.lines() {
+                    let post = post_at(store, self.me(), *talk, self.me(), line.at).await?;
+                    posts.extend(post.map(|order| order.id));
+                }
+                talks.push((*talk, posts));
+            }
+        }
+        Ok(talks)
     }
 
     /// Returns whether a lost device holds any lines back.
@@ -166,23 +211,26 @@ impl Talks {
         let (lines, gone) = self.own_lines(talk).await?;
         let nothing = Sealed::new(talk.topic, Vec::new(), Vec::new());
         let mut message = (until, Sealed::new(talk.topic, lines, gone.clone()));
-        if message.1 == nothing || sent.get(&talk.topic) == Some(&message) {
+        let last = sent.get(&talk.topic).map(|last| &last.message);
+        if message.1 == nothing || last == Some(&message) {
             return Ok(None);
         }
         let hold = self.hold_for(talk.person, devices).await?;
         if hold.is_some() {
             // A deletion has no text, so it still goes.
             message.1 = Sealed::new(talk.topic, Vec::new(), gone);
-            if message.1 == nothing || sent.get(&talk.topic) == Some(&message) {
+            if message.1 == nothing || last == Some(&message) {
                 return Ok(hold);
             }
         }
         let text = json(&message.1)?;
         let carriers = self.carriers().await?.private_for_talk(talk.person);
+        let mut events = Vec::new();
         for carrier in &carriers {
             let topic = &carrier.topic;
             topic.look_at();
-            topic.send_invite(talk.person, &text, until).await?;
+            let posted = topic.send_invite(talk.person, &text, until).await?;
+            events.push((topic.keys().id, posted.event.id()));
             // The other devices of this person are not in the talk yet, and need a seal of their own.
             if joined.is_waiting() && carrier.has_several_devices(self.me()) {
                 let copy = topic.send_invite(self.me(), &text, until).await?;
@@ -190,8 +238,16 @@ impl Talks {
                 notes.take_first_message(&copy.event, topic.keys()).await?;
             }
         }
-        if !carriers.is_empty() {
-            sent.insert(talk.topic, message);
+        if !events.is_empty() {
+            let to = talk.person;
+            sent.insert(
+                talk.topic,
+                Sent {
+                    to,
+                    message,
+                    events,
+                },
+            );
         }
         Ok(hold)
     }

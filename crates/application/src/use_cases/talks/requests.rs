@@ -112,6 +112,15 @@ impl Running {
                 talk.is_over = joined.is_over();
                 talk.has_lost_device = joined.has_lost_device();
                 talk.hold = Box::pin(self.talks.hold_of(joined, &self.devices)).await?;
+                if let Some(mailboxes) = &self.stored.mailboxes {
+                    let sent = self.talks.list_lines_in_mailbox(topic.id, mailboxes).await;
+                    for line in &mut talk.lines {
+                        line.is_in_mailbox = line.author.pubkey == self.stored.profile.author
+                            && sent
+                                .iter()
+                                .any(|it| it.at == line.at && it.text == line.text);
+                    }
+                }
                 if let Some((group, invite)) = joined.unanswered_invite() {
                     talk.words = Some(self.stored.safety_words.get(group, invite).await?);
                 }

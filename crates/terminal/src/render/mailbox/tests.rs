@@ -169,15 +169,14 @@ fn a_sync_is_in_step_only_with_servers_that_have_everything() {
 }
 
 #[test]
-fn a_restored_device_calls_nobody_missing() {
+fn a_device_says_whose_parcels_it_cannot_open() {
     let mailbox = MailboxView {
-        pause: Some(MailboxPause::Restored),
-        missing: Some(vec![person("taro")]),
+        unaware: vec![person("taro")],
         ..on(vec![ready("one.example")])
     };
     let shown = not_deposited(&mailbox);
     assert!(
-        shown.contains("was restored") && !shown.contains("taro"),
+        shown.contains("cannot open the messages of taro"),
         "{shown}"
     );
 }

@@ -44,6 +44,7 @@ fn paused(pause: MailboxPause) -> MailboxView {
         proposal: Some(proposal.clone()),
         declined: Some(proposal),
         missing: Some(vec![author(None)]),
+        unaware: vec![author(None)],
         pause: Some(pause),
         waiting: 1,
         has_log: true,

@@ -228,6 +228,7 @@ impl Stored {
             files: line.files,
             is_cut: line.is_cut,
             is_new: false,
+            is_in_mailbox: false,
         })
     }
 }
