@@ -7,13 +7,12 @@ mod words;
 use std::net::IpAddr;
 
 use kukuri_domain::TopicName;
-use kukuri_protocol::membership::Standing;
+use kukuri_protocol::{mailbox::Pause as MailboxPause, membership::Standing};
 use serde::{Deserialize, Serialize};
 
 use crate::{
     catalogue::{Words, causes::Cause},
     ports::{Reason, RelayError},
-    views::MailboxPause,
 };
 
 pub use words::explain_pause;

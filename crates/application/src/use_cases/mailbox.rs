@@ -22,7 +22,10 @@ use tokio::{
 
 use crate::{
     Failure,
-    engine::{Engine, Ports, Stopped, invitations::all_talks},
+    engine::{
+        Engine, Ports, Stopped,
+        invitations::{all_talks, first_messages::Line},
+    },
     ports::NostrRelays,
     use_cases::{
         devices::Devices,
@@ -59,6 +62,7 @@ pub(crate) struct Mailboxes {
     ports: Ports,
     services: MailboxServices,
     losses: Arc<Losses>,
+    talks: Talks,
     requests: mpsc::Sender<Request>,
     /// Held during a review, so that the driver gets the latest one last.
     reviewing: Arc<Mutex<()>>,
@@ -79,7 +83,7 @@ impl Mailboxes {
             engine: engine.clone(),
             ports: ports.clone(),
             losses: losses.clone(),
-            talks,
+            talks: talks.clone(),
         };
         let driver = Driver::new(jobs, services.relays.clone(), inbox);
         let changed = Arc::new(Notify::new());
@@ -90,6 +94,7 @@ impl Mailboxes {
             ports,
             services,
             losses,
+            talks,
             requests,
             reviewing: Arc::default(),
         };
@@ -109,6 +114,21 @@ impl Mailboxes {
             .await
             .ok()?;
         status.await.ok()?
+    }
+
+    /// The own lines of a talk that wait whole in a shared topic's mailbox, where the other person looks.
+    pub(crate) async fn list_deposited_lines(&self, talk: TopicId) -> Vec<Line> {
+        let Some(sent) = self.talks.get_sent_lines(talk).await else {
+            return Vec::new();
+        };
+        for (topic, event) in &sent.events {
+            let status = self.status(*topic).await;
+            if status.is_some_and(|it| it.evidence.waits_for(sent.to, *event)) {
+                let lines = sent.lines().iter().filter(|line| line.is_whole());
+                return lines.cloned().collect();
+            }
+        }
+        Vec::new()
     }
 
     /// Waits until a topic, or with `None` every topic, has read its relays and sent what it can, or `patience`

@@ -3,6 +3,7 @@
 use std::fmt;
 
 use kukuri_domain::{TopicName, limits::MAILBOX_DEVICES_MAX, words};
+use kukuri_protocol::mailbox::Pause as MailboxPause;
 
 use crate::{
     catalogue::{
@@ -10,7 +11,6 @@ use crate::{
         findings::{Finding, TopicRoom},
     },
     ports::Reason,
-    views::MailboxPause,
 };
 
 /// Why own posts stay out of a mailbox, as a sentence without its last stop.

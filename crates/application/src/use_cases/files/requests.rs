@@ -3,6 +3,7 @@
 //! What only changes records works without a node; the next one takes it up.
 
 mod keep_topic;
+mod small_copies;
 
 use std::{
     cmp::Reverse,

@@ -204,7 +204,9 @@ impl Running {
     pub(crate) async fn flush_parcels(&self, topic: Option<TopicId>, patience: Duration) {
         if let Some(mailboxes) = &self.stored.mailboxes {
             let began = tokio::time::Instant::now();
-            self.finish_small_copies(patience).await;
+            if let Some(files) = &self.files {
+                files.finish_small_copies(patience).await;
+            }
             let rest = patience.saturating_sub(began.elapsed());
             mailboxes.flush(topic, rest).await;
         }

@@ -166,10 +166,10 @@ impl<'a> Deliveries<'a> {
         let now = self.stored.now();
         let ids = events.iter().map(SignedEvent::id).collect();
         let mut receipts = store.receipts(topic, ids, limit).await?;
-        let (mailbox, first_lines) = match self.node.zip(self.stored.mailboxes.as_ref()) {
-            Some((node, mailboxes)) if !receipts.is_empty() => (
+        let (mailbox, first_lines) = match &self.stored.mailboxes {
+            Some(mailboxes) if !receipts.is_empty() => (
                 mailboxes.status(topic).await,
-                node.talks.list_lines_in_mailbox(topic, mailboxes).await,
+                mailboxes.list_deposited_lines(topic).await,
             ),
             _ => (None, Vec::new()),
         };

@@ -16,7 +16,7 @@ use crate::{
         waiting_lines::waiting_in,
     },
     ports::Page,
-    use_cases::{devices::Devices, mailbox::Mailboxes, preferences::json},
+    use_cases::{devices::Devices, preferences::json},
     views::{Hold, TopicEvent},
 };
 
@@ -30,12 +30,19 @@ const RECHECK: Duration = Duration::from_secs(60);
 const POSTS_READ_MAX: u32 = 1_000;
 
 /// What was last sent for a talk. After a restart it goes once more, which the receiver does not notice.
-pub(super) struct Sent {
-    to: AuthorId,
+#[derive(Clone)]
+pub(crate) struct Sent {
+    pub(crate) to: AuthorId,
     /// The end of the request that it followed, and the lines.
     message: (UnixMs, Sealed),
     /// Its event in each shared topic.
-    events: Vec<(TopicId, EventId)>,
+    pub(crate) events: Vec<(TopicId, EventId)>,
+}
+
+impl Sent {
+    pub(crate) fn lines(&self) -> &[Line] {
+        self.message.1.lines()
+    }
 }
 
 /// For each talk, the newest event with lines that its listeners have heard of.
@@ -98,24 +105,9 @@ impl Talks {
         Ok(hold.or(is_over_limit.then_some(Hold::OverLimit)))
     }
 
-    /// The own lines of a talk that wait whole in a shared topic's mailbox, where the other person looks.
-    pub(crate) async fn list_lines_in_mailbox(
-        &self,
-        talk: TopicId,
-        mailboxes: &Mailboxes,
-    ) -> Vec<Line> {
-        let sent = self.sent_lines.lock().await;
-        let Some(sent) = sent.get(&talk) else {
-            return Vec::new();
-        };
-        for (topic, event) in &sent.events {
-            let status = mailboxes.status(*topic).await;
-            if status.is_some_and(|it| it.evidence.waits_for(sent.to, *event)) {
-                let lines = sent.message.1.lines().iter();
-                return lines.filter(|line| line.is_whole()).cloned().collect();
-            }
-        }
-        Vec::new()
+    /// What this node has last sent for a talk.
+    pub(crate) async fn get_sent_lines(&self, talk: TopicId) -> Option<Sent> {
+        self.sent_lines.lock().await.get(&talk).cloned()
     }
 
     /// For each talk whose lines are in one of these events, the own posts among the lines.
@@ -128,7 +120,7 @@ impl Talks {
         for (talk, sent) in self.sent_lines.lock().await.iter() {
             if sent.events.iter().any(|(_, id)| events.contains(id)) {
                 let mut posts = Vec::new();
-                for line in sent.message.1.lines() {
+                for line in sent.lines() {
                     let post = post_at(store, self.me(), *talk, self.me(), line.at).await?;
                     posts.extend(post.map(|order| order.id));
                 }

@@ -113,7 +113,7 @@ impl Running {
                 talk.has_lost_device = joined.has_lost_device();
                 talk.hold = Box::pin(self.talks.hold_of(joined, &self.devices)).await?;
                 if let Some(mailboxes) = &self.stored.mailboxes {
-                    let sent = self.talks.list_lines_in_mailbox(topic.id, mailboxes).await;
+                    let sent = mailboxes.list_deposited_lines(topic.id).await;
                     for line in &mut talk.lines {
                         line.is_in_mailbox = line.author.pubkey == self.stored.profile.author
                             && sent
