@@ -9,7 +9,7 @@ import { useThread } from "../stores/posts/thread";
 import { useTimeline } from "../stores/posts/timeline";
 import { useTopics } from "../stores/topics/topics";
 import { useView } from "../stores/app/view";
-import { composer, openApp, openMeshLab, postWith, topics } from "../testing/app";
+import { changeTopic, composer, openApp, openMeshLab, postWith, topics } from "../testing/app";
 import { peopleOf } from "./timeline/people";
 import { topicId } from "../ipc/mock/ids";
 
@@ -18,39 +18,24 @@ const row = (name: string | RegExp) => topics().getByRole("button", { name });
 describe("the timeline", () => {
   it("says at its start what is not kept on this device", async () => {
     const { user, mock } = await openApp();
-    const topic = mock.world.topics.get("mesh-lab");
-    if (topic === undefined) throw new Error("there is no such topic");
     await user.click(row(/mesh-lab/));
     await screen.findByText(/13:00 works/);
     expect(screen.queryByText(/not kept on this device/)).toBeNull();
-    act(() => {
-      useTopics.setState(({ topics }) => ({
-        topics: topics.map((one) =>
-          one.name === "mesh-lab" ? { ...one, complete_since: "2026-03-01T12:00:00.000Z" } : one,
-        ),
-      }));
-    });
+    changeTopic(mock, "mesh-lab", { complete_since: "2026-03-01T12:00:00.000Z" });
     expect(await screen.findByText(/This device keeps no posts from before/)).toBeVisible();
   });
 
   it("says above the composer why nothing is fetched", async () => {
-    await openMeshLab();
+    const { mock } = await openMeshLab();
     const full = { reason: "disk_full", since: "2026-03-01T12:00:00.000Z" } as const;
-    const set = (stalled: typeof full | null) => {
-      act(() => {
-        useTopics.setState(({ topics }) => ({
-          topics: topics.map((one) => (one.name === "mesh-lab" ? { ...one, stalled } : one)),
-        }));
-      });
-    };
-    set(full);
+    changeTopic(mock, "mesh-lab", { stalled: full });
     expect(await screen.findByText(/The disk is full: new posts cannot arrive/)).toBeVisible();
-    set(null);
+    changeTopic(mock, "mesh-lab", { stalled: null });
     expect(screen.queryByText(/The disk is full/)).toBeNull();
   });
 
   it("says above the composer that members refuse posts for their time", async () => {
-    await openMeshLab();
+    const { mock } = await openMeshLab();
     const dispute = {
       members: 3,
       ahead_ms: 3_480_000,
@@ -58,11 +43,7 @@ describe("the timeline", () => {
       effect: "refused",
     } as const;
     const clock = { members: 3, dispute, is_synchronised: null };
-    act(() => {
-      useTopics.setState(({ topics }) => ({
-        topics: topics.map((one) => (one.name === "mesh-lab" ? { ...one, clock } : one)),
-      }));
-    });
+    changeTopic(mock, "mesh-lab", { clock });
     const said = "3 people say that your clock is 58 min ahead; they reject your posts";
     expect(await screen.findByText(said)).toBeVisible();
   });

@@ -1,9 +1,10 @@
 // Starts the whole window on a mock, with every store as new, and finds its main parts. For tests
 // only.
-import { render, screen, within } from "@testing-library/react";
+import { act, render, screen, within } from "@testing-library/react";
 import { userEvent } from "@testing-library/user-event";
 import { App } from "../App";
 import { connect } from "../ipc";
+import type { TopicView } from "../ipc/bindings";
 import { newMock, topicId, type Mock, type Scene, type World } from "../ipc/mock";
 import { addFamily, FAMILY } from "../ipc/mock/family";
 import { withIds, type WorldEvent } from "../ipc/mock/world";
@@ -13,6 +14,7 @@ import { useApp } from "../stores/app/app";
 import { applyBatch, listenAnew } from "../stores/app/news";
 import { keep } from "../stores/app/storage";
 import { useView } from "../stores/app/view";
+import { useTopics } from "../stores/topics/topics";
 
 await loadScreens();
 
@@ -128,4 +130,15 @@ export async function openFamily(
   const view = render(<App />);
   await screen.findAllByRole("article");
   return { mock, user, view };
+}
+
+/** Changes a topic on the page and in the mock, from which the page may read it again at any time. */
+export function changeTopic({ world }: Mock, key: string, fields: Partial<TopicView>): void {
+  const topic = world.topics.get(key);
+  if (topic === undefined) throw new Error(`no topic ${key}`);
+  Object.assign(topic, fields);
+  act(() => {
+    const store = useTopics.getState();
+    store.set(store.topics.map((one) => (one.id === topic.id ? { ...one, ...fields } : one)));
+  });
 }

@@ -9,8 +9,7 @@ import { completed } from "../../ipc/mock/conversation";
 import { mockError } from "../../ipc/mock/errors";
 import { FAMILY, familyOf, KEN_TALK } from "../../ipc/mock/family";
 import { IN_USE, NO_MAILBOX, PROPOSED, WORKING } from "../../ipc/mock/mailbox";
-import { useTopics } from "../../stores/topics/topics";
-import { answerWith, applyEvents, argsOf, openFamily } from "../../testing/app";
+import { answerWith, applyEvents, argsOf, changeTopic, openFamily } from "../../testing/app";
 import { en } from "../../i18n/en";
 import { headerMenu } from "../shell/topicMenu";
 
@@ -24,14 +23,6 @@ function viewOf({ topics }: World, key: string): TopicView {
   const topic = topics.get(key);
   if (topic === undefined) throw new Error(`no topic ${key}`);
   return topic;
-}
-
-function change({ world }: Mock, key: string, fields: Partial<TopicView>): void {
-  Object.assign(viewOf(world, key), fields);
-  act(() => {
-    const { topics, set } = useTopics.getState();
-    set(topics.map((one) => (one.id === topicId(key) ? { ...one, ...fields } : one)));
-  });
 }
 
 /** Gives the mock's topic this mailbox without telling the page, and returns it. */
@@ -175,9 +166,9 @@ it("an older node is asked to be updated, and nothing is offered", async () => {
 it("the conversation says why posts stay out, also for a reason that it does not know", async () => {
   const { mock } = await openWith({ ...ON, pause: "lost_device" });
   screen.getByText(/stay out of the mailbox while a lost device/);
-  change(mock, FAMILY, { mailbox: { ...ON, pause: "newer" as never } });
+  changeTopic(mock, FAMILY, { mailbox: { ...ON, pause: "newer" as never } });
   screen.getByText(/stay out of the mailbox for now/);
-  change(mock, FAMILY, { mailbox: { ...NO_MAILBOX, pause: "lost_device" } });
+  changeTopic(mock, FAMILY, { mailbox: { ...NO_MAILBOX, pause: "lost_device" } });
   expect(screen.queryByText(/stay out of the mailbox/)).toBeNull();
 });
 
@@ -225,13 +216,13 @@ it("both people of a talk that has not opened are told to meet once", async () =
   const sentence = () => screen.queryByText(/Open kukuri at the same time as .Ken. once/);
   expect(sentence()).toBeNull();
   const talk = { with: ken, has_come: false, is_over: false, words: null };
-  change(mock, KEN_TALK, { talk });
+  changeTopic(mock, KEN_TALK, { talk });
   expect(sentence()).not.toBeNull();
-  change(mock, KEN_TALK, { standing: "waiting", talk: { ...talk, has_come: null } });
+  changeTopic(mock, KEN_TALK, { standing: "waiting", talk: { ...talk, has_come: null } });
   expect(sentence()).toHaveTextContent("You can write now");
 
   // Ken has said no, so they will have to meet each time.
-  change(mock, FAMILY, { mailbox: { ...ON, missing: [ken] } });
+  changeTopic(mock, FAMILY, { mailbox: { ...ON, missing: [ken] } });
   expect(sentence()).toBeNull();
   screen.getByText(/talk opens when you and/);
 });
@@ -243,17 +234,17 @@ it("a first line gets the dot once it is in the mailbox", async () => {
   const line = { id: null, author: ken, at, text: "hi", files: 0, is_cut: false, is_new: false };
   const talk = { with: ken, has_come: null, is_over: false, words: null };
   const dot = () => document.querySelector(".first-lines .reach-dot");
-  change(mock, KEN_TALK, { standing: "waiting", talk: { ...talk, lines: [line] } });
+  changeTopic(mock, KEN_TALK, { standing: "waiting", talk: { ...talk, lines: [line] } });
   screen.getByText("hi");
   expect(dot()).toBeNull();
-  change(mock, KEN_TALK, { talk: { ...talk, lines: [{ ...line, is_in_mailbox: true }] } });
+  changeTopic(mock, KEN_TALK, { talk: { ...talk, lines: [{ ...line, is_in_mailbox: true }] } });
   expect(dot()).not.toBeNull();
 });
 
 it("says whose messages this device cannot open", async () => {
   const app = await openWith(ON);
   const unaware = { ...ON, unaware: [familyOf(app.mock.world).ken] };
-  change(app.mock, FAMILY, { mailbox: unaware });
+  changeTopic(app.mock, FAMILY, { mailbox: unaware });
   await openDialog(app);
   await waitFor(() =>
     expect(screen.getByRole("dialog")).toHaveTextContent(/cannot open the messages of .?Ken/),
