@@ -5,6 +5,8 @@
 use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
 use kukuri_domain::{AuthorId, EventId, TopicId, TopicName, UnixMs};
+use kukuri_protocol::json::record_key;
+use serde::{Deserialize, Serialize};
 use tokio::{sync::Notify, time::sleep};
 
 use super::{JoinedTalk, Talks};
@@ -15,7 +17,7 @@ use crate::{
         first_messages::{LINES_MAX, Line, Noted, Sealed, noted, post_at},
         waiting_lines::waiting_in,
     },
-    ports::Page,
+    ports::{Page, RecordKey},
     use_cases::{devices::Devices, preferences::json},
     views::{Hold, TopicEvent},
 };
@@ -29,7 +31,21 @@ const RECHECK: Duration = Duration::from_secs(60);
 /// The newest own posts of a talk among which its first lines are looked for.
 const POSTS_READ_MAX: u32 = 1_000;
 
-/// What was last sent for a talk. After a restart it goes once more, which the receiver does not notice.
+/// Expendable: without it the lines go once more, which the receiver does not notice.
+const SENDINGS: RecordKey<BTreeMap<TopicId, Sending>> = record_key("talks/sent-lines").expendable();
+
+/// The events that have the lines of a talk. Otherwise each start would add more, and they would crowd the posts
+/// out of a mailbox.
+#[derive(Serialize, Deserialize)]
+struct Sending {
+    /// Of the lines and of where they went. The record keeps no text, which the user may delete.
+    digest: String,
+    at: UnixMs,
+    until: UnixMs,
+    events: Vec<(TopicId, EventId)>,
+}
+
+/// What was last sent for a talk.
 #[derive(Clone)]
 pub(crate) struct Sent {
     pub(crate) to: AuthorId,
@@ -215,21 +231,7 @@ impl Talks {
                 return Ok(hold);
             }
         }
-        let text = json(&message.1)?;
-        let carriers = self.carriers().await?.private_for_talk(talk.person);
-        let mut events = Vec::new();
-        for carrier in &carriers {
-            let topic = &carrier.topic;
-            topic.look_at();
-            let posted = topic.send_invite(talk.person, &text, until).await?;
-            events.push((topic.keys().id, posted.event.id()));
-            // The other devices of this person are not in the talk yet, and need a seal of their own.
-            if joined.is_waiting() && carrier.has_several_devices(self.me()) {
-                let copy = topic.send_invite(self.me(), &text, until).await?;
-                let notes = self.notes();
-                notes.take_first_message(&copy.event, topic.keys()).await?;
-            }
-        }
+        let events = self.send_once(joined, &message.1, until).await?;
         if !events.is_empty() {
             let to = talk.person;
             sent.insert(
@@ -242,6 +244,59 @@ impl Talks {
             );
         }
         Ok(hold)
+    }
+
+    /// Returns the events that have these lines in the shared topics, and writes them unless they exist.
+    async fn send_once(
+        &self,
+        joined: &JoinedTalk,
+        lines: &Sealed,
+        until: UnixMs,
+    ) -> Result<Vec<(TopicId, EventId)>, Failure> {
+        let talk = &joined.talk;
+        let text = json(lines)?;
+        let carriers = self.carriers().await?.private_for_talk(talk.person);
+        let mut routes = Vec::new();
+        for carrier in &carriers {
+            carrier.topic.look_at();
+            // The other devices of this person are not in the talk yet, and need a seal of their own.
+            let needs_copy = joined.is_waiting() && carrier.has_several_devices(self.me());
+            routes.push((carrier.topic.keys().id, needs_copy));
+        }
+        let digest = blake3::hash(json(&(&text, until, &routes))?.as_bytes()).to_string();
+        let book = &self.ports.book;
+        let now = self.now();
+        let mut earlier = book.record(SENDINGS).await?.unwrap_or_default();
+        if let Some(last) = earlier.remove(&talk.topic)
+            && last.digest == digest
+            && !last.at.is_ahead_of(now)
+        {
+            return Ok(last.events);
+        }
+
+        let mut events = Vec::new();
+        for (carrier, (id, needs_copy)) in carriers.iter().zip(routes) {
+            let topic = &carrier.topic;
+            let posted = topic.send_invite(talk.person, &text, until).await?;
+            events.push((id, posted.event.id()));
+            if needs_copy {
+                let copy = topic.send_invite(self.me(), &text, until).await?;
+                let notes = self.notes();
+                notes.take_first_message(&copy.event, topic.keys()).await?;
+            }
+        }
+        let sending = Sending {
+            digest,
+            at: now,
+            until,
+            events: events.clone(),
+        };
+        let remember = |all: &mut BTreeMap<TopicId, Sending>| {
+            all.retain(|_, one| one.until > now);
+            all.insert(talk.topic, sending);
+        };
+        book.update_record(SENDINGS, remember).await?;
+        Ok(events)
     }
 
     /// All that this person wrote for a talk, and the times of what they deleted.

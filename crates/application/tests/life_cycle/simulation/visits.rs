@@ -489,11 +489,10 @@ impl Simulation {
             for &device in &devices {
                 self.visit(device, Mode::Once).await?;
             }
-            // Only what invariant 35 compares counts as news.
             let is_as_before = |device: &Device| {
                 let old = &before[device];
                 let new = &self.disks[device];
-                old.logs == new.logs && old.epochs == new.epochs && old.posts == new.posts
+                old.logs == new.logs && old.epochs == new.epochs && old.events == new.events
             };
             if round > 1 && devices.iter().all(is_as_before) {
                 return self.check_rounds(&devices, &first);

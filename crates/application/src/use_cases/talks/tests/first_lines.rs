@@ -370,3 +370,25 @@ async fn leaving_a_talk_that_has_not_opened_deletes_its_lines() {
     let waiting = all_waiting(bob.profile.store().as_ref()).await;
     assert!(waiting.expect("read").is_empty());
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_restart_does_not_send_the_same_lines_again() {
+    let hub = Hub::new();
+    let (ann, bob, _cleo) = three(&hub).await;
+    let family = ann.client.topic(name("family")).await.expect("joined").id;
+    let (ann, bob) = asked(&hub, ann, bob).await;
+    let bob = bob.go_away().await;
+    let store = ann.store();
+    let events = async || store.count(family).await.expect("counted");
+
+    let ann = Person::come_back(ann, &hub).await.go_away().await;
+    let before = events().await;
+    let ann = Person::come_back(ann, &hub).await;
+    assert_eq!(events().await, before);
+
+    ann.write("@bob", "three").await;
+    ann.go_away().await;
+    assert_eq!(events().await, before + 1);
+    let bob = Person::come_back(bob, &hub).await;
+    assert_eq!(bob.request().await.lines.len(), 3);
+}
