@@ -119,8 +119,8 @@ pub struct ProfileArgs {
 #[derive(Debug, Subcommand)]
 pub enum Command {
     #[command(about = pick(
-        "Chat in a topic: past posts, new posts and the connected members",
-        "トピックでチャットする。これまでの投稿、新しい投稿、接続中のメンバーを表示する",
+        "Chat in a topic: past messages, new messages and the connected members",
+        "トピックでチャットする。これまでのメッセージ、新しいメッセージ、接続中のメンバーを表示する",
     ))]
     #[command(after_help = JOIN_EXAMPLES)]
     Join {
@@ -170,7 +170,7 @@ pub enum Command {
     },
     #[command(about = pick(
         "Use kukuri in a browser, on this machine or on a phone",
-        "この端末やスマートフォンのブラウザーで kukuri を使う",
+        "このデバイスやスマートフォンのブラウザーで kukuri を使う",
     ))]
     #[command(after_help = web::WEB_EXAMPLES)]
     Web(WebArgs),
@@ -181,33 +181,33 @@ pub enum Command {
     #[command(after_help = POST_EXAMPLES)]
     Post(PostArgs),
     #[command(about = pick(
-        "Print the posts of a topic, oldest first; with --json newest first",
-        "トピックの投稿を古い順に表示する。--json では新しい順",
+        "Print the messages of a topic, oldest first; with --json newest first",
+        "トピックのメッセージを古い順に表示する。--json では新しい順",
     ))]
     #[command(after_help = READ_EXAMPLES)]
     Read {
         #[arg(help = shared::topic())]
         topic: String,
-        #[arg(help = pick("How many of the newest posts to print", "新しいものから何件か"))]
+        #[arg(help = pick("How many of the newest messages to print", "新しいものから何件か"))]
         #[arg(long, value_name = "N", default_value_t = 50, value_parser = clap::value_parser!(u32).range(1..=1000))]
         limit: u32,
         #[arg(help = pick(
-            "Only posts before this one (its id or the first 8 digits, note1..., nevent1...) or \
+            "Only messages before this one (its id or the first 8 digits, note1..., nevent1...) or \
              this time (RFC 3339)",
-            "この投稿（ID かその先頭 8 桁、note1...、nevent1...）か時刻（RFC 3339）より前の投稿だけ",
+            "このメッセージ（ID かその先頭 8 桁、note1...、nevent1...）か時刻（RFC 3339）より前のメッセージだけ",
         ))]
         #[arg(long, value_name = "ID|TIME")]
         before: Option<String>,
         #[arg(help = pick(
-            "Only posts of this author: a name that only one author has, at least 8 digits of the \
+            "Only messages of this author: a name that only one author has, at least 8 digits of the \
              key, npub1... or 'you'",
-            "この投稿者の投稿だけ。一人だけの名前、鍵の先頭 8 桁以上、npub1...、自分なら 'you'",
+            "この投稿者のメッセージだけ。一人だけの名前、鍵の先頭 8 桁以上、npub1...、自分なら 'you'",
         ))]
         #[arg(long, value_name = "AUTHOR")]
         author: Option<String>,
         #[arg(help = pick(
-            "Keep running, and print new posts as they arrive",
-            "動き続けて、新しい投稿が届くたびに表示する",
+            "Keep running, and print new messages as they arrive",
+            "動き続けて、新しいメッセージが届くたびに表示する",
         ))]
         #[arg(long, short)]
         follow: bool,
@@ -218,30 +218,30 @@ pub enum Command {
         #[arg(long, conflicts_with = "circle")]
         all: bool,
         #[arg(help = pick(
-            "With a founder: only the posts of welcomed people, also with --json",
-            "創設者がいるとき、--json でも承認された人の投稿だけを表示する",
+            "With a founder: only the messages of welcomed people, also with --json",
+            "創設者がいるとき、--json でも承認された人のメッセージだけを表示する",
         ))]
         #[arg(long)]
         circle: bool,
     },
     #[command(about = pick(
-        "Print a post with its replies, oldest first",
-        "投稿とその返信を古い順に表示する",
+        "Print a message with its replies, oldest first",
+        "メッセージとその返信を古い順に表示する",
     ))]
     #[command(after_help = THREAD_EXAMPLES)]
     Thread {
         #[arg(help = shared::topic())]
         topic: String,
         #[arg(help = pick(
-            "Any post of the thread: at least the first 8 digits of its id, note1..., nevent1... \
+            "Any message of the thread: at least the first 8 digits of its id, note1..., nevent1... \
              or 'last'",
-            "スレッドの中の投稿どれか。ID の先頭 8 桁以上、note1...、nevent1...、または 'last'（最新の投稿）",
+            "スレッドの中のメッセージどれか。ID の先頭 8 桁以上、note1...、nevent1...、または 'last'（最新のメッセージ）",
         ))]
         id: String,
     },
     #[command(about = pick(
-        "Edit one of your posts; members can still see the first text",
-        "自分の投稿を編集する。メンバーは最初の本文も見られる",
+        "Edit one of your messages; members can still see the first text",
+        "自分のメッセージを編集する。メンバーは最初の本文も見られる",
     ))]
     #[command(after_help = EDIT_EXAMPLES)]
     Edit {
@@ -259,8 +259,8 @@ pub enum Command {
         wait: u64,
     },
     #[command(about = pick(
-        "React to a post with a sign or a short word",
-        "記号か短い言葉で投稿にリアクションする",
+        "React to a message with a sign or a short word",
+        "記号か短い言葉でメッセージにリアクションする",
     ))]
     #[command(after_help = REACT_EXAMPLES)]
     React {
@@ -278,8 +278,8 @@ pub enum Command {
         wait: u64,
     },
     #[command(about = pick(
-        "Quote a post with your comment, in its topic or in another one",
-        "自分の言葉を添えて投稿を引用する。ほかのトピックにも出せる",
+        "Quote a message with your comment, in its topic or in another one",
+        "自分の言葉を添えてメッセージを引用する。ほかのトピックにも出せる",
     ))]
     #[command(after_help = quotes::QUOTE_EXAMPLES)]
     Quote {
@@ -293,8 +293,8 @@ pub enum Command {
         text: Option<String>,
     },
     #[command(about = pick(
-        "Repost a post, in its topic or in another one",
-        "投稿をそのままリポストする。ほかのトピックにも出せる",
+        "Repost a message, in its topic or in another one",
+        "メッセージをそのままリポストする。ほかのトピックにも出せる",
     ))]
     #[command(after_help = quotes::REPOST_EXAMPLES)]
     Repost {
@@ -303,14 +303,14 @@ pub enum Command {
         options: QuoteArgs,
     },
     #[command(about = pick(
-        "Send your own copy of a post, or of one of its files, to another topic",
-        "投稿やそのファイルを、自分の投稿としてほかのトピックに転送する",
+        "Send your own copy of a message, or of one of its files, to another topic",
+        "メッセージやそのファイルを、自分のメッセージとしてほかのトピックに転送する",
     ))]
     #[command(after_help = messages::FORWARD_EXAMPLES)]
     Forward(ForwardArgs),
     #[command(about = pick(
-        "Pin a post in a private topic or as a founder; without a post, list the pinned ones",
-        "非公開トピックで、または創設者として投稿をピン留めする。投稿を省略すると一覧を表示する",
+        "Pin a message in a private topic or as a founder; without a message, list the pinned ones",
+        "非公開トピックで、または創設者としてメッセージをピン留めする。メッセージを省略すると一覧を表示する",
     ))]
     #[command(after_help = messages::PIN_EXAMPLES)]
     Pin(PinArgs),
@@ -321,8 +321,8 @@ pub enum Command {
     #[command(after_help = messages::NOTE_EXAMPLES)]
     Note(NoteArgs),
     #[command(about = pick(
-        "Delete one of your posts, and ask everybody who has it to hide it",
-        "自分の投稿を削除し、持っている人全員に、隠すように頼む",
+        "Delete one of your messages, and ask everybody who has it to hide it",
+        "自分のメッセージを削除し、持っている人全員に、隠すように頼む",
     ))]
     #[command(after_help = DELETE_EXAMPLES)]
     Delete {
@@ -359,9 +359,9 @@ pub enum Command {
         ))]
         topic: Option<String>,
         #[arg(help = pick(
-            "Seconds to wait at the end for a member to receive your posts and values, if no node \
+            "Seconds to wait at the end for a member to receive your messages and values, if no node \
              is running",
-            "ノードが動いていないとき、投稿と値を受け取る人を最後に待つ秒数",
+            "ノードが動いていないとき、メッセージと値を受け取る人を最後に待つ秒数",
         ))]
         #[arg(long, value_name = "SECS", default_value_t = 10)]
         wait: u64,
@@ -389,42 +389,42 @@ pub enum Command {
         not_now: Option<String>,
     },
     #[command(about = pick(
-        "Talk with one person: ask them, or accept their request",
-        "一人の相手と会話する。会話を申し込む、または相手のリクエストを受ける",
+        "Begin a direct message with somebody, or accept their request",
+        "ダイレクトメッセージを始める、または相手のリクエストを受ける",
     ))]
     #[command(after_help = TALK_EXAMPLES)]
     Talk {
         #[arg(help = shared::author())]
         person: String,
         #[arg(help = pick(
-            "Do not ask whether to restart the talk, if they want to",
-            "相手が会話を新しく始めたいときも、確認しない",
+            "Do not ask whether to restart the direct message, if they want to",
+            "相手がダイレクトメッセージを新しく始めたいときも、確認しない",
         ))]
         #[arg(long)]
         yes: bool,
     },
     #[command(about = pick(
-        "Bookmark posts, and find them again",
-        "投稿をブックマークして、あとで見返す",
+        "Bookmark messages, and find them again",
+        "メッセージをブックマークして、あとで見返す",
     ))]
     #[command(subcommand, after_help = bookmarks::BOOKMARK_EXAMPLES)]
     Bookmark(BookmarkCommand),
     #[command(about = pick(
-        "Find posts by their words, in Japanese and English",
-        "日本語や英語の言葉で投稿を探す",
+        "Find messages by their words, in Japanese and English",
+        "日本語や英語の言葉でメッセージを探す",
     ))]
     #[command(after_help = SEARCH_EXAMPLES)]
     Search {
         #[arg(help = pick(
-            "The words to find; a post must contain all of them",
-            "探す言葉。すべてを含む投稿が見つかる",
+            "The words to find; a message must contain all of them",
+            "探す言葉。すべてを含むメッセージが見つかる",
         ))]
         #[arg(required = true, num_args = 1..)]
         words: Vec<String>,
         #[arg(help = pick("Only in this topic", "このトピックだけ"))]
         #[arg(long, value_name = "TOPIC")]
         topic: Option<String>,
-        #[arg(help = pick("How many of the newest posts to print", "新しいものから何件か"))]
+        #[arg(help = pick("How many of the newest messages to print", "新しいものから何件か"))]
         #[arg(long, value_name = "N", default_value_t = 50, value_parser = clap::value_parser!(u32).range(1..=1000))]
         limit: u32,
     },
@@ -442,8 +442,8 @@ pub enum Command {
         author: Option<String>,
     },
     #[command(about = pick(
-        "Hide the posts of an author on your devices; without an author, list the muted ones",
-        "投稿者の投稿を自分の端末で隠す。省略すると、ミュートしている人を表示する",
+        "Hide the messages of an author on your devices; without an author, list the muted ones",
+        "投稿者のメッセージを自分のデバイスで隠す。省略すると、ミュートしている人を表示する",
     ))]
     #[command(after_help = MUTE_EXAMPLES)]
     Mute {
@@ -452,14 +452,14 @@ pub enum Command {
         #[arg(help = pick(
             "Also remove the files that they have posted from this device, as 'kukuri file forget' \
              does",
-            "その人が投稿したファイルも、'kukuri file forget' と同じようにこの端末から破棄する",
+            "その人が投稿したファイルも、'kukuri file forget' と同じようにこのデバイスから破棄する",
         ))]
         #[arg(long, requires = "author")]
         forget_files: bool,
     },
     #[command(about = pick(
-        "Show the posts of a muted author again",
-        "ミュートした人の投稿をまた表示する",
+        "Show the messages of a muted author again",
+        "ミュートした人のメッセージをまた表示する",
     ))]
     #[command(after_help = MUTE_EXAMPLES)]
     Unmute {
@@ -473,14 +473,14 @@ pub enum Command {
     #[command(after_help = community::NEWCOMERS_EXAMPLES)]
     Newcomers(NewcomersArgs),
     #[command(about = pick(
-        "As a host, show the posts of a person to everybody",
-        "ホストとして人を承認し、その投稿を全員に表示する",
+        "As a moderator, show the messages of a person to everybody",
+        "モデレーターとして人を承認し、そのメッセージを全員に表示する",
     ))]
     #[command(after_help = community::LABEL_EXAMPLES)]
     Welcome(LabelArgs),
     #[command(about = pick(
-        "As a host, hide a person or a post from everybody who follows the founder",
-        "ホストとして、創設者を選んでいる全員から人や投稿を隠す",
+        "As a moderator, hide a person or a message from everybody who follows the founder",
+        "モデレーターとして、創設者を選んでいる全員から人やメッセージを隠す",
     ))]
     #[command(after_help = community::LABEL_EXAMPLES)]
     Hide(LabelArgs),
@@ -488,8 +488,8 @@ pub enum Command {
     #[command(hide = true, after_help = topics::TOPIC_EXAMPLES)]
     Topics,
     #[command(about = pick(
-        "Leave a topic; you can still read its posts",
-        "トピックから退出する。投稿は引き続き読める",
+        "Leave a topic; you can still read its messages",
+        "トピックから退出する。メッセージは引き続き読める",
     ))]
     #[command(hide = true, after_help = topics::TOPIC_EXAMPLES)]
     Leave {
@@ -509,8 +509,8 @@ pub enum Command {
     #[command(subcommand, after_help = topics::TOPIC_EXAMPLES)]
     Topic(TopicCommand),
     #[command(about = pick(
-        "Meet a member, exchange posts, values and files, and end",
-        "メンバーに会い、投稿、値、ファイルを交換して終了する",
+        "Meet a member, exchange messages, values and files, and end",
+        "メンバーに会い、メッセージ、値、ファイルを交換して終了する",
     ))]
     #[command(after_help = SYNC_EXAMPLES)]
     Sync {
@@ -523,8 +523,8 @@ pub enum Command {
         #[arg(long, value_name = "SECS", default_value_t = SYNC_WAIT_SECS, value_parser = clap::value_parser!(u64).range(1..=600))]
         wait: u64,
         #[arg(help = pick(
-            "First send your posts again that are dated in the future, with today's time",
-            "先に、日付が未来になっている自分の投稿を、今の時刻で送り直す",
+            "First send your messages again that are dated in the future, with today's time",
+            "先に、日付が未来になっている自分のメッセージを、今の時刻で送り直す",
         ))]
         #[arg(long)]
         resend: bool,
@@ -569,8 +569,8 @@ pub enum Command {
     ))]
     Identity(IdentityArgs),
     #[command(about = pick(
-        "Make a backup: your identity, your topics and all posts in one encrypted file",
-        "バックアップを作る。身元、トピック、すべての投稿を一つの暗号化したファイルに入れる",
+        "Make a backup: your identity, your topics and all messages in one encrypted file",
+        "バックアップを作る。アカウント、トピック、すべてのメッセージを一つの暗号化したファイルに入れる",
     ))]
     #[command(after_help = backup::BACKUP_EXAMPLES)]
     Backup(BackupArgs),
@@ -581,20 +581,20 @@ pub enum Command {
     #[command(after_help = backup::RESTORE_EXAMPLES)]
     Restore(RestoreArgs),
     #[command(about = pick(
-        "Save the keys and posts that can still be read from a damaged database",
-        "壊れたデータベースから、まだ読める鍵と投稿を救出する",
+        "Save the keys and messages that can still be read from a damaged database",
+        "壊れたデータベースから、まだ読める鍵とメッセージを救出する",
     ))]
     #[command(after_help = backup::RESCUE_EXAMPLES)]
     Rescue,
     #[command(about = pick(
         "Delete this profile and its keys from this device",
-        "このプロファイルとその鍵を、この端末から消去する",
+        "このプロファイルとその鍵を、このデバイスから消去する",
     ))]
     #[command(after_help = erase::ERASE_EXAMPLES)]
     Erase(EraseArgs),
     #[command(about = pick(
         "Your devices: add one, list them, remove a lost one",
-        "自分の端末を追加し、一覧にし、なくしたものを外す",
+        "自分のデバイスを追加し、一覧にし、なくしたものを外す",
     ))]
     #[command(subcommand, after_help = devices::DEVICE_EXAMPLES)]
     Device(DeviceCommand),
@@ -676,8 +676,8 @@ pub struct PostArgs {
     ))]
     pub text: Option<String>,
     #[arg(help = pick(
-        "Reply to this post: at least the first 8 digits of its id, note1..., nevent1... or 'last'",
-        "この投稿に返信する。ID の先頭 8 桁以上、note1...、nevent1...、または 'last'（最新の投稿）",
+        "Reply to this message: at least the first 8 digits of its id, note1..., nevent1... or 'last'",
+        "このメッセージに返信する。ID の先頭 8 桁以上、note1...、nevent1...、または 'last'（最新のメッセージ）",
     ))]
     #[arg(long, value_name = "ID")]
     pub reply_to: Option<String>,
@@ -729,9 +729,9 @@ fn socket_address(text: &str) -> Result<SocketAddr, &'static str> {
 const UP_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
         "The node connects to the members of all your topics. It prints a line when a member comes or goes,\n\
-         when the state of a topic changes, and when it has fetched missed posts. Ctrl-C stops it.",
+         when the state of a topic changes, and when it has fetched missed messages. Ctrl-C stops it.",
         "ノードは、参加しているすべてのトピックのメンバーとつながる。メンバーの出入り、トピックの状態の変化、\n\
-         取得した投稿を一行ずつ表示する。Ctrl-C で止まる。",
+         取得したメッセージを一行ずつ表示する。Ctrl-C で止まる。",
     ),
     Examples(&[
         "kukuri up",
@@ -742,18 +742,18 @@ const UP_EXAMPLES: AfterHelp = AfterHelp(&[
 
 const POST_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
-        "When the command ends, the post is on the disk. If no member has received it yet, kukuri will send\n\
+        "When the command ends, the message is on the disk. If no member has received it yet, kukuri will send\n\
          it when your node runs and another member is online.",
-        "コマンドが終わるとき、投稿はディスクに保存されている。まだ誰も受け取っていなければ、\n\
+        "コマンドが終わるとき、メッセージはディスクに保存されている。まだ誰も受け取っていなければ、\n\
          自分のノードが動き、ほかのメンバーがオンラインになったときに送られる。",
     ),
     Text(
         "kukuri scales a large picture down, and takes out where, when and with which camera it was\n\
          taken. A HEIC loses only its location. kukuri asks before it sends a location. Members fetch\n\
-         files from your node, so keep it running until somebody has them. A file has up to 4 GiB.",
+         files from your node, so keep it running until somebody has them. A file has up to 4.2 GB.",
         "大きい画像は縮小し、撮影場所、日時、カメラの情報を取り除く。HEIC からは撮影場所だけを\n\
          取り除く。撮影場所が残るファイルは、送る前に確認する。メンバーはファイルを自分の\n\
-         ノードから取得するので、誰かが受け取るまでノードを動かしておく。ファイルは一つ 4 GiB まで。",
+         ノードから取得するので、誰かが受け取るまでノードを動かしておく。ファイルは一つ 4.2 GB まで。",
     ),
     Examples(&[
         "kukuri topic join lobby",
@@ -768,11 +768,11 @@ const POST_EXAMPLES: AfterHelp = AfterHelp(&[
 
 const READ_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
-        "Before each post, kukuri prints the first digits of its id, which other commands take. The oldest\n\
-         post comes first, so that the newest stands above the prompt; with --json, the newest comes first.\n\
+        "Before each message, kukuri prints the first digits of its id, which other commands take. The oldest\n\
+         message comes first, so that the newest stands above the prompt; with --json, the newest comes first.\n\
          You can still read a topic that you have left.",
-        "投稿の前には ID の先頭が表示される。ほかのコマンドではこれで投稿を指定する。古い投稿から順に表示し、\n\
-         最新の投稿がプロンプトのすぐ上に来る。--json では新しい順になる。退出したトピックも読める。",
+        "メッセージの前には ID の先頭が表示される。ほかのコマンドではこれでメッセージを指定する。古いメッセージから順に表示し、\n\
+         最新のメッセージがプロンプトのすぐ上に来る。--json では新しい順になる。退出したトピックも読める。",
     ),
     Examples(&[
         "kukuri topic join lobby",
@@ -786,9 +786,9 @@ const READ_EXAMPLES: AfterHelp = AfterHelp(&[
 
 const THREAD_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
-        "Before each post, kukuri prints the first digits of its id. For a reply to another reply, it\n\
+        "Before each message, kukuri prints the first digits of its id. For a reply to another reply, it\n\
          also names the author of that reply.",
-        "投稿の前には ID の先頭が表示される。返信への返信には、誰への返信かも表示される。",
+        "メッセージの前には ID の先頭が表示される。返信への返信には、誰への返信かも表示される。",
     ),
     Examples(&[
         "kukuri topic join lobby",
@@ -801,9 +801,9 @@ const THREAD_EXAMPLES: AfterHelp = AfterHelp(&[
 const EDIT_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
         "Members see the new text and the word 'edited'; `kukuri thread` also shows the first text. Versions\n\
-         of kukuri without this command show only the first text. 'last' is your newest post in the topic.",
+         of kukuri without this command show only the first text. 'last' is your newest message in the topic.",
         "メンバーには新しい本文と「編集済み」の印が表示される。最初の本文は `kukuri thread` で見られる。\n\
-         このコマンドのない版の kukuri には最初の本文が表示される。'last' はこのトピックの自分の最新の投稿を指す。",
+         このコマンドのない版の kukuri には最初の本文が表示される。'last' はこのトピックの自分の最新のメッセージを指す。",
     ),
     Examples(&[
         "kukuri topic join lobby",
@@ -830,10 +830,10 @@ const REACT_EXAMPLES: AfterHelp = AfterHelp(&[
 
 const DELETE_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
-        "kukuri hides the text here, and asks everybody who has the post to hide it too (NIP-09). It cannot\n\
-         force them to, and others may have read the post already. 'last' is your newest post in the topic.",
-        "kukuri はここで本文を隠し、投稿を持っている人全員に、隠すように頼む（NIP-09）。強制はできず、\n\
-         すでに読んだ人もいるかもしれない。'last' はこのトピックの自分の最新の投稿を指す。",
+        "kukuri hides the text here, and asks everybody who has the message to hide it too (NIP-09). It cannot\n\
+         force them to, and others may have read the message already. 'last' is your newest message in the topic.",
+        "kukuri はここで本文を隠し、メッセージを持っている人全員に、隠すように頼む（NIP-09）。強制はできず、\n\
+         すでに読んだ人もいるかもしれない。'last' はこのトピックの自分の最新のメッセージを指す。",
     ),
     Examples(&[
         "kukuri topic join lobby",
@@ -844,9 +844,9 @@ const DELETE_EXAMPLES: AfterHelp = AfterHelp(&[
 
 const INBOX_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
-        "Replies to other people in a thread of yours are listed too. Reactions to one post\n\
+        "Replies to other people in a thread of yours are listed too. Reactions to one message\n\
          are one item. Muted authors are left out.",
-        "あなたのいるスレッドで、ほかの人への返信も表示する。一つの投稿へのリアクションは 1 件にまとめる。\n\
+        "あなたのいるスレッドで、ほかの人への返信も表示する。一つのメッセージへのリアクションは 1 件にまとめる。\n\
          ミュートした投稿者は表示しない。",
     ),
     Examples(&[
@@ -865,10 +865,10 @@ const TALK_EXAMPLES: AfterHelp = AfterHelp(&[
          誰かに申し込んだことは見えますが、相手は分かりません。リクエストは 14 日で終わります。",
     ),
     Text(
-        "If they have asked you, you accept. If the talk is there already, it stays the same one, unless one of\n\
+        "If they have asked you, you accept. If you two have a direct message already, it stays, unless one of\n\
          you has left it, or they ask to restart it.",
-        "相手からリクエストが届いていれば、それを受けます。会話がすでにあれば、同じ会話のままです。ただし、\n\
-         どちらかが退出したときや、相手が新しく始めたいと申し込んだときは、新しい会話になります。",
+        "相手からリクエストが届いていれば、それを受けます。ダイレクトメッセージがすでにあれば、それを使い続けます。ただし、\n\
+         どちらかが退出したときや、相手が新しく始めたいと申し込んだときは、新しく作り直します。",
     ),
     Examples(&[
         "kukuri talk henrik",
@@ -906,8 +906,8 @@ const PROFILE_EXAMPLES: AfterHelp = AfterHelp(&[
 
 const MUTE_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
-        "Your node still stores the posts of a muted author and passes them on. It tells nobody.",
-        "自分のノードは、ミュートした人の投稿も保存し、ほかのメンバーに渡す。隠したことは誰にも伝えない。",
+        "Your node still stores the messages of a muted author and passes them on. It tells nobody.",
+        "自分のノードは、ミュートした人のメッセージも保存し、ほかのメンバーに渡す。隠したことは誰にも伝えない。",
     ),
     Examples(&[
         "kukuri mute npub10elfcs4fr0l0r8af98jlmgdh9c8tcxjvz9qkw038js35mp4dma8qzvjptg",
@@ -1007,10 +1007,10 @@ const JOIN_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
         "In the chat, /help lists the commands, such as /reply, /react and /search. To post a line that\n\
          begins with /, type //. Ctrl-C or Ctrl-D ends the chat, and you stay a member. /leave, or kukuri\n\
-         topic leave, leaves the topic. If standard input is a pipe, each line becomes a post.",
+         topic leave, leaves the topic. If standard input is a pipe, each line becomes a message.",
         "チャットでは /help でコマンドの一覧が見られる。/reply、/react、/search など。/ で始まる行を投稿するには\n\
          // と書く。Ctrl-C か Ctrl-D でチャットを終えても、参加は続く。退出するには /leave か\n\
-         kukuri topic leave を使う。標準入力がパイプなら、一行が一つの投稿になる。",
+         kukuri topic leave を使う。標準入力がパイプなら、一行が一つのメッセージになる。",
     ),
     Examples(&[
         "kukuri join lobby",
@@ -1029,8 +1029,8 @@ const DEMO_EXAMPLES: AfterHelp = AfterHelp(&[
         "インターネットは不要。デモはプライベートな DHT を動かし、ループバックだけを使う。",
     ),
     Text(
-        "It fails only if a member is not found or a post is lost. It waits two minutes for either.",
-        "失敗になるのは、メンバーが見つからないときと、投稿が届かないときだけ。どちらも 2 分待つ。",
+        "It fails only if a member is not found or a message is lost. It waits two minutes for either.",
+        "失敗になるのは、メンバーが見つからないときと、メッセージが届かないときだけ。どちらも 2 分待つ。",
     ),
     Text(
         "With --internet it says whom it will ask, and waits for your consent. The report has times and \

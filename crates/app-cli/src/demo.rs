@@ -204,8 +204,8 @@ async fn talk(nodes: &[Running], topic: &TopicName) -> Result<Report, Failure> {
     }
     let posts = POSTS_EACH * NAMES.len();
     line(&say!(
-        "each posts {n} messages: {posts} posts, {deliveries} deliveries",
-        "それぞれ {n} 件投稿: 投稿 {posts} 件、配信 {deliveries} 件",
+        "each posts {n} times: {posts} messages, {deliveries} deliveries",
+        "それぞれ {n} 件ずつ投稿して、メッセージ {posts} 件、配信 {deliveries} 件",
         n = POSTS_EACH,
         posts = posts,
         deliveries = posts * (NAMES.len() - 1)

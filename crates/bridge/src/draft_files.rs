@@ -17,6 +17,7 @@ use kukuri_application::{
     catalogue::{
         Words,
         problems::{FrontEndProblem, UserFileProblem},
+        size::size_text,
     },
     client::{FileForm, Playback},
     ports::{Crop, NoPicture},
@@ -208,8 +209,8 @@ impl DraftFiles {
         room: usize,
     ) -> Result<Attached, AppError> {
         if bytes.len() as u64 > PICTURE_BYTES_MAX {
-            let mebibytes = PICTURE_BYTES_MAX >> 20;
-            return Err(AppError::of(FrontEndProblem::PasteTooLarge { mebibytes }));
+            let limit = size_text(PICTURE_BYTES_MAX);
+            return Err(AppError::of(FrontEndProblem::PasteTooLarge { limit }));
         }
         client.check_disk(bytes.len() as u64).await?;
         let folder = self.folder.clone();

@@ -74,8 +74,7 @@ pub(crate) fn stage(
     let (source, size) = open(source)?;
     if size > FILE_BYTES_MAX {
         return Err(unreadable(format!(
-            "it is larger than {} GiB",
-            FILE_BYTES_MAX >> 30
+            "it is larger than {FILE_BYTES_MAX} bytes"
         )));
     }
     let copy = disk::temporary(&layout.root, &layout.staged()).map_err(write_error)?;

@@ -283,8 +283,8 @@ impl Chat {
                     return Err(failure);
                 }
                 self.refuse(&failure.hint(
-                    "posts are text; convert the input to UTF-8",
-                    "投稿は文字です。入力を UTF-8 に変換してください",
+                    "messages are text; convert the input to UTF-8",
+                    "メッセージは文字です。入力を UTF-8 に変換してください",
                 ));
             }
             Step::Typed(Some(Typed::End) | None) if self.has_commands => {

@@ -61,7 +61,7 @@ impl Delivery {
             (Reach::Waiting, ..) if self.people.is_in_mailbox => mark(self.people),
             (Reach::Waiting, ..) if self.people.is_on_own_device => say!(
                 "{state}; so far only another device of yours has confirmed it",
-                "{state}。今のところ、受け取りを確認したのは自分の別の端末だけです",
+                "{state}。今のところ、受け取りを確認したのは自分の別のデバイスだけです",
                 state = state
             ),
             (Reach::Waiting, 0, 0) if self.has_mailbox => say!(
@@ -88,7 +88,7 @@ pub fn mark(delivery: DeliveryView) -> String {
     let who = match (delivery.reach, delivery.confirmed.zip(delivery.people)) {
         (Reach::Waiting, _) if delivery.is_in_mailbox => in_the_mailbox(),
         (Reach::Waiting, _) if delivery.is_on_own_device => {
-            say!("your other device has it", "自分の別の端末に届きました")
+            say!("your other device has it", "自分の別のデバイスに届きました")
         }
         (Reach::Waiting, _) => return say!("stored here", "保存済み"),
         (Reach::Somebody, None) => say!("somebody has it", "誰かに届きました"),

@@ -106,8 +106,8 @@ pub fn split_number(named: &str) -> Result<(&str, Option<usize>), Failure> {
             "'{number}' はファイルの番号ではありません"
         );
         Failure::new(Code::Usage, message).hint(
-            "name a file by its post and its number, such as 3fa2bb01/2",
-            "3fa2bb01/2 のように、投稿と番号でファイルを指定してください",
+            "name a file by its message and its number, such as 3fa2bb01/2",
+            "3fa2bb01/2 のように、メッセージと番号でファイルを指定してください",
         )
     })?;
     Ok((post, Some(number)))
@@ -126,12 +126,12 @@ pub fn of_post(post: &PostView, number: Option<usize>) -> Result<Vec<FileView>, 
     let id = post.event.id().short();
     let message = match number {
         Some(n) if !post.files.is_empty() => words!(
-            "the post {id} has no file {n}",
-            "投稿 {id} にファイル {n} はありません"
+            "the message {id} has no file {n}",
+            "メッセージ {id} にファイル {n} はありません"
         ),
         _ => words!(
-            "the post {id} has no files",
-            "投稿 {id} にファイルはありません"
+            "the message {id} has no files",
+            "メッセージ {id} にファイルはありません"
         ),
     };
     Err(Failure::new(Code::NotFound, message).hint(
@@ -161,8 +161,8 @@ pub fn destinations(files: &[FileView], output: Option<&Path>) -> Result<Vec<Pat
         Some(_) => {
             let count = files.len();
             let message = words!(
-                "the post has {count} files",
-                "この投稿にはファイルが {count} 件あります"
+                "the message has {count} files",
+                "このメッセージにはファイルが {count} 件あります"
             );
             return Err(Failure::new(Code::Usage, message).hint(
                 "name a folder, or one file by its number, such as 3fa2bb01/2",
@@ -254,7 +254,7 @@ fn left_behind(topic: &NamedTopic, file: &FileView) -> Failure {
     let name = text::one_line(&file.name);
     let message = words!(
         "{name} is not here, and you have left #{topic}",
-        "{name} はこの端末になく、#{topic} からは退出しています"
+        "{name} はこのデバイスになく、#{topic} からは退出しています"
     );
     Failure::new(Code::NotJoined, message).hint(
         "join the topic again, or ask a member for the file",
@@ -292,7 +292,7 @@ fn not_fetched(file: &FileView, state: FileState) -> Failure {
             );
             Failure::new(Code::Network, message).hint(
                 "try again on another network, or use a relay of your own (network.relays); on both devices, files.relay_bytes_max and files.public_relay_bytes_max set the limits",
-                "別のネットワークから試すか、自分のリレー（network.relays）を使ってください。上限は、両方の端末の files.relay_bytes_max と files.public_relay_bytes_max で決まります",
+                "別のネットワークから試すか、自分のリレー（network.relays）を使ってください。上限は、両方のデバイスの files.relay_bytes_max と files.public_relay_bytes_max で決まります",
             )
         }
         _ => Failure::new(

@@ -26,8 +26,8 @@ pub async fn found(
     let keys = people.iter().map(|person| person.pubkey).collect();
     let announcement = posts_link.then(|| {
         say!(
-            "I am hosting this topic now. Open this link to see only welcomed people:",
-            "このトピックのホストを始めました。このリンクを開くと、承認された人の投稿だけが表示されます:"
+            "I moderate this topic now. Open this link to see only welcomed people:",
+            "このトピックのモデレーターになりました。このリンクを開くと、承認された人のメッセージだけが表示されます:"
         )
     });
     let named = topic.named();

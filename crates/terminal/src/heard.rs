@@ -101,7 +101,7 @@ impl Heard {
             ),
             Self::ByOwnDevice(device) => say!(
                 "no member has confirmed it yet; your device {device} has it, and passes it on while it runs",
-                "メンバーからの確認はまだありません。あなたの端末 {device} には届いていて、動いている間にメンバーへ伝えます",
+                "メンバーからの確認はまだありません。あなたのデバイス {device} には届いていて、動いている間にメンバーへ伝えます",
                 device = device
             ),
             Self::InMailbox => say!(

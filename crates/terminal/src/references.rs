@@ -31,12 +31,12 @@ pub fn post_ref(text: &str) -> Result<PostName, Failure> {
     }
     let id = text.parse().map_err(|error| {
         let message = words!(
-            "'{text}' is not the id of a post: {error}",
-            "'{text}' は投稿の ID ではありません"
+            "'{text}' is not the id of a message: {error}",
+            "'{text}' はメッセージの ID ではありません"
         );
         Failure::new(Code::Usage, message).hint(
-            "give the digits that `kukuri read` shows before the post",
-            "`kukuri read` で投稿の前に表示される桁を指定してください",
+            "give the digits that `kukuri read` shows before the message",
+            "`kukuri read` でメッセージの前に表示される桁を指定してください",
         )
     })?;
     Ok(PostName::Id(id))
@@ -77,8 +77,8 @@ impl PostName {
                 let newest = client.read(&query).await?.posts.into_iter().next();
                 return newest.ok_or_else(|| {
                     let message = words!(
-                        "there is no post in {topic} yet",
-                        "{topic} にはまだ投稿がありません"
+                        "there is no message in {topic} yet",
+                        "{topic} にはまだメッセージがありません"
                     );
                     Failure::new(Code::NoEvent, message)
                 });

@@ -142,7 +142,7 @@ fn user_file(remedy: &UserFileRemedy) -> Spelling {
     match remedy {
         NameFileOnDiskOrCopy => Append(
             ", or add --copy to keep the key on this device too",
-            "。--copy を付けると、鍵をこの端末にも残します",
+            "。--copy を付けると、鍵をこのデバイスにも残します",
         ),
         NameFileWith { secret } => match secret {
             MisplacedSecret::Ticket => Instead(
@@ -182,8 +182,8 @@ fn file(remedy: &FileRemedy) -> Spelling {
         SetHome => Append(", or name a folder with --home DIR", OTHER_FOLDER_JA),
         RenameProfile => Append(" with --profile NAME", ": --profile NAME"),
         ReplaceDatabase => Instead(
-            "do not delete it: it holds the keys of your private topics, their owner keys and all posts. Save what can still be read: kukuri rescue. Or restore a backup: kukuri --profile NAME restore FILE",
-            "消さないでください。非公開トピックの鍵、所有者の鍵、すべての投稿が入っています。まだ読めるものを救出するには: kukuri rescue。バックアップから復元するには: kukuri --profile NAME restore FILE",
+            "do not delete it: it holds the keys of your private topics, their owner keys and all messages. Save what can still be read: kukuri rescue. Or restore a backup: kukuri --profile NAME restore FILE",
+            "消さないでください。非公開トピックの鍵、所有者の鍵、すべてのメッセージが入っています。まだ読めるものを救出するには: kukuri rescue。バックアップから復元するには: kukuri --profile NAME restore FILE",
         ),
         MigrateDatabase => Instead(
             "run any command that writes, such as `kukuri up`: it brings the database up to date",
@@ -271,7 +271,7 @@ fn member(remedy: &MemberRemedy) -> Spelling {
         ),
         UseDeviceTicket => Instead(
             "on the new device, run this and paste the pairing code: kukuri device accept",
-            "新しい端末で次を実行して、ペアリングコードを貼り付けてください: kukuri device accept",
+            "新しいデバイスで次を実行して、ペアリングコードを貼り付けてください: kukuri device accept",
         ),
         UseOwnerKey => Instead(
             "to use the owner key, run: kukuri topic owner NAME --from FILE",
@@ -320,8 +320,8 @@ fn post(remedy: &PostRemedy) -> Spelling {
             "。例: kukuri search 東京",
         ),
         NamePostOrTime => Instead(
-            "give the id of a post that `kukuri read` shows, or a time",
-            "`kukuri read` で見られる投稿の ID か、時刻を指定してください",
+            "give the id of a message that `kukuri read` shows, or a time",
+            "`kukuri read` で見られるメッセージの ID か、時刻を指定してください",
         ),
         ReadEntry => Instead(
             "the value has changed; see it with: kukuri kv get TOPIC KEY",
@@ -340,7 +340,7 @@ fn talk(remedy: &TalkRemedy) -> Spelling {
         ListDevices => run("device list"),
         UseAnotherDevice => Instead(
             "run the command on another device of yours",
-            "自分の別の端末で実行してください",
+            "自分の別のデバイスで実行してください",
         ),
         AskTomorrow | AskToBeInvited => Plain,
     }

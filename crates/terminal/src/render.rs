@@ -274,7 +274,7 @@ impl<Tz: TimeZone> Render<Tz> {
         if self.seen.removals.is_late(post) {
             add(say!(
                 "arrived after the removal",
-                "外されたあとに届いた投稿"
+                "外されたあとに届いたメッセージ"
             ));
         }
         if let Some(details) = self.details(post).filter(|_| self.has_ids) {
@@ -447,59 +447,59 @@ pub fn config(keys: &[KeyView]) -> String {
 /// `/help`
 pub fn help() -> String {
     say!(
-        "/reply ID TEXT   reply to a post; its ID is shown before it\n\
-     /react ID SIGN   react to a post with a sign or a short word\n\
-     /edit ID TEXT    edit one of your posts\n\
-     /delete ID       delete one of your posts\n\
+        "/reply ID TEXT   reply to a message; its ID is shown before it\n\
+     /react ID SIGN   react to a message with a sign or a short word\n\
+     /edit ID TEXT    edit one of your messages\n\
+     /delete ID       delete one of your messages\n\
      /attach PATH     post a picture or a file; a description may follow the path\n\
-     /save ID[/N]     save the files of a post, or one of them; a path may follow\n\
-     /show ID         show all of a long post\n\
-     /older           show older posts\n\
-     /search WORDS    find posts of this topic\n\
-     /bookmark ID     bookmark a post, or remove its bookmark\n\
+     /save ID[/N]     save the files of a message, or one of them; a path may follow\n\
+     /show ID         show all of a long message\n\
+     /older           show older messages\n\
+     /search WORDS    find messages of this topic\n\
+     /bookmark ID     bookmark a message, or remove its bookmark\n\
      /name NAME       set your name\n\
-     /mute WHO        hide the posts of an author: a name, or eight digits of the key\n\
+     /mute WHO        hide the messages of an author: a name, or eight digits of the key\n\
      /unmute WHO      show them again\n\
      /found           become the founder of this public topic\n\
-     /about [TEXT]    show its hosts and description, or set the description\n\
-     /pin ID          pin a post, or unpin it\n\
+     /about [TEXT]    show its moderators and description, or set the description\n\
+     /pin ID          pin a message, or unpin it\n\
      /newcomers       list who waits for a welcome; /newcomers hidden: who is hidden\n\
-     /welcome WHO|ID  as a host, show a person or a post to everybody\n\
-     /hide WHO|ID     as a host, hide a person or a post from everybody\n\
+     /welcome WHO|ID  as a moderator, show a person or a message to everybody\n\
+     /hide WHO|ID     as a moderator, hide a person or a message from everybody\n\
      /moderator WHO   as the founder, name a moderator\n\
      /dismiss WHO     as the founder, end a moderator's role\n\
      /peers           list the connected members, and how kukuri found them\n\
      /explain         show how kukuri looked for members, and what it found\n\
      /status          show the state of this topic and this node\n\
-     /leave           leave the topic; its posts stay here\n\
+     /leave           leave the topic; its messages stay here\n\
      /quit            end the chat and stay a member (also Ctrl-D and Ctrl-C)\n\
      /help            show this list\n\
      //text           post a line that begins with /",
-        "/reply ID 本文   投稿に返信する。ID は投稿の前にある文字\n\
-         /react ID 記号   記号か短い言葉で投稿にリアクションする\n\
-         /edit ID 本文    自分の投稿を編集する\n\
-         /delete ID       自分の投稿を削除する\n\
+        "/reply ID 本文   メッセージに返信する。ID はメッセージの前にある文字\n\
+         /react ID 記号   記号か短い言葉でメッセージにリアクションする\n\
+         /edit ID 本文    自分のメッセージを編集する\n\
+         /delete ID       自分のメッセージを削除する\n\
          /attach パス     画像やファイルを投稿する。パスの後に説明を書ける\n\
-         /save ID[/N]     投稿のファイルを保存する。後に保存先を書ける\n\
-         /show ID         長い投稿をすべて表示する\n\
-         /older           前の投稿を表示する\n\
-         /search 言葉     このトピックの投稿を探す\n\
-         /bookmark ID     投稿をブックマークする。もう一度で外す\n\
+         /save ID[/N]     メッセージのファイルを保存する。後に保存先を書ける\n\
+         /show ID         長いメッセージをすべて表示する\n\
+         /older           前のメッセージを表示する\n\
+         /search 言葉     このトピックのメッセージを探す\n\
+         /bookmark ID     メッセージをブックマークする。もう一度で外す\n\
          /name 名前       自分の名前を決める\n\
-         /mute 相手       投稿者の投稿を隠す。名前か、鍵の先頭 8 桁で指定する\n\
+         /mute 相手       投稿者のメッセージを隠す。名前か、鍵の先頭 8 桁で指定する\n\
          /unmute 相手     また表示する\n\
          /found           この公開トピックの創設者になる\n\
-         /about [本文]    ホストと説明を表示する。本文を書くと説明を設定する\n\
-         /pin ID          投稿をピン留めする。もう一度で外す\n\
+         /about [本文]    モデレーターと説明を表示する。本文を書くと説明を設定する\n\
+         /pin ID          メッセージをピン留めする。もう一度で外す\n\
          /newcomers       承認を待っている人を表示する。/newcomers hidden は非表示の人\n\
-         /welcome 相手|ID ホストとして、人や投稿を全員に表示する\n\
-         /hide 相手|ID    ホストとして、人や投稿を全員から隠す\n\
+         /welcome 相手|ID モデレーターとして、人やメッセージを全員に表示する\n\
+         /hide 相手|ID    モデレーターとして、人やメッセージを全員から隠す\n\
          /moderator 相手  創設者として、モデレーターに指名する\n\
          /dismiss 相手    創設者として、モデレーターから外す\n\
          /peers           接続中のメンバーと、見つけた方法を表示する\n\
          /explain         メンバーを探すために何を試し、どうなったか\n\
          /status          このトピックとノードの状態を表示する\n\
-         /leave           トピックから退出する。投稿はここに残る\n\
+         /leave           トピックから退出する。メッセージはここに残る\n\
          /quit            チャットを終える。参加は続く（Ctrl-D、Ctrl-C でも）\n\
          /help            この一覧を表示する\n\
          //本文           / で始まる行を投稿する"

@@ -236,7 +236,7 @@ pub(crate) mod tests {
             version: "0.1.0".to_owned(),
             profile: "default".to_owned(),
             uptime_ms: 7_200_000,
-            memory_bytes: Some(45 << 20),
+            memory_bytes: Some(45_000_000),
             cpu_percent: Some(0.8),
             peers: 5,
             dht: DhtView {

@@ -15,8 +15,8 @@ pub(super) const BACKUP_EXAMPLES: AfterHelp = AfterHelp(&[
          this device that you posted from any device or keep. A passphrase protects it. You can make a backup while\n\
          your node runs. kukuri reads the file back before it says that it is done, names each key that the file\n\
          lacks, and counts the files that it leaves out. The file does not hold config.toml.",
-        "バックアップには、あなたの身元、非公開トピックの鍵、データベース全体と、この端末にあるファイルのうち\n\
-         自分が投稿したもの（どの端末からでも）と残すと決めたものが入り、パスフレーズで暗号化されます。ノードが動いて\n\
+        "バックアップには、あなたのアカウント、非公開トピックの鍵、データベース全体と、このデバイスにあるファイルのうち\n\
+         自分が投稿したもの（どのデバイスからでも）と残すと決めたものが入り、パスフレーズで暗号化されます。ノードが動いて\n\
          いる間も作れます。kukuri は読み返してから、できたと伝えます。入っていない鍵と、入れなかったファイルの数も\n\
          知らせます。config.toml は入りません。",
     ),
@@ -38,11 +38,11 @@ pub(super) const BACKUP_EXAMPLES: AfterHelp = AfterHelp(&[
 pub(super) const RESTORE_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
         "kukuri never replaces a profile: the profile that you name must be a new one. It gets the identity, the\n\
-         topics and the posts of the backup, and device keys of its own. A lost device can still read your\n\
+         topics and the messages of the backup, and device keys of its own. A lost device can still read your\n\
          private topics until you remove it with --lost; on a terminal, kukuri asks. Then follow the checklist\n\
          of 'kukuri device list'.",
-        "kukuri はプロファイルを上書きしません。新しいプロファイルを指定してください。バックアップの身元、トピック、\n\
-         投稿を受け継ぎ、端末の鍵は新しくなります。なくした端末は、--lost で外すまで非公開トピックを読めます。\n\
+        "kukuri はプロファイルを上書きしません。新しいプロファイルを指定してください。バックアップのアカウント、トピック、\n\
+         メッセージを受け継ぎ、デバイスの鍵は新しくなります。なくしたデバイスは、--lost で外すまで非公開トピックを読めます。\n\
          ターミナルで実行すると kukuri が尋ねます。その後は kukuri device list のチェックリストに従ってください。",
     ),
     Examples(&[
@@ -55,10 +55,10 @@ pub(super) const RESTORE_EXAMPLES: AfterHelp = AfterHelp(&[
 
 pub(super) const RESCUE_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
-        "The database holds the keys of your private topics, their owner keys and all posts. kukuri copies what\n\
+        "The database holds the keys of your private topics, their owner keys and all messages. kukuri copies what\n\
          it can still read into a new database, keeps the damaged one beside it, and says what is missing. It\n\
          changes nothing if it finds no damage. Stop the node first. The disk needs room for two copies.",
-        "データベースには、非公開トピックの鍵、所有者の鍵、すべての投稿が入っています。kukuri はまだ読めるものを\n\
+        "データベースには、非公開トピックの鍵、所有者の鍵、すべてのメッセージが入っています。kukuri はまだ読めるものを\n\
          新しいデータベースに写し、壊れたものはその横に残して、足りないものを知らせます。壊れていなければ何も\n\
          変更しません。先にノードを止めてください。ディスクにはデータベース 2 つ分の空きが要ります。",
     ),
@@ -98,7 +98,7 @@ pub struct BackupArgs {
     pub yes: bool,
     #[arg(help = pick(
         "Include everybody's files that are on this device, not only your own and the kept ones",
-        "自分のファイルと残すファイルだけでなく、この端末にある全員のファイルを入れる",
+        "自分のファイルと残すファイルだけでなく、このデバイスにある全員のファイルを入れる",
     ))]
     #[arg(long)]
     pub all_files: bool,
@@ -111,7 +111,7 @@ pub struct BackupArgs {
     #[arg(help = pick(
         "File whose first line is the passphrase of the backup; without it, kukuri asks on the \
          terminal",
-        "最初の行がバックアップのパスフレーズであるファイル。省略すると端末で尋ねる",
+        "最初の行がバックアップのパスフレーズであるファイル。省略するとターミナルで尋ねる",
     ))]
     #[arg(long, value_name = "FILE")]
     pub passphrase_file: Option<PathBuf>,
@@ -128,26 +128,26 @@ pub struct RestoreArgs {
     #[arg(help = pick(
         "Remove this lost device from your private topics for ever: its name, at least 8 digits of \
          its key, 'all' or 'none'",
-        "なくした端末を非公開トピックから永久に外す。端末の名前、鍵の 8 桁以上、all、または none",
+        "なくしたデバイスを非公開トピックから永久に外す。デバイスの名前、鍵の 8 桁以上、all、または none",
     ))]
     #[arg(long, value_name = "DEVICE")]
     pub lost: Vec<String>,
     #[arg(help = pick(
         "Nobody can get into the lost devices: they were erased or destroyed",
-        "なくした端末は消去済みか壊れていて、誰にも中を見られない",
+        "なくしたデバイスは消去済みか壊れていて、誰にも中を見られない",
     ))]
     #[arg(long, requires = "lost")]
     pub wiped: bool,
     #[arg(help = pick(
         "No owner key was on the lost devices",
-        "なくした端末に所有者の鍵はなかった",
+        "なくしたデバイスに所有者の鍵はなかった",
     ))]
     #[arg(long, requires = "lost")]
     pub no_owner_keys: bool,
     #[arg(help = pick(
         "File whose first line is the passphrase of the backup; without it, kukuri asks on the \
          terminal",
-        "最初の行がバックアップのパスフレーズであるファイル。省略すると端末で尋ねる",
+        "最初の行がバックアップのパスフレーズであるファイル。省略するとターミナルで尋ねる",
     ))]
     #[arg(long, value_name = "FILE")]
     pub passphrase_file: Option<PathBuf>,

@@ -11,7 +11,7 @@ use super::{
 pub(super) const BOOKMARK_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
         "Nobody else sees your bookmarks. They follow you to your other devices and into backups.",
-        "ブックマークはほかの人には見えない。自分のほかの端末にも、バックアップにも入る。",
+        "ブックマークはほかの人には見えない。自分のほかのデバイスにも、バックアップにも入る。",
     ),
     Examples(&[
         "kukuri topic join lobby",
@@ -24,9 +24,9 @@ pub(super) const BOOKMARK_EXAMPLES: AfterHelp = AfterHelp(&[
 
 const ADD_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
-        "'last' is the newest post of the topic. kukuri keeps the post even if the topic becomes too large for\n\
+        "'last' is the newest message of the topic. kukuri keeps the message even if the topic becomes too large for\n\
          older ones. If its author deletes it, the bookmark says so.",
-        "'last' はトピックの最新の投稿。トピックが大きくなって古い投稿が消えても、この投稿は残る。\n\
+        "'last' はトピックの最新のメッセージ。トピックが大きくなって古いメッセージが消えても、このメッセージは残る。\n\
          投稿者が削除すると、ブックマークにそう表示する。",
     ),
     Examples(&[
@@ -38,8 +38,8 @@ const ADD_EXAMPLES: AfterHelp = AfterHelp(&[
 
 const LIST_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
-        "The post that you kept last stands above the prompt; with --json, it comes first.",
-        "最後にブックマークした投稿が一番下に出る。--json では先頭に出る。",
+        "The message that you kept last stands above the prompt; with --json, it comes first.",
+        "最後にブックマークしたメッセージが一番下に出る。--json では先頭に出る。",
     ),
     Examples(&[
         "kukuri bookmark list",
@@ -50,8 +50,8 @@ const LIST_EXAMPLES: AfterHelp = AfterHelp(&[
 
 const REMOVE_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
-        "'last' is the bookmark that you made last. The post itself stays.",
-        "'last' は最後に付けたブックマーク。投稿そのものは残る。",
+        "'last' is the bookmark that you made last. The message itself stays.",
+        "'last' は最後に付けたブックマーク。メッセージそのものは残る。",
     ),
     Examples(&[
         "kukuri topic join lobby",
@@ -64,7 +64,7 @@ const REMOVE_EXAMPLES: AfterHelp = AfterHelp(&[
 /// `kukuri bookmark`
 #[derive(Debug, Subcommand)]
 pub enum BookmarkCommand {
-    #[command(about = pick("Bookmark a post", "投稿をブックマークする"))]
+    #[command(about = pick("Bookmark a message", "メッセージをブックマークする"))]
     #[command(after_help = ADD_EXAMPLES)]
     Add {
         #[arg(help = shared::topic())]

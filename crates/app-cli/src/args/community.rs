@@ -13,7 +13,7 @@ pub(super) const FOUNDER_EXAMPLES: AfterHelp = AfterHelp(&[
         "With a founder, a public topic shows only the people whom the founder or a moderator has welcomed.\n\
          The choice is yours alone, and holds on all your devices. Others make it by opening the link.",
         "創設者を選ぶと、公開トピックには創設者かモデレーターが承認した人だけが表示される。\n\
-         この選択は自分だけのもので、自分のすべての端末に反映される。ほかの人はリンクを開いて選ぶ。",
+         この選択は自分だけのもので、自分のすべてのデバイスに反映される。ほかの人はリンクを開いて選ぶ。",
     ),
     Examples(&[
         "kukuri topic join birds",
@@ -88,8 +88,8 @@ pub struct FounderArgs {
     #[arg(long, requires = "me")]
     pub no_post: bool,
     #[arg(help = pick(
-        "Follow no founder, and see everybody's posts again",
-        "創設者を選ぶのをやめ、全員の投稿をまた表示する",
+        "Follow no founder, and see everybody's messages again",
+        "創設者を選ぶのをやめ、全員のメッセージをまた表示する",
     ))]
     #[arg(long)]
     pub none: bool,
@@ -158,8 +158,8 @@ pub struct LabelArgs {
     #[arg(value_name = "PERSON", required_unless_present = "post")]
     pub people: Vec<String>,
     #[arg(help = pick(
-        "One post instead of a person: at least the first 8 digits of its id, or 'last'",
-        "人ではなく一つの投稿を対象にする。ID の先頭 8 桁以上、または 'last'（最新の投稿）",
+        "One message instead of a person: at least the first 8 digits of its id, or 'last'",
+        "人ではなく一つのメッセージを対象にする。ID の先頭 8 桁以上、または 'last'（最新のメッセージ）",
     ))]
     #[arg(long, value_name = "ID", conflicts_with = "people")]
     pub post: Option<String>,
@@ -171,8 +171,8 @@ pub struct NewcomersArgs {
     #[arg(help = shared::topic())]
     pub topic: String,
     #[arg(help = pick(
-        "List the hidden people and posts, and who hid them",
-        "非表示の人と投稿、それを非表示にした人を表示する",
+        "List the hidden people and messages, and who hid them",
+        "非表示の人とメッセージ、それを非表示にした人を表示する",
     ))]
     #[arg(long)]
     pub hidden: bool,

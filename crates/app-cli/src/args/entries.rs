@@ -145,7 +145,7 @@ pub enum KvCommand {
         #[arg(help = pick(
             "Save the files that entries hold in this folder; fetch them first if they are not \
              here",
-            "値のファイルをこのフォルダーに保存する。この端末になければ先に取得する",
+            "値のファイルをこのフォルダーに保存する。このデバイスになければ先に取得する",
         ))]
         #[arg(long, value_name = "DIR")]
         files: Option<PathBuf>,
@@ -185,7 +185,7 @@ pub struct PageArgs {
     pub prefix: String,
     #[arg(help = pick(
         "How many keys at most; without it 100 on a terminal, and all in a file or pipe",
-        "多くて何件か。省略すると、端末では 100 件、ファイルやパイプではすべて",
+        "多くて何件か。省略すると、ターミナルでは 100 件、ファイルやパイプではすべて",
     ))]
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=1000))]
     pub limit: Option<u32>,
@@ -234,9 +234,9 @@ pub struct PutArgs {
     #[arg(help = pick("The key: 1 to 256 bytes of UTF-8", "キー。UTF-8 で 1 から 256 バイト"))]
     pub key: String,
     #[arg(help = pick(
-        "The value, up to 64 KiB ('' is an empty one); leave it out or write - to read standard \
+        "The value, up to 65 kB ('' is an empty one); leave it out or write - to read standard \
          input, byte for byte",
-        "値。64 KiB まで。'' で空の値。- または省略で、標準入力をそのまま読む",
+        "値。65 kB まで。'' で空の値。- または省略で、標準入力をそのまま読む",
     ))]
     #[arg(conflicts_with = "file", allow_negative_numbers = true)]
     pub value: Option<String>,
@@ -332,9 +332,9 @@ const PUT_EXAMPLES: AfterHelp = AfterHelp(&[
          自分のノードが動き、ほかのメンバーがオンラインになったときに送られる。",
     ),
     Text(
-        "More than 64 KiB from a file or from standard input become a file of up to 4 GiB. Members fetch it from\n\
+        "More than 65 kB from a file or from standard input become a file of up to 4.2 GB. Members fetch it from\n\
          your node, so keep that running until somebody has it.",
-        "ファイルや標準入力の値が 64 KiB を超えると、ファイル（4 GiB まで）として保存する。メンバーは自分の\n\
+        "ファイルや標準入力の値が 65 kB を超えると、ファイル（4.2 GB まで）として保存する。メンバーは自分の\n\
          ノードから取得するので、誰かが受け取るまでノードを動かしておく。",
     ),
     Examples(&[
@@ -351,13 +351,13 @@ const GET_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
         "On a terminal, kukuri shows control characters by their numbers, and ends the line. A file or a pipe\n\
          gets the exact bytes. The exit code is 8 if the key holds nothing.",
-        "端末では、kukuri は制御文字を番号で表示し、行を終える。ファイルやパイプには元のバイトをそのまま出す。\n\
+        "ターミナルでは、kukuri は制御文字を番号で表示し、行を終える。ファイルやパイプには元のバイトをそのまま出す。\n\
          キーに値がなければ終了コードは 8 になる。",
     ),
     Text(
         "If the key holds a file that is not here, kukuri fetches it first; the exit code is 5 if no member who\n\
          has it can be reached. --json only describes the file.",
-        "キーの値がファイルで、この端末になければ、先に取得する。持っているメンバーにつながらなければ終了コードは\n\
+        "キーの値がファイルで、このデバイスになければ、先に取得する。持っているメンバーにつながらなければ終了コードは\n\
          5 になる。--json はファイルの情報だけを出力する。",
     ),
     Examples(&[

@@ -7,10 +7,10 @@ use super::after_help::{AfterHelp, Examples, Text};
 
 pub(super) const ERASE_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
-        "kukuri deletes your identity key, the keys of your private topics and all posts from this device, and\n\
+        "kukuri deletes your identity key, the keys of your private topics and all messages from this device, and\n\
          tells nobody. Make a backup first, and stop the node. Your settings stay, and so does every file that\n\
          kukuri did not make. If something interrupts the command, run it again.",
-        "身元の鍵、非公開トピックの鍵、すべての投稿をこの端末から消します。ほかの人には知らせません。先に\n\
+        "アカウントの鍵、非公開トピックの鍵、すべてのメッセージをこのデバイスから消します。ほかの人には知らせません。先に\n\
          バックアップを作り、ノードを止めてください。設定と、kukuri が作っていないファイルは残ります。途中で\n\
          止まったときは、もう一度実行してください。",
     ),

@@ -20,19 +20,19 @@ pub const FILE_WAIT_SECS: u64 = 30;
 #[derive(Debug, Subcommand)]
 pub enum FileCommand {
     #[command(about = pick(
-        "List the files of a topic's posts, oldest first; with --json newest first",
+        "List the files of a topic's messages, oldest first; with --json newest first",
         "トピックに投稿されたファイルを古い順に表示する。--json では新しい順",
     ))]
     #[command(alias = "ls", after_help = LIST_EXAMPLES)]
     List {
         #[arg(help = shared::topic())]
         topic: String,
-        #[arg(help = pick("How many of the newest posts to print", "新しいものから何件か"))]
+        #[arg(help = pick("How many of the newest messages to print", "新しいものから何件か"))]
         #[arg(long, value_name = "N", default_value_t = 50, value_parser = value_parser!(u32).range(1..=1000))]
         limit: u32,
         #[arg(help = pick(
-            "Only posts before this one: at least the first 8 digits of its id",
-            "この投稿より前だけ。ID の先頭 8 桁以上",
+            "Only messages before this one: at least the first 8 digits of its id",
+            "このメッセージより前だけ。ID の先頭 8 桁以上",
         ))]
         #[arg(long, value_name = "ID")]
         before: Option<String>,
@@ -45,7 +45,7 @@ pub enum FileCommand {
     Show(WhichFiles),
     #[command(about = pick(
         "Save a file; fetch it first if it is not here",
-        "ファイルを保存する。この端末になければ先に取得する",
+        "ファイルを保存する。このデバイスになければ先に取得する",
     ))]
     #[command(alias = "save", after_help = GET_EXAMPLES)]
     Get(FileGetArgs),
@@ -65,7 +65,7 @@ pub enum FileCommand {
     },
     #[command(about = pick(
         "Remove a file from this device, and never fetch, show or serve it again",
-        "ファイルをこの端末から破棄する。以後は取得も表示も配布もしない",
+        "ファイルをこのデバイスから破棄する。以後は取得も表示も配布もしない",
     ))]
     #[command(after_help = FORGET_EXAMPLES)]
     Forget {
@@ -100,15 +100,15 @@ pub struct WhichFiles {
     #[arg(help = shared::topic())]
     pub topic: String,
     #[arg(help = pick(
-        "The post: at least the first 8 digits of its id, or 'last' for the newest with files; /N \
+        "The message: at least the first 8 digits of its id, or 'last' for the newest with files; /N \
          is one of its files",
-        "投稿。ID の先頭 8 桁以上、または 'last'（ファイルのある最新の投稿）。/N でその N 番目のファイル",
+        "メッセージ。ID の先頭 8 桁以上、または 'last'（ファイルのある最新のメッセージ）。/N でその N 番目のファイル",
     ))]
-    #[arg(value_name = "POST[/N]", required_unless_present = "key")]
+    #[arg(value_name = "ID[/N]", required_unless_present = "key")]
     pub post: Option<String>,
     #[arg(help = pick(
-        "The file that this key holds, instead of a post's",
-        "投稿ではなく、このキーに入っているファイル",
+        "The file that this key holds, instead of a message's",
+        "メッセージではなく、このキーに入っているファイル",
     ))]
     #[arg(long, value_name = "KEY", conflicts_with = "post")]
     pub key: Option<String>,
@@ -244,7 +244,7 @@ const LIST_EXAMPLES: AfterHelp = AfterHelp(&[
         "The other commands take the first column. 'copies' counts the other devices that have said that they\n\
          have the file.",
         "ほかのコマンドには最初の列を指定する。「コピー」は、そのファイルを持っていると知らせてきた\n\
-         ほかの端末の数。",
+         ほかのデバイスの数。",
     ),
     Examples(&[
         "kukuri topic join lobby",
@@ -262,10 +262,10 @@ const SHOW_EXAMPLES: AfterHelp = AfterHelp(&[Examples(&[
 
 const GET_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
-        "Without /N, kukuri saves all files of the post. A file appears only when it is whole and checked.\n\
+        "Without /N, kukuri saves all files of the message. A file appears only when it is whole and checked.\n\
          After Ctrl-C or a crash, the same command fetches only the rest. The exit code is 5 if no member who\n\
          has the file can be reached.",
-        "/N を付けなければ、投稿のファイルをすべて保存する。保存先にファイルができるのは、全体がそろって検証が\n\
+        "/N を付けなければ、メッセージのファイルをすべて保存する。保存先にファイルができるのは、全体がそろって検証が\n\
          済んでから。Ctrl-C やクラッシュの後は、同じコマンドで残りだけを取得する。持っているメンバーに\n\
          つながらなければ終了コードは 5 になる。",
     ),
@@ -287,12 +287,12 @@ const KEEP_EXAMPLES: AfterHelp = AfterHelp(&[
         "When files reach storage.files_bytes_max, kukuri removes other people's files, those of public\n\
          topics first, but never a kept one. If the file is not here, your node fetches it.",
         "ファイルの合計が storage.files_bytes_max に達すると、ほかの人のファイルが公開トピックのものから消える。\n\
-         保持したファイルは消えない。この端末になければ、ノードが取得する。",
+         保持したファイルは消えない。このデバイスになければ、ノードが取得する。",
     ),
     Text(
-        "Without a post, kukuri keeps all files that the topic has now, except those of muted people. For the files\n\
+        "Without a message, kukuri keeps all files that the topic has now, except those of muted people. For the files\n\
          that come later, run it again.",
-        "投稿を指定しないと、トピックに今あるファイルをすべて保持する（ミュートした人のものは除く）。後から\n\
+        "メッセージを指定しないと、トピックに今あるファイルをすべて保持する（ミュートした人のものは除く）。後から\n\
          届くファイルも保持するには、もう一度実行する。",
     ),
     Examples(&[
@@ -306,8 +306,8 @@ const KEEP_EXAMPLES: AfterHelp = AfterHelp(&[
 
 const FORGET_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
-        "It stays forgotten, whoever posts it again. Other members keep their copies, and the post stays.",
-        "誰かがまた投稿しても、破棄したままになる。ほかのメンバーのコピーと、投稿そのものは残る。",
+        "It stays forgotten, whoever posts it again. Other members keep their copies, and the message stays.",
+        "誰かがまた投稿しても、破棄したままになる。ほかのメンバーのコピーと、メッセージそのものは残る。",
     ),
     Examples(&[
         "kukuri topic join lobby",
@@ -324,9 +324,9 @@ const FORGOTTEN_EXAMPLES: AfterHelp = AfterHelp(&[Examples(&[
 
 pub(super) const OWN_PHOTO_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
-        "kukuri cuts a square of 256 pixels from the middle. Only the members of your private topics and talks\n\
+        "kukuri cuts a square of 256 pixels from the middle. Only the members of your private topics and direct messages\n\
          get it.",
-        "中央を 256 ピクセルの正方形に切り抜く。写真が届くのは、非公開トピックのメンバーと会話の相手だけ。",
+        "中央を 256 ピクセルの正方形に切り抜く。写真が届くのは、非公開トピックのメンバーとダイレクトメッセージの相手だけ。",
     ),
     Examples(&[
         "kukuri identity photo me.jpg",

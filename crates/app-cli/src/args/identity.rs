@@ -173,7 +173,7 @@ pub struct ExportArgs {
     #[arg(help = pick(
         "File whose first line is the passphrase of the copy; without it, kukuri asks on the \
          terminal",
-        "一行目が写しのパスフレーズであるファイル。省略すると端末で尋ねる",
+        "一行目が写しのパスフレーズであるファイル。省略するとターミナルで尋ねる",
     ))]
     #[arg(long, value_name = "FILE", conflicts_with = "nsec")]
     pub passphrase_file: Option<PathBuf>,
@@ -184,7 +184,7 @@ pub struct ExportArgs {
 pub struct ImportArgs {
     #[arg(help = pick(
         "- reads the key from standard input; without it, kukuri asks on the terminal",
-        "- なら鍵を標準入力から読む。省略すると端末で尋ねる",
+        "- なら鍵を標準入力から読む。省略するとターミナルで尋ねる",
     ))]
     #[arg(value_name = "-")]
     pub from: Option<String>,
@@ -197,7 +197,7 @@ pub struct ImportArgs {
     #[arg(help = pick(
         "File whose first line is the passphrase of an ncryptsec1... key; without it, kukuri asks \
          on the terminal",
-        "一行目が ncryptsec1... の鍵のパスフレーズであるファイル。省略すると端末で尋ねる",
+        "一行目が ncryptsec1... の鍵のパスフレーズであるファイル。省略するとターミナルで尋ねる",
     ))]
     #[arg(long, value_name = "FILE")]
     pub passphrase_file: Option<PathBuf>,

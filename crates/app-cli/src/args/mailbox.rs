@@ -65,10 +65,10 @@ pub(super) const MAILBOX_EXAMPLES: AfterHelp = AfterHelp(&[
          ファイルは預けません。公開リレーでの動作はまだ確認されていません。",
     ),
     Text(
-        "Each device chooses for itself, and your talks with the members use the same servers. Without an option\n\
+        "Each device chooses for itself, and your direct messages with the members use the same servers. Without an option\n\
          the command shows what each server last did. After --drop and --off, kukuri tries once to erase your\n\
          parcels there.",
-        "使うかどうかは端末ごとに選びます。メンバーとの会話にも同じサーバーを使います。オプションなしでは、\n\
+        "使うかどうかはデバイスごとに選びます。メンバーとのダイレクトメッセージにも同じサーバーを使います。オプションなしでは、\n\
          各サーバーの最新の状態を表示します。--drop と --off の後は、預けたデータの消去を一度だけ試みます。",
     ),
     Examples(&[

@@ -10,9 +10,9 @@ use super::{
 
 pub(super) const FORWARD_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
-        "The copy is a new post of yours, with the current text and the files. It does not say who wrote the\n\
+        "The copy is a new message of yours, with the current text and the files. It does not say who wrote the\n\
          original, or where. kukuri asks before it goes from a private topic to a public one.",
-        "今の本文とファイルを、あなたの新しい投稿として送る。元の投稿者やトピックは表示されない。\n\
+        "今の本文とファイルを、あなたの新しいメッセージとして送る。元の投稿者やトピックは表示されない。\n\
          非公開トピックから公開トピックへ送るときは、先に確認する。",
     ),
     Examples(&[
@@ -26,7 +26,7 @@ pub(super) const FORWARD_EXAMPLES: AfterHelp = AfterHelp(&[
 
 pub(super) const PIN_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
-        "All members see the pins. In a private topic each of them can pin and unpin any post. In a public one\n\
+        "All members see the pins. In a private topic each of them can pin and unpin any message. In a public one\n\
          the founder can pin three.",
         "ピン留めはメンバー全員に見える。非公開トピックでは、どのメンバーもピン留めと解除ができる。\n\
          公開トピックでは、創設者が 3 件までピン留めできる。",
@@ -44,7 +44,7 @@ pub(super) const NOTE_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
         "Only your own devices get your notes. They are the private topic @me, which all other commands take\n\
          too: to attach a file, to search, to edit or to delete.",
-        "メモは自分の端末にだけ届く。メモは非公開トピック @me なので、ファイルの添付、検索、編集、削除には\n\
+        "メモは自分のデバイスにだけ届く。メモは非公開トピック @me なので、ファイルの添付、検索、編集、削除には\n\
          ほかのコマンドがそのまま使える。",
     ),
     Examples(&["kukuri note 'buy milk'", "kukuri note"]),
@@ -56,12 +56,12 @@ pub struct ForwardArgs {
     #[arg(help = shared::topic())]
     pub topic: String,
     #[arg(help = pick(
-        "The post: at least the first 8 digits of its id, or 'last'; /N is only one of its files",
-        "投稿。ID の先頭 8 桁以上、または 'last'（最新の投稿）。/N でその N 番目のファイルだけ",
+        "The message: at least the first 8 digits of its id, or 'last'; /N is only one of its files",
+        "メッセージ。ID の先頭 8 桁以上、または 'last'（最新のメッセージ）。/N でその N 番目のファイルだけ",
     ))]
-    #[arg(value_name = "POST[/N]")]
+    #[arg(value_name = "ID[/N]")]
     pub post: String,
-    #[arg(help = pick("The topic or talk that gets the copy", "転送先のトピックまたは会話"))]
+    #[arg(help = pick("The topic or direct message that gets the copy", "転送先のトピックまたはダイレクトメッセージ"))]
     pub into: String,
     #[arg(help = pick(
         "Do not ask before it goes from a private topic to a public one",
@@ -87,7 +87,7 @@ pub struct PinArgs {
     pub topic: String,
     #[arg(help = shared::post())]
     pub id: Option<String>,
-    #[arg(help = pick("Unpin the post", "ピン留めを外す"))]
+    #[arg(help = pick("Unpin the message", "ピン留めを外す"))]
     #[arg(long, requires = "id")]
     pub undo: bool,
     #[arg(help = shared::wait())]
@@ -105,7 +105,7 @@ pub struct NoteArgs {
     pub text: Option<String>,
     #[arg(help = pick(
         "Seconds to wait for another device of yours to receive it, if no node is running",
-        "ノードが動いていないとき、自分のほかの端末が受け取るのを待つ秒数",
+        "ノードが動いていないとき、自分のほかのデバイスが受け取るのを待つ秒数",
     ))]
     #[arg(long, value_name = "SECS", default_value_t = 10)]
     pub wait: u64,

@@ -10,10 +10,10 @@ use super::{
 
 pub(super) const QUOTE_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
-        "Members see the post below your comment, as its author has edited it since. A post of a public topic can\n\
-         also go into another topic of yours; a post of a private topic stays there.",
-        "メンバーには、あなたの言葉の下に元の投稿が見える。あとで編集されれば、その内容になる。公開トピックの\n\
-         投稿は、参加しているほかのトピックにも出せる。非公開トピックの投稿は、外に出せない。",
+        "Members see the message below your comment, as its author has edited it since. A message of a public topic can\n\
+         also go into another topic of yours; a message of a private topic stays there.",
+        "メンバーには、あなたの言葉の下に元のメッセージが見える。あとで編集されれば、その内容になる。公開トピックの\n\
+         メッセージは、参加しているほかのトピックにも出せる。非公開トピックのメッセージは、外に出せない。",
     ),
     Examples(&[
         "kukuri topic join lobby",
@@ -26,8 +26,8 @@ pub(super) const QUOTE_EXAMPLES: AfterHelp = AfterHelp(&[
 
 pub(super) const REPOST_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
-        "Members see the post again, with your name above it. A post of a private topic stays there.",
-        "メンバーには、あなたの名前とともに投稿がもう一度見える。非公開トピックの投稿は、外に出せない。",
+        "Members see the message again, with your name above it. A message of a private topic stays there.",
+        "メンバーには、あなたの名前とともにメッセージがもう一度見える。非公開トピックのメッセージは、外に出せない。",
     ),
     Examples(&[
         "kukuri topic join lobby",

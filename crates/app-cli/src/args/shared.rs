@@ -11,8 +11,8 @@ pub(super) fn topic() -> &'static str {
 
 pub(super) fn post() -> &'static str {
     pick(
-        "The post: at least the first 8 digits of its id, note1..., nevent1... or 'last'",
-        "投稿。ID の先頭 8 桁以上、note1...、nevent1...、または 'last'（最新の投稿）",
+        "The message: at least the first 8 digits of its id, note1..., nevent1... or 'last'",
+        "メッセージ。ID の先頭 8 桁以上、note1...、nevent1...、または 'last'（最新のメッセージ）",
     )
 }
 

@@ -93,15 +93,15 @@ pub enum ShellCommand {
         ))]
         text: String,
     },
-    #[command(about = pick("Print the newest posts, oldest first", "新しい投稿を古い順に表示する"))]
+    #[command(about = pick("Print the newest messages, oldest first", "新しいメッセージを古い順に表示する"))]
     Read {
-        #[arg(help = pick("How many of the newest posts to print", "新しいものから何件か"))]
+        #[arg(help = pick("How many of the newest messages to print", "新しいものから何件か"))]
         #[arg(long, value_name = "N", default_value_t = 50, value_parser = clap::value_parser!(u32).range(1..=1000))]
         limit: u32,
     },
     #[command(about = pick(
-        "Meet a member of the topic, and exchange posts, values and files",
-        "トピックのメンバーに会い、投稿、値、ファイルを交換する",
+        "Meet a member of the topic, and exchange messages, values and files",
+        "トピックのメンバーに会い、メッセージ、値、ファイルを交換する",
     ))]
     Sync {
         #[arg(help = pick(
@@ -147,12 +147,12 @@ pub(super) const SHELL_EXAMPLES: AfterHelp = AfterHelp(&[
         "Commands: add, get, list, delete, watch, history, why, post, read, sync, topics, use, status, peers,\n\
          info, explain, help, exit. 'help COMMAND' explains a command. Put a value with spaces in quotes:\n\
          'single' quotes take it as it is, \"double\" quotes understand \\n, \\t, \\\\, \\\" and \\u{1f411}. Tab\n\
-         completes commands, topics and keys, Ctrl-C clears the line, Ctrl-D ends the shell. New posts of\n\
+         completes commands, topics and keys, Ctrl-C clears the line, Ctrl-D ends the shell. New messages of\n\
          others appear above the line.",
         "コマンドは add、get、list、delete、watch、history、why、post、read、sync、topics、use、status、peers、info、\n\
          explain、help、exit。詳しくは help COMMAND。空白を含む値は引用符で囲む。'単引用符' はそのまま、\n\
          \"二重引用符\" では \\n、\\t、\\\\、\\\"、\\u{1f411} が使える。Tab でコマンド、トピック、キーを補完し、\n\
-         Ctrl-C で行を消し、Ctrl-D で終わる。ほかの人の投稿は行の上に表示される。",
+         Ctrl-C で行を消し、Ctrl-D で終わる。ほかの人のメッセージは行の上に表示される。",
     ),
     Text(
         "If standard input is a pipe, each line is a command. The shell skips lines that begin with #. It\n\

@@ -70,8 +70,8 @@ pub enum TopicCommand {
         yes: bool,
     },
     #[command(about = pick(
-        "Print a link to a public topic, or to one of its posts",
-        "公開トピック、またはその投稿へのリンクを表示する",
+        "Print a link to a public topic, or to one of its messages",
+        "公開トピック、またはそのメッセージへのリンクを表示する",
     ))]
     #[command(after_help = LINK_EXAMPLES)]
     Link {
@@ -91,8 +91,8 @@ pub enum TopicCommand {
     #[command(after_help = FOUNDER_EXAMPLES)]
     Founder(FounderArgs),
     #[command(about = pick(
-        "Show the hosts, the description and the pinned posts of a community, or describe it",
-        "コミュニティのホスト、説明、ピン留めを表示する。または説明を設定する",
+        "Show the moderators, the description and the pinned messages of a community, or describe it",
+        "コミュニティのモデレーター、説明、ピン留めを表示する。または説明を設定する",
     ))]
     #[command(after_help = PAGE_EXAMPLES)]
     Page(TopicPageArgs),
@@ -103,8 +103,8 @@ pub enum TopicCommand {
     #[command(subcommand)]
     Moderator(ModeratorCommand),
     #[command(about = pick(
-        "Leave a topic; you can still read its posts",
-        "トピックから退出する。投稿は引き続き読める",
+        "Leave a topic; you can still read its messages",
+        "トピックから退出する。メッセージは引き続き読める",
     ))]
     #[command(after_help = LEAVE_EXAMPLES)]
     Leave {
@@ -118,8 +118,8 @@ pub enum TopicCommand {
         yes: bool,
     },
     #[command(about = pick(
-        "Delete the posts and keys of a topic that you are not in from this device",
-        "参加していないトピックの投稿と鍵を、この端末から消去する",
+        "Delete the messages and keys of a topic that you are not in from this device",
+        "参加していないトピックのメッセージと鍵を、このデバイスから消去する",
     ))]
     #[command(after_help = ERASE_EXAMPLES)]
     Erase {
@@ -224,7 +224,7 @@ pub enum TopicCommand {
     },
     #[command(about = pick(
         "List the members of a private topic with their devices",
-        "非公開トピックのメンバーと端末を一覧にする",
+        "非公開トピックのメンバーとデバイスを一覧にする",
     ))]
     #[command(after_help = MEMBERS_EXAMPLES)]
     Members {
@@ -245,7 +245,7 @@ pub enum TopicCommand {
     Remove(RemoveArgs),
     #[command(about = pick(
         "Give a member who lost a device a new key, by the five words that they tell you",
-        "端末をなくしたメンバーから照合ワードを聞き、新しい鍵を確認する",
+        "デバイスをなくしたメンバーから照合ワードを聞き、新しい鍵を確認する",
     ))]
     #[command(after_help = CONFIRM_EXAMPLES)]
     Confirm(ConfirmArgs),
@@ -342,7 +342,7 @@ pub struct InviteArgs {
     pub expires: End,
     #[arg(help = pick(
         "A note for 'kukuri topic invites', such as whom it is for; only your devices see it",
-        "kukuri topic invites に表示するメモ。誰宛てかなど。自分の端末でだけ見える",
+        "kukuri topic invites に表示するメモ。誰宛てかなど。自分のデバイスでだけ見える",
     ))]
     #[arg(long, value_name = "TEXT")]
     pub label: Option<String>,
@@ -365,7 +365,7 @@ pub struct InviteArgs {
 pub struct AcceptArgs {
     #[arg(help = pick(
         "File with the invite; - is standard input; without it, kukuri asks on the terminal",
-        "招待のファイル。- は標準入力。省略すると端末で尋ねる",
+        "招待のファイル。- は標準入力。省略するとターミナルで尋ねる",
     ))]
     pub from: Option<PathBuf>,
     #[arg(help = pick(
@@ -408,24 +408,24 @@ pub struct OwnerArgs {
         conflicts_with = "from"
     )]
     pub to: Option<PathBuf>,
-    #[arg(help = pick("Also leave the key on this device", "鍵をこの端末にも残す"))]
+    #[arg(help = pick("Also leave the key on this device", "鍵をこのデバイスにも残す"))]
     #[arg(long, requires = "to")]
     pub copy: bool,
     #[arg(help = pick(
         "Bring the owner key from this file to this device",
-        "所有者の鍵をこのファイルからこの端末に戻す",
+        "所有者の鍵をこのファイルからこのデバイスに戻す",
     ))]
     #[arg(long, value_name = "FILE")]
     pub from: Option<PathBuf>,
     #[arg(help = pick(
         "Join again with the owner key on this device, and remove your earlier member keys",
-        "この端末にある所有者の鍵で参加し直し、以前の自分のメンバーの鍵を外す",
+        "このデバイスにある所有者の鍵で参加し直し、以前の自分のメンバーの鍵を外す",
     ))]
     #[arg(long = "return", conflicts_with_all = ["to", "from", "copy"])]
     pub returns: bool,
     #[arg(help = pick(
         "Do not wait for members whom this device does not know; they are shut out",
-        "この端末が知らないメンバーを待たない（その人たちは締め出される）",
+        "このデバイスが知らないメンバーを待たない（その人たちは締め出される）",
     ))]
     #[arg(long, requires = "returns", conflicts_with_all = ["to", "from", "copy"])]
     pub alone: bool,
@@ -459,7 +459,7 @@ pub struct ConfirmArgs {
     pub person: String,
     #[arg(help = pick(
         "The five words; without them, kukuri asks on the terminal",
-        "照合ワード 5 つ。省略すると端末で尋ねる",
+        "照合ワード 5 つ。省略するとターミナルで尋ねる",
     ))]
     pub words: Vec<String>,
 }
@@ -542,9 +542,9 @@ const LINK_EXAMPLES: AfterHelp = AfterHelp(&[
 
 const LEAVE_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
-        "You leave on all your devices, and nothing is deleted: 'kukuri read' still shows the posts, and an\n\
+        "You leave on all your devices, and nothing is deleted: 'kukuri read' still shows the messages, and an\n\
          owner key stays. To come back to a private topic you need a new invite, or its owner key.",
-        "自分のすべての端末で退出します。何も消えません。投稿は kukuri read で読め、所有者の鍵も残ります。\n\
+        "自分のすべてのデバイスで退出します。何も消えません。メッセージは kukuri read で読め、所有者の鍵も残ります。\n\
          非公開トピックに戻るには、新しい招待か所有者の鍵が必要です。",
     ),
     Examples(&[
@@ -557,10 +557,10 @@ const LEAVE_EXAMPLES: AfterHelp = AfterHelp(&[
 
 const ERASE_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
-        "It deletes the posts, the log and the keys, also an owner key, and cannot be undone. Nobody is told,\n\
+        "It deletes the messages, the log and the keys, also an owner key, and cannot be undone. Nobody is told,\n\
          and your other devices keep their copies. Leave the topic first.",
-        "投稿、メンバーの記録、鍵（所有者の鍵も）を消去します。元には戻せません。誰にも通知されず、\n\
-         自分のほかの端末には残ります。先にトピックから退出してください。",
+        "メッセージ、メンバーの記録、鍵（所有者の鍵も）を消去します。元には戻せません。誰にも通知されず、\n\
+         自分のほかのデバイスには残ります。先にトピックから退出してください。",
     ),
     Examples(&[
         "kukuri topic create club --private",
@@ -573,7 +573,7 @@ const RENAME_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
         "Your other devices get the new name. The other members keep theirs, and invites carry the name that\n\
          the founder gave.",
-        "自分のほかの端末でも新しい名前になります。ほかのメンバーの側では変わりません。\n\
+        "自分のほかのデバイスでも新しい名前になります。ほかのメンバーの側では変わりません。\n\
          招待には、作った人が付けた名前が入ります。",
     ),
     Examples(&[
@@ -687,9 +687,9 @@ const CONFIRM_EXAMPLES: AfterHelp = AfterHelp(&[
 
 const MOVE_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
-        "The new topic gets the name, the nickname and the settings on all your devices, and shows the earlier posts.\n\
+        "The new topic gets the name, the nickname and the settings on all your devices, and shows the earlier messages.\n\
          A thief can offer a move in the owner's name, so compare the safety words with the owner by voice.",
-        "新しいトピックが、あなたのすべての端末で名前、呼び名、設定を引き継ぎ、以前の投稿も表示します。\n\
+        "新しいトピックが、あなたのすべてのデバイスで名前、呼び名、設定を引き継ぎ、以前のメッセージも表示します。\n\
          盗んだ人も所有者の名前で移動を持ちかけられます。照合ワードを所有者本人の声で確かめてください。",
     ),
     Examples(&[
@@ -704,10 +704,10 @@ const REMAKE_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
         "Send the invites outside kukuri, because a thief who has your identity can open what you send in it.\n\
          Run it again for new invites for those who have not come. The new topic gets the entries and the\n\
-         photo, and shows the earlier posts. The old one gets a notice, and stops when everybody has come.",
-        "招待は kukuri 以外の方法で送ってください。あなたの身元を持つ人は、kukuri で送ったものを開けます。\n\
+         photo, and shows the earlier messages. The old one gets a notice, and stops when everybody has come.",
+        "招待は kukuri 以外の方法で送ってください。あなたのアカウントを持つ人は、kukuri で送ったものを開けます。\n\
          もう一度実行すると、まだ参加していない人の招待を新しく作ります。新しいトピックはエントリーと写真を\n\
-         引き継ぎ、以前の投稿も表示します。元のトピックにはお知らせが残り、全員がそろうと止まります。",
+         引き継ぎ、以前のメッセージも表示します。元のトピックにはお知らせが残り、全員がそろうと止まります。",
     ),
     Examples(&[
         "kukuri topic create family --private",
@@ -729,14 +729,14 @@ const OWNER_EXAMPLES: AfterHelp = AfterHelp(&[
         "The holder of the owner key decides for ever who is an admin of the topic, and who is not. Keep the\n\
          file away from your devices, so that a thief of one of them cannot take the topic. Give a copy to one\n\
          person whom you trust. To name or remove an admin, bring the key back.",
-        "所有者の鍵を持つ人は、誰が管理者かをいつまでも決められます。ファイルは端末とは別の場所に置いてください。\n\
-         端末を盗まれても、トピックは奪われません。信頼できる一人に写しを渡してください。管理者を決めたり外したり\n\
+        "所有者の鍵を持つ人は、誰が管理者かをいつまでも決められます。ファイルはデバイスとは別の場所に置いてください。\n\
+         デバイスを盗まれても、トピックは奪われません。信頼できる一人に写しを渡してください。管理者を決めたり外したり\n\
          するときは、鍵を戻してください。",
     ),
     Text(
         "Use --return after you left, or after you lost a device that had your member key. Once your node has\n\
          met another member, it revokes all invites and removes your earlier member keys.",
-        "--return は、退出したあとや、メンバーの鍵が入った端末をなくしたあとに使います。ノードがほかのメンバーに\n\
+        "--return は、退出したあとや、メンバーの鍵が入ったデバイスをなくしたあとに使います。ノードがほかのメンバーに\n\
          会うと、招待をすべて取り消し、以前の自分のメンバーの鍵を外します。",
     ),
     Examples(&[

@@ -16,7 +16,7 @@ pub(super) const WEB_EXAMPLES: AfterHelp = AfterHelp(&[
     ),
     Text(
         "Without a command, this prints a link for a browser on this machine. If no node runs, it runs one until Ctrl-C.",
-        "コマンドを付けなければ、この端末のブラウザー用のリンクを表示する。ノードが動いていなければ、Ctrl-C まで動かす。",
+        "コマンドを付けなければ、このデバイスのブラウザー用のリンクを表示する。ノードが動いていなければ、Ctrl-C まで動かす。",
     ),
     Examples(&[
         "kukuri web --open",
@@ -37,7 +37,7 @@ const ADD_EXAMPLES: AfterHelp = AfterHelp(&[
         "With web.app_url, the phone works from anywhere (see kukuri web site --help). Otherwise it must reach this\n\
          machine, as on the same Wi-Fi.",
         "web.app_url を設定してあれば、スマートフォンはどこからでも使える（kukuri web site --help を参照）。なければ、\n\
-         同じ Wi-Fi などでこの端末に届く必要がある。",
+         同じ Wi-Fi などでこのデバイスに届く必要がある。",
     ),
     Examples(&[
         "kukuri web add phone",
@@ -68,7 +68,7 @@ const REMOVE_EXAMPLES: AfterHelp = AfterHelp(&[
         "The browser loses its access at once, also if no node runs. It never held a key. Invites that it made stay\n\
          open unless you close them; on a terminal, kukuri asks.",
         "ブラウザーはすぐに使えなくなる。ノードが動いていなくてもよい。ブラウザーが鍵を持ったことはない。そのブラウザーで作った招待は、\n\
-         閉じない限り有効なまま。端末では、閉じるかどうかを尋ねる。",
+         閉じない限り有効なまま。ターミナルでは、閉じるかどうかを尋ねる。",
     ),
     Examples(&[
         "kukuri web remove phone",
@@ -82,7 +82,7 @@ const REMOVE_EXAMPLES: AfterHelp = AfterHelp(&[
 pub struct WebArgs {
     #[arg(help = pick(
         "Open the link in this machine's browser",
-        "リンクをこの端末のブラウザーで開く",
+        "リンクをこのデバイスのブラウザーで開く",
     ))]
     #[arg(long)]
     pub open: bool,
@@ -112,7 +112,7 @@ pub enum WebCommand {
         yes: bool,
         #[arg(help = pick(
             "Make a code for this machine's own address, even if web.app_url is set",
-            "web.app_url を設定してあっても、この端末のアドレスで使うコードを作る",
+            "web.app_url を設定してあっても、このデバイスのアドレスで使うコードを作る",
         ))]
         #[arg(long)]
         lan: bool,

@@ -51,7 +51,7 @@ pub async fn mute(
         if !forgets_files && usage.bytes > usage.own_bytes {
             console.remark(&say!(
                 "to remove their files from this device too: kukuri mute {key} --forget-files",
-                "この人のファイルもこの端末から破棄するには: kukuri mute {key} --forget-files",
+                "この人のファイルもこのデバイスから破棄するには: kukuri mute {key} --forget-files",
                 key = author.pubkey.short()
             ));
         }
@@ -68,7 +68,7 @@ pub async fn unmute(args: &ProfileArgs, who: &str) -> Result<(), Failure> {
         console.answer(&json!({ "muted": false, "changed": changed }), |_| {
             if changed {
                 say!(
-                    "you see the posts of {author} again",
+                    "you see the messages of {author} again",
                     "{author} をまた表示します",
                     author = named(&author)
                 )

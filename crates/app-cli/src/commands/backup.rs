@@ -51,7 +51,7 @@ pub async fn backup(args: &ProfileArgs, options: &BackupArgs) -> Result<(), Fail
         return console.answer(&json!({ "reminders": false }), |_| {
             say!(
                 "kukuri no longer warns of a missing backup. Without one, the keys on this device are lost with it",
-                "バックアップがなくても警告しないようにしました。バックアップがないと、この端末をなくしたときに鍵も失われます"
+                "バックアップがなくても警告しないようにしました。バックアップがないと、このデバイスをなくしたときに鍵も失われます"
             )
         });
     }
@@ -209,7 +209,7 @@ pub async fn restore(args: &ProfileArgs, options: &RestoreArgs) -> Result<(), Fa
     }
     console.remark(&say!(
         "automatic backups are off on this device; switch them on: kukuri backup --auto FOLDER",
-        "この端末では自動バックアップがオフです。オンにするには: kukuri backup --auto FOLDER"
+        "このデバイスでは自動バックアップがオフです。オンにするには: kukuri backup --auto FOLDER"
     ));
     drop(lock);
     if let Err(failure) = name_mailboxes(args, console).await {
@@ -272,7 +272,7 @@ async fn lost(
     );
     Err(failure.hint(
         "name the lost devices with --lost, or add --lost none",
-        "なくした端末を --lost で指定するか、--lost none を付けてください",
+        "なくしたデバイスを --lost で指定するか、--lost none を付けてください",
     ))
 }
 
@@ -299,12 +299,12 @@ fn chosen(
             let word = text::one_line(word);
             let message = words!(
                 "'{word}' is none of your earlier devices",
-                "以前の端末に '{word}' はありません"
+                "以前のデバイスに '{word}' はありません"
             );
             return Err(Failure::new(Code::NotFound, message)
                 .detail(say!(
                     "they are: {devices}",
-                    "以前の端末: {devices}",
+                    "以前のデバイス: {devices}",
                     devices = known.join(", ")
                 ))
                 .hint(
@@ -315,7 +315,7 @@ fn chosen(
         if meant.len() > 1 && digits != "all" {
             let message = words!(
                 "'{digits}' fits more than one device",
-                "'{digits}' は複数の端末に当てはまります"
+                "'{digits}' は複数のデバイスに当てはまります"
             );
             return Err(Failure::new(Code::Ambiguous, message)
                 .hint("give more digits", "もっと多くの桁を指定してください"));

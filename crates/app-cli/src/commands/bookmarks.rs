@@ -99,7 +99,7 @@ async fn list(args: &ProfileArgs, limit: u32) -> Result<(), Failure> {
         if bookmarks.is_empty() {
             console.remark(&say!(
                 "you have no bookmarks; add one: kukuri bookmark add TOPIC ID",
-                "ブックマークはまだありません。投稿を残すには: kukuri bookmark add TOPIC ID"
+                "ブックマークはまだありません。メッセージを残すには: kukuri bookmark add TOPIC ID"
             ));
         }
         let mut render = console.render(client.author());

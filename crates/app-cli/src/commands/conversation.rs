@@ -83,8 +83,8 @@ async fn show_thread(
     };
     if first.reply.is_some() {
         console.remark(&say!(
-            "the first post of this thread is not here",
-            "このスレッドの最初の投稿はここにありません"
+            "the first message of this thread is not here",
+            "このスレッドの最初のメッセージはここにありません"
         ));
     }
     if posts.len() > PAGE_POSTS_MAX as usize {

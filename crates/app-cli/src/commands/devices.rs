@@ -75,7 +75,7 @@ pub(super) async fn ask_loss(
     let is_wiped = is_wiped
         || denies(say!(
             "Could somebody get into the device? Say no only if it was erased or destroyed. [Y/n] ",
-            "誰かに端末の中を見られるおそれはありますか? 消去済みか壊れている場合だけ n と答えてください。[Y/n] "
+            "誰かにデバイスの中を見られるおそれはありますか? 消去済みか壊れている場合だけ n と答えてください。[Y/n] "
         ))
         .await?;
     let had_owner_keys = match had_owner_keys {
@@ -83,7 +83,7 @@ pub(super) async fn ask_loss(
         Some(known) => known,
         None => !denies(say!(
             "Were owner keys on it? They are on the device on which you made a private topic, unless you moved them. [Y/n] ",
-            "その端末に所有者の鍵はありましたか? 鍵は、移していなければ、非公開トピックを作った端末にあります。[Y/n] "
+            "そのデバイスに所有者の鍵はありましたか? 鍵は、移していなければ、非公開トピックを作ったデバイスにあります。[Y/n] "
         ))
         .await?,
     };
@@ -103,8 +103,8 @@ async fn ask_kind(is_full: bool, is_limited: bool) -> Result<DeviceKind, Failure
     let answer = ask(say!(
         "A full device can invite, remove, add devices and make a complete backup. A limited one only reads,\n\
          writes and lets invited people in, which suits a server. Add a full device? [Y/n] ",
-        "全機能の端末は、招待する、外す、端末を追加する、完全なバックアップを作ることができます。制限付きの端末は\n\
-         読み書きと招待された人の受け入れだけができ、サーバーに向いています。全機能の端末にしますか? [Y/n] "
+        "全機能のデバイスは、招待する、外す、デバイスを追加する、完全なバックアップを作ることができます。制限付きのデバイスは\n\
+         読み書きと招待された人の受け入れだけができ、サーバーに向いています。全機能のデバイスにしますか? [Y/n] "
     ))
     .await?;
     Ok(if answer.is_empty() || is_yes(&answer) {
@@ -136,7 +136,7 @@ async fn rename(args: &ProfileArgs, device: Option<&str>, name: &str) -> Result<
         console.answer(&json!({ "peer_id": peer_id, "name": name }), |_| {
             say!(
                 "the device {device} is called {name} now",
-                "端末 {device} の名前を {name} にしました",
+                "デバイス {device} の名前を {name} にしました",
                 device = peer_id.short(),
                 name = text::one_line(name)
             )
@@ -232,16 +232,16 @@ async fn confirm_removal(device: &str) -> Result<(), Failure> {
         );
         return Err(Failure::new(Code::Usage, message).hint(
             "add --yes to remove the device",
-            "端末を外すには --yes を付けてください",
+            "デバイスを外すには --yes を付けてください",
         ));
     }
     let question = say!(
         "Remove the device {device} for ever? It keeps what it has read. [y/N] ",
-        "端末 {device} を永久に外しますか? 読んだものは端末に残ります。[y/N] ",
+        "デバイス {device} を永久に外しますか? 読んだものはデバイスに残ります。[y/N] ",
         device = device
     );
     if !is_yes(&ask(question).await?) {
-        let message = words!("no device was removed", "端末は外していません");
+        let message = words!("no device was removed", "デバイスは外していません");
         let failure = Failure::new(Code::NotConfirmed, message);
         return Err(failure.detail(nothing_changed()));
     }
@@ -300,14 +300,14 @@ fn find<'a, T>(
         [] => {
             let message = words!(
                 "'{text}' is none of your devices",
-                "あなたの端末に '{text}' はありません"
+                "あなたのデバイスに '{text}' はありません"
             );
             Err(Failure::new(Code::NotFound, message).remedy(TalkRemedy::ListDevices))
         }
         _ => {
             let message = words!(
                 "'{text}' fits more than one device",
-                "'{text}' は複数の端末に当てはまります"
+                "'{text}' は複数のデバイスに当てはまります"
             );
             Err(Failure::new(Code::Ambiguous, message).hint(
                 "give the digits that `kukuri device list` shows",

@@ -96,8 +96,8 @@ impl Chosen {
                 let newest = client.posts_with_files(&topic, 1, None).await?.pop();
                 newest.ok_or_else(|| {
                     let message = words!(
-                        "no post in {topic} has files",
-                        "{topic} にファイル付きの投稿はありません"
+                        "no message in {topic} has files",
+                        "{topic} にファイル付きのメッセージはありません"
                     );
                     Failure::new(Code::NoEvent, message)
                 })?
@@ -264,12 +264,12 @@ async fn keep(args: &ProfileArgs, which: &WhichFiles, is_kept: bool) -> Result<(
                 ),
                 (true, FileState::Here) => say!(
                     "{name} stays on this device",
-                    "{name} をこの端末に保持します",
+                    "{name} をこのデバイスに保持します",
                     name = name
                 ),
                 (true, _) => say!(
                     "{name} will stay on this device; your node fetches it when it runs",
-                    "{name} をこの端末に保持します。ノードが動いているときに取得します",
+                    "{name} をこのデバイスに保持します。ノードが動いているときに取得します",
                     name = name
                 ),
             }
@@ -300,7 +300,7 @@ async fn keep_topic(args: &ProfileArgs, topic: &str, is_kept: bool) -> Result<()
             ),
             (true, _) => say!(
                 "keeping {files} of #{topic} on this device ({size})",
-                "#{topic} の{files}（{size}）をこの端末に保持します",
+                "#{topic} の{files}（{size}）をこのデバイスに保持します",
                 files = files,
                 topic = topic,
                 size = size
@@ -318,13 +318,13 @@ async fn keep_topic(args: &ProfileArgs, topic: &str, is_kept: bool) -> Result<()
             console.remark(&if is_joined {
                 say!(
                     "not here yet: {n}; your node fetches them while it runs, as far as there is room",
-                    "{n} 件はまだこの端末にありません。ノードが動いている間に、空きがある限り取得します",
+                    "{n} 件はまだこのデバイスにありません。ノードが動いている間に、空きがある限り取得します",
                     n = n
                 )
             } else {
                 say!(
                     "not here: {n}; your node fetches nothing in a topic that you have left",
-                    "{n} 件はこの端末にありません。退出したトピックのファイルは取得できません",
+                    "{n} 件はこのデバイスにありません。退出したトピックのファイルは取得できません",
                     n = n
                 )
             });
@@ -349,7 +349,7 @@ async fn forget(args: &ProfileArgs, which: &WhichFiles, is_agreed: bool) -> Resu
         chosen.answer(console, |file, name| {
             say!(
                 "{name} is forgotten on this device; to undo that: kukuri file forgotten --undo {id}",
-                "{name} をこの端末から破棄しました。取り消すには: kukuri file forgotten --undo {id}",
+                "{name} をこのデバイスから破棄しました。取り消すには: kukuri file forgotten --undo {id}",
                 name = name,
                 id = file.id.hash().short()
             )

@@ -52,8 +52,8 @@ pub async fn forward(args: &ProfileArgs, options: &ForwardArgs) -> Result<(), Fa
             match failure.problem.as_deref().cloned() {
                 Some(Problem::Post(PostProblem::ForwardToPublic { into, .. })) => {
                     let question = say!(
-                        "#{into} is public: anyone can read it. Forward this private post there? [y/N] ",
-                        "#{into} は公開トピックで、誰でも読めます。この非公開の投稿を転送しますか？ [y/N] ",
+                        "#{into} is public: anyone can read it. Forward this private message there? [y/N] ",
+                        "#{into} は公開トピックで、誰でも読めます。この非公開のメッセージを転送しますか？ [y/N] ",
                         into = into
                     );
                     to_public = has_terminal() && is_yes(&ask(question).await?);
@@ -95,8 +95,8 @@ fn chosen_files(post: &PostView, number: Option<&str>) -> Result<Vec<FileView>, 
     let Some(file) = number.parse().ok().and_then(numbered) else {
         let number = text::one_line(number);
         let message = words!(
-            "the post has no file {number}",
-            "この投稿にファイル {number} はありません"
+            "the message has no file {number}",
+            "このメッセージにファイル {number} はありません"
         );
         return Err(Failure::new(Code::NotFound, message).hint(
             "`kukuri file list TOPIC` shows the files with their numbers",

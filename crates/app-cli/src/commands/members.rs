@@ -261,7 +261,7 @@ async fn still_waiting(client: &Client, topic: &TopicRef, name: &TopicName) -> F
             let Words { en, ja } = cause.words();
             words!(
                 "no device that the invite for #{name} names has answered yet; another peer says: {en}",
-                "#{name} の招待にある端末からは、まだ応答がありません。別のピアからの情報: {ja}"
+                "#{name} の招待にあるデバイスからは、まだ応答がありません。別のピアからの情報: {ja}"
             )
         }
         _ => words!(
@@ -356,8 +356,8 @@ pub(super) async fn remove(args: &ProfileArgs, options: &RemoveArgs) -> Result<(
         console.answer(&answer, |_| {
             heard.below(if heard.is_pending() {
                 say!(
-                    "{who} is removed on this device, but still gets posts from members who have not heard of it",
-                    "この端末では {who} を外しました。まだ知らないメンバーからは、引き続き投稿が届きます",
+                    "{who} is removed on this device, but still gets messages from members who have not heard of it",
+                    "このデバイスでは {who} を外しました。まだ知らないメンバーからは、引き続きメッセージが届きます",
                     who = who
                 )
             } else {
@@ -432,7 +432,7 @@ pub(super) async fn owner(args: &ProfileArgs, options: &OwnerArgs) -> Result<(),
             if home.last_backup().is_some() {
                 console.remark(&say!(
                     "Older backups of this device still hold the owner key.",
-                    "この端末の以前のバックアップには、所有者の鍵が残っています。"
+                    "このデバイスの以前のバックアップには、所有者の鍵が残っています。"
                 ));
             }
         }
@@ -442,13 +442,13 @@ pub(super) async fn owner(args: &ProfileArgs, options: &OwnerArgs) -> Result<(),
             |_| if is_here {
                 say!(
                     "the owner key is on this device and in {file}",
-                    "所有者の鍵はこの端末と {file} にあります",
+                    "所有者の鍵はこのデバイスと {file} にあります",
                     file = file.display()
                 )
             } else {
                 say!(
                     "the owner key is in {file} and not on this device any more",
-                    "所有者の鍵は {file} に移り、この端末にはもうありません",
+                    "所有者の鍵は {file} に移り、このデバイスにはもうありません",
                     file = file.display()
                 )
             },

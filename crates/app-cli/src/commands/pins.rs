@@ -75,8 +75,8 @@ async fn list(args: &ProfileArgs, topic: &TopicRef) -> Result<(), Failure> {
         }
         if posts.is_empty() {
             console.remark(&say!(
-                "nothing is pinned; pin a post: kukuri pin TOPIC ID",
-                "ピン留めはまだありません。投稿をピン留めするには: kukuri pin TOPIC ID"
+                "nothing is pinned; pin a message: kukuri pin TOPIC ID",
+                "ピン留めはまだありません。メッセージをピン留めするには: kukuri pin TOPIC ID"
             ));
         }
         let mut render = console.render(client.author());

@@ -115,8 +115,8 @@ fn too_long(bytes: u64) -> Failure {
         ("at least ", "以上")
     };
     let message = words!(
-        "the post has {least}{bytes} bytes, at most {EVENT_BYTES_MAX} are possible",
-        "投稿が {bytes} バイト{or_more}あります。上限は {EVENT_BYTES_MAX} バイトです"
+        "the message has {least}{bytes} bytes, at most {EVENT_BYTES_MAX} are possible",
+        "メッセージが {bytes} バイト{or_more}あります。上限は {EVENT_BYTES_MAX} バイトです"
     );
     Failure::new(Code::TooLong, message).remedy(PostRemedy::SplitPost)
 }

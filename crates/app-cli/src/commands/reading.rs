@@ -173,8 +173,8 @@ async fn show_page(
     learn(client, &topic, page.earlier.iter().chain(&posts), render).await?;
     if posts.is_empty() && !has_lines {
         console.remark(&say!(
-            "no posts in #{topic}",
-            "#{topic} に投稿はありません",
+            "no messages in #{topic}",
+            "#{topic} にメッセージはありません",
             topic = topic.name
         ));
     }
@@ -312,8 +312,8 @@ async fn follow(client: &Client, console: Console, query: &ReadQuery) -> Result<
             TopicEvent::Profile { author } => render.seen.name(&author),
             TopicEvent::Resync => {
                 console.remark(&say!(
-                    "some posts were skipped because the output was too slow",
-                    "出力が追いつかず、一部の投稿を飛ばしました"
+                    "some messages were skipped because the output was too slow",
+                    "出力が追いつかず、一部のメッセージを飛ばしました"
                 ));
             }
             TopicEvent::TopicLeft => console.remark(&say!(
@@ -410,12 +410,12 @@ fn before(text: &str) -> Result<Position, Failure> {
     }
     let post = text.parse().map_err(|_| {
         let message = words!(
-            "--before: '{text}' is neither the id of a post nor a time",
-            "--before の '{text}' は、投稿の ID でも時刻でもありません"
+            "--before: '{text}' is neither the id of a message nor a time",
+            "--before の '{text}' は、メッセージの ID でも時刻でもありません"
         );
         Failure::new(Code::Usage, message).hint(
-            "give the digits that `kukuri read` shows before a post, or a time such as 2026-11-21T09:00:00Z",
-            "`kukuri read` で投稿の前に表示される桁か、2026-11-21T09:00:00Z のような時刻を指定してください",
+            "give the digits that `kukuri read` shows before a message, or a time such as 2026-11-21T09:00:00Z",
+            "`kukuri read` でメッセージの前に表示される桁か、2026-11-21T09:00:00Z のような時刻を指定してください",
         )
     })?;
     Ok(Position::Post(post))

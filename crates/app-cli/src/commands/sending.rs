@@ -311,7 +311,7 @@ impl<'a> Sending<'a> {
                 0 => say!("saved in {notes}", "{notes} に保存しました", notes = notes),
                 _ => say!(
                     "saved in {notes}; another device of yours has it",
-                    "{notes} に保存しました。自分の別の端末にも届きました",
+                    "{notes} に保存しました。自分の別のデバイスにも届きました",
                     notes = notes
                 ),
             });
@@ -340,8 +340,8 @@ impl<'a> Sending<'a> {
             console.remark(&render::hold(hold));
         } else if mailbox::unopened_talk(&view).is_some() {
             console.remark(&say!(
-                "until the talk opens, your messages go sealed through a private topic that you share",
-                "会話が始まるまで、メッセージは暗号化され、共通の非公開トピックを経由して送られます"
+                "until the direct message opens, your messages go sealed through a private topic that you share",
+                "ダイレクトメッセージが始まるまで、書いた内容は暗号化され、共通の非公開トピックを経由して送られます"
             ));
         }
         if let Some(line) = render::mailbox::meet_once(&view) {

@@ -43,8 +43,8 @@ async fn resend(
     topics.retain(|topic| topic.dated_ahead > 0);
     if topics.is_empty() {
         console.remark(&say!(
-            "none of your posts is dated in the future",
-            "日付が未来になっている投稿はありません"
+            "none of your messages is dated in the future",
+            "日付が未来になっているメッセージはありません"
         ));
     }
     for topic in topics {

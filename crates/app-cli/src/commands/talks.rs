@@ -43,16 +43,16 @@ pub async fn talk(args: &ProfileArgs, who: &str, is_agreed: bool) -> Result<(), 
         };
         if before.iter().any(is_lost) {
             console.remark(&say!(
-                "They have lost the device that was in your talk, and have not got what you wrote there since.",
-                "相手は会話に入っていた端末をなくしたため、その後に書いたものは届いていません。"
+                "They have lost the device that was in your direct message, and have not got what you wrote there since.",
+                "相手はダイレクトメッセージに入っていたデバイスをなくしたため、その後に書いたものは届いていません。"
             ));
         }
         let mut talk = wait_for_others(access, console, talk, &mut events).await?;
         // A device that this person has lost may have answered the request already.
         if talk.talk.as_ref().is_some_and(|talk| talk.is_over) {
             console.remark(&say!(
-                "Their request no longer works, so kukuri begins a new talk.",
-                "相手のリクエストはもう使えないため、新しい会話を始めます。"
+                "Their request no longer works, so kukuri begins a new direct message.",
+                "相手のリクエストはもう使えないため、新しいダイレクトメッセージを始めます。"
             ));
             let new = client.talk(person.pubkey).await?;
             talk = wait_for_others(access, console, new, &mut events).await?;
@@ -81,13 +81,19 @@ async fn confirm_new_talk(
     if is_yes(
         &ask(format!(
             "{warning}\n{}",
-            say!("Restart the talk? [y/N] ", "新しく始めますか？ [y/N] ")
+            say!(
+                "Restart the direct message? [y/N] ",
+                "新しく始めますか？ [y/N] "
+            )
         ))
         .await?,
     ) {
         Ok(())
     } else {
-        let message = words!("you keep the old talk", "これまでの会話をそのまま残します");
+        let message = words!(
+            "you keep the old direct message",
+            "これまでのダイレクトメッセージをそのまま残します"
+        );
         Err(Failure::new(Code::NotConfirmed, message))
     }
 }

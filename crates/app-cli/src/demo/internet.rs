@@ -212,7 +212,7 @@ impl Run {
             return Ok(false);
         }
         let read = wait(began, async || has(&newcomer, &topic, question).await).await?;
-        trial.record_step("the newcomer has the member's post", read);
+        trial.record_step("the newcomer has the member's message", read);
         let answer = newcomer.post(&topic, "yes").await?.event.id();
         let answered = wait(began, async || has(&member, &topic, answer).await).await?;
         trial.record_step("the member has the newcomer's answer", answered);

@@ -43,19 +43,28 @@ impl Report {
                 time(slowest_first_meeting(meetings)),
             ),
             (
-                say!("half of the posts arrived within", "投稿の半分が届くまで"),
+                say!(
+                    "half of the messages arrived within",
+                    "メッセージの半分が届くまで"
+                ),
                 time(percentile(deliveries, 50)),
             ),
             (
-                say!("99 % of the posts arrived within", "投稿の 99 % が届くまで"),
+                say!(
+                    "99 % of the messages arrived within",
+                    "メッセージの 99 % が届くまで"
+                ),
                 time(percentile(deliveries, 99)),
             ),
             (
-                say!("posts on each node", "各ノードの投稿"),
+                say!("messages on each node", "各ノードのメッセージ"),
                 counts.join(", "),
             ),
             (
-                say!("all nodes hold all posts", "全ノードにすべての投稿がある"),
+                say!(
+                    "all nodes hold all messages",
+                    "全ノードにすべてのメッセージがある"
+                ),
                 if is_complete {
                     say!("yes", "はい")
                 } else {
@@ -86,8 +95,8 @@ impl Report {
         let failure = Failure::new(
             Code::Unexpected,
             words!(
-                "a post did not reach every node",
-                "一部のノードに届かなかった投稿があります"
+                "a message did not reach every node",
+                "一部のノードに届かなかったメッセージがあります"
             ),
         );
         Err(failure.hint(

@@ -60,10 +60,10 @@ pub(super) async fn run(
         console.remark(&say!(
             "Your name in kukuri is a Nostr profile, signed with this key. It is marked as protected (NIP-70),\n\
              so Nostr relays should refuse it from others. At a relay that ignores the mark, it can replace\n\
-             your profile there. Anybody can copy your public posts to relays.",
+             your profile there. Anybody can copy your public messages to relays.",
             "kukuri での名前は、この鍵で署名した Nostr のプロフィールです。保護の印（NIP-70）が付くので、\n\
              ほかの人が Nostr リレーに送っても通常は拒否されます。印を無視するリレーでは、そこにあるあなたの\n\
-             プロフィールが置き換わることがあります。公開の投稿は、誰でもリレーに転載できます。"
+             プロフィールが置き換わることがあります。公開のメッセージは、誰でもリレーに転載できます。"
         ));
     }
     console.text(&match imported {
@@ -97,12 +97,12 @@ async fn confirm(
         let current = match &npub {
             Some(npub) => say!(
                 "this profile is {npub}",
-                "このプロファイルの身元は {npub} です",
+                "このプロファイルのアカウントは {npub} です",
                 npub = npub
             ),
             None => say!(
                 "this profile is somebody already",
-                "このプロファイルにはすでに身元があります"
+                "このプロファイルにはすでにアカウントがあります"
             ),
         };
         return Err(not_confirmed().detail(current).hint(
@@ -128,7 +128,7 @@ async fn confirm(
 fn not_confirmed() -> Failure {
     let message = words!(
         "replacing the identity was not confirmed",
-        "確認が取れなかったため、身元は置き換えていません"
+        "確認が取れなかったため、アカウントは置き換えていません"
     );
     Failure::new(Code::NotConfirmed, message).detail(nothing_changed())
 }

@@ -113,7 +113,7 @@ fn check_own_files(node: Node) {
     for part in [
         "[1: picture, 48x32, ",
         ", here] Heron\n",
-        "[2: file, 293 KiB, here] 記録.bin",
+        "[2: file, 300 kB, here] 記録.bin",
     ] {
         assert!(read.contains(part), "{part}: {read}");
     }
@@ -196,13 +196,13 @@ fn wrong_input_is_refused_and_posts_nothing() {
         #[cfg(unix)]
         ("post lobby --attach /dev/stdin", 8, "/dev/stdin"),
         ("post lobby --attach empty", 9, "empty"),
-        ("post lobby --attach huge", 9, "4 GiB"),
+        ("post lobby --attach huge", 9, "4.2 GB"),
         (&eleven, 9, "10"),
         (&long, 9, "000"),
         ("post nowhere --attach a", 8, "#nowhere"),
-        ("kv put lobby key --file huge", 9, "4 GiB"),
-        ("file get lobby last", 8, "no post in"),
-        ("file get lobby", 2, "POST[/N]"),
+        ("kv put lobby key --file huge", 9, "4.2 GB"),
+        ("file get lobby last", 8, "no message in"),
+        ("file get lobby", 2, "ID[/N]"),
         ("file get lobby --key none", 8, "none"),
         ("file forgotten --undo 3fa2", 2, "not the id of a file"),
         ("file forgotten --undo 3fa2bb01", 8, "no forgotten file"),
@@ -224,7 +224,7 @@ fn wrong_input_is_refused_and_posts_nothing() {
         ("file show lobby --key small", 8, "holds no file"),
         ("file get lobby last/3", 8, "has no file 3"),
         ("file get lobby last/x", 2, "not the number of a file"),
-        ("file get lobby last -o one", 2, "the post has 2 files"),
+        ("file get lobby last -o one", 2, "the message has 2 files"),
         (
             "file get lobby last/1 -o no/folder",
             7,

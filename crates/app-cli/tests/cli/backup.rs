@@ -421,7 +421,7 @@ fn a_device_is_sold_and_its_backup_has_the_files_of_all_devices() {
     assert_eq!(files["included"], total(2, 5_000), "{files}");
     assert_eq!(files["left_out"], total(1, 2_000), "{files}");
     back_up(&sold, &["--yes", "--all-files"]);
-    says(&sold, &backup).check(2, &["would lack: 1 (2 KiB)", "--allow-fewer-files"]);
+    says(&sold, &backup).check(2, &["would lack: 1 (2 kB)", "--allow-fewer-files"]);
 
     // The laptop hears of the last post, and does not fetch its file.
     let asked = [
@@ -443,7 +443,7 @@ fn a_device_is_sold_and_its_backup_has_the_files_of_all_devices() {
     assert!(erased["files_only_here"]["bytes"].as_u64() >= Some(4_000));
     let device = erased["peer_id"].as_str().expect("a text");
     let removed = says(&laptop, &["device", "remove", device, "--wiped", "--yes"]);
-    removed.check(0, &["may exist only on", "1 (4 KiB)"]);
+    removed.check(0, &["may exist only on", "1 (4 kB)"]);
 
     let new = Home::new();
     restore(&new, &file, &[]).check(0, &[]);
@@ -463,14 +463,14 @@ fn erasing_a_topic_counts_its_files_and_the_backup_that_has_them_stays() {
     let file = back_up(&home, &[]);
     let before = fs::read(&file).expect("read");
     says(&home, &["topic", "leave", "family", "--yes"]).check(0, &[]);
-    says(&home, &["topic", "erase", "family"]).check(2, &["as far as it knows: 1 (3 KiB)"]);
+    says(&home, &["topic", "erase", "family"]).check(2, &["as far as it knows: 1 (3 kB)"]);
     let erased = json_of(&home, &["topic", "erase", "family", "--yes"]);
     let expected = json!({ "count": 1, "bytes": 3_000 });
     assert_eq!(erased["files_only_here"], expected);
 
     let other = home.beside("other-passphrase");
     write_private(&other, "another long passphrase\n");
-    for (passphrase, why) in [(home.passphrase(), "1 (3 KiB)"), (other, "cannot see")] {
+    for (passphrase, why) in [(home.passphrase(), "1 (3 kB)"), (other, "cannot see")] {
         let backup = ["backup", path(&file), "--yes", "--passphrase-file"];
         let backup = [&backup[..], &[path(&passphrase)]].concat();
         says(&home, &backup).check(2, &[why, "it is not replaced"]);

@@ -28,7 +28,7 @@ fn a_newcomer_waits_is_welcomed_and_is_hidden() {
     let _ken = up_near(&ken, &aoi);
     let posted = ok(&ken, &["post", "birds", "a heron"]).out;
     assert!(
-        posted.contains("wait until a host welcomes you"),
+        posted.contains("wait until a moderator welcomes you"),
         "{posted}"
     );
     until("Ken waits", || {

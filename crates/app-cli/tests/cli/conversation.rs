@@ -314,7 +314,7 @@ fn ids_that_name_no_post_or_several_are_refused_with_what_to_do() {
             }
             let error = scene.error(&[command, "lobby", "00000000"], 8);
             assert_eq!(error["code"], "no_event");
-            let hint = "see the posts with their ids: kukuri read lobby";
+            let hint = "see the messages with their ids: kukuri read lobby";
             assert_eq!(error["hint"], hint);
             let error = scene.error(&[command, "nowhere", short], 8);
             assert_eq!(error["code"], "not_joined");
@@ -480,7 +480,7 @@ fn bookmarks_keep_posts_of_all_topics() {
             .check(8, &["kukuri bookmark list"]);
         scene
             .run(&["bookmark", "add", "lobby", "xyz"])
-            .check(2, &["not the id of a post"]);
+            .check(2, &["not the id of a message"]);
     }
 }
 

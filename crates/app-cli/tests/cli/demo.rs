@@ -13,13 +13,16 @@ pub fn check(home: &Home) -> String {
     let said = run(&mut home.bare(&["demo"]), "");
     said.check(0, &[]);
     assert!(said.out.contains("by DHT in"), "{said:#?}");
-    assert!(said.out.contains("150 posts, 300 deliveries"), "{said:#?}");
+    assert!(
+        said.out.contains("150 messages, 300 deliveries"),
+        "{said:#?}"
+    );
     for (label, end) in [
         ("every node found", "s"),
-        ("half of the posts", "s"),
-        ("99 % of the posts", "s"),
-        ("posts on each node", "aoi 150, taro 150, mika 150"),
-        ("all nodes hold all posts", "yes"),
+        ("half of the messages", "s"),
+        ("99 % of the messages", "s"),
+        ("messages on each node", "aoi 150, taro 150, mika 150"),
+        ("all nodes hold all messages", "yes"),
     ] {
         let mut lines = said.out.lines();
         let has_row = lines.any(|line| line.starts_with(label) && line.ends_with(end));

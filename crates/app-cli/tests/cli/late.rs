@@ -33,7 +33,7 @@ fn read_and_the_chat_show_a_late_post_and_clear_it() {
     ok(&mika, &["read", "family", "--author", "mika"]);
     assert_eq!(family(&mika)["unread"], 1, "it was not shown");
     let said = ok(&mika, &["read", "family", "--limit", "1"]);
-    said.check(0, &["1 earlier post arrived"]);
+    said.check(0, &["1 earlier message arrived"]);
     let (late, newer) = said
         .out
         .split_once("please call me")

@@ -101,7 +101,7 @@ fn a_terminal_erases_only_after_a_yes() {
     ok(&home, &["topic", "leave", "lobby"]);
     let answer = |keys: &str| {
         let mut terminal = Terminal::start(&mut home.kukuri(&["topic", "erase", "lobby"]));
-        terminal.wait_for("with 1 post");
+        terminal.wait_for("with 1 message");
         terminal.wait_for("Erase #lobby? [y/N] ");
         terminal.press(keys);
         terminal.end()
@@ -169,7 +169,7 @@ fn a_terminal_asks_first_and_warns_the_owner_and_the_last_admin() {
     let mut terminal = leave(&aoi);
     terminal.wait_for("Leave #family? [y/N] ");
     terminal.press("y\r");
-    terminal.wait_for("you can still read its posts");
+    terminal.wait_for("you can still read its messages");
     assert_eq!(terminal.end(), Some(0));
     assert_eq!(topics(&aoi), [""; 0]);
 }

@@ -146,9 +146,13 @@ fn a_restored_device_says_that_nobody_has_answered() {
     until("ken is asked", || {
         ok(&ken, &["inbox", "--requests"])
             .out
-            .contains("wants to talk")
+            .contains("wants to message you")
     });
-    assert!(ok(&ken, &["talk", "mika"]).out.contains("you talk with"));
+    assert!(
+        ok(&ken, &["talk", "mika"])
+            .out
+            .contains("you have a direct message with")
+    );
     with_backup(&ken, &["backup"], &ken);
     drop((node, mikas_node));
 

@@ -258,7 +258,7 @@ fn the_family_moves_after_the_theft_of_the_owners_laptop() {
     assert_eq!(topics(&ken), ["family private"]);
     let left = ok(&ken, &["topic", "list", "--left"]).out;
     assert!(left.contains("#family-old  (recreated;"), "{left}");
-    says(&ken, &["topic", "erase", "family-old"]).check(2, &["loses its earlier posts"]);
+    says(&ken, &["topic", "erase", "family-old"]).check(2, &["loses its earlier messages"]);
 
     ok(&ken, &["topic", "move", "family", "--undo"]);
     assert!(!texts(&ken, "family").contains(&"after".to_owned()));
@@ -283,6 +283,6 @@ fn one_command_begins_a_talk_anew_that_is_newer_than_the_backup() {
         ok(&oma, &["topic", "list"]).out.contains("talk is over")
     });
     until("he finds her old request", || is_asked(&ken));
-    says(&ken, &["talk", "mika"]).check(0, &["begins a new talk"]);
+    says(&ken, &["talk", "mika"]).check(0, &["begins a new direct message"]);
     until("she is asked", || is_asked(&oma));
 }

@@ -21,7 +21,7 @@ fn lines_are_stored_and_shown_as_history_the_next_time() {
         &mut home.kukuri(&["join", "#Lobby"]),
         "hello\n\n/status is text here\n明日もう一度試します",
     );
-    said.check(0, &["3 posts stored here, not sent yet"]);
+    said.check(0, &["3 messages stored here, not sent yet"]);
     assert!(
         said.out
             .starts_with("#lobby  public topic: anyone who knows the name can join"),
@@ -71,7 +71,7 @@ fn a_line_that_is_too_long_is_refused_and_the_others_are_posted() {
     said.check(
         9,
         &[
-            "the post has 200",
+            "the message has 200",
             "at most 131072",
             "1 line could not be posted",
         ],

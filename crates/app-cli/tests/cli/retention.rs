@@ -83,31 +83,32 @@ async fn the_chat_says_where_the_history_begins() {
     let first = with_ceiling(&home, &["join", "lobby"], "C.UTF-8");
     first.check(0, &[]);
     assert!(
-        !first.out.contains("keeps no posts from before"),
+        !first.out.contains("keeps no messages from before"),
         "{first:#?}"
     );
     let day = fill(&home).await;
 
-    let remark =
-        format!("this machine keeps no posts from before {day}: storage.topic_bytes_max is 1 MiB");
+    let remark = format!(
+        "this machine keeps no messages from before {day}: storage.topic_bytes_max is 1 MB"
+    );
     let said = with_ceiling(&home, &["join", "lobby"], "C.UTF-8");
     said.check(0, &[]);
     let (before, history) = said.out.split_once(&remark).expect("it is said");
     assert!(!before.contains("of long ago"), "above the posts");
     assert!(history.contains("post 99 of long ago"));
-    assert_eq!(said.out.matches("keeps no posts from before").count(), 1);
+    assert_eq!(said.out.matches("keeps no messages from before").count(), 1);
 
     let said = with_ceiling(&home, &["join", "lobby"], "ja_JP.UTF-8");
     said.check(0, &[]);
-    let remark = format!("{day} より前の投稿はこのマシンに保存されていません");
+    let remark = format!("{day} より前のメッセージはこのマシンに保存されていません");
     assert!(said.out.contains(&remark), "{said:#?}");
 
     // A reader of the newest few need not know it.
     let said = with_ceiling(&home, &["read", "lobby", "--limit", "5"], "C.UTF-8");
     said.check(0, &[]);
     assert!(
-        !said.err.contains("keeps no posts from before"),
+        !said.err.contains("keeps no messages from before"),
         "{said:#?}"
     );
-    with_ceiling(&home, &["read", "lobby"], "C.UTF-8").check(0, &["keeps no posts from before"]);
+    with_ceiling(&home, &["read", "lobby"], "C.UTF-8").check(0, &["keeps no messages from before"]);
 }

@@ -71,7 +71,7 @@ fn the_first_line_that_fails_ends_a_pipe_with_its_exit_code() {
                 "the entry 'a' is at revision",
             ),
             ("use nowhere", 8, "#nowhere is not joined"),
-            ("post ''", 9, "an empty post is not sent"),
+            ("post ''", 9, "an empty message is not sent"),
         ] {
             shell(&scene, &[], line).check(code, &[part, "line 1: "]);
         }

@@ -88,7 +88,7 @@ fn two_people_talk_and_a_third_sees_nothing_of_it() {
     assert_eq!(names(&aoi), ["@ken", "lobby"]);
     let listed = says(&aoi, &["topic", "list"]).out;
     assert!(
-        listed.contains("@ken (talk)") && listed.contains("waits for ken"),
+        listed.contains("@ken (direct message)") && listed.contains("waits for ken"),
         "{listed}"
     );
     says(&aoi, &["topic", "invite", "@ken"]).check(9, &["for two people"]);
@@ -106,7 +106,7 @@ fn two_people_talk_and_a_third_sees_nothing_of_it() {
         "{inbox}"
     );
     let inbox = says(&ken, &["inbox", "--requests"]).out;
-    assert!(inbox.contains("aoi wants to talk"), "{inbox}");
+    assert!(inbox.contains("aoi wants to message you"), "{inbox}");
 
     let id = request["id"].as_str().expect("an id");
     says(&ken, &["inbox", "--not-now", &id[..8]]).check(0, &[]);
@@ -115,7 +115,10 @@ fn two_people_talk_and_a_third_sees_nothing_of_it() {
     // He thinks better of it.
     let joined = says(&ken, &["talk", "aoi"]);
     joined.check(0, &[]);
-    assert!(joined.out.contains("you talk with aoi"), "{joined:?}");
+    assert!(
+        joined.out.contains("you have a direct message with aoi"),
+        "{joined:?}"
+    );
     assert_eq!(names(&ken), ["@aoi", "lobby"]);
     says(&ken, &["post", "@aoi", "now I am"]).check(0, &[]);
     for (home, topic) in [(&aoi, "@ken"), (&ken, "@aoi")] {
@@ -269,7 +272,7 @@ fn after_one_has_left_the_other_accepts_a_new_talk_and_keeps_the_old_one() {
     until("ken is asked anew", || list(&requests(&ken)).len() == 1);
     let inbox = says(&ken, &["inbox", "--requests"]).out;
     assert!(
-        inbox.contains("aoi wants to restart your talk") && inbox.contains(words),
+        inbox.contains("aoi wants to restart your direct message") && inbox.contains(words),
         "{inbox}"
     );
     assert_eq!(json_of(&ken, &["talk", "aoi"])["id"], asked["id"]);
@@ -325,7 +328,8 @@ fn first_messages_are_answered_while_their_sender_is_away() {
     assert_eq!(names(&grandma), ["family"], "nothing is accepted yet");
     let answered = ok(&grandma, &["post", "@aya", "yes, at six", "--wait", "0"]);
     assert!(answered.out.starts_with("stored here;"), "{answered:?}");
-    says(&grandma, &["post", "@aya", &"a".repeat(501)]).check(9, &["until this talk opens"]);
+    says(&grandma, &["post", "@aya", &"a".repeat(501)])
+        .check(9, &["until this direct message opens"]);
     sync(&grandma);
 
     let conversation = |home: &Home, talk: &str| {

@@ -287,22 +287,24 @@ fn posts_are_answered_reacted_to_searched_and_taken_back_in_the_chat() {
     terminal.press("/search saturday\r");
     terminal.wait_for("who comes on Saturday?\r\n");
     terminal.press(&format!("/edit {id} who comes on Sunday?\r"));
-    terminal.wait_for(&format!("{id}  you edited this post: who comes on Sunday?"));
+    terminal.wait_for(&format!(
+        "{id}  you edited this message: who comes on Sunday?"
+    ));
     terminal.press(&format!("/show {id}\r"));
     terminal.wait_for("before it was edited:");
     terminal.wait_for("who comes on Saturday?");
     terminal.press(&format!("/edit {id}\r"));
     terminal.wait_for("needs more words after it");
     terminal.press(&format!("/delete {id}\r"));
-    terminal.wait_for(&format!("{id}  you deleted this post"));
+    terminal.wait_for(&format!("{id}  you deleted this message"));
     terminal.press("/name Mika\r");
     terminal.wait_for("your name is Mika");
     terminal.press("/reply zzzz no\r");
-    terminal.wait_for("there is no post zzzz on the screen");
+    terminal.wait_for("there is no message zzzz on the screen");
     terminal.press("/mute nobody\r");
     terminal.wait_for("'nobody' is not an author's name or key");
     terminal.press("/leave\r");
-    terminal.wait_for("you left #lobby; its posts stay here");
+    terminal.wait_for("you left #lobby; its messages stay here");
     let rest = terminal.wait_for("stopping");
     assert!(!rest.contains("you stay a member"), "{rest}");
     assert_eq!(terminal.end(), Some(0));
@@ -340,7 +342,7 @@ fn a_private_topic_can_be_left_in_the_chat() {
     terminal.press("hello\r");
     terminal.wait_for("you       hello");
     terminal.press("/leave yes\r");
-    terminal.wait_for("you left #family; its posts stay here");
+    terminal.wait_for("you left #family; its messages stay here");
     assert_eq!(terminal.end(), Some(0));
 }
 
@@ -467,7 +469,7 @@ fn a_terminal_of_twenty_columns_shows_everything() {
     for (args, parts) in [
         (
             &["topic", "list"][..],
-            &["topic      #lobby", "last post  "][..],
+            &["topic      #lobby", "last message  "][..],
         ),
         (&["topic", "show", "lobby"], &["lobby"]),
         (&["status"], &["lobby"]),

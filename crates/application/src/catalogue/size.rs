@@ -1,14 +1,15 @@
 //! How much room something takes, as people read it.
 //!
-//! Owns the unit: the one in which ceilings are set, so that 1 GiB is 1 GiB wherever it stands.
+//! Owns the unit: powers of 1000, as on phones and on the labels of disks. The configuration reads
+//! "5 GB" the same way.
 
-/// "640 KiB", "1.2 MiB", "1 GiB". Less than a whole KiB is one.
+/// "640 kB", "1.2 MB", "1 GB". Less than a whole kB is one.
 pub fn size_text(bytes: u64) -> String {
-    const KIB: u64 = 1 << 10;
-    const UNITS: [(u64, &str); 3] = [(1 << 40, "TiB"), (1 << 30, "GiB"), (1 << 20, "MiB")];
+    const KB: u64 = 1_000;
+    const UNITS: [(u64, &str); 3] = [(KB.pow(4), "TB"), (KB.pow(3), "GB"), (KB.pow(2), "MB")];
     let unit = UNITS.iter().find(|(unit, _)| bytes >= *unit);
     let Some((unit, name)) = unit else {
-        return format!("{} KiB", bytes.div_ceil(KIB));
+        return format!("{} kB", bytes.div_ceil(KB));
     };
     // Rounded down: what takes less than its ceiling never seems to have reached it.
     match (bytes / unit, bytes % unit * 10 / unit) {
@@ -24,15 +25,15 @@ mod tests {
     #[test]
     fn one_size_has_one_text() {
         for (bytes, text) in [
-            (0, "0 KiB"),
-            (1, "1 KiB"),
-            (640_500, "626 KiB"),
-            (1_234_567, "1.1 MiB"),
-            (1 << 20, "1 MiB"),
-            ((1 << 30) - 1, "1023.9 MiB"),
-            (1 << 30, "1 GiB"),
-            (3 << 29, "1.5 GiB"),
-            (1 << 50, "1024 TiB"),
+            (0, "0 kB"),
+            (1, "1 kB"),
+            (640_500, "641 kB"),
+            (1_000_000, "1 MB"),
+            (1_234_567, "1.2 MB"),
+            (999_999_999, "999.9 MB"),
+            (1 << 30, "1 GB"),
+            (4 << 30, "4.2 GB"),
+            (1 << 50, "1125.8 TB"),
         ] {
             assert_eq!(size_text(bytes), text);
         }

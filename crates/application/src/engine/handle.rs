@@ -106,13 +106,13 @@ pub struct Posted {
 #[derive(Debug, Error)]
 pub enum PostError {
     /// There is nothing in it.
-    #[error("an empty post is not sent")]
+    #[error("an empty message is not sent")]
     Empty,
     /// What it refers to is not in the topic.
     #[error("there is no event {0} here")]
     NoEvent(EventId),
     /// Its author has deleted it.
-    #[error("the post {0} was deleted")]
+    #[error("the message {0} was deleted")]
     Deleted(EventId),
     /// The key holds nothing.
     #[error("there is no entry '{0}' here")]

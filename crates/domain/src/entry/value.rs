@@ -22,7 +22,7 @@ pub enum EntryValue<'a> {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Error)]
 pub enum ValueError {
     /// More than [`ENTRY_VALUE_BYTES_MAX`] bytes.
-    #[error("a value has at most {ENTRY_VALUE_BYTES_MAX} bytes (64 KiB), this one has {0}")]
+    #[error("a value has at most {ENTRY_VALUE_BYTES_MAX} bytes, this one has {0}")]
     TooLong(usize),
 }
 

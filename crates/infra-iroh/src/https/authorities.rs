@@ -33,7 +33,7 @@ pub enum CaFileError {
     #[error("it is not a regular file")]
     NotAFile,
     /// It is over the limit.
-    #[error("the file is larger than {} MiB", FILE_BYTES_MAX >> 20)]
+    #[error("the file is larger than {} MB", FILE_BYTES_MAX / 1_000_000)]
     TooLarge,
     /// It has no PEM section with a certificate.
     #[error("the file has no certificate: expected PEM, -----BEGIN CERTIFICATE-----")]

@@ -55,7 +55,7 @@ impl Standing {
             Standing::In => words!("you are a member", "メンバーです"),
             Standing::Out => words!(
                 "this device is not in it any more",
-                "この端末はもう参加していません"
+                "このデバイスはもう参加していません"
             ),
             Standing::Left => words!("you have left", "退出しました"),
             Standing::InviteEnded => words!("the invite has expired", "招待の期限が切れています"),

@@ -152,8 +152,8 @@ impl Chat {
                 self.client.mute(author.pubkey).await?;
                 let who = self.render.person(Some(&author));
                 self.remark(&say!(
-                    "{name} is muted: you no longer see their posts",
-                    "{name} さんをミュートしました。これからの投稿は表示しません",
+                    "{name} is muted: you no longer see their messages",
+                    "{name} さんをミュートしました。これからのメッセージは表示しません",
                     name = who
                 ));
             }
@@ -162,8 +162,8 @@ impl Chat {
                 self.client.unmute(author.pubkey).await?;
                 let who = self.render.person(Some(&author));
                 self.remark(&say!(
-                    "you see the posts of {name} again",
-                    "{name} さんの投稿をまた表示します",
+                    "you see the messages of {name} again",
+                    "{name} さんのメッセージをまた表示します",
                     name = who
                 ));
             }
@@ -231,8 +231,8 @@ impl Chat {
             _ => Heard::NobodyToTell,
         };
         self.remark(&say!(
-            "you left #{topic}; its posts stay here: kukuri read {argument}",
-            "#{topic} から退出しました。投稿はここに残り、読めます: kukuri read {argument}",
+            "you left #{topic}; its messages stay here: kukuri read {argument}",
+            "#{topic} から退出しました。メッセージはここに残り、読めます: kukuri read {argument}",
             topic = self.topic,
             argument = argument(&self.topic.name)
         ));
@@ -271,8 +271,8 @@ impl Chat {
         let mut posts = page.posts;
         if posts.is_empty() {
             self.remark(&say!(
-                "there is no older post here",
-                "これより前の投稿はここにありません"
+                "there is no older message here",
+                "これより前のメッセージはここにありません"
             ));
         }
         posts.reverse();
@@ -363,8 +363,8 @@ impl Chat {
         let shown = self.render.seen.posts_called(digits);
         if shown.len() > 1 {
             let message = words!(
-                "{digits} fits more than one post",
-                "{digits} は複数の投稿に当てはまります"
+                "{digits} fits more than one message",
+                "{digits} は複数のメッセージに当てはまります"
             );
             let failure = shown
                 .iter()
@@ -378,12 +378,12 @@ impl Chat {
             None => post_ref(digits).map_err(|_| {
                 let digits = text::one_line(digits);
                 let message = words!(
-                    "there is no post {digits} on the screen",
-                    "画面に投稿 {digits} はありません"
+                    "there is no message {digits} on the screen",
+                    "画面にメッセージ {digits} はありません"
                 );
                 Failure::new(Code::Usage, message).hint(
-                    "give the digits that stand before the post",
-                    "投稿の前にある文字を指定してください",
+                    "give the digits that stand before the message",
+                    "メッセージの前にある文字を指定してください",
                 )
             })?,
         };

@@ -100,7 +100,7 @@ impl Chat {
             self.finish_transfer(posting.await);
         } else {
             self.remark(&say!(
-                "copying {name}; the post follows when that is done",
+                "copying {name}; the message follows when that is done",
                 "{name} をコピーしています。終わったら投稿します",
                 name = text::one_line(&file.name)
             ));

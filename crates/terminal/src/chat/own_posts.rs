@@ -231,7 +231,10 @@ mod tests {
         own.add(event(3), state(1, 1));
         assert!(!own.are_handed_over());
         let open = own.what_is_open().expect("two are open");
-        assert!(open.contains("1 post stored here, not sent yet"), "{open}");
-        assert!(open.contains("1 post sent"), "{open}");
+        assert!(
+            open.contains("1 message stored here, not sent yet"),
+            "{open}"
+        );
+        assert!(open.contains("1 message sent"), "{open}");
     }
 }

@@ -67,8 +67,8 @@ async fn follow(
                 continue;
             }
             TopicEvent::Resync => say!(
-                "some posts were skipped because the output was too slow",
-                "出力が追いつかず、一部の投稿を飛ばしました"
+                "some messages were skipped because the output was too slow",
+                "出力が追いつかず、一部のメッセージを飛ばしました"
             ),
             TopicEvent::TopicLeft => say!(
                 "you left #{topic}",

@@ -27,12 +27,12 @@ fn every<T: DeserializeOwned + Debug>() -> Vec<T> {
     let mut fields = json!({
         "address": "192.0.2.1", "usual": "192.0.2.2", "port": 4001, "peer": peer, "peers": [peer],
         "count": 2, "members": 2, "of": 3, "nodes": 4, "asked": 5, "topics": 2, "bytes": 6,
-        "after_ms": 700, "took_ms": 8, "secs": 9, "time": "58 min", "size": "1 MiB",
-        "browser": "phone", "most": "5 GiB", "free": "2 MiB", "least": "1 GiB",
+        "after_ms": 700, "took_ms": 8, "secs": 9, "time": "58 min", "size": "1 MB",
+        "browser": "phone", "most": "5 GB", "free": "2 MB", "least": "1 GB",
         "version": "1.2.3", "holder": "42", "topic": "lobby", "is_wrong": false,
         "cause": "dht", "standing": "out", "code": "disk_full", "text": "EIO",
         "url": "https://home.example", "date": "2026-01-31", "folder": "/mnt", "days": 8,
-        "files": 34, "posts": 3, "last": "2 GiB",
+        "files": 34, "posts": 3, "last": "2 GB",
     });
     fields["host"] = json!("one.example");
     fields["error"] = json!({ "kind": "silent" });

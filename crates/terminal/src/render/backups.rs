@@ -70,7 +70,7 @@ pub fn backup_missing(topics: &[TopicName]) -> Option<String> {
     Some(say!(
         "warning: this device has made no backup of the keys of {topics}. Switch backups on: kukuri backup --auto FOLDER\n\
          If you want none: kukuri backup --no-reminders",
-        "警告: この端末には {topics} の鍵のバックアップがありません。オンにするには: kukuri backup --auto FOLDER\n\
+        "警告: このデバイスには {topics} の鍵のバックアップがありません。オンにするには: kukuri backup --auto FOLDER\n\
          不要なら: kukuri backup --no-reminders",
         topics = topics
     ))
@@ -89,7 +89,7 @@ pub fn backup_folder_remarks(view: &AutoBackupView) -> Vec<String> {
     if let Some(earlier) = &view.earlier_folder {
         remarks.push(say!(
             "The backups in {folder} have another passphrase, and stay as they are. Keep them and that passphrase: files that this device no longer holds may be only there.",
-            "{folder} のバックアップは別のパスフレーズのものなので、そのまま残します。この端末にもうないファイルはそこにしかないことがあります。そのパスフレーズと一緒に保管してください。",
+            "{folder} のバックアップは別のパスフレーズのものなので、そのまま残します。このデバイスにもうないファイルはそこにしかないことがあります。そのパスフレーズと一緒に保管してください。",
             folder = text::one_line(earlier)
         ));
     }
@@ -153,7 +153,7 @@ pub fn files_only_here(files: Option<FileTotal>) -> Option<String> {
     let (count, size) = figures(files?)?;
     Some(say!(
         "Files that exist only on this device, as far as it knows: {count} ({size}). To save them first: kukuri backup FILE --all-files",
-        "この端末の知るかぎり、ここにしかないファイル: {count} 件（{size}）。先に保存するには: kukuri backup FILE --all-files",
+        "このデバイスの知るかぎり、ここにしかないファイル: {count} 件（{size}）。先に保存するには: kukuri backup FILE --all-files",
         count = count,
         size = size
     ))
@@ -164,7 +164,7 @@ pub fn files_only_on(device: &str, files: Option<FileTotal>) -> Option<String> {
     let (count, size) = figures(files?)?;
     Some(say!(
         "Your files that may exist only on {device}: {count} ({size}). This device lacks them, and knows of no other that has them.",
-        "{device} にしかないかもしれない自分のファイル: {count} 件（{size}）。この端末にはなく、ほかに持っている端末も分かりません。",
+        "{device} にしかないかもしれない自分のファイル: {count} 件（{size}）。このデバイスにはなく、ほかに持っているデバイスも分かりません。",
         device = device,
         count = count,
         size = size
@@ -186,14 +186,14 @@ pub fn missing_keys(missing: &[MissingKeyView]) -> Option<String> {
     let member = topics(KeyKind::Member).map(|topics| {
         say!(
             "The backup lacks your member key of {topics}, so a restored device needs a new invite there. A full device makes a complete backup.",
-            "このバックアップには {topics} のメンバーの鍵がないため、復元した端末には新しい招待が要ります。全機能の端末なら完全なバックアップを作れます。",
+            "このバックアップには {topics} のメンバーの鍵がないため、復元したデバイスには新しい招待が要ります。全機能のデバイスなら完全なバックアップを作れます。",
             topics = topics
         )
     });
     let owner = topics(KeyKind::Owner).map(|topics| {
         say!(
             "The backup lacks the owner key of {topics}. Keep the file or a backup of the device that has it.",
-            "このバックアップには {topics} の所有者の鍵がありません。鍵のファイルか、鍵のある端末のバックアップを保管してください。",
+            "このバックアップには {topics} の所有者の鍵がありません。鍵のファイルか、鍵のあるデバイスのバックアップを保管してください。",
             topics = topics
         )
     });
@@ -207,7 +207,7 @@ pub fn backup_after_pairing(own: &OwnDevicesView, last: Option<&BackupView>) -> 
     is_stale.then(|| {
         say!(
             "no backup knows the device that you paired last; make one: kukuri backup FILE",
-            "最後に追加した端末は、まだバックアップに記録されていません。作ってください: kukuri backup FILE"
+            "最後に追加したデバイスは、まだバックアップに記録されていません。作ってください: kukuri backup FILE"
         )
     })
 }
@@ -215,8 +215,8 @@ pub fn backup_after_pairing(own: &OwnDevicesView, last: Option<&BackupView>) -> 
 /// What `kukuri erase` is about to delete.
 pub fn erase_warning(profile: &str, folder: &str, preview: &ErasePreview) -> String {
     let mut lines = vec![say!(
-        "This deletes the profile \"{profile}\" in {folder}: its identity key, the keys of its private topics, all posts and their files. Only a backup brings them back.",
-        "{folder} のプロファイル「{profile}」を消します。身元の鍵、非公開トピックの鍵、すべての投稿とそのファイルがなくなり、バックアップがなければ戻せません。",
+        "This deletes the profile \"{profile}\" in {folder}: its identity key, the keys of its private topics, all messages and their files. Only a backup brings them back.",
+        "{folder} のプロファイル「{profile}」を消します。アカウントの鍵、非公開トピックの鍵、すべてのメッセージとそのファイルがなくなり、バックアップがなければ戻せません。",
         profile = profile,
         folder = text::one_line(folder)
     )];
@@ -224,7 +224,7 @@ pub fn erase_warning(profile: &str, folder: &str, preview: &ErasePreview) -> Str
         Some(topics) if topics.is_empty() => {}
         Some(topics) => lines.push(say!(
             "The owner keys of {topics} go with it. Your other devices do not have them, unless you copied them.",
-            "{topics} の所有者の鍵も消えます。自分で写していなければ、ほかの端末にはありません。",
+            "{topics} の所有者の鍵も消えます。自分で写していなければ、ほかのデバイスにはありません。",
             topics = named(topics)
         )),
         None => lines.push(say!(
@@ -250,7 +250,7 @@ pub fn erased(erased: &ErasedView, device: Option<PeerId>) -> String {
     lines.extend(device.map(|device| {
         say!(
             "if you have other devices, remove this one there: {command}",
-            "ほかの端末があれば、そちらでこの端末を外してください: {command}",
+            "ほかのデバイスがあれば、そちらでこのデバイスを外してください: {command}",
             command = format!("kukuri device remove {} --wiped", device.short())
         )
     }));
@@ -267,14 +267,14 @@ pub fn backup_progress(stage: String, percent: u64) -> String {
 /// The devices among which the lost ones are.
 pub fn earlier_devices(devices: &[EarlierDeviceView]) -> String {
     let mut rows = vec![[
-        say!("device", "端末"),
+        say!("device", "デバイス"),
         say!("name", "名前"),
         say!("private topics", "非公開トピック"),
         String::new(),
     ]];
     rows.extend(devices.iter().map(|device| {
         let note = if device.made_backup {
-            say!("made this backup", "このバックアップを作った端末")
+            say!("made this backup", "このバックアップを作ったデバイス")
         } else {
             String::new()
         };
@@ -283,7 +283,7 @@ pub fn earlier_devices(devices: &[EarlierDeviceView]) -> String {
     }));
     let heading = say!(
         "These devices of yours can read your private topics:",
-        "あなたの次の端末が、非公開トピックを読めます:"
+        "あなたの次のデバイスが、非公開トピックを読めます:"
     );
     format!("{heading}\n{}", table(&rows))
 }
@@ -297,8 +297,8 @@ pub fn still_reading(devices: &[EarlierDeviceView]) -> String {
     say!(
         "earlier devices can still read your private topics: {devices}\n\
          remove a lost one: kukuri device remove DEVICE",
-        "以前の端末はまだ非公開トピックを読めます: {devices}\n\
-         なくした端末を外す: kukuri device remove DEVICE",
+        "以前のデバイスはまだ非公開トピックを読めます: {devices}\n\
+         なくしたデバイスを外す: kukuri device remove DEVICE",
         devices = devices.join(", ")
     )
 }
@@ -340,14 +340,14 @@ impl<Tz: TimeZone> Render<Tz> {
             let topics = named(&restored.topics);
             lines.push(say!(
                 "this device belongs to {topics}",
-                "この端末は次のトピックに入っています: {topics}",
+                "このデバイスは次のトピックに入っています: {topics}",
                 topics = topics
             ));
         }
         if !restored.closed.is_empty() {
             lines.push(say!(
                 "the backup cannot open {topics}. Pair this device with a full one of yours (kukuri device add), or ask an admin for an invite",
-                "このバックアップでは {topics} に入れません。自分の全機能の端末からこの端末を追加するか（kukuri device add）、管理者に招待を頼んでください",
+                "このバックアップでは {topics} に入れません。自分の全機能のデバイスからこのデバイスを追加するか（kukuri device add）、管理者に招待を頼んでください",
                 topics = named(&restored.closed)
             ));
         }
@@ -355,7 +355,7 @@ impl<Tz: TimeZone> Render<Tz> {
             let lost: Vec<String> = restored.lost.iter().map(|peer| peer.short()).collect();
             lines.push(say!(
                 "lost: {devices}; no member has heard of that yet. See what is left to do: kukuri device list",
-                "なくした端末: {devices}。まだどのメンバーにも伝わっていません。残っている作業を見る: kukuri device list",
+                "なくしたデバイス: {devices}。まだどのメンバーにも伝わっていません。残っている作業を見る: kukuri device list",
                 devices = lost.join(", ")
             ));
         }

@@ -17,8 +17,8 @@ impl<Tz: TimeZone> Render<Tz> {
             None => {
                 let heading = self.found_heading(&bookmark.topic, bookmark.at);
                 let missing = say!(
-                    "(this device does not have the post)",
-                    "（この端末に投稿がありません）"
+                    "(this device does not have the message)",
+                    "（このデバイスにメッセージがありません）"
                 );
                 format!("{heading}\n{}  {missing}", bookmark.id.short())
             }

@@ -53,7 +53,7 @@ pub fn browser_offer(offer: &BrowserOffer) -> String {
     if offer.is_local {
         lines.push(say!(
             "Only this machine reaches that address. For a phone, connect to a network, and set web.listen to 0.0.0.0:PORT or leave it out.",
-            "このアドレスには、この端末からしか届きません。スマートフォンから使うには、ネットワークにつなぎ、web.listen を 0.0.0.0:PORT にするか設定を外してください。"
+            "このアドレスには、このデバイスからしか届きません。スマートフォンから使うには、ネットワークにつなぎ、web.listen を 0.0.0.0:PORT にするか設定を外してください。"
         ));
     }
     if let Some(why) = &offer.why_not_anywhere {
@@ -202,7 +202,7 @@ fn open_in_left(browser: &BrowserView) -> impl Iterator<Item = String> {
     browser.open_in_left.iter().map(move |topic| {
         say!(
             "warning: \"{name}\" made an invite to #{topic}, which you are no longer in. This device cannot close it, or see who has used it since. Tell an admin there",
-            "警告: 「{name}」で #{topic} への招待が作られましたが、あなたはもうそのトピックにいません。この端末では取り消すことも、その後だれが使ったかを知ることもできません。管理者に伝えてください",
+            "警告: 「{name}」で #{topic} への招待が作られましたが、あなたはもうそのトピックにいません。このデバイスでは取り消すことも、その後だれが使ったかを知ることもできません。管理者に伝えてください",
             name = text::one_line(&browser.name),
             topic = topic
         )
@@ -265,7 +265,7 @@ pub fn browsers_removed(
         } else {
             say!(
                 "invites that were made there and are closed on this device: {count}; members who have not heard of it still let people in",
-                "そこで作った招待を、この端末で {count} 件取り消しました。まだ知らないメンバーは、その招待で人を入れてしまいます",
+                "そこで作った招待を、このデバイスで {count} 件取り消しました。まだ知らないメンバーは、その招待で人を入れてしまいます",
                 count = closed
             )
         });

@@ -11,7 +11,7 @@ use kukuri_domain::{
 use super::figures::duration;
 use crate::language::say;
 
-/// "3 members say that your clock is 58 min ahead; they do not take your posts". `None` if nothing
+/// "3 members say that your clock is 58 min ahead; they do not take your messages". `None` if nothing
 /// speaks against the clock.
 pub fn clock(view: &ClockView) -> Option<String> {
     let Some(dispute) = &view.dispute else {
@@ -101,24 +101,24 @@ fn claim(dispute: &ClockDispute) -> String {
 fn effect(dispute: &ClockDispute) -> String {
     match (dispute.effect, dispute.members) {
         (ClockEffect::Refused, 1) => say!(
-            "it does not take your posts",
-            "その人はあなたの投稿を受け取りません"
+            "it does not take your messages",
+            "その人はあなたのメッセージを受け取りません"
         ),
         (ClockEffect::Refused, _) => say!(
-            "they do not take your posts",
-            "あなたの投稿は受け取られません"
+            "they do not take your messages",
+            "あなたのメッセージは受け取られません"
         ),
         (ClockEffect::Unseen, 1) => say!(
-            "its posts come here that much later",
-            "その人の投稿は、ここにはその分だけ遅れて届きます"
+            "its messages come here that much later",
+            "その人のメッセージは、ここにはその分だけ遅れて届きます"
         ),
         (ClockEffect::Unseen, _) => say!(
-            "their posts come here that much later",
-            "その人たちの投稿は、ここにはその分だけ遅れて届きます"
+            "their messages come here that much later",
+            "その人たちのメッセージは、ここにはその分だけ遅れて届きます"
         ),
         (ClockEffect::Misplaced, _) => say!(
-            "posts appear out of order",
-            "投稿の順番が入れ替わることがあります"
+            "messages appear out of order",
+            "メッセージの順番が入れ替わることがあります"
         ),
     }
 }
@@ -141,23 +141,23 @@ mod tests {
             (
                 &[-58, -58, -58][..],
                 None,
-                "3 members say that your clock is 58 min ahead; they do not take your posts",
+                "3 members say that your clock is 58 min ahead; they do not take your messages",
             ),
             (
                 &[-540],
                 None,
-                "1 member says that your clock is 9 h ahead; it does not take your posts; \
+                "1 member says that your clock is 9 h ahead; it does not take your messages; \
                  see which of the clocks is wrong",
             ),
             (
                 &[0, 20],
                 None,
-                "the clock of 1 member is 20 min ahead of yours; its posts come here that much later",
+                "the clock of 1 member is 20 min ahead of yours; its messages come here that much later",
             ),
             (
                 &[4, 4],
                 Some(true),
-                "2 members say that your clock is 4 min behind; posts appear out of order",
+                "2 members say that your clock is 4 min behind; messages appear out of order",
             ),
             (
                 &[],
@@ -175,7 +175,7 @@ mod tests {
     #[test]
     fn japanese_is_one_sentence_after_another() {
         let said = in_japanese(|| said(&[-58, -58, -58], None));
-        let expected = "3 人のメンバーによると、あなたの時計は 58 分進んでいます。あなたの投稿は受け取られません";
+        let expected = "3 人のメンバーによると、あなたの時計は 58 分進んでいます。あなたのメッセージは受け取られません";
         assert_eq!(said.as_deref(), Some(expected));
     }
 }

@@ -60,7 +60,7 @@ fn excerpt(words: &str) -> String {
 fn kept_by(topic: &TopicName, view: &CommunityView) -> String {
     say!(
         "#{topic}, kept by {hosts}",
-        "#{topic}（ホスト: {hosts}）",
+        "#{topic}（モデレーター: {hosts}）",
         topic = topic,
         hosts = names(&view.hosts, name)
     )
@@ -116,8 +116,8 @@ pub fn page(topic: &TopicName, view: &CommunityView) -> String {
 pub fn outside(role: CircleRole, hidden_by: Option<&AuthorView>) -> Option<String> {
     match (role, hidden_by) {
         (CircleRole::Newcomer, _) => Some(say!(
-            "Your posts wait until a host welcomes you.",
-            "あなたの投稿は、ホストに承認されるまで待機します。"
+            "Your messages wait until a moderator welcomes you.",
+            "あなたのメッセージは、モデレーターに承認されるまで待機します。"
         )),
         (CircleRole::Hidden, Some(host)) => Some(role_changed(role, host)),
         _ => None,
@@ -134,18 +134,18 @@ pub fn role_changed(role: CircleRole, by: &AuthorView) -> String {
             host = host
         ),
         CircleRole::Member => say!(
-            "{host} welcomed you as a member: everybody sees your posts.",
-            "{host} さんがあなたをメンバーとして承認しました。投稿は全員に表示されます。",
+            "{host} welcomed you as a member: everybody sees your messages.",
+            "{host} さんがあなたをメンバーとして承認しました。メッセージは全員に表示されます。",
             host = host
         ),
         CircleRole::Hidden => say!(
-            "{host} hid you: people who follow this founder do not see your posts.",
-            "{host} さんがあなたを非表示にしました。この創設者を選んでいる人には、投稿が表示されません。",
+            "{host} hid you: people who follow this founder do not see your messages.",
+            "{host} さんがあなたを非表示にしました。この創設者を選んでいる人には、メッセージが表示されません。",
             host = host
         ),
         CircleRole::Newcomer => say!(
-            "{host} changed the moderators: your posts wait until a host welcomes you again.",
-            "{host} さんがモデレーターを変更しました。あなたの投稿は、再び承認されるまで待機します。",
+            "{host} changed the moderators: your messages wait until a moderator welcomes you again.",
+            "{host} さんがモデレーターを変更しました。あなたのメッセージは、再び承認されるまで待機します。",
             host = host
         ),
     }
@@ -204,7 +204,7 @@ pub fn newcomers(all: &[WaitingView], marks: &[NameMark], now: UnixMs) -> String
     let mut rows = vec![[
         say!("key", "鍵"),
         say!("name", "名前"),
-        say!("posts", "投稿"),
+        say!("messages", "メッセージ"),
         say!("last", "最新"),
         say!("text", "本文"),
     ]];
@@ -241,15 +241,15 @@ pub fn hidden(all: &[HiddenView], now: UnixMs) -> String {
     }
     let mut rows = vec![[
         say!("hidden", "非表示"),
-        say!("by", "ホスト"),
+        say!("by", "モデレーター"),
         say!("when", "時刻"),
     ]];
     rows.extend(all.iter().map(|one| {
         let who = one.author.as_ref().map_or("-".to_owned(), name_and_key);
         let what = match one.post {
             Some(id) => say!(
-                "post {id} of {who}",
-                "{who} の投稿 {id}",
+                "message {id} of {who}",
+                "{who} のメッセージ {id}",
                 id = id.short(),
                 who = who
             ),
@@ -331,8 +331,8 @@ pub fn labelled(people: &[AuthorView], word: Word, changed: usize) -> String {
             who = who
         ),
         (Word::Welcome, _) => say!(
-            "You welcomed {who}. Everybody sees their posts now.",
-            "{who} さんを承認しました。投稿が全員に表示されます。",
+            "You welcomed {who}. Everybody sees their messages now.",
+            "{who} さんを承認しました。メッセージが全員に表示されます。",
             who = who
         ),
         (Word::Hide, 0) => say!(
@@ -346,8 +346,8 @@ pub fn labelled(people: &[AuthorView], word: Word, changed: usize) -> String {
             who = who
         ),
         (Word::Moderator, 0) => say!(
-            "{who} is a host already.",
-            "{who} さんはすでにホストです。",
+            "{who} is a moderator already.",
+            "{who} さんはすでにモデレーターです。",
             who = who
         ),
         (Word::Moderator, _) => say!(
@@ -362,14 +362,14 @@ pub fn labelled(people: &[AuthorView], word: Word, changed: usize) -> String {
 pub fn post_labelled(post: EventId, is_hidden: bool) -> String {
     if is_hidden {
         say!(
-            "Everybody can see that you hid the post {id}.",
-            "投稿 {id} を非表示にしました。あなたが非表示にしたことは誰でも確認できます。",
+            "Everybody can see that you hid the message {id}.",
+            "メッセージ {id} を非表示にしました。あなたが非表示にしたことは誰でも確認できます。",
             id = post.short()
         )
     } else {
         say!(
-            "The post {id} is not hidden.",
-            "投稿 {id} の非表示を解除しました。",
+            "The message {id} is not hidden.",
+            "メッセージ {id} の非表示を解除しました。",
             id = post.short()
         )
     }
@@ -412,15 +412,15 @@ pub fn dismissed(moderator: &AuthorView) -> String {
 /// The return to the plain topic.
 pub fn without_founder(topic: &TopicName) -> String {
     say!(
-        "#{topic} has no founder here, and shows everybody's posts.",
-        "#{topic} では創設者を選んでいません。全員の投稿が表示されます。",
+        "#{topic} has no founder here, and shows everybody's messages.",
+        "#{topic} では創設者を選んでいません。全員のメッセージが表示されます。",
         topic = topic
     )
 }
 
 fn role(role: CircleRole) -> String {
     match role {
-        CircleRole::Host => say!("host", "ホスト"),
+        CircleRole::Host => say!("moderator", "モデレーター"),
         CircleRole::Member => say!("member", "メンバー"),
         CircleRole::Hidden => say!("hidden", "非表示"),
         CircleRole::Newcomer => say!("newcomer", "承認待ち"),

@@ -62,7 +62,7 @@ impl<Tz: TimeZone> Render<Tz> {
             Some(author) => say!("to {name}: ", "{name} へ: ", name = self.name_of(author)),
             None => say!(
                 "to {id}, which is not here: ",
-                "{id}（ここにない投稿）へ: ",
+                "{id}（ここにないメッセージ）へ: ",
                 id = id
             ),
         };
@@ -119,8 +119,8 @@ impl<Tz: TimeZone> Render<Tz> {
         let id = self.seen.id_of(post.event.id());
         let name = self.name_of(&post.author);
         let head = say!(
-            "{id}  {name} edited this post: ",
-            "{id}  {name} がこの投稿を編集しました: ",
+            "{id}  {name} edited this message: ",
+            "{id}  {name} がこのメッセージを編集しました: ",
             id = id,
             name = name
         );
@@ -146,8 +146,8 @@ impl<Tz: TimeZone> Render<Tz> {
         let id = self.seen.id_of(post.event.id());
         let name = self.name_of(&post.author);
         self.dim(&say!(
-            "{id}  {name} deleted this post",
-            "{id}  {name} がこの投稿を削除しました",
+            "{id}  {name} deleted this message",
+            "{id}  {name} がこのメッセージを削除しました",
             id = id,
             name = name
         ))
@@ -232,7 +232,7 @@ pub fn deleted(id: EventId, sent: Option<Delivery>) -> String {
     match sent {
         Some(sent) => say!(
             "{state}\n\
-             kukuri asks everybody who has the post to hide it (NIP-09), but cannot force them to",
+             kukuri asks everybody who has the message to hide it (NIP-09), but cannot force them to",
             "{state}\n持っている人に、隠すように頼みます（NIP-09）。強制はできません",
             state = sent.sentence()
         ),

@@ -18,14 +18,14 @@ macro_rules! nouns {
 
 nouns! {
     answers => "{n} reply", "{n} replies", "返信 {n} 件";
-    earlier_posts => "{n} earlier post", "{n} earlier posts", "以前の投稿 {n} 件";
+    earlier_posts => "{n} earlier message", "{n} earlier messages", "以前のメッセージ {n} 件";
     files => "{n} file", "{n} files", "ファイル {n} 件";
     members => "{n} member", "{n} members", "メンバー {n} 人";
-    missed_posts => "{n} missed post", "{n} missed posts", "未取得の投稿 {n} 件";
+    missed_posts => "{n} missed message", "{n} missed messages", "未取得のメッセージ {n} 件";
     nodes => "{n} node", "{n} nodes", "{n} ノード";
-    older_posts => "{n} older post", "{n} older posts", "前の投稿 {n} 件";
-    other_posts => "{n} other post", "{n} other posts", "ほかの投稿 {n} 件";
+    older_posts => "{n} older message", "{n} older messages", "前のメッセージ {n} 件";
+    other_posts => "{n} other message", "{n} other messages", "ほかのメッセージ {n} 件";
     peers => "{n} peer", "{n} peers", "接続 {n}";
-    posts => "{n} post", "{n} posts", "投稿 {n} 件";
+    posts => "{n} message", "{n} messages", "メッセージ {n} 件";
     topics => "{n} topic", "{n} topics", "トピック {n} 個";
 }

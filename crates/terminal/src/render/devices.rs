@@ -28,7 +28,7 @@ pub fn own_devices(own: &OwnDevicesView, now: UnixMs) -> String {
     } else if own.devices.is_empty() {
         parts.push(say!(
             "you are in no private topic, so no device of yours is known to others",
-            "非公開トピックに入っていないので、ほかの人はあなたの端末を知りません"
+            "非公開トピックに入っていないので、ほかの人はあなたのデバイスを知りません"
         ));
     }
     if !own.devices.is_empty() {
@@ -48,7 +48,7 @@ pub fn checklist_warning(own: &OwnDevicesView) -> Option<String> {
     own.checklist.warns().then(|| {
         say!(
             "the checklist for a removed device is not done: kukuri device list",
-            "外した端末のチェックリストが終わっていません: kukuri device list"
+            "外したデバイスのチェックリストが終わっていません: kukuri device list"
         )
     })
 }
@@ -57,7 +57,7 @@ pub fn checklist_warning(own: &OwnDevicesView) -> Option<String> {
 pub fn still_in(view: &StillInView) -> String {
     say!(
         "#{topic}: {person} removed the device {device} in #{other}, but it can still read here. Tell them, and write nothing secret until it is removed here too",
-        "#{topic}: {person} が #{other} で外した端末 {device} は、ここをまだ読めます。本人に伝え、ここでも外されるまで秘密のことは書かないでください",
+        "#{topic}: {person} が #{other} で外したデバイス {device} は、ここをまだ読めます。本人に伝え、ここでも外されるまで秘密のことは書かないでください",
         topic = view.topic,
         person = person_name(&view.person),
         device = view.peer_id.short(),
@@ -71,12 +71,12 @@ pub fn device_added(peer: PeerId, name: Option<&str>, kind: DeviceKind) -> Strin
     match kind {
         DeviceKind::Full => say!(
             "{device} is paired, as a full device",
-            "{device} もあなたの端末になりました（全機能）",
+            "{device} もあなたのデバイスになりました（全機能）",
             device = device
         ),
         DeviceKind::Limited => say!(
             "{device} is paired, as a limited device",
-            "{device} もあなたの端末になりました（制限付き）",
+            "{device} もあなたのデバイスになりました（制限付き）",
             device = device
         ),
     }
@@ -91,7 +91,7 @@ pub fn paired(author: &AuthorView, topics: usize) -> String {
     let lines = [
         say!(
             "you are {who} on this device, too",
-            "この端末でもあなたは {who} です",
+            "このデバイスでもあなたは {who} です",
             who = who
         ),
         say!("topics: {n}", "トピック: {n} 件", n = topics),
@@ -116,12 +116,12 @@ pub fn device_removed(
         ),
         (true, true) => say!(
             "{device} is none of your devices any more",
-            "{device} はもうあなたの端末ではありません",
+            "{device} はもうあなたのデバイスではありません",
             device = device
         ),
         (true, false) => say!(
             "{device} is noted as lost, but no key here can remove it",
-            "{device} をなくした端末として記録しましたが、この端末の鍵では外せません",
+            "{device} をなくしたデバイスとして記録しましたが、このデバイスの鍵では外せません",
             device = device
         ),
     };
@@ -145,7 +145,7 @@ fn device_table(devices: &[OwnDeviceView], now: UnixMs) -> String {
     let ago = |at: UnixMs| duration(now.0.saturating_sub(at.0));
     let unknown = || "-".to_owned();
     let mut rows = vec![[
-        say!("device", "端末"),
+        say!("device", "デバイス"),
         say!("name", "名前"),
         say!("kind", "種類"),
         say!("last seen", "最後に見えた時"),
@@ -159,7 +159,7 @@ fn device_table(devices: &[OwnDeviceView], now: UnixMs) -> String {
             DeviceKind::Limited => say!("limited", "制限付き"),
         });
         let (seen, note) = if device.is_this {
-            (say!("now", "今"), say!("this device", "この端末"))
+            (say!("now", "今"), say!("this device", "このデバイス"))
         } else {
             (device.last_seen.map_or_else(unknown, ago), String::new())
         };
@@ -172,7 +172,7 @@ fn device_table(devices: &[OwnDeviceView], now: UnixMs) -> String {
 fn this_is_removed() -> String {
     say!(
         "another device of yours has removed this one; to use it again, run 'kukuri erase' here and add it again",
-        "この端末は、あなたの別の端末から外されました。また使うには、ここで kukuri erase を実行してから追加し直してください"
+        "このデバイスは、あなたの別のデバイスから外されました。また使うには、ここで kukuri erase を実行してから追加し直してください"
     )
 }
 
@@ -180,7 +180,7 @@ fn closed_sync(own: &OwnDevicesView) -> Option<String> {
     (own.is_closed && !own.is_removed).then(|| {
         say!(
             "Your devices have stopped syncing, because a full one was removed. Pair each of the others again: kukuri device add",
-            "全機能の端末が外されたため、端末間の同期を止めました。残りの端末をそれぞれ追加し直してください: kukuri device add"
+            "全機能のデバイスが外されたため、デバイス間の同期を止めました。残りのデバイスをそれぞれ追加し直してください: kukuri device add"
         )
     })
 }
@@ -196,7 +196,7 @@ fn checklist(own: &OwnDevicesView) -> Option<String> {
     let mut lines = vec![if removed.is_empty() {
         say!(
             "Checklist after the removal of a device:",
-            "端末を外した後のチェックリスト:"
+            "デバイスを外した後のチェックリスト:"
         )
     } else {
         say!(
@@ -212,7 +212,7 @@ fn checklist(own: &OwnDevicesView) -> Option<String> {
     for peer in &list.unpaired {
         let step = say!(
             "{device} acts as you and is not paired: pair it again or remove it, before you accept an invite",
-            "{device} はあなたとして動いていますが、この端末と同期していません。招待を使う前に、追加し直すか外してください",
+            "{device} はあなたとして動いていますが、このデバイスと同期していません。招待を使う前に、追加し直すか外してください",
             device = name_of(*peer)
         );
         lines.push(format!("[ ] {step}"));
@@ -221,7 +221,7 @@ fn checklist(own: &OwnDevicesView) -> Option<String> {
     for paired in &list.elsewhere {
         lines.push(say!(
             "Only {device} knows these topics. Take the steps on that device:",
-            "次のトピックは {device} だけが知っています。その端末で作業してください:",
+            "次のトピックは {device} だけが知っています。そのデバイスで作業してください:",
             device = name_of(paired.peer_id)
         ));
         lines.extend(paired.lines.iter().map(checklist_line));
@@ -237,14 +237,14 @@ fn checklist(own: &OwnDevicesView) -> Option<String> {
         let senders = Vec::from_iter(list.open_requests.iter().map(|sender| sender.short()));
         lines.push(say!(
             "A removed device could still accept the open requests of {people}: ask them to revoke these.",
-            "{people} からのリクエストは、外した端末でもまだ受けられます。相手に取り消してもらってください。",
+            "{people} からのリクエストは、外したデバイスでもまだ受けられます。相手に取り消してもらってください。",
             people = senders.join(", ")
         ));
     }
     if list.removed.iter().any(|device| !device.is_wiped) {
         lines.push(say!(
             "This list lacks topics that only a removed device knew.",
-            "外した端末だけが知っていたトピックは、このリストに載りません。"
+            "外したデバイスだけが知っていたトピックは、このリストに載りません。"
         ));
         lines.push(after_theft());
     }
@@ -269,8 +269,8 @@ pub fn after_theft() -> String {
     say!(
         "A thief can still post as you in public topics; only a new identity ends that. Where you are a founder or moderator, so is the thief: have somebody else found that community, or ask its founder to end your role.\n\
          If your phone was signed in at that device, sign out in the phone's settings: what you write there goes to the thief.",
-        "盗んだ人は公開トピックにあなたとして投稿できます。これを止めるには身元を作り直すしかありません。あなたが創設者やモデレーターのコミュニティでは、盗んだ人も同じことができます。別の人に創設し直してもらうか、創設者にモデレーターから外してもらってください。\n\
-         その端末にスマートフォンでサインインしていたら、スマートフォンの設定からサインアウトしてください。そこで書いたものは盗んだ人に届きます。"
+        "盗んだ人は公開トピックにあなたとして投稿できます。これを止めるにはアカウントを作り直すしかありません。あなたが創設者やモデレーターのコミュニティでは、盗んだ人も同じことができます。別の人に創設し直してもらうか、創設者にモデレーターから外してもらってください。\n\
+         そのデバイスにスマートフォンでサインインしていたら、スマートフォンの設定からサインアウトしてください。そこで書いたものは盗んだ人に届きます。"
     )
 }
 
@@ -284,31 +284,31 @@ fn cure(line: &ChecklistLine) -> String {
     }
     match line.cure {
         Cure::TalkAnew { with } => say!(
-            "the device had a key of this talk. Your node begins a new one when the private topics that you two share are safe. If it does not: kukuri topic leave {topic}, then kukuri talk {person}",
-            "端末にこの会話の鍵がありました。二人が共有する非公開トピックが安全になると、ノードが新しい会話を始めます。始まらないときは: kukuri topic leave {topic} の後に kukuri talk {person}",
+            "the device had a key of this direct message. Your node begins a new one when the private topics that you two share are safe. If it does not: kukuri topic leave {topic}, then kukuri talk {person}",
+            "デバイスにこのダイレクトメッセージの鍵がありました。二人が共有する非公開トピックが安全になると、ノードが新しいダイレクトメッセージを始めます。始まらないときは: kukuri topic leave {topic} の後に kukuri talk {person}",
             topic = topic,
             person = with.npub()
         ),
         Cure::FoundAnew => say!(
             "the device had the owner key. Make a new topic, send its invites by another way, and leave this one",
-            "端末に所有者の鍵がありました。新しいトピックを作って招待を別の方法で送り、このトピックからは退出してください"
+            "デバイスに所有者の鍵がありました。新しいトピックを作って招待を別の方法で送り、このトピックからは退出してください"
         ),
         Cure::ReturnAsOwner => say!(
             "the device had your member key. Replace that key: kukuri topic owner {topic} --return",
-            "端末にあなたのメンバーの鍵がありました。鍵を取り替えてください: kukuri topic owner {topic} --return",
+            "デバイスにあなたのメンバーの鍵がありました。鍵を取り替えてください: kukuri topic owner {topic} --return",
             topic = topic
         ),
         Cure::AskOwner => say!(
             "the device had your member key. Ask the owner to remove you, then for an invite by another way",
-            "端末にあなたのメンバーの鍵がありました。所有者にあなたをいったん外してもらい、招待を別の方法で受け取ってください"
+            "デバイスにあなたのメンバーの鍵がありました。所有者にあなたをいったん外してもらい、招待を別の方法で受け取ってください"
         ),
         Cure::AskAdmin => say!(
             "the device had your member key. Ask an admin to remove you, then for an invite by another way",
-            "端末にあなたのメンバーの鍵がありました。管理者にあなたをいったん外してもらい、招待を別の方法で受け取ってください"
+            "デバイスにあなたのメンバーの鍵がありました。管理者にあなたをいったん外してもらい、招待を別の方法で受け取ってください"
         ),
         Cure::UseFullDevice => say!(
-            "the device is still in. Remove it on a full device. Without one, ask an admin to remove you, or leave a talk and start it again",
-            "端末はまだ入っています。全機能の端末で外してください。その端末がなければ、管理者にあなたを外してもらうか、会話なら退出して始め直してください"
+            "the device is still in. Remove it on a full device. Without one, ask an admin to remove you, or leave a direct message and start it again",
+            "デバイスはまだ入っています。全機能のデバイスで外してください。そのデバイスがなければ、管理者にあなたを外してもらうか、ダイレクトメッセージなら退出して始め直してください"
         ),
         Cure::KeepRunning if line.unheard.is_empty() => say!(
             "no member has answered yet. If the topic has others, keep your node running: kukuri up",
@@ -358,7 +358,7 @@ fn open_invites(open: &OpenInvites, topic: &str) -> String {
     } else if open.admins.is_empty() {
         say!(
             "Revoke them on a full device",
-            "全機能の端末で取り消してください"
+            "全機能のデバイスで取り消してください"
         )
     } else {
         let names = Vec::from_iter(open.admins.iter().map(person_name));

@@ -23,7 +23,7 @@ use crate::{
 /// Columns of a file's name in a line of progress.
 const NAME_COLUMNS: usize = 20;
 
-/// `[1: picture, 2048x1536, 403 KiB, here] A heron on the weir`. A post that has just arrived does not know
+/// `[1: picture, 2048x1536, 413 kB, here] A heron on the weir`. A post that has just arrived does not know
 /// the state of its files, so a file of which nothing is known shows none.
 pub fn file_line(file: &FileView) -> String {
     let mut facts = facts(file);
@@ -101,7 +101,7 @@ fn state(file: &FileView) -> Option<String> {
         FileState::Relayed => say!("too large for a relay", "リレーには大きすぎる"),
         FileState::NoRoom => say!("no room for it", "空き不足"),
         FileState::NotStored => say!("storing it failed", "保存に失敗"),
-        FileState::Evicted => say!("not here any more", "この端末にはもうない"),
+        FileState::Evicted => say!("not here any more", "このデバイスにはもうない"),
         FileState::Forgotten => say!("forgotten", "破棄済み"),
         FileState::Absent if now.is_wanted || now.is_kept => say!("to be fetched", "取得待ち"),
         FileState::Absent => return None,
@@ -297,12 +297,12 @@ impl<Tz: TimeZone> Render<Tz> {
         let mut holders = match file.availability.held_by {
             0 => say!(
                 "no other device is known to have it",
-                "持っていると分かっている端末は、ほかにありません"
+                "持っていると分かっているデバイスは、ほかにありません"
             ),
-            1 => say!("1 other device has it", "ほかの端末 1 台が持っています"),
+            1 => say!("1 other device has it", "ほかのデバイス 1 台が持っています"),
             n => say!(
                 "{n} other devices have it",
-                "ほかの端末 {n} 台が持っています",
+                "ほかのデバイス {n} 台が持っています",
                 n = n
             ),
         };
@@ -340,7 +340,7 @@ mod tests {
             (FileState::Forgotten, ", forgotten"),
         ] {
             (heron.availability.state, heron.availability.have) = (state, 1 << 18);
-            let expected = format!("[1: picture, 2048x1536, 403 KiB{words}] A heron on the weir");
+            let expected = format!("[1: picture, 2048x1536, 413 kB{words}] A heron on the weir");
             assert_eq!(file_line(&heron), expected);
         }
     }
@@ -352,10 +352,10 @@ mod tests {
             duration_ms: Some(3_723_400),
             ..file(1, "a.webm")
         };
-        assert_eq!(file_line(&clip), "[1: video, 1:02:03, 403 KiB] a.webm");
+        assert_eq!(file_line(&clip), "[1: video, 1:02:03, 413 kB] a.webm");
         (clip.kind, clip.duration_ms) = (MediaKind::Audio, Some(6_600));
         clip.waveform = Some(vec![0, 100]);
-        assert_eq!(file_line(&clip), "[1: voice message, 0:07, 403 KiB] a.webm");
+        assert_eq!(file_line(&clip), "[1: voice message, 0:07, 413 kB] a.webm");
     }
 
     #[test]
@@ -365,7 +365,7 @@ mod tests {
             ..file(2, "a\u{202e}gpj.exe")
         };
         let line = file_line(&odd);
-        assert!(line.starts_with("[2: file, 403 KiB] a"), "{line}");
+        assert!(line.starts_with("[2: file, 413 kB] a"), "{line}");
         assert!(!line.contains(['\n', '\x1b', '\u{202e}']), "{line:?}");
     }
 
@@ -390,7 +390,7 @@ mod tests {
         (now.providers, now.have) = (1, 1 << 18);
         assert_eq!(
             fetching(&file, now),
-            "fetching a.bin  [############........] 256 KiB/403 KiB"
+            "fetching a.bin  [############........] 263 kB/413 kB"
         );
     }
 }

@@ -28,25 +28,25 @@ impl<Tz: TimeZone> Render<Tz> {
             ),
             (InboxReason::Quote, _) if item.post.text().is_empty() => {
                 say!(
-                    "{name} reposted your post",
-                    "{name} さんがあなたの投稿をリポストしました",
+                    "{name} reposted your message",
+                    "{name} さんがあなたのメッセージをリポストしました",
                     name = name
                 )
             }
             (InboxReason::Quote, _) => say!(
-                "{name} quoted your post",
-                "{name} さんがあなたの投稿を引用しました",
+                "{name} quoted your message",
+                "{name} さんがあなたのメッセージを引用しました",
                 name = name
             ),
             (InboxReason::Reaction, 0) => say!(
-                "{name} reacted to your post",
-                "{name} さんがあなたの投稿にリアクションしました",
+                "{name} reacted to your message",
+                "{name} さんがあなたのメッセージにリアクションしました",
                 name = name
             ),
             (InboxReason::Reaction, n) => {
                 say!(
-                    "{name} and {n} more reacted to your post",
-                    "{name} さんほか {n} 人があなたの投稿にリアクションしました",
+                    "{name} and {n} more reacted to your message",
+                    "{name} さんほか {n} 人があなたのメッセージにリアクションしました",
                     name = name,
                     n = n
                 )

@@ -9,14 +9,14 @@ use crate::{heard::Heard, language::say, quoting::column};
 /// What a member hears before leaving a private topic.
 pub fn consequences(topic: &TopicView, preview: &LeavePreview) -> String {
     let mut lines = vec![say!(
-        "You leave #{topic} on all your devices. You can still read its posts, but get no new ones.",
-        "自分のすべての端末で #{topic} から退出します。これまでの投稿は読めますが、新しい投稿は届きません。",
+        "You leave #{topic} on all your devices. You can still read its messages, but get no new ones.",
+        "自分のすべてのデバイスで #{topic} から退出します。これまでのメッセージは読めますが、新しいメッセージは届きません。",
         topic = topic.name
     )];
     if topic.talk.is_some() {
         lines.push(say!(
-            "This ends the talk for both of you.",
-            "この会話は、相手の側でも終わります。"
+            "This ends the direct message for both of you.",
+            "このダイレクトメッセージは、相手の側でも終わります。"
         ));
     } else if !preview.has_owner_key {
         lines.push(say!(
@@ -75,12 +75,12 @@ pub fn losses(topic: &TopicName, preview: &LeavePreview) -> String {
     if preview.has_owner_key {
         lines.push(say!(
             "The owner key stays on this device. To keep it or pass it on: kukuri topic owner TOPIC --to FILE",
-            "所有者の鍵はこの端末に残ります。保管したり渡したりするには: kukuri topic owner トピック --to ファイル"
+            "所有者の鍵はこのデバイスに残ります。保管したり渡したりするには: kukuri topic owner トピック --to ファイル"
         ));
     } else if preview.is_owner {
         lines.push(say!(
             "The owner key is not on this device, and stays where it is.",
-            "所有者の鍵はこの端末にはなく、今ある場所にそのまま残ります。"
+            "所有者の鍵はこのデバイスにはなく、今ある場所にそのまま残ります。"
         ));
     }
     lines.join("\n")
@@ -90,7 +90,7 @@ pub fn losses(topic: &TopicName, preview: &LeavePreview) -> String {
 pub fn erasure(topic: &NamedTopic, posts: u64, has_owner_key: bool, heard: &Heard) -> String {
     let mut lines = vec![say!(
         "This deletes #{topic} from this device for ever, with {posts}. Your other devices and your backups keep their copies.",
-        "#{topic}（{posts}）をこの端末から完全に消去します。ほかの端末とバックアップには残ります。",
+        "#{topic}（{posts}）をこのデバイスから完全に消去します。ほかのデバイスとバックアップには残ります。",
         topic = topic.name,
         posts = counted::posts(posts)
     )];
@@ -105,13 +105,13 @@ pub fn erasure(topic: &NamedTopic, posts: u64, has_owner_key: bool, heard: &Hear
     if *heard == Heard::LeftToMailbox {
         lines.push(say!(
             "No member has confirmed yet that you left, and afterwards this device cannot tell them.",
-            "あなたの退出を確認したメンバーはまだいません。消去すると、この端末からは伝えられなくなります。"
+            "あなたの退出を確認したメンバーはまだいません。消去すると、このデバイスからは伝えられなくなります。"
         ));
     }
     if *heard == Heard::NotYet {
         lines.push(say!(
             "No member has heard yet that you left, and afterwards this device cannot tell them.",
-            "あなたが退出したことは、まだどのメンバーにも届いていません。消去すると、この端末からは伝えられなくなります。"
+            "あなたが退出したことは、まだどのメンバーにも届いていません。消去すると、このデバイスからは伝えられなくなります。"
         ));
     }
     lines.join("\n")
@@ -120,8 +120,8 @@ pub fn erasure(topic: &NamedTopic, posts: u64, has_owner_key: bool, heard: &Hear
 /// What else goes with a topic from which the user has moved.
 pub fn erasure_of_replaced() -> String {
     say!(
-        "The topic that has replaced it loses its earlier posts and photos, and you can no longer move back.",
-        "作り直したトピックから以前の投稿と写真が消え、元に戻すこともできなくなります。"
+        "The topic that has replaced it loses its earlier messages and photos, and you can no longer move back.",
+        "作り直したトピックから以前のメッセージと写真が消え、元に戻すこともできなくなります。"
     )
 }
 
@@ -136,21 +136,25 @@ pub fn list(left: &[LeftTopicView]) -> String {
     let line = |topic: &LeftTopicView| {
         let name = column(&topic.name, topic.id);
         if topic.is_talk {
-            let name = say!("{topic} (talk)", "{topic}（会話）", topic = name);
+            let name = say!(
+                "{topic} (direct message)",
+                "{topic}（ダイレクトメッセージ）",
+                topic = name
+            );
             return format!("id:{}  {name}", topic.id.short());
         }
         let named = format!("id:{}  #{name}", topic.id.short());
         if topic.is_replaced {
             return say!(
-                "{topic}  (recreated; the new topic shows its posts)",
-                "{topic}  （作り直し済み。投稿は新しいトピックに表示されます）",
+                "{topic}  (recreated; the new topic shows its messages)",
+                "{topic}  （作り直し済み。メッセージは新しいトピックに表示されます）",
                 topic = named
             );
         }
         if topic.has_owner_key {
             say!(
                 "{topic}  (the owner key is on this device)",
-                "{topic}  （所有者の鍵がこの端末にあります）",
+                "{topic}  （所有者の鍵がこのデバイスにあります）",
                 topic = named
             )
         } else {

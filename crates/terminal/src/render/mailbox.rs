@@ -51,14 +51,14 @@ pub fn page(topic: &TopicView, mailbox: &MailboxView, now: UnixMs) -> String {
     let is_idle = |relay: &MailboxRelay| relay.state == MailboxRelayState::Idle;
     if mailbox.is_on() && topic.state.is_none() {
         lines.push(say!(
-            "no node is running; to exchange posts with the mailbox, and to see who uses it: kukuri sync {topic}",
+            "no node is running; to exchange messages with the mailbox, and to see who uses it: kukuri sync {topic}",
             "ノードは動いていません。メールボックスと送受信し、誰が使っているかを確認するには: kukuri sync {topic}",
             topic = argument
         ));
     } else if mailbox.is_on() && mailbox.relays.iter().all(is_idle) {
         lines.push(say!(
             "kukuri contacts these servers only while this device is in the topic",
-            "これらのサーバーには、この端末がトピックに入っている間だけ接続します"
+            "これらのサーバーには、このデバイスがトピックに入っている間だけ接続します"
         ));
     }
     lines.extend(meet_once(topic));
@@ -94,10 +94,10 @@ pub fn warning() -> String {
     say!(
         "Messages wait there for up to three weeks, locked, so you need not be online together.\n\
          The servers' owners cannot read them. They see your internet address, with whom you write, and when.\n\
-         This also covers your talks with these members.",
+         This also covers your direct messages with these members.",
         "メッセージは暗号化されたまま最長 3 週間保管されるので、同時にオンラインになる必要がなくなります。\n\
          サーバーの運営者は内容を読めませんが、あなたの IP アドレス、やり取りの相手、その時刻はわかります。\n\
-         このトピックのメンバーとの会話にも使われます。"
+         このトピックのメンバーとのダイレクトメッセージにも使われます。"
     )
 }
 
@@ -193,7 +193,7 @@ pub fn meet_once(topic: &TopicView) -> Option<String> {
 pub fn not_read(topic: &TopicView) -> String {
     say!(
         "no node is running, so this may lack what waits in the mailbox; to fetch it: kukuri sync {topic}",
-        "ノードが動いていないため、メールボックスに未受信の投稿があるかもしれません。受信するには: kukuri sync {topic}",
+        "ノードが動いていないため、メールボックスに未受信のメッセージがあるかもしれません。受信するには: kukuri sync {topic}",
         topic = name_or_id(topic)
     )
 }
@@ -371,7 +371,7 @@ fn list_shortfalls(mailbox: &MailboxView) -> Vec<String> {
     let unaware = (!mailbox.unaware.is_empty()).then(|| {
         say!(
             "this device cannot open the messages of {who}: they do not know it yet, or it was removed",
-            "{who} さんのメッセージは、この端末では開けません。この端末がまだ知られていないか、トピックから外されています",
+            "{who} さんのメッセージは、このデバイスでは開けません。このデバイスがまだ知られていないか、トピックから外されています",
             who = people(&mailbox.unaware)
         )
     });

@@ -68,17 +68,17 @@ pub fn alone(sources: &[SourceView], has_mailbox: bool) -> String {
     if has_mailbox {
         return say!(
             "nobody here yet   {asked}\n\
-             kukuri keeps looking; your posts go out through the mailbox, or when somebody comes",
+             kukuri keeps looking; your messages go out through the mailbox, or when somebody comes",
             "まだ誰もいません   {asked}\n\
-             引き続き探します。投稿はメールボックス経由で、または誰かが来たときに送ります",
+             引き続き探します。メッセージはメールボックス経由で、または誰かが来たときに送ります",
             asked = asked.join(" · ")
         );
     }
     say!(
         "nobody here yet   {asked}\n\
-         kukuri keeps looking; it stores your posts, and sends them when somebody comes",
+         kukuri keeps looking; it stores your messages, and sends them when somebody comes",
         "まだ誰もいません   {asked}\n\
-         引き続き探します。投稿は保存し、誰かが来たときに送ります",
+         引き続き探します。メッセージは保存し、誰かが来たときに送ります",
         asked = asked.join(" · ")
     )
 }
@@ -221,8 +221,8 @@ pub fn fetched(who: &str, new: u64) -> String {
 /// How far fetching has come, with a bar.
 pub fn progress(who: &str, fetched: u64, of: u64) -> String {
     say!(
-        "fetching missed posts from {peer}  [{bar}] {fetched}/{of}",
-        "{peer} から未取得の投稿を取得中  [{bar}] {fetched}/{of}",
+        "fetching missed messages from {peer}  [{bar}] {fetched}/{of}",
+        "{peer} から未取得のメッセージを取得中  [{bar}] {fetched}/{of}",
         peer = who,
         bar = super::figures::bar(fetched, of),
         fetched = grouped(fetched),

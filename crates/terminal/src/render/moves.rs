@@ -31,8 +31,8 @@ pub fn replaced(topic: &TopicView) -> Option<String> {
 pub fn move_offer(offer: &MoveOfferView) -> String {
     let who = person_name(&offer.by);
     let what = say!(
-        "{who} has recreated #{old} as #{new}. If you move, the new topic gets the name and shows the earlier posts, and the old one stops.",
-        "{who} さんが #{old} を #{new} として作り直しました。移動すると、新しいトピックが名前を引き継いで以前の投稿も表示し、元のトピックは止まります。",
+        "{who} has recreated #{old} as #{new}. If you move, the new topic gets the name and shows the earlier messages, and the old one stops.",
+        "{who} さんが #{old} を #{new} として作り直しました。移動すると、新しいトピックが名前を引き継いで以前のメッセージも表示し、元のトピックは止まります。",
         who = who,
         old = offer.old_topic,
         new = offer.topic
@@ -62,8 +62,8 @@ pub fn move_later(offer: &MoveOfferView) -> String {
 /// `kukuri topic move`
 pub fn moved(new: &TopicView) -> String {
     say!(
-        "#{topic} is the new topic now, with the earlier posts above. To undo that: kukuri topic move {argument} --undo",
-        "#{topic} は新しいトピックになりました。以前の投稿はその上に表示されます。取り消すには: kukuri topic move {argument} --undo",
+        "#{topic} is the new topic now, with the earlier messages above. To undo that: kukuri topic move {argument} --undo",
+        "#{topic} は新しいトピックになりました。以前のメッセージはその上に表示されます。取り消すには: kukuri topic move {argument} --undo",
         topic = new.name,
         argument = argument(&new.name)
     )

@@ -19,8 +19,8 @@ pub fn renamed(old: &TopicName, topic: &TopicView) -> String {
 pub fn numbered(taken: &TopicName, name: &TopicName) -> String {
     if kukuri_application::engine::topic_names::is_talk_name(taken) {
         return say!(
-            "only talks have names that begin with @, so this topic is #{name} for you",
-            "@ で始まる名前は会話にしか使えないので、このトピックは #{name} と呼びます",
+            "only direct messages have names that begin with @, so this topic is #{name} for you",
+            "@ で始まる名前はダイレクトメッセージにしか使えないので、このトピックは #{name} と呼びます",
             name = name
         );
     }

@@ -11,7 +11,7 @@ use crate::{language::say, quoting::argument, text};
 pub fn key_request(request: &KeyRequestView) -> String {
     say!(
         "{who} lost a device. Ask them for the five words of #{name}, by voice, then run: kukuri topic confirm {topic} {key}",
-        "{who} さんが端末をなくしました。#{name} の照合ワード 5 つを電話などで本人の声から聞き、次を実行してください: kukuri topic confirm {topic} {key}",
+        "{who} さんがデバイスをなくしました。#{name} の照合ワード 5 つを電話などで本人の声から聞き、次を実行してください: kukuri topic confirm {topic} {key}",
         who = name_of(&request.person),
         name = request.topic,
         topic = argument(&request.topic),
@@ -31,7 +31,7 @@ pub fn remade(old: &TopicName, remade: &RemadeView) -> String {
     if remade.missing.is_empty() {
         return say!(
             "recreated as #{new}, which waits for nobody that this device knows. Tell the members to stop using the old topic, and leave it: kukuri topic leave {topic}",
-            "#{new} として作り直しました。この端末の知るかぎり、待っている人はいません。元のトピックを使わないようメンバーに伝えてから、退出してください: kukuri topic leave {topic}",
+            "#{new} として作り直しました。このデバイスの知るかぎり、待っている人はいません。元のトピックを使わないようメンバーに伝えてから、退出してください: kukuri topic leave {topic}",
             new = remade.topic,
             topic = argument(old)
         );
@@ -52,7 +52,7 @@ pub(super) fn replacement(line: &ChecklistLine) -> Option<String> {
         Replacement::Remake { remade: Some(view) } => remade(&line.topic, view),
         Replacement::Remake { remade: None } => say!(
             "the device had the owner key. Recreate the topic, with an invite for each member: kukuri topic remake {topic}",
-            "端末に所有者の鍵がありました。トピックを作り直し、メンバーそれぞれに招待を送ってください: kukuri topic remake {topic}",
+            "デバイスに所有者の鍵がありました。トピックを作り直し、メンバーそれぞれに招待を送ってください: kukuri topic remake {topic}",
             topic = topic
         ),
         Replacement::Returning { is_alone: false } => say!(
@@ -66,7 +66,7 @@ pub(super) fn replacement(line: &ChecklistLine) -> Option<String> {
         ),
         Replacement::FetchOwnerKey => say!(
             "the device had your member key, and only the owner key replaces it. Bring that here: kukuri topic owner {topic} --from FILE\n    Or, on the device that has it: kukuri topic owner {topic} --return\n    If it is lost: kukuri topic remake {topic}",
-            "端末にあなたのメンバーの鍵がありました。取り替えるには所有者の鍵が必要です。ここに戻すには: kukuri topic owner {topic} --from ファイル\n    鍵のある端末で取り替えるには: kukuri topic owner {topic} --return\n    鍵をなくした場合は: kukuri topic remake {topic}",
+            "デバイスにあなたのメンバーの鍵がありました。取り替えるには所有者の鍵が必要です。ここに戻すには: kukuri topic owner {topic} --from ファイル\n    鍵のあるデバイスで取り替えるには: kukuri topic owner {topic} --return\n    鍵をなくした場合は: kukuri topic remake {topic}",
             topic = topic
         ),
         Replacement::Phone { people, words } => {

@@ -38,8 +38,8 @@ pub fn person(person: &PersonView, is_own: bool) -> String {
     });
     if person.is_muted {
         lines.push(say!(
-            "muted: you do not see their posts",
-            "ミュート中: この人の投稿は表示しません"
+            "muted: you do not see their messages",
+            "ミュート中: この人のメッセージは表示しません"
         ));
     }
     lines.join("\n")

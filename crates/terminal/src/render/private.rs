@@ -68,7 +68,7 @@ pub fn ticket_intro(ticket: &TicketView, now: UnixMs) -> String {
         intro.push('\n');
         intro.push_str(&say!(
             "Only the devices that the invite names can let them in: this one, and members who are connected now.",
-            "参加を受け付けられるのは、招待に書かれた端末（この端末と、いま接続中のメンバー）だけです。"
+            "参加を受け付けられるのは、招待に書かれたデバイス（このデバイスと、いま接続中のメンバー）だけです。"
         ));
     }
     intro
@@ -119,7 +119,7 @@ pub fn unknown_to(member: &AuthorView) -> String {
     let name = member.name.as_deref().map(text::one_line);
     say!(
         "{who}'s device does not know you; if this lasts, ask for a new invite",
-        "{who} さんの端末はあなたを知りません。この状態が続くときは、新しい招待を頼んでください",
+        "{who} さんのデバイスはあなたを知りません。この状態が続くときは、新しい招待を頼んでください",
         who = name.unwrap_or_else(|| member.pubkey.short())
     )
 }
@@ -128,7 +128,7 @@ pub fn unknown_to(member: &AuthorView) -> String {
 pub fn unanswered() -> String {
     say!(
         "no member has answered since this device was restored; keep your node running: kukuri up",
-        "この端末を復元してから、まだどのメンバーも応答していません。ノードを動かし続けてください: kukuri up"
+        "このデバイスを復元してから、まだどのメンバーも応答していません。ノードを動かし続けてください: kukuri up"
     )
 }
 
@@ -136,7 +136,7 @@ pub fn unanswered() -> String {
 pub fn return_waits() -> String {
     say!(
         "Your earlier member keys stay until a member has answered. Removing them now would shut out everybody whom this device does not know.",
-        "メンバーが応答するまで、以前のメンバーの鍵は外しません。今外すと、この端末が知らない人を全員締め出してしまいます。"
+        "メンバーが応答するまで、以前のメンバーの鍵は外しません。今外すと、このデバイスが知らない人を全員締め出してしまいます。"
     )
 }
 
@@ -176,7 +176,7 @@ impl<Tz: TimeZone> Render<Tz> {
             say!("member", "メンバー"),
             say!("role", "役割"),
             say!("came", "参加した時"),
-            say!("devices", "端末"),
+            say!("devices", "デバイス"),
             say!("last seen", "最後に見えた時"),
         ]];
         rows.extend(view.members.iter().map(|member| {
@@ -225,7 +225,7 @@ impl<Tz: TimeZone> Render<Tz> {
             }
             MemberWarning::Stranger { peer_id } => say!(
                 "The device {device} is not a member, but found where this topic meets. kukuri then changes the secret.",
-                "メンバーではない端末 {device} が、このトピックの接続先を見つけました。この場合、kukuri は秘密を替えます。",
+                "メンバーではないデバイス {device} が、このトピックの接続先を見つけました。この場合、kukuri は秘密を替えます。",
                 device = peer_id.short()
             ),
             MemberWarning::UnknownTo { member } => unknown_to(member),
@@ -249,13 +249,13 @@ impl<Tz: TimeZone> Render<Tz> {
         }
         let mut advice = vec![say!(
             "Without this device nobody can name admins. Keep the owner key in a file elsewhere: kukuri topic owner {topic} --to owner.key",
-            "この端末がないと、誰も管理者を決められません。所有者の鍵をファイルに移し、別の場所に置いてください: kukuri topic owner {topic} --to owner.key",
+            "このデバイスがないと、誰も管理者を決められません。所有者の鍵をファイルに移し、別の場所に置いてください: kukuri topic owner {topic} --to owner.key",
             topic = argument(topic)
         )];
         if !is_backed_up {
             advice.push(say!(
                 "A backup brings your keys back if this device breaks: kukuri backup --auto FOLDER",
-                "この端末が壊れても、バックアップがあれば鍵を戻せます: kukuri backup --auto FOLDER"
+                "このデバイスが壊れても、バックアップがあれば鍵を戻せます: kukuri backup --auto FOLDER"
             ));
         }
         if others.all(|member| member.role == Role::Member) {
@@ -335,7 +335,7 @@ impl<Tz: TimeZone> Render<Tz> {
             if let Some(device) = entry.device.filter(|_| is_by_device) {
                 told = say!(
                     "{what} (device {device})",
-                    "{what}（端末 {device}）",
+                    "{what}（デバイス {device}）",
                     what = told,
                     device = device.short()
                 );
@@ -437,13 +437,13 @@ impl<Tz: TimeZone> Render<Tz> {
             }
             LogWhat::AddedDevice { peer_id } => say!(
                 "{who} added the device {device}",
-                "{who} が端末 {device} を加えました",
+                "{who} がデバイス {device} を加えました",
                 who = who,
                 device = peer_id.short()
             ),
             LogWhat::PutOutDevice { peer_id } => say!(
                 "{who} removed the device {device}",
-                "{who} が端末 {device} を外しました",
+                "{who} がデバイス {device} を外しました",
                 who = who,
                 device = peer_id.map_or_else(|| "-".to_owned(), |peer| peer.short())
             ),
@@ -464,7 +464,7 @@ impl<Tz: TimeZone> Render<Tz> {
     pub fn entered(&self, topic: &TopicView, members: &[MemberView]) -> String {
         say!(
             "you are in #{topic}, with {members}; chat: kukuri join {argument}",
-            "#{topic} に参加しました（ほかに {members}）。会話する: kukuri join {argument}",
+            "#{topic} に参加しました（ほかに {members}）。チャット: kukuri join {argument}",
             topic = topic.name,
             argument = name_or_id(topic),
             members = counted::members(members.len().saturating_sub(1) as u64)

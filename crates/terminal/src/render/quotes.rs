@@ -22,12 +22,12 @@ impl<Tz: TimeZone> Render<Tz> {
             (Some(inner), _) => self.lines_of(quote, inner),
             (None, Some(host)) => vec![format!("({})", community::hidden_by(host))],
             (None, None) if quote.is_muted => vec![say!(
-                "(a post from somebody you have muted)",
-                "（ミュートした人の投稿）"
+                "(a message from somebody you have muted)",
+                "（ミュートした人のメッセージ）"
             )],
             (None, None) => vec![say!(
-                "(a post that is not here: {id})",
-                "（ここにない投稿: {id}）",
+                "(a message that is not here: {id})",
+                "（ここにないメッセージ: {id}）",
                 id = quote.id.short()
             )],
         };

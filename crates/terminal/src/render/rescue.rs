@@ -8,8 +8,8 @@ use crate::{language::say, quoting::argument, text};
 /// `kukuri rescue`
 pub fn rescued(rescued: &RescuedView) -> String {
     let mut lines = vec![say!(
-        "the profile has a new database; posts: {posts}, files: {files}",
-        "プロファイルのデータベースを作り直しました。投稿: {posts} 件、ファイル: {files} 件",
+        "the profile has a new database; messages: {posts}, files: {files}",
+        "プロファイルのデータベースを作り直しました。メッセージ: {posts} 件、ファイル: {files} 件",
         posts = rescued.posts,
         files = rescued.files
     )];
@@ -17,7 +17,7 @@ pub fn rescued(rescued: &RescuedView) -> String {
         let topics = named(&rescued.topics);
         lines.push(say!(
             "this device belongs to {topics}",
-            "この端末は次のトピックに入っています: {topics}",
+            "このデバイスは次のトピックに入っています: {topics}",
             topics = topics
         ));
     }
@@ -32,12 +32,12 @@ pub fn rescued(rescued: &RescuedView) -> String {
     lines.extend(rescued.missing_keys.iter().map(|missing| match missing.key {
         KeyKind::Member => say!(
             "your member key of #{topic} is not on this device; a backup or another device may have it",
-            "#{topic} のメンバーの鍵はこの端末にありません。バックアップかほかの端末にあるかもしれません",
+            "#{topic} のメンバーの鍵はこのデバイスにありません。バックアップかほかのデバイスにあるかもしれません",
             topic = missing.topic
         ),
         KeyKind::Owner => say!(
             "the owner key of #{topic} is not on this device; a backup, a file or another device may have it",
-            "#{topic} の所有者の鍵はこの端末にありません。バックアップ、ファイル、ほかの端末のどれかにあるかもしれません",
+            "#{topic} の所有者の鍵はこのデバイスにありません。バックアップ、ファイル、ほかのデバイスのどれかにあるかもしれません",
             topic = missing.topic
         ),
     }));
@@ -54,22 +54,22 @@ pub fn rescued(rescued: &RescuedView) -> String {
     if !closed.is_empty() {
         lines.push(say!(
             "not rescued: {topics}. Restore a backup, pair this device again, or ask an admin to remove you and for an invite",
-            "救出できなかったトピック: {topics}。バックアップから復元するか、この端末をもう一度ペアリングするか、管理者にいったん外してもらって招待を頼んでください",
+            "救出できなかったトピック: {topics}。バックアップから復元するか、このデバイスをもう一度ペアリングするか、管理者にいったん外してもらって招待を頼んでください",
             topics = named(&closed)
         ));
     }
     lines.extend(rescued.owner_key_files.iter().map(|file| {
         say!(
             "an owner key was rescued into {file}; on a device that is in its topic: {command}",
-            "所有者の鍵を {file} に救出しました。そのトピックに入っている端末で: {command}",
+            "所有者の鍵を {file} に救出しました。そのトピックに入っているデバイスで: {command}",
             command = "kukuri topic owner TOPIC --from FILE",
             file = text::one_line(file)
         )
     }));
     if rescued.saved_files > 0 {
         lines.push(say!(
-            "files whose posts or records were lost: {count}; they are in {folder}",
-            "投稿か記録が失われたファイル: {count} 件。{folder} にあります",
+            "files whose messages or records were lost: {count}; they are in {folder}",
+            "メッセージか記録が失われたファイル: {count} 件。{folder} にあります",
             count = rescued.saved_files,
             folder = text::one_line(&rescued.saved_files_folder)
         ));
@@ -87,8 +87,8 @@ pub fn rescued(rescued: &RescuedView) -> String {
         file = text::one_line(&rescued.damaged_database)
     ));
     lines.push(say!(
-        "start your node, and members send back the posts that they hold: kukuri up",
-        "ノードを起動すると、メンバーが持っている投稿は送り直されます: kukuri up"
+        "start your node, and members send back the messages that they hold: kukuri up",
+        "ノードを起動すると、メンバーが持っているメッセージは送り直されます: kukuri up"
     ));
     lines.join("\n")
 }

@@ -11,8 +11,8 @@ pub fn not_delivered(sent: &SentRequestView) -> String {
     let key = sent.to.pubkey.npub();
     if sent.is_talk {
         say!(
-            "your request to talk with {person} was not delivered. To send it again: kukuri talk {key}; to give up: kukuri topic leave {name}",
-            "{person} への会話のリクエストは届きませんでした。もう一度送るには: kukuri talk {key}、やめるには: kukuri topic leave {name}",
+            "your request for a direct message with {person} was not delivered. To send it again: kukuri talk {key}; to give up: kukuri topic leave {name}",
+            "{person} へのダイレクトメッセージのリクエストは届きませんでした。もう一度送るには: kukuri talk {key}、やめるには: kukuri topic leave {name}",
             person = person,
             key = key,
             name = argument(&sent.topic)
@@ -33,8 +33,8 @@ pub fn still_waits(sent: &SentRequestView) -> String {
     let person = person_name(&sent.to);
     if sent.is_talk {
         say!(
-            "{person} lacks your request to talk, which waits in this topic. After you leave, it may never arrive.",
-            "{person} は、このトピックで送った会話のリクエストをまだ受け取っていません。退出すると届かないことがあります。",
+            "{person} lacks your request for a direct message, which waits in this topic. After you leave, it may never arrive.",
+            "{person} は、このトピックで送ったダイレクトメッセージのリクエストをまだ受け取っていません。退出すると届かないことがあります。",
             person = person
         )
     } else {

@@ -79,7 +79,7 @@ pub fn up_intro(status: &StatusView) -> String {
         0 => {
             say!(
                 "you have joined no topic; join one from another terminal: kukuri topic join lobby",
-                "参加しているトピックはまだありません。別の端末から参加するには: kukuri topic join lobby"
+                "参加しているトピックはまだありません。別のデバイスから参加するには: kukuri topic join lobby"
             )
         }
         n => {
@@ -277,9 +277,9 @@ pub fn topics(topics: &[TopicView], now: UnixMs) -> String {
         say!("topic", "トピック"),
         say!("state", "状態"),
         say!("members", "メンバー"),
-        say!("posts", "投稿"),
+        say!("messages", "メッセージ"),
         say!("unread", "未読"),
-        say!("last post", "最後の投稿"),
+        say!("last message", "最後のメッセージ"),
     ]];
     rows.extend(topics.iter().map(|topic| {
         [
@@ -302,7 +302,11 @@ pub fn topics(topics: &[TopicView], now: UnixMs) -> String {
 /// Private topics are told from public ones at a glance.
 pub fn name_with_kind(topic: &TopicView) -> String {
     if let Some(name) = name_of_talk(topic) {
-        return say!("{topic} (talk)", "{topic}（会話）", topic = name);
+        return say!(
+            "{topic} (direct message)",
+            "{topic}（ダイレクトメッセージ）",
+            topic = name
+        );
     }
     let name = column(&topic.name, topic.id);
     match topic.visibility {
@@ -326,7 +330,7 @@ pub(super) fn membership(topic: &TopicView) -> Option<String> {
         )),
         Some(standing @ Standing::Out) => Some(say!(
             "{standing}: ask an admin for an invite, unless you removed only this device",
-            "{standing}。この端末だけを外したのでなければ、管理者に招待を頼んでください",
+            "{standing}。このデバイスだけを外したのでなければ、管理者に招待を頼んでください",
             standing = language::standing(standing)
         )),
         Some(standing) => Some(say!(
@@ -365,7 +369,7 @@ pub fn topic(topic: &TopicView, now: UnixMs) -> String {
         topic_intro(topic),
         row("id".to_owned(), topic.id.to_string()),
         row(say!("members", "メンバー"), members),
-        row(say!("posts", "投稿"), posts),
+        row(say!("messages", "メッセージ"), posts),
     ];
     if let Some(founder) = &topic.founder {
         lines.push(row(
@@ -423,8 +427,8 @@ pub(super) fn kept(topic: &TopicView) -> String {
     };
     let mut parts = vec![match topic.complete_since {
         Some(since) if topic.spared_bytes > 0 => say!(
-            "kept here: {used}, and {spared} of posts from before {date}",
-            "保存量: {used}、ほかに {date} より前の投稿が {spared}",
+            "kept here: {used}, and {spared} of messages from before {date}",
+            "保存量: {used}、ほかに {date} より前のメッセージが {spared}",
             used = used,
             spared = size_text(topic.spared_bytes),
             date = utc_date(since)
@@ -467,7 +471,7 @@ pub fn earlier_posts(count: usize) -> String {
 
 /// Between those and the page.
 pub fn newest_posts() -> String {
-    say!("the newest posts:", "最新の投稿:")
+    say!("the newest messages:", "最新のメッセージ:")
 }
 
 /// Below the oldest posts that are here; `None` where everything is.
@@ -479,14 +483,14 @@ pub(super) fn not_kept(topic: &TopicView) -> Option<String> {
         .map_or_else(|| say!("none", "なし"), size_text);
     Some(match topic.spared_bytes {
         0 => say!(
-            "this machine keeps no posts from before {date}: storage.topic_bytes_max is {most}",
-            "{date} より前の投稿はこのマシンに保存されていません（storage.topic_bytes_max は {most}）",
+            "this machine keeps no messages from before {date}: storage.topic_bytes_max is {most}",
+            "{date} より前のメッセージはこのマシンに保存されていません（storage.topic_bytes_max は {most}）",
             date = date,
             most = most
         ),
         _ => say!(
-            "this machine keeps only some posts from before {date}: storage.topic_bytes_max is {most}",
-            "{date} より前の投稿は、このマシンには一部だけ保存されています（storage.topic_bytes_max は {most}）",
+            "this machine keeps only some messages from before {date}: storage.topic_bytes_max is {most}",
+            "{date} より前のメッセージは、このマシンには一部だけ保存されています（storage.topic_bytes_max は {most}）",
             date = date,
             most = most
         ),
@@ -498,7 +502,7 @@ pub(super) fn dated_ahead(count: u64) -> Option<String> {
     (count > 0).then(|| {
         say!(
             "dated in the future, so no member gets them: {posts} of yours. If this machine's clock is right now, send them again: kukuri sync --resend",
-            "あなたの{posts}は日付が未来になっていて、メンバーに届きません。この端末の時計が今は合っているなら、送り直してください: kukuri sync --resend",
+            "あなたの{posts}は日付が未来になっていて、メンバーに届きません。このデバイスの時計が今は合っているなら、送り直してください: kukuri sync --resend",
             posts = counted::posts(count)
         )
     })
@@ -508,12 +512,12 @@ pub(super) fn dated_ahead(count: u64) -> Option<String> {
 pub fn storage(stalled: Option<StalledView>) -> String {
     match stalled {
         Some(stalled) => say!(
-            "{why}: kukuri fetches no posts until you fix this, and then goes on by itself",
-            "{why}。解消するまで、ほかのメンバーの投稿は取得しません（解消すると自動で再開します）",
+            "{why}: kukuri fetches no messages until you fix this, and then goes on by itself",
+            "{why}。解消するまで、ほかのメンバーのメッセージは取得しません（解消すると自動で再開します）",
             why = trouble(stalled.reason)
         ),
         None => say!(
-            "kukuri can store posts again, and goes on fetching them",
+            "kukuri can store messages again, and goes on fetching them",
             "保存できるようになったので、取得を再開します"
         ),
     }
@@ -523,7 +527,7 @@ pub fn storage(stalled: Option<StalledView>) -> String {
 pub(super) fn stalled(topic: &TopicView, now: UnixMs) -> Option<String> {
     let stalled = topic.stalled?;
     Some(say!(
-        "{why}: kukuri has fetched no posts for {time}; it goes on by itself when you fix this",
+        "{why}: kukuri has fetched no messages for {time}; it goes on by itself when you fix this",
         "{why}。{time}前から取得を止めています（解消すると自動で再開します）",
         why = trouble(stalled.reason),
         time = duration(now.0.saturating_sub(stalled.since.0))
@@ -588,8 +592,8 @@ fn compared_members(topic: &TopicView, peers: &[PeerView], now: UnixMs) -> Vec<S
 pub(super) fn out_of_step(topic: &TopicView, peers: &[PeerView], now: UnixMs) -> Vec<String> {
     let line = |member: &OutOfStepView| {
         say!(
-            "{peer} was last in step {ago} ago, and may lack newer posts",
-            "{peer} と同じ内容だったのは{ago}前までで、新しい投稿は届いていないかもしれません",
+            "{peer} was last in step {ago} ago, and may lack newer messages",
+            "{peer} と同じ内容だったのは{ago}前までで、新しいメッセージは届いていないかもしれません",
             peer = named(&member.peer.short(), peers),
             ago = duration(now.0.saturating_sub(member.last.0))
         )

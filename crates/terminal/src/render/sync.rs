@@ -17,8 +17,8 @@ pub fn synced(view: &SyncView) -> String {
             )
         }
         (true, true) => say!(
-            "#{topic}: exchanged all posts and entries with a member, but not all files",
-            "#{topic}: 投稿とエントリはメンバーと同じになりましたが、届いていないファイルがあります",
+            "#{topic}: exchanged all messages and entries with a member, but not all files",
+            "#{topic}: メッセージとエントリはメンバーと同じになりましたが、届いていないファイルがあります",
             topic = topic
         ),
         (true, false) => say!(
@@ -37,7 +37,7 @@ pub fn synced(view: &SyncView) -> String {
     if missing.files_only_here > 0 {
         lines.push(say!(
             "files of yours that no other device has: {n}",
-            "ほかのどの端末にもない自分のファイル: {n} 件",
+            "ほかのどのデバイスにもない自分のファイル: {n} 件",
             n = missing.files_only_here
         ));
     }

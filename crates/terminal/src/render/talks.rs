@@ -38,8 +38,8 @@ impl<Tz: TimeZone> Render<Tz> {
         let mut content = line.text.clone();
         if line.is_cut {
             content += &say!(
-                "… (the rest comes when the talk opens)",
-                "…（続きは会話が始まると届きます）"
+                "… (the rest comes when the direct message opens)",
+                "…（続きはダイレクトメッセージが始まると届きます）"
             );
         }
         if line.is_in_mailbox {
@@ -47,8 +47,8 @@ impl<Tz: TimeZone> Render<Tz> {
         }
         if line.files > 0 {
             content += &say!(
-                " (files come when the talk opens)",
-                "（ファイルは会話が始まると届きます）"
+                " (files come when the direct message opens)",
+                "（ファイルはダイレクトメッセージが始まると届きます）"
             );
         }
         let name = text::padded(&self.name_of(&line.author), NAME_COLUMNS);
@@ -95,7 +95,7 @@ impl<Tz: TimeZone> Render<Tz> {
             (Some(Standing::Waiting), _) => say!(
                 "{who} lets you in as soon as both of your nodes run; keep yours running: kukuri up\n\
                  You can start writing: kukuri join {argument}",
-                "両方のノードが動くと、{who} さんとの会話に入れます。ノードを動かし続けてください: kukuri up\n\
+                "両方のノードが動くと、{who} さんとのダイレクトメッセージに入れます。ノードを動かし続けてください: kukuri up\n\
                  メッセージは今から書けます: kukuri join {argument}",
                 who = who,
                 argument = name_or_id(topic)
@@ -112,14 +112,14 @@ impl<Tz: TimeZone> Render<Tz> {
             _ if warnings.contains(&MemberWarning::Unanswered) => say!(
                 "{who} has not answered since this device was restored. You can start writing: kukuri join {argument}\n\
                  Keep your node running, so that {who} finds it: kukuri up",
-                "この端末を復元してから、{who} さんはまだ応答していません。メッセージを書くには: kukuri join {argument}\n\
-                 {who} さんがこの端末を見つけられるように、ノードを動かし続けてください: kukuri up",
+                "このデバイスを復元してから、{who} さんはまだ応答していません。メッセージを書くには: kukuri join {argument}\n\
+                 {who} さんがこのデバイスを見つけられるように、ノードを動かし続けてください: kukuri up",
                 who = who,
                 argument = name_or_id(topic)
             ),
             _ => say!(
-                "you talk with {who}; chat: kukuri join {argument}",
-                "{who} さんとの会話です。チャット: kukuri join {argument}",
+                "you have a direct message with {who}; chat: kukuri join {argument}",
+                "{who} さんとのダイレクトメッセージです。チャット: kukuri join {argument}",
                 who = who,
                 argument = name_or_id(topic)
             ),
@@ -132,8 +132,8 @@ impl<Tz: TimeZone> Render<Tz> {
             return state;
         };
         let words = say!(
-            "If you had a talk before, {who} sees these safety words: {words}",
-            "前にも会話があった場合、{who} さんには次の照合ワードが表示されます: {words}",
+            "If you had a direct message before, {who} sees these safety words: {words}",
+            "前にもダイレクトメッセージがあった場合、{who} さんには次の照合ワードが表示されます: {words}",
             who = who,
             words = super::safety_words(words)
         );
@@ -171,12 +171,12 @@ impl<Tz: TimeZone> Render<Tz> {
     /// What it means that somebody asks for a second talk.
     pub fn begins_anew(&self, by: &AuthorView, words: &str) -> String {
         say!(
-            "{who} wants to restart your talk. Somebody who stole their device could ask this too.\n\
+            "{who} wants to restart your direct message. Somebody who stole their device could ask this too.\n\
              Ask {who} for the safety words by another way: {words}\n\
-             If you accept, you leave the old talk, and can still read it.",
-            "{who} さんから、会話をやり直すリクエスト。端末を盗んだ人も同じリクエストを送れます。\n\
+             If you accept, you leave the old direct message, and can still read it.",
+            "{who} さんから、ダイレクトメッセージをやり直すリクエスト。デバイスを盗んだ人も同じリクエストを送れます。\n\
              別の手段で {who} さんに照合ワードを確かめてください: {words}\n\
-             受けると前の会話から退出します。前の会話は引き続き読めます。",
+             受けると前のダイレクトメッセージから退出します。これまでの内容は引き続き読めます。",
             who = self.name_within(by, super::PERSON_COLUMNS),
             words = super::safety_words(words)
         )
@@ -191,8 +191,8 @@ impl<Tz: TimeZone> Render<Tz> {
             (None, Some(words)) => (self.begins_anew(&request.by, words), talk),
             (None, None) => (
                 say!(
-                    "{who} wants to talk. You are both in #{topic}. Only the two of you can read this talk.",
-                    "{who} さんから会話のリクエスト。二人とも #{topic} のメンバーです。この会話は二人だけが読めます。",
+                    "{who} wants to message you. You are both in #{topic}. Only the two of you can read this direct message.",
+                    "{who} さんからダイレクトメッセージのリクエスト。二人とも #{topic} のメンバーです。内容は二人だけが読めます。",
                     who = who,
                     topic = request.topic
                 ),
@@ -256,24 +256,24 @@ impl<Tz: TimeZone> Render<Tz> {
 pub fn hold(hold: Hold) -> String {
     match hold {
         Hold::NoPrivateTopic => say!(
-            "your messages wait on this device until the talk opens: you two share no private topic",
-            "共通の非公開トピックがないため、メッセージは会話が始まるまでこの端末で待機します"
+            "your messages wait on this device until the direct message opens: you two share no private topic",
+            "共通の非公開トピックがないため、書いた内容はダイレクトメッセージが始まるまでこのデバイスで待機します"
         ),
         Hold::Removed => say!(
-            "your messages wait on this device until the talk opens: one of you was removed from a private topic",
-            "どちらかが非公開トピックから外されているため、メッセージは会話が始まるまでこの端末で待機します"
+            "your messages wait on this device until the direct message opens: one of you was removed from a private topic",
+            "どちらかが非公開トピックから外されているため、書いた内容はダイレクトメッセージが始まるまでこのデバイスで待機します"
         ),
         Hold::LostDevice => say!(
-            "your messages wait on this device until the talk opens: a lost device of one of you could read them",
-            "どちらかのなくした端末に読まれるおそれがあるため、メッセージは会話が始まるまでこの端末で待機します"
+            "your messages wait on this device until the direct message opens: a lost device of one of you could read them",
+            "どちらかのなくしたデバイスに読まれるおそれがあるため、書いた内容はダイレクトメッセージが始まるまでこのデバイスで待機します"
         ),
         Hold::RequestEnded => say!(
             "your messages wait on this device: the request has expired; `kukuri talk` asks again",
-            "リクエストの期限が切れたため、メッセージはこの端末で待機しています。`kukuri talk` で送り直せます"
+            "リクエストの期限が切れたため、メッセージはこのデバイスで待機しています。`kukuri talk` で送り直せます"
         ),
         Hold::OverLimit => say!(
-            "only your first 20 messages go ahead, each up to 500 characters; the rest and files wait until the talk opens",
-            "先に送られるのは最初の 20 件（各 500 文字まで）です。残りとファイルは会話が始まるまで待機します"
+            "only your first 20 messages go ahead, each up to 500 characters; the rest and files wait until the direct message opens",
+            "先に送られるのは最初の 20 件（各 500 文字まで）です。残りとファイルはダイレクトメッセージが始まるまで待機します"
         ),
     }
 }
@@ -306,8 +306,8 @@ pub(super) fn name_of_talk(topic: &TopicView) -> Option<String> {
 pub(super) fn after_talk(topic: &TopicView) -> Option<String> {
     let talk = topic.talk.as_ref().filter(|talk| talk.is_over)?;
     Some(say!(
-        "this talk is over; begin a new one: kukuri talk {who}",
-        "この会話は終わりました。新しく始める: kukuri talk {who}",
+        "this direct message is over; begin a new one: kukuri talk {who}",
+        "このダイレクトメッセージは終わりました。新しく始める: kukuri talk {who}",
         who = talk.with.pubkey.short()
     ))
 }
@@ -322,7 +322,7 @@ pub(super) fn new_lines(topic: &TopicView) -> u64 {
 pub(super) fn talk_state(topic: &TopicView) -> Option<String> {
     let talk = topic.talk.as_ref()?;
     if talk.is_over {
-        return Some(say!("talk is over", "会話は終了"));
+        return Some(say!("direct message is over", "ダイレクトメッセージは終了"));
     }
     let name = talk.with.name.as_deref().map(text::one_line);
     let who = name.unwrap_or_else(|| talk.with.pubkey.short());
@@ -332,8 +332,8 @@ pub(super) fn talk_state(topic: &TopicView) -> Option<String> {
 /// The warning in a talk whose other person has lost their devices.
 pub fn talk_lost(with: &AuthorView) -> String {
     say!(
-        "{who} has lost the device that was in this talk. What you write there does not reach them, and a thief may read it. Begin anew: kukuri talk {key}",
-        "{who} さんは、この会話に入っていた端末をなくしました。ここに書いても届かず、盗んだ人に読まれるおそれがあります。始め直すには: kukuri talk {key}",
+        "{who} has lost the device that was in this direct message. What you write there does not reach them, and a thief may read it. Begin anew: kukuri talk {key}",
+        "{who} さんは、このダイレクトメッセージに入っていたデバイスをなくしました。ここに書いても届かず、盗んだ人に読まれるおそれがあります。始め直すには: kukuri talk {key}",
         who = super::devices::person_name(with),
         key = with.pubkey.short()
     )

@@ -40,7 +40,7 @@ fn post(author: u8, text: &str, at: UnixMs) -> PostView {
     PostView::bare(event(author, text, at), at, PostState::default())
 }
 
-/// A file of 403 KiB, of which nothing is here.
+/// A file of 413 kB, of which nothing is here.
 pub(crate) fn file(n: usize, name: &str) -> FileView {
     let id = FileId::new(FileHash([7; 32]), 412_345).expect("a size");
     FileView {
@@ -505,7 +505,7 @@ fn the_first_lines_say_who_can_see_you_and_what_is_asked() {
     assert_eq!(
         alone(&sources(), false),
         "nobody here yet   known peers: none remembered · DHT: reached 3f3f3f3f\n\
-         kukuri keeps looking; it stores your posts, and sends them when somebody comes"
+         kukuri keeps looking; it stores your messages, and sends them when somebody comes"
     );
     assert!(alone(&[], false).contains("switched off"));
     assert!(alone(&sources(), true).contains("through the mailbox"));

@@ -220,7 +220,7 @@ fn node_parts(figures: &Figures) -> Vec<String> {
 
 fn rate_text(bytes: f64) -> String {
     match bytes {
-        0.0..1_024.0 => format!("{bytes:.0} B"),
+        0.0..1_000.0 => format!("{bytes:.0} B"),
         _ => size_text(bytes as u64),
     }
 }
@@ -296,7 +296,7 @@ impl Column {
             Column::State => say!("state", "状態"),
             Column::Members => say!("members", "メンバー"),
             Column::Same => say!("same", "同じ"),
-            Column::Posts => say!("posts", "投稿"),
+            Column::Posts => say!("messages", "メッセージ"),
             Column::Rate => say!("new/min", "新着/分"),
             Column::Delivery => say!("delivery", "配送"),
             Column::Waiting => say!("waiting", "待ち"),
@@ -401,12 +401,12 @@ mod tests {
         let figures = figures(vec![topic("lobby", 2), topic("weaving", 3)]);
         let shown = drawn(&figures, 100, 10, &mut Look::default());
         let expected = [
-            "kukuri 0.1.0 · profile default · up 2 h · 5 peers · memory 45 MiB · processor 0.8 % · DHT 183 nodes",
-            "relay connected · in 2 KiB/s, out 900 B/s · delivery 23 ms, slow 80 ms · waiting: 0",
+            "kukuri 0.1.0 · profile default · up 2 h · 5 peers · memory 45 MB · processor 0.8 % · DHT 183 nodes",
+            "relay connected · in 3 kB/s, out 900 B/s · delivery 23 ms, slow 80 ms · waiting: 0",
             "",
-            "topic       state   members  same  posts  new/min  delivery  waiting  size",
-            "#weaving    joined  3        3     1,204  12       23 ms     0        1.1 MiB",
-            "#lobby      joined  2        2     1,204  12       23 ms     0        1.1 MiB",
+            "topic       state   members  same  messages  new/min  delivery  waiting  size",
+            "#weaving    joined  3        3     1,204     12       23 ms     0        1.2 MB",
+            "#lobby      joined  2        2     1,204     12       23 ms     0        1.2 MB",
             "",
             "",
             "",

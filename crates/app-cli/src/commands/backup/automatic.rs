@@ -87,7 +87,7 @@ pub(super) async fn switch_on(
     });
     console.remark(&say!(
         "Keep the passphrase apart from this device: without it nobody can open the backups.",
-        "パスフレーズはこの端末とは別の場所に保管してください。これがないと誰もバックアップを開けません。"
+        "パスフレーズはこのデバイスとは別の場所に保管してください。これがないと誰もバックアップを開けません。"
     ));
     Ok(())
 }

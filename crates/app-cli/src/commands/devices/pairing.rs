@@ -55,7 +55,7 @@ pub(super) async fn add(
         let expires_at = provider.expires_at();
         console.remark(&say!(
             "On your other device, run '{command}' and paste this pairing code. The first device that uses it gets your account: do not show it to anyone.",
-            "もう一方の端末で {command} を実行し、このペアリングコードを貼り付けてください。最初に使った端末で、あなたのアカウントが使えるようになります。ほかの人には見せないでください。", command = "kukuri device accept"
+            "もう一方のデバイスで {command} を実行し、このペアリングコードを貼り付けてください。最初に使ったデバイスで、あなたのアカウントが使えるようになります。ほかの人には見せないでください。", command = "kukuri device accept"
         ));
         if has_qr {
             aside(&qr::code(ticket)?);
@@ -78,14 +78,14 @@ pub(super) async fn add(
         }
         console.remark(&say!(
             "waiting for the other device, for 10 minutes (Ctrl-C cancels it)",
-            "もう一方の端末を 10 分間待っています (Ctrl-C で中止します)"
+            "もう一方のデバイスを 10 分間待っています (Ctrl-C で中止します)"
         ));
         let peer = watched(console, guard, async |progress| provider.run(progress).await).await?;
         let is_complete = wait_for_topics(client, peer, console, guard).await?;
         if access.own_node().is_some() {
             let line = say!(
                 "waiting until the other device has your topics",
-                "もう一方の端末がトピックを受け取るのを待っています"
+                "もう一方のデバイスがトピックを受け取るのを待っています"
             );
             announced(console, line, wait_until_gone(client, guard)).await;
         }
@@ -100,7 +100,7 @@ pub(super) async fn add(
         if !automatic::is_on(&place) {
             console.remark(&say!(
                 "make a new backup, which knows both devices: kukuri backup FILE",
-                "両方の端末が記録されるよう、バックアップを作り直してください: kukuri backup FILE"
+                "両方のデバイスが記録されるよう、バックアップを作り直してください: kukuri backup FILE"
             ));
         }
         Ok(())
@@ -122,7 +122,7 @@ pub(super) async fn accept(args: &ProfileArgs, from: Option<&Path>) -> Result<()
     let console = Console::of_process(args.json);
     console.remark(&say!(
         "looking for your other device",
-        "もう一方の端末を探しています"
+        "もう一方のデバイスを探しています"
     ));
     let guard = StopGuard::watch()?;
     watched(console, &guard, async |progress| {
@@ -135,8 +135,8 @@ pub(super) async fn accept(args: &ProfileArgs, from: Option<&Path>) -> Result<()
         let is_complete = wait_for_topics(client, client.peer_id(), console, guard).await?;
         if access.own_node().is_some() {
             let line = say!(
-                "fetching the posts of your private topics",
-                "非公開トピックの投稿を取得しています"
+                "fetching the messages of your private topics",
+                "非公開トピックのメッセージを取得しています"
             );
             announced(console, line, wait_for_posts(client, guard)).await?;
         }
@@ -161,7 +161,7 @@ fn say_if_incomplete(is_complete: bool, console: Console) {
     if !is_complete {
         console.remark(&say!(
             "its topics follow while the nodes of both devices run: kukuri up",
-            "トピックは、両方の端末のノードが動いている間に届きます: kukuri up"
+            "トピックは、両方のデバイスのノードが動いている間に届きます: kukuri up"
         ));
     }
 }

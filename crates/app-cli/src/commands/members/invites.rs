@@ -33,7 +33,7 @@ pub async fn invite(args: &ProfileArgs, options: &InviteArgs) -> Result<(), Fail
         if heard == Heard::NobodyToTell {
             console.remark(&say!(
                 "Nobody else is in the topic yet, so one of your devices must run when they join.",
-                "ほかのメンバーがまだいないので、相手が参加するときは自分の端末を動かしておいてください。"
+                "ほかのメンバーがまだいないので、相手が参加するときは自分のデバイスを動かしておいてください。"
             ));
         }
         if options.qr {
@@ -93,7 +93,7 @@ pub async fn revoke(args: &ProfileArgs, topic: &str, invite: &str) -> Result<(),
             heard.below(if heard.is_pending() {
                 say!(
                     "closed on this device: {n}; members who have not heard of it still let people in",
-                    "この端末で取り消した招待: {n}。まだ知らないメンバーは、引き続き参加を受け付けます",
+                    "このデバイスで取り消した招待: {n}。まだ知らないメンバーは、引き続き参加を受け付けます",
                     n = closed
                 )
             } else {

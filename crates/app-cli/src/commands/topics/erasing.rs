@@ -76,13 +76,13 @@ pub(super) async fn erase(args: &ProfileArgs, topic: &str, is_agreed: bool) -> R
             if has_owner_key {
                 say!(
                     "#{topic} and its owner key are erased from this device",
-                    "#{topic} とその所有者の鍵をこの端末から消去しました",
+                    "#{topic} とその所有者の鍵をこのデバイスから消去しました",
                     topic = topic
                 )
             } else {
                 say!(
                     "#{topic} is erased from this device",
-                    "#{topic} をこの端末から消去しました",
+                    "#{topic} をこのデバイスから消去しました",
                     topic = topic
                 )
             }

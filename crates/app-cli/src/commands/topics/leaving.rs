@@ -91,8 +91,8 @@ async fn leave_now(
     }
     console.answer(&answer, |_| {
         heard.below(say!(
-            "left {topic}; you can still read its posts",
-            "{topic} から退出しました。投稿は引き続き読めます",
+            "left {topic}; you can still read its messages",
+            "{topic} から退出しました。メッセージは引き続き読めます",
             topic = TopicRef::from(&topic.name)
         ))
     })?;

@@ -19,7 +19,7 @@ fn a_large_value_comes_to_another_member_byte_for_byte() {
     let written = json(&mika, "kv put family manual --file manual.pdf --ttl 1h");
     assert_eq!(written["file"]["size"], 600_000);
     assert!(written["expires_at"].is_string(), "{written}");
-    watch.wait_for("manual = (file, 586 KiB");
+    watch.wait_for("manual = (file, 600 kB");
     let log = "a line\r\n".repeat(10_000);
     run(&mut command(&mika, "kv put family log -"), &log).check(0, &[]);
     says(
@@ -32,7 +32,7 @@ fn a_large_value_comes_to_another_member_byte_for_byte() {
 
     // Ken has no node.
     assert!(printed(&ken, "kv get family log --fresh") == log.as_bytes());
-    assert!(says(&ken, "kv list family").out.contains("(file, 586 KiB)"));
+    assert!(says(&ken, "kv list family").out.contains("(file, 600 kB)"));
     assert_eq!(
         written["value"],
         says(&ken, "kv get family manual --reference").out
@@ -42,7 +42,7 @@ fn a_large_value_comes_to_another_member_byte_for_byte() {
         let mut terminal =
             crate::terminal::Terminal::start(&mut command(&ken, "kv get family manual"));
         terminal
-            .wait_for("a file of 586 KiB; to save it: kukuri file get family --key manual -o FILE");
+            .wait_for("a file of 600 kB; to save it: kukuri file get family --key manual -o FILE");
         assert_eq!(terminal.end(), Some(0));
     }
     assert_eq!(
@@ -54,7 +54,7 @@ fn a_large_value_comes_to_another_member_byte_for_byte() {
     assert!(
         says(&ken, "kv history family manual")
             .out
-            .contains("(file, 586 KiB")
+            .contains("(file, 600 kB")
     );
 }
 

@@ -15,8 +15,8 @@ impl Cause {
                 "ディスクに空きがなく、何も保存できません"
             ),
             Cause::DiskLow => words!(
-                "the disk is nearly full, so kukuri stores no posts of others in public topics",
-                "ディスクの空きが少ないため、公開トピックのほかの人の投稿を保存していません"
+                "the disk is nearly full, so kukuri stores no messages of others in public topics",
+                "ディスクの空きが少ないため、公開トピックのほかの人のメッセージを保存していません"
             ),
             Cause::ReadOnly => words!(
                 "the database cannot be written",
@@ -92,19 +92,19 @@ impl Cause {
             ),
             Cause::WebLoopback => words!(
                 "only browsers on this machine reach the node",
-                "この端末のブラウザーからしかノードに届きません"
+                "このデバイスのブラウザーからしかノードに届きません"
             ),
             Cause::WrongInterface => words!(
                 "the node listens on an interface by which nobody reaches it",
                 "ノードが待ち受けているインターフェースには、誰からも届きません"
             ),
             Cause::ClockAhead => words!(
-                "this machine's clock is wrong, and others refuse its posts",
-                "この端末の時計がずれていて、投稿がほかのメンバーに拒否されます"
+                "this machine's clock is wrong, and others refuse its messages",
+                "このデバイスの時計がずれていて、メッセージがほかのメンバーに拒否されます"
             ),
             Cause::ClockBehind => words!(
-                "this machine's clock is wrong, and posts of others come late",
-                "この端末の時計がずれていて、ほかのメンバーの投稿が遅れて届きます"
+                "this machine's clock is wrong, and messages of others come late",
+                "このデバイスの時計がずれていて、ほかのメンバーのメッセージが遅れて届きます"
             ),
             Cause::FalseNames => words!(
                 "the name server of this network answers falsely, as before the login to a guest network",
@@ -124,11 +124,11 @@ impl Cause {
             ),
             Cause::NoInternet => words!(
                 "this machine has no way to the internet",
-                "この端末からインターネットに届きません"
+                "このデバイスからインターネットに届きません"
             ),
             Cause::NoNetwork => words!(
                 "this machine is not connected to any network",
-                "この端末はどのネットワークにも接続されていません"
+                "このデバイスはどのネットワークにも接続されていません"
             ),
             Cause::UdpBlocked => words!(
                 "UDP to the internet is blocked by this network (TCP works)",
@@ -137,7 +137,7 @@ impl Cause {
             Cause::Dht => words!("the DHT cannot be reached", "DHT に届きません"),
             Cause::Removed => words!(
                 "you or this device were removed from a private topic",
-                "あなたかこの端末が、ある非公開トピックから外されました"
+                "あなたかこのデバイスが、ある非公開トピックから外されました"
             ),
             Cause::InviteEnded => words!(
                 "the invite to a private topic expired before a member let you in",
@@ -153,7 +153,7 @@ impl Cause {
             ),
             Cause::NotInTopic => words!(
                 "this device does not belong to one of your private topics",
-                "この端末は、ある非公開トピックのメンバーではありません"
+                "このデバイスは、ある非公開トピックのメンバーではありません"
             ),
             Cause::OtherSecret => words!(
                 "members answer, and have another secret of this private topic",
@@ -205,7 +205,7 @@ impl Cause {
             ),
             Cause::NameOrClock => words!(
                 "kukuri runs on other machines of this network, and none of them is in this topic",
-                "このネットワークのほかの端末で kukuri が動いていますが、どれもこのトピックにいません"
+                "このネットワークのほかのデバイスで kukuri が動いていますが、どれもこのトピックにいません"
             ),
             Cause::AllOff => words!(
                 "every way of finding members is switched off",
@@ -213,15 +213,15 @@ impl Cause {
             ),
             Cause::CheckHangs => words!(
                 "a check did not end: the disk or the network of this machine does not respond",
-                "検査が終わりませんでした。この端末のディスクかネットワークが応答していません"
+                "検査が終わりませんでした。このデバイスのディスクかネットワークが応答していません"
             ),
             Cause::ClockOff => words!(
-                "this machine's clock is wrong, and posts appear out of order",
-                "この端末の時計がずれていて、投稿の順序が乱れます"
+                "this machine's clock is wrong, and messages appear out of order",
+                "このデバイスの時計がずれていて、メッセージの順序が乱れます"
             ),
             Cause::DatedAhead => words!(
-                "some of your posts are dated in the future, and members refuse them",
-                "あなたの投稿の一部は日付が未来になっていて、メンバーに拒否されます"
+                "some of your messages are dated in the future, and members refuse them",
+                "あなたのメッセージの一部は日付が未来になっていて、メンバーに拒否されます"
             ),
             Cause::TimeLimit => words!(
                 "the DHT does not answer within its time limit",
@@ -237,23 +237,23 @@ impl Cause {
             ),
             Cause::ClocksDiffer => words!(
                 "the clocks of this machine and of a member differ",
-                "この端末の時計とメンバーの時計が合っていません"
+                "このデバイスの時計とメンバーの時計が合っていません"
             ),
             Cause::ClockOfMember => words!(
                 "the clock of a member is wrong; this machine's clock is right",
-                "あるメンバーの時計がずれています。この端末の時計は合っています"
+                "あるメンバーの時計がずれています。このデバイスの時計は合っています"
             ),
             Cause::LostDevice => words!(
                 "a removed device may still read private topics, or return to them",
-                "外した端末が、まだ非公開トピックを読めるか、戻ってこられる可能性があります"
+                "外したデバイスが、まだ非公開トピックを読めるか、戻ってこられる可能性があります"
             ),
             Cause::UnknownToMember => words!(
                 "a member lost a device, and their other one does not know you",
-                "メンバーが端末をなくし、その人の別の端末はあなたを知りません"
+                "メンバーがデバイスをなくし、その人の別のデバイスはあなたを知りません"
             ),
             Cause::Unanswered => words!(
                 "no member has answered since this device was restored",
-                "この端末を復元してから、まだどのメンバーも応答していません"
+                "このデバイスを復元してから、まだどのメンバーも応答していません"
             ),
             Cause::NobodyElse => words!(
                 "everything works, and nobody else is in the topic now",
@@ -278,8 +278,8 @@ impl Cause {
                 "プロファイルのフォルダーとファイルをこのユーザーが書き込めるようにしてください"
             ),
             Cause::DatabaseDamaged | Cause::Database => words!(
-                "do not delete kukuri.db, which holds the keys of your private topics and all posts; restore a backup into a new profile, or rescue what can still be read",
-                "kukuri.db は消さないでください。非公開トピックの鍵とすべての投稿が入っています。バックアップを新しいプロファイルに復元するか、まだ読めるものを救出してください"
+                "do not delete kukuri.db, which holds the keys of your private topics and all messages; restore a backup into a new profile, or rescue what can still be read",
+                "kukuri.db は消さないでください。非公開トピックの鍵とすべてのメッセージが入っています。バックアップを新しいプロファイルに復元するか、まだ読めるものを救出してください"
             ),
             Cause::OldProgram => words!(
                 "use the newer version of kukuri",
@@ -355,7 +355,7 @@ impl Cause {
             ),
             Cause::DatedAhead => words!(
                 "if this machine's clock is right now, send them again",
-                "この端末の時計が今は合っているなら、送り直してください"
+                "このデバイスの時計が今は合っているなら、送り直してください"
             ),
             Cause::ClockAhead | Cause::ClockBehind | Cause::ClockOff => words!(
                 "set the clock, best by switching on network time",
@@ -375,7 +375,7 @@ impl Cause {
             ),
             Cause::RelayCertificate => words!(
                 "if this network has a login page, log in with a browser first. If a private CA signed the certificate, set network.ca_file to that CA's certificate; otherwise check the relay's name and this machine's clock",
-                "ログインページのあるネットワークなら、まずブラウザーでログインしてください。プライベート CA が発行した証明書なら、その CA の証明書を network.ca_file に設定してください。そうでなければ、リレーの名前とこの端末の時計を確かめてください"
+                "ログインページのあるネットワークなら、まずブラウザーでログインしてください。プライベート CA が発行した証明書なら、その CA の証明書を network.ca_file に設定してください。そうでなければ、リレーの名前とこのデバイスの時計を確かめてください"
             ),
             Cause::NoInternet => words!(
                 "check the network; behind a proxy set HTTPS_PROXY; on a LAN without internet set network.mode to lan",
@@ -487,7 +487,7 @@ impl Cause {
             ),
             Cause::LostDevice => words!(
                 "follow the checklist in the list of your devices",
-                "端末の一覧にあるチェックリストに従ってください"
+                "デバイスの一覧にあるチェックリストに従ってください"
             ),
             Cause::UnknownToMember => words!(
                 "leave kukuri running; if this lasts, ask for a new invite",
@@ -531,7 +531,7 @@ impl Cause {
             ),
             Cause::RelayOnly => words!(
                 "invites and remembered members work; for a new public topic set network.peers to the peer that /status shows on a member's machine, or allow outgoing UDP",
-                "招待と、以前につながったメンバーは使えます。新しい公開トピックでは、メンバーの端末で /status が示す相手を network.peers に設定するか、外向きの UDP を許可してください"
+                "招待と、以前につながったメンバーは使えます。新しい公開トピックでは、メンバーのデバイスで /status が示す相手を network.peers に設定するか、外向きの UDP を許可してください"
             ),
             Cause::NoWayThrough => words!(
                 "use relays (network.mode = \"internet\"), or open the UDP port that `kukuri status` shows on one side",

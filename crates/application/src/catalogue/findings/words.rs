@@ -18,15 +18,15 @@ pub fn explain_pause(pause: MailboxPause) -> Words {
     let Words { en, ja } = match pause {
         MailboxPause::LostDevice => words!(
             "a lost device could read them there",
-            "なくした端末に読まれるおそれがあるため"
+            "なくしたデバイスに読まれるおそれがあるため"
         ),
         MailboxPause::Restored => words!(
             "this device was restored, and must first be online together with a member",
-            "この端末は復元後、まだメンバーと同時にオンラインになっていないため"
+            "このデバイスは復元後、まだメンバーと同時にオンラインになっていないため"
         ),
         MailboxPause::TooManyDevices => words!(
             "the topic has more than {MAILBOX_DEVICES_MAX} devices",
-            "トピックの端末が {MAILBOX_DEVICES_MAX} 台を超えているため"
+            "トピックのデバイスが {MAILBOX_DEVICES_MAX} 台を超えているため"
         ),
         MailboxPause::FloodedLog => words!(
             "a member has flooded the topic's log",
@@ -105,7 +105,7 @@ impl Finding {
             }
             Finding::BackupMissing { topics } => words!(
                 "this device has made no backup of its keys (private topics: {topics}). Switch automatic backups on, or say that you want none",
-                "この端末の鍵のバックアップがありません（非公開トピック {topics} 件）。自動バックアップをオンにするか、バックアップは不要と設定してください"
+                "このデバイスの鍵のバックアップがありません（非公開トピック {topics} 件）。自動バックアップをオンにするか、バックアップは不要と設定してください"
             ),
             Finding::BackupOverdue { days } => words!(
                 "no automatic backup for {days} days; only a running node makes them",
@@ -129,11 +129,11 @@ impl Finding {
             ),
             Finding::NoSuchAddress { address } => words!(
                 "no interface of this machine has the address {address}",
-                "この端末のどのインターフェースにも {address} がありません"
+                "このデバイスのどのインターフェースにも {address} がありません"
             ),
             Finding::BoundElsewhere { address, usual } => words!(
                 "the node listens on {address} only, and this machine reaches others by {usual}",
-                "{address} だけで待ち受けていますが、この端末は {usual} で外とつながっています"
+                "{address} だけで待ち受けていますが、このデバイスは {usual} で外とつながっています"
             ),
             Finding::NoDatabase => words!("there is none yet", "まだありません"),
             Finding::DatabaseSound {
@@ -202,8 +202,8 @@ impl Finding {
                 "まだ誰からも時刻を聞いておらず、システムも時刻サーバーに合わせていません"
             ),
             Finding::DatedAhead { posts } => words!(
-                "your posts that are dated in the future, and that no member has: {posts}",
-                "日付が未来になっていて、どのメンバーにも届いていないあなたの投稿: {posts} 件"
+                "your messages that are dated in the future, and that no member has: {posts}",
+                "日付が未来になっていて、どのメンバーにも届いていないあなたのメッセージ: {posts} 件"
             ),
             Finding::ClockSynchronised => words!(
                 "the system follows a time server",
@@ -325,11 +325,11 @@ impl Finding {
             Finding::NotInTopic { topic, standing } => in_topic(topic, standing.words()),
             Finding::ChecklistOpen => words!(
                 "a device that you removed is not shut out everywhere yet",
-                "外した端末を、まだすべてのトピックからは締め出せていません"
+                "外したデバイスを、まだすべてのトピックからは締め出せていません"
             ),
             Finding::DeviceStillIn => words!(
                 "a device that another member removed can still read one of your topics",
-                "ほかのメンバーが外した端末が、あなたのトピックをまだ読めます"
+                "ほかのメンバーが外したデバイスが、あなたのトピックをまだ読めます"
             ),
             Finding::NoTopicSecret { topic } => words!(
                 "#{topic}: its secret is not here yet",

@@ -20,8 +20,8 @@ problems! {
             "{name} が、読み込んでいる間に変更されました",
             remedy = AttachmentRemedy::WaitForFile;
         TooManyFiles { files: usize, limit: usize } => TooLong,
-            "a post has at most {limit} files, this one has {files}",
-            "1 つの投稿に添付できるファイルは {limit} 個までです（{files} 個あります）";
+            "a message has at most {limit} files, this one has {files}",
+            "1 つのメッセージに添付できるファイルは {limit} 個までです（{files} 個あります）";
         LongAltText { chars: usize, limit: usize } => TooLong,
             "a description has at most {limit} characters, this one has {chars}",
             "説明は {limit} 文字までです（{chars} 文字あります）";
@@ -30,19 +30,19 @@ problems! {
             "{name} には撮影場所が記録されていて、そのまま送られます",
             note = ("nothing was posted", "何も投稿していません");
         NoSuchFile => NotFound,
-            "no post or entry of this topic has that file",
-            "このトピックの投稿にもエントリにも、そのファイルはありません";
+            "no message or entry of this topic has that file",
+            "このトピックのメッセージにもエントリにも、そのファイルはありません";
         FileNotHere => FileNotHere,
             "the file is not on this device",
-            "そのファイルはこの端末にありません",
+            "そのファイルはこのデバイスにありません",
             remedy = AttachmentRemedy::FetchFile;
         StoredFileDamaged => FileNotHere,
             "the copy of the file on this device is missing or damaged",
-            "この端末にあったファイルが、なくなったか壊れています",
+            "このデバイスにあったファイルが、なくなったか壊れています",
             remedy = AttachmentRemedy::FetchFile;
         FileForgotten => Refused,
             "this file is blocked on this device",
-            "このファイルは、この端末でブロックされています",
+            "このファイルは、このデバイスでブロックされています",
             remedy = AttachmentRemedy::UnforgetFile;
         PictureHidden => Refused,
             "this photo is shown only when you open it",
@@ -51,8 +51,8 @@ problems! {
             "{name} is not a picture, video, audio, PDF or plain text file, so it can only be saved",
             "{name} は画像、動画、音声、PDF、テキストのどれでもないため、保存だけができます";
         NotPlayedInPublic => Refused,
-            "video and audio play only in private topics and talks",
-            "動画と音声を再生できるのは、非公開トピックと会話の中だけです";
+            "video and audio play only in private topics and direct messages",
+            "動画と音声を再生できるのは、非公開トピックとダイレクトメッセージの中だけです";
         NotPlayable => Refused,
             "kukuri does not play files of this format",
             "この形式のファイルは kukuri では再生できません";
@@ -65,11 +65,11 @@ problems! {
             remedy = AttachmentRemedy::SaveAsJpeg;
         FileCeilingReached { ceiling: String } => DiskFull,
             "files may take {ceiling} on this device, and no more room can be made",
-            "この端末でファイルに使える容量は {ceiling} で、これ以上は空けられません",
+            "このデバイスでファイルに使える容量は {ceiling} で、これ以上は空けられません",
             remedy = AttachmentRemedy::RaiseFileCeiling;
         DiskNearlyFull { free: String, reserve: String } => DiskFull,
-            "the disk has {free} free, and files must leave {reserve} for posts",
-            "ディスクの空きは {free} で、そのうち {reserve} は投稿のために残します",
+            "the disk has {free} free, and files must leave {reserve} for messages",
+            "ディスクの空きは {free} で、そのうち {reserve} はメッセージのために残します",
             remedy = AttachmentRemedy::MakeRoomForFiles;
         DiskFullOfFiles => DiskFull,
             "the disk has no room for the file",
@@ -82,8 +82,8 @@ problems! {
             "only an admin can choose the photo of a topic",
             "トピックの写真を選べるのは管理者だけです";
         PhotoOfTalk => Refused,
-            "a talk shows the photo of the other person",
-            "会話には相手の写真が表示されます";
+            "a direct message shows the photo of the other person",
+            "ダイレクトメッセージには相手の写真が表示されます";
         PathFromWindow => Refused,
             "the window may not name a file",
             "ウィンドウからはファイルの場所を指定できません";

@@ -57,11 +57,11 @@ problems! {
             remedy = BackupRemedy::NameFolderElsewhere;
         TooManyBackupFolders { folder: String } => Usage,
             "{folder} holds too many backups of this device under other passphrases",
-            "{folder} には、ほかのパスフレーズで作ったこの端末のバックアップが多すぎます",
+            "{folder} には、ほかのパスフレーズで作ったこのデバイスのバックアップが多すぎます",
             remedy = BackupRemedy::NameFolderElsewhere;
         BackupDiskFull { count: usize, size: String } => DiskFull,
-            "the disk of the backups is full. They have your keys and posts, and lack files: {count} ({size})",
-            "バックアップのディスクがいっぱいです。鍵と投稿は入っていますが、入らなかったファイルがあります: {count} 件（{size}）",
+            "the disk of the backups is full. They have your keys and messages, and lack files: {count} ({size})",
+            "バックアップのディスクがいっぱいです。鍵とメッセージは入っていますが、入らなかったファイルがあります: {count} 件（{size}）",
             remedy = BackupRemedy::MakeRoomForBackups;
         BackupKeyMissing => Refused,
             "the key of automatic backups is gone; switch them on again",
@@ -81,7 +81,7 @@ problems! {
             remedy = BackupRemedy::NameBackup;
         BackupsOfSeveralDevices { folder: String, newest: String } => Ambiguous,
             "{folder} holds backups of several devices. The newest of each: {newest}",
-            "{folder} には複数の端末のバックアップがあります。それぞれの最新のもの: {newest}",
+            "{folder} には複数のデバイスのバックアップがあります。それぞれの最新のもの: {newest}",
             remedy = BackupRemedy::NameOneBackup;
         BackupUnreadable { file: String, cause: String } => Database,
             "failed to read {file}: {cause}",

@@ -81,11 +81,11 @@ problems! {
             "許可を待っているブラウザーはありません。コードは期限切れか、まだ使われていません";
         NobodyToAsk => Usage,
             "there is no terminal on which to compare the three words",
-            "3 語を見比べるための端末がありません",
+            "3 語を見比べるためのターミナルがありません",
             remedy = BrowserRemedy::SkipWords;
         OpenWithCommand => Usage,
             "opening this machine's browser goes with no other command",
-            "この端末のブラウザーを開く指定は、ほかのコマンドと一緒には使えません";
+            "このデバイスのブラウザーを開く指定は、ほかのコマンドと一緒には使えません";
         CodeEnded => Ticket,
             "the code has expired, and no browser was signed in",
             "コードの期限が切れました。サインインしたブラウザーはありません",

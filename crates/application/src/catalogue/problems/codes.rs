@@ -19,7 +19,7 @@ macro_rules! meanings {
 meanings! {
     Usage => "the command was not used correctly", "コマンドの使い方が違います";
     Query => "these words cannot be searched for", "この言葉では検索できません";
-    Ambiguous => "more than one topic or post matches", "複数のトピックか投稿に当てはまります";
+    Ambiguous => "more than one topic or message matches", "複数のトピックかメッセージに当てはまります";
     Config => "the configuration has a mistake", "設定に誤りがあります";
     InUse => "another program uses this profile", "このプロファイルはほかのプロセスが使っています";
     Protocol => "the running node is of another version", "動いているノードのバージョンが違います";
@@ -38,7 +38,7 @@ meanings! {
     WrongPassphrase => "the passphrase is wrong", "パスフレーズが違います";
     KeysMissing => "the keys of this profile are gone", "このプロファイルの鍵が見つかりません";
     ProfileDamaged => "a file of the profile is damaged", "プロファイルのファイルが壊れています";
-    Signing => "the post could not be signed", "投稿に署名できません";
+    Signing => "the message could not be signed", "メッセージに署名できません";
     Database => "the database or the disk failed", "データベースかディスクで問題が起きました";
     DiskFull => "the disk is full", "ディスクに空きがありません";
     ReadOnly => "the folder cannot be written", "ファイルかフォルダーに書き込めません";
@@ -46,7 +46,7 @@ meanings! {
     CutShort => "the end of the file is missing", "ファイルの終わりが欠けています";
     NewerSchema => "a newer version made the file", "データベースは新しいバージョンで作られています";
     NotJoined => "you are not in this topic", "このトピックには参加していません";
-    NoEvent => "that post is not here", "その投稿はここにありません";
+    NoEvent => "that message is not here", "そのメッセージはここにありません";
     FileNotHere => "the file is not here", "そのファイルはここにありません";
     FileTooLarge => "the file is too large", "ファイルが大きすぎます";
     NoPicture => "the file cannot be shown as a picture", "画像として表示できません";
@@ -56,7 +56,7 @@ meanings! {
     Empty => "it is empty", "中身が空です";
     TooLong => "it is too long", "長すぎます";
     Conflict => "the key was written meanwhile", "キーの値が予想と違います";
-    NotYours => "only its author may do that", "ほかの人の投稿は削除できません";
+    NotYours => "only its author may do that", "ほかの人のメッセージは削除できません";
     Profile => "the name or the description cannot be used", "名前か自己紹介に使えないところがあります";
     Ticket => "the invite or code cannot be used", "招待やコードを使えません";
     NotPrivate => "the topic is public", "公開トピックではできません";

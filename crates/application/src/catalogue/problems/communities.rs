@@ -36,11 +36,11 @@ problems! {
             "a description has at most {PAGE_DESCRIPTION_CHARS_MAX} characters, this one has {chars}",
             "説明は {PAGE_DESCRIPTION_CHARS_MAX} 文字までですが、{chars} 文字あります";
         TooManyPins => Refused,
-            "at most {PAGE_PINS_MAX} posts can be pinned; unpin one first",
-            "ピン留めできる投稿は {PAGE_PINS_MAX} 件までです。先にどれかを外してください";
+            "at most {PAGE_PINS_MAX} messages can be pinned; unpin one first",
+            "ピン留めできるメッセージは {PAGE_PINS_MAX} 件までです。先にどれかを外してください";
         PinNotShown { id: EventId } => Refused,
-            "the post {id} cannot be pinned: it is hidden, or its author is not welcomed",
-            "投稿 {id} はピン留めできません。非表示になっているか、投稿者がまだ承認されていません";
+            "the message {id} cannot be pinned: it is hidden, or its author is not welcomed",
+            "メッセージ {id} はピン留めできません。非表示になっているか、投稿者がまだ承認されていません";
     }
 }
 

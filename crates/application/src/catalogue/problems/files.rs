@@ -125,8 +125,8 @@ remedies! {
             "make the profile's folder readable and writable for this user",
             "プロファイルのフォルダーをこのユーザーが読み書きできるようにしてください";
         ReplaceDatabase =>
-            "do not delete it: it holds the keys of your private topics, their owner keys and all posts. Rescue them in a terminal, or restore a backup into a new profile",
-            "消さないでください。非公開トピックの鍵、所有者の鍵、すべての投稿が入っています。ターミナルで救出するか、バックアップを新しいプロファイルに復元してください";
+            "do not delete it: it holds the keys of your private topics, their owner keys and all messages. Rescue them in a terminal, or restore a backup into a new profile",
+            "消さないでください。非公開トピックの鍵、所有者の鍵、すべてのメッセージが入っています。ターミナルで救出するか、バックアップを新しいプロファイルに復元してください";
         MigrateDatabase =>
             "start the node once: it brings the database up to date",
             "一度ノードを起動してください。データベースが新しい形になります";

@@ -10,7 +10,7 @@ problems! {
             "ウィンドウからは {method} を呼び出せません";
         DevicesTopic => Refused,
             "kukuri itself uses this topic for your devices",
-            "このトピックは、端末どうしの同期のために kukuri が使っています";
+            "このトピックは、デバイスどうしの同期のために kukuri が使っています";
         InvalidInboxMarks { limit: usize } => Request,
             "name at most {limit} items of the inbox by their ids",
             "受信箱の項目は、ID で {limit} 件まで指定できます";
@@ -35,9 +35,9 @@ problems! {
         DraftFileGone => NotFound,
             "a file is no longer in the draft; add it again",
             "下書きに残っていないファイルがあります。もう一度追加してください";
-        PasteTooLarge { mebibytes: u64 } => Refused,
-            "the pasted picture is larger than {mebibytes} MiB; save it, and add the file",
-            "貼り付けた画像が {mebibytes} MiB を超えています。保存してから、ファイルとして追加してください";
+        PasteTooLarge { limit: String } => Refused,
+            "the pasted picture is larger than {limit}; save it, and add the file",
+            "貼り付けた画像が {limit} を超えています。保存してから、ファイルとして追加してください";
         FileNotOpened { cause: String } => Unexpected,
             "no program opened the file: {cause}",
             "ファイルを開くプログラムを起動できません: {cause}";

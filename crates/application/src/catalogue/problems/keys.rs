@@ -141,8 +141,8 @@ problems! {
             "this looks like a secret key, but a letter is wrong or missing",
             "秘密鍵のようですが、文字が違うか欠けています";
         CostlySecretKey => Usage,
-            "this encrypted key asks for more memory than 1 GiB to open it",
-            "この暗号化した鍵を開くには 1 GiB を超えるメモリが必要です";
+            "this encrypted key asks for more memory than 1 GB to open it",
+            "この暗号化した鍵を開くには 1 GB を超えるメモリが必要です";
         KeyPassphraseNeeded => MissingPassphrase,
             "the encrypted key needs its passphrase",
             "暗号化した鍵にはパスフレーズが必要です";
@@ -207,7 +207,7 @@ remedies! {
             "{repair}。キーリングを使わないなら、{FILE_SETTINGS_JA}";
         MoveOtherKeysAway =>
             "this may be the only copy of another identity: move it away before you try again",
-            "別の身元の唯一の鍵かもしれません。別の場所に移してから、もう一度試してください";
+            "別のアカウントの唯一の鍵かもしれません。別の場所に移してから、もう一度試してください";
         MoveKeys { store: KeyStore } =>
             "remove the setting, or move the keys", "設定を削除するか、鍵を移してください";
     }

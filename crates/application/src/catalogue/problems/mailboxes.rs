@@ -8,11 +8,11 @@ problems! {
     /// A problem with a topic's mailbox.
     MailboxProblem {
         MailboxNeedsPrivateTopic { topic: TopicName } => NotPrivate,
-            "#{topic} is public, and only private topics and talks have a mailbox",
+            "#{topic} is public, and only private topics and direct messages have a mailbox",
             "#{topic} は公開トピックです。メールボックスは非公開トピックとトークでのみ使えます";
         NoMailboxForOneself => Refused,
             "your notes and your devices' own topic cannot have a mailbox",
-            "自分用のメモと端末間の同期には、メールボックスを使えません";
+            "自分用のメモとデバイス間の同期には、メールボックスを使えません";
         InvalidRelayUrl => Usage,
             "this is not the address of a mailbox server, such as wss://relay.example",
             "メールボックスのサーバーのアドレスではありません。wss://relay.example の形で指定してください";

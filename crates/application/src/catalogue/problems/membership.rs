@@ -20,7 +20,7 @@ problems! {
             remedy = MemberRemedy::AskAdminForTicket;
         DeviceRemoved => Refused,
             "this device was removed from the topic; you are still a member on another device",
-            "この端末はトピックから外されました。あなたは別の端末で引き続きメンバーです",
+            "このデバイスはトピックから外されました。あなたは別のデバイスで引き続きメンバーです",
             remedy = MemberRemedy::CheckOwnDevices;
         NotLetInYet => Refused,
             "no member has let you in yet; keep kukuri running until one does",
@@ -38,21 +38,21 @@ problems! {
             remedy = MemberRemedy::ListRoles;
         NotTheFirstDevice => Refused,
             "this device is limited: only a full device can do this",
-            "この端末は制限付きです。これができるのは全機能の端末だけです";
+            "このデバイスは制限付きです。これができるのは全機能のデバイスだけです";
         NoSuchMember => NotFound,
             "this person is not in the topic",
             "この人はトピックに参加していません",
             remedy = MemberRemedy::ListMembers;
         NotInLog => NotFound,
             "there is no such invite, device or statement",
-            "その招待、端末、記録は見つかりません",
+            "その招待、デバイス、記録は見つかりません",
             remedy = MemberRemedy::ReadLog;
         TopicLimit => Refused,
             "the topic has reached its limit for these",
             "トピックの上限に達しているため、これ以上は増やせません";
         NoRotationsLeft => Refused,
             "this device has reached the limit for changing the topic's secret",
-            "この端末は、トピックの秘密を替えられる回数の上限に達しました",
+            "このデバイスは、トピックの秘密を替えられる回数の上限に達しました",
             remedy = MemberRemedy::RotateElsewhere;
         AlreadyAMember => Refused,
             "you are in this topic already",
@@ -79,7 +79,7 @@ problems! {
             remedy = MemberRemedy::CheckWordsAndTopic;
         NotRemade { topic: TopicName } => NotFound,
             "#{topic} was not recreated on this device",
-            "#{topic} はこの端末では作り直されていません";
+            "#{topic} はこのデバイスでは作り直されていません";
 
         InviteEnded => Ticket,
             "the invite has expired",
@@ -157,7 +157,7 @@ problems! {
             remedy = MemberRemedy::FindOwnerKey;
         OwnerKeyElsewhere { topic: TopicRef } => Refused,
             "the owner key of {topic} is not on this device",
-            "{topic} の所有者の鍵はこの端末にありません";
+            "{topic} の所有者の鍵はこのデバイスにありません";
     }
 }
 
@@ -175,7 +175,7 @@ remedies! {
             "look for the file that has the owner key", "所有者の鍵のあるファイルを探してください";
         CheckOwnDevices =>
             "use that device, or see how to add this one again",
-            "その端末を使うか、この端末を追加し直す方法を確かめてください";
+            "そのデバイスを使うか、このデバイスを追加し直す方法を確かめてください";
         AwaitKeyRequest =>
             "if nobody has confirmed it yet, keep kukuri running on both sides until it arrives",
             "まだ誰も確認していなければ、届くまで双方で kukuri を動かしておいてください";
@@ -189,10 +189,10 @@ remedies! {
         ListRoles => "see who may", "誰に権限があるか確かめてください";
         RotateElsewhere =>
             "change it on another device of yours, or ask another member to",
-            "自分の別の端末で替えるか、ほかのメンバーに頼んでください";
+            "自分の別のデバイスで替えるか、ほかのメンバーに頼んでください";
         ReadLog => "see what there is", "メンバーの記録を確かめてください";
         UseTicket => "use it to join the topic", "トピックに参加するときに使ってください";
-        UseDeviceTicket => "paste it on the new device", "新しい端末で貼り付けてください";
+        UseDeviceTicket => "paste it on the new device", "新しいデバイスで貼り付けてください";
         UseOwnerKey =>
             "use it where the topic asks for its owner key",
             "トピックで所有者の鍵を求められたときに使ってください";

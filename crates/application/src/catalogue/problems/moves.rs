@@ -28,14 +28,14 @@ problems! {
             "#{topic} には、ほかのトピックから移動していません";
         CannotMoveBack { topic: TopicName } => Refused,
             "this device is not in #{topic}, so the move cannot be undone here",
-            "この端末は #{topic} に入っていないため、ここでは移動を取り消せません";
+            "このデバイスは #{topic} に入っていないため、ここでは移動を取り消せません";
         MovedFromTopic { topic: TopicName } => Refused,
             "this invite leads to the topic from which you have moved to #{topic}",
             "この招待は、#{topic} へ移動する前のトピックのものです",
             remedy = MoveRemedy::MoveBack { topic: topic.clone() };
         EarlierPost => Refused,
-            "this post is from before the topic was recreated, and can only be read",
-            "この投稿はトピックを作り直す前のものなので、読むことしかできません";
+            "this message is from before the topic was recreated, and can only be read",
+            "このメッセージはトピックを作り直す前のものなので、読むことしかできません";
     }
 }
 

@@ -5,33 +5,33 @@ problems! {
     PairingProblem {
         OnlyFirstDeviceAdds => Refused,
             "this device is a limited one, and only a full one can add others",
-            "この端末は制限付きです。端末を追加できるのは全機能の端末だけです",
+            "このデバイスは制限付きです。デバイスを追加できるのは全機能のデバイスだけです",
             remedy = PairingRemedy::UseFirstDevice;
         NoAddress => Network,
             "this device has no address at which another one could reach it",
-            "この端末には、ほかの端末から届くアドレスがありません",
+            "このデバイスには、ほかのデバイスから届くアドレスがありません",
             remedy = PairingRemedy::Connect;
         NoDeviceCame => Network,
             "no device connected before the pairing code expired",
-            "端末がつながらないまま、ペアリングコードの期限が切れました",
+            "デバイスがつながらないまま、ペアリングコードの期限が切れました",
             remedy = PairingRemedy::MakeAnotherTicket;
         GuestBrokeOff { cause: String } => Network,
             "{cause}",
-            "もう一方の端末との接続が切れました: {cause}",
-            note = ("the device was not added", "端末は追加されていません");
+            "もう一方のデバイスとの接続が切れました: {cause}",
+            note = ("the device was not added", "デバイスは追加されていません");
         NotMadeFull { cause: String } => Refused,
             "the device was added, but not as a full one: {cause}",
-            "端末は追加されましたが、全機能にはなっていません: {cause}",
+            "デバイスは追加されましたが、全機能にはなっていません: {cause}",
             remedy = PairingRemedy::MakeAnotherTicket,
             note = ("pair it again to make it full", "もう一度追加すると、全機能にできます");
 
         HasIdentity { profile: String, folder: String } => ProfileExists,
             "profile \"{profile}\" has an identity already, in {folder}",
-            "{folder} のプロファイル「{profile}」にはすでに身元があります",
+            "{folder} のプロファイル「{profile}」にはすでにアカウントがあります",
             remedy = PairingRemedy::PairNewProfile,
             note = (
                 "it is not replaced; only an up-to-date device with the same identity can pair it again",
-                "上書きはしません。追加し直せるのは、同じ身元を持つ最新版の端末だけです"
+                "上書きはしません。追加し直せるのは、同じアカウントを持つ最新版のデバイスだけです"
             );
         DeviceTicketExpired => Ticket,
             "the pairing code has expired",
@@ -39,19 +39,19 @@ problems! {
             remedy = PairingRemedy::MakeTicketOnHost;
         HostSilent => Network,
             "your other device does not answer: the pairing code may be used or expired",
-            "もう一方の端末が応答しません。ペアリングコードは使用済みか期限切れかもしれません",
+            "もう一方のデバイスが応答しません。ペアリングコードは使用済みか期限切れかもしれません",
             remedy = PairingRemedy::MakeTicketOnHost;
         HostRefused => Refused,
             "your other device refuses this one, and says why",
-            "もう一方の端末に断られました。理由はそちらに表示されています",
+            "もう一方のデバイスに断られました。理由はそちらに表示されています",
             remedy = PairingRemedy::MakeTicketOnHost,
             note = (
                 "a device that was removed can come back only with a new profile",
-                "一度外した端末は、新しいプロファイルでなければ追加できません"
+                "一度外したデバイスは、新しいプロファイルでなければ追加できません"
             );
         InvalidReply => Network,
             "your other device sent something else",
-            "もう一方の端末から届いた内容を読めません";
+            "もう一方のデバイスから届いた内容を読めません";
     }
 }
 
@@ -60,12 +60,12 @@ remedies! {
     PairingRemedy {
         UseFirstDevice =>
             "do this on a full device",
-            "全機能の端末で行ってください";
+            "全機能のデバイスで行ってください";
         Connect => "connect it to a network", "ネットワークにつないでください";
         MakeAnotherTicket => "make another one", "新しいペアリングコードを作ってください";
         PairNewProfile => "use a new profile", "新しいプロファイルを使ってください";
         MakeTicketOnHost =>
             "make a new pairing code on your other device",
-            "もう一方の端末で新しいペアリングコードを作ってください";
+            "もう一方のデバイスで新しいペアリングコードを作ってください";
     }
 }

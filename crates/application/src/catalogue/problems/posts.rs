@@ -12,47 +12,47 @@ use kukuri_domain::{
 problems! {
     /// A problem with a post, a search, an author profile or an entry.
     PostProblem {
-        EmptyPost => Empty, "an empty post is not sent", "空の投稿は送信できません";
+        EmptyPost => Empty, "an empty message is not sent", "空のメッセージは送信できません";
         LongPost { bytes: usize } => TooLong,
-            "the post has {bytes} bytes, at most {EVENT_BYTES_MAX} are possible",
-            "投稿は {EVENT_BYTES_MAX} バイトまでですが、{bytes} バイトあります",
+            "the message has {bytes} bytes, at most {EVENT_BYTES_MAX} are possible",
+            "メッセージは {EVENT_BYTES_MAX} バイトまでですが、{bytes} バイトあります",
             remedy = PostRemedy::SplitPost;
         SecretInPost => Refused,
             "this line has an invite or a key in it, and was not posted",
             "招待か鍵が含まれているため、この行は投稿しませんでした";
         PostForOtherTopic => Refused,
-            "the post was refused: the event is for another topic",
+            "the message was refused: the event is for another topic",
             "別のトピック宛てのイベントは投稿できません";
         PostFromFuture => Refused,
-            "the post was refused: the event's time is more than 10 minutes in the future",
+            "the message was refused: the event's time is more than 10 minutes in the future",
             "時刻が 10 分より先のイベントは投稿できません";
         EphemeralPost => Refused,
-            "the post was refused: events of this kind are not kept",
+            "the message was refused: events of this kind are not kept",
             "この種類のイベントは保存されないため、投稿できません";
         MalformedPost { cause: String } => Refused,
-            "the post was refused: not a Nostr event: {cause}",
+            "the message was refused: not a Nostr event: {cause}",
             "Nostr のイベントではないため、投稿できません: {cause}";
         TooManyTags { tags: usize } => Refused,
-            "the post was refused: the event has {tags} tags, at most {EVENT_TAGS_MAX} are allowed",
-            "投稿のタグは {EVENT_TAGS_MAX} 個までですが、{tags} 個あります";
+            "the message was refused: the event has {tags} tags, at most {EVENT_TAGS_MAX} are allowed",
+            "メッセージのタグは {EVENT_TAGS_MAX} 個までですが、{tags} 個あります";
         EmptyTag => Refused,
-            "the post was refused: the event has an empty tag",
+            "the message was refused: the event has an empty tag",
             "空のタグがあるため、投稿できません";
-        PostNotSigned => Signing, "the post could not be signed", "投稿に署名できませんでした";
+        PostNotSigned => Signing, "the message could not be signed", "メッセージに署名できませんでした";
         NoEvent { id: EventId } => NoEvent,
             "there is no event {id} here",
             "イベント {id} はここにありません",
             remedy = PostRemedy::NamePostOrTime;
         NoPost { topic: TopicName, post: EventRef } => NoEvent,
-            "there is no post {post} in #{topic}",
-            "#{topic} に投稿 {post} はありません",
+            "there is no message {post} in #{topic}",
+            "#{topic} にメッセージ {post} はありません",
             remedy = PostRemedy::ListPosts { topic: topic.clone() };
         PostDeleted { id: EventId } => NoEvent,
-            "the post {id} was deleted",
-            "投稿 {id} は削除されています";
+            "the message {id} was deleted",
+            "メッセージ {id} は削除されています";
         AmbiguousPost { post: EventRef } => Ambiguous,
-            "{post} fits more than one post",
-            "{post} は複数の投稿に当てはまります",
+            "{post} fits more than one message",
+            "{post} は複数のメッセージに当てはまります",
             remedy = PostRemedy::GiveMoreDigits;
         NotYours => NotYours,
             "the event is somebody else's",
@@ -62,8 +62,8 @@ problems! {
             "a reaction is one sign or word of at most {REACTION_BYTES_MAX} bytes",
             "リアクションに使えるのは、{REACTION_BYTES_MAX} バイトまでの記号か単語一つです";
         PrivateQuote { topic: TopicName } => Refused,
-            "#{topic} is private: its posts stay there",
-            "#{topic} は非公開のため、投稿を外に持ち出せません",
+            "#{topic} is private: its messages stay there",
+            "#{topic} は非公開のため、メッセージを外に持ち出せません",
             remedy = PostRemedy::QuoteInOwnTopic;
         ForwardToPublic { topic: TopicName, into: TopicName } => NotConfirmed,
             "#{topic} is private, and anyone can read #{into}",
@@ -124,8 +124,8 @@ problems! {
             "キーは UTF-8 で {ENTRY_KEY_BYTES_MAX} バイトまでですが、{bytes} バイトあります",
             remedy = PostRemedy::ShortenKey;
         LongEntryValue { bytes: usize } => TooLong,
-            "a value has at most {ENTRY_VALUE_BYTES_MAX} bytes (64 KiB), this one has {bytes}",
-            "値は {ENTRY_VALUE_BYTES_MAX} バイト（64 KiB）までですが、{bytes} バイトあります",
+            "a value has at most {ENTRY_VALUE_BYTES_MAX} bytes, this one has {bytes}",
+            "値は {ENTRY_VALUE_BYTES_MAX} バイトまでですが、{bytes} バイトあります",
             remedy = PostRemedy::StoreValueElsewhere;
         TwoValues { key: String } => Request,
             "'{key}' has a text and base64 at once",
@@ -142,14 +142,14 @@ problems! {
 remedies! {
     /// A remedy that concerns posts or entries.
     PostRemedy {
-        SplitPost => "split it into several posts", "いくつかの投稿に分けてください";
-        NamePostOrTime => "give the id of a post, or a time", "投稿の ID か時刻を指定してください";
+        SplitPost => "split it into several messages", "いくつかのメッセージに分けてください";
+        NamePostOrTime => "give the id of a message, or a time", "メッセージの ID か時刻を指定してください";
         ListPosts { topic: TopicName } =>
-            "see the posts with their ids", "投稿とその ID を確かめてください";
+            "see the messages with their ids", "メッセージとその ID を確かめてください";
         GiveMoreDigits => "give more digits of the id", "ID の桁をもっと多く指定してください";
         MuteAuthor =>
             "mute its author to see it no more", "見たくないときは、書いた人をミュートしてください";
-        QuoteInOwnTopic => "quote the post in its own topic", "元のトピックで引用してください";
+        QuoteInOwnTopic => "quote the message in its own topic", "元のトピックで引用してください";
         ListBookmarks =>
             "see your bookmarks with their ids", "ブックマークとその ID を確かめてください";
         SearchForWords => "search for one or more words", "一つ以上の言葉で検索してください";

@@ -20,22 +20,22 @@ problems! {
             "そのリクエストはないか、期限が切れています",
             remedy = TalkRemedy::OpenInbox;
         BeginsAnew => Refused,
-            "this request would replace your talk with this person; compare its safety words with them by another way first",
-            "このリクエストを受けると、この人との今の会話は新しい会話に替わります。先に別の方法で照合ワードを確かめてください",
+            "this request would replace your direct message with this person; compare its safety words with them by another way first",
+            "このリクエストを受けると、この人との今のダイレクトメッセージは新しいものに替わります。先に別の方法で照合ワードを確かめてください",
             remedy = TalkRemedy::BeginTalk;
         RequestGone => NotFound,
             "the request is not in the database any more",
             "そのリクエストはもうデータベースにありません",
             remedy = TalkRemedy::AskToBeInvited;
         TalkNotOpen { lines: usize, chars: usize } => Refused,
-            "until this talk opens, you can send {lines} messages of up to {chars} characters, without files or replies",
-            "この会話が始まるまでに送れるのは、{chars} 文字までのメッセージ {lines} 件です。ファイルと返信は送れません";
+            "until this direct message opens, you can send {lines} messages of up to {chars} characters, without files or replies",
+            "このダイレクトメッセージが始まるまでに送れるのは、{chars} 文字までのメッセージ {lines} 件です。ファイルと返信は送れません";
         NotesAreNotSafe => Refused,
             "a lost device can still read your notes; first remove it on a full device",
-            "なくした端末がまだメモを読めます。先に全機能の端末でその端末を外してください";
+            "なくしたデバイスがまだメモを読めます。先に全機能のデバイスでそのデバイスを外してください";
         NotesWaitForClock => Refused,
             "you removed a device at a time that this clock has not reached; try your notes again in a few minutes",
-            "端末を外した時刻に、この端末の時計がまだ達していません。数分後にもう一度メモを試してください";
+            "デバイスを外した時刻に、このデバイスの時計がまだ達していません。数分後にもう一度メモを試してください";
         NobodyToInvite { topic: TopicName } => NotFound,
             "you know nobody else in #{topic}",
             "#{topic} には、ほかに知っている人がいません",
@@ -45,7 +45,7 @@ problems! {
             "この人はすでに #{topic} のメンバーです";
         InviteToTalk { talk: TopicName } => Refused,
             "{talk} is for two people",
-            "{talk} は二人だけの会話です",
+            "{talk} は二人だけのダイレクトメッセージです",
             remedy = TopicRemedy::CreateAnotherTopic;
     }
 }
@@ -53,14 +53,14 @@ problems! {
 remedies! {
     /// A remedy that concerns talks or devices.
     TalkRemedy {
-        BeginTalk => "begin a talk", "会話を始めてください";
+        BeginTalk => "begin a direct message", "ダイレクトメッセージを始めてください";
         SendTicket =>
             "make a private topic and send them an invite",
             "非公開トピックを作り、招待を送ってください";
         AskTomorrow => "ask again tomorrow", "明日もう一度試してください";
         OpenInbox => "see which there are", "受信箱を確かめてください";
         AskToBeInvited => "ask this person to invite you again", "もう一度招待してもらってください";
-        ListDevices => "see your devices", "自分の端末を確かめてください";
-        UseAnotherDevice => "do this on another device of yours", "自分の別の端末で行ってください";
+        ListDevices => "see your devices", "自分のデバイスを確かめてください";
+        UseAnotherDevice => "do this on another device of yours", "自分の別のデバイスで行ってください";
     }
 }

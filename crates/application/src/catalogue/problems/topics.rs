@@ -65,16 +65,16 @@ problems! {
             "このプロファイルのデータベースは失われていて、{topic} は非公開トピックだったかもしれないため、参加しませんでした",
             remedy = TopicRemedy::RecoverDatabase;
         NoSuchTalk { topic: TopicRef } => Refused,
-            "{topic} is none of your talks; nothing was joined",
-            "{topic} という会話はないため、参加しませんでした",
+            "{topic} is none of your direct messages; nothing was joined",
+            "{topic} というダイレクトメッセージはないため、参加しませんでした",
             remedy = TalkRemedy::BeginTalk;
         ReservedName { name: TopicName } => Refused,
             "kukuri itself uses the name #{name}",
             "#{name} という名前は kukuri 自身が使っています",
             remedy = TopicRemedy::ChooseAnotherName;
         NameOfTalk { name: TopicName } => Refused,
-            "{name} begins with @, as only the names of talks do",
-            "{name} は @ で始まっています。@ で始まる名前は会話にしか使えません",
+            "{name} begins with @, as only the names of direct messages do",
+            "{name} は @ で始まっています。@ で始まる名前はダイレクトメッセージにしか使えません",
             remedy = TopicRemedy::ChooseAnotherName;
         NameTaken { name: TopicName } => Refused,
             "you have another private topic #{name}",

@@ -35,7 +35,7 @@ problems! {
             remedy = UserFileRemedy::NameFileOnDisk;
         OwnerKeyIntoStream => Usage,
             "kukuri cannot read the key back from a pipe or a device, so it stays here",
-            "パイプやデバイスファイルからは鍵を読み戻せないため、鍵はこの端末に残します",
+            "パイプやデバイスファイルからは鍵を読み戻せないため、鍵はこのデバイスに残します",
             remedy = UserFileRemedy::NameFileOnDiskOrCopy;
     }
 }

@@ -36,7 +36,7 @@ const ATTEMPTS_MAX: usize = 40;
 const INTRODUCTION: &str = "\
 # Report of kukuri
 
-Read this before you post it. It has no posts, values, names or secrets. Stand-ins such as `topic-1`,
+Read this before you post it. It has no messages, values, names or secrets. Stand-ins such as `topic-1`,
 `person-1`, `peer-1` and `address-1` are the same for the same thing; `…` is a text that was left out.
 ";
 
@@ -276,7 +276,7 @@ impl Report {
         parts.extend(topic.standing.map(|standing| json_word(&standing)));
         parts.extend(topic.state.map(|state| state.code().to_owned()));
         parts.push(format!("{} members", topic.neighbours));
-        parts.push(format!("{} posts", topic.posts));
+        parts.push(format!("{} messages", topic.posts));
         parts.push(size_text(topic.stored_bytes));
         parts.push(format!("same as {}", topic.complete_with.unwrap_or(0)));
         if let Some(stalled) = &topic.stalled {

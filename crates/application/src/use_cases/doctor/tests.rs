@@ -260,7 +260,7 @@ impl RemoteNode for LonelyNode {
 async fn a_sound_machine_passes_every_check_in_order() {
     let found = checks(|_| {}).await.in_english();
     let check = |name: &str, result: &str, detail: &str| json!({ "name": name, "result": result, "detail": detail, "took_ms": 0 });
-    let sound = "1 MiB, no damage found; #large takes 4 KiB of at most 1 GiB";
+    let sound = "1 MB, no damage found; #large takes 5 kB of at most 1 GB";
     let checks = [
         check("node", "skipped", "none is running for this profile"),
         check("database", "ok", sound),
@@ -364,11 +364,11 @@ async fn files_show_their_room_and_what_stops_fetching() {
     #[rustfmt::skip]
     let table: [(Change, Expected); 7] = [
         (|r| r.usage.bytes = 0, None),
-        (|_| {}, Some((Fine, "3 MiB of at most 4 MiB"))),
-        (|r| r.usage.ceiling_bytes = None, Some((Fine, "3 MiB, without a limit"))),
-        (|r| r.usage.is_nearly_full = true, Some((Warn, "2 MiB are yours, 0 KiB kept, 1 MiB from others"))),
+        (|_| {}, Some((Fine, "3.1 MB of at most 4.1 MB"))),
+        (|r| r.usage.ceiling_bytes = None, Some((Fine, "3.1 MB, without a limit"))),
+        (|r| r.usage.is_nearly_full = true, Some((Warn, "2 MB are yours, 0 kB kept, 1 MB from others"))),
         (|r| r.usage.is_nearly_full = true, Some((Warn, "storage.files_bytes_max"))),
-        (|r| r.free_bytes = Some(5 << 20), Some((Warn, "has 5 MiB free and 1 GiB must stay free"))),
+        (|r| r.free_bytes = Some(5 << 20), Some((Warn, "has 5.2 MB free and 1 GB must stay free"))),
         (|r| (r.free_bytes, r.wanted_bytes) = (Some(1_025 << 20), 2 << 20), Some((Warn, "storage.disk_free_min"))),
     ];
     for (change, expected) in table {
@@ -455,7 +455,7 @@ async fn a_large_database_and_a_starting_node_are_no_faults() {
     });
     let found = found.await;
     assert_eq!(named(&found, CheckName::Node).took_ms, 5_000);
-    let opens = "1 MiB, opens; looking through all of it takes more than 20 s";
+    let opens = "1 MB, opens; looking through all of it takes more than 20 s";
     assert_eq!(named(&found, CheckName::Database).detail, opens);
     assert_eq!(found.conclusion, Conclusion::default());
 }

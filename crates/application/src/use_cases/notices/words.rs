@@ -93,27 +93,33 @@ fn deed(kind: NoticeKind, topic: &str, language: Language) -> String {
         (English, Talk) => "wrote to you".to_owned(),
         (English, Post) => format!("wrote in {topic}"),
         (English, ForMe) => format!("wrote to you in {topic}"),
-        (English, TalkRequest) => "would like to talk with you".to_owned(),
+        (English, TalkRequest) => "wants to message you".to_owned(),
         (English, Invite) => format!("invites you to {topic}"),
         (English, KeyRequest) => format!("lost a device, and needs your help in {topic}"),
         (English, Role(CircleRole::Host)) => format!("made you a moderator of {topic}"),
         (English, Role(CircleRole::Member)) => format!("welcomed you to {topic}"),
-        (English, Role(CircleRole::Hidden)) => format!("hid your posts in {topic}"),
+        (English, Role(CircleRole::Hidden)) => format!("hid your messages in {topic}"),
         (English, Role(CircleRole::Newcomer)) => {
-            format!("changed the moderators of {topic}; your posts wait for a new welcome")
+            format!("changed the moderators of {topic}; your messages wait for a new welcome")
         }
         (Japanese, Role(CircleRole::Host)) => format!("あなたを {topic} のモデレーターにしました"),
         (Japanese, Role(CircleRole::Member)) => format!("あなたを {topic} に承認しました"),
-        (Japanese, Role(CircleRole::Hidden)) => format!("{topic} であなたの投稿を非表示にしました"),
+        (Japanese, Role(CircleRole::Hidden)) => {
+            format!("{topic} であなたのメッセージを非表示にしました")
+        }
         (Japanese, Role(CircleRole::Newcomer)) => {
-            format!("{topic} のモデレーターを変更しました。あなたの投稿は再び承認を待っています")
+            format!(
+                "{topic} のモデレーターを変更しました。あなたのメッセージは再び承認を待っています"
+            )
         }
         (Japanese, Talk) => "メッセージが届きました".to_owned(),
         (Japanese, Post) => format!("{topic} に投稿しました"),
-        (Japanese, ForMe) => format!("{topic} であなた宛ての投稿があります"),
-        (Japanese, TalkRequest) => "会話のリクエストが届きました".to_owned(),
+        (Japanese, ForMe) => format!("{topic} であなた宛てのメッセージがあります"),
+        (Japanese, TalkRequest) => "メッセージリクエストが届きました".to_owned(),
         (Japanese, Invite) => format!("{topic} への招待が届きました"),
-        (Japanese, KeyRequest) => format!("端末をなくしました。{topic} であなたの確認が必要です"),
+        (Japanese, KeyRequest) => {
+            format!("デバイスをなくしました。{topic} であなたの確認が必要です")
+        }
     }
 }
 
@@ -183,7 +189,7 @@ pub(super) mod tests {
             (NameMark::Lookalike, "Not the Ken you know"),
         ] {
             notice.mark = mark;
-            let expected = format!("{who} …{} | would like to talk with you", &npub[59..]);
+            let expected = format!("{who} …{} | wants to message you", &npub[59..]);
             assert_eq!(words(&notice, Language::English, false), expected);
         }
     }

@@ -34,18 +34,18 @@ fn arrivals_say_how_and_how_fast() {
         peer_left(peer, 0),
         "3f3f3f3f left, nobody else is here now; kukuri keeps looking"
     );
-    assert_eq!(fetched(peer, 1), "fetched 1 missed post from 3f3f3f3f");
+    assert_eq!(fetched(peer, 1), "fetched 1 missed message from 3f3f3f3f");
     assert_eq!(
         fetched(peer, 1_204),
-        "fetched 1,204 missed posts from 3f3f3f3f"
+        "fetched 1,204 missed messages from 3f3f3f3f"
     );
     assert_eq!(
         progress(peer, 1_200, 10_000),
-        "fetching missed posts from 3f3f3f3f  [##..................] 1,200/10,000"
+        "fetching missed messages from 3f3f3f3f  [##..................] 1,200/10,000"
     );
     assert_eq!(
         progress(peer, 0, 0),
-        "fetching missed posts from 3f3f3f3f  [....................] 0/0"
+        "fetching missed messages from 3f3f3f3f  [....................] 0/0"
     );
 }
 
@@ -83,7 +83,7 @@ fn explain_lists_sources_peers_and_attempts() {
         conclusion: Conclusion::default(),
     };
     let expected = "\
-#lobby: joined, 1 member connected, 1,204 posts
+#lobby: joined, 1 member connected, 1,204 messages
 
 source       state           result
 known peers  tried at 0.0 s  none remembered

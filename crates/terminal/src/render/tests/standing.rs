@@ -13,16 +13,16 @@ use super::{
 #[test]
 fn a_topic_says_since_when_it_is_complete_and_how_much_room_it_takes() {
     let mut topic = topic();
-    assert_eq!(kept(&topic), "kept here: 1.1 MiB of at most 1 GiB");
+    assert_eq!(kept(&topic), "kept here: 1.2 MB of at most 1 GB");
     assert_eq!(not_kept(&topic), None);
     topic.complete_since = Some(UnixMs(1_772_366_400_000));
     assert_eq!(
         kept(&topic),
-        "kept here: 1.1 MiB of at most 1 GiB, nothing from before 2026-03-01"
+        "kept here: 1.2 MB of at most 1 GB, nothing from before 2026-03-01"
     );
     assert_eq!(
         not_kept(&topic).expect("something is not kept"),
-        "this machine keeps no posts from before 2026-03-01: storage.topic_bytes_max is 1 GiB"
+        "this machine keeps no messages from before 2026-03-01: storage.topic_bytes_max is 1 GB"
     );
     let peer = kukuri_domain::PeerId([7; 32]);
     topic.in_step.push(InStepView {
@@ -38,7 +38,7 @@ fn a_topic_says_since_when_it_is_complete_and_how_much_room_it_takes() {
     topic.ceiling_bytes = None;
     topic.complete_since = None;
     topic.stored_bytes = 640_500;
-    assert_eq!(kept(&topic), "kept here: 626 KiB");
+    assert_eq!(kept(&topic), "kept here: 641 kB");
 }
 
 #[test]
@@ -48,10 +48,10 @@ fn only_recent_events_are_shown_against_the_ceiling() {
     (topic.stored_bytes, topic.spared_bytes, topic.current_bytes) = (9 << 20, 1 << 20, 5 << 20);
     assert_eq!(
         kept(&topic),
-        "kept here: 3 MiB of at most 1 GiB, and 1 MiB of posts from before 2026-03-01; entries and profiles: 5 MiB"
+        "kept here: 3.1 MB of at most 1 GB, and 1 MB of messages from before 2026-03-01; entries and profiles: 5.2 MB"
     );
     let remark = not_kept(&topic).expect("something is not kept");
-    assert!(remark.starts_with("this machine keeps only some posts from before 2026-03-01"));
+    assert!(remark.starts_with("this machine keeps only some messages from before 2026-03-01"));
 }
 
 #[test]
@@ -72,7 +72,7 @@ fn a_topic_says_with_whom_it_is_complete() {
     assert!(!headline(&topic).contains("complete"));
     assert_eq!(
         out_of_step(&topic, &[], NOW),
-        ["3f3f3f3f was last in step 12 s ago, and may lack newer posts"]
+        ["3f3f3f3f was last in step 12 s ago, and may lack newer messages"]
     );
 }
 
@@ -87,7 +87,7 @@ fn a_topic_says_why_nothing_is_fetched() {
     topic.stalled = Some(full);
     let said = stalled(&topic, NOW).expect("it is so");
     assert!(
-        said.starts_with("the disk is full: kukuri has fetched no posts for 4 min"),
+        said.starts_with("the disk is full: kukuri has fetched no messages for 4 min"),
         "{said}"
     );
     let said = storage(topic.stalled);
@@ -120,7 +120,10 @@ fn japanese_headings_keep_the_columns() {
             let at = line.find(part).expect("it is in the line");
             text::width(&line[..at])
         };
-        assert_eq!(column(lines[0], "最後の投稿"), column(lines[1], "4 分前"));
+        assert_eq!(
+            column(lines[0], "最後のメッセージ"),
+            column(lines[1], "4 分前")
+        );
         assert_eq!(column(lines[0], "未読"), column(lines[1], "0  "));
     });
 }
