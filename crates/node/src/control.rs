@@ -33,6 +33,38 @@ pub const LINE_BYTES_MAX: usize = 1024 * 1024;
 /// How long a node may take to say hello.
 pub(crate) const HELLO_MAX: Duration = Duration::from_secs(2);
 
+/// For how long a process runs its node.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Tenure {
+    /// Until its one command is done, which may be in a moment.
+    Brief,
+    /// Until its user ends it, or `kukuri up` asks for the profile.
+    Follower,
+    /// Until its user ends it.
+    Lasting,
+}
+
+/// A node in another process that has answered the greeting.
+pub struct Greeted(Remote);
+
+impl Greeted {
+    /// For how long it runs.
+    pub fn tenure(&self) -> Tenure {
+        self.0.tenure()
+    }
+
+    /// Asks a follower to stop its node. The profile is free once the node has stopped.
+    pub async fn ask_to_hand_over(&self) {
+        // The node may stop before it has answered.
+        let _ = self.0.ask_to_hand_over().await;
+    }
+
+    /// Its client.
+    pub fn into_client(self) -> Client {
+        Client::remote(self.0)
+    }
+}
+
 /// Why a control socket is not served.
 #[derive(Debug, Error)]
 pub enum ControlError {
@@ -77,6 +109,14 @@ pub enum AttachError {
 /// # Errors
 /// [`AttachError`].
 pub async fn attach(home: &Home) -> Result<Option<Client>, AttachError> {
+    Ok(greet(home).await?.map(Greeted::into_client))
+}
+
+/// The same node, for a caller that must know for how long it runs.
+///
+/// # Errors
+/// [`AttachError`].
+pub async fn greet(home: &Home) -> Result<Option<Greeted>, AttachError> {
     let place = SocketPlace::of_running(home);
     let stream = match place.connect(home).await {
         Ok(stream) => stream,
@@ -93,7 +133,7 @@ pub async fn attach(home: &Home) -> Result<Option<Client>, AttachError> {
         Ok(remote) if remote.protocol() != PROTOCOL => Err(AttachError::Version {
             found: remote.protocol(),
         }),
-        Ok(remote) => Ok(Some(Client::remote(remote))),
+        Ok(remote) => Ok(Some(Greeted(remote))),
         // It ended just now.
         Err(error) if error.code == Code::Closed => Ok(None),
         Err(error) if error.code == Code::Protocol => Err(AttachError::Foreign {

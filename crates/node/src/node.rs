@@ -18,7 +18,7 @@ use tokio::{
 use crate::{
     Failure,
     client::{Client, Profile, Services},
-    control::{ControlError, ControlServer},
+    control::{ControlError, ControlServer, Tenure},
     home::Home,
     lock::ProfileLock,
     platform, watch,
@@ -115,8 +115,7 @@ impl Node {
         Ok(self.engine.join_noted().await?)
     }
 
-    /// Lets other processes of this user use the node. They are told if it `is_brief`: if it ends
-    /// with the command that it was started for.
+    /// Lets other processes of this user use the node. They are told its `tenure`.
     ///
     /// # Errors
     /// [`ControlError`].
@@ -124,9 +123,9 @@ impl Node {
         &mut self,
         home: &Home,
         program: &str,
-        is_brief: bool,
+        tenure: Tenure,
     ) -> Result<(), ControlError> {
-        let server = ControlServer::start(home, self.client(), program, is_brief)?;
+        let server = ControlServer::start(home, self.client(), program, tenure)?;
         if let Some(lock) = &mut self.lock
             && let Err(source) = lock.note_socket(server.place().path())
         {
@@ -135,6 +134,14 @@ impl Node {
         }
         self.control = Some(server);
         Ok(())
+    }
+
+    /// Waits until another process asks a follower's node to stop. Cancel-safe.
+    pub async fn asked_to_hand_over(&self) {
+        match &self.control {
+            Some(control) => control.asked_to_hand_over().await,
+            None => std::future::pending().await,
+        }
     }
 
     /// The API of this node.

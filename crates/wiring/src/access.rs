@@ -14,7 +14,7 @@ use kukuri_infra_db::Database;
 use kukuri_node::{
     Client, Failure, LockError, ProfileLock,
     client::{Profile, Scope},
-    control::{self, AttachError},
+    control::{self, AttachError, Greeted, Tenure},
     identity_file::{IdentityFile, PublicKeys},
     platform::SystemClock,
 };
@@ -42,6 +42,9 @@ const REMARK_AFTER: Duration = Duration::from_secs(1);
 /// How often it is looked whether the profile came free or a node came up.
 const LOCK_RETRY: Duration = Duration::from_millis(50);
 
+/// How often a follower looks whether its node is back. It may wait for days.
+const NODE_RETRY: Duration = Duration::from_millis(250);
+
 /// What a command does with the profile.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Need {
@@ -53,6 +56,22 @@ pub enum Need {
     Node,
     /// It talks to others until its user ends it.
     LastingNode,
+    /// The same, but it gives up a node of its own when a [`Service`](Self::Service) asks.
+    Follower,
+    /// It is the node, and takes the profile from a [`Follower`](Self::Follower).
+    Service,
+}
+
+impl Need {
+    /// For how long it runs a node of its own; `None` if it starts none.
+    fn tenure(self) -> Option<Tenure> {
+        match self {
+            Self::Read | Self::Note => None,
+            Self::Node => Some(Tenure::Brief),
+            Self::Follower => Some(Tenure::Follower),
+            Self::LastingNode | Self::Service => Some(Tenure::Lasting),
+        }
+    }
 }
 
 /// Takes the lock of a profile for a command that works on its keys.
@@ -109,7 +128,7 @@ impl Deref for Access {
 
 enum Held {
     /// The node runs in another process.
-    Nothing,
+    Remote(Tenure),
     /// The database, and the lock if it may be written.
     Database(Arc<Database>, Option<ProfileLock>),
     /// A node of our own.
@@ -124,10 +143,9 @@ impl Access {
     pub async fn open(place: &Place, need: Need, log: StartLog<'_>) -> Result<Self, Failure> {
         let mut patience = Patience::new();
         loop {
-            if let Some(client) = patience.attached(place, need).await? {
+            if let Some(node) = patience.attached(place, need).await? {
                 log(place, Role::Beside)?;
-                let held = Held::Nothing;
-                return Ok(Self { client, held });
+                return Ok(Self::beside(node));
             }
             // What it is about to make or to bring up to date is not read before.
             if patience.waits_for_start(place) {
@@ -157,10 +175,34 @@ impl Access {
         }
     }
 
+    /// Waits until another process runs a node that lasts. It never takes the profile: whoever has stopped the
+    /// node may need it, or want no node.
+    ///
+    /// # Errors
+    /// [`Failure`] if the node speaks another protocol.
+    pub async fn wait_for_node(place: &Place) -> Result<Self, Failure> {
+        loop {
+            match control::greet(&place.home).await {
+                Ok(Some(node)) if node.tenure() != Tenure::Brief => return Ok(Self::beside(node)),
+                Err(error @ AttachError::Version { .. }) => {
+                    return Err(kukuri_node::failure::in_use(error, &place.home));
+                }
+                // A node that is starting or stopping may not answer.
+                Ok(_) | Err(_) => sleep(NODE_RETRY).await,
+            }
+        }
+    }
+
+    fn beside(node: Greeted) -> Self {
+        Self {
+            held: Held::Remote(node.tenure()),
+            client: node.into_client(),
+        }
+    }
+
     async fn with_lock(place: &Place, need: Need, lock: ProfileLock) -> Result<Self, Failure> {
-        if matches!(need, Need::Node | Need::LastingNode) {
-            let is_brief = need == Need::Node;
-            let running = start::start_profile(place, lock, is_brief).await?;
+        if let Some(tenure) = need.tenure() {
+            let running = start::start_profile(place, lock, tenure).await?;
             return Ok(Self {
                 client: running.client(),
                 held: Held::Node(Box::new(running)),
@@ -217,14 +259,19 @@ impl Access {
     pub fn own_node(&self) -> Option<&Running> {
         match &self.held {
             Held::Node(running) => Some(running),
-            Held::Nothing | Held::Database(..) => None,
+            Held::Remote(_) | Held::Database(..) => None,
         }
+    }
+
+    /// Whether the node runs in a follower of another process.
+    pub fn is_beside_follower(&self) -> bool {
+        matches!(self.held, Held::Remote(Tenure::Follower))
     }
 
     /// Ends what was begun for the command.
     pub async fn close(self) -> Result<(), Failure> {
         match self.held {
-            Held::Nothing => Ok(()),
+            Held::Remote(_) => Ok(()),
             Held::Database(database, lock) => {
                 let closed = database.close().await;
                 drop(lock);
@@ -255,11 +302,18 @@ impl Patience {
     }
 
     /// The node that runs. One that ends in a moment is waited for by those who would lose it.
-    async fn attached(&mut self, place: &Place, need: Need) -> Result<Option<Client>, Failure> {
-        while let Some(client) = attached(place).await? {
-            let is_too_brief = need == Need::LastingNode && client.is_brief();
-            if !is_too_brief || self.began.elapsed() >= BRIEF_PATIENCE {
-                return Ok(Some(client));
+    async fn attached(&mut self, place: &Place, need: Need) -> Result<Option<Greeted>, Failure> {
+        while let Some(node) = attached(place).await? {
+            let is_ending = match node.tenure() {
+                Tenure::Brief => need.tenure().is_some_and(|own| own != Tenure::Brief),
+                Tenure::Follower => need == Need::Service,
+                Tenure::Lasting => false,
+            };
+            if !is_ending || self.began.elapsed() >= BRIEF_PATIENCE {
+                return Ok(Some(node));
+            }
+            if node.tenure() == Tenure::Follower {
+                node.ask_to_hand_over().await;
             }
             self.remark(place);
             sleep(LOCK_RETRY).await;
@@ -288,9 +342,9 @@ impl Patience {
     }
 }
 
-async fn attached(place: &Place) -> Result<Option<Client>, Failure> {
-    match control::attach(&place.home).await {
-        Ok(client) => Ok(client),
+async fn attached(place: &Place) -> Result<Option<Greeted>, Failure> {
+    match control::greet(&place.home).await {
+        Ok(node) => Ok(node),
         // It is a node of this version, and says itself what is so.
         Err(AttachError::Refused(error)) => Err(error),
         Err(error) => Err(kukuri_node::failure::in_use(error, &place.home)),

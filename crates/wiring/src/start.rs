@@ -36,6 +36,7 @@ use kukuri_infra_pictures::Codec;
 use kukuri_node::{
     Client, Failure, Node, Parts, ProfileLock, Settings,
     config::{NetworkMode, PublishAddresses},
+    control::Tenure,
     node::StopError,
     platform::SystemClock,
 };
@@ -83,15 +84,15 @@ pub struct Running {
     cancel: CancellationToken,
 }
 
-/// Starts the node of a profile whose lock is held, and lets other processes use it; they know if
-/// it ends with this command.
+/// Starts the node of a profile whose lock is held, and lets other processes use it; they know its
+/// `tenure`.
 ///
 /// # Errors
 /// [`Failure`]; then nothing runs and nothing was left half-made.
 pub async fn start_profile(
     place: &Place,
     mut lock: ProfileLock,
-    is_brief: bool,
+    tenure: Tenure,
 ) -> Result<Running, Failure> {
     let Place { home, settings, .. } = place;
     lock.note_starting(home)?;
@@ -108,7 +109,7 @@ pub async fn start_profile(
     .await?;
     // Whoever gets an answer from the node may stop it, and the start must be over by then.
     keep_spare_room(place).await;
-    match running.serve(place, is_brief).await {
+    match running.serve(place, tenure).await {
         Ok(()) => Ok(running),
         Err(failure) => {
             running.shutdown().await?;
@@ -468,9 +469,10 @@ fn discovery_settings(settings: &Settings) -> engine::Settings {
 
 impl Running {
     /// Lets other processes use the node, and browsers and a monitoring system if it lasts.
-    async fn serve(&mut self, place: &Place, is_brief: bool) -> Result<(), Failure> {
+    async fn serve(&mut self, place: &Place, tenure: Tenure) -> Result<(), Failure> {
+        let is_brief = tenure == Tenure::Brief;
         self.node
-            .serve_control(&place.home, place.program, is_brief)?;
+            .serve_control(&place.home, place.program, tenure)?;
         if let Some(addr) = place.settings.metrics.addr.filter(|_| !is_brief) {
             let server = self.meters.clone().serve(addr, self.client());
             self.metrics = Some(server.await?);
@@ -492,6 +494,11 @@ impl Running {
     /// Waits until another process is seen that uses the keys of this profile. Cancel-safe.
     pub async fn other_copy(&self) -> OtherCopyView {
         self.copies.seen().await.into()
+    }
+
+    /// Waits until another process asks a follower's node to stop. Cancel-safe.
+    pub async fn asked_to_hand_over(&self) {
+        self.node.asked_to_hand_over().await;
     }
 
     /// What the node has counted on the DHT; zeros without one.
@@ -526,6 +533,8 @@ impl Running {
     /// # Errors
     /// [`Failure`] when a part did not stop cleanly.
     pub async fn shutdown(self) -> Result<(), Failure> {
+        // The next node may want its port as soon as the profile is free.
+        drop(self.metrics);
         if let Some(web) = &self.web {
             web.shutdown().await;
         }

@@ -38,7 +38,7 @@ pub async fn run(
         .extend(metrics.map(|addr| format!("metrics.addr={addr}")));
     args.set
         .extend(web.map(|addr| format!("web.listen={addr}")));
-    with_guard(&args, Need::LastingNode, async |access, console, guard| {
+    with_guard(&args, Need::Service, async |access, console, guard| {
         if access.own_node().is_none() {
             return Err(already_running(access).await);
         }

@@ -52,6 +52,8 @@ pub(crate) enum ConnectionRequest {
     Unsubscribe {
         subscription: u64,
     },
+    /// Asks a follower to stop its node.
+    HandOver,
 }
 
 /// The greeting: the first request of a client, and its answer.
@@ -67,6 +69,9 @@ pub(crate) struct Hello {
     /// Whether the node ends with the command that it was started for; only in the answer.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) brief: bool,
+    /// Whether a follower started the node; only in the answer.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) follower: bool,
 }
 
 /// The answer to [`ConnectionRequest::Subscribe`].

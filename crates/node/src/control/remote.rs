@@ -32,7 +32,7 @@ use tokio::{
 };
 
 use super::{
-    PROTOCOL,
+    PROTOCOL, Tenure,
     message::{ConnectionRequest, Hello, Incoming, Subscribed, parse_incoming, request_line},
 };
 #[cfg(doc)]
@@ -54,7 +54,7 @@ pub(super) struct Remote {
     shared: Arc<Shared>,
     profile: Profile,
     protocol: u32,
-    is_brief: bool,
+    tenure: Tenure,
     clock: SystemClock,
     _tasks: JoinSet<()>,
 }
@@ -109,14 +109,22 @@ impl Remote {
             program: concat!("kukuri/", env!("CARGO_PKG_VERSION")).to_owned(),
             profile: None,
             brief: false,
+            follower: false,
         });
         let answer: Hello = shared.call(&hello).await?;
         let profile = answer.profile.ok_or(NodeProblem::NoProfileInHello)?;
+        let tenure = if answer.brief {
+            Tenure::Brief
+        } else if answer.follower {
+            Tenure::Follower
+        } else {
+            Tenure::Lasting
+        };
         Ok(Self {
             shared,
             profile,
             protocol: answer.protocol,
-            is_brief: answer.brief,
+            tenure,
             clock: SystemClock::start(),
             _tasks: tasks,
         })
@@ -124,6 +132,14 @@ impl Remote {
 
     pub(super) fn protocol(&self) -> u32 {
         self.protocol
+    }
+
+    pub(super) fn tenure(&self) -> Tenure {
+        self.tenure
+    }
+
+    pub(super) async fn ask_to_hand_over(&self) -> Result<bool, Failure> {
+        self.shared.call(&ConnectionRequest::HandOver).await
     }
 }
 
@@ -134,7 +150,7 @@ impl RemoteNode for Remote {
     }
 
     fn is_brief(&self) -> bool {
-        self.is_brief
+        self.tenure == Tenure::Brief
     }
 
     fn profile(&self) -> &Profile {

@@ -26,7 +26,7 @@ use tokio_util::{
 };
 
 use super::{
-    ControlError, LINE_BYTES_MAX, PROTOCOL, SocketPlace,
+    ControlError, LINE_BYTES_MAX, PROTOCOL, SocketPlace, Tenure,
     message::{
         ConnectionRequest, Hello, Message, NoticeParams, RpcError, Subscribed, answer, notice,
         parse_message,
@@ -56,6 +56,7 @@ const LAST_WORDS_MAX: Duration = Duration::from_secs(5);
 pub struct ControlServer {
     place: SocketPlace,
     cancel: CancellationToken,
+    hand_over: CancellationToken,
     tasks: JoinSet<()>,
 }
 
@@ -69,7 +70,7 @@ impl ControlServer {
         home: &Home,
         client: Client,
         program: &str,
-        is_brief: bool,
+        tenure: Tenure,
     ) -> Result<Self, ControlError> {
         let place = SocketPlace::to_serve(home);
         let listener = place.listen().map_err(|source| ControlError::Listen {
@@ -81,13 +82,22 @@ impl ControlServer {
             protocol: PROTOCOL,
             program: program.to_owned(),
             profile: Some(client.profile().clone()),
-            brief: is_brief,
+            brief: tenure == Tenure::Brief,
+            follower: tenure == Tenure::Follower,
         });
         let mut tasks = JoinSet::new();
-        tasks.spawn(accept(listener, client, greeting, cancel.clone()));
+        let hand_over = CancellationToken::new();
+        tasks.spawn(accept(
+            listener,
+            client,
+            greeting,
+            hand_over.clone(),
+            cancel.clone(),
+        ));
         Ok(Self {
             place,
             cancel,
+            hand_over,
             tasks,
         })
     }
@@ -95,6 +105,11 @@ impl ControlServer {
     /// Where it is served.
     pub fn place(&self) -> &SocketPlace {
         &self.place
+    }
+
+    /// Waits until a client asks a follower's node to stop. Cancel-safe.
+    pub async fn asked_to_hand_over(&self) {
+        self.hand_over.cancelled().await;
     }
 
     /// Takes no more requests and closes every connection.
@@ -108,6 +123,7 @@ async fn accept(
     listener: Listener,
     client: Client,
     greeting: Arc<Hello>,
+    hand_over: CancellationToken,
     cancel: CancellationToken,
 ) {
     let room = Arc::new(Semaphore::new(CLIENTS_MAX));
@@ -130,7 +146,7 @@ async fn accept(
             connections.spawn(refuse(stream));
             continue;
         };
-        let connection = serve(stream, client.clone(), greeting.clone());
+        let connection = serve(stream, client.clone(), greeting.clone(), hand_over.clone());
         connections.spawn(async move {
             connection.await;
             drop(place);
@@ -149,12 +165,13 @@ async fn refuse(stream: Stream) {
     }
 }
 
-async fn serve(stream: Stream, client: Client, greeting: Arc<Hello>) {
+async fn serve(stream: Stream, client: Client, greeting: Arc<Hello>, hand_over: CancellationToken) {
     let (receiver, sender) = tokio::io::split(stream);
     let (lines, outgoing) = mpsc::channel(OUTGOING_CAPACITY);
     let connection = Connection {
         client,
         greeting,
+        hand_over,
         lines,
         is_greeted: false,
         subscriptions: JoinSet::new(),
@@ -187,6 +204,7 @@ async fn write(mut sender: WriteHalf<Stream>, mut outgoing: mpsc::Receiver<Strin
 struct Connection {
     client: Client,
     greeting: Arc<Hello>,
+    hand_over: CancellationToken,
     lines: mpsc::Sender<String>,
     is_greeted: bool,
     subscriptions: JoinSet<()>,
@@ -263,6 +281,12 @@ impl Connection {
                 }
                 ConnectionRequest::Unsubscribe { subscription } => {
                     Ok(json!(self.unsubscribe(subscription)))
+                }
+                ConnectionRequest::HandOver => {
+                    if self.greeting.follower {
+                        self.hand_over.cancel();
+                    }
+                    Ok(json!(self.greeting.follower))
                 }
             }
         };

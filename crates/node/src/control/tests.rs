@@ -71,7 +71,8 @@ fn served_at(clock: Arc<dyn Clock>) -> Served {
         version: "1.2.3",
         lock: Some(lock),
     });
-    node.serve_control(&home, "test", false).expect("served");
+    node.serve_control(&home, "test", Tenure::Lasting)
+        .expect("served");
     Served {
         node,
         home,
