@@ -48,6 +48,7 @@ pub use crate::{
         entries::{Entries, EntryForm, EntryQuery, PAGE_ENTRIES_MAX, WRITES_MAX},
         files::{FileForm, Playback},
         posts::{
+            arrivals::{Arrivals, ArrivedPost, Cursor},
             bookmarks::BookmarkQuery,
             inbox::InboxQuery,
             read::{Before, Posts, ReadQuery},

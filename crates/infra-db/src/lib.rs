@@ -5,6 +5,7 @@
 //! outside the writer's transactions, and never show a type of rusqlite or SeaORM: what a caller can
 //! act on is a variant of `StoreError`.
 
+mod arrivals;
 mod backup;
 mod book;
 mod bookmarks;

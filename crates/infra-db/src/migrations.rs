@@ -21,6 +21,7 @@ mod m0014_receipt_times;
 mod m0015_files;
 mod m0016_spared;
 mod m0017_late_and_unsent;
+mod m0018_arrivals;
 
 use kukuri_ports::StoreError;
 use rusqlite::Connection;
@@ -31,7 +32,7 @@ use crate::error::sqlite_error;
 /// Marks the file as ours in its header ("kuku"), see `PRAGMA application_id`.
 const APPLICATION_ID: i64 = 0x6b75_6b75;
 
-fn all() -> [M<'static>; 17] {
+fn all() -> [M<'static>; 18] {
     [
         M::up_with_hook(m0001_events::SQL, |conn| {
             Ok(conn.pragma_update(None, "application_id", APPLICATION_ID)?)
@@ -62,6 +63,7 @@ fn all() -> [M<'static>; 17] {
         }),
         M::up(m0016_spared::SQL),
         M::up(m0017_late_and_unsent::SQL),
+        M::up(m0018_arrivals::SQL),
     ]
 }
 
@@ -128,7 +130,8 @@ pub(crate) fn missing_in(schema: i64) -> Option<&'static [&'static str]> {
         m0007_edits::EMPTY,
     ];
     let missing = match schema {
-        17 => 0,
+        // Only a running node reads the arrival numbers of schema 18.
+        17 | 18 => 0,
         16 => 1,
         15 => 2,
         14 => 3,

@@ -20,8 +20,8 @@ use kukuri_protocol::membership::Command;
 use zeroize::Zeroizing;
 
 use super::{
-    BookmarkQuery, Client, DeviceAdmission, Entries, EntryForm, EntryQuery, FileForm, FindQuery,
-    FrontEnd, InboxQuery, Posts, ReadQuery, Scope, Way,
+    Arrivals, BookmarkQuery, Client, Cursor, DeviceAdmission, Entries, EntryForm, EntryQuery,
+    FileForm, FindQuery, FrontEnd, InboxQuery, Posts, ReadQuery, Scope, Way,
     composed::{self, backup_lacks},
     front_end::Query as _,
     table::{Method, Params, Pending, argument, in_span, owned, requests, to_json, topics},
@@ -840,6 +840,18 @@ requests! {
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::NoEvent`], [`Code::Database`].
     "read.from" [Window, Browser] ReadFrom { topic: TopicRef, id: EventId, limit: u32 } -> Vec<PostView>,
     pub fn read_from = local.read_posts_from(&topic, id, limit, scope);
+
+    /// Up to `limit` posts that arrived after a cursor, in that order. Without one it returns no post, and the
+    /// cursor of this moment.
+    ///
+    /// # Errors
+    /// [`Code::NoNode`], [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
+    "read.arrivals" [] ReadArrivals {
+        topic: TopicRef,
+        #[serde(default)] after: Option<Cursor>,
+        limit: u32,
+    } -> Arrivals,
+    pub fn arrivals = local.list_arrivals(&topic, after, limit, scope);
 
     /// A post and the answers in its thread, oldest first; of more than `PAGE_POSTS_MAX` answers
     /// the newest. Empty if the topic holds none of it.

@@ -1,5 +1,6 @@
 //! Conversations between whole nodes on fakes: delivery, replies, alerts, titles and contacts.
 
+mod arrivals;
 mod community;
 mod in_step;
 mod late;

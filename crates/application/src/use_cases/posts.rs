@@ -1,5 +1,6 @@
 //! Writing, reading and finding posts, and what belongs to them: delivery, unread counts, pins and bookmarks.
 
+pub(crate) mod arrivals;
 pub(crate) mod bookmarks;
 mod complete;
 mod delivery;

@@ -7,13 +7,14 @@ use kukuri_domain::{
     AuthorId, EventId, EventOrder, TopicId, UnixMs, event::Profile, search::SearchQuery,
 };
 use kukuri_ports::{
-    InboxItem, Page, SearchHit, StoreError, StoredPost, StoredProfile, Timeline, TopicSummary,
-    Writer,
+    InboxItem, Page, SearchHit, StoreError, StoredArrivals, StoredPost, StoredProfile, Timeline,
+    TopicSummary, Writer,
 };
 use rusqlite::{Connection, Row, params};
 
 use super::log::count_dated_ahead;
 use crate::{
+    arrivals,
     convert::{author_id, event_order, from_column, number},
     database::Database,
     edits,
@@ -76,6 +77,16 @@ impl Timeline for Database {
     ) -> Result<Vec<StoredPost>, StoreError> {
         let view = self.view(topic, reader);
         self.read(move |conn| view.page_from(conn, from, limit))
+            .await
+    }
+
+    async fn arrivals(
+        &self,
+        topic: TopicId,
+        after: u64,
+        limit: u32,
+    ) -> Result<StoredArrivals, StoreError> {
+        self.read(move |conn| arrivals::list(conn, topic, after, limit))
             .await
     }
 

@@ -17,6 +17,7 @@ use super::{
     sizes,
 };
 use crate::{
+    arrivals,
     convert::{ids_column, place_of, tags_column, to_column},
     first_seen, migrations,
     sets::SyncSets,
@@ -68,10 +69,10 @@ pub(super) fn insert(
     let gains = reading::note_new(conn, &fresh, &bytes, &marks)?;
     late::note_new(conn, &fresh, &marks, user)?;
     file_uses::record(conn, &fresh)?;
-    let arrivals = fresh
+    let authors = fresh
         .iter()
         .map(|c| (c.topic, c.event.author(), c.received_at));
-    first_seen::record(conn, arrivals)?;
+    first_seen::record(conn, authors)?;
     let members = fresh.iter().map(|c| Fresh::of_verified(c.topic, c.event));
     let changes = membership::record(conn, &members.collect::<Vec<_>>())?;
     sizes::note_current(conn, &changes)?;
@@ -82,6 +83,9 @@ pub(super) fn insert(
         }
     }
     let totals = reading::count(conn, gains)?;
+    let posts = fresh.iter().filter(|c| is_post(c.event.kind()));
+    let posts = posts.map(|c| (c.topic, c.event.order(), c.received_at));
+    arrivals::record(conn, posts)?;
     if candidates.iter().any(|c| c.is_promised) && fresh.len() < candidates.len() {
         // An event that is promised now may have come without a promise before. A transaction
         // that changes nothing would not reach the disk, and so would not take it there.

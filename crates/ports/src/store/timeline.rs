@@ -44,6 +44,19 @@ pub trait Timeline: Send + Sync {
         reader: AuthorId,
     ) -> Result<Vec<StoredPost>, StoreError>;
 
+    /// Up to `limit` posts whose [arrival numbers](next_arrival) are greater than `after`, in that order, muted and
+    /// deleted ones included. Posts that arrive together are numbered oldest first. One that leaves the topic and
+    /// comes back gets a new number.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn arrivals(
+        &self,
+        topic: TopicId,
+        after: u64,
+        limit: u32,
+    ) -> Result<StoredArrivals, StoreError>;
+
     /// A post and its replies, oldest first. Of more than `limit` replies, returns the newest.
     ///
     /// # Errors
@@ -205,6 +218,26 @@ pub trait Timeline: Send + Sync {
     /// # Errors
     /// [`StoreError`].
     async fn summary(&self, topic: TopicId, reader: AuthorId) -> Result<TopicSummary, StoreError>;
+}
+
+/// Arrival numbers for each millisecond.
+pub const ARRIVALS_PER_MS: u64 = 1_000;
+
+/// The number of the post that arrives in a topic after the one numbered `last`.
+///
+/// Numbers never go back, whatever the clock does. They also follow the clock, so a database that was restored or
+/// rescued goes on above the numbers that a follower has seen in the lost one.
+pub fn next_arrival(last: u64, received_at: UnixMs) -> u64 {
+    (last + 1).max(received_at.0.saturating_mul(ARRIVALS_PER_MS))
+}
+
+/// Posts in the order in which a topic received them.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub struct StoredArrivals {
+    /// The arrival number and the id of each.
+    pub posts: Vec<(u64, EventId)>,
+    /// The greatest number that the topic has given, also if that post is gone.
+    pub last: u64,
 }
 
 /// A post with what a reader sees beside it.

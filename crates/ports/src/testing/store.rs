@@ -123,6 +123,8 @@ struct Topic {
     first_seen: BTreeMap<AuthorId, UnixMs>,
     /// Events that came so far.
     arrived: u64,
+    /// The greatest arrival number of a post.
+    last_arrival: u64,
     /// Authors whose events do not belong here, and those events.
     shut_out: BTreeMap<AuthorId, Vec<(VerifiedEvent, UnixMs)>>,
 }
@@ -134,6 +136,8 @@ struct Row {
     until: Option<UnixMs>,
     /// Its place in the order of arrival.
     arrived: u64,
+    /// The arrival number of a post; 0 for any other event.
+    arrival: u64,
     received_at: UnixMs,
     own: Option<Own>,
     /// The files that it names, each with the sequence number of that use.
@@ -197,6 +201,7 @@ impl Topic {
             is_private: self.is_private,
             first_seen: self.first_seen.clone(),
             arrived: self.arrived,
+            last_arrival: self.last_arrival,
             shut_out: self.shut_out.clone(),
         }
     }
@@ -243,6 +248,7 @@ impl Topic {
                     .map(|file| (NEXT_USE.fetch_add(1, Ordering::Relaxed), file.id))
                     .collect(),
                 arrived: self.arrived,
+                arrival: 0,
                 received_at,
                 own,
                 until: event.member().until,
@@ -252,6 +258,18 @@ impl Topic {
             self.rows.insert(row.event.order(), row);
         }
         Commit { id, is_new }
+    }
+
+    /// Numbers the posts that the present write has added.
+    fn number_arrivals(&mut self) {
+        for order in BTreeSet::from_iter(&self.marks.arrived) {
+            if let Some(row) = self.rows.get_mut(order)
+                && is_post(row.event.kind())
+            {
+                self.last_arrival = crate::next_arrival(self.last_arrival, row.received_at);
+                row.arrival = self.last_arrival;
+            }
+        }
     }
 
     /// See [`GroupChange::shut_out`].
@@ -460,6 +478,7 @@ impl MemoryStore {
             return Err(fault.error());
         }
         let written = write(&mut state);
+        state.topics.values_mut().for_each(Topic::number_arrivals);
         state.note_arrivals();
         Ok(written)
     }

@@ -31,6 +31,7 @@ where
     an_empty_store_shows_nothing(&*make().await).await;
     posts_are_paged_also_by_author(&*make().await).await;
     only_posts_are_shown(&*make().await).await;
+    posts_are_numbered_as_they_arrive(&*make().await).await;
     words_of_every_script_are_found(&*make().await).await;
     a_search_is_newest_first_and_pages(&*make().await).await;
     a_search_sees_its_topics_only(&*make().await).await;
@@ -54,6 +55,35 @@ fn reaction(author: u64, text: &str, second: u64) -> VerifiedEvent {
     draft.kind = 7;
     let signed = FakeIdentity::from_seed(author).sign_now(draft);
     signed.expect("fine").verify().expect("genuine")
+}
+
+async fn posts_are_numbered_as_they_arrive(store: &impl EventStore) {
+    let read = async |topic, after, limit| {
+        let arrivals = store.arrivals(topic, after, limit).await;
+        arrivals.expect("a working store")
+    };
+    assert_eq!(read(TOPIC, 0, 9).await, Default::default());
+    let [first, second, late] = [20, 30, 10].map(|second| post(1, "hello", second));
+    let together = [second.clone(), reaction(2, "+", 25), first.clone()];
+    put(store, TOPIC, &together, Origin::Peer).await;
+    put(store, TOPIC, std::slice::from_ref(&late), Origin::Peer).await;
+    let again = store.commit(TOPIC, vec![first.clone()], Origin::Peer).await;
+    again.expect("a working store");
+    let all = read(TOPIC, 0, 9).await;
+    let (numbers, ids): (Vec<_>, Vec<_>) = all.posts.iter().copied().unzip();
+    assert_eq!(ids, [first.id(), second.id(), late.id()]);
+    assert_eq!(all.last, numbers[2]);
+    assert_eq!(read(TOPIC, numbers[0], 1).await.posts, all.posts[1..2]);
+    assert_eq!(read(TOPIC, u64::MAX, 9).await.posts, []);
+
+    // The newest post leaves and comes back. Its number is not given twice.
+    for (from, to) in [(TOPIC, OTHER), (OTHER, TOPIC)] {
+        let moved = store.transfer(from, to, vec![late.clone()], true).await;
+        moved.expect("a working store");
+    }
+    let back = read(TOPIC, all.last, 9).await;
+    assert_eq!(back.posts, [(back.last, late.id())]);
+    assert_eq!(read(OTHER, 0, 9).await.posts, []);
 }
 
 /// The texts of a page.

@@ -16,8 +16,8 @@ use kukuri_domain::{
 use super::{MemoryStore, Row, State, Topic};
 use crate::{
     DATED_AHEAD_COUNTED_MAX, DELETED_SHOWN_MS, Edited, InboxItem, InboxReason, LastReply, Page,
-    REACTORS_NAMED_MAX, ReactionCount, ReplySummary, SearchHit, StoreError, StoredPost,
-    StoredProfile, Timeline, TopicSummary, Writer,
+    REACTORS_NAMED_MAX, ReactionCount, ReplySummary, SearchHit, StoreError, StoredArrivals,
+    StoredPost, StoredProfile, Timeline, TopicSummary, Writer,
 };
 
 #[async_trait]
@@ -43,6 +43,24 @@ impl Timeline for MemoryStore {
             let oldest_first = all.into_iter().rev();
             let later = oldest_first.filter(|post| post.event.order() >= from);
             later.take(limit as usize).collect::<Vec<_>>()
+        })
+    }
+
+    async fn arrivals(
+        &self,
+        topic: TopicId,
+        after: u64,
+        limit: u32,
+    ) -> Result<StoredArrivals, StoreError> {
+        self.read(topic, |t| {
+            let later = t.rows.values().filter(|row| row.arrival > after);
+            let mut posts = Vec::from_iter(later.map(|row| (row.arrival, row.event.id())));
+            posts.sort_unstable();
+            posts.truncate(limit as usize);
+            StoredArrivals {
+                posts,
+                last: t.last_arrival,
+            }
         })
     }
 

@@ -1,0 +1,76 @@
+//! The order in which the posts of each topic arrived, for followers that go on where they stopped.
+//!
+//! Must never give a number twice in a topic, also after its post has gone.
+
+use std::collections::BTreeMap;
+
+use kukuri_domain::{EventId, EventOrder, TopicId, UnixMs};
+use kukuri_ports::{StoredArrivals, next_arrival};
+use rusqlite::{Connection, Row, params};
+
+use crate::{
+    convert::{number, place_of, to_column},
+    sql,
+};
+
+const LAST: &str = "SELECT last_arrival FROM topic_totals WHERE topic = ?1";
+
+const SET_LAST: &str = "UPDATE OR FAIL topic_totals SET last_arrival = ?2 WHERE topic = ?1";
+
+const NUMBER: &str = "
+    UPDATE OR FAIL topic_events SET arrival = ?5
+    WHERE topic = ?1 AND created_at = ?2 AND ms = ?3 AND id = ?4";
+
+const BETWEEN: &str = "
+    SELECT arrival, id FROM topic_events INDEXED BY topic_events_arrival
+    WHERE topic = ?1 AND arrival > ?2 AND arrival <= ?3
+    ORDER BY arrival
+    LIMIT ?4";
+
+#[cfg(test)]
+pub(crate) const QUERIES: &[&str] = &[LAST, SET_LAST, NUMBER, BETWEEN];
+
+/// Numbers new posts, which their topics have counted already.
+pub(crate) fn record(
+    conn: &Connection,
+    posts: impl Iterator<Item = (TopicId, EventOrder, UnixMs)>,
+) -> rusqlite::Result<()> {
+    let mut by_topic: BTreeMap<TopicId, BTreeMap<EventOrder, UnixMs>> = BTreeMap::new();
+    for (topic, order, received_at) in posts {
+        by_topic
+            .entry(topic)
+            .or_default()
+            .insert(order, received_at);
+    }
+    for (topic, posts) in by_topic {
+        let mut last = read_last(conn, topic)?;
+        for (order, received_at) in posts {
+            last = next_arrival(last, received_at);
+            let (created_at, ms, id) = place_of(order);
+            let values = params![topic.0, created_at, ms, id, to_column(last)];
+            sql::execute(conn, NUMBER, values)?;
+        }
+        sql::execute(conn, SET_LAST, params![topic.0, to_column(last)])?;
+    }
+    Ok(())
+}
+
+/// See `Timeline::arrivals`.
+pub(crate) fn list(
+    conn: &Connection,
+    topic: TopicId,
+    after: u64,
+    limit: u32,
+) -> rusqlite::Result<StoredArrivals> {
+    // A post that is committed between the two statements belongs to the next call.
+    let last = read_last(conn, topic)?;
+    let values = params![topic.0, to_column(after), to_column(last), limit];
+    let read = |row: &Row<'_>| Ok((number(row, 0)?, EventId(row.get(1)?)));
+    let posts = sql::rows(conn, BETWEEN, values, read)?;
+    Ok(StoredArrivals { posts, last })
+}
+
+fn read_last(conn: &Connection, topic: TopicId) -> rusqlite::Result<u64> {
+    let last = sql::first(conn, LAST, [topic.0], |row| number(row, 0))?;
+    Ok(last.unwrap_or(0))
+}
