@@ -10,12 +10,14 @@
 //! The way of an event: `incoming` (message, seen-set, bucket, signature, rules, bucket) and
 //! `fetching` (what peers say they have) lead to `storing` (commit, notice, telling on), which
 //! feeds `receipts`. In a private topic `writers` says whose events are taken, and statements about
-//! who belongs to it are handed to its membership. In a circle topic `circle` says it. Own posts take `outgoing` to the same `storing`. What neither brought is found
+//! who belongs to it are handed to its membership. In a circle topic `circle` says it. Own posts take `outgoing` to the same `storing`, and `bursts` offers
+//! those that gossip would delay. What neither brought is found
 //! by `syncing`, and `healing` notices that it has to be looked for; `agreements` keeps what they find. While the store takes nothing,
 //! `stalled` keeps both from fetching. `full` leaves out the entries and profiles that have no room.
 
 mod agreements;
 mod bucket;
+mod bursts;
 mod circle;
 mod clocks;
 mod counters;
@@ -155,6 +157,7 @@ pub struct Session {
 
     peer_buckets: Buckets<PeerId>,
     author_buckets: Buckets<AuthorId>,
+    own_bucket: Buckets<AuthorId>,
     /// Waits for the delivering peer's bucket.
     unverified: Delayed<Turn, Unverified>,
     /// Who of them was served last.
@@ -238,6 +241,7 @@ impl Session {
             commits: HashMap::new(),
             peer_buckets: Buckets::new(peer_rate, PEER_BUCKETS_MAX),
             author_buckets: Buckets::new(author_rate, AUTHOR_BUCKETS_MAX),
+            own_bucket: bursts::own_bucket(),
             unverified: Delayed::new(DELAYED_PER_STAGE_MAX),
             unaffordable: Delayed::new(DELAYED_PER_STAGE_MAX),
             is_delay_timer_running: false,
@@ -267,7 +271,8 @@ impl Session {
     pub fn handle(&mut self, input: Input, now: Now) -> Vec<Effect> {
         self.mono_ms = now.mono_ms;
         match input {
-            Input::Post { token, event } => self.post(token, event, now),
+            Input::Post { token, event } => self.post(vec![(token, event)], now),
+            Input::Posts(posts) => self.post(posts, now),
             Input::Message {
                 from,
                 is_direct,
@@ -295,7 +300,7 @@ impl Session {
             Input::ClockTold { peer, ahead_ms } => self.clock_told(peer, ahead_ms, now),
             Input::Agreed { peer, set, at } => self.agrees(peer, set, last_cut(at), now),
             Input::NeighborDown(peer) => self.neighbour_down(peer),
-            Input::Missing { from, ids } => self.missing(from, ids),
+            Input::Missing { from, ids } => self.missing(from, ids, now),
             Input::Answered {
                 peer,
                 request,

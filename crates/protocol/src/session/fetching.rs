@@ -102,7 +102,7 @@ impl Session {
     }
 
     /// The store does not have these ids.
-    pub(super) fn missing(&mut self, from: PeerId, ids: Vec<EventId>) {
+    pub(super) fn missing(&mut self, from: PeerId, ids: Vec<EventId>, now: Now) {
         self.finds = self.finds.saturating_sub(1);
         if self.is_stalled() {
             return;
@@ -110,6 +110,11 @@ impl Session {
         let ids = self.unwanted(from, ids);
         for id in ids {
             self.want(from, id, false);
+        }
+        let is_behind = |supplier: &Supplier| supplier.wanted.len() >= WANTED_PER_PEER_MAX;
+        if self.is_private() && self.suppliers.get(&from).is_some_and(is_behind) {
+            // A burst is longer than the list. A run finds the rest.
+            self.sync_with(from, now);
         }
         self.call_get(from);
     }
@@ -150,9 +155,9 @@ impl Session {
                 };
                 self.reconcile_answered(peer, message, now);
             }
-            // An offer that was lost is found again by the other side. Who runs an endpoint is no
-            // matter of the topic's events: the engine asks for it.
-            SyncRequest::Offer { .. } | SyncRequest::Author => {}
+            SyncRequest::Offer { .. } => self.offer_ended(peer, answer.is_none(), now),
+            // Who runs an endpoint is no matter of the topic's events: the engine asks for it.
+            SyncRequest::Author => {}
         }
     }
 

@@ -42,6 +42,8 @@ pub enum Input {
         /// The event.
         event: VerifiedEvent,
     },
+    /// Several such posts, for one commit.
+    Posts(Vec<(PostToken, VerifiedEvent)>),
     /// A gossip message.
     Message {
         /// The neighbour that delivered it.

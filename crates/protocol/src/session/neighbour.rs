@@ -25,6 +25,10 @@ pub(super) struct Neighbour {
     pub(super) receipts: VecDeque<EventId>,
     /// Whether a call with receipts is under way.
     pub(super) is_receiving: bool,
+    /// Events of a burst that it is to be offered.
+    pub(super) offers: VecDeque<EventId>,
+    /// Whether such an offer is under way.
+    pub(super) is_being_offered: bool,
     /// Whether a run with it failed, and it was tried once more.
     pub(super) was_retried: bool,
     /// How many reconciliations in a row it did not answer, as if it were full.

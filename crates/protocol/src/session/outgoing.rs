@@ -3,7 +3,7 @@
 //! Owns the answer to the caller that posts, and the sending of what was written while nobody was there.
 //! Must never hand to gossip what the store has not.
 
-use std::collections::BTreeMap;
+use std::{collections::BTreeMap, iter};
 
 use bytes::Bytes;
 use kukuri_domain::{
@@ -31,59 +31,77 @@ const UNSENT_EVERY_MS: u64 = 1_000;
 pub(super) const SENT_REMEMBERED_MAX: usize = 4_096;
 
 impl Session {
-    /// Takes an own post.
-    pub(super) fn post(&mut self, token: PostToken, event: VerifiedEvent, now: Now) {
-        if !self.may_write() || !self.circle_takes(&event) {
-            let result = Err(PostRefused::NotAMember);
-            self.push(Effect::PostDone { token, result });
-            return;
+    /// Has the own posts that the topic takes stored in one transaction.
+    pub(super) fn post(&mut self, posts: Vec<(PostToken, VerifiedEvent)>, now: Now) {
+        let mut taken = Vec::with_capacity(posts.len());
+        for (token, event) in posts {
+            if let Err(refused) = self.check_own(&event, now) {
+                let result = Err(refused);
+                self.push(Effect::PostDone { token, result });
+                continue;
+            }
+            let fingerprint = self.in_flight.fingerprint(&event.clone().into_signed());
+            self.in_flight.accept(event.id(), fingerprint);
+            taken.push((token, event));
         }
-        if let Err(reason) = admit(&event, self.topic.tag(), now.unix)
-            && !(reason == AdmissionError::Future && may_lie_ahead(&event))
-        {
-            let result = Err(PostRefused::NotAdmitted(reason));
-            self.push(Effect::PostDone { token, result });
-            return;
+        if !taken.is_empty() {
+            let events = taken.iter().map(|(_, event)| event.clone()).collect();
+            self.commit(events, Origin::Local, PendingCommit::Posts(taken));
         }
-        let fingerprint = self.in_flight.fingerprint(&event.clone().into_signed());
-        self.in_flight.accept(event.id(), fingerprint);
-        let pending = PendingCommit::Post {
-            token,
-            event: event.clone(),
-        };
-        self.commit(vec![event], Origin::Local, pending);
     }
 
-    /// An own post is in the store.
-    pub(super) fn post_stored(
+    fn check_own(&self, event: &VerifiedEvent, now: Now) -> Result<(), PostRefused> {
+        if !self.may_write() || !self.circle_takes(event) {
+            return Err(PostRefused::NotAMember);
+        }
+        match admit(event, self.topic.tag(), now.unix) {
+            Err(AdmissionError::Future) if may_lie_ahead(event) => Ok(()),
+            admitted => admitted.map_err(PostRefused::NotAdmitted),
+        }
+    }
+
+    /// Answers, shows and sends own posts that are in the store.
+    pub(super) fn posts_stored(
         &mut self,
-        token: PostToken,
-        event: VerifiedEvent,
-        is_new: bool,
+        posts: Vec<(PostToken, VerifiedEvent)>,
+        is_new: &[bool],
         now: Now,
     ) {
-        let state = PostState {
-            sent_to: self.takers(event.order().at(), now),
-            held_by: 0,
-        };
-        self.push(Effect::PostDone {
-            token,
-            result: Ok(state),
-        });
-        self.wrote(event.order().at(), now);
-        let event = event.into_signed();
-        let frame = self.announcing(&event);
-        let id = event.id();
-        if is_new {
-            self.show(event, Arrival::Local, now);
-        }
-        if state.sent_to > 0 {
-            self.push(Effect::NoteSent {
-                ids: vec![id],
-                neighbours: state.sent_to,
+        let mut sent: BTreeMap<u32, Vec<EventId>> = BTreeMap::new();
+        let mut frames = Vec::new();
+        let mut offered = Vec::new();
+        let is_new = is_new.iter().copied().chain(iter::repeat(false));
+        for ((token, event), is_new) in posts.into_iter().zip(is_new) {
+            let event = event.into_signed();
+            let id = event.id();
+            self.note_stored(id, is_new);
+            let sent_to = self.takers(event.order().at(), now);
+            let result = Ok(PostState {
+                sent_to,
+                held_by: 0,
             });
-            // Last, since the runtime goes on with the task that it woke last.
-            self.broadcast_own(id, frame);
+            self.push(Effect::PostDone { token, result });
+            self.wrote(event.order().at(), now);
+            if sent_to > 0 {
+                self.sent.insert(id);
+                sent.entry(sent_to).or_default().push(id);
+                if self.may_gossip(now) {
+                    frames.push(self.announcing(&event));
+                } else {
+                    offered.push((id, self.local));
+                }
+            }
+            if is_new {
+                self.show(event, Arrival::Local, now);
+            }
+        }
+        for (neighbours, ids) in sent {
+            self.push(Effect::NoteSent { ids, neighbours });
+        }
+        self.offer(&offered);
+        // Last, since the runtime goes on with the task that it woke last.
+        for frame in frames {
+            self.push(Effect::Broadcast(frame));
         }
     }
 
@@ -126,8 +144,8 @@ impl Session {
                 continue;
             }
             self.seen.insert(id);
-            let frame = self.announcing(&event);
-            self.broadcast_own(id, frame);
+            self.sent.insert(id);
+            self.push(Effect::Broadcast(self.announcing(&event)));
             sent.entry(takers).or_default().push(id);
         }
         if sent.is_empty() {
@@ -157,11 +175,6 @@ impl Session {
         for (id, state) in held {
             self.push(Effect::Emit(Event::PostState { id, state }));
         }
-    }
-
-    fn broadcast_own(&mut self, id: EventId, frame: Bytes) {
-        self.sent.insert(id);
-        self.push(Effect::Broadcast(frame));
     }
 
     /// The frame that announces a stored event: the event itself where it fits, its id otherwise.

@@ -11,7 +11,7 @@ use kukuri_domain::{
     limits::IDS_PER_FRAME_MAX,
     mailbox::SmallCopy,
     roster::KEY_REQUEST_KIND,
-    wire::GossipFrame,
+    wire::{GossipFrame, last_cut},
 };
 use kukuri_ports::Origin;
 
@@ -29,11 +29,8 @@ pub(super) struct Taken {
 
 /// A commit that is under way.
 pub(super) enum PendingCommit {
-    /// An own post.
-    Post {
-        token: PostToken,
-        event: VerifiedEvent,
-    },
+    /// Own posts.
+    Posts(Vec<(PostToken, VerifiedEvent)>),
     /// Events of peers.
     Taken {
         events: Vec<Taken>,
@@ -76,11 +73,7 @@ impl Session {
     /// A commit succeeded.
     pub(super) fn committed(&mut self, commit: CommitToken, is_new: &[bool], now: Now) {
         match self.commits.remove(&commit) {
-            Some(PendingCommit::Post { token, event }) => {
-                let is_new = is_new.first().copied().unwrap_or(false);
-                self.note_stored(event.id(), is_new);
-                self.post_stored(token, event, is_new, now);
-            }
+            Some(PendingCommit::Posts(posts)) => self.posts_stored(posts, is_new, now),
             Some(PendingCommit::Taken { events, newest_of }) => {
                 self.taken_stored(events, is_new, newest_of, now);
             }
@@ -96,13 +89,15 @@ impl Session {
     /// A commit failed; peers may send its events again.
     pub(super) fn commit_failed(&mut self, commit: CommitToken, refusal: Refusal, now: Now) {
         match self.commits.remove(&commit) {
-            Some(PendingCommit::Post { token, event }) => {
-                self.in_flight.release(event.id());
-                self.counters.not_stored += 1;
-                self.push(Effect::PostDone {
-                    token,
-                    result: Err(PostRefused::NotStored),
-                });
+            Some(PendingCommit::Posts(posts)) => {
+                for (token, event) in posts {
+                    self.in_flight.release(event.id());
+                    self.counters.not_stored += 1;
+                    self.push(Effect::PostDone {
+                        token,
+                        result: Err(PostRefused::NotStored),
+                    });
+                }
             }
             Some(PendingCommit::Taken { events, .. }) => {
                 self.counters.not_stored += events.len() as u64;
@@ -185,7 +180,7 @@ impl Session {
         self.announce_fetched(learned, now);
     }
 
-    fn note_stored(&mut self, id: EventId, is_new: bool) {
+    pub(super) fn note_stored(&mut self, id: EventId, is_new: bool) {
         self.in_flight.release(id);
         self.seen.insert(id);
         if is_new {
@@ -252,7 +247,8 @@ impl Session {
     }
 
     /// Tells the other neighbours of what one of them gave over a stream: gossip does not carry
-    /// it on. Of a long answer only the newest, and that there is more.
+    /// it on. Of a long answer only the newest, and that there is more. A summary leaves out
+    /// the last seconds, so a private topic offers the events of those.
     fn announce_fetched(&mut self, mut learned: Vec<(EventOrder, PeerId)>, now: Now) {
         let is_giver = |peer: &PeerId| learned.iter().all(|(_, from)| from == peer);
         if learned.is_empty() || self.neighbours.keys().all(is_giver) {
@@ -264,6 +260,15 @@ impl Session {
         self.push(Effect::BroadcastNeighbours(
             GossipFrame::Have(ids).encode().into(),
         ));
+        if self.is_private() {
+            let cut = last_cut(now.unix);
+            let recent = learned[..first]
+                .iter()
+                .filter(|(order, _)| order.at() >= cut);
+            self.offer(&Vec::from_iter(
+                recent.map(|(order, from)| (order.id, *from)),
+            ));
+        }
         if first > 0 {
             self.tell_that_it_changed(now);
         }

@@ -542,10 +542,11 @@ impl Session {
     /// Whatever we wrote before this is stored.
     fn own_stored_until(&self, now: Now) -> UnixMs {
         let signed = UnixMs(now.unix.0.saturating_sub(SIGNED_MS));
-        let pending = self.commits.values().filter_map(|commit| match commit {
-            PendingCommit::Post { event, .. } => Some(event.order().at()),
-            PendingCommit::Taken { .. } => None,
+        let pending = self.commits.values().flat_map(|commit| match commit {
+            PendingCommit::Posts(posts) => posts.as_slice(),
+            PendingCommit::Taken { .. } => &[],
         });
+        let pending = pending.map(|(_, event)| event.order().at());
         pending.fold(signed, UnixMs::min)
     }
 }

@@ -18,6 +18,10 @@ pub struct Writers {
 }
 
 impl Session {
+    pub(super) fn is_private(&self) -> bool {
+        self.writers.is_some()
+    }
+
     /// Whether the topic takes events of this author.
     pub(super) fn takes_from(&self, author: AuthorId) -> bool {
         let writers = self.writers.as_ref();
@@ -33,6 +37,6 @@ impl Session {
 
     /// Whether the membership decides about this event.
     pub(super) fn is_of_membership(&self, event: &VerifiedEvent) -> bool {
-        self.writers.is_some() && event.is_statement()
+        self.is_private() && event.is_statement()
     }
 }

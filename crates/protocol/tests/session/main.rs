@@ -1,6 +1,7 @@
 //! One topic's session, seen from outside: what it is told and what it wants done.
 
 mod bench;
+mod bursts;
 mod clocks;
 mod fetching;
 mod full;
