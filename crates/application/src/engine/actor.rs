@@ -14,7 +14,7 @@ use std::{
 };
 
 use kukuri_domain::{
-    EntryKey, EventId, PeerId, TopicKeys, UnixMs, VerifiedEvent,
+    EntryKey, EventId, Now, PeerId, TopicKeys, UnixMs, VerifiedEvent,
     event::Verifier,
     peer::{ConnectionState, SourceKind},
 };
@@ -74,6 +74,9 @@ const VERIFY_HERE_EVENTS: usize = 2;
 
 /// How often it is looked at whether own entries were written while the clock was ahead.
 const MEND_EVERY_MS: u64 = 60_000;
+
+/// Interval of the search for own expired values. It reads every key, and a value stays for 30 days anyway.
+const EXPIRED_EVERY_MS: u64 = 10 * 60_000;
 
 /// What the actor of a topic begins with.
 pub(super) struct Setup {
@@ -150,6 +153,7 @@ pub(super) struct Actor {
     shown_limits: Option<LimitsView>,
     handle: TopicHandle,
     mended_at_ms: Option<u64>,
+    next_expiry_ms: u64,
 }
 
 impl Actor {
@@ -239,6 +243,7 @@ impl Actor {
             shown_limits: None,
             handle: handle.clone(),
             mended_at_ms: None,
+            next_expiry_ms: 0,
         };
         (actor, handle)
     }
@@ -326,10 +331,14 @@ impl Actor {
     fn on_command(&mut self, command: Command) {
         match command {
             Command::Post { event, reply } => {
-                let token = self.next_post;
-                self.next_post += 1;
-                self.posts.insert(token, reply);
+                let token = self.await_post(reply);
                 self.tell_session(session::Input::Post { token, event });
+            }
+            Command::Posts(posts) => {
+                let posts = posts.into_iter();
+                let posts = posts.map(|(event, reply)| (self.await_post(reply), event));
+                let input = session::Input::Posts(posts.collect());
+                self.tell_session(input);
             }
             Command::Snapshot {
                 with_attempts,
@@ -353,6 +362,7 @@ impl Actor {
                     epoch: self.keys.epoch,
                     neighbours,
                     clocks: self.session.clocks(self.ports.clock.now()),
+                    confirmed_time: self.session.confirmed_time(self.ports.clock.now()),
                     evidence: self.session.evidence(self.ports.clock.now()),
                     summary: self.session.summary(),
                     counters: self.session.counters(),
@@ -493,6 +503,16 @@ impl Actor {
         self.spawn_write(async move { handle.mend_entries().await });
     }
 
+    /// As soon as a member confirms the time, and then now and then. Its summaries keep waking the topic.
+    fn delete_expired(&mut self, now: Now) {
+        if now.mono_ms < self.next_expiry_ms || self.session.confirmed_time(now).is_none() {
+            return;
+        }
+        self.next_expiry_ms = now.mono_ms + EXPIRED_EVERY_MS;
+        let handle = self.handle.clone();
+        self.spawn_write(async move { handle.delete_expired().await.map(drop) });
+    }
+
     /// Writes that nobody asked for.
     fn spawn_write(&mut self, write: impl Future<Output = Result<(), PostError>> + Send + 'static) {
         self.tasks.spawn(async move {
@@ -609,6 +629,7 @@ impl Actor {
         }
         self.show_state();
         self.show_limits();
+        self.delete_expired(now);
     }
 
     fn tell_full(&mut self) {
@@ -935,6 +956,12 @@ impl Actor {
             peer,
             request,
         ));
+    }
+
+    fn await_post(&mut self, reply: oneshot::Sender<Result<PostState, PostError>>) -> PostToken {
+        self.next_post += 1;
+        self.posts.insert(self.next_post, reply);
+        self.next_post
     }
 
     fn finish_post(&mut self, token: PostToken, result: Result<PostState, PostRefused>) {

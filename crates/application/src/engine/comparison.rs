@@ -120,6 +120,12 @@ impl TopicHandle {
             };
             // A topic that has closed counts nobody.
             let _ = self.commands.send(agreed).await;
+            // A node that runs for one command would end before the topic gets to it.
+            match self.delete_expired().await {
+                Ok(true) => return Ok(Comparison::Different),
+                Ok(false) => {}
+                Err(error) => tracing::debug!(%error, "expired values stay for now"),
+            }
             return Ok(Comparison::Equal);
         }
         let is_full = self.limits().await.is_some_and(|limits| limits.is_full);

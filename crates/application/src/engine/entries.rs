@@ -6,18 +6,22 @@
 //! members take, as far as they have told theirs: they would take the write later, in place of
 //! newer ones. Only a write that replaces such an early one may be early itself.
 
-use futures_util::future::try_join_all;
 use kukuri_domain::{
-    Attachment, EntryKey, EntryValue, EventId, EventRef, Hlc, SignedEvent, UnixMs, event::Draft,
+    Attachment, EntryKey, EntryValue, EventId, EventRef, Hlc, SignedEvent, UnixMs,
+    event::{Draft, Verifier},
     limits::EVENT_FUTURE_MS_MAX,
 };
 use serde::{Deserialize, Serialize};
+use tokio::sync::oneshot;
 
 use super::{
     closed::TopicClosed,
     handle::{Command, PostError, Posted, TopicHandle},
 };
-use crate::ports::StoredEntry;
+use crate::ports::{IdentityError, StoredEntry};
+
+/// Writes of one commit. Signing and checking them takes about 20 ms.
+const COMMIT_WRITES_MAX: usize = 256;
 
 /// What must be so here for a write to be made.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -127,7 +131,38 @@ impl TopicHandle {
                 .holding(file),
             );
         }
-        try_join_all(drafts.into_iter().map(|draft| self.publish(draft))).await
+        self.publish_writes(drafts).await
+    }
+
+    /// Signs and stores writes, many in each commit, and hands them to the neighbours.
+    async fn publish_writes(&self, drafts: Vec<Draft>) -> Result<Vec<Posted>, PostError> {
+        let verifier = Verifier::default();
+        let mut posted = Vec::with_capacity(drafts.len());
+        let mut drafts = drafts.into_iter();
+        while drafts.len() > 0 {
+            let mut posts = Vec::new();
+            let mut answers = Vec::new();
+            for draft in drafts.by_ref().take(COMMIT_WRITES_MAX) {
+                let event = self.ports.identity.sign(draft).await?;
+                let verified = verifier.verify(event.clone());
+                let verified = verified.map_err(|error| IdentityError::Key(Box::new(error)))?;
+                let (reply, answer) = oneshot::channel();
+                posts.push((verified, reply));
+                answers.push((event, answer));
+            }
+            // A circle topic takes no entries.
+            let commands = self.plain_topic().commands;
+            let sent = commands.send(Command::Posts(posts)).await;
+            sent.map_err(|_| TopicClosed)?;
+            for (event, answer) in answers {
+                posted.push(Posted {
+                    id: event.id(),
+                    event,
+                    state: answer.await.map_err(|_| TopicClosed)??,
+                });
+            }
+        }
+        Ok(posted)
     }
 
     /// Repeats writes of another topic here, as this author's and with their own clocks. So a copy loses against
@@ -139,9 +174,43 @@ impl TopicHandle {
             let value = entry.value.as_ref();
             let clock = entry.rank.clock;
             let draft = Draft::entry(self.keys.tag(), &entry.key, value, clock, entry.expires_at);
-            Some(self.publish(draft.holding(write.files().first())))
+            Some(draft.holding(write.files().first()))
         };
-        try_join_all(writes.iter().filter_map(copy)).await.map(drop)
+        let drafts = writes.iter().filter_map(copy).collect();
+        self.publish_writes(drafts).await.map(drop)
+    }
+
+    /// Deletes the own values that have expired by a member's clock too. Returns whether there were any.
+    ///
+    /// The greatest write of a key never leaves the sync set, so the value has to lose. Its deletion is one
+    /// tick above it, and loses itself against whatever was written since. It repeats the value's
+    /// expiration, which tells it from a deletion that somebody asked for.
+    pub(super) async fn delete_expired(&self) -> Result<bool, PostError> {
+        let mut has_deleted = false;
+        loop {
+            let _one_at_a_time = self.entry_writing.lock().await;
+            let Some(at) = self.snapshot(false).await?.confirmed_time else {
+                return Ok(has_deleted);
+            };
+            let author = self.ports.identity.author();
+            let limit = COMMIT_WRITES_MAX as u32;
+            let store = &self.ports.store;
+            let expired = store
+                .expired_entries(self.keys.id, author, at, limit)
+                .await?;
+            let delete = |write: &SignedEvent| {
+                let entry = write.entry()?;
+                let clock = Hlc::after(entry.rank.clock, UnixMs(0));
+                let tag = self.keys.tag();
+                Some(Draft::entry(tag, &entry.key, None, clock, entry.expires_at))
+            };
+            let drafts: Vec<Draft> = expired.iter().filter_map(delete).collect();
+            let deleted = self.publish_writes(drafts).await?.len();
+            has_deleted |= deleted > 0;
+            if deleted < COMMIT_WRITES_MAX {
+                return Ok(has_deleted);
+            }
+        }
     }
 
     /// Writes own entries anew that were written while this machine's clock was ahead. Members

@@ -37,6 +37,8 @@ pub(super) enum Command {
         event: VerifiedEvent,
         reply: oneshot::Sender<Result<PostState, PostError>>,
     },
+    /// Own events for one commit.
+    Posts(Vec<(VerifiedEvent, oneshot::Sender<Result<PostState, PostError>>)>),
     Snapshot {
         with_attempts: bool,
         reply: oneshot::Sender<Snapshot>,
@@ -81,6 +83,8 @@ pub(super) struct Snapshot {
     pub(super) neighbours: Vec<(PeerId, Neighbour)>,
     /// By how many milliseconds the clocks of neighbours are ahead of ours.
     pub(super) clocks: BTreeMap<PeerId, i64>,
+    /// The latest time that has come both here and at a neighbour with the same set.
+    pub(super) confirmed_time: Option<UnixMs>,
     pub(super) evidence: BTreeMap<PeerId, (Agreement, Validity)>,
     pub(super) summary: Option<SetSummary>,
     pub(super) counters: Counters,

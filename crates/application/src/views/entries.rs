@@ -110,6 +110,11 @@ impl EntryView {
         })
     }
 
+    /// Whether it is the deletion with which the writer's node follows an expired value.
+    pub fn is_expiry(&self) -> bool {
+        self.value.is_none() && self.value_base64.is_none() && self.expires_at.is_some()
+    }
+
     /// Its place among all writes to the key.
     pub fn rank(&self) -> EntryRank {
         EntryRank {

@@ -6,12 +6,12 @@
 use std::collections::BTreeSet;
 
 use async_trait::async_trait;
-use kukuri_domain::{EntryKey, Hlc, SignedEvent, TopicId, UnixMs};
+use kukuri_domain::{AuthorId, EntryKey, Hlc, SignedEvent, TopicId, UnixMs};
 use kukuri_ports::{EntryPage, EntryStore, StoreError, StoredEntry, StoredEvent};
 use rusqlite::{Connection, Row, params};
 
 use crate::{
-    convert::{blobs_column, number, stored_event},
+    convert::{blobs_column, number, signed_event, stored_event, to_column},
     database::Database,
     posts::names_of,
     sql,
@@ -48,6 +48,12 @@ pub(super) const WRITES: &str = "
     WHERE w.topic = ?1 AND w.key = ?2
     ORDER BY w.ms DESC, w.counter DESC, w.author DESC, w.id DESC
     LIMIT ?3";
+
+pub(super) const EXPIRED: &str = "
+    SELECT e.* FROM entries n CROSS JOIN events e ON e.id = n.id
+    WHERE n.topic = ?1 AND n.expires_at <= ?3 AND NOT n.is_deleted AND e.author = ?2
+    ORDER BY n.key
+    LIMIT ?4";
 
 pub(super) const CLOCK: &str = "
     SELECT entry_ms, entry_counter FROM topic_totals WHERE topic = ?1";
@@ -89,6 +95,20 @@ impl EntryStore for Database {
     ) -> Result<Vec<StoredEntry>, StoreError> {
         self.read(move |conn| writes(conn, topic, &key, limit))
             .await
+    }
+
+    async fn expired_entries(
+        &self,
+        topic: TopicId,
+        author: AuthorId,
+        at: UnixMs,
+        limit: u32,
+    ) -> Result<Vec<SignedEvent>, StoreError> {
+        self.read(move |conn| {
+            let values = params![topic.0, author.0, to_column(at.0), limit];
+            sql::rows(conn, EXPIRED, values, signed_event)
+        })
+        .await
     }
 
     async fn entry_clock(&self, topic: TopicId) -> Result<Hlc, StoreError> {

@@ -1,7 +1,7 @@
 //! Entries: the key-value state that results from the writes in the log.
 
 use async_trait::async_trait;
-use kukuri_domain::{EntryKey, Hlc, SignedEvent, TopicId, UnixMs};
+use kukuri_domain::{AuthorId, EntryKey, Hlc, SignedEvent, TopicId, UnixMs};
 
 use super::{PostState, StoreError};
 
@@ -47,6 +47,18 @@ pub trait EntryStore: Send + Sync {
         key: EntryKey,
         limit: u32,
     ) -> Result<Vec<StoredEntry>, StoreError>;
+
+    /// Up to `limit` winning writes of an author whose values have expired by `at`, sorted by key.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn expired_entries(
+        &self,
+        topic: TopicId,
+        author: AuthorId,
+        at: UnixMs,
+        limit: u32,
+    ) -> Result<Vec<SignedEvent>, StoreError>;
 
     /// The greatest clock of all writes to entries of the topic.
     ///

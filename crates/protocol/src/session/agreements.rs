@@ -70,6 +70,12 @@ impl Session {
             .collect()
     }
 
+    /// Whether a neighbour held the same set lately, and gets what was written since.
+    pub(super) fn keeps_up(&self, peer: &PeerId, now: Now) -> bool {
+        let agreement = self.agreements.by_peer.get(peer);
+        agreement.is_some_and(|it| self.validity(peer, it, now) == Validity::KeepsUp)
+    }
+
     fn validity(&self, peer: &PeerId, agreement: &Agreement, now: Now) -> Validity {
         if agreement.has_differed || self.is_stalled() {
             return Validity::Void;

@@ -36,6 +36,16 @@ impl Session {
             .collect()
     }
 
+    /// The latest time that has come both here and at a neighbour with the same set. `None` without one.
+    pub fn confirmed_time(&self, now: Now) -> Option<UnixMs> {
+        let in_step = self
+            .neighbours
+            .keys()
+            .filter(|peer| self.keeps_up(peer, now));
+        let theirs = in_step.filter_map(|peer| self.time_at(peer, now)).max()?;
+        Some(now.unix.min(UnixMs(theirs.max(0).unsigned_abs())))
+    }
+
     /// How many neighbours take an event that was written at `at`. Those who did not tell their time
     /// do. It is none while own posts wait.
     pub(super) fn takers(&self, at: UnixMs, now: Now) -> u32 {

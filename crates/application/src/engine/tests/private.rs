@@ -1,5 +1,6 @@
 //! Private topics between engines: who is let in, who is locked out, and what a restart finds.
 
+mod entries;
 mod life_cycle;
 mod restoring;
 

@@ -87,6 +87,7 @@ where
     what_lost_leaves_the_set_after_its_time(&*make().await).await;
     a_deletion_by_nip_09_ends_no_entry(&*make().await).await;
     deleted_and_expired_ones_are_not_listed(&*make().await).await;
+    expired_values_are_found_by_their_author(&*make().await).await;
     lists_are_in_the_order_of_bytes(&*make().await).await;
     many_at_once_are_merged(&*make().await).await;
     entries_of_topics_are_apart(&*make().await).await;
@@ -263,6 +264,30 @@ async fn deleted_and_expired_ones_are_not_listed(store: &impl EventStore) {
     let all = ["there", "deleted", "expired", "never written"].map(key);
     let counting = store.entries_of(TOPIC, all.to_vec()).await;
     assert_eq!(counting.expect("entries_of").len(), 3);
+}
+
+async fn expired_values_are_found_by_their_author(store: &impl EventStore) {
+    let end = UnixMs(5_000);
+    let events = [
+        expiring(1, "b", Some(b"v"), (1, 0), Some(end)),
+        expiring(1, "a", Some(b""), (2, 0), Some(end)),
+        expiring(1, "later", Some(b"v"), (3, 0), Some(UnixMs(6_000))),
+        expiring(2, "another's", Some(b"v"), (4, 0), Some(end)),
+        expiring(1, "deleted", Some(b"v"), (5, 0), Some(end)),
+        expiring(1, "deleted", None, (5, 1), Some(end)),
+        write(1, "lasting", Some(b"v"), (6, 0)),
+    ];
+    put(store, TOPIC, &events, Origin::Local).await;
+    let found = async |topic, at: UnixMs, limit: u32| {
+        let found = store
+            .expired_entries(topic, events[0].author(), at, limit)
+            .await;
+        Vec::from_iter(found.expect("expired_entries").iter().map(|it| it.id()))
+    };
+    assert_eq!(found(TOPIC, end, 9).await, [events[1].id(), events[0].id()]);
+    assert_eq!(found(TOPIC, end, 1).await, [events[1].id()]);
+    assert_eq!(found(TOPIC, UnixMs(end.0 - 1), 9).await, []);
+    assert_eq!(found(OTHER, end, 9).await, []);
 }
 
 async fn lists_are_in_the_order_of_bytes(store: &impl EventStore) {

@@ -6,7 +6,7 @@ use std::{
 };
 
 use async_trait::async_trait;
-use kukuri_domain::{EntryKey, Hlc, SignedEvent, TopicId, UnixMs, entry::EntryRank};
+use kukuri_domain::{AuthorId, EntryKey, Hlc, SignedEvent, TopicId, UnixMs, entry::EntryRank};
 
 use super::{MemoryStore, Row, State, Topic};
 use crate::{EntryPage, EntryStore, StoreError, StoredEntry};
@@ -40,6 +40,27 @@ impl EntryStore for MemoryStore {
         limit: u32,
     ) -> Result<Vec<StoredEntry>, StoreError> {
         self.read_all(|state| state.entry_writes(topic, &key, limit))
+    }
+
+    async fn expired_entries(
+        &self,
+        topic: TopicId,
+        author: AuthorId,
+        at: UnixMs,
+        limit: u32,
+    ) -> Result<Vec<SignedEvent>, StoreError> {
+        let has_expired = |event: &&SignedEvent| {
+            let entry = event.entry();
+            entry.is_some_and(|entry| entry.value.is_some() && !entry.is_live(at))
+        };
+        self.read_all(|state| {
+            let winning = state.greatest(topic).into_values().map(|row| &row.event);
+            let own = winning.filter(|event| event.author() == author);
+            own.filter(has_expired)
+                .take(limit as usize)
+                .cloned()
+                .collect()
+        })
     }
 
     async fn entry_clock(&self, topic: TopicId) -> Result<Hlc, StoreError> {
