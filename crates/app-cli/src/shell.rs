@@ -173,6 +173,13 @@ impl<'a> Shell<'a> {
                 }
             }
             ShellCommand::List { page } => self.kv()?.list(page).await,
+            ShellCommand::Delete { deletion } if deletion.prefix => {
+                let kv = self.kv()?;
+                if let Some(sent) = kv.delete_all(&key_of(&deletion.key)?).await? {
+                    self.last = Some((kv.topic.clone(), sent));
+                }
+                Ok(())
+            }
             ShellCommand::Delete { deletion } => self.write(deletion_of(&deletion)?.into()).await,
             ShellCommand::Watch { watch } => self.kv()?.watch(watch).await,
             ShellCommand::History { history } => self.kv()?.history(&history).await,

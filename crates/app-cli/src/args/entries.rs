@@ -106,8 +106,8 @@ pub enum KvCommand {
         key: String,
     },
     #[command(about = pick(
-        "Write the entries of a file of JSON lines",
-        "一行に一つの JSON を読み、書き込む",
+        "Write the entries of a JSON object, or of JSON lines",
+        "JSON のオブジェクトか、一行に一つの JSON を読み、書き込む",
     ))]
     #[command(after_help = IMPORT_EXAMPLES)]
     Import {
@@ -170,6 +170,12 @@ pub struct GetArgs {
     #[arg(long)]
     pub reference: bool,
     #[arg(help = pick(
+        "Print the revision and not the value; with REVISION, print the value of that write",
+        "値ではなくリビジョンを出力する。REVISION を付けると、その書き込みの値を出力する",
+    ))]
+    #[arg(long, value_name = "REVISION")]
+    pub revision: Option<Option<EventRef>>,
+    #[arg(help = pick(
         "Seconds to wait for a member with --fresh, and for the next piece of a file",
         "--fresh でメンバーを待つ秒数。ファイルの続きを待つ秒数でもある",
     ))]
@@ -199,6 +205,9 @@ pub struct PageArgs {
 pub struct DeletionArgs {
     #[arg(help = pick("The key", "キー"))]
     pub key: String,
+    #[arg(help = pick("Delete every key that begins with KEY", "KEY で始まるキーをすべて削除する"))]
+    #[arg(long, conflicts_with = "if_revision")]
+    pub prefix: bool,
     #[arg(help = pick(
         "Delete only if the key is at this revision here: at least the first 8 digits",
         "ここでキーがこのリビジョンのときだけ削除する。リビジョンの先頭 8 桁以上",
@@ -337,13 +346,21 @@ const PUT_EXAMPLES: AfterHelp = AfterHelp(&[
         "ファイルや標準入力の値が 65 kB を超えると、ファイル（4.2 GB まで）として保存する。メンバーは自分の\n\
          ノードから取得するので、誰かが受け取るまでノードを動かしておく。",
     ),
+    Text(
+        "--ttl keeps no secret. Every member who got a value can still read it with 'history', and a new member\n\
+         gets it until 30 days after it was written. After that it goes once it has expired, and your node has\n\
+         met a member.",
+        "--ttl では秘密を守れない。値を受け取ったメンバーは、期限の後も history で読める。新しいメンバーにも、\n\
+         書き込みから 30 日間は届く。それを過ぎた値は、期限が切れ、自分のノードがメンバーとつながると届かなくなる。",
+    ),
     Examples(&[
         "kukuri topic join lobby",
         "kukuri kv put lobby config/colour indigo",
         "kukuri kv put lobby logo --file logo.png",
         "kukuri kv put lobby manual.pdf --file manual.pdf",
         "hostname | kukuri kv put lobby machines/desk -",
-        "kukuri kv put lobby lock/printer mika --if-revision none --ttl 15m",
+        "kukuri kv put lobby config/port 8080 --if-revision none",
+        "kukuri kv put lobby alive/desk yes --ttl 15m",
     ]),
 ]);
 
@@ -365,6 +382,7 @@ const GET_EXAMPLES: AfterHelp = AfterHelp(&[
         "kukuri kv put lobby config/colour indigo",
         "kukuri kv get lobby config/colour",
         "kukuri kv get lobby config/colour --fresh",
+        "kukuri kv get lobby config/colour --revision",
         "kukuri kv get lobby config/colour > colour.txt",
         "kukuri kv get lobby config/colour --json",
     ]),
@@ -381,13 +399,20 @@ const LIST_EXAMPLES: AfterHelp = AfterHelp(&[Examples(&[
 const DELETE_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
         "kukuri deletes the key for all members. A later write brings it back. The exit code is 8 if the key\n\
-         holds nothing.",
-        "キーは全員から削除される。後の書き込みで戻る。キーに値がなければ終了コードは 8 になる。",
+         holds nothing; --prefix succeeds also if no key matches.",
+        "キーは全員から削除される。後の書き込みで戻る。キーに値がなければ終了コードは 8 になる。\n\
+         --prefix は、当てはまるキーがなくても成功する。",
+    ),
+    Text(
+        "Every member who got the value can still read it with 'history', and a new member gets it until 30\n\
+         days after it was written.",
+        "値を受け取ったメンバーは、削除の後も history で読める。新しいメンバーにも、書き込みから 30 日間は届く。",
     ),
     Examples(&[
         "kukuri topic join lobby",
         "kukuri kv put lobby config/colour indigo",
         "kukuri kv delete lobby config/colour",
+        "kukuri kv delete lobby --prefix config/",
     ]),
 ]);
 
@@ -439,11 +464,15 @@ const WHY_EXAMPLES: AfterHelp = AfterHelp(&[
 
 const IMPORT_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
-        "Each line is an object with 'key', and 'value' or 'value_base64'. It may have 'expires_at'; kukuri\n\
+        "In one JSON object, each field is a key. A value that is not a string is stored as its JSON text.",
+        "一つの JSON オブジェクトでは、項目の名前がキーになる。文字列でない値は、JSON の文字のまま保存する。",
+    ),
+    Text(
+        "A JSON line is an object with 'key', and 'value' or 'value_base64'. It may have 'expires_at'; kukuri\n\
          ignores other fields. The file may also hold an array of such objects. kukuri checks all lines\n\
          before it writes the first entry, and skips keys that have the same value already. After Ctrl-C, run\n\
          the same command again to write the rest.",
-        "一行は key と、value か value_base64 を持つオブジェクト。expires_at もあってよく、ほかの項目は無視する。\n\
+        "一行に一つの JSON では、一行は key と、value か value_base64 を持つオブジェクト。expires_at もあってよく、ほかの項目は無視する。\n\
          そのようなオブジェクトの配列でもよい。\n\
          すべての行を確かめてから書き始める。同じ値がすでにあるキーには書かない。Ctrl-C の後は、\n\
          同じコマンドをもう一度実行すると残りを書く。",

@@ -5,6 +5,7 @@
 //! others on a terminal as it is.
 
 mod alike;
+mod deleting;
 mod exporting;
 mod importing;
 mod reading;
@@ -52,6 +53,11 @@ pub async fn run(args: &ProfileArgs, command: KvCommand) -> Result<(), Failure> 
         KvCommand::List { topic, page } => {
             with_kv(args, &topic, async |kv| kv.list(page).await).await
         }
+        KvCommand::Delete {
+            topic,
+            deletion,
+            wait,
+        } if deletion.prefix => deleting::run(args, &topic, &deletion.key, wait).await,
         KvCommand::Delete {
             topic,
             deletion,

@@ -202,3 +202,86 @@ fn an_import_that_is_interrupted_says_how_far_it_came_and_goes_on_later() {
         (json!(1), json!(written), json!(0))
     );
 }
+
+#[test]
+fn a_plain_object_is_imported_with_its_values_as_they_are_written() {
+    for scene in joined() {
+        let object = "\u{FEFF}{\r\n \"host\": \"nas\\n\\u732b\",\r\n \"version\": 1.10,\r\n \"db\": {\"on\": true}\r\n}\r\n";
+        assert_eq!(counts(&import_of(&scene, object)).0, 3);
+        assert_eq!(counts(&import_of(&scene, object)).1, 3);
+        assert_eq!(counts(&import_of(&scene, "{}")).0, 0);
+        for (key, value) in [
+            ("host", "nas\n猫"),
+            ("version", "1.10"),
+            ("db", "{\"on\": true}"),
+        ] {
+            assert_eq!(scene.json(&["kv", "get", "lobby", key])["value"], value);
+        }
+        for (wrong, why) in [
+            (r#"{"a":"1","a":"2"}"#, "field 2: 'a' is on field 1 too"),
+            (r#"{"a":"1","":"2"}"#, "field 2: a key has at least one"),
+            (
+                "{\n\"a\": 1,\n}\n",
+                "not a JSON object: trailing comma at line 3",
+            ),
+            (r#"{"key":"a","valeu":"1"}"#, "line 1: neither"),
+            (
+                "{\"a\":\"1\"}\n{\"b\":\"2\"}\n",
+                "line 2: missing field `key`",
+            ),
+        ] {
+            run(&mut scene.home.kukuri(&["kv", "import", "lobby"]), wrong).check(2, &[why]);
+        }
+        scene.error(&["kv", "get", "lobby", "a"], 8);
+    }
+}
+
+#[test]
+fn a_prefix_deletes_its_keys_and_no_others() {
+    for scene in joined() {
+        let keys = (0..300)
+            .map(|n| format!("tmp/{n}"))
+            .chain(["tmp".to_owned()]);
+        let object: serde_json::Map<_, _> = keys.map(|key| (key, json!("x"))).collect();
+        counts(&import_of(&scene, &json!(object).to_string()));
+        let delete = ["kv", "delete", "lobby", "--wait", "0", "--prefix"];
+        // An unset variable must not empty the topic.
+        assert_eq!(
+            scene.error(&[&delete[..], &[""]].concat(), 9)["code"],
+            "empty"
+        );
+        scene.error(
+            &[&delete[..], &["tmp/", "--if-revision", "3f3f3f3f"]].concat(),
+            2,
+        );
+        let delete = [&delete[..], &["tmp/"]].concat();
+        let expected = json!({ "topic": "lobby", "prefix": "tmp/", "deleted": 300 });
+        assert_eq!(scene.json(&delete), expected);
+        assert_eq!(scene.run(&delete).out, "0 deleted");
+        assert_eq!(scene.run(&["kv", "export", "lobby"]).out.lines().count(), 1);
+        let mut shell = scene.home.kukuri(&["shell", "lobby", "--wait", "0"]);
+        let said = run(&mut shell, "delete --prefix t\n");
+        assert!(said.out.contains("1 deleted"), "{said:#?}");
+    }
+}
+
+#[test]
+fn a_revision_is_printed_and_names_its_value() {
+    for scene in joined() {
+        let get = ["kv", "get", "lobby", "a", "--revision"];
+        scene.error(&get, 8);
+        let first = put(&scene, "a", "1");
+        let revision = scene.run(&get).out;
+        assert_eq!(first["revision"], revision);
+        put(&scene, "a", "2");
+        let deletion = scene.json(&["kv", "delete", "lobby", "a", "--wait", "0"]);
+        assert_eq!(scene.run(&[&get[..], &[&revision[..8]]].concat()).out, "1");
+        let lost = scene.json(&[&get[..], &[revision.as_str()]].concat());
+        assert_eq!(lost["outcome"], "lost");
+        for none in [deletion["revision"].as_str().expect("an id"), "3f3f3f3f"] {
+            let error = scene.error(&[&get[..], &[none]].concat(), 8);
+            assert_eq!(error["code"], "no_entry");
+        }
+        scene.error(&[&get[..], &["3"]].concat(), 2);
+    }
+}

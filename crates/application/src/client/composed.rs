@@ -3,6 +3,7 @@
 pub(super) mod alerts;
 pub(super) mod backup_lacks;
 mod doctor;
+mod entries;
 pub(super) mod owner_key_files;
 pub(super) mod pending_deletions;
 

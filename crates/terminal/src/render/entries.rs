@@ -175,7 +175,12 @@ impl<Tz: TimeZone> Render<Tz> {
         rows.extend(lost.iter().map(|(entry, lost_by)| {
             let shown = text::shortened(&value(entry), room);
             let head = say!("  lost: {value}", "  負け: {value}", value = shown);
-            (head, by(entry, Some(won.written_at)), reason(*lost_by))
+            let why = if won.is_expiry() && entry.expires_at == won.expires_at {
+                say!("expired", "期限切れ")
+            } else {
+                reason(*lost_by)
+            };
+            (head, by(entry, Some(won.written_at)), why)
         }));
         let width = |column: &dyn Fn(&(String, String, String)) -> usize| {
             rows.iter().map(column).max().unwrap_or(0)
@@ -224,7 +229,7 @@ impl<Tz: TimeZone> Render<Tz> {
 
 /// Whether the write counts, and its time is over.
 fn is_over(entry: &EntryView) -> bool {
-    entry.outcome == Outcome::Deleted && bytes_of(entry).is_some()
+    entry.outcome == Outcome::Deleted && entry.expires_at.is_some()
 }
 
 /// What was written, on one line.
@@ -239,6 +244,7 @@ fn value(entry: &EntryView) -> String {
             "（{n} バイト）",
             n = grouped(bytes.len() as u64)
         ),
+        (None, None) if entry.is_expiry() => say!("(expired)", "（期限切れ）"),
         (None, None) => say!("(deleted)", "（削除）"),
     }
 }
@@ -384,6 +390,9 @@ config/colour = \"indigo\"         by aoi, 2026-11-23 09:20:01.114 +0
             line(&entry),
             "09:20:02  config/colour has expired, written by aoi"
         );
+        let expired = line(&entry);
+        entry.value = None;
+        assert_eq!(line(&entry), expired, "the deletion that follows it");
         let gone = EntryView {
             outcome: Outcome::Deleted,
             ..write(9, "", None, 90_000_000, 0)

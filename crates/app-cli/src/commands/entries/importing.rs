@@ -3,6 +3,7 @@
 //! Owns the batches in which lines are written. Must never leave untold how far it came.
 
 mod lines;
+mod object;
 
 use std::{
     collections::BTreeMap,

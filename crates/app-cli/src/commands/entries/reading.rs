@@ -5,9 +5,9 @@
 use std::time::Duration;
 
 use kukuri_application::views::{EntryView, Outcome};
-use kukuri_domain::EntryKey;
+use kukuri_domain::{EntryKey, EventRef, words};
 use kukuri_node::{
-    Failure,
+    Code, Failure,
     client::{Entries, EntryQuery, PAGE_ENTRIES_MAX},
     size::size_text,
 };
@@ -36,6 +36,28 @@ impl KvTopic<'_> {
         won.ok_or_else(|| Failure::no_entry(&key))
     }
 
+    /// The write of a revision, also if it has lost.
+    async fn value_at(&self, key: EntryKey, revision: EventRef) -> Result<EntryView, Failure> {
+        let found = self
+            .client
+            .entry_at(&self.topic, key.clone(), revision)
+            .await?;
+        let found = found.filter(|entry| bytes_of(entry).is_some());
+        found.ok_or_else(|| {
+            let name = key.as_str().escape_debug();
+            let message = words!(
+                "the entry '{name}' has no value at revision {revision} here",
+                "エントリ '{name}' のリビジョン {revision} の値はここにありません"
+            );
+            Failure::new(Code::NoEntry, message).detail(say!(
+                "to list its revisions: kukuri kv history {topic} {key}",
+                "リビジョンの一覧: kukuri kv history {topic} {key}",
+                topic = argument(&self.topic.name),
+                key = key_argument(key.as_str())
+            ))
+        })
+    }
+
     /// Prints what a key holds, or returns the download that prints its file. `is_line` ends a value like a
     /// line also where no terminal is.
     pub async fn get(
@@ -44,11 +66,20 @@ impl KvTopic<'_> {
         get: &GetArgs,
         is_line: bool,
     ) -> Result<Option<Download>, Failure> {
-        let entry = self.value(key).await?;
+        let entry = match get.revision.flatten() {
+            Some(revision) => self.value_at(key, revision).await?,
+            None => self.value(key).await?,
+        };
         let console = self.console;
         match entry.file.as_deref().filter(|_| !get.reference) {
             _ if console.is_json => console.json(&self.with_topic(&entry))?,
+            _ if get.revision == Some(None) => console.text(&entry.revision.to_string())?,
             None => self.print_value(&entry, is_line)?,
+            Some(file) if console.is_terminal && get.revision.is_some() => console.text(&say!(
+                "a file of {size}; to save it, add: > FILE",
+                "{size} のファイルです。保存するには > FILE を付けてください",
+                size = size_text(file.size)
+            ))?,
             Some(file) if console.is_terminal => console.text(&say!(
                 "a file of {size}; to save it: kukuri file get {topic} --key {key} -o FILE",
                 "{size} のファイルです。保存するには: kukuri file get {topic} --key {key} -o FILE",

@@ -4,7 +4,7 @@
 
 use std::{
     collections::{BTreeMap, HashMap},
-    io::BufRead,
+    io::{BufRead, Read as _},
     path::Path,
 };
 
@@ -16,6 +16,7 @@ use kukuri_terminal::{failure::in_one_line, files, input, language::say, render:
 use serde::Deserialize;
 use serde_json::Value;
 
+use super::object;
 use crate::commands::entries::{exporting, value::not_read};
 
 /// Longest line: a value in which every character is escaped, with room for other fields.
@@ -120,16 +121,30 @@ struct Form {
     file: Value,
 }
 
-/// Reads and checks all lines, or the items of a JSON array.
+/// Reads and checks all lines, the items of a JSON array, or the fields of a plain object.
 pub(super) fn read(
     mut from: impl BufRead,
     name: &Words,
 ) -> Result<BTreeMap<EntryKey, Line>, Failure> {
     let unread = |error| not_read(name, &error);
     let mut reading = Reading::default();
-    if begins_array(from.fill_buf().map_err(unread)?) {
-        let mut bytes = Vec::new();
+    let opening = opening_of(from.fill_buf().map_err(unread)?);
+    let mut bytes = Vec::new();
+    if matches!(opening, Some(b'[' | b'{')) {
         from.read_to_end(&mut bytes).map_err(unread)?;
+    }
+    // The lines below name the place of a byte that is no text.
+    if opening == Some(b'{')
+        && let Ok(text) = text_of(&bytes)
+        && let Some(fields) = object::read(text).map_err(|error| not_an_object(name, &error))?
+    {
+        for ((key, value), number) in fields.into_iter().zip(1_u64..) {
+            let place = say!("field {n}", "{n} 番目の項目", n = number);
+            reading.take(place, line_of_field(key, value));
+        }
+        return reading.done(name);
+    }
+    if opening == Some(b'[') {
         let items: Vec<Value> = serde_json::from_str(text_in(&bytes, name)?).map_err(|error| {
             let Words { en, ja } = name;
             let message = words!(
@@ -145,7 +160,7 @@ pub(super) fn read(
         }
         return reading.done(name);
     }
-    let mut lines = input::Lines::new(from, LINE_BYTES_MAX);
+    let mut lines = input::Lines::new(bytes.as_slice().chain(from), LINE_BYTES_MAX);
     while let Some(line) = lines.read_next().map_err(unread)? {
         let place = say!("line {n}", "{n} 行目", n = line.number);
         if line.is_cut {
@@ -173,10 +188,18 @@ fn nothing_written() -> String {
     say!("nothing was written", "何も書き込んでいません")
 }
 
-/// Whether a JSON array begins here.
-fn begins_array(start: &[u8]) -> bool {
+fn not_an_object(Words { en, ja }: &Words, error: &serde_json::Error) -> Failure {
+    let message = words!(
+        "{en} is not a JSON object: {error}",
+        "{ja}は JSON のオブジェクトではありません: {error}"
+    );
+    Failure::new(Code::Usage, message).detail(nothing_written())
+}
+
+/// The first byte that is not blank.
+fn opening_of(start: &[u8]) -> Option<u8> {
     let start = start.strip_prefix(b"\xEF\xBB\xBF").unwrap_or(start);
-    start.trim_ascii_start().starts_with(b"[")
+    start.trim_ascii_start().first().copied()
 }
 
 fn text_in<'a>(bytes: &'a [u8], name: &Words) -> Result<&'a str, Failure> {
@@ -247,6 +270,16 @@ fn parsed(line: &str) -> Result<Form, String> {
     serde_json::from_str(line).map_err(|error| {
         // Each line is read by itself: to the reader all are the first.
         error.to_string().replace(" at line 1 column", ", column")
+    })
+}
+
+fn line_of_field(key: String, value: String) -> Result<Line, String> {
+    line_of(Form {
+        key: EntryKey::new(key).map_err(|error| in_one_line(&error.into()))?,
+        value: Some(value),
+        value_base64: None,
+        expires_at: None,
+        file: Value::Null,
     })
 }
 

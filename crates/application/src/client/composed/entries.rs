@@ -1,0 +1,62 @@
+//! Deleting entries by the beginning of their keys, and reading one revision.
+
+use kukuri_domain::{EntryKey, EventRef, TopicRef};
+
+use crate::{
+    Failure,
+    client::Client,
+    engine::EntryWrite,
+    use_cases::entries::{EntryQuery, PAGE_ENTRIES_MAX, WRITES_MAX},
+    views::EntryView,
+};
+
+impl Client {
+    /// Deletes every key that begins with `prefix` and has a value here, except kukuri's own. Returns their
+    /// number and the last deletion. A prefix has the type of a key, so that it is never empty.
+    ///
+    /// # Errors
+    /// Those of [`write_entries`](Self::write_entries); some keys may be deleted then.
+    pub async fn delete_entries(
+        &self,
+        topic: impl Into<TopicRef>,
+        prefix: &EntryKey,
+    ) -> Result<(u64, Option<EntryView>), Failure> {
+        let mut query = EntryQuery {
+            topic: topic.into(),
+            prefix: prefix.as_str().to_owned(),
+            after: None,
+            limit: WRITES_MAX as u32,
+        };
+        let mut count = 0;
+        let mut last = None;
+        loop {
+            let page = self.entries(&query).await?;
+            let keys = page.entries.into_iter().map(|entry| entry.key);
+            let writes = Vec::from_iter(keys.map(|key| EntryWrite::new(key, None)));
+            if !writes.is_empty() {
+                count += writes.len() as u64;
+                last = self.write_entries(&query.topic, writes).await?.pop();
+            }
+            query.after = page.next;
+            if query.after.is_none() {
+                return Ok((count, last));
+            }
+        }
+    }
+
+    /// One write to a key, whether it counts or has lost. `None` unless it is among the latest 1,000.
+    ///
+    /// # Errors
+    /// Those of [`entry_history`](Self::entry_history).
+    pub async fn entry_at(
+        &self,
+        topic: impl Into<TopicRef>,
+        key: EntryKey,
+        revision: EventRef,
+    ) -> Result<Option<EntryView>, Failure> {
+        let topic: TopicRef = topic.into();
+        let writes = self.entry_history(&topic, key, PAGE_ENTRIES_MAX).await?;
+        let is_meant = |write: &EntryView| revision.ids().contains(&write.revision);
+        Ok(writes.into_iter().find(is_meant))
+    }
+}
