@@ -12,6 +12,7 @@ mod view;
 
 use std::io::{self, Read, Seek};
 
+use kukuri_domain::file::mp4::{is_heif, is_movie};
 use kukuri_ports::{Cleaning, Examined};
 
 use self::{
@@ -47,7 +48,7 @@ pub(crate) fn cleaned<R: Read + Seek>(mut file: R, size: u64) -> io::Result<Blan
 /// Finds the bytes to blank.
 fn plan(file: &mut View<'_>) -> io::Result<(Cleaning, Vec<Blank>)> {
     let head = file.read(0, HEAD_BYTES)?;
-    if mp4::is_movie(&head)
+    if is_movie(&head)
         && let Some(blanks) = mp4::metadata(file)?
     {
         return Ok((Cleaning::Metadata, blanks));
@@ -65,7 +66,7 @@ fn plan(file: &mut View<'_>) -> io::Result<(Cleaning, Vec<Blank>)> {
 /// expect byte for byte.
 fn can_blank_location(head: &[u8]) -> bool {
     let is_webp = head.starts_with(b"RIFF") && head.get(8..12) == Some(b"WEBP".as_slice());
-    head.starts_with(b"\xff\xd8\xff") || is_webp || mp4::is_heif(head)
+    head.starts_with(b"\xff\xd8\xff") || is_webp || is_heif(head)
 }
 
 #[cfg(test)]

@@ -8,6 +8,7 @@ use std::{
     path::Path,
 };
 
+use kukuri_domain::file::MediaType;
 use kukuri_ports::{FileError, Source, UserFile};
 
 /// A file of the user. Reading fails once its size or its time of modification has changed.
@@ -72,14 +73,17 @@ pub(crate) fn open(path: &Path) -> Result<(Reader, u64), FileError> {
 
 /// See `FileStore::peek`.
 pub(crate) fn peek(path: &Path, head_max: u64) -> Result<UserFile, FileError> {
-    let (file, size) = open(path)?;
-    let len = head_max.min(size);
-    let mut head = Vec::with_capacity(usize::try_from(len).unwrap_or(0));
-    file.take(len).read_to_end(&mut head).map_err(unreadable)?;
-    Ok(UserFile {
-        size,
-        head: head.into(),
-    })
+    let (mut file, size) = open(path)?;
+    let mut read = |at: u64, len: usize| -> io::Result<Vec<u8>> {
+        let mut bytes = vec![0; len];
+        file.seek(SeekFrom::Start(at))?;
+        file.read_exact(&mut bytes)?;
+        Ok(bytes)
+    };
+    let media = MediaType::of_file(size, &mut read).map_err(unreadable)?;
+    let len = usize::try_from(head_max.min(size)).map_err(unreadable)?;
+    let head = read(0, len).map_err(unreadable)?.into();
+    Ok(UserFile { size, media, head })
 }
 
 /// Whether `path` is an open SQLite database or its `-shm` file. Reading one by mistake would drop

@@ -6,7 +6,7 @@ use async_trait::async_trait;
 use bytes::Bytes;
 use kukuri_domain::{
     FileId,
-    file::{Digest, Outline},
+    file::{Digest, MediaType, Outline},
 };
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
@@ -17,7 +17,7 @@ use super::{FileKey, PreviewSize, Source};
 /// topics, and never changes. No method needs memory that grows with a file, unless it returns its bytes.
 #[async_trait]
 pub trait FileStore: Send + Sync {
-    /// The size of a regular file of the user, and up to `head_max` of its first bytes.
+    /// The size and the type of a regular file of the user, and up to `head_max` of its first bytes.
     ///
     /// # Errors
     /// [`FileError::Unreadable`], also at once for a folder, a pipe, a device and a relative path;
@@ -166,6 +166,8 @@ pub enum FileSource {
 pub struct UserFile {
     /// Its size.
     pub size: u64,
+    /// Its type, by its bytes.
+    pub media: MediaType,
     /// Its first bytes.
     pub head: Bytes,
 }

@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use super::{Digest, FileId, MediaKind, MediaType, Sha256Hash, safe_name};
+use super::{Digest, FileId, MediaKind, MediaType, Sha256Hash, name::has_ending, safe_name};
 use crate::{
     limits::{FILE_ALT_CHARS_MAX, PICTURE_SIDE_MAX},
     text_form::is_deceptive,
@@ -22,6 +22,13 @@ const EXTERNAL_URL_BYTES_MAX: usize = 2_048;
 /// Most bars of a waveform, and the height of the tallest.
 const WAVEFORM_BARS_MAX: usize = 100;
 const WAVEFORM_HEIGHT_MAX: u8 = 100;
+
+/// Endings of the sound and of the video that earlier releases posted under a wrong type.
+const SOUND_ENDINGS: [&str; 5] = ["3ga", "m4a", "m4b", "mka", "weba"];
+const VIDEO_ENDINGS: [&str; 7] = ["3g2", "3gp", "m4v", "mkv", "mov", "mp4", "webm"];
+
+/// The names that earlier releases gave a voice message from WebKitGTK, in a browser and in the window.
+const UNTYPED_VOICE_NAMES: [&str; 2] = ["voice.webm", "picture.bin"];
 
 /// A file as an event names it.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -71,9 +78,18 @@ impl Attachment {
     }
 
     /// What it claims to be. A picture without dimensions is one that its author could not decode.
+    ///
+    /// Earlier releases took sound in an MP4 for a video, and knew no type for some videos and recordings.
+    /// There the name is the better claim. Only the bytes decide whether a file plays.
     pub fn kind(&self) -> MediaKind {
+        let is_untyped = self.mime == MediaType::UNKNOWN.mime;
+        let is_named_as_sound = has_ending(&self.name, &SOUND_ENDINGS)
+            || is_untyped && UNTYPED_VOICE_NAMES.contains(&self.name.as_str());
         match MediaKind::of(&self.mime) {
             MediaKind::Picture if self.dimensions.is_none() => MediaKind::Other,
+            MediaKind::Video if is_named_as_sound && self.poster.is_none() => MediaKind::Audio,
+            _ if is_untyped && is_named_as_sound => MediaKind::Audio,
+            _ if is_untyped && has_ending(&self.name, &VIDEO_ENDINGS) => MediaKind::Video,
             kind => kind,
         }
     }
@@ -226,6 +242,27 @@ mod tests {
         tag.retain(|old| !old.starts_with(&format!("{key} ")));
         tag.push(field.to_owned());
         Attachment::from_tag(&tag)
+    }
+
+    #[test]
+    fn the_name_corrects_the_types_that_earlier_releases_got_wrong() {
+        let unknown = MediaType::UNKNOWN.mime;
+        for (mime, name, kind) in [
+            ("video/mp4", "Recording 3.M4A", MediaKind::Audio),
+            ("video/webm", "voice.webm", MediaKind::Video),
+            (unknown, "C0001.MP4", MediaKind::Video),
+            (unknown, "voice.webm", MediaKind::Audio),
+            (unknown, "picture.bin", MediaKind::Audio),
+            (unknown, "firmware.bin", MediaKind::Other),
+            ("text/plain", "notes.mp4", MediaKind::Text),
+        ] {
+            let file = Attachment {
+                mime: mime.to_owned(),
+                name: name.to_owned(),
+                ..heron()
+            };
+            assert_eq!(file.kind(), kind, "{name}");
+        }
     }
 
     #[test]

@@ -1,5 +1,9 @@
 //! The tracks of a Matroska or WebM file (RFC 9559), which tell sound from video.
 
+use super::MediaType;
+
+const HEADER: &[u8] = b"\x1a\x45\xdf\xa3";
+const DOC_TYPE: &[u8] = b"\x42\x82";
 const SEGMENT: &[u8] = b"\x18\x53\x80\x67";
 const TRACKS: &[u8] = b"\x16\x54\xae\x6b";
 const TRACK_ENTRY: &[u8] = b"\xae";
@@ -8,8 +12,23 @@ const TRACK_TYPE: &[u8] = b"\x83";
 const VIDEO: u8 = 1;
 const AUDIO: u8 = 2;
 
+/// The type of a file that begins as Matroska or WebM.
+pub(super) fn media_type(head: &[u8]) -> Option<MediaType> {
+    let header = elements(head).next().filter(|first| first.id == HEADER)?;
+    let doc_type = elements(header.data).find(|element| element.id == DOC_TYPE)?;
+    // A string ends at its first zero (RFC 8794, section 13). GStreamer writes one.
+    let doc_type = doc_type.data.split(|byte| *byte == 0).next()?;
+    Some(match (doc_type, is_sound(head)) {
+        (b"webm", true) => MediaType::new("audio/webm", "webm"),
+        (b"webm", false) => MediaType::new("video/webm", "webm"),
+        (b"matroska", true) => MediaType::new("audio/x-matroska", "mka"),
+        (b"matroska", false) => MediaType::new("video/x-matroska", "mkv"),
+        _ => return None,
+    })
+}
+
 /// Whether the head of a file lists all its tracks, with sound and no video among them.
-pub(super) fn is_sound(head: &[u8]) -> bool {
+fn is_sound(head: &[u8]) -> bool {
     let tracks = elements(head)
         .filter(|element| element.id == SEGMENT)
         .flat_map(|segment| elements(segment.data))
@@ -55,7 +74,6 @@ mod tests {
     use proptest::prelude::*;
 
     use super::*;
-    use crate::file::MediaType;
 
     /// The head of a recording, whose length is unknown, with tracks of these types.
     fn head(doc_type: &str, types: &[u8]) -> Vec<u8> {
@@ -64,10 +82,7 @@ mod tests {
             .iter()
             .flat_map(|kind| element(TRACK_ENTRY, &element(TRACK_TYPE, &[*kind])));
         [
-            element(
-                b"\x1a\x45\xdf\xa3",
-                &element(b"\x42\x82", doc_type.as_bytes()),
-            ),
+            element(HEADER, &element(DOC_TYPE, doc_type.as_bytes())),
             [SEGMENT, b"\x01\xff\xff\xff\xff\xff\xff\xff"].concat(),
             element(b"\xec", &[0; 120]).repeat(3),
             element(TRACKS, &entries.collect::<Vec<u8>>()),
@@ -81,6 +96,7 @@ mod tests {
         for (head, mime, ending) in [
             (head("webm", &[AUDIO]), "audio/webm", "webm"),
             (head("matroska", &[AUDIO, AUDIO]), "audio/x-matroska", "mka"),
+            (head("webm\0", &[AUDIO]), "audio/webm", "webm"),
             (head("webm", &[VIDEO]), "video/webm", "webm"),
             (both[..both.len() - 5].to_vec(), "video/webm", "webm"),
             (both, "video/webm", "webm"),
@@ -98,7 +114,7 @@ mod tests {
             for (at, byte) in changes {
                 *at.get_mut(&mut head) = byte;
             }
-            prop_assert!(!is_sound(&head));
+            prop_assert!(media_type(&head).is_none_or(|it| it.mime.starts_with("video/")));
         }
     }
 }

@@ -1,8 +1,13 @@
-//! What a file is, by its first bytes.
+//! What a file is, by its first bytes and its tracks.
+
+use std::convert::Infallible;
 
 use serde::{Deserialize, Serialize};
 
-use super::matroska;
+use super::{matroska, mp4, ogg};
+
+/// Bytes in which a signature is looked for.
+const HEAD_BYTES: u64 = 8 * 1024;
 
 /// The type of a file.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -32,6 +37,14 @@ pub enum MediaKind {
     Other,
 }
 
+/// What the tracks of a file make it. Of two tracks, the greater counts.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Tracks {
+    Neither,
+    Sound,
+    Video,
+}
+
 impl MediaType {
     /// Bytes of no known type.
     pub const UNKNOWN: Self = Self {
@@ -44,24 +57,42 @@ impl MediaType {
         ending: "txt",
     };
 
-    /// How many bytes [`sniff`](Self::sniff) wants.
-    pub const HEAD_BYTES: usize = 8 * 1024;
-
-    /// The type of a file that begins so. Neither its name nor a tag is believed.
-    pub fn sniff(head: &[u8]) -> Self {
-        let head = &head[..head.len().min(Self::HEAD_BYTES)];
-        // Many signatures are a few letters, with which a text may begin too: `GIF`, `BM`, `ID3`.
-        let found = infer::get(head).filter(|found| !is_text(head) || is_text_format(found, head));
-        let (mime, ending) = match found.map(|found| (found.mime_type(), found.extension())) {
-            Some(("video/webm", _)) if matroska::is_sound(head) => ("audio/webm", "webm"),
-            Some(("video/x-matroska", _)) if matroska::is_sound(head) => {
-                ("audio/x-matroska", "mka")
-            }
-            Some(found) => found,
-            None if is_plain_text(head) => return Self::TEXT,
-            None => return Self::UNKNOWN,
-        };
+    pub(super) const fn new(mime: &'static str, ending: &'static str) -> Self {
         Self { mime, ending }
+    }
+
+    /// The type of a file with these bytes. Its start is enough, except to tell sound from video in an MP4.
+    pub fn sniff(bytes: &[u8]) -> Self {
+        let read = |at: u64, len: usize| Ok::<_, Infallible>(bytes[at as usize..][..len].to_vec());
+        let Ok(media) = Self::of_file(bytes.len() as u64, read);
+        media
+    }
+
+    /// The type of a file of `size` bytes. Neither its name nor a tag is believed. `read` gets an offset and
+    /// a length, which lie within the file.
+    ///
+    /// # Errors
+    /// Those of `read`.
+    pub fn of_file<E>(
+        size: u64,
+        mut read: impl FnMut(u64, usize) -> Result<Vec<u8>, E>,
+    ) -> Result<Self, E> {
+        let head = read(0, size.min(HEAD_BYTES) as usize)?;
+        let by_tracks = if mp4::is_movie(&head) && !is_text(&head) {
+            mp4::media_type(&head, mp4::find_tracks(size, read)?)
+        } else {
+            matroska::media_type(&head).or_else(|| ogg::video_type(&head))
+        };
+        Ok(by_tracks.unwrap_or_else(|| Self::by_signature(&head)))
+    }
+
+    fn by_signature(head: &[u8]) -> Self {
+        // Many signatures are a few letters, with which a text may begin too: `GIF`, `BM`, `ID3`.
+        match infer::get(head).filter(|found| !is_text(head) || is_text_format(found, head)) {
+            Some(found) => Self::new(found.mime_type(), found.extension()),
+            None if is_plain_text(head) => Self::TEXT,
+            None => Self::UNKNOWN,
+        }
     }
 
     /// Its kind.
@@ -73,12 +104,11 @@ impl MediaType {
     /// the system's decoders know many more, and few people have looked at those.
     pub fn playable(&self) -> Option<&'static str> {
         Some(match self.ending {
-            "m4v" => "video/mp4",
-            "m4a" => "audio/mp4",
             "opus" => "audio/ogg",
             "flac" => "audio/flac",
             "wav" => "audio/wav",
-            "mp4" | "mov" | "webm" | "mkv" | "mka" | "mp3" | "ogg" | "aac" | "gif" => self.mime,
+            "mp4" | "m4a" | "mov" | "webm" | "mkv" | "mka" | "mp3" | "ogg" | "ogv" | "aac"
+            | "gif" => self.mime,
             _ => return None,
         })
     }

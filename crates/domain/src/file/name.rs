@@ -61,7 +61,7 @@ fn is_padding(c: char) -> bool {
     c == '.' || c.is_whitespace()
 }
 
-fn has_ending(name: &str, endings: &[&str]) -> bool {
+pub(super) fn has_ending(name: &str, endings: &[&str]) -> bool {
     name.rsplit_once('.').is_some_and(|(_, own)| {
         endings
             .iter()

@@ -6,10 +6,9 @@
 
 use std::io;
 
-use super::{
-    blanked::Blank,
-    view::{View, big_endian},
-};
+use kukuri_domain::file::mp4::box_sizes;
+
+use super::{blanked::Blank, view::View};
 
 /// Boxes that may hold metadata boxes.
 const CONTAINERS: [&[u8]; 5] = [b"moov", b"trak", b"mdia", b"moof", b"traf"];
@@ -22,42 +21,6 @@ const BOXES_MAX: usize = 1 << 18;
 
 /// The extended type of a box `uuid` with XMP.
 const XMP: [u8; 16] = 0xbe7a_cfcb_97a9_42e8_9c71_9994_91e3_afac_u128.to_be_bytes();
-
-/// Brands of pictures and their sequences: HEIF, HEIC and AVIF.
-const HEIF_BRANDS: [&[u8; 4]; 13] = [
-    b"mif1", b"mif2", b"msf1", b"miaf", b"heic", b"heix", b"heim", b"heis", b"hevc", b"hevx",
-    b"avif", b"avis", b"avio",
-];
-
-/// The brand of Canon's raw format.
-const CR3_BRAND: &[u8; 4] = b"crx ";
-
-/// Whether a file that begins so may be video or sound, whatever its brand. Old MOVs have no box `ftyp`.
-pub(super) fn is_movie(head: &[u8]) -> bool {
-    let [_size, kind, ..] = head.as_chunks::<4>().0 else {
-        return false;
-    };
-    match kind {
-        b"ftyp" => !is_heif(head) && !brands(head).contains(CR3_BRAND),
-        b"styp" | b"moov" | b"moof" | b"mdat" | b"wide" | b"free" | b"skip" | b"pnot" => true,
-        _ => false,
-    }
-}
-
-/// Whether a file that begins so is a HEIC or an AVIF.
-pub(super) fn is_heif(head: &[u8]) -> bool {
-    brands(head).iter().any(|it| HEIF_BRANDS.contains(&it))
-}
-
-fn brands(head: &[u8]) -> &[[u8; 4]] {
-    match head.as_chunks::<4>().0 {
-        [size, [b'f', b't', b'y', b'p'], brands @ ..] => {
-            let words = (u32::from_be_bytes(*size) as usize / 4).saturating_sub(2);
-            &brands[..words.min(brands.len())]
-        }
-        _ => &[],
-    }
-}
 
 /// Finds the boxes of metadata. Returns `None` if the file has no movie, or too many boxes. Bytes that are
 /// no box stay as they are, up to the end of their container.
@@ -75,10 +38,12 @@ pub(super) fn metadata(file: &mut View<'_>) -> io::Result<Option<Vec<Blank>>> {
         let limit = ends.last().copied().unwrap_or(file.size);
         // Two sizes, a kind and an extended type.
         let header = file.read(start, (limit - start).min(32) as usize)?;
-        let Some((header_len, size)) = sizes(&header, limit - start) else {
+        let Some((header_len, size)) = box_sizes(&header, limit - start) else {
             start = limit;
             continue;
         };
+        // A file that was cut off ends within its last box.
+        let size = size.min(limit - start);
         let kind = &header[4..8];
         let body = start + header_len as u64..start + size;
         let is_xmp = kind == b"uuid"
@@ -96,17 +61,6 @@ pub(super) fn metadata(file: &mut View<'_>) -> io::Result<Option<Vec<Blank>>> {
         }
     }
     Ok(None)
-}
-
-/// The sizes of a box's header and of the whole box, which has at most `room` bytes.
-fn sizes(header: &[u8], room: u64) -> Option<(usize, u64)> {
-    let (header_len, size) = match big_endian(&header.get(..8)?[..4]) {
-        0 => (8, room),
-        1 => (16, big_endian(header.get(8..16)?)),
-        size => (8, size),
-    };
-    // A file that was cut off ends within its last box.
-    (size >= header_len as u64).then_some((header_len, size.min(room)))
 }
 
 #[cfg(test)]

@@ -10,7 +10,7 @@ use async_trait::async_trait;
 use bytes::Bytes;
 use kukuri_domain::{
     FileId,
-    file::{Digest, Outline, safe_name},
+    file::{Digest, MediaType, Outline, safe_name},
     limits::SMALL_COPY_BYTES_MAX,
 };
 
@@ -160,6 +160,7 @@ impl FileStore for MemoryFiles {
         let size = bytes.len() as u64;
         Ok(UserFile {
             size,
+            media: MediaType::sniff(&bytes),
             head: bytes.slice(..size.min(head_max) as usize),
         })
     }

@@ -322,10 +322,7 @@ impl Library {
     }
 
     async fn open(&self, path: &str) -> Result<Opened, Failure> {
-        let peeked = self
-            .store
-            .peek(Path::new(path), MediaType::HEAD_BYTES as u64)
-            .await;
+        let peeked = self.store.peek(Path::new(path), 0).await;
         let peeked = peeked.map_err(|error| unreadable(Path::new(path), error))?;
         let name = safe_name(path);
         match peeked.size {
@@ -339,7 +336,7 @@ impl Library {
                 path: path.into(),
                 name,
                 size,
-                media: MediaType::sniff(&peeked.head),
+                media: peeked.media,
             }),
         }
     }
