@@ -1,21 +1,34 @@
 //! Whether a text names somebody.
 //!
-//! Owns the rule, which the desktop app's `segments.ts` has, too: an `@` and the whole name, outside
-//! of code and of web addresses. Must never be taken for an address: anybody may have the same name.
+//! Owns the rule, which the page's `segments.ts` has, too: an `@` that begins a word, and the whole name in
+//! any case and width, outside of code and of web addresses. Must never be taken for an address: anybody
+//! may have the same name.
+
+use unicode_normalization::UnicodeNormalization as _;
+
+const SIGNS: [char; 2] = ['@', '＠'];
 
 /// Whether the text has `@` and this name. That of "@Ann" is none of "Ann" in "@Anna".
 pub fn is_mentioned(text: &str, name: &str) -> bool {
-    if name.is_empty() {
+    if name.is_empty() || !text.contains(SIGNS) {
         return false;
     }
-    text.match_indices('@').any(|(at, _)| {
+    let name = fold(name.chars());
+    // A letter may be written as a base and two marks.
+    let reach = 3 * name.chars().count() + 1;
+    text.match_indices(SIGNS).any(|(at, sign)| {
         let before = &text[..at];
-        let rest = &text[at + 1..];
-        rest.strip_prefix(name).is_some_and(|after| {
+        let rest = fold(text[at + sign.len()..].chars().take(reach));
+        rest.strip_prefix(&name).is_some_and(|after| {
             let goes_on = is_in_word(name.chars().next_back()) && is_in_word(after.chars().next());
-            !goes_on && !is_in_code(before, rest) && !is_in_address(before)
+            let is_in_mail = is_in_word(before.chars().next_back());
+            !goes_on && !is_in_mail && !is_in_code(text, at) && !is_in_address(before)
         })
     })
+}
+
+fn fold(letters: impl Iterator<Item = char>) -> String {
+    String::from_iter(letters.nfkc()).to_lowercase()
 }
 
 /// Letters of scripts without spaces do not hold a word together.
@@ -23,15 +36,31 @@ fn is_in_word(letter: Option<char>) -> bool {
     letter.is_some_and(|c| c.is_ascii_alphanumeric() || c == '_')
 }
 
-/// Between two backticks of one line.
-fn is_in_code(before: &str, rest: &str) -> bool {
-    let line = before.rsplit('\n').next().unwrap_or_default();
-    let end = rest.split('\n').next().unwrap_or_default();
-    line.matches('`').count() % 2 == 1 && end.contains('`')
+/// Between two backticks of one line. Those of faces such as (´・ω・`) begin no code.
+fn is_in_code(text: &str, at: usize) -> bool {
+    let mut start = text[..at].rfind('\n').map_or(0, |end| end + 1);
+    let mut parts = text[start..]
+        .split('\n')
+        .next()
+        .unwrap_or_default()
+        .split('`')
+        .peekable();
+    let mut is_code = false;
+    while let Some(part) = parts.next() {
+        let is_face = part.contains('´') || part.trim_start_matches('*').starts_with([')', '）']);
+        is_code &= !is_face && parts.peek().is_some();
+        start += part.len() + 1;
+        if start > at {
+            return is_code;
+        }
+        is_code = !is_code;
+    }
+    false
 }
 
+/// Japanese follows an address without a space.
 fn is_in_address(before: &str) -> bool {
-    let word = before.rsplit(char::is_whitespace).next();
+    let word = before.rsplit(|c: char| !c.is_ascii_graphic()).next();
     word.is_some_and(|word| word.contains("://"))
 }
 
@@ -47,7 +76,13 @@ mod tests {
             ("@Anna, come", "Ann", false),
             ("@Ann_2", "Ann", false),
             ("Ann, come", "Ann", false),
-            ("@ann", "Ann", false),
+            ("@ann", "Ann", true),
+            ("＠Ａｎｎ", "Ann", true),
+            ("@ｼﾞｭﾝ", "ジュン", true),
+            ("mail@Ann.example", "Ann", false),
+            ("おはよう@Ann", "Ann", true),
+            ("(´・ω・`) @Ann (`・ω・´)", "Ann", true),
+            ("https://example.org/を見て@Ann", "Ann", true),
             ("@Anna and @Ann", "Ann", true),
             ("@佐々木さん、どうぞ", "佐々木", true),
             ("@Aya Kitamura お願いします", "Aya Kitamura", true),

@@ -13,13 +13,11 @@ use crate::id::{AuthorId, EventId};
 
 const PREFIX: &str = "kukuri:topic/";
 
-/// More than any link has: a name of 64 characters takes at most 768 bytes.
-const LINK_BYTES_MAX: usize = 2_048;
-
 /// Also `.`, `_` and `~` are encoded, which mail programs and Markdown would interpret.
 const ENCODED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-');
 
-/// A link to a public topic. It reads the same in capitals, as a QR code has it.
+/// A link to a public topic. It reads the same in capitals, as a QR code has it, and within
+/// a sentence.
 ///
 /// ```text
 /// kukuri:topic/NAME/ID          the plain topic; ID is its id in hex
@@ -49,11 +47,19 @@ impl TopicLink {
         TopicKeys::public(self.name.clone()).id
     }
 
+    /// Whether a text has the start of a link in it, whole or not.
+    pub fn is_begun_in(text: &str) -> bool {
+        text.to_ascii_lowercase().contains(PREFIX)
+    }
+
     fn parse(text: &str) -> Option<Self> {
-        // Mail programs put a link into angle brackets.
-        let text = text.trim().trim_matches(['<', '>']).to_ascii_lowercase();
-        let mut parts = text.strip_prefix(PREFIX)?.trim_end_matches('/').split('/');
-        let name = percent_decode_str(parts.next()?).decode_utf8().ok()?;
+        let text = text.to_ascii_lowercase();
+        let (name, rest) = text.split_once(PREFIX)?.1.split_once('/')?;
+        let keys = rest
+            .split(|c: char| !c.is_ascii_alphanumeric() && c != '/')
+            .next()?;
+        let mut parts = keys.trim_end_matches('/').split('/');
+        let name = percent_decode_str(name).decode_utf8().ok()?;
         let name = TopicName::kept(&name).ok()?;
         let founder = match parts.next()? {
             key if key.starts_with("npub1") => Some(AuthorId::parse(key).ok()?),
@@ -73,9 +79,6 @@ impl FromStr for TopicLink {
     type Err = TopicLinkError;
 
     fn from_str(text: &str) -> Result<Self, Self::Err> {
-        if text.len() > LINK_BYTES_MAX {
-            return Err(TopicLinkError);
-        }
         Self::parse(text).ok_or(TopicLinkError)
     }
 }
@@ -125,7 +128,13 @@ mod tests {
         link.post = Some(EventId([7; 32]));
         let text = link.to_string();
         assert!(text.starts_with(&format!("{start}/{NPUB}/note1")), "{text}");
-        for form in [text.to_uppercase(), format!(" <{text}/>\n"), text] {
+        for form in [
+            text.to_uppercase(),
+            format!(" <{text}/>\n"),
+            format!("Join us: {text}."),
+            format!("「{text}」に来てね"),
+            text,
+        ] {
             assert_eq!(form.parse::<TopicLink>(), Ok(link.clone()), "{form}");
         }
     }

@@ -68,10 +68,11 @@ impl<'a> Target<'a> {
     }
 }
 
-/// Whether a text begins like a link and has no invite in it.
+/// Whether a text has the start of a link and no invite in it.
 fn is_meant_as_link(text: &str) -> bool {
     let start = text.trim_start().to_ascii_lowercase();
-    start.starts_with(LINK_SCHEME) && SecretKind::in_text(text).is_none()
+    let has_start = start.starts_with(LINK_SCHEME) || TopicLink::is_begun_in(text);
+    has_start && SecretKind::in_text(text).is_none()
 }
 
 /// `kukuri topic link`
