@@ -300,9 +300,10 @@ fn run(app: App, launch: &Launch) -> ExitCode {
                 .data_directory(webview_data)
                 // WebView2 would keep what is typed into fields, such as tickets, and suggest it.
                 .general_autofill_enabled(false)
-                // For voice messages. WebView2 asks the user; WebKitGTK has no such question, and would refuse.
+                // For voice messages. WebKitGTK has no question, and would refuse. WebView2 would keep a
+                // "Block" with no way to take it back; Windows has a switch of its own.
                 .on_permission_request(|_, kind| match kind {
-                    PermissionKind::Microphone if cfg!(target_os = "linux") => PermissionResponse::Allow,
+                    PermissionKind::Microphone if !cfg!(target_os = "macos") => PermissionResponse::Allow,
                     _ => PermissionResponse::Default,
                 })
                 // Nothing but the app itself is ever shown in the window.
