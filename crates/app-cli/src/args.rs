@@ -879,9 +879,10 @@ const TALK_EXAMPLES: AfterHelp = AfterHelp(&[
 
 const SEARCH_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
-        "kukuri finds a Japanese word inside a sentence, but an English word only as a whole. It ignores the\n\
-         difference between capital and small letters.",
-        "日本語は文の中の言葉も見つかる。英語は単語ごとに探し、大文字と小文字は区別しない。",
+        "kukuri finds a Japanese word inside a sentence, and an English word by its start. It ignores case,\n\
+         accents, and the difference between hiragana and katakana.",
+        "日本語は文の中の言葉も見つかる。英語は単語の先頭から探す。大文字と小文字、ひらがなとカタカナ、\n\
+         アクセント記号の有無は区別しない。",
     ),
     Examples(&[
         "kukuri topic join lobby",

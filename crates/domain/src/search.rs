@@ -5,10 +5,11 @@
 //! those of [`push_index_terms`]. Must never depend on a dictionary: which words a language has changes,
 //! and an index that was made with another list finds nothing.
 //!
-//! Texts are compared by NFKC and case fold, so that ＴＯＫＹＯ, Tokyo and tokyo are one word. Words
-//! that are separated in writing are found whole. Scripts without spaces (Han, kana, Thai and the
-//! like), Hangul, whose words carry endings, and pictographs are found as any run of characters;
-//! for the index such a run is its single characters and its overlapping pairs.
+//! Texts are compared by NFKC and case fold, without accents, and with katakana as hiragana: ＣＡＦＥ,
+//! Café and cafe are one word. Words that are separated in writing are found by their start; for the
+//! index such a word is each of its starts. Scripts without spaces (Han, kana, Thai and the like),
+//! Hangul, whose words carry endings, and pictographs are found as any run of characters; for the
+//! index such a run is its single characters and its overlapping pairs.
 
 use std::{collections::HashSet, mem, ops::Range};
 
@@ -17,6 +18,9 @@ use unicode_normalization::{UnicodeNormalization as _, char::canonical_combining
 
 /// Greatest length of a query in characters: far beyond what a person types.
 pub const QUERY_CHARS_MAX: usize = 256;
+
+/// Characters in the longest start of a word that is a term. Beyond it, the texts decide.
+const START_CHARS_MAX: usize = 12;
 
 /// Terms that [`push_index_terms`] remembers. A Japanese post of 100 characters has under 200.
 const LATEST_TERMS: usize = 512;
@@ -45,7 +49,7 @@ struct Phrase(Vec<char>);
 /// What a folded character is to a word.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Class {
-    /// Part of a word that is found whole.
+    /// Part of a word that is found by its start.
     Word,
     /// Part of a run in which any part is found.
     Run,
@@ -93,7 +97,7 @@ impl SearchQuery {
             for piece in pieces(&phrase.0) {
                 match class(piece[0]) {
                     Class::Run if piece.len() > 1 => terms.pairs(piece),
-                    _ => terms.add(piece),
+                    _ => terms.add(longest_start(piece)),
                 }
             }
         }
@@ -129,12 +133,11 @@ impl SearchQuery {
 }
 
 impl Phrase {
-    /// Where it occurs among folded characters. A word is not found within a longer one.
+    /// Where it occurs among folded characters. It may end within a word, but not begin there.
     fn occurrences<'a>(&'a self, text: &'a [char]) -> impl Iterator<Item = Range<usize>> + 'a {
         let phrase = &self.0;
         let is_word = |at: Option<&char>| at.is_some_and(|c| class(*c) == Class::Word);
         let begins_word = is_word(phrase.first());
-        let ends_word = is_word(phrase.last());
         let mut from = 0;
         std::iter::from_fn(move || {
             while from + phrase.len() <= text.len() {
@@ -142,7 +145,6 @@ impl Phrase {
                 from += 1;
                 if text[found.clone()] != phrase[..]
                     || begins_word && found.start > 0 && is_word(text.get(found.start - 1))
-                    || ends_word && is_word(text.get(found.end))
                 {
                     continue;
                 }
@@ -154,18 +156,9 @@ impl Phrase {
     }
 }
 
-/// Appends the terms by which an index finds a text, with spaces between them: words as they are, and
+/// Appends the terms by which an index finds a text, with spaces between them: of a word each start, and
 /// of a run each character and each pair of neighbours. A term may be there more than once.
 pub fn push_index_terms(terms: &mut String, text: &str) {
-    if text.is_ascii() {
-        // Its terms stand in it as they are.
-        let folded = text.bytes().map(|byte| match byte {
-            byte if byte.is_ascii_alphanumeric() => byte.to_ascii_lowercase(),
-            _ => b' ',
-        });
-        terms.push_str(&String::from_utf8(folded.collect()).expect("ASCII is UTF-8"));
-        return;
-    }
     let chars = fold(text).chars;
     // The latest term of each hash. It stops most repetitions, and costs less than a set.
     let mut latest: [&[char]; LATEST_TERMS] = [&[]; LATEST_TERMS];
@@ -180,9 +173,13 @@ pub fn push_index_terms(terms: &mut String, text: &str) {
     for piece in pieces(&chars) {
         match class(piece[0]) {
             Class::Run => piece.chunks(1).chain(piece.windows(2)).for_each(&mut add),
-            _ => add(piece),
+            _ => (1..=longest_start(piece).len()).for_each(|end| add(&piece[..end])),
         }
     }
+}
+
+fn longest_start(word: &[char]) -> &[char] {
+    &word[..word.len().min(START_CHARS_MAX)]
 }
 
 /// Where [`push_index_terms`] remembers a term.
@@ -226,7 +223,7 @@ fn pieces(chars: &[char]) -> impl Iterator<Item = &[char]> {
 pub fn comparable_name(name: &str) -> String {
     // Hangul's fillers count as letters, and show nothing.
     let is_seen = |c: &char| c.is_alphanumeric() && !matches!(c, '\u{115F}' | '\u{1160}');
-    let letters: String = fold(name).chars.into_iter().filter(is_seen).collect();
+    let letters: String = fold_case(name).chars().filter(is_seen).collect();
     if letters.is_empty() {
         name.to_owned()
     } else {
@@ -234,7 +231,13 @@ pub fn comparable_name(name: &str) -> String {
     }
 }
 
-/// NFKC of the case fold of the NFKC, with separators as single spaces.
+/// NFKC of the case fold of the NFKC.
+fn fold_case(text: &str) -> String {
+    let folded = caseless::default_case_fold_str(&String::from_iter(text.nfkc()));
+    folded.nfkc().collect()
+}
+
+/// A text without case, width and accents, with katakana as hiragana, and separators as single spaces.
 fn fold(text: &str) -> Folded {
     let mut folded = Folded::default();
     if text.is_ascii() {
@@ -262,14 +265,32 @@ fn fold(text: &str) -> Folded {
         }
         // What composes with each other is folded together, so that what came of it is found
         // under the characters it came from.
-        let cluster: String = chars[start..end].iter().copied().nfkc().collect();
-        let cluster = caseless::default_case_fold_str(&cluster);
-        for c in cluster.nfkc() {
+        let cluster = fold_case(&String::from_iter(&chars[start..end]));
+        for c in cluster.nfd().filter(|c| !is_accent(*c)).nfc() {
             folded.push(c, start..end);
         }
         start = end;
     }
     folded
+}
+
+/// Marks that people leave out when they type: the accents of Latin, Greek and Cyrillic, and the vowel
+/// points of Hebrew and Arabic. The voice marks of kana make another word.
+fn is_accent(c: char) -> bool {
+    matches!(c, '\u{0300}'..='\u{036F}' | '\u{05B0}'..='\u{05BD}' | '\u{064B}'..='\u{0652}')
+}
+
+/// The letter that people type for one that Unicode does not decompose, and the hiragana of a katakana.
+fn base_letter(c: char) -> char {
+    const KANA_DISTANCE: u32 = 'ア' as u32 - 'あ' as u32;
+    match c {
+        'đ' => 'd',
+        'ı' => 'i',
+        'ł' => 'l',
+        'ø' => 'o',
+        'ァ'..='ヶ' | 'ヽ' | 'ヾ' => char::from_u32(c as u32 - KANA_DISTANCE).unwrap_or(c),
+        _ => c,
+    }
 }
 
 /// What the commonest characters fold to: ASCII, kana, Han and Hangul that NFKC leaves alone.
@@ -310,7 +331,7 @@ impl Folded {
                 self.sources.push(source);
             }
             Class::Word | Class::Run => {
-                self.chars.push(c);
+                self.chars.push(base_letter(c));
                 self.sources.push(source);
             }
         }
@@ -333,6 +354,8 @@ fn is_ignored(c: char) -> bool {
 fn class(c: char) -> Class {
     match c {
         'a'..='z' | '0'..='9' => Class::Word,
+        // The inbox asks for the mentions of a name, and not for every word that begins like it.
+        '@' => Class::Run,
         '\0'..='\u{7F}' => Class::Separator,
         c if is_run(c) => Class::Run,
         c if c.is_alphanumeric() || canonical_combining_class(c) != 0 => Class::Word,
@@ -354,7 +377,8 @@ fn is_run(c: char) -> bool {
         // Han and its extensions.
         | '\u{3400}'..='\u{4DBF}' | '\u{4E00}'..='\u{9FFF}' | '\u{F900}'..='\u{FAFF}'
         | '\u{20000}'..='\u{323AF}'
-        // Pictographs.
-        | '\u{2600}'..='\u{27BF}' | '\u{1F1E6}'..='\u{1F1FF}' | '\u{1F300}'..='\u{1FAFF}'
+        // Arrows, shapes and pictographs.
+        | '©' | '®' | '〰' | '〽' | '\u{2190}'..='\u{21FF}' | '\u{2300}'..='\u{2BFF}'
+        | '\u{1F000}'..='\u{1FAFF}'
     )
 }

@@ -22,6 +22,7 @@ mod m0015_files;
 mod m0016_spared;
 mod m0017_late_and_unsent;
 mod m0018_arrivals;
+mod m0019_word_starts;
 
 use kukuri_ports::StoreError;
 use rusqlite::Connection;
@@ -32,7 +33,7 @@ use crate::error::sqlite_error;
 /// Marks the file as ours in its header ("kuku"), see `PRAGMA application_id`.
 const APPLICATION_ID: i64 = 0x6b75_6b75;
 
-fn all() -> [M<'static>; 18] {
+fn all() -> [M<'static>; 19] {
     [
         M::up_with_hook(m0001_events::SQL, |conn| {
             Ok(conn.pragma_update(None, "application_id", APPLICATION_ID)?)
@@ -64,6 +65,7 @@ fn all() -> [M<'static>; 18] {
         M::up(m0016_spared::SQL),
         M::up(m0017_late_and_unsent::SQL),
         M::up(m0018_arrivals::SQL),
+        M::up(m0019_word_starts::SQL),
     ]
 }
 
@@ -118,6 +120,7 @@ pub(crate) fn migrate(conn: &mut Connection) -> Result<(), StoreError> {
 pub(crate) fn missing_in(schema: i64) -> Option<&'static [&'static str]> {
     // The newest first: an older file lacks a longer start of the list.
     const ADDED: &[&str] = &[
+        m0019_word_starts::VIEW,
         m0017_late_and_unsent::TEMPORARY,
         m0016_spared::VIEW,
         m0015_files::EMPTY,
@@ -130,18 +133,19 @@ pub(crate) fn missing_in(schema: i64) -> Option<&'static [&'static str]> {
         m0007_edits::EMPTY,
     ];
     let missing = match schema {
+        19 => 0,
         // Only a running node reads the arrival numbers of schema 18.
-        17 | 18 => 0,
-        16 => 1,
-        15 => 2,
-        14 => 3,
-        13 => 4,
-        12 => 5,
-        10 | 11 => 6,
-        9 => 7,
-        8 => 8,
-        7 => 9,
-        6 => 10,
+        17 | 18 => 1,
+        16 => 2,
+        15 => 3,
+        14 => 4,
+        13 => 5,
+        12 => 6,
+        10 | 11 => 7,
+        9 => 8,
+        8 => 9,
+        7 => 10,
+        6 => 11,
         _ => return None,
     };
     Some(&ADDED[..missing])

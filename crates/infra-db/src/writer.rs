@@ -16,7 +16,7 @@ mod events;
 pub(crate) mod file_uses;
 mod full_disk;
 mod groups;
-pub(crate) mod index;
+mod index;
 mod late;
 mod marks;
 pub(crate) mod membership;

@@ -38,28 +38,35 @@ fn index_terms(text: &str) -> Vec<String> {
 #[rstest]
 #[case("", &[])]
 #[case("?! -- ...", &[])]
-#[case("The weave, the Pattern!", &["the", "weave", "pattern"])]
-#[case("v2.10", &["v2", "10"])]
+#[case("The tea, the Pot!", &["t", "th", "the", "te", "tea", "p", "po", "pot"])]
+#[case("v2.10", &["v", "v2", "1", "10"])]
 #[case("猫", &["猫"])]
 #[case("東京都", &["東", "京", "都", "東京", "京都"])]
-#[case("東京tower", &["東", "京", "東京", "tower"])]
-#[case("ＴＯＫＹＯ２", &["tokyo2"])]
-#[case("ﾃﾞｰﾀ", &["デ", "ー", "タ", "デー", "ータ"])]
+#[case("東京go", &["東", "京", "東京", "g", "go"])]
+#[case("ＴＶ２", &["t", "tv", "tv2"])]
+#[case("ﾃﾞｰﾀ", &["で", "ー", "た", "でー", "ーた"])]
 #[case("明日、また", &["明", "日", "明日", "ま", "た", "また"])]
 #[case("中・黒", &["中", "黒"])]
 #[case("안녕 여러", &["안", "녕", "안녕", "여", "러", "여러"])]
-#[case("Straße", &["strasse"])]
-#[case("caf\u{65}\u{301}", &["café"])]
-#[case("हिन्दी", &["हिन्दी"])]
+#[case("Maß", &["m", "ma", "mas", "mass"])]
+#[case("the\u{301}", &["t", "th", "the"])]
+#[case("हिं", &["ह", "हि", "हिं"])]
 #[case("🧶❤️", &["🧶", "❤", "🧶❤"])]
 fn a_text_is_split(#[case] text: &str, #[case] expected: &[&str]) {
     assert_eq!(index_terms(text), expected);
 }
 
 #[rstest]
-// Words are found whole, whatever their case and width.
+// Words are found by their start, whatever their case, width and accents.
 #[case("Hello both", "hello", Some(vec!["Hello"]))]
-#[case("Hello both", "hell", None)]
+#[case("two tickets", "ticket", Some(vec!["ticket"]))]
+#[case("two tickets", "icket", None)]
+#[case("iPhone15を買った", "iphone", Some(vec!["iPhone"]))]
+#[case("un café", "cafe", Some(vec!["café"]))]
+#[case("a cafe", "CAFÉ", Some(vec!["cafe"]))]
+#[case("Łódź, Đà Nẵng", "lodz nang", Some(vec!["Łódź", "Nẵng"]))]
+#[case("internationalisation", "internationalism", None)]
+#[case("Ken, ＠Ken", "@ken", Some(vec!["＠Ken"]))]
 #[case("Hello both", "BOTH hello", Some(vec!["Hello", "both"]))]
 #[case("Hello both", "hello all", None)]
 #[case("ｈｅｌｌｏ", "HELLO", Some(vec!["ｈｅｌｌｏ"]))]
@@ -80,7 +87,9 @@ fn a_text_is_split(#[case] text: &str, #[case] expected: &[&str]) {
 #[case("明日もう一度試します", "一度 明日", Some(vec!["明日", "一度"]))]
 #[case("東京tower", "東京tower", Some(vec!["東京tower"]))]
 #[case("東京TOWERで", "tower", Some(vec!["TOWER"]))]
-#[case("東京tower2", "tower", None)]
+#[case("ラーメン屋", "らーめん", Some(vec!["ラーメン"]))]
+#[case("りんご", "リンゴ", Some(vec!["りんご"]))]
+#[case("top ⭐️⏰🆗", "⭐ ⏰ 🆗", Some(vec!["⭐", "⏰", "🆗"]))]
 #[case("tower東京", "東京tower", None)]
 #[case("ﾃﾞｰﾀを送る", "データ", Some(vec!["ﾃﾞｰﾀ"]))]
 #[case("データ", "ﾃﾞ", Some(vec!["デ"]))]
@@ -107,6 +116,14 @@ fn ranges_count_characters() {
     let query = SearchQuery::parse("京都 tower").expect("a query");
     let ranges = query.find("🧶東京都 TOWER").expect("found");
     assert_eq!(ranges, [2..4, 5..10]);
+}
+
+#[test]
+fn a_long_word_is_indexed_by_its_start() {
+    let indexed = index_terms(&"a".repeat(1_000));
+    assert_eq!(indexed.len(), 12);
+    let query = SearchQuery::parse(&"a".repeat(99)).expect("a query");
+    assert_eq!(query.terms(), indexed[11..]);
 }
 
 #[test]
@@ -141,6 +158,8 @@ fn texts() -> impl Strategy<Value = String> {
         Just("\u{200d}"),
         Just("1"),
         Just("_"),
+        Just("@"),
+        Just("to"),
         Just("🧶"),
         Just("\u{1100}\u{1161}"),
         Just("ﬁ"),
@@ -159,13 +178,12 @@ fn every_character_is_folded_as_unicode_says() {
         let text = format!("{c}");
         let folded = caseless::default_case_fold_str(&text.nfkc().collect::<String>());
         let folded: String = folded.nfkc().collect();
-        for term in index_terms(&text) {
-            assert!(
-                folded.contains(&term),
-                "U+{:04X}: {term:?} of {folded:?}",
-                c as u32
-            );
-        }
+        assert_eq!(
+            index_terms(&text),
+            index_terms(&folded),
+            "U+{:04X}",
+            c as u32
+        );
         if let Ok(query) = SearchQuery::parse(&folded) {
             assert!(
                 query.find(&text).is_some(),

@@ -3,16 +3,10 @@
 //! Owns its SQL, which never changes again, and reads what was stored before. It notes that by the
 //! writer's own statements. A later schema that changes their tables needs a copy of today's statements here.
 
-use std::borrow::Cow;
-
-use kukuri_domain::{SignedEvent, TopicId, event::is_post};
 use rusqlite::Connection;
 
 use super::earlier::EarlierEvents;
-use crate::{
-    files::has_file_tag,
-    writer::{file_uses, index, reading},
-};
+use crate::{files::has_file_tag, writer::file_uses};
 
 /// The tables and their indexes, where `$kind` and `$schema` say whose they are.
 macro_rules! files {
@@ -128,26 +122,13 @@ pub(super) const EMPTY: &str = files!("TEMP TABLE", "temp");
 /// Photos, and whatever may name a file.
 const EARLIER: &str = concat!("e.kind = 1063 OR ", has_file_tag!());
 
-/// Notes what was stored before.
+/// Notes what was stored before. Schema 19 gives the names of these files to the search index.
 pub(super) fn note_earlier(conn: &Connection) -> rusqlite::Result<()> {
     let mut earlier = EarlierEvents::such_that(EARLIER, conn);
     while let Some(events) = earlier.page()? {
         for (topic, event) in &events {
             file_uses::insert(conn, *topic, event)?;
         }
-        for of_topic in events.chunk_by(|a, b| a.0 == b.0) {
-            let posts = of_topic.iter().map(|(_, event)| event);
-            let posts = posts.filter(|event| is_post(event.kind()) && !event.files().is_empty());
-            index_anew(conn, of_topic[0].0, &Vec::from_iter(posts))?;
-        }
-    }
-    Ok(())
-}
-
-/// Returns posts from the search index to its queue. Earlier programs indexed their texts as they are.
-fn index_anew(conn: &Connection, topic: TopicId, posts: &[&SignedEvent]) -> rusqlite::Result<()> {
-    for id in index::remove(conn, topic, posts, |post| Cow::Borrowed(post.content()))? {
-        reading::enqueue(conn, topic, id)?;
     }
     Ok(())
 }

@@ -5,7 +5,6 @@
 //! writer calls it when it is idle, and a batch is small.
 
 use std::{
-    borrow::Cow,
     collections::{BTreeMap, HashSet},
     ops::Range,
     panic::resume_unwind,
@@ -191,14 +190,12 @@ const UNINDEX: &str = "
 const FORGET_PLACES: &str =
     "DELETE FROM indexed WHERE place IN (SELECT wanted.value FROM json_each(?1) wanted)";
 
-/// Takes events out of the index, which has to be told the `text` that it was given for each. Returns
-/// those that it had.
-pub(crate) fn remove(
+/// Takes events out of the index, which has to be told the terms that it was given for each.
+pub(super) fn remove(
     conn: &Connection,
     topic: TopicId,
     events: &[&SignedEvent],
-    text: impl Fn(&SignedEvent) -> Cow<'_, str>,
-) -> rusqlite::Result<Vec<EventId>> {
+) -> rusqlite::Result<()> {
     let wanted = events.iter().map(|event| {
         let place = terms::place(&event.order());
         let id = event.id();
@@ -216,14 +213,15 @@ pub(crate) fn remove(
         }
     }
     let documents = found.iter().map(|(place, event)| {
-        let document = terms::document_to_delete(&topic, event.kind(), &text(event));
+        let text = indexed_text(event.content(), &event.files());
+        let document = terms::document_to_delete(&topic, event.kind(), &text);
         serde_json::json!([place, document])
     });
     let documents: serde_json::Value = documents.collect();
     let places: serde_json::Value = found.keys().copied().collect();
     sql::execute(conn, UNINDEX, [documents.to_string()])?;
     sql::execute(conn, FORGET_PLACES, [places.to_string()])?;
-    Ok(found.values().map(|event| event.id()).collect())
+    Ok(())
 }
 
 #[cfg(test)]

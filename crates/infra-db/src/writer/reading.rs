@@ -7,7 +7,7 @@
 use std::collections::BTreeMap;
 
 use kukuri_domain::{
-    Attachment, AuthorId, EventId, EventOrder, TopicId,
+    Attachment, AuthorId, EventOrder, TopicId,
     entry::Hlc,
     event::{Meaning, has_words, is_post},
 };
@@ -195,11 +195,6 @@ fn insert_author_posts(conn: &Connection, posts: &[&&Candidate<'_>]) -> rusqlite
 }
 
 const INSERT_UNINDEXED: &str = "INSERT OR FAIL INTO unindexed (topic, id) VALUES (?1, ?2)";
-
-/// Puts one post into the queue of the search index.
-pub(crate) fn enqueue(conn: &Connection, topic: TopicId, id: EventId) -> rusqlite::Result<()> {
-    sql::execute(conn, INSERT_UNINDEXED, [topic.0, id.0]).map(drop)
-}
 
 fn insert_unindexed(conn: &Connection, fresh: &[&Candidate<'_>]) -> rusqlite::Result<()> {
     let mut insert = conn.prepare_cached(INSERT_UNINDEXED)?;

@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 
 use kukuri_domain::{
     EventId, SignedEvent, TopicId,
-    event::{Meaning, has_words, indexed_text, is_post},
+    event::{Meaning, has_words, is_post},
 };
 use rusqlite::{Connection, Params, params};
 
@@ -207,10 +207,7 @@ impl Removal<'_> {
 
     fn unindex(&self) -> rusqlite::Result<()> {
         let indexed = Vec::from_iter(self.events.iter().filter(|event| has_words(event.kind())));
-        let removed = index::remove(self.conn, self.topic, &indexed, |event| {
-            indexed_text(event.content(), &event.files())
-        });
-        removed.map(drop)
+        index::remove(self.conn, self.topic, &indexed)
     }
 
     fn forget_answers(&self) -> rusqlite::Result<()> {

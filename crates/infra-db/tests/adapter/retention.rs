@@ -20,7 +20,7 @@ const CEILING: u64 = 100_000;
 fn posts(n: u64) -> Vec<VerifiedEvent> {
     let at = |i| UnixMs(NOW.0 - (n - i) * 3_600_000);
     (0..n)
-        .map(|i| contract::event(i % 3, &format!("word{i} 東京"), at(i)))
+        .map(|i| contract::event(i % 3, &format!("word{i}x 東京"), at(i)))
         .collect()
 }
 
@@ -105,7 +105,7 @@ async fn nothing_is_left_of_what_went() {
     }
     let found = "SELECT COUNT(*) FROM terms WHERE terms MATCH '\"東京\"'";
     assert_eq!(number(&path, found), left);
-    for gone in ["word3", "corrected", "\u{e001}"] {
+    for gone in ["word3x", "corrected", "\u{e001}"] {
         let sql = format!("SELECT COUNT(*) FROM terms WHERE terms MATCH '\"{gone}\"'");
         assert_eq!(number(&path, &sql), 0, "{gone}");
     }
@@ -175,7 +175,7 @@ async fn another_topic_keeps_what_it_holds() {
         few.len()
     );
     assert_eq!(db.missing(TOPIC, ids.clone()).await.expect("missing"), ids);
-    let found = crate::search::found(&db, &[TOPIC, other], "word3").await;
+    let found = crate::search::found(&db, &[TOPIC, other], "word3x").await;
     assert_eq!(found.len(), 1, "in the other topic only");
 }
 

@@ -2,7 +2,7 @@
 //! when that does not work.
 //!
 //! `fixtures/schema-N.db` was made by the program whose schema was N, with the same content in
-//! each; those of schemas 12 to 17 are the one before after that migration. To add a schema, check
+//! each; those of schemas 12 to 18 are the one before after that migration. To add a schema, check
 //! in a file of the one before it.
 
 use std::{
@@ -32,7 +32,7 @@ const CONVERSATION: TopicId = TopicId([4; 32]);
 const EDITS: TopicId = TopicId([5; 32]);
 
 /// The newest schema, of which there is no fixture.
-const KNOWN: i64 = 18;
+const KNOWN: i64 = 19;
 
 fn fixture_of(schema: i64) -> PathBuf {
     let fixtures = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/fixtures");
@@ -168,6 +168,10 @@ async fn what_the_fixtures_hold(db: &Database) {
         stored.event.verify().expect("not a byte was changed");
     }
     assert_eq!(found(db, &[TOPIC], "東京tower").await.len(), 1);
+    // No earlier index has these terms.
+    assert_eq!(found(db, &[TOPIC], "weav patt").await.len(), 1);
+    assert_eq!(found(db, &[TOPIC], "猫ガイル").await.len(), 1);
+    assert_eq!(found(db, &[TOPIC], "@hello").await, []);
     assert_eq!(found(db, &[TOPIC, other], "HELLO").await.len(), 2);
 
     let summary = db.summary(TOPIC, author).await.expect("summary");

@@ -19,7 +19,7 @@ use crate::{
     views::InboxItemView,
 };
 
-/// Page size and page limit of the search for mentions. It is bounded because a name may be a common word.
+/// Page size and page limit of the search for mentions. It is bounded because many names may begin like this one.
 const MENTIONS_PAGE: u32 = 100;
 const MENTION_PAGES_MAX: u32 = 20;
 
@@ -93,8 +93,9 @@ impl Stored {
             is_named && found.stored.event.author() != own.pubkey
         };
         let mut items: Vec<InboxItem> = Vec::new();
-        for words in [&name, &key] {
-            // A name may contain no searchable word.
+        let at_name = (!name.is_empty()).then(|| format!("@{name}"));
+        for words in at_name.iter().chain([&key]) {
+            // A name from elsewhere may be longer than a query.
             let Ok(words) = SearchQuery::parse(words) else {
                 continue;
             };

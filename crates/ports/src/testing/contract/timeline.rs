@@ -209,12 +209,17 @@ async fn words_of_every_script_are_found(store: &impl EventStore) {
         "ＦＵＬＬ ｗｉｄｔｈ ﾃﾞｰﾀ",
         "東の京都",
         "\"quoted\" AND (odd) -not* : ^it",
+        "@Ken café ラーメン⭐",
     ];
     let posts: Vec<_> = (0..).zip(texts).map(|(i, text)| post(1, text, i)).collect();
     put(store, TOPIC, &posts, Origin::Local).await;
     for (query, expected) in [
         ("Weave", &[0][..]),
-        ("weav", &[]),
+        ("weav", &[0]),
+        ("eave", &[]),
+        ("cafe らーめん ⭐", &[8]),
+        ("@ken", &[8]),
+        ("@weave", &[]),
         ("strands eight", &[0]),
         ("strands nine", &[]),
         ("明日", &[1]),
