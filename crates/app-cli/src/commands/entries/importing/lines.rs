@@ -160,7 +160,9 @@ pub(super) fn read(
         }
         return reading.done(name);
     }
-    let mut lines = input::Lines::new(bytes.as_slice().chain(from), LINE_BYTES_MAX);
+    // After its end, a terminal would wait for another one.
+    let rest = from.take(if bytes.is_empty() { u64::MAX } else { 0 });
+    let mut lines = input::Lines::new(bytes.as_slice().chain(rest), LINE_BYTES_MAX);
     while let Some(line) = lines.read_next().map_err(unread)? {
         let place = say!("line {n}", "{n} 行目", n = line.number);
         if line.is_cut {
