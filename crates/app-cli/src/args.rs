@@ -615,10 +615,10 @@ pub enum Command {
         overwrite: bool,
     },
     #[command(about = pick(
-        "Show the configuration and the path of its file",
-        "設定の内容と、設定ファイルの場所を表示する",
+        "Show and change the configuration",
+        "設定を表示する、変更する",
     ))]
-    #[command(subcommand, after_help = CONFIG_EXAMPLES)]
+    #[command(subcommand, after_help = config::CONFIG_EXAMPLES)]
     Config(ConfigCommand),
     #[command(about = pick("Print the completions of a shell", "シェルの補完を出力する"))]
     #[command(after_help = COMPLETIONS_EXAMPLES)]
@@ -697,28 +697,6 @@ pub struct PostArgs {
     ))]
     #[arg(long, value_name = "SECS")]
     pub wait: Option<u64>,
-}
-
-/// `kukuri config`
-#[derive(Debug, Subcommand)]
-pub enum ConfigCommand {
-    #[command(about = pick(
-        "Show every key with its value and the place that sets it",
-        "すべてのキーの値と、設定元を表示する",
-    ))]
-    Show {
-        #[arg(help = pick(
-            "Show every key with its meaning and default, in the form of a config.toml",
-            "すべてのキーの意味と既定値を config.toml の形で表示する",
-        ))]
-        #[arg(long)]
-        default: bool,
-    },
-    #[command(about = pick(
-        "Show the path of the configuration file, even if there is none yet",
-        "設定ファイルの場所を表示する。ファイルがまだなくてもよい",
-    ))]
-    Path,
 }
 
 fn socket_address(text: &str) -> Result<SocketAddr, &'static str> {
@@ -975,21 +953,6 @@ const DOCTOR_EXAMPLES: AfterHelp = AfterHelp(&[
     ]),
 ]);
 
-#[cfg(unix)]
-const CONFIG_EXAMPLES: AfterHelp = AfterHelp(&[Examples(&[
-    "kukuri config show",
-    "kukuri config path",
-    "mkdir -p \"$(dirname \"$(kukuri config path)\")\"",
-    "kukuri config show --default > \"$(kukuri config path)\"",
-])]);
-
-#[cfg(windows)]
-const CONFIG_EXAMPLES: AfterHelp = AfterHelp(&[Examples(&[
-    "kukuri config show",
-    "kukuri config path",
-    "notepad (kukuri config path)",
-])]);
-
 #[cfg(windows)]
 const COMPLETIONS_EXAMPLES: AfterHelp = AfterHelp(&[Examples(&[
     "kukuri completions powershell | Out-String | Invoke-Expression",
@@ -1050,6 +1013,7 @@ mod after_help;
 mod backup;
 mod bookmarks;
 mod community;
+mod config;
 mod devices;
 mod entries;
 mod erase;
@@ -1069,6 +1033,7 @@ pub use bookmarks::BookmarkCommand;
 pub use community::{
     FounderArgs, HostArgs, LabelArgs, ModeratorCommand, NewcomersArgs, TopicPageArgs,
 };
+pub use config::ConfigCommand;
 pub use devices::DeviceCommand;
 pub use entries::{DeletionArgs, GetArgs, HistoryArgs, KvCommand, PageArgs, PutArgs, WatchArgs};
 pub use erase::EraseArgs;

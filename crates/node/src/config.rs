@@ -5,6 +5,7 @@
 //! a setting that silently does nothing (no DHT, no peers) looks like a network that is broken.
 
 mod document;
+mod editing;
 mod keys;
 mod settings;
 mod sources;
@@ -17,7 +18,8 @@ use kukuri_application::catalogue::Remedy;
 use kukuri_domain::encoding::NotText;
 use thiserror::Error;
 
-pub use document::{KeyView, default_document, shown};
+pub use document::{KeyView, default_document, shown, shown_key};
+pub use editing::{Edit, parse_item, plain_text};
 pub use keys::{KEYS, Key, Kind};
 pub use settings::{
     ChosenStore, DhtSettings, DiscoverySettings, KeyringSettings, KeyringStore, LogFormat,
@@ -25,6 +27,7 @@ pub use settings::{
     WebSettings,
 };
 pub use sources::{ENV_PREFIX, RESERVED_VARIABLES};
+pub use toml_edit::Item;
 pub use values::parse_address;
 
 use settings::Reader;
@@ -117,9 +120,18 @@ pub fn load(sources: &ConfigSources) -> Result<Settings, ConfigError> {
 
 /// The values of all keys that are set somewhere.
 fn merged(sources: &ConfigSources) -> Result<BTreeMap<String, ::config::Value>, ConfigError> {
+    let file = sources.file.as_deref().map(Entries::of_file).transpose()?;
+    merged_onto(file, sources)
+}
+
+/// The same with these entries in place of the file's.
+fn merged_onto(
+    file: Option<Entries>,
+    sources: &ConfigSources,
+) -> Result<BTreeMap<String, ::config::Value>, ConfigError> {
     let mut builder = Config::builder();
-    if let Some(file) = &sources.file {
-        builder = builder.add_source(Entries::of_file(file)?);
+    if let Some(file) = file {
+        builder = builder.add_source(file);
     }
     let merged = builder
         .add_source(Entries::of_aliases(&sources.variables))

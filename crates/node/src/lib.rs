@@ -14,6 +14,7 @@ pub mod lock;
 pub mod logs;
 pub mod node;
 pub mod platform;
+pub mod replacement;
 pub mod watch;
 
 pub use config::{ConfigError, Settings};

@@ -16,11 +16,12 @@ use kukuri_application::{
 use kukuri_bridge::AppError;
 use kukuri_node::{
     Failure, Home,
-    config::{self, ConfigSources, NetworkMode},
+    config::{self, ConfigSources, Edit, NetworkMode},
     home::is_full,
+    replacement::Replacement,
 };
 use serde::{Deserialize, Serialize};
-use toml_edit::{Array, DocumentMut, InlineTable, Item, Table, TableLike, value};
+use toml_edit::{Array, Item, value};
 
 /// The text as large as the design has it, in percent.
 pub const TEXT_SIZE: u16 = 100;
@@ -149,7 +150,7 @@ impl WindowSettings {
     /// [`AppError`] with `read_only` or `disk_full`; then the old ones are kept.
     pub fn write(&self, home: &Home) -> Result<(), AppError> {
         let text = serde_json::to_string_pretty(self).expect("settings have a JSON form");
-        Part::write(file_of(home), &text)?.take_place()
+        Ok(Replacement::write(&file_of(home), &text)?.commit()?)
     }
 }
 
@@ -333,12 +334,13 @@ pub fn change(
         .into_iter()
         .filter_map(|(key, item)| Some((key, item?)));
     // Both are written and the configuration is accepted before the first takes its place.
-    let config = with_keys(home, flags, keys)?;
+    let config = prepare(home, flags, keys)?;
     if changed != *window {
         changed.write(home)?;
         *window = changed;
     }
-    config.map_or(Ok(()), Part::take_place)
+    config.commit()?;
+    Ok(())
 }
 
 fn list(values: Vec<String>) -> Item {
@@ -354,114 +356,18 @@ pub fn set_keys<'a>(
     flags: &[String],
     keys: impl IntoIterator<Item = (&'a str, Item)>,
 ) -> Result<(), AppError> {
-    with_keys(home, flags, keys)?.map_or(Ok(()), Part::take_place)
+    prepare(home, flags, keys)?.commit()?;
+    Ok(())
 }
 
-/// The configuration file with these keys, beside it and accepted; `None` if it says so already.
-fn with_keys<'a>(
+/// The checked change of these keys.
+fn prepare<'a>(
     home: &Home,
     flags: &[String],
     keys: impl IntoIterator<Item = (&'a str, Item)>,
-) -> Result<Option<Part>, AppError> {
-    let path = home.config_file();
-    let text = match fs::read_to_string(&path) {
-        Ok(text) => text,
-        Err(error) if error.kind() == io::ErrorKind::NotFound => String::new(),
-        Err(error) => return Err(not_written(&path, &error)),
-    };
-    let mut document: DocumentMut = text.parse().map_err(|error| {
-        let cause = format!("{}: {error}", path.display());
-        AppError::of(FileProblem::ConfigUnreadable { cause })
-    })?;
-    for (key, item) in keys {
-        set(&mut document, key, item);
-    }
-    let after = document.to_string();
-    if after == text {
-        return Ok(None);
-    }
-    let part = Part::write(path, &after)?;
-    let sources = ConfigSources::of_process(&part.beside, flags.to_vec());
-    config::load(&sources).map_err(Failure::from)?;
-    Ok(Some(part))
-}
-
-/// Puts a value in the place of the old one, whose comments stay.
-fn set(document: &mut DocumentMut, key: &str, item: Item) {
-    let mut names: Vec<&str> = key.split('.').collect();
-    let Some(last) = names.pop() else { return };
-    let mut table: &mut dyn TableLike = document.as_table_mut();
-    let mut is_inline = false;
-    for name in names {
-        let inner = table.entry(name).or_insert_with(|| empty_table(is_inline));
-        if !inner.is_table_like() {
-            *inner = empty_table(is_inline);
-        }
-        is_inline = inner.is_inline_table();
-        table = inner.as_table_like_mut().expect("it was made one");
-    }
-    if item.is_none() {
-        table.remove(last);
-        return;
-    }
-    let Some(old) = table.get_mut(last) else {
-        table.insert(last, item);
-        return;
-    };
-    let decor = old.as_value().map(|old| old.decor().clone());
-    *old = item;
-    if let (Some(decor), Some(new)) = (decor, old.as_value_mut()) {
-        *new.decor_mut() = decor;
-    }
-}
-
-/// A table that is written only where it has keys of its own; within braces it has to be in braces.
-fn empty_table(is_inline: bool) -> Item {
-    if is_inline {
-        return value(InlineTable::new());
-    }
-    let mut table = Table::new();
-    table.set_implicit(true);
-    Item::Table(table)
-}
-
-/// What a file is to say, written beside it until it takes its place. Removed if it never does.
-#[derive(Debug)]
-struct Part {
-    beside: PathBuf,
-    path: PathBuf,
-}
-
-impl Part {
-    fn write(path: PathBuf, text: &str) -> Result<Self, AppError> {
-        let beside = path.with_added_extension("part");
-        let part = Self { beside, path };
-        let write = || {
-            if let Some(folder) = part.path.parent() {
-                fs::create_dir_all(folder)?;
-            }
-            fs::write(&part.beside, text)
-        };
-        write().map_err(|error| not_written(&part.path, &error))?;
-        Ok(part)
-    }
-
-    fn take_place(self) -> Result<(), AppError> {
-        fs::rename(&self.beside, &self.path).map_err(|error| not_written(&self.path, &error))
-    }
-}
-
-impl Drop for Part {
-    fn drop(&mut self) {
-        match fs::remove_file(&self.beside) {
-            Ok(()) => {}
-            Err(error) if error.kind() == io::ErrorKind::NotFound => {}
-            Err(error) => {
-                let path = self.beside.display();
-                tracing::debug!(%error, %path, "an unfinished file was left");
-            }
-        }
-    }
+) -> Result<Edit, Failure> {
+    let sources = ConfigSources::of_process(&home.config_file(), flags.to_vec());
+    Edit::prepare(&sources, &Vec::from_iter(keys))
 }
 
 /// The error about a file that could not be written.

@@ -10,6 +10,7 @@ mod backup;
 mod codes;
 mod commands;
 mod community;
+mod config;
 mod conversation;
 mod demo;
 mod devices;

@@ -132,6 +132,9 @@ const COMMANDS: &[(First, &str)] = &[
     (Keeps, "doctor"),
     (Keeps, "config show"),
     (Keeps, "config path"),
+    (Keeps, "config set files.fetch all"),
+    (Keeps, "config get files.fetch"),
+    (Keeps, "config unset files.fetch"),
     (Keeps, "identity show"),
     (Keeps, "identity name mika"),
     (

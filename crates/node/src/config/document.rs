@@ -8,7 +8,7 @@ use serde::Serialize;
 
 use super::{
     ConfigError, ConfigSources, KEYS, load, merged,
-    sources::{of_variable, origin_of},
+    sources::{known, of_variable, origin_of},
 };
 
 /// One key as it stands.
@@ -53,6 +53,16 @@ pub fn shown(sources: &ConfigSources) -> Result<Vec<KeyView>, ConfigError> {
             },
         })
         .collect())
+}
+
+/// One key as it stands. `origin` says where its name was given.
+///
+/// # Errors
+/// As [`shown`], and if there is no such key.
+pub fn shown_key(sources: &ConfigSources, key: &str, origin: &str) -> Result<KeyView, ConfigError> {
+    let key = known(key.to_owned(), origin)?;
+    let view = shown(sources)?.into_iter().find(|view| view.key == key);
+    Ok(view.expect("every key is shown"))
 }
 
 /// A `config.toml` that says of every key what it means and what its default is. All of it stands

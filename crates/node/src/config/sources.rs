@@ -53,18 +53,12 @@ pub(super) struct Entries(Map<String, Value>);
 impl Entries {
     /// The keys of a file, which need not exist.
     pub(super) fn of_file(path: &Path) -> Result<Self, ConfigError> {
-        let name = path.display().to_string();
-        let bytes = match fs::read(path) {
-            Ok(bytes) => bytes,
-            // The first write into the folder reports what is wrong with it.
-            Err(_) if !path.is_file() => return Ok(Self(Map::new())),
-            Err(error) => return Err(ConfigError::File(format!("{name}: {error}"))),
-        };
-        let text = text_of(&bytes).map_err(|why| ConfigError::Encoding {
-            path: name.clone(),
-            why,
-        })?;
-        let parsed = FileFormat::Toml.parse(Some(&name), &with_plain_line_ends(text));
+        Self::of_text(&path.display().to_string(), &read_text(path)?)
+    }
+
+    /// The keys of a text, as if the file `name` held it.
+    pub(super) fn of_text(name: &str, text: &str) -> Result<Self, ConfigError> {
+        let parsed = FileFormat::Toml.parse(Some(&name.to_owned()), &with_plain_line_ends(text));
         match parsed {
             Ok(entries) => Ok(Self(entries)),
             Err(error) => Err(ConfigError::File(format!("{error} in {name}"))),
@@ -122,8 +116,27 @@ impl Source for Entries {
     }
 }
 
+/// The text of the file without its byte-order mark; empty if there is no file.
+pub(super) fn read_text(path: &Path) -> Result<String, ConfigError> {
+    let name = path.display().to_string();
+    let bytes = match fs::read(path) {
+        Ok(bytes) => bytes,
+        // The first write into the folder reports what is wrong with it.
+        Err(_) if !path.is_file() => return Ok(String::new()),
+        Err(error) => return Err(ConfigError::File(format!("{name}: {error}"))),
+    };
+    let text = text_of(&bytes).map_err(|why| ConfigError::Encoding { path: name, why })?;
+    Ok(text.to_owned())
+}
+
+/// The items of a list that is given as text.
+pub(super) fn split_list(text: &str) -> impl Iterator<Item = &str> {
+    let items = text.split(',').map(str::trim);
+    items.filter(|item| !item.is_empty())
+}
+
 /// The crate reads a key as a path expression, so only names from the table may reach it.
-fn known(key: String, origin: &str) -> Result<&'static str, ConfigError> {
+pub(super) fn known(key: String, origin: &str) -> Result<&'static str, ConfigError> {
     match keys::KEYS.iter().find(|known| known.name == key) {
         Some(known) => Ok(known.name),
         None => Err(ConfigError::UnknownKey {
@@ -138,9 +151,7 @@ fn value(key: &str, text: &str, origin: &str) -> Value {
     let origin = origin.to_owned();
     let kind = match keys::kind_of(key) {
         Some(Kind::List) => ValueKind::Array(
-            text.split(',')
-                .map(str::trim)
-                .filter(|item| !item.is_empty())
+            split_list(text)
                 .map(|item| Value::new(Some(&origin), item))
                 .collect(),
         ),

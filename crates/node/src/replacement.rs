@@ -1,0 +1,85 @@
+//! Replaces a small file in one step.
+//!
+//! Must never leave half a file, nor take a file from those who could read it.
+
+use std::{
+    fs::{self, File, Metadata},
+    io::{self, Write as _},
+    path::{Path, PathBuf},
+};
+
+use crate::{Failure, failure::not_written};
+
+/// The new text of a file, written beside it. It is removed unless it is committed.
+#[derive(Debug)]
+pub struct Replacement {
+    beside: PathBuf,
+    path: PathBuf,
+}
+
+impl Replacement {
+    /// Writes the text beside `path`, or beside the file to which it links.
+    ///
+    /// # Errors
+    /// [`Failure`] with `read_only` or `disk_full`.
+    pub fn write(path: &Path, text: &str) -> Result<Self, Failure> {
+        // A file that does not exist yet is no link.
+        let path = fs::canonicalize(path).unwrap_or_else(|_| path.to_owned());
+        let beside = path.with_added_extension("part");
+        let replacement = Self { beside, path };
+        let written = replacement.write_beside(text);
+        written.map_err(|error| not_written(&replacement.path, &error))?;
+        Ok(replacement)
+    }
+
+    /// Puts the text in the file's place.
+    ///
+    /// # Errors
+    /// As [`Self::write`]; the file then stays as it was.
+    pub fn commit(self) -> Result<(), Failure> {
+        fs::rename(&self.beside, &self.path).map_err(|error| not_written(&self.path, &error))
+    }
+
+    fn write_beside(&self, text: &str) -> io::Result<()> {
+        if let Some(folder) = self.path.parent() {
+            fs::create_dir_all(folder)?;
+        }
+        // Root may write into the folder of a service, where a leftover could be a link. If it
+        // cannot be removed, `create_new` says so.
+        let _ = fs::remove_file(&self.beside);
+        let mut file = File::create_new(&self.beside)?;
+        file.write_all(text.as_bytes())?;
+        if let Ok(old) = fs::metadata(&self.path) {
+            copy_access(&old, &file);
+        }
+        file.sync_all()
+    }
+}
+
+impl Drop for Replacement {
+    fn drop(&mut self) {
+        match fs::remove_file(&self.beside) {
+            Ok(()) => {}
+            Err(error) if error.kind() == io::ErrorKind::NotFound => {}
+            Err(error) => {
+                let path = self.beside.display();
+                tracing::debug!(%error, %path, "an unfinished file was left");
+            }
+        }
+    }
+}
+
+/// Gives the new file the owner and the mode of the old one, so that a service can still read what
+/// root has changed.
+#[cfg(unix)]
+fn copy_access(old: &Metadata, new: &File) {
+    use std::os::unix::fs::{MetadataExt as _, fchown};
+
+    // Only root may give a file away, and some file systems have neither owners nor modes.
+    let _ = fchown(new, Some(old.uid()), Some(old.gid()));
+    let _ = new.set_permissions(old.permissions());
+}
+
+/// The new file inherits its access from the folder, as the old one did.
+#[cfg(windows)]
+fn copy_access(_: &Metadata, _: &File) {}
