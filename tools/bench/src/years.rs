@@ -139,7 +139,7 @@ impl Family {
         Ok(family)
     }
 
-    /// The member is away meanwhile, since gossip takes only a hundred posts of one author in a second.
+    /// The member is away meanwhile, so that its catching up can be measured.
     async fn fill(&mut self, photos: usize) -> anyhow::Result<()> {
         self.member.stop().await?;
         let began = Instant::now();

@@ -26,6 +26,8 @@ export function whyOf(
   const words = t.entries;
   const by = personOf(winner.author, own, t);
   const isDeletion = isDeleted(winner);
+  // The writer's node deletes an expired value by itself, and repeats its end.
+  if (isDeletion && winner.expires_at !== null) return ended(winner, t, language);
   if (next === undefined) return [...ended(winner, t, language), firstAlone(winner, by, t)];
   const said: string[] = [...ended(winner, t, language)];
   if (isDeletion) said.push(words.deletes(by));
@@ -57,7 +59,7 @@ const isDeleted = ({ value, value_base64 }: EntryView) =>
   value === undefined && value_base64 === undefined;
 
 function ended(write: EntryView, t: Text, language: Language): string[] {
-  if (write.outcome !== "deleted" || isDeleted(write) || write.expires_at === null) return [];
+  if (write.outcome !== "deleted" || write.expires_at === null) return [];
   return [t.entries.hasExpired(moment(Date.parse(write.expires_at), language))];
 }
 
