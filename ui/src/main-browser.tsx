@@ -22,7 +22,7 @@ import { install, lookForNewVersion } from "./stores/browser/worker";
 import { flushDeletions } from "./stores/writing/deletions";
 import { saveDrafts } from "./stores/writing/drafts";
 import { useLink } from "./stores/app/link";
-import { isOutboxKey, readOutbox } from "./stores/writing/outbox";
+import { isOutboxKey, readChanges, readOutbox } from "./stores/writing/outbox";
 import { sendOutbox } from "./stores/writing/sending";
 import { useSettings } from "./stores/app/settings";
 
@@ -81,8 +81,9 @@ async function begin(): Promise<void> {
   // Another tab may have queued or sent a message. A hidden tab leaves the uploads to that one.
   window.addEventListener("storage", ({ key }) => {
     if (!isOutboxKey(key)) return;
-    if (document.hidden) readOutbox();
-    else sendOutbox();
+    if (!document.hidden) return sendOutbox();
+    readOutbox();
+    readChanges();
   });
   document.addEventListener("visibilitychange", () => {
     if (document.hidden) {
@@ -99,6 +100,8 @@ async function begin(): Promise<void> {
   keepPosts();
   setTimeout(() => {
     if (!isTunnel) install();
+    // Otherwise a browser that is short of room may drop the outbox. Its refusal changes nothing here.
+    (navigator.storage as Partial<StorageManager> | undefined)?.persist?.().catch(() => undefined);
     keepSubscription();
     void makeOffers();
   }, INSTALL_AFTER_MS);

@@ -2,28 +2,37 @@
 
 export type Paced = { (): void; cancel: () => void };
 
-/** Runs `work` at most once in `everyMs`, and once more after the last call. */
-export function paced(everyMs: number, work: () => void): Paced {
-  let timer: ReturnType<typeof setTimeout> | null = null;
+/**
+ * Runs `work` at most once in `everyMs`, and once more after the last call. If it returns a promise, the next
+ * run also waits for that, so that a slow line does not fill up with the same question.
+ */
+export function paced(everyMs: number, work: () => unknown): Paced {
+  let turn: { timer?: ReturnType<typeof setTimeout>; waits: number } | null = null;
   let isWanted = false;
-  const end = () => {
-    timer = null;
-    if (!isWanted) return;
-    isWanted = false;
-    run();
-  };
   const run = () => {
-    timer = setTimeout(end, everyMs);
-    work();
+    const own: NonNullable<typeof turn> = (turn = { waits: 1 });
+    const end = () => {
+      own.waits -= 1;
+      if (turn !== own || own.waits > 0) return;
+      turn = null;
+      if (!isWanted) return;
+      isWanted = false;
+      run();
+    };
+    own.timer = setTimeout(end, everyMs);
+    const done = work();
+    if (!(done instanceof Promise)) return;
+    own.waits += 1;
+    void done.finally(end);
   };
   const call = () => {
-    if (timer === null) run();
+    if (turn === null) run();
     else isWanted = true;
   };
   return Object.assign(call, {
     cancel: () => {
-      if (timer !== null) clearTimeout(timer);
-      timer = null;
+      clearTimeout(turn?.timer);
+      turn = null;
       isWanted = false;
     },
   });

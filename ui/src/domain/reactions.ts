@@ -14,6 +14,30 @@ export function shownReaction(content: string): string {
   return bare === "❤" ? "❤️" : cleanName(content);
 }
 
+const looksLike = (content: string) => (one: ReactionView) =>
+  withoutSelectors(shownReaction(one.content)) === withoutSelectors(shownReaction(content));
+
+/** Whether the user has given a reaction that looks like this one. */
+export const hasOwnReaction = (reactions: readonly ReactionView[], content: string): boolean =>
+  reactions.filter(looksLike(content)).some((one) => one.own !== null);
+
+/** The reactions as they will be once the user has given this one, or with a null `id` taken it back. */
+export function withOwnReaction(
+  reactions: ReactionView[],
+  content: string,
+  id: string | null,
+  user: AuthorView,
+): ReactionView[] {
+  if (hasOwnReaction(reactions, content) === (id !== null)) return reactions;
+  // `tallied` adds it to those that look the same.
+  if (id !== null) return [...reactions, { content, count: 1, own: id, by: [user] }];
+  return reactions.flatMap((one) => {
+    if (one.own === null || !looksLike(content)(one)) return [one];
+    const by = (one.by ?? []).filter(({ pubkey }) => pubkey !== user.pubkey);
+    return one.count > 1 ? [{ ...one, count: one.count - 1, own: null, by }] : [];
+  });
+}
+
 /**
  * The content that toggles an emoji on a post: that of a reaction which looks the same, the user's
  * own first. Other programs and earlier releases spell some emoji differently.

@@ -193,12 +193,12 @@ export const forward = (
 export const pins = (topic: TopicId) => call("pin.list", { topic: ref(topic) });
 export const setPin = (topic: TopicId, id: string, is_pinned: boolean) =>
   call("pin.set", { topic: ref(topic), id, is_pinned });
-export const editPost = (topic: TopicId, id: string, text: string) =>
-  call("edit", { topic: ref(topic), id, text });
-export const react = (topic: TopicId, id: string, content: string) =>
-  call("react.toggle", { topic: ref(topic), id, content });
-export const deleteEvent = (topic: TopicId, id: string) =>
-  call("delete", { topic: ref(topic), id });
+export const editPost = (topic: TopicId, id: string, text: string, request?: string) =>
+  call("edit", { topic: ref(topic), id, text }, request);
+export const react = (topic: TopicId, id: string, content: string, request: string) =>
+  call("react.toggle", { topic: ref(topic), id, content }, request);
+export const deleteEvent = (topic: TopicId, id: string, request?: string) =>
+  call("delete", { topic: ref(topic), id }, request);
 export const deleteAtClose = (topic: TopicId, id: string, is_pending: boolean) =>
   call("delete_at_close", { topic: ref(topic), id, is_pending });
 export const search = (query: FindQuery) =>

@@ -16,7 +16,7 @@ export type Args<K extends CommandName> = Calls[K]["args"];
 export type Result<K extends CommandName> = Calls[K]["result"];
 
 export type Transport = {
-  /** With an `id`, a browser asks once, and the caller repeats the request with the same id. */
+  /** By the `id`, a browser's node knows a request that the caller repeats. */
   call: <K extends CommandName>(name: K, args: Args<K>, id?: string) => Promise<Result<K>>;
   /** Calls back with every batch until the window ends or the returned function is called. */
   subscribe: (onBatch: (batch: NewsBatch) => void) => Promise<() => void>;

@@ -1,14 +1,25 @@
-// The connection to the node. A dead socket can look open, so the worker dials anew whenever it has a doubt.
+// The connection to the node. A dead socket can look open, so the worker dials anew when nothing at all
+// arrives. Its patience grows with the round trip: a slow line is no dead one.
 import init, { bind, type Endpoint, publicRelays, type Stream } from "tunnel-module";
 import { fileOf } from "./build";
 import { type Answer, exchange, type Question, whole } from "./http";
 import { Failed, misfit, store, type StoredNode, withNode } from "./stored";
 
-const DIAL_MS = 11_000;
+const DIAL_MS = 30_000;
+/** Once a relay has answered, the node has this long, and three times what the relay took. */
+const NODE_MS = 7000;
+const DIAL_CHECK_MS = 250;
 /** An open page hears from its node every 10 s. After a longer silence the phone has slept, or lost it. */
 export const SILENCE_MS = 15_000;
-/** A replaced connection has this long to show that it can still answer its requests. */
-const DOUBT_MS = 5000;
+/** The bounds of the round trip that the worker reckons with. */
+const ROUND_TRIP_MS_MIN = 1000;
+const ROUND_TRIP_MS_MAX = 4000;
+/** When a request has heard nothing at all for so many round trips, a `hello` tests the connection. */
+const DOUBT_ROUND_TRIPS = 1.5;
+/** The connection is dead if nothing at all arrives within so many round trips after that `hello`. */
+const PROBE_ROUND_TRIPS = 5;
+/** The page waits 180 s for its slowest requests. No stream may be silent for longer. */
+export const CALL_MS = 185_000;
 const RELAYS_MAX = 16;
 const HELLO_BYTES_MAX = 16 * 1024;
 
@@ -24,12 +35,12 @@ let offered: string[] = [];
 /** The connection to this node, which may still be dialling. */
 export const connect = (id: string): Promise<Connection> =>
   withNode(id, (node) => {
-    if (!navigator.onLine) throw new Failed("offline");
+    // It dials whatever `navigator.onLine` says, which is wrong behind some VPNs.
     if (current?.isSilent()) redial();
     return (current ??= new Connection(node));
   });
 
-/** Sends a request. Its stream is closed once nothing has come for `patienceMs`. */
+/** Sends a request. Its stream is closed once nothing at all has arrived for `patienceMs`. */
 export async function ask(id: string, question: Question, patienceMs: number): Promise<OpenAnswer> {
   try {
     return await (await connect(id)).ask(question, patienceMs);
@@ -76,35 +87,27 @@ function withoutFinalDot(relay: string): string[] {
   }
 }
 
-/** Fails with `why()` unless the work is done in time. */
-export function within<T>(ms: number, work: Promise<T>, why: () => Error): Promise<T> {
-  return new Promise((resolve, reject) => {
-    const timer = setTimeout(() => reject(why()), ms);
-    void work.then(resolve, reject).finally(() => clearTimeout(timer));
-  });
-}
-
 /** The connection had ended, for example with the node's restart. */
 class NotSent extends Error {}
 
 class Connection {
   /** Ends once the node has said hello. */
   readonly ready: Promise<void>;
+  isReady = false;
   private endpoint: Endpoint | undefined;
   private heardAt = Date.now();
+  private roundTripMs = ROUND_TRIP_MS_MIN;
   private requests = 0;
+  private isProbing = false;
 
   constructor(private readonly node: StoredNode) {
     connections.add(this);
-    const dialled = this.dial().catch((thrown: unknown) => {
-      throw thrown instanceof Failed ? thrown : this.failure();
-    });
-    this.ready = within(DIAL_MS, dialled, () => this.failure());
+    this.ready = this.dialInTime();
     this.ready.catch(() => this.close());
   }
 
   isSilent(): boolean {
-    return Date.now() - this.heardAt >= SILENCE_MS;
+    return this.isReady && Date.now() - this.heardAt >= SILENCE_MS;
   }
 
   /** Why there is no answer. */
@@ -113,8 +116,15 @@ class Connection {
     return new Failed(this.endpoint?.hasRelay() === false ? "no_relay" : "no_answer");
   }
 
-  ask(question: Question, patienceMs: number): Promise<OpenAnswer> {
-    return this.send(question, patienceMs, this.ready);
+  async ask(question: Question, patienceMs: number): Promise<OpenAnswer> {
+    let doubt: ReturnType<typeof setTimeout> | undefined;
+    const watch = () => {
+      const since = Date.now();
+      const check = () => (this.heardAt > since ? watch() : void this.probe());
+      doubt = setTimeout(check, DOUBT_ROUND_TRIPS * this.roundTripMs);
+    };
+    const answer = this.send(question, patienceMs, this.ready.then(watch));
+    return answer.finally(() => clearTimeout(doubt));
   }
 
   /** Takes no further requests, and closes when the last one has ended. */
@@ -122,7 +132,7 @@ class Connection {
     if (current !== this) return;
     current = undefined;
     this.ready
-      .then(async () => (this.requests === 0 ? this.close() : this.hello(DOUBT_MS)))
+      .then(async () => (this.requests === 0 ? this.close() : this.probe()))
       .catch(() => this.close());
   }
 
@@ -131,6 +141,35 @@ class Connection {
     connections.delete(this);
     this.endpoint?.free();
     this.endpoint = undefined;
+  }
+
+  /** Closes the connection if it is dead, so that the page repeats its requests on a new one. */
+  private async probe(): Promise<void> {
+    if (this.isProbing) return;
+    this.isProbing = true;
+    await this.hello(PROBE_ROUND_TRIPS * this.roundTripMs).catch(() => this.close());
+    this.isProbing = false;
+  }
+
+  private async dialInTime(): Promise<void> {
+    const begun = Date.now();
+    let patienceMs = DIAL_MS;
+    let timer: ReturnType<typeof setInterval> | undefined;
+    const late = new Promise<never>((_, reject) => {
+      timer = setInterval(() => {
+        const elapsedMs = Date.now() - begun;
+        if (this.endpoint?.hasRelay()) patienceMs = Math.min(patienceMs, NODE_MS + 4 * elapsedMs);
+        if (elapsedMs >= patienceMs) reject(this.failure());
+      }, DIAL_CHECK_MS);
+    });
+    try {
+      await Promise.race([this.dial(), late]);
+      this.isReady = true;
+    } catch (thrown) {
+      throw thrown instanceof Failed ? thrown : this.failure();
+    } finally {
+      clearInterval(timer);
+    }
   }
 
   private async dial(): Promise<void> {
@@ -157,6 +196,7 @@ class Connection {
 
   private async hello(patienceMs: number): Promise<Record<string, unknown>> {
     const answer = await this.send({ method: "GET", path: "/api/hello", headers: {} }, patienceMs);
+    this.roundTripMs = Math.min(ROUND_TRIP_MS_MAX, Math.max(ROUND_TRIP_MS_MIN, answer.tookMs));
     const body = await whole(answer, HELLO_BYTES_MAX).finally(answer.close);
     return JSON.parse(await body.text()) as Record<string, unknown>;
   }
@@ -182,13 +222,21 @@ class Connection {
     };
     const watch = () => {
       clearTimeout(watchdog);
-      watchdog = setTimeout(close, patienceMs);
+      const since = Date.now();
+      // The stream may wait behind others.
+      const check = () => {
+        const endAt = Math.min(Math.max(since, this.heardAt) + patienceMs, since + CALL_MS);
+        if (Date.now() >= endAt) close();
+        else watchdog = setTimeout(check, endAt - Date.now());
+      };
+      check();
     };
     this.requests += 1;
     try {
       await after;
       const cookie = await withNode(this.node.id, (node) => node.cookie ?? null);
       const opened = (stream = await this.open());
+      const sentAt = Date.now();
       watch();
       const read = async () => {
         const bytes = await opened.read();
@@ -201,7 +249,7 @@ class Connection {
       const answer = await exchange({ read, write }, { ...question, headers });
       const given = /^[!-:<-~]{1,512}(?=;|$)/.exec(answer.headers.get("set-cookie") ?? "");
       if (given !== null) await this.keep({ cookie: given[0] });
-      return { ...answer, close };
+      return { ...answer, close, tookMs: Date.now() - sentAt };
     } catch (thrown) {
       close();
       throw thrown;

@@ -1,22 +1,21 @@
 // The page's requests, events and pictures, through the tunnel.
-import { ask, connect, type OpenAnswer, SILENCE_MS, within } from "./connection";
+import { ask, CALL_MS, connect, type OpenAnswer, SILENCE_MS } from "./connection";
 import { whole } from "./http";
 import { inert, mediaType } from "./responses";
 import { Slots } from "./slots";
-import { isCut } from "./stored";
+import { Failed, isCut } from "./stored";
 
 declare const registration: ServiceWorkerRegistration;
 
-/** The page waits 180 s for its slowest requests. */
-const CALL_MS = 185_000;
 const PICTURE_MS = 60_000;
-/** The node answers an event stream at once. */
-const EVENTS_MS = 3000;
-/** The page waits 8 s for an event stream, and should hear why there is none. */
-const EVENTS_DIAL_MS = 7000;
+/** While pictures take longer than this, they come one at a time, so that a post finds no long queue. */
+const QUICK_PICTURE_MS = 2000;
+const PICTURES_AT_ONCE = 3;
+/** If the browser believes that it is offline, the page hears so after this time. The dial goes on. */
+const OFFLINE_MS = 3000;
 const BODY_BYTES_MAX = 32 * 1024 * 1024;
 
-const pictures = new Slots(3);
+const pictures = new Slots(1);
 
 /** The only headers of the page that reach the node. */
 const headersOf = ({ headers }: Request) => ({
@@ -36,13 +35,15 @@ export async function call(node: string, request: Request): Promise<Response> {
 }
 
 export async function picture(node: string, path: string): Promise<Response> {
-  // Without the node they all fail together, not three at a time.
+  // Without the node they all fail together, not one after the other.
   await (
     await connect(node)
   ).ready;
   return pictures.run(async () => {
+    const begun = Date.now();
     const answer = await ask(node, { method: "GET", path, headers: {} }, PICTURE_MS);
     const bytes = await whole(answer, BODY_BYTES_MAX).finally(answer.close);
+    pictures.count = Date.now() - begun < QUICK_PICTURE_MS ? PICTURES_AT_ONCE : 1;
     const type = mediaType(answer.headers.get("content-type"));
     return inert(answer.status, bytes, { "Content-Type": type });
   });
@@ -50,23 +51,18 @@ export async function picture(node: string, path: string): Promise<Response> {
 
 export async function events(node: string, request: Request): Promise<Response> {
   const question = { method: "GET", path: "/api/events", headers: headersOf(request) };
-  const giveUpAt = Date.now() + EVENTS_DIAL_MS;
   const open = async (): Promise<OpenAnswer> => {
     const connection = await connect(node);
-    await within(giveUpAt - Date.now(), connection.ready, () => connection.failure());
-    const asked = connection.ask(question, SILENCE_MS);
-    return within(EVENTS_MS, asked, () => connection.failure()).catch((thrown: unknown) => {
-      asked.then(
-        ({ close }) => close(),
-        () => undefined,
-      );
-      connection.retire();
-      throw thrown;
+    const offline = new Promise<never>((_, reject) => {
+      setTimeout(() => navigator.onLine || reject(new Failed("offline")), OFFLINE_MS);
     });
+    await Promise.race([connection.ready, offline]);
+    return connection.ask(question, SILENCE_MS);
   };
+  const { isReady: wasOpen } = await connect(node);
   const answer = await open().catch((thrown: unknown) => {
-    // A new stream would keep the next worker waiting.
-    if (isCut(thrown) && Date.now() < giveUpAt && registration.waiting === null) return open();
+    // An old connection may have been dead. A new stream would keep the next worker waiting.
+    if (wasOpen && isCut(thrown) && registration.waiting === null) return open();
     throw thrown;
   });
   const body = new ReadableStream(

@@ -10,6 +10,8 @@ import type { AuthorView, FileView } from "../../ipc/bindings";
 import { ownAuthor, useApp } from "../../stores/app/app";
 import { useContacts } from "../../stores/people/contacts";
 import { fetchFile, showFilesOf, stopFile } from "../../stores/files/files";
+import { useSeen } from "../../stores/files/seen";
+import { useLink } from "../../stores/app/link";
 import { useTopics } from "../../stores/topics/topics";
 import { moveFocus } from "../focus";
 import { SmallCopy } from "./SmallCopy";
@@ -43,6 +45,10 @@ export function Picture(props: PictureProps) {
   const { availability, phase, isKnown, isInView } = useFile(topic, file, box);
   const [isLoaded, setLoaded] = useState(false);
   const { isBroken, onError, retry } = useRetry(isInView);
+  const preview = ipc.pictureUrl(topic, file.id, 640);
+  const seen = useSeen(preview);
+  // Without the node, the kept preview stands in for the large picture.
+  const isLarge = useLink(({ isLost }) => look === "large" && !(isLost && seen !== preview));
   const hasImage = phase === "here" && (look !== "tile" || isInView);
   if (!hasImage && isLoaded) setLoaded(false);
   const outcome = !hasImage ? null : isBroken ? "broken" : isLoaded ? "loaded" : null;
@@ -58,7 +64,7 @@ export function Picture(props: PictureProps) {
   const image =
     hasImage && outcome !== "broken" ? (
       <img
-        src={ipc.pictureUrl(topic, file.id, look === "large" ? 2048 : 640)}
+        src={isLarge ? ipc.pictureUrl(topic, file.id, 2048) : seen}
         alt={onOpen === undefined ? label : ""}
         loading={look === "post" ? "lazy" : "eager"}
         decoding="async"

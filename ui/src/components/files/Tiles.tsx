@@ -18,6 +18,7 @@ import {
   isUnread,
   needsConsent,
   removeAttachment,
+  setOriginal,
   useAttachments,
   type Attachment,
 } from "../../stores/files/attachments";
@@ -95,6 +96,7 @@ export function Tiles({ draft, files: all, rank, onDone }: TilesProps) {
       {posts > 1 ? <p className="tile-details tile-label">{outbox.asPosts(posts)}</p> : null}
       {chosen === undefined ? null : (
         <Details
+          draft={draft}
           file={chosen}
           isOpen={chosen.id === described}
           rank={rank}
@@ -164,9 +166,12 @@ function Tile({ draft, file, isChosen, onPress, onGone }: TileProps) {
   );
 }
 
-type DetailsProps = Pick<TilesProps, "rank" | "onDone"> & { file: Attachment; isOpen: boolean };
+type DetailsProps = Pick<TilesProps, "draft" | "rank" | "onDone"> & {
+  file: Attachment;
+  isOpen: boolean;
+};
 
-function Details({ file, isOpen, rank, onDone }: DetailsProps) {
+function Details({ draft, file, isOpen, rank, onDone }: DetailsProps) {
   const text = useText();
   const t = text.files;
   const language = useLanguage();
@@ -231,7 +236,7 @@ function Details({ file, isOpen, rank, onDone }: DetailsProps) {
               checked={file.original}
               data-arrows={rank}
               onChange={(event) => {
-                change({ original: event.target.checked, with_location: false });
+                setOriginal(draft, file, event.target.checked);
               }}
             />
             {t.unchanged}

@@ -2,6 +2,7 @@
 import { useEffect, useRef, type KeyboardEvent } from "react";
 import { useLanguage, useText } from "../../i18n";
 import { meaningOf } from "../../i18n/errors";
+import { saveEdit } from "../../stores/writing/changes";
 import { useEdits, type Edit } from "../../stores/writing/edits";
 import { Button } from "../Button";
 import { focusComposer, isComposing } from "../focus";
@@ -12,7 +13,7 @@ export function EditField({ edit }: { edit: Edit }) {
   const t = useText();
   const language = useLanguage();
   const enterPosts = useEnterPosts();
-  const { write, giveUp, send } = useEdits.getState();
+  const { write, giveUp } = useEdits.getState();
   const field = useRef<HTMLTextAreaElement>(null);
   useEffect(() => {
     const area = field.current;
@@ -26,7 +27,7 @@ export function EditField({ edit }: { edit: Edit }) {
   const submit = (allowsSecret = false) => {
     if (edit.text.trim() === "") return;
     focusComposer();
-    void send(allowsSecret);
+    saveEdit(allowsSecret);
   };
   const onKeyDown = (event: KeyboardEvent) => {
     // No key of the timeline is meant here.

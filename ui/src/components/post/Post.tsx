@@ -13,14 +13,15 @@ import { boxOf, filesOf, isPicture, urlsOf } from "../../domain/files";
 import { isEarlier } from "../../domain/moves";
 import { isNotes, isolated, nameOf } from "../../domain/names";
 import { parentFrom, textOf, writtenAt } from "../../domain/post";
-import { contentFor } from "../../domain/reactions";
+import { contentFor, hasOwnReaction } from "../../domain/reactions";
 import { isMentioned } from "../../domain/segments";
 import { clock } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import type { PostView } from "../../ipc/bindings";
-import { react, showPerson } from "../../stores/posts/actions";
+import { showPerson } from "../../stores/posts/actions";
 import { useNicknames } from "../../stores/people/contacts";
 import { useHasSheets } from "../../stores/app/device";
+import { addChange } from "../../stores/writing/changes";
 import { useEdits } from "../../stores/writing/edits";
 import { showPostById } from "../../stores/posts/places";
 import { useSettings } from "../../stores/app/settings";
@@ -42,6 +43,7 @@ import { Receipts } from "./Receipts";
 import { ReplyQuote } from "./ReplyQuote";
 import { Stamp } from "./Stamp";
 import { HostChip, OwnStanding } from "./Standing";
+import { useChanges } from "./useChanges";
 import { useSwipe } from "./useSwipe";
 
 /** Rows are for public topics and lists of posts, bubbles for private topics. A talk's have no names. */
@@ -95,7 +97,8 @@ export type PostProps = {
 };
 
 export const Post = memo(function Post(props: PostProps) {
-  const { post, own, topic, look = "row", isContinued = false } = props;
+  const { own, topic, look = "row", isContinued = false } = props;
+  const { post, isLeaving, waitsForNode } = useChanges(props.post);
   // A note waits for nobody.
   const isNote = useTopics(({ topics }) => topics.some((one) => one.id === topic && isNotes(one)));
   const hasMark = props.hasMark !== false && !isNote;
@@ -127,14 +130,19 @@ export const Post = memo(function Post(props: PostProps) {
     "post-continued": isContinued,
     "post-followed": props.isFollowed,
     "post-mention": !isDeleted && !isHidden && !isOwn && isMentioned(textOf(post), own.name),
-    "post-leaving": props.isLeaving,
+    "post-leaving": isLeaving || props.isLeaving,
     "post-found": props.isFound,
     "post-editing": edit !== null,
     "post-has-replies": hasReplies && onOpen !== undefined,
   };
 
   const pick = (isPicking: boolean) => props.onPick?.(isPicking ? id : null);
-  const toggle = (emoji: string) => void react(topic, id, contentFor(emoji, post.reactions));
+  const toggle = (emoji: string) => {
+    const content = contentFor(emoji, post.reactions);
+    const isOn = !hasOwnReaction(post.reactions, content);
+    addChange({ topic, post: id, author: own.pubkey }, { kind: "react", content, isOn });
+  };
+  const note = waitsForNode ? t.outbox.waiting : props.deliveryNote;
   const wishes = {
     onReply: () => {
       props.onReply(post);
@@ -318,7 +326,7 @@ export const Post = memo(function Post(props: PostProps) {
         {hasReplies && wishes.onOpen !== null ? (
           <RepliesLine post={post} isBrief={isBubble} onOpen={wishes.onOpen} />
         ) : null}
-        {props.deliveryNote == null ? null : <p className="delivery-note">{props.deliveryNote}</p>}
+        {note == null ? null : <p className="delivery-note">{note}</p>}
       </div>
       {isBubble ? null : bookmark}
       {isBubble ? null : tools}

@@ -2,17 +2,20 @@
 // confirms what it gets; if it is hidden or silent, the node sends push messages instead.
 import type { NewsBatch } from "../bindings";
 import { confirmEvents, sessionResultOf } from "./http";
-import { noteAnswer, noteSilence, reach } from "./reach";
+import { isTunnel } from "./node";
+import { hasArrivedWithin, noteAnswer, noteSilence, reach } from "./reach";
 import { messageParser } from "./sse";
 import { dropToken, session, sessionHeaders } from "./token";
 import { fetchNode } from "./tunnel";
 
-/** The node sends its first message at once. */
-const CONNECT_MS = 8000;
+/** The node sends its first message at once, after three round trips. The tunnel's worker ends a dial itself. */
+const CONNECT_MS = isTunnel ? 60_000 : 12_000;
 /** The node sends a comment every 10 s. */
 const SILENCE_MS = 25_000;
 /** Least time between two confirmations. Each comment brings one, and the node waits 30 s for the next. */
 const CONFIRM_MS = 5000;
+/** A timer may fire early by the clock of `performance`. */
+const SLACK_MS = 1000;
 const PAUSE_MS_MIN = 250;
 const PAUSE_MS_MAX = 8000;
 
@@ -27,6 +30,10 @@ export function openEventStream(): EventStream {
   const listeners = new Set<(batch: NewsBatch) => void>();
   let lastId: string | null = null;
   let failures = 0;
+  /** Whether `connection` has brought anything. */
+  let isOpen = false;
+  /** Since when the page has been without a stream. */
+  let missedAt = 0;
   let connection: AbortController | null = null;
   let pause: ReturnType<typeof setTimeout> | undefined;
   let markOpened = (): void => undefined;
@@ -70,31 +77,37 @@ export function openEventStream(): EventStream {
     clearTimeout(pause);
     connection?.abort();
     connection = null;
+    isOpen = false;
   };
 
   const connect = async () => {
     close();
     if (document.hidden || session.getState().token === null) return;
     const own = (connection = new AbortController());
-    const since = Date.now();
-    const abortAfter = (ms: number) => setTimeout(() => own.abort(), ms);
-    let watchdog = abortAfter(CONNECT_MS);
-    let heardAt = since;
+    if (failures === 0) missedAt = Date.now();
+    let patienceMs = CONNECT_MS;
+    const watch = () => setTimeout(() => own.abort(), patienceMs);
+    let watchdog = watch();
     // Whatever ended the stream, the next one goes on after the last message.
     await read(own.signal, () => {
-      heardAt = Date.now();
+      isOpen = true;
+      missedAt = Date.now();
+      patienceMs = SILENCE_MS;
       clearTimeout(watchdog);
-      watchdog = abortAfter(SILENCE_MS);
+      watchdog = watch();
     }).catch(() => undefined);
     clearTimeout(watchdog);
     if (connection !== own) return;
+    // A silent stream may only wait behind other answers. After a cut, the next try decides.
     const wasSilent = own.signal.aborted;
+    const wasCut = !wasSilent && isOpen && failures === 0;
+    if (wasCut) missedAt = Date.now();
     close();
     const pauseMs = Math.min(PAUSE_MS_MAX, PAUSE_MS_MIN * 2 ** failures);
     failures += 1;
     // Tabs that lost the node together do not come back together.
     pause = setTimeout(() => void connect(), pauseMs * (0.5 + Math.random() / 2));
-    noteSilence(wasSilent && heardAt === since ? since : Date.now());
+    if (wasSilent ? !hasArrivedWithin(patienceMs - SLACK_MS) : !wasCut) noteSilence(missedAt);
   };
 
   const reconnect = () => void connect();
@@ -107,7 +120,7 @@ export function openEventStream(): EventStream {
   session.subscribe(reconnect);
   reach.subscribe(({ lostAt }) => {
     // A request has found otherwise than the stream. Only a new connection shows whether an open one is dead.
-    if (lostAt === null ? connection === null : connection !== null) reconnect();
+    if (lostAt === null ? connection === null : isOpen) reconnect();
   });
   reconnect();
   return {

@@ -6,6 +6,7 @@ import { ticketAddress } from "./addresses";
 import { secretInFile } from "./errors";
 import { request } from "./http";
 import { isTunnel } from "./node";
+import { scaledPhoto } from "./scale";
 import { navigateToDownload } from "./tunnel";
 import { upload } from "./upload";
 
@@ -38,9 +39,8 @@ export function chooseFiles(purpose: "post" | "photo" | "camera"): Promise<File[
 
 export async function choosePhoto(): Promise<ChosenPhoto | null> {
   const [file] = await chooseFiles("photo");
-  return file === undefined
-    ? null
-    : ((await upload(file, "photo", { id: newId() })) as ChosenPhoto);
+  if (file === undefined) return null;
+  return (await upload((await scaledPhoto(file)) ?? file, "photo", { id: newId() })) as ChosenPhoto;
 }
 
 async function secretOf(file: File): Promise<DroppedFile> {

@@ -4,24 +4,33 @@ import { CommandFailed } from "..";
 import type { AppError, BrowserCommands, SignIn } from "../bindings";
 import { newId } from "../id";
 import type { Calls } from "../transport";
-import { isUnreachable, lacksMethod, nodeTooOld, signedOut, tooLarge, unreachable } from "./errors";
-import { isLost, noteAnswer, noteSilence, otherNode } from "./reach";
+import {
+  cancelled,
+  isUnreachable,
+  lacksMethod,
+  nodeTooOld,
+  signedOut,
+  tooLarge,
+  unreachable,
+} from "./errors";
+import { isTunnel } from "./node";
+import { isLost, noteAnswer, noteArrival, noteSilence, otherNode } from "./reach";
 import { dropToken, session, sessionHeaders } from "./token";
 import { fetchNode } from "./tunnel";
 
 type Methods = Calls & BrowserCommands;
 export type Method = keyof Methods;
 
-/** After this time without an answer, the event stream checks whether the node is there. */
-const DOUBT_MS = 2000;
-const ANSWER_MS = 30_000;
-/** For a request to a node that is lost already. */
-const LOST_ANSWER_MS = 4000;
 /** For the methods that encode pictures, check a large file or try servers. */
 const SLOW_ANSWER_MS = 180_000;
 const SLOW: readonly Method[] = ["post_files", "set_photo", "download", "mailbox.add"];
+/** How long nothing of an answer may come. The tunnel's worker finds a dead connection itself. */
+const ANSWER_MS = isTunnel ? SLOW_ANSWER_MS : 30_000;
+/** The same while the node is lost. */
+const LOST_ANSWER_MS = 4000;
+const CHECK_MS = 500;
 /** The node holds a wait for the sign-in for 25 s. */
-const SIGN_IN_MS = 35_000;
+const SIGN_IN_MS = 45_000;
 /** The pauses before a request without an answer is repeated. */
 const REPEAT_AFTER_MS = [100, 700];
 
@@ -48,7 +57,7 @@ export function resultOf(status: number, text: string): unknown {
   throw status === 413 ? tooLarge() : unreachable();
 }
 
-/** As `resultOf`, for a request with the session. It notes what the answer says about the node. */
+/** As `resultOf`, for a request with the session. It notes that the node has answered. */
 export function sessionResultOf(status: number, text: string): unknown {
   // A proxy or another profile may answer 401 too, which is no reason to drop the posts that wait.
   const refusal = status === 401 ? parsed(text) : {};
@@ -64,59 +73,91 @@ export function sessionResultOf(status: number, text: string): unknown {
     noteAnswer();
     return result;
   } catch (thrown) {
-    if (isUnreachable(thrown)) noteSilence();
-    else noteAnswer();
+    if (!isUnreachable(thrown)) noteAnswer();
     throw thrown;
   }
 }
 
-/** The status and the body of an answer; 0 if none came. */
-async function postJson(path: string, body: object, withinMs: number): Promise<[number, string]> {
-  const text = JSON.stringify(body);
+type Answer = [status: number, text: string];
+type Question = RequestInit & { headers?: Record<string, string> };
+
+/** Asks once, and gives up when nothing of the answer has come for `patienceMs()`. The status is 0 then. */
+async function exchange(
+  path: string,
+  question: Question,
+  patienceMs: () => number,
+): Promise<Answer> {
+  const stop = new AbortController();
+  const abort = () => stop.abort();
+  let heardAt = performance.now();
+  const check = () => performance.now() - heardAt >= patienceMs() && abort();
+  const watchdog = setInterval(check, CHECK_MS);
+  question.signal?.addEventListener("abort", abort);
   try {
-    const answer = await fetchNode(path, {
-      method: "POST",
-      headers: { "Content-Type": "application/json", ...sessionHeaders() },
-      body: text,
-      signal: AbortSignal.timeout(withinMs),
-      // The request then outlives a page that is being closed. Browsers allow 64 KiB of these.
-      keepalive: document.hidden && text.length < 1024,
-    });
-    return [answer.status, await answer.text()];
+    question.signal?.throwIfAborted();
+    const headers = { ...question.headers, ...sessionHeaders() };
+    const answer = await fetchNode(path, { ...question, headers, signal: stop.signal });
+    const pieces = answer.body?.getReader();
+    const decoder = new TextDecoder();
+    let text = "";
+    for (let piece = await pieces?.read(); piece?.done === false; piece = await pieces?.read()) {
+      heardAt = performance.now();
+      if (answer.ok) noteArrival();
+      text += decoder.decode(piece.value, { stream: true });
+    }
+    return [answer.status, text];
   } catch {
     return [0, ""];
+  } finally {
+    clearInterval(watchdog);
+    question.signal?.removeEventListener("abort", abort);
   }
 }
 
-/** Sends a request once. */
-export async function send<K extends Method>(
-  method: K,
-  params: Methods[K]["args"],
-  id?: string,
-): Promise<Methods[K]["result"]> {
-  if (session.getState().token === null) throw signedOut();
-  const withinMs = SLOW.includes(method) ? SLOW_ANSWER_MS : isLost() ? LOST_ANSWER_MS : ANSWER_MS;
-  const doubt = setTimeout(noteSilence, DOUBT_MS, Date.now());
-  const answer = await postJson("/api", { method, params, id }, withinMs);
-  clearTimeout(doubt);
-  return sessionResultOf(...answer) as Methods[K]["result"];
+function asJson(body: object): Question {
+  const text = JSON.stringify(body);
+  return {
+    method: "POST",
+    headers: { "Content-Type": "application/json" },
+    body: text,
+    // The request then outlives a page that is being closed. Browsers allow 64 KiB of these.
+    keepalive: document.hidden && text.length < 1024,
+  };
 }
 
-/** Sends a request, and repeats it if the connection fails just now. */
-export async function request<K extends Method>(
-  method: K,
-  params: Methods[K]["args"],
-): Promise<Methods[K]["result"]> {
-  const id = IDEMPOTENT.test(method) ? undefined : newId();
-  for (const pauseMs of isLost() ? [] : REPEAT_AFTER_MS) {
+const postJson = (path: string, body: object, patienceMs: number) =>
+  exchange(path, asJson(body), () => patienceMs);
+
+/** Sends a request with the session, and repeats it if no answer comes. After the last try the node is lost. */
+export async function askNode(path: string, question: Question, patienceMs = ANSWER_MS) {
+  const patience = () => (isLost() ? LOST_ANSWER_MS : patienceMs);
+  for (let tries = 0; ; tries += 1) {
+    if (session.getState().token === null) throw signedOut();
+    const answer = await exchange(path, question, patience);
+    if (question.signal?.aborted === true) throw cancelled();
     try {
-      return await send(method, params, id);
+      return sessionResultOf(...answer);
     } catch (thrown) {
       if (!isUnreachable(thrown)) throw thrown;
+      if (isLost() || tries === REPEAT_AFTER_MS.length) {
+        noteSilence();
+        throw thrown;
+      }
     }
-    await new Promise((done) => setTimeout(done, pauseMs));
+    await new Promise((done) => setTimeout(done, REPEAT_AFTER_MS[tries]));
   }
-  return send(method, params, id);
+}
+
+/** Calls a method. A caller that will repeat the call later gives its `id`. */
+export function request<K extends Method>(
+  method: K,
+  params: Methods[K]["args"],
+  id = IDEMPOTENT.test(method) ? undefined : newId(),
+): Promise<Methods[K]["result"]> {
+  const patienceMs = SLOW.includes(method) ? SLOW_ANSWER_MS : ANSWER_MS;
+  return askNode("/api", asJson({ method, params, id }), patienceMs) as Promise<
+    Methods[K]["result"]
+  >;
 }
 
 /** Tells the node that the page is there, and how far it has read. If this is lost, the node sends a push message. */

@@ -1,4 +1,5 @@
-// Whether the node answers, as requests and the event stream find it.
+// Whether the node answers, as requests and the event stream find it. A slow answer is no loss: the node is lost
+// when a repeated try has failed too, or when nothing at all has arrived for a long time.
 import { createStore } from "zustand";
 
 type Reach = {
@@ -14,12 +15,22 @@ export const reach = createStore<Reach>(() => ({ lostAt: null, heardAt: null }))
 export const otherNode = createStore<boolean>(() => false);
 
 let heardAt: number | null = null;
+let arrivedAt = -Infinity;
 
 export const isLost = (): boolean => reach.getState().lostAt !== null;
 
 export const lastHeardAt = (): number | null => heardAt;
 
+/** Notes a sign of life that is no whole answer: a part of one, or a picture. */
+export function noteArrival(): void {
+  arrivedAt = performance.now();
+}
+
+/** Whether anything has come from the node within this time. */
+export const hasArrivedWithin = (ms: number): boolean => performance.now() - arrivedAt < ms;
+
 export function noteAnswer(): void {
+  noteArrival();
   heardAt = Date.now();
   otherNode.setState(false);
   if (isLost()) reach.setState({ lostAt: null });

@@ -7,7 +7,7 @@ import { pictureAddress, ticketAddress } from "./addresses";
 import { notInBrowser } from "./errors";
 import type { EventStream } from "./events";
 import * as files from "./files";
-import { request, send } from "./http";
+import { request } from "./http";
 import { changeSettings, readSettings } from "./settings";
 import { dropUpload } from "./upload";
 
@@ -72,7 +72,7 @@ export const httpTransport = ({ subscribe }: EventStream): Transport => ({
     const inPage = PAGE_COMMANDS[name];
     if (inPage !== undefined) return inPage(args);
     if (!isForNode(name)) throw notInBrowser();
-    return id === undefined ? request(name, args as never) : send(name, args as never, id);
+    return request(name, args as never, id);
   },
   subscribe,
   pictureUrl: pictureAddress,

@@ -25,7 +25,7 @@ export function useWhyAway(): { title: string; why: string } {
 export function NodeNotice() {
   const t = useText().browsers.away;
   const { title, why } = useWhyAway();
-  const isAway = useLink((store) => store.awayAsOf !== null);
+  const isAway = useLink((store) => store.isLost && store.awayAsOf !== null);
   if (!isAway) return null;
   return (
     <div className="node-notice" role="alert">

@@ -8,7 +8,7 @@ import { useOutbox } from "../../stores/writing/outbox";
 
 export function SignOut() {
   const t = useText().browsers;
-  const hasWaiting = useOutbox((store) => store.messages.length > 0);
+  const hasWaiting = useOutbox(({ messages, changes }) => messages.length + changes.length > 0);
   const { isBusy, error, ask } = useAsking();
   return (
     <div className="setting">

@@ -4,6 +4,7 @@ import { create } from "zustand";
 import { isMeantFor } from "../../domain/post";
 import * as ipc from "../../ipc";
 import type { AppError, AppState, AuthorView, Loss, TopicView } from "../../ipc/bindings";
+import { useChangeSender } from "../writing/changes";
 import { resumeDeletions } from "../writing/deletions";
 import { normalized, openByName } from "../topics/joining";
 import { begin, listenAnew, onEnd, readAllAgain } from "./news";
@@ -69,8 +70,9 @@ export const useApp = create<AppStore>((set, get) => {
     }
     set({ state, isKept: false, isBusy: false, failure: null });
     if (state.stage === "ready") {
+      useChangeSender.setState({ author: state.status.author.pubkey });
       sendOutbox();
-      void resumeDeletions(state.status.author.pubkey);
+      resumeDeletions(state.status.author.pubkey);
       void showWaitingInvite(wanted);
     }
   };

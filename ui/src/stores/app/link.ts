@@ -2,6 +2,7 @@
 // store; in the window it stays as it begins.
 import { create } from "zustand";
 import type { Window } from "../../domain/window";
+import type { PostView } from "../../ipc/bindings";
 import type { TunnelFailure } from "../../tunnel/messages";
 
 type LinkStore = {
@@ -9,13 +10,14 @@ type LinkStore = {
   nodeName: string | null;
   /** The node's last try to answer failed. */
   isLost: boolean;
-  /** When the node last answered, once it has been lost for some seconds. Otherwise null. */
+  /** When the node last answered, once it has been lost for some seconds or a start is slow. Otherwise null. */
   awayAsOf: number | null;
   /** Why the tunnel does not reach the node, if it knows. */
   failure: Exclude<TunnelFailure, "other_node"> | null;
   tryNow: () => void;
   /** The posts that the browser has kept of a topic, while the node is away. */
   keptWindow: (topic: string) => Window | null;
+  keptPins: (topic: string) => readonly PostView[];
 };
 
 export const useLink = create<LinkStore>(() => ({
@@ -25,4 +27,5 @@ export const useLink = create<LinkStore>(() => ({
   failure: null,
   tryNow: () => undefined,
   keptWindow: () => null,
+  keptPins: () => [],
 }));

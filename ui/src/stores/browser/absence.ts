@@ -1,32 +1,38 @@
 // What the page does while its node cannot be reached, and when it is back.
 import { paced } from "../../domain/pace";
-import { reach } from "../../ipc/browser/reach";
+import { isLost, noteArrival, reach } from "../../ipc/browser/reach";
 import { useApp } from "../app/app";
 import { useLink } from "../app/link";
 import { useMembers } from "../people/members";
 import { catchUp } from "../app/news";
 import { forgetPresence } from "../people/presence";
 import { sendOutbox } from "../writing/sending";
-import { keptAt, loadKept, showKept } from "./kept";
+import { keptAt, loadKept, onPictureLoad, showKept } from "./kept";
 import { lookForNewVersion } from "./worker";
 
 /** A shorter loss, such as a restart or a change of the network, needs no notice. */
 const AWAY_AFTER_MS = 5000;
 const CATCH_UP_MS = 2000;
+/** A start that takes longer shows the kept posts meanwhile. */
+const SLOW_START_MS = 4000;
 
 export function watchAbsence(): void {
   let timer: ReturnType<typeof setTimeout> | undefined;
-  const resume = paced(CATCH_UP_MS, () => {
+  const resume = paced(CATCH_UP_MS, async () => {
     const { state, isKept, start } = useApp.getState();
-    if (state.stage === "ready" && !isKept) void catchUp(state.status.author.pubkey);
-    else void start();
+    if (isLost()) return;
+    if (state.stage === "ready" && !isKept) await catchUp(state.status.author.pubkey);
+    else await start();
     void lookForNewVersion();
   });
   const loaded = loadKept();
+  setTimeout(() => useApp.getState().state.stage === "starting" && showKept(), SLOW_START_MS);
+  onPictureLoad(noteArrival);
   useApp.subscribe(({ state, isKept }, before) => {
     if (state.stage === "blocked" && state.error.code === "closed") void loaded.then(showKept);
     else if (state.stage === "ready" && before.isKept && !isKept) {
-      void catchUp(state.status.author.pubkey);
+      if (!isLost()) useLink.setState({ awayAsOf: null });
+      resume();
     }
   });
   reach.subscribe(({ lostAt, heardAt }) => {
@@ -38,7 +44,7 @@ export function watchAbsence(): void {
       resume();
       return;
     }
-    // A node that is only slow gets the time for one round trip.
+    // The next try of the stream gets its chance.
     const leftMs = Math.max(CATCH_UP_MS, lostAt + AWAY_AFTER_MS - Date.now());
     timer = setTimeout(() => {
       showKept();

@@ -52,7 +52,13 @@ export function enterTunnel(reconnect: () => void): void {
   useLink.setState({ tryNow: redial });
   window.addEventListener("online", redial);
   window.addEventListener("offline", reconnect);
-  (navigator as { connection?: EventTarget }).connection?.addEventListener("change", redial);
+  const { connection } = navigator as { connection?: EventTarget & { type?: string } };
+  let type = connection?.type;
+  // It also fires for each new estimate of the speed.
+  connection?.addEventListener("change", () => {
+    if (connection.type !== type) redial();
+    type = connection.type;
+  });
 
   setInterval(() => void keepAlive(), KEEP_ALIVE_MS);
   document.addEventListener("visibilitychange", () => void keepAlive());

@@ -1,6 +1,7 @@
-// The list and the latest posts, kept for the node's absence. The page shows them only while the node gives no
-// answer, and says how old they are. They go with the session, and a switch keeps none.
+// The list, the latest posts and the pins, kept for the node's absence. The page shows them only while the node
+// gives no answer, and says how old they are. They go with the session, and a switch keeps none.
 import { create } from "zustand";
+import { filesOf, isPicture, phaseOf } from "../../domain/files";
 import { groupOf } from "../../domain/groups";
 import { paced } from "../../domain/pace";
 import { reachesNewest, withNewest, type Window } from "../../domain/window";
@@ -11,11 +12,14 @@ import { isLost, lastHeardAt } from "../../ipc/browser/reach";
 import { isSignedIn } from "../../ipc/browser/token";
 import { useApp } from "../app/app";
 import { useContacts } from "../people/contacts";
+import { availabilityOf, useFiles } from "../files/files";
 import { dropHeld, held, hold } from "../files/held";
+import { keepSeen } from "../files/seen";
 import { useLink } from "../app/link";
 import { showTopics } from "../app/news";
 import { partsOf } from "../app/news-parts";
 import { keep, kept } from "../app/storage";
+import { usePins } from "../posts/pins";
 import { useTimeline } from "../posts/timeline";
 import { useTopics } from "../topics/topics";
 
@@ -37,12 +41,19 @@ type Copy = {
   topics: readonly TopicView[];
   contacts: ContactView[];
   posts: Record<string, readonly PostView[]>;
+  /** Absent in the copy of an earlier release. */
+  pins?: Record<string, readonly PostView[]>;
 };
 
 let copy: Copy | null = null;
 /** The posts that this page has read for the copy. Events take a topic out of `current`. */
 const latest = new Map<string, readonly PostView[]>();
 const current = new Set<string>();
+/** The pins that this page has read. */
+const pins = new Map<string, readonly PostView[]>();
+
+const pinsOf = (topic: string) => pins.get(topic) ?? copy?.pins?.[topic] ?? [];
+const isAway = () => isLost() || useApp.getState().isKept;
 
 // From the storage, since another tab may have changed it.
 const isOn = () => kept(SWITCH, (value) => typeof value === "boolean", true);
@@ -55,6 +66,7 @@ export function setKeepsPosts(wanted: boolean): void {
   if (wanted) return void readLatest();
   copy = null;
   dropHeld(KEY);
+  keepSeen(new Set());
 }
 
 /** When the node last answered an earlier page. */
@@ -63,7 +75,7 @@ export const keptAt = (): number | null => copy?.at ?? null;
 export async function loadKept(): Promise<void> {
   const stored = JSON.parse((await held<string>(KEY)) ?? "null") as Copy | null;
   if (stored?.interface === INTERFACE && isOn()) copy ??= stored;
-  useLink.setState({ keptWindow });
+  useLink.setState({ keptWindow, keptPins: (topic) => (isAway() ? pinsOf(topic) : []) });
 }
 
 /** Shows the copy in a page that could not start. */
@@ -78,15 +90,29 @@ export function showKept(): void {
 
 function keptWindow(id: string): Window | null {
   const topic = copy?.topics.find((one) => one.id === id);
-  if (topic === undefined || !(isLost() || useApp.getState().isKept)) return null;
+  if (topic === undefined || !isAway()) return null;
   const posts = copy?.posts[id] ?? (topic.last_post === undefined ? null : [topic.last_post]);
   return posts === null ? null : { ...withNewest(posts, POSTS_MAX), hasOlder: posts.length > 0 };
+}
+
+/** Calls back whenever a picture has come from the node. */
+export function onPictureLoad(act: () => void): void {
+  const isOfNode = (target: unknown) =>
+    target instanceof HTMLImageElement && target.getAttribute("src")?.startsWith("/picture/");
+  document.addEventListener("load", ({ target }) => isOfNode(target) && act(), true);
 }
 
 /** Keeps the copy up to date. Call it once, while signed in. */
 export function keepPosts(): void {
   const saveSoon = paced(SAVE_MS, save);
-  for (const store of [useTopics, useTimeline, useContacts]) store.subscribe(() => saveSoon());
+  for (const store of [useTopics, useTimeline, useContacts, useFiles])
+    store.subscribe(() => saveSoon());
+  onPictureLoad(saveSoon);
+  usePins.subscribe(({ topic, posts }, before) => {
+    if (topic === null || topic !== before.topic || isAway()) return;
+    pins.set(topic, posts);
+    saveSoon();
+  });
   useApp.subscribe(() => readSoon());
   useTopics.subscribe(() => readSoon());
   useLink.subscribe(() => readSoon());
@@ -123,17 +149,21 @@ function shownPosts(id: string): readonly PostView[] | undefined {
   return hasThem ? timeline.window.posts.slice(-POSTS_MAX) : undefined;
 }
 
+/** Whether other stores keep the posts and the pins of a topic up to date. */
+const isFollowed = (id: string) => shownPosts(id) !== undefined && usePins.getState().topic === id;
+
 /** Reads the topics that are not open, so that the copy has no post that was deleted since. */
-const readSoon = paced(READ_MS, () => void readLatest());
+const readSoon = paced(READ_MS, readLatest);
 
 async function readLatest(): Promise<void> {
   for (const topic of keptTopics()) {
     if (!mayKeep() || isLost()) return;
-    if (current.has(topic) || shownPosts(topic) !== undefined) continue;
+    if (current.has(topic) || isFollowed(topic)) continue;
     current.add(topic);
     try {
       const query = { topic, limit: POSTS_MAX, before: null, author: null, roots: false };
-      latest.set(topic, (await ipc.readPosts(query)).posts);
+      latest.set(topic, shownPosts(topic) ?? (await ipc.readPosts(query)).posts);
+      if (pinsOf(topic).length > 0) pins.set(topic, await ipc.pins(topic));
     } catch {
       // The next turn tries again.
       current.delete(topic);
@@ -142,13 +172,31 @@ async function readLatest(): Promise<void> {
   save();
 }
 
+/** A post with the present state of its files. */
+function withFileStates(topic: string, post: PostView): PostView {
+  const files = post.files?.map((file) => ({ ...file, ...availabilityOf(topic, file) }));
+  return files === undefined ? post : { ...post, files };
+}
+
+/** The addresses of the previews that these posts show. */
+const previewsOf = (posts: Copy["posts"]): string[] =>
+  Object.entries(posts).flatMap(([topic, ofTopic]) =>
+    ofTopic
+      .flatMap(filesOf)
+      .filter((file) => isPicture(file) && phaseOf(file, file) === "here")
+      .map(({ id }) => ipc.pictureUrl(topic, id, 640)),
+  );
+
 function save(): void {
   const { state } = useApp.getState();
   if (state.stage !== "ready" || !mayKeep()) return;
   const posts: Copy["posts"] = {};
+  const pinned: Copy["posts"] = {};
   for (const id of keptTopics()) {
     const known = shownPosts(id) ?? latest.get(id) ?? copy?.posts[id];
-    if (known !== undefined) latest.set(id, (posts[id] = known));
+    const now = known?.map((post) => withFileStates(id, post));
+    if (now !== undefined) latest.set(id, (posts[id] = now));
+    pinned[id] = pinsOf(id);
   }
   copy = {
     interface: INTERFACE,
@@ -158,6 +206,8 @@ function save(): void {
     topics: useTopics.getState().topics,
     contacts: [...(useContacts.getState().contacts?.values() ?? [])],
     posts,
+    pins: pinned,
   };
   hold(KEY, JSON.stringify(copy));
+  keepSeen(new Set([...previewsOf(posts), ...previewsOf(pinned)]));
 }

@@ -25,7 +25,7 @@ export const useDevices = create<DevicesStore>((set, get) => {
       set({ error: ipc.errorOf(thrown) });
     }
   };
-  return { view: null, error: null, load, refresh: paced(REFRESH_MS, () => void load()) };
+  return { view: null, error: null, load, refresh: paced(REFRESH_MS, load) };
 });
 
 /** Whether this device is a limited one. */

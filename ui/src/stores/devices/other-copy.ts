@@ -13,5 +13,5 @@ export const useOtherCopy = create<{ seenAt: string | null; refresh: Paced }>((s
       // What was known last stays on screen.
     }
   };
-  return { seenAt: null, refresh: paced(REFRESH_MS, () => void load()) };
+  return { seenAt: null, refresh: paced(REFRESH_MS, load) };
 });

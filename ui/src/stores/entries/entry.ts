@@ -69,7 +69,7 @@ export const useEntry = create<EntryStore>((set, get) => {
       if (own === turn) set({ isLoading: false, error: ipc.errorOf(thrown) });
     }
   };
-  const refresh = paced(REFRESH_MS, () => void load());
+  const refresh = paced(REFRESH_MS, load);
   return {
     ...CLOSED,
     refresh,

@@ -6,6 +6,7 @@ import { isolated } from "../../domain/names";
 import * as ipc from "../../ipc";
 import type { AppError, Attached, DraftFile, FileChoice, MediaKind } from "../../ipc/bindings";
 import { fileGone, isUnreachable, tooLargeToPaste } from "../../ipc/browser/errors";
+import { scaledPhoto } from "../../ipc/browser/scale";
 import { newId } from "../../ipc/id";
 import { dropHeld, held, hold } from "./held";
 import { dropPreview, previewOf, setPreview, usePreviews } from "./previews";
@@ -35,6 +36,8 @@ export type Attachment = Omit<DraftFile, "n" | "preview"> & {
   with_location: boolean;
   /** What the page knows beyond the bytes. It goes to Rust with the post. */
   extra?: Partial<FileChoice>;
+  /** The id of the smaller photo that a browser uploads in its place. */
+  scaled?: string | undefined;
   /** Why Rust did not take it. */
   error?: AppError;
 };
@@ -122,9 +125,10 @@ export function changeAttachment(id: string, change: Partial<Attachment>): void 
 
 /** Drops what the page holds of files that have no owner any more. */
 export function dropCopies(files: readonly Attachment[]): void {
-  for (const { id } of files) {
+  for (const { id, scaled } of files) {
     jobs.get(id)?.stop.abort();
     dropHeld(id);
+    if (scaled !== undefined) dropHeld(scaled);
     dropPreview(id);
   }
 }
@@ -135,10 +139,27 @@ const detach = (n: number) => void ipc.detach(n).catch(() => undefined);
 /** Frees files that will not be posted, here and in Rust. */
 export function release(files: readonly Attachment[]): void {
   dropCopies(files);
-  for (const { id, n } of files) {
-    if (n === null) ipc.browser()?.dropUpload(id);
-    else detach(n);
+  files.forEach(dropUpload);
+}
+
+function dropUpload({ id, n, scaled }: Attachment): void {
+  if (n === null) ipc.browser()?.dropUpload(scaled ?? id);
+  else detach(n);
+}
+
+/** Sets whether a file of a draft goes byte for byte. A browser may have to upload it anew. */
+export function setOriginal(draft: string, file: Attachment, original: boolean): void {
+  const { id, n, scaled, kind } = file;
+  changeAttachment(id, { original, with_location: false });
+  const fits = n !== null && scaled === undefined;
+  if (fits || kind !== "picture" || !ipc.isBrowser()) return;
+  jobs.get(id)?.stop.abort();
+  if (scaled !== undefined) {
+    dropUpload(file);
+    dropHeld(scaled);
+    changeAttachment(id, { n: null, scaled: undefined });
   }
+  void prepareDraft(draft);
 }
 
 export function removeAttachment(file: Attachment): void {
@@ -256,8 +277,32 @@ async function handOver(id: string, signal: AbortSignal): Promise<Attached> {
     return ipc.pastePicture(DRAFT_FILES_MAX, [...new Uint8Array(await file.arrayBuffer())]);
   }
   const onProgress = (bytes: number) => set({ uploaded: { ...get().uploaded, [id]: bytes } });
-  const added = [await browser.upload(file, { id, signal, onProgress })];
-  return { added, refused: [], left_out: 0 };
+  const sent = await bytesToSend(id, file, signal);
+  const draft = await browser.upload(sent.file, { id: sent.id, signal, onProgress });
+  if (sent.id === id || find(id)?.file.original !== true) {
+    return { added: [draft], refused: [], left_out: 0 };
+  }
+  // The user has chosen the original in another tab.
+  detach(draft.n);
+  return handOver(id, signal);
+}
+
+/**
+ * What a browser uploads of a file, and the id of that upload. A scaled photo has its own id and is held:
+ * scaling it again after a reload could give other bytes.
+ */
+async function bytesToSend(id: string, original: File, signal: AbortSignal) {
+  const before = find(id)?.file;
+  if (before?.scaled !== undefined && !before.original) {
+    const file = await held<File>(before.scaled);
+    if (file !== undefined) return { id: before.scaled, file };
+  }
+  const smaller = before?.original === false ? await scaledPhoto(original) : null;
+  signal.throwIfAborted();
+  const sent = smaller === null ? { id, file: original } : { id: newId(), file: smaller };
+  if (smaller !== null) hold(sent.id, smaller);
+  changeAttachment(id, { size: sent.file.size, scaled: smaller === null ? undefined : sent.id });
+  return sent;
 }
 
 /** The first file of an owner that Rust does not have. */

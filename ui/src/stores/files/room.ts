@@ -19,5 +19,5 @@ export const useRoom = create<RoomStore>((set) => {
     set({ usage: await ipc.fileUsage() });
   };
   // After a failure the last answer stays; the settings say what is wrong.
-  return { usage: null, load, refresh: paced(REFRESH_MS, () => void load().catch(() => null)) };
+  return { usage: null, load, refresh: paced(REFRESH_MS, () => load().catch(() => null)) };
 });

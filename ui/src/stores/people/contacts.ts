@@ -30,7 +30,7 @@ export const useContacts = create<ContactsStore>((set, get) => {
   };
   return {
     contacts: null,
-    refresh: paced(REFRESH_MS, () => void load()),
+    refresh: paced(REFRESH_MS, load),
     rename: async (pubkey, nickname) => {
       try {
         await ipc.setNickname(pubkey, nickname);

@@ -74,7 +74,7 @@ export const useMembers = create<MembersStore>((set, get) => {
       refresh();
     } else if (get().offlineSince === null) set({ offlineSince: suspectedSince });
   };
-  const refresh = paced(REFRESH_MS, () => void load());
+  const refresh = paced(REFRESH_MS, load);
   return {
     here: [],
     hereIn: null,

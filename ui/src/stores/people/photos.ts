@@ -56,7 +56,7 @@ export const usePhotos = create<PhotoStore>((set) => {
   return {
     people: new Map(),
     topics: new Map(),
-    refresh: paced(REFRESH_MS, () => void load()),
+    refresh: paced(REFRESH_MS, load),
     choose: async (topic, title) => {
       await attempt(notChanged, async () => {
         const chosen = await ipc.choosePhoto(title);

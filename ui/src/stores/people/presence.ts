@@ -89,7 +89,7 @@ export const usePresence = create<PresenceStore>((set, get) => {
   return {
     ...UNKNOWN,
     reported: null,
-    refresh: paced(REFRESH_MS, () => void load()),
+    refresh: paced(REFRESH_MS, load),
     setSharesTyping: async (isOn) => {
       await ipc.shareTyping(isOn);
       await load();
@@ -134,6 +134,9 @@ export const useLastSeen = (pubkey: string): number | null =>
 export const useTyping = (topic: string): readonly AuthorView[] =>
   usePresence((store) => store.typing[topic] ?? NOBODY);
 
+/** The reports that the node has not answered. On a slow line, further keys add none. */
+let unanswered = 0;
+
 /** Reports that the user changed the composer's text. An empty text ends the typing at once. */
 export function noteTyping(topic: string, text: string): void {
   const { sharesTyping, reported } = usePresence.getState();
@@ -142,8 +145,11 @@ export function noteTyping(topic: string, text: string): void {
   const isTyping = text.trim() !== "";
   const now = Date.now();
   const isReported = reported?.topic === topic;
-  if (isTyping ? isReported && Math.abs(now - reported.at) < REPORT_MS : !isReported) return;
+  const isFresh = isReported && (unanswered > 0 || Math.abs(now - reported.at) < REPORT_MS);
+  if (isTyping ? isFresh : !isReported) return;
   usePresence.setState({ reported: isTyping ? { topic, at: now } : null });
+  unanswered += 1;
+  const settle = () => (unanswered -= 1);
   // A failure loses only the hint.
-  void ipc.typing(topic, isTyping).catch(() => null);
+  void ipc.typing(topic, isTyping).then(settle, settle);
 }

@@ -1,4 +1,4 @@
-// What a reader does that concerns several stores: react, mute, close a topic. Owns nothing.
+// What a reader does that concerns several stores: mute, close a topic. Owns nothing.
 import { isolated, nameOf } from "../../domain/names";
 import { newestOf } from "../../domain/unread";
 import { PAGE } from "../../domain/window";
@@ -6,7 +6,6 @@ import * as ipc from "../../ipc";
 import type { AuthorView } from "../../ipc/bindings";
 import { ownAuthor, useApp } from "../app/app";
 import { useBookmarks } from "./bookmarks";
-import { showCopies } from "./copies";
 import { isPhone } from "../app/device";
 import { attempt, forgetFilesOf } from "../files/files";
 import { useGallery } from "../files/gallery";
@@ -20,14 +19,6 @@ import { useTimeline } from "./timeline";
 import { useToasts } from "../app/toasts";
 import { useTopics } from "../topics/topics";
 import { useView } from "../app/view";
-
-export const react = (topic: string, id: string, content: string) =>
-  attempt(
-    (t) => t.notReacted,
-    async () => {
-      showCopies(topic, [await ipc.react(topic, id, content)]);
-    },
-  );
 
 /** Marks every post of a topic as read, also the late ones. */
 export const markTopicRead = (topic: string) =>

@@ -36,7 +36,7 @@ export const useBookmarks = create<BookmarkStore>((set, get) => {
     hasMore: false,
     isLoaded: false,
     error: null,
-    refresh: paced(REFRESH_MS, () => void load()),
+    refresh: paced(REFRESH_MS, load),
     more: async () => {
       try {
         const page = await withOlder(() => get().items, placeOf, ipc.bookmarks);

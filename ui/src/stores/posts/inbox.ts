@@ -85,7 +85,7 @@ export const useInbox = create<InboxStore>((set, get) => {
     isLoaded: false,
     error: null,
     filter: "all",
-    refresh: paced(REFRESH_MS, () => void load()),
+    refresh: paced(REFRESH_MS, load),
     more: async () => {
       try {
         const page = await withOlder(() => get().items, placeOf, ipc.inbox);

@@ -3,6 +3,7 @@ import { create } from "zustand";
 import { paced, type Paced } from "../../domain/pace";
 import * as ipc from "../../ipc";
 import type { PostView, TopicId } from "../../ipc/bindings";
+import { useLink } from "../app/link";
 import { attempt } from "../files/files";
 
 const REFRESH_MS = 1000;
@@ -12,7 +13,7 @@ type PinStore = { topic: TopicId | null; posts: readonly PostView[]; refresh: Pa
 export const usePins = create<PinStore>(() => ({
   topic: null,
   posts: [],
-  refresh: paced(REFRESH_MS, () => void load()),
+  refresh: paced(REFRESH_MS, load),
 }));
 
 async function load(): Promise<void> {
@@ -20,12 +21,14 @@ async function load(): Promise<void> {
   if (topic === null) return;
   // After a failure the bar stays as it is. The timeline says what is wrong.
   const posts = await ipc.pins(topic).catch(() => null);
-  if (posts !== null && usePins.getState().topic === topic) usePins.setState({ posts });
+  const now = usePins.getState();
+  if (now.topic !== topic || (posts === null && now.posts.length > 0)) return;
+  usePins.setState({ posts: posts ?? useLink.getState().keptPins(topic) });
 }
 
 /** Follows the pins of a topic until the returned function is called. */
 export function watchPins(topic: TopicId): () => void {
-  usePins.setState({ topic, posts: [] });
+  usePins.setState({ topic, posts: useLink.getState().keptPins(topic) });
   void load();
   return () => {
     usePins.setState({ topic: null, posts: [] });

@@ -40,5 +40,5 @@ export const useJoins = create<{ joins: readonly Join[]; refresh: Paced }>((set)
     );
     set({ joins: read.flatMap((one) => (one.status === "fulfilled" ? one.value : [])) });
   };
-  return { joins: [], refresh: paced(REFRESH_MS, () => void load()) };
+  return { joins: [], refresh: paced(REFRESH_MS, load) };
 });

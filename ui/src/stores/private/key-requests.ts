@@ -19,5 +19,5 @@ export const useKeyRequests = create<KeyRequestsStore>((set, get) => {
       // A node of an earlier release knows no such requests.
     }
   };
-  return { requests: [], refresh: paced(REFRESH_MS, () => void load()) };
+  return { requests: [], refresh: paced(REFRESH_MS, load) };
 });

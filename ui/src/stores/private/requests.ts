@@ -29,7 +29,7 @@ export const useRequests = create<RequestsStore>((set) => {
       // Those on screen stay; the inbox says what is wrong.
     }
   };
-  return { requests: [], refresh: paced(REFRESH_MS, () => void load()) };
+  return { requests: [], refresh: paced(REFRESH_MS, load) };
 });
 
 /** The requests for a first talk that came from a contact through a private topic. They stand in the list. */

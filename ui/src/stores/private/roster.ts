@@ -88,10 +88,10 @@ export const useRoster = create<RosterStore>((set, get) => {
   };
   return {
     rosters: {},
-    refresh: paced(REFRESH_MS, () => {
+    refresh: paced(REFRESH_MS, async () => {
       const { topic: id } = useView.getState();
       const topic = useTopics.getState().topics.find((one) => one.id === id);
-      if (topic?.visibility === "private") void load(topic.id);
+      if (topic?.visibility === "private") await load(topic.id);
     }),
     load,
     change: async (topic, act) => {

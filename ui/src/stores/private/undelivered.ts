@@ -19,5 +19,5 @@ export const useUndelivered = create<UndeliveredStore>((set, get) => {
       // A node of an earlier release cannot tell.
     }
   };
-  return { requests: [], refresh: paced(REFRESH_MS, () => void load()) };
+  return { requests: [], refresh: paced(REFRESH_MS, load) };
 });

@@ -35,7 +35,7 @@ export const useUnheard = create<UnheardStore>((set, get) => {
   };
   return {
     topics: [],
-    refresh: paced(REFRESH_MS, () => void load()),
+    refresh: paced(REFRESH_MS, load),
     watch: (view) => {
       set({ topics: [...get().topics.filter((one) => one.topic_id !== view.topic_id), view] });
     },

@@ -21,7 +21,7 @@ export const useLeft = create<LeftStore>((set, get) => {
       // The list on screen stays. A node of an earlier release has none.
     }
   };
-  return { topics: [], load, refresh: paced(REFRESH_MS, () => void load()) };
+  return { topics: [], load, refresh: paced(REFRESH_MS, load) };
 });
 
 export const leftTopic = (id: TopicId | null): LeftTopic | undefined =>

@@ -67,7 +67,7 @@ export const useTopics = create<TopicsStore>((set, get) => {
       // The list on screen stays; whatever is wrong with the node is told where it is met.
     }
   };
-  const refresh = paced(REFRESH_MS, () => void load());
+  const refresh = paced(REFRESH_MS, load);
   const added = async (add: () => Promise<TopicView>): Promise<TopicView | AppError> => {
     try {
       const topic = await add();

@@ -1,9 +1,9 @@
 // The own posts whose deletion is still to come: five seconds to think again. Rust carries them
-// out if the program ends first. They also stay in the storage until Rust has answered, in case of a crash.
+// out if the program ends first. They stay in the storage until the outbox takes them, in case of a crash.
 import { create } from "zustand";
 import * as ipc from "../../ipc";
 import type { PostView } from "../../ipc/bindings";
-import { showCopies } from "../posts/copies";
+import { addChange } from "./changes";
 import { keep, kept } from "../app/storage";
 import { useToasts } from "../app/toasts";
 import { useView } from "../app/view";
@@ -15,7 +15,7 @@ type Deletion = { topic: string; id: string; author: string };
 type Waiting = { deletion: Deletion; timer: ReturnType<typeof setTimeout>; toast: number };
 
 type DeletionStore = {
-  /** Posts that are deleted soon, or being deleted. */
+  /** Posts that are deleted soon. */
   pending: ReadonlySet<string>;
   /** Those that can still be undone. */
   waiting: readonly Waiting[];
@@ -43,6 +43,9 @@ function setPending({ topic, id, author }: Deletion, isPending: boolean): void {
   useDeletions.setState({ pending });
   const others = keptDeletions().filter((one) => one.id !== id);
   keep("deletions", isPending ? [...others, { topic, id, author }] : others);
+}
+
+function deleteAtClose({ topic, id }: Deletion, isPending: boolean): void {
   // If Rust does not hear of it, the next start still finds it in the storage.
   ipc.deleteAtClose(topic, id, isPending).catch(() => undefined);
 }
@@ -64,7 +67,8 @@ export function deleteSoon(topic: string, post: PostView): void {
   if (useDeletions.getState().pending.has(id)) return;
   const deletion = { topic, id, author: pubkey };
   setPending(deletion, true);
-  const timer = setTimeout(() => void send(deletion), UNDO_MS);
+  deleteAtClose(deletion, true);
+  const timer = setTimeout(() => send(deletion), UNDO_MS);
   const toast = useToasts.getState().show({
     kind: "deleting",
     text: (t) => t.deletingIn,
@@ -72,7 +76,9 @@ export function deleteSoon(topic: string, post: PostView): void {
     action: {
       label: (t) => t.undo,
       run: () => {
-        if (stopWaiting(id)) setPending(deletion, false);
+        if (!stopWaiting(id)) return;
+        setPending(deletion, false);
+        deleteAtClose(deletion, false);
       },
     },
   });
@@ -80,47 +86,26 @@ export function deleteSoon(topic: string, post: PostView): void {
   useDeletions.setState({ waiting: [...waiting, { deletion, timer, toast }] });
 }
 
-async function send(deletion: Deletion): Promise<void> {
-  if (stopWaiting(deletion.id)) await deleteNow(deletion);
+function send(deletion: Deletion): void {
+  if (stopWaiting(deletion.id)) deleteNow(deletion, false);
 }
 
-async function deleteNow(deletion: Deletion): Promise<void> {
-  const { topic, id } = deletion;
-  try {
-    await ipc.deleteEvent(topic, id);
-    showCopies(topic, await ipc.readSome(topic, [id]));
-  } catch (thrown) {
-    const error = ipc.errorOf(thrown);
-    useToasts.getState().show({ kind: "error", text: (t) => t.notDeleted, error });
-  }
-  // Whether it worked or was told: from here on it is the author's again.
+function deleteNow(deletion: Deletion, mayBeDone: boolean): void {
+  const { topic, id, author } = deletion;
+  addChange({ topic, post: id, author }, { kind: "delete" }, mayBeDone);
   setPending(deletion, false);
 }
 
 /** Sends at once what could still be undone. */
 export function flushDeletions(): void {
-  for (const { deletion } of useDeletions.getState().waiting) void send(deletion);
+  for (const { deletion } of useDeletions.getState().waiting) send(deletion);
 }
 
-/** Carries out what the last window of this author had no time for. */
-export async function resumeDeletions(author: string): Promise<void> {
+/** Carries out what the last window of this author had no time for. Its Rust may have done it. */
+export function resumeDeletions(author: string): void {
   for (const deletion of keptDeletions()) {
-    if (deletion.author !== author || useDeletions.getState().pending.has(deletion.id)) continue;
-    setPending(deletion, true);
-    const isDone = await isDeleted(deletion);
-    if (isDone) setPending(deletion, false);
-    else await deleteNow(deletion);
-  }
-}
-
-/** Whether the last window's message came through after all. */
-async function isDeleted({ topic, id }: Deletion): Promise<boolean> {
-  try {
-    const [post] = await ipc.readSome(topic, [id]);
-    return post === undefined || post.deleted_at !== null;
-  } catch {
-    // The deletion itself will say what is wrong.
-    return false;
+    const isLeft = !useDeletions.getState().pending.has(deletion.id);
+    if (deletion.author === author && isLeft) deleteNow(deletion, true);
   }
 }
 

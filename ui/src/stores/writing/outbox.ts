@@ -1,5 +1,5 @@
 // The outbox of the window and of a browser. A message waits in the storage under a key of its own, from Send
-// until the node has confirmed it. sending.ts takes it from there.
+// until the node has confirmed it, and so does a change of a post. sending.ts and changes.ts take them from there.
 import { create } from "zustand";
 import type { AppError, TopicId } from "../../ipc/bindings";
 import { newId } from "../../ipc/id";
@@ -37,9 +37,28 @@ export type Message = Place & {
   error?: AppError | undefined;
 };
 
+/** What the user does to a post that the node has. */
+export type Act =
+  | { kind: "react"; content: string; isOn: boolean }
+  | { kind: "edit"; text: string; allowsSecret: boolean }
+  | { kind: "delete" };
+
+export type Change = Pick<Message, "key" | "id" | "at" | "topic"> & {
+  post: string;
+  /** The window's storage is one for all profiles. */
+  author: string;
+  act: Act;
+  /** The post may be as wanted already, for example after a try whose answer was lost. */
+  mayBeDone: boolean;
+};
+
+export const CHANGE_PREFIX = "changes.";
+
 type OutboxStore = {
   /** Oldest first. */
   messages: readonly Message[];
+  /** Oldest first. */
+  changes: readonly Change[];
   /** The end of each topic's line of sends. */
   last: Readonly<Record<string, Promise<unknown>>>;
   /** The keys of the messages that stand in these lines. */
@@ -48,13 +67,18 @@ type OutboxStore = {
   isPaused: boolean;
 };
 
-function isMessage(value: unknown): value is Message {
+function hasTexts(value: unknown, names: readonly string[]): value is Record<string, unknown> {
   if (typeof value !== "object" || value === null) return false;
-  const fields = value as Record<string, unknown>;
-  return ["key", "id", "topic", "text", "allowed"].every(
-    (name) => typeof fields[name] === "string",
-  );
+  return names.every((name) => typeof (value as Record<string, unknown>)[name] === "string");
 }
+
+const isMessage = (value: unknown): value is Message =>
+  hasTexts(value, ["key", "id", "topic", "text", "allowed"]);
+
+const isChange = (value: unknown): value is Change =>
+  hasTexts(value, ["key", "id", "topic", "post", "author"]) && hasTexts(value["act"], ["kind"]);
+
+const keptChanges = (): Change[] => Object.values(keptUnder(CHANGE_PREFIX, isChange));
 
 const keptMessages = (): Message[] => Object.values(keptUnder(MESSAGE_PREFIX, isMessage));
 
@@ -70,6 +94,7 @@ for (const { files, ...message } of keptMessages() as (Message & { files?: Attac
 
 export const useOutbox = create<OutboxStore>(() => ({
   messages: keptMessages(),
+  changes: keptChanges(),
   last: {},
   queued: [],
   isPaused: false,
@@ -84,9 +109,28 @@ export function readOutbox(): readonly Message[] {
   return messages;
 }
 
-/** Whether a key of a `storage` event is one that `readOutbox` reads. */
+/** Reads the changes, which another tab may have added or sent. */
+export function readChanges(): readonly Change[] {
+  const changes = keptChanges();
+  const isSame = JSON.stringify(changes) === JSON.stringify(useOutbox.getState().changes);
+  if (!isSame) useOutbox.setState({ changes });
+  return changes;
+}
+
+/** The key, the id and the time for something new, which sorts behind `last`. */
+export function placeBehind(prefix: string, last: { key: string } | undefined) {
+  const id = newId();
+  const at = Date.now();
+  // The clock may have been set back.
+  const rank = Math.max(at, Number(last?.key.split(".")[1] ?? 0) + 1);
+  return { key: `${prefix}${String(rank).padStart(15, "0")}.${id}`, id, at };
+}
+
+/** Whether a key of a `storage` event is one of the outbox. */
 export const isOutboxKey = (key: string | null): boolean =>
-  [MESSAGE_PREFIX, FILES_PREFIX].some((prefix) => key?.startsWith(storageKey(prefix)));
+  [MESSAGE_PREFIX, FILES_PREFIX, CHANGE_PREFIX].some((prefix) =>
+    key?.startsWith(storageKey(prefix)),
+  );
 
 export const messageAt = (key: string) => readOutbox().find((message) => message.key === key);
 
@@ -103,10 +147,7 @@ export function addMessage(
   content: Pick<Message, "topic" | "root" | "replyTo" | "text" | "allowed">,
   attach: (key: string) => void,
 ): void {
-  const [id, at] = [newId(), Date.now()];
-  // The clock may have been set back.
-  const rank = Math.max(at, Number(readOutbox().at(-1)?.key.split(".")[1] ?? 0) + 1);
-  const key = `${MESSAGE_PREFIX}${String(rank).padStart(15, "0")}.${id}`;
+  const { key, id, at } = placeBehind(MESSAGE_PREFIX, readOutbox().at(-1));
   attach(key);
   keepAnyway(key, { ...content, key, id, at, hasFiles: attachmentsOf(key).length > 0 });
   readOutbox();
@@ -161,7 +202,7 @@ export function editMessages(wanted: readonly Message[], place: Place): void {
   void prepareDraft(draft);
 }
 
-/** Drops the drafts and the messages of a topic that was erased. */
+/** Drops the drafts, the messages and the changes of a topic that was erased. */
 export function forgetUnsent(topic: TopicId): void {
   for (const message of readOutbox()) if (message.topic === topic) release(removeMessage(message));
   for (const draft of Object.keys(useAttachments.getState().files)) {
@@ -169,5 +210,15 @@ export function forgetUnsent(topic: TopicId): void {
     release(attachmentsOf(draft));
     setAttachments(draft, null);
   }
+  for (const change of readChanges()) if (change.topic === topic) forget(change.key);
+  readChanges();
   useDrafts.getState().forget(topic);
 }
+
+const PAUSE_MS_MIN = 250;
+/** A visible page sends as soon as its event stream is back. A hidden one has only this timer. */
+const PAUSE_MS_MAX = 15_000;
+
+/** The pause before the next try, after so many tries in a row without an answer. */
+export const pauseAfter = (failures: number): number =>
+  Math.min(PAUSE_MS_MAX, PAUSE_MS_MIN * 2 ** failures);

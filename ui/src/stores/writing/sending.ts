@@ -1,6 +1,6 @@
 // Moves a draft into the outbox, and sends what waits there. In each topic the oldest message leaves first,
-// when Rust has all its files, and the next one only after the answer. Any tab may send it: the node knows a
-// repeated id, so it leaves once without a lock between tabs.
+// when Rust has all its files, and the next one only after the answer. Only text passes a slow upload. Any tab
+// may send a message: the node knows a repeated id, so it leaves once without a lock between tabs.
 import { filesOf, inPosts } from "../../domain/files";
 import { textOf } from "../../domain/post";
 import * as ipc from "../../ipc";
@@ -21,6 +21,7 @@ import {
   useAttachments,
   type Attachment,
 } from "../files/attachments";
+import { sendChanges } from "./changes";
 import { ask, draftKey, useDrafts, type Place } from "./drafts";
 import { noNews } from "../app/news-parts";
 import {
@@ -29,6 +30,7 @@ import {
   editMessages,
   enqueue,
   messageAt,
+  pauseAfter,
   placeShowing,
   readOutbox,
   removeMessage,
@@ -39,9 +41,8 @@ import { useThread } from "../posts/thread";
 import { useTimeline } from "../posts/timeline";
 import { useToasts } from "../app/toasts";
 
-const PAUSE_MS_MIN = 250;
-/** A visible page sends as soon as its event stream is back. A hidden one has only this timer. */
-const PAUSE_MS_MAX = 15_000;
+/** Text waits this long behind files that are still on their way. */
+const PASS_AFTER_MS = 5000;
 /** Among so many own posts the window looks for one whose answer it has missed. */
 const RECENT_POSTS = 20;
 
@@ -51,6 +52,8 @@ let failures = 0;
 let pause: ReturnType<typeof setTimeout> | undefined;
 /** The id of the last post that this page has sent, by topic. */
 const lastPosts = new Map<TopicId, string>();
+/** The keys of the messages that have left their line until Rust has their files. */
+const slow = new Set<string>();
 
 /** Makes the whole draft a message, which answers its target or else `replyTo`. False if it is empty. */
 export function sendDraft(place: Place, replyTo: string | null): boolean {
@@ -91,6 +94,7 @@ export function sendAgain(messages: readonly Message[]): void {
 export function sendOutbox(): void {
   clearTimeout(pause);
   set({ isPaused: false });
+  sendChanges();
   for (const { key, topic, error } of readOutbox()) {
     if (error !== undefined || get().queued.includes(key)) continue;
     set({ queued: [...get().queued, key] });
@@ -98,8 +102,13 @@ export function sendOutbox(): void {
   }
 }
 
-const firstIn = (topic: TopicId) =>
-  readOutbox().find((message) => message.topic === topic && message.error === undefined);
+/** The message of a topic whose turn it is. Messages with files keep their order. */
+function firstIn(topic: TopicId): Message | undefined {
+  const line = readOutbox().filter((one) => one.topic === topic && one.error === undefined);
+  const [first] = line;
+  if (first === undefined || !slow.has(first.key)) return first;
+  return line.find(({ hasFiles }) => hasFiles !== true);
+}
 
 /** Sends a message, and before it those of other tabs. */
 async function sendUpTo(key: string, topic: TopicId): Promise<void> {
@@ -112,14 +121,18 @@ async function sendUpTo(key: string, topic: TopicId): Promise<void> {
       await sendNextPost(message);
       failures = 0;
     } catch (thrown) {
-      if (isUnreachable(thrown)) {
-        set({ isPaused: true });
-        clearTimeout(pause);
-        pause = setTimeout(sendOutbox, Math.min(PAUSE_MS_MAX, PAUSE_MS_MIN * 2 ** failures++));
-      } else if (isCurrent(message)) refuse(message, ipc.errorOf(thrown));
+      fail(message, thrown);
     }
   }
   set({ queued: get().queued.filter((one) => one !== key) });
+}
+
+function fail(message: Message, thrown: unknown): void {
+  if (isUnreachable(thrown)) {
+    set({ isPaused: true });
+    clearTimeout(pause);
+    pause = setTimeout(sendOutbox, pauseAfter(failures++));
+  } else if (isCurrent(message)) refuse(message, ipc.errorOf(thrown));
 }
 
 /** Whether neither the user nor another tab has taken the message, or a part of it, meanwhile. */
@@ -133,7 +146,7 @@ async function sendNextPost(message: Message, isRepeated = false): Promise<void>
   const { key, topic, text, filesPosted = 0 } = message;
   // While the node is away this fails first, and the message can still be taken back.
   const secret = await ipc.findSecret(text.replace(message.allowed, ""));
-  if (secret === null) await prepareFiles(key);
+  if (secret === null && !(await prepareOrYield(message))) return;
   if (!isCurrent(message)) return;
   if (message.hasFiles === true && !(key in useAttachments.getState().files)) throw fileGone();
   const rest = attachmentsOf(key).slice(filesPosted);
@@ -171,6 +184,25 @@ async function sendNextPost(message: Message, isRepeated = false): Promise<void>
   const byTopic = new Map([[topic, { ...noNews(), posts: [post] }]]);
   useTimeline.getState().apply(byTopic);
   useThread.getState().apply(byTopic);
+}
+
+/** Whether Rust has the files of a message in time. If not, the message leaves its line until it has. */
+async function prepareOrYield(message: Message): Promise<boolean> {
+  const { key, topic } = message;
+  const prepared = prepareFiles(key).then(() => true);
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const late = new Promise<boolean>((done) => (timer = setTimeout(done, PASS_AFTER_MS, false)));
+  if (await Promise.race([prepared, late]).finally(() => clearTimeout(timer))) return true;
+  slow.add(key);
+  // It returns between two sends, so that a refusal meets no text on its way.
+  const comeBack = () =>
+    enqueue(async () => {
+      await prepared.catch((thrown: unknown) => fail(message, thrown));
+      slow.delete(key);
+      if (!get().isPaused) sendOutbox();
+    }, topic);
+  void prepared.then(comeBack, comeBack);
+  return false;
 }
 
 /** Waits until Rust has all files of a message, or the message has left the outbox. */
@@ -221,7 +253,10 @@ async function missedPost({ topic, text, tried }: Message, files: readonly Attac
 
 /** A message and those behind it in its composer. They share its fate: they must not overtake it. */
 const withFollowers = (first: Message) =>
-  readOutbox().filter((one) => draftKey(one) === draftKey(first) && one.key >= first.key);
+  readOutbox()
+    .filter((one) => draftKey(one) === draftKey(first) && one.key >= first.key)
+    // A text that has passed it may be posted already.
+    .filter((one) => one.key === first.key || one.tried === undefined);
 
 /** Tells of a message that did not leave, unless a composer on screen shows it. */
 function tellUnseen(place: Place, error: AppError | null): void {
