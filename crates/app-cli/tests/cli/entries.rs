@@ -443,3 +443,31 @@ fn what_is_put_without_a_node_reaches_who_knows_this_one() {
         (&json!("1"), &written["revision"])
     );
 }
+
+#[test]
+fn a_machine_that_runs_from_cron_deletes_its_expired_value() {
+    let server = Scene::with_node();
+    let cron = Home::new();
+    server.json(&["topic", "join", "lobby"]);
+    let peer = peer_of(&server);
+    let at_cron = |args: &[&str]| run(cron.kukuri(args).env("KUKURI_NETWORK__PEERS", &peer), "");
+    at_cron(&["topic", "join", "lobby"]).check(0, &[]);
+    at_cron(&[
+        "kv", "put", "lobby", "a", "s3cret", "--ttl", "1s", "--wait", "0",
+    ])
+    .check(0, &[]);
+    wait_until(|| at_cron(&["kv", "get", "lobby", "a"]).code == Some(8));
+    // A sync can end before the member has told its time.
+    wait_until(|| {
+        at_cron(&["sync", "lobby"]).check(0, &[]);
+        server
+            .run(&["kv", "why", "lobby", "a"])
+            .out
+            .starts_with("a (expired)")
+    });
+    let why = server.run(&["kv", "why", "lobby", "a"]).out;
+    assert!(
+        why.contains("lost: \"s3cret\"") && why.ends_with("expired"),
+        "{why}"
+    );
+}

@@ -226,6 +226,8 @@ impl Watch {
         let is_live = entry.outcome == Outcome::Won;
         let before = self.known.get(&entry.key).copied();
         let is_news = match before {
+            // The expiry itself was reported, or came before the watch began.
+            None | Some(Known { is_live: false, .. }) if entry.is_expiry() => false,
             None => true,
             Some(before) if rank == before.rank => before.is_live && !is_live,
             Some(before) => rank > before.rank,
@@ -352,6 +354,20 @@ mod tests {
         assert!(watch.take(&write("b", 2, Outcome::Won, None)));
         assert_eq!(watch.next_end(), None);
         assert_eq!(watch.live_keys(), BTreeSet::from([key("b")]));
+    }
+
+    #[test]
+    fn the_deletion_of_an_expired_value_is_news_only_while_a_value_is_known() {
+        let expiry = EntryView {
+            value: None,
+            ..write("a", 2, Outcome::Deleted, Some(10))
+        };
+        for (known, is_news) in [(Outcome::Won, true), (Outcome::Deleted, false)] {
+            let mut watch = Watch::default();
+            assert!(!watch.take(&expiry));
+            watch.take(&write("a", 1, known, Some(10)));
+            assert_eq!(watch.take(&expiry), is_news);
+        }
     }
 
     #[test]
