@@ -163,7 +163,7 @@ test("an address opens its post, with the list behind it", async ({ page }) => {
 
 test("Back asks before it drops what was typed into a dialog", async ({ page }) => {
   await open(page, "browser&family");
-  await button(page, "New talk or topic").tap();
+  await button(page, "New message or topic").tap();
   await page.keyboard.type("kites");
   await page.goBack();
   await expect(page.getByRole("dialog").getByRole("alert")).toBeVisible();

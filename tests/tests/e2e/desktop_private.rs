@@ -62,7 +62,7 @@ async fn desktop_a_private_topic_in_three_windows() -> anyhow::Result<()> {
     }
 
     // Mika makes the topic and an invite.
-    at_mika.click("New talk or topic").await?;
+    at_mika.click("New message or topic").await?;
     at_mika
         .find("#join-name")
         .await?
@@ -93,7 +93,7 @@ async fn desktop_a_private_topic_in_three_windows() -> anyhow::Result<()> {
     ensure!(std::fs::metadata(&file)?.permissions().mode() & 0o777 == 0o600);
 
     // Ken sees the same words, and joins.
-    at_ken.click("新しい会話・トピック").await?;
+    at_ken.click("新しいメッセージ・トピック").await?;
     at_ken.click("招待を使う").await?;
     at_ken
         .find("#join-invite")
@@ -132,7 +132,7 @@ async fn desktop_a_private_topic_in_three_windows() -> anyhow::Result<()> {
         .kukuri(&["topic", "invite", "family"])?
         .output()
         .await?;
-    at_aoi.click("New talk or topic").await?;
+    at_aoi.click("New message or topic").await?;
     at_aoi.click("Use an invite").await?;
     let field = at_aoi.find("#join-invite").await?;
     // A QR code has the text in capitals.

@@ -139,7 +139,7 @@ describe("a row", () => {
   it("has its size in words", () => {
     const word = (n: number) => `${String(n)} bytes`;
     expect(bytesSaid(640, word)).toBe("640 bytes");
-    expect(bytesSaid(1240, word)).toBe("1.2 KiB");
-    expect(bytesSaid(65_536, word)).toBe("64.0 KiB");
+    expect(bytesSaid(1240, word)).toBe("1.2 kB");
+    expect(bytesSaid(65_536, word)).toBe("65.5 kB");
   });
 });

@@ -56,9 +56,9 @@ export function bytesOf({ value, value_base64, file }: EntryView): number {
   return (value_base64.length / 4) * 3 - (/=*$/.exec(value_base64)?.[0].length ?? 0);
 }
 
-/** "640 bytes", "1.2 KiB" */
+/** "640 bytes", "1.2 kB" */
 export function bytesSaid(bytes: number, word: (n: number) => string): string {
-  return bytes < 1024 ? word(bytes) : `${(bytes / 1024).toFixed(1)} KiB`;
+  return bytes < 1000 ? word(bytes) : `${(bytes / 1000).toFixed(1)} kB`;
 }
 
 type Rank = { clock: EntryView["clock"]; author: AuthorView; revision: string };

@@ -41,7 +41,7 @@ describe("the headcount", () => {
     [
       { people: 0, hasOwnDevice: true },
       "Your other device is here",
-      "自分の別の端末とここでつながっています",
+      "自分の別のデバイスとここでつながっています",
     ],
   ])("is said in words: %o", (headcount, english, japanese) => {
     expect(en.connectedHere(headcount)).toBe(english);

@@ -100,18 +100,6 @@ export function grouped(count: number): string {
   return String(count).replace(/\B(?=(\d{3})+$)/g, ",");
 }
 
-/** "640 KiB", "12.4 MiB", "1 GiB": about how much room something takes, as in the terminal. */
-export function storage(bytes: number): string {
-  const units: [number, string][] = [
-    [2 ** 40, "TiB"],
-    [2 ** 30, "GiB"],
-    [2 ** 20, "MiB"],
-  ];
-  const unit = units.find(([unit]) => bytes >= unit);
-  if (unit === undefined) return `${String(Math.ceil(bytes / 1024))} KiB`;
-  return `${String(Math.floor((bytes / unit[0]) * 10) / 10)} ${unit[1]}`;
-}
-
 /** A time as sentences need it, days around now by their weekday. */
 export type Moment = {
   isToday: boolean;

@@ -59,7 +59,7 @@ export const anywhereEn = {
     },
   },
   keep: {
-    label: "Keep the latest posts in this browser",
+    label: "Keep the latest messages in this browser",
     help: "You can then read them while your computer cannot be reached. Switch it off on a shared computer.",
   },
 };

@@ -60,7 +60,7 @@ export const anywhereJa: typeof anywhereEn = {
     },
   },
   keep: {
-    label: "最近の投稿をこのブラウザーに保存する",
+    label: "最近のメッセージをこのブラウザーに保存する",
     help: "パソコンにつながらない間も読めます。共用のパソコンではオフにしてください。",
   },
 };

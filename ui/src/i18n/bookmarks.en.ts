@@ -5,13 +5,13 @@ export const bookmarksEn = {
   add: "Bookmark",
   remove: "Remove bookmark",
   /** For readers: whose post it is. */
-  removeOf: (name: string) => `Remove the bookmark of the post by ${name}`,
+  removeOf: (name: string) => `Remove the bookmark of the message by ${name}`,
   isKept: "bookmarked",
   /** Above the posts that were kept on one day. */
   keptOn: (day: string) => `bookmarked ${day}`,
-  missing: "This post is not available.",
+  missing: "This message is not available.",
   emptyTitle: "No bookmarks yet",
-  empty: "Choose “Bookmark” in the menu of a post, to keep it here.",
+  empty: "Choose “Bookmark” in the menu of a message, to keep it here.",
   notKept: "Could not add the bookmark",
   notRemoved: "Could not remove the bookmark",
 };

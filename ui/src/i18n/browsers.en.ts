@@ -53,7 +53,7 @@ export const browsersEn = {
     signedOut: "This browser is signed out",
     otherNode: "A different kukuri is at this address",
     waitsForOwn:
-      "Your unsent posts and drafts are kept until your own kukuri is back. Signing in here deletes them.",
+      "Your unsent messages and drafts are kept until your own kukuri is back. Signing in here deletes them.",
     scanAgain: "Scan a new code, or type it here.",
     how: "On your computer, choose “Use kukuri on your phone”. Scan the code, or type it here.",
     onServer: "On a server, this command shows a code:",
@@ -81,7 +81,7 @@ export const browsersEn = {
     asOf: (time: string) => `as of ${time}`,
     onlyHere: "Not sent yet. Waiting for your computer.",
     sending: "Sending…",
-    waiting: "Unsent posts",
+    waiting: "Unsent messages",
     drafts: "Saved drafts",
   },
   newVersion: "A new version of kukuri is available.",
@@ -93,8 +93,8 @@ export const browsersEn = {
     staysThere:
       "Backups, devices and network settings are on your computer. You can rename this browser there, too.",
     signOutHelp:
-      "Deletes the kept posts, drafts and settings of this browser. To come back you need a new code.",
-    signOutWaiting: "Unsent posts will be lost.",
+      "Deletes the kept messages, drafts and settings of this browser. To come back you need a new code.",
+    signOutWaiting: "Unsent messages will be lost.",
     notSignedOut: "Could not sign out",
     textSizeHelp: "For this browser only.",
   },

@@ -42,7 +42,7 @@ export const browsersJa: typeof browsersEn = {
     n === 0 ? "サインアウト済み" : `サインアウト済み（有効な招待が ${String(n)} 件あります）`,
   newcomer: (name, key, topic) => `${name}（${key}）がそこで作成した招待で ${topic} に参加しました`,
   openInLeft: (name, topic) =>
-    `${name} で ${topic} への招待が作られましたが、あなたはもうそのトピックにいません。この端末では取り消せず、誰が使ったかもわかりません。管理者に伝えてください。`,
+    `${name} で ${topic} への招待が作られましたが、あなたはもうそのトピックにいません。このデバイスでは取り消せず、誰が使ったかもわかりません。管理者に伝えてください。`,
   closeInvites: (n) => `そこで作成した有効な招待 ${String(n)} 件も取り消す`,
   signOutAll: "すべてサインアウトして無効にする",
   signOutAllAsk: "もう一度使うには、ブラウザーごとに新しいコードが必要です。",
@@ -52,7 +52,7 @@ export const browsersJa: typeof browsersEn = {
     signedOut: "サインアウトされました",
     otherNode: "このアドレスでは別の kukuri が動いています",
     waitsForOwn:
-      "未送信の投稿と下書きは、自分の kukuri が戻るまで残ります。ここでサインインすると削除されます。",
+      "未送信のメッセージと下書きは、自分の kukuri が戻るまで残ります。ここでサインインすると削除されます。",
     scanAgain: "新しいコードを読み取るか、ここに入力してください。",
     how: "パソコンで「スマートフォンで kukuri を使う」を選び、コードを読み取るか、ここに入力してください。",
     onServer: "サーバーでは、次のコマンドでコードを表示します。",
@@ -81,7 +81,7 @@ export const browsersJa: typeof browsersEn = {
     asOf: (time) => `${time} 時点`,
     onlyHere: "未送信です。パソコンにつながると送信します。",
     sending: "送信中…",
-    waiting: "送信待ちの投稿",
+    waiting: "送信待ちのメッセージ",
     drafts: "保存されている下書き",
   },
   newVersion: "kukuri の新しいバージョンがあります。",
@@ -91,10 +91,10 @@ export const browsersJa: typeof browsersEn = {
     shows: (node) =>
       `パソコン${node === null ? "" : `（${node}）`}にある内容を表示します。アカウントはパソコンに保存されています。`,
     staysThere:
-      "バックアップ、端末、ネットワークの設定は、パソコンで行います。このブラウザーの名前もそちらで変更できます。",
+      "バックアップ、デバイス、ネットワークの設定は、パソコンで行います。このブラウザーの名前もそちらで変更できます。",
     signOutHelp:
-      "このブラウザーに保存した投稿、下書き、設定を削除します。もう一度使うには新しいコードが必要です。",
-    signOutWaiting: "送信待ちの投稿は失われます。",
+      "このブラウザーに保存したメッセージ、下書き、設定を削除します。もう一度使うには新しいコードが必要です。",
+    signOutWaiting: "送信待ちのメッセージは失われます。",
     notSignedOut: "サインアウトできませんでした",
     textSizeHelp: "このブラウザーにだけ適用されます。",
   },

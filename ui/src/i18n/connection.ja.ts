@@ -2,7 +2,7 @@
 import type { connectionEn } from "./connection.en";
 
 export const connectionJa: typeof connectionEn = {
-  devices: "端末",
+  devices: "デバイス",
   throughOthers: "オンライン（ほかのメンバー経由）",
   away: "不在",
   lastInStep: (day, time) => `最後に同期を確認: ${day} ${time}`,

@@ -49,7 +49,7 @@ export const conversationEn = {
   // Replies.
   cancelReply: "Cancel the reply",
   inReplyTo: "In reply to",
-  parentMissing: "The post is not here yet.",
+  parentMissing: "The message is not here yet.",
   parentDeleted: "This message was deleted.",
 
   reactWith: (emoji: string) => `React with ${emoji}`,

@@ -20,7 +20,7 @@ export const conversationJa: typeof conversationEn = {
   notTheOne: (name) => `知り合いの ${name} さんとは別人`,
 
   waiting: "接続待ち",
-  onOwnDevice: "自分の別の端末に届きました",
+  onOwnDevice: "自分の別のデバイスに届きました",
   somebodyHasIt: "誰かに届きました",
   someHaveIt: (n, of) => `${grouped(of)} 人中 ${grouped(n)} 人に届きました`,
   everybodyHasIt: "全員に届きました",
@@ -32,7 +32,7 @@ export const conversationJa: typeof conversationEn = {
     `${politely(names, more)}には、あとでオンラインのメンバーから届きます。`,
   whyWaiting: {
     ownDevice:
-      "その端末からほかの人に届きます。届いたかどうかは、相手がこの端末とつながったときに分かります。",
+      "そのデバイスからほかの人に届きます。届いたかどうかは、相手がこのデバイスとつながったときに分かります。",
     talk: "二人が同時につながると届きます。kukuri は起動したままにしてください。",
     private: "ほかのメンバーと同時につながると届きます。kukuri は起動したままにしてください。",
     public: "このトピックに誰かが来ると届きます。kukuri は起動したままにしてください。",
@@ -44,7 +44,7 @@ export const conversationJa: typeof conversationEn = {
 
   cancelReply: "返信をやめる",
   inReplyTo: "返信先：",
-  parentMissing: "元の投稿はまだ届いていません。",
+  parentMissing: "元のメッセージはまだ届いていません。",
   parentDeleted: "このメッセージは削除されました。",
 
   reactWith: (emoji) => `${emoji} でリアクション`,

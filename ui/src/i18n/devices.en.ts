@@ -47,7 +47,7 @@ export const devicesEn = {
   isClosed:
     "Your devices no longer share topics and settings, because one with your keys was removed. If you have others, pair each of them again.",
   isRemoved:
-    "This device was removed. New posts of private topics no longer reach it. To use it again, erase its profile and add it as a new device.",
+    "This device was removed. New messages of private topics no longer reach it. To use it again, erase its profile and add it as a new device.",
   removedSign: "This device was removed",
   chooseThere:
     "On a new device, choose “I already use kukuri on another device”. On one that already has your account, choose “Pair this device again” on this page.",
@@ -95,7 +95,7 @@ export const devicesEn = {
     pairIt: "Pair it again",
     cures: {
       talk_anew:
-        "The removed device had a key of this talk. kukuri starts it again when the other steps are done.",
+        "The removed device had a key of this direct message. kukuri starts it again when the other steps are done.",
       found_anew:
         "The removed device had the owner key, which cannot be revoked. Make a new topic, send its invites outside kukuri, and leave this one.",
       return_as_owner:
@@ -105,7 +105,7 @@ export const devicesEn = {
       ask_admin:
         "The removed device can come back with your member key. Ask an admin to remove you, and then to send you an invite outside kukuri.",
       use_full_device:
-        "No key on this device can end its access. Remove it on a full device. Without one, ask an admin to remove you, or leave a talk and start it again.",
+        "No key on this device can end its access. Remove it on a full device. Without one, ask an admin to remove you, or leave a direct message and start it again.",
       keep_running: "No member has answered yet. If the topic has others, keep kukuri running.",
       shut_out: "The removed device is shut out.",
     },
@@ -115,7 +115,7 @@ export const devicesEn = {
       `The removed device is shut out for ${all(heard)}. ${all(unheard)} ${have(unheard)} not received the change yet.`,
     elsewhere: (device: string) => `Only ${device} knows this topic. Take the step on that device.`,
     stuckTalk:
-      "The removed device had a key of this talk. If this line stays, start the talk again yourself.",
+      "The removed device had a key of this direct message. If this line stays, start the direct message again yourself.",
     notes:
       "The removed device had a key of your notes. kukuri is moving them to where it cannot read.",
     invites: {
@@ -148,11 +148,11 @@ export const devicesEn = {
   },
   sent: {
     sign: (name: string) => `Your request to ${name} was not delivered`,
-    talkFailed: (name: string) => `Your request to talk was not delivered to ${name}.`,
+    talkFailed: (name: string) => `Your message request was not delivered to ${name}.`,
     inviteFailed: (name: string) =>
       `Your invite was not delivered to ${name}. Send them one outside kukuri.`,
     talkWaits: (name: string) =>
-      `${name} has not received your request to talk, which was sent through this topic. If you leave, it may never arrive.`,
+      `${name} has not received your message request, which was sent through this topic. If you leave, it may never arrive.`,
     inviteWaits: (name: string, topic: string) =>
       `${name} has not received the invite to ${topic}, which was sent through this topic. If you leave, it may never arrive.`,
   },
@@ -161,7 +161,7 @@ export const devicesEn = {
     title: "Pair this device again",
     help: "After the loss of a device, or to make this one full. It keeps all its data.",
     keeps:
-      "The other device must already have your account. This one keeps its posts and keys, and is offline until the two have connected.",
+      "The other device must already have your account. This one keeps its messages and keys, and is offline until the two have connected.",
     done: "This device is paired again.",
     failed: "Could not pair this device",
   },
@@ -169,7 +169,7 @@ export const devicesEn = {
     open: "Erase this profile",
     help: "Before you sell this device or give it away. Make a backup first.",
     title: "Erase this profile from this device?",
-    deletes: "Your keys, your posts and your topics are deleted on this device.",
+    deletes: "Your keys, your messages and your topics are deleted on this device.",
     tellsNobody: "Nobody is told. You stay in your topics, and your other devices keep everything.",
     noBackup:
       "This device knows of no backup. Without one or another device, you lose your account.",
@@ -209,7 +209,7 @@ export const devicesEn = {
   done: "Your backup is ready. Keep its passphrase, too.",
   notMade: "Could not make the backup",
   lacks: (topics: readonly string[], posts: number) => {
-    const count = `at least ${posts === 1 ? "1 post" : `${grouped(posts)} posts`}`;
+    const count = `at least ${posts === 1 ? "1 message" : `${grouped(posts)} messages`}`;
     return `It does not include ${all(posts === 0 ? topics : [...topics, count])}.`;
   },
   lacksKey: {
@@ -301,7 +301,7 @@ export const devicesEn = {
     [
       topics === 1 ? "1 topic" : `${grouped(topics)} topics`,
       ...(private_topics === 0 ? [] : [`${grouped(private_topics)} of them private`]),
-      posts === 1 ? "1 post" : `${grouped(posts)} posts`,
+      posts === 1 ? "1 message" : `${grouped(posts)} messages`,
     ].join(", ") + `. Made ${age === 0 ? "today" : `${days(age)} ago`}.`,
   newest: (file: string) => `The newest backup that opens: ${file}`,
   noneGone: "None, I still have them all",

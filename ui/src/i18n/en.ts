@@ -63,7 +63,7 @@ export const en = {
 
   // First start.
   firstTitle: "What should people call you?",
-  firstNameHelp: "People see it beside your posts.",
+  firstNameHelp: "People see it beside your messages.",
   firstNameMissing: "Type a name first. You can change it later.",
   keyMade: "Your account is stored on this device",
   keyInOs: "The system keyring protects it. There is no password to remember.",
@@ -72,7 +72,7 @@ export const en = {
   keyStoredOs: "saved",
   keyStoredFile: "encrypted and saved",
   topicsToBegin: "Topics to begin with",
-  globalAbout: "Open to all. Anybody can post.",
+  globalAbout: "Open to all. Anybody can write.",
   announcementsAbout: "Open to all. Nothing here is official.",
   topicAbout: "Public topic.",
   topicExample: "Type a topic name, for example 自作キーボード",
@@ -83,7 +83,7 @@ export const en = {
   opening: "Opening",
   worksWithoutInternet: "Works without internet: kukuri finds people on the same network.",
   motto: "Topics, held together by the people in them.",
-  mottoMore: "No sign-up and no server. This device keeps the posts that you read and write.",
+  mottoMore: "No sign-up and no server. This device keeps the messages that you read and write.",
 
   // Blocked.
   blockedKept: "kukuri has changed nothing, and makes no new key.",
@@ -95,7 +95,7 @@ export const en = {
   ownPassphraseMeans: "kukuri asks for it at each start. Nobody can reset it: write it down.",
   madePassphrase: "Keep it in a file, encrypted with a passphrase that kukuri makes",
   madePassphraseMeans: (path: string) =>
-    `kukuri starts without asking. Anyone who can read the files of this device can post as you. The passphrase is in ${path}.`,
+    `kukuri starts without asking. Anyone who can read the files of this device can write as you. The passphrase is in ${path}.`,
   passphrase: "Passphrase",
   showSecret: "Show the text",
   hideSecret: "Hide the text",
@@ -119,12 +119,12 @@ export const en = {
   itsPassphrase: "Its passphrase",
   useKey: "Use this key",
   isThisYou: "Is this you?",
-  isThisYouMore: "From now on you post with this key here.",
+  isThisYouMore: "From now on you write with this key here.",
 
   // A copy of the key.
   keyCopy: "A copy of your key",
   keyCopyHelp:
-    "A passphrase encrypts it (ncryptsec, NIP-49). With the copy and its passphrase you can post as yourself on another device and in other Nostr apps.",
+    "A passphrase encrypts it (ncryptsec, NIP-49). With the copy and its passphrase you can write as yourself on another device and in other Nostr apps.",
   makeCopy: "Make a copy",
   keyCopyText: "Your encrypted key",
   keyCopyKeep: "Keep this text in a safe place. Without its passphrase nobody can use it.",
@@ -132,7 +132,7 @@ export const en = {
 
   // When the window itself fails.
   windowBroke: "Something went wrong here",
-  windowBrokeText: "Your posts are safe. If it happens again, copy the details and report them.",
+  windowBrokeText: "Your messages are safe. If it happens again, copy the details and report them.",
   showAgain: "Show it again",
 
   // Topic list.
@@ -159,8 +159,8 @@ export const en = {
   leaveTopic: "Leave this topic",
   leaveTitle: (name: string) => `Leave ${name}?`,
   leaveText:
-    "You stop receiving and passing on posts of this topic. Earlier posts stay on this device, and you can join again at any time.",
-  leaveErase: "Also erase its posts from this device",
+    "You stop receiving and passing on messages of this topic. Earlier messages stay on this device, and you can join again at any time.",
+  leaveErase: "Also erase its messages from this device",
   leaveDo: "Leave the topic",
 
   // Palette.
@@ -181,8 +181,8 @@ export const en = {
   newSince: (n: number, time: string) => `${grouped(n)} new since ${time}`,
   newBelow: (n: number) => `${grouped(n)} new below`,
   toNewest: "Jump to latest",
-  newPosts: (n: number, name: string) => `${s(n, "new post", "new posts")} in ${name}`,
-  keptSince: (day: string) => `This device keeps no posts from before ${day}`,
+  newPosts: (n: number, name: string) => `${s(n, "new message", "new messages")} in ${name}`,
+  keptSince: (day: string) => `This device keeps no messages from before ${day}`,
   replies: (n: number) => s(n, "reply", "replies"),
   lastBy: (name: string, time: string) => `last by ${name} ${time}`,
   lastAt: (time: string) => `last at ${time}`,
@@ -191,16 +191,16 @@ export const en = {
   moreOf: "More",
   copyText: "Copy text",
   copyMarked: "Copy the selected text",
-  copyLink: "Copy link to post",
+  copyLink: "Copy link to message",
   openThread: "Open the thread",
   copyId: "Copy id",
   muteAuthor: (name: string) => `Mute ${name}`,
-  mutedToast: (name: string) => `${name} is muted. You no longer see their posts.`,
+  mutedToast: (name: string) => `${name} is muted. You no longer see their messages.`,
   editPost: "Edit",
   editNote: "Others can still see the original text.",
   edited: "edited",
   deletePost: "Delete for everybody",
-  deletingIn: "Deleting your post for everybody in 5 s",
+  deletingIn: "Deleting your message for everybody in 5 s",
   deleted: "This message was deleted",
   youDeleted: "You deleted this message",
   showAll: "Show all",
@@ -212,20 +212,20 @@ export const en = {
   sameName: (name: string, end: string) => `not the ${name} you know, …${end}`,
   postBy: (name: string, time: string) => `${name}, ${time}`,
   onlyYou: (name: string) => `Only you are in ${name}`,
-  onlyYouText: "Anyone who knows the name can join. They get your posts when they come.",
+  onlyYouText: "Anyone who knows the name can join. They get your messages when they come.",
   nothingYet: (name: string) => `Nothing in ${name} yet`,
-  nothingYetText: "Your posts go to everybody who is here, and wait for people who come later.",
-  writeFirst: "Write the first post",
+  nothingYetText: "Your messages go to everybody who is here, and wait for people who come later.",
+  writeFirst: "Write the first message",
   whyAlone: "Why is nobody here?",
-  readFailed: "Could not load the posts",
-  manyAtOnce: "Showing the newest 200 posts.",
+  readFailed: "Could not load the messages",
+  manyAtOnce: "Showing the newest 200 messages.",
 
   // Reactions.
   reactionCount: (what: string, n: number) => `${what}, ${grouped(n)}`,
 
   // Composer.
   writeTo: (name: string) => `Write to ${name}`,
-  post: "Post",
+  post: "Send",
   reply: "Reply",
   replyToName: (name: string) => `Reply to ${name}`,
   publicComposer: "Public: anyone who knows the name can read",
@@ -237,8 +237,8 @@ export const en = {
   folderNotOpened: "Could not open the folder",
   notEdited: "Your edit was not saved.",
   notPosted: {
-    disk_full: "Not posted: the disk is full",
-    other: (why: string) => `Not posted: ${why}`,
+    disk_full: "Not sent: the disk is full",
+    other: (why: string) => `Not sent: ${why}`,
   },
 
   // A link in a post.
@@ -368,8 +368,8 @@ export const en = {
     keyMissing: "Type a key first.",
     keyTooLong: (n: number) => `Too long: ${grouped(n)} of at most 256 bytes.`,
     value: "Value",
-    valueHelp: (size: string) => `${size} of at most 64 KiB. Everybody in the topic can read it.`,
-    valueTooLong: (size: string) => `Too long: ${size} of at most 64 KiB.`,
+    valueHelp: (size: string) => `${size} of at most 65.5 kB. Everybody in the topic can read it.`,
+    valueTooLong: (size: string) => `Too long: ${size} of at most 65.5 kB.`,
     binaryReplaced: (size: string) =>
       `The current value is binary (${size}). Your text replaces it.`,
     typeFirst: "Type the text that replaces it.",
@@ -406,12 +406,12 @@ export const en = {
   searchPlaceholder: "Words to search for",
   allTopics: "All topics",
   matches: (n: number, isAll: boolean) =>
-    isAll ? `${s(n, "post", "posts")}` : `more than ${grouped(n)} posts`,
+    isAll ? `${s(n, "message", "messages")}` : `more than ${grouped(n)} messages`,
   showInTimeline: "Show in the timeline",
-  searchStart: "Search your topics and talks",
+  searchStart: "Search your topics and direct messages",
   searchStartText: "Nobody else sees what you search for.",
   searchNothing: (text: string) => `Nothing found for ${text}`,
-  searchNothingText: "kukuri searches only the posts on this device.",
+  searchNothingText: "kukuri searches only the messages on this device.",
   showMore: "Show more",
   clear: "Clear",
   todayAt: (time: string) => `today ${time}`,
@@ -434,10 +434,10 @@ export const en = {
   // Trouble with the network, the disk or the clock.
   limits: limitsEn,
   stalled: {
-    disk_full: "The disk is full: new posts cannot arrive",
-    disk_low: "The disk is nearly full: public topics get no new posts",
-    read_only: "kukuri cannot save anything: new posts cannot arrive",
-    database: "kukuri’s storage has failed: new posts cannot arrive",
+    disk_full: "The disk is full: new messages cannot arrive",
+    disk_low: "The disk is nearly full: public topics get no new messages",
+    read_only: "kukuri cannot save anything: new messages cannot arrive",
+    database: "kukuri’s storage has failed: new messages cannot arrive",
   },
   clock: ({ members, ahead_ms, suspect, effect }: ClockDispute) => {
     const [one, time] = [members === 1, span(ahead_ms)];
@@ -446,9 +446,9 @@ export const en = {
         ? `The ${one ? "clock" : "clocks"} of ${people(members)} ${one ? "is" : "are"} ${time} ${ahead_ms > 0 ? "behind" : "ahead of"} yours`
         : `${people(members)} ${one ? "says" : "say"} that your clock is ${time} ${ahead_ms > 0 ? "ahead" : "behind"}`;
     const effects = {
-      refused: one ? "their device rejects your posts" : "they reject your posts",
-      unseen: "their posts come here that much later",
-      misplaced: "posts may appear out of order",
+      refused: one ? "their device rejects your messages" : "they reject your messages",
+      unseen: "their messages come here that much later",
+      misplaced: "messages may appear out of order",
     };
     return `${claim}; ${effects[effect]}`;
   },
@@ -557,7 +557,7 @@ export const en = {
   },
   afterThat: "After that",
   afterThatText:
-    "it looks again after a while and keeps listening all the time. What you post now is stored here and handed over when somebody comes.",
+    "it looks again after a while and keeps listening all the time. What you write now is stored here and handed over when somebody comes.",
   asTable: "As a table",
   hideTable: "Hide the table",
   keptHere: "Kept on this device",
@@ -567,8 +567,8 @@ export const en = {
   keptAllUnbounded: "kukuri removes nothing for lack of space.",
   keptFrom: (day: string) => `It is complete since ${day}. This device keeps nothing from before.`,
   keptSomeFrom: (day: string) =>
-    `It is complete since ${day}. This device keeps only some posts from before.`,
-  keptBeside: (size: string) => `Entries, profiles and older posts take another ${size}.`,
+    `It is complete since ${day}. This device keeps only some messages from before.`,
+  keptBeside: (size: string) => `Entries, profiles and older messages take another ${size}.`,
   attemptsTable: "Attempts",
   attemptHead: { source: "Method", who: "Who", at: "At", took: "Took", result: "Result" },
   results: {
@@ -641,7 +641,7 @@ export const en = {
   yourKeyHelp: "It tells you apart from other people with the same name.",
   copyKey: "Copy public key",
   mutedPeople: "Muted people",
-  mutedHelp: "You do not see their posts on your devices. kukuri does not tell them.",
+  mutedHelp: "You do not see their messages on your devices. kukuri does not tell them.",
   mutedNone: "Nobody is muted.",
   unmute: "Unmute",
   keyringOs: "Your key is kept in the system keyring.",
@@ -675,18 +675,18 @@ export const en = {
   themes: { light: "Light", dark: "Dark", system: "System default" },
   languageSetting: "App language",
   languages: { en: "English", ja: "日本語" },
-  notificationsSetting: "Notify me of new posts",
+  notificationsSetting: "Notify me of new messages",
   notificationsHelp: "While this window is not in front. Reactions never notify.",
   notices: {
     title: "For each topic",
-    help: "Choose which posts notify you.",
+    help: "Choose which messages notify you.",
     of: (topic: string) => `Notifications for ${topic}`,
-    kinds: { all: "All posts", mine: "Only for me", none: "Nothing" },
+    kinds: { all: "All messages", mine: "Only for me", none: "Nothing" },
   },
   closed: {
     keepRunning: "Keep kukuri running when the window is closed",
     keepRunningHelp:
-      "Posts and notifications still arrive. Use the tray icon to open or quit kukuri.",
+      "Messages and notifications still arrive. Use the tray icon to open or quit kukuri.",
     noTray: "This desktop has no tray, so closing the window quits kukuri.",
     startAtLogin: "Start when you log in",
     startInTray: "kukuri then starts in the tray, without a window.",
@@ -733,14 +733,14 @@ export const en = {
     textSize: "Text larger, smaller, reset",
     newLine: "New line",
     regions: "Next, previous area; arrows within it",
-    posts: "Next, previous post",
+    posts: "Next, previous message",
     postActions: "Reply, react, open thread, bookmark, who has it",
     openPost: "Open the photo, thread or entry",
     entryActions: "Change, delete an entry",
     entryFilter: "Filter the entries",
     escape: "Close, or back to the message box",
-    post: "Post",
-    lastOwn: "Edit your last post, if the message box is empty",
+    post: "Send",
+    lastOwn: "Edit your last message, if the message box is empty",
   },
 
   bookmarks: bookmarksEn,

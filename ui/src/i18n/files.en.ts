@@ -89,7 +89,7 @@ export const filesEn = {
   forget: "Block this file",
   forgetDo: "Delete and block",
   forgetMeans:
-    "This device deletes it, and never downloads, shows or passes it on again, whoever posts it. Others keep their copies. You can allow it again in the settings.",
+    "This device deletes it, and never downloads, shows or passes it on again, whoever sends it. Others keep their copies. You can allow it again in the settings.",
   onlyCopy: "No other device is known to have it. It may be gone for good.",
   maybeOnlyCopy: (since: string) =>
     `The copies on other devices are not confirmed since ${since}. It may be gone for good.`,
@@ -112,7 +112,7 @@ export const filesEn = {
 
   photo: {
     title: "Your photo",
-    help: "People in your private topics and talks see it. Everybody else sees a pattern.",
+    help: "People in your private topics and direct messages see it. Everybody else sees a pattern.",
     choose: "Choose a photo",
     change: "Change the photo",
     topicTitle: "The topic’s photo",
@@ -121,7 +121,7 @@ export const filesEn = {
     zoom: "Zoom",
     zoomIn: "Zoom in",
     zoomOut: "Zoom out",
-    seenBy: "People in your private topics and talks see it.",
+    seenBy: "People in your private topics and direct messages see it.",
     topicSeenBy: "The members of this topic see it.",
     use: "Use this photo",
     remove: "Remove the photo",
@@ -179,7 +179,7 @@ export const filesEn = {
       asked: "Nothing",
     },
     modeHelp: {
-      auto: "Up to 100 MiB in private topics. In public topics up to 4 MiB when you see the post, and only from your contacts. Less through a relay or on a metered connection.",
+      auto: "Up to 100 MB in private topics. In public topics up to 4 MB when you see the message, and only from your contacts. Less through a relay or on a metered connection.",
       private:
         "Makes this device an archive of your private topics, also of muted people’s files. Public topics keep their limit.",
       all: "Also strangers’ files in public topics. Never the files of muted people.",

@@ -10,13 +10,13 @@ const allOf = (names: readonly string[]) =>
 
 export const frameEn = {
   // The list.
-  talks: "Talks",
+  talks: "Direct messages",
   you: "You",
   /** Before the last line of a conversation. */
   lineBy: (name: string) => `${name}: `,
   typing: "typing…",
   typingBy: (name: string) => `${name} is typing`,
-  noPosts: "No posts yet",
+  noPosts: "No messages yet",
   listWithUnread: (n: number) => `Topic list, ${grouped(n)} unread elsewhere`,
   /** The word under the user's name. */
   network: { connected: "Connected", searching: "Waiting for others", offline: "Offline" },
@@ -31,8 +31,8 @@ export const frameEn = {
   manyOnline: (n: number) => `${people(n)} ${n === 1 ? "is" : "are"} online`,
   nobodyOnline: "Nobody else is online",
   searching: "Looking for people",
-  notOpened: "has not opened this talk yet",
-  talkEnded: "The talk has ended",
+  notOpened: "has not joined yet",
+  talkEnded: "The direct message has ended",
 
   // The header and the panel.
   details: "Details",
@@ -67,7 +67,7 @@ export const frameEn = {
   // Inviting somebody whom the user knows.
   known: {
     title: "People you know",
-    help: "They find the invite in their inbox. Whoever joins can read older posts, too.",
+    help: "They find the invite in their inbox. Whoever joins can read older messages, too.",
     invite: (name: string) => `Invite ${name}`,
     invited: "Invited",
     invitedPerson: (name: string) => `Invited: ${name}`,

@@ -6,12 +6,12 @@ import type { frameEn } from "./frame.en";
 const san = (name: string) => `${name}\u00a0さん`;
 
 export const frameJa: typeof frameEn = {
-  talks: "会話",
+  talks: "ダイレクトメッセージ",
   you: "あなた",
   lineBy: (name) => `${name}：`,
   typing: "入力中…",
   typingBy: (name) => `${san(name)}が入力中…`,
-  noPosts: "まだ投稿はありません",
+  noPosts: "まだメッセージはありません",
   listWithUnread: (n) => `トピック一覧（ほかに未読 ${grouped(n)} 件）`,
   network: { connected: "接続済み", searching: "接続待ち", offline: "オフライン" },
   openConnection: "接続の状況を開く",
@@ -23,11 +23,11 @@ export const frameJa: typeof frameEn = {
   manyOnline: (n) => `${grouped(n)} 人がオンライン`,
   nobodyOnline: "ほかにオンラインの人はいません",
   searching: "メンバーを探しています",
-  notOpened: "この会話をまだ開いていません",
-  talkEnded: "終了した会話",
+  notOpened: "まだ参加していません",
+  talkEnded: "終了したダイレクトメッセージ",
 
   details: "詳細パネル",
-  backToPosts: "会話に戻る",
+  backToPosts: "メッセージに戻る",
   shortcuts: "キーボードショートカット",
   publicTopic: "公開トピック",
   privateTopic: (n) => (n === null ? "非公開トピック" : `非公開トピック・${grouped(n)} 人`),
@@ -55,7 +55,7 @@ export const frameJa: typeof frameEn = {
 
   known: {
     title: "知り合いを招待",
-    help: "招待は相手の受信箱に届きます。参加した人は以前の投稿も読めます。",
+    help: "招待は相手の受信箱に届きます。参加した人は以前のメッセージも読めます。",
     invite: (name) => `${san(name)}を招待`,
     invited: "招待済み",
     invitedPerson: (name) => `${san(name)}を招待済み`,

@@ -23,36 +23,39 @@ export const inboxEn = {
     quote: "quoted you",
   },
   reacted: (n: number) =>
-    n === 0 ? "reacted to your post" : `and ${others(n)} reacted to your post`,
+    n === 0 ? "reacted to your message" : `and ${others(n)} reacted to your message`,
   /** The reaction is that of the named person. The others may have chosen another. */
   reactedWith: (n: number, reaction: string) =>
     n === 0 ? `reacted with ${reaction}` : `reacted with ${reaction}, and ${others(n)} reacted`,
   reposted: "reposted you",
   joined: "joined with your invite",
   joinedMeans: (once: boolean) =>
-    `${once ? "The invite is now used up. " : ""}They can read older posts, too.`,
+    `${once ? "The invite is now used up. " : ""}They can read older messages, too.`,
   readAll: "Mark all as read",
   empty: "Nothing for you yet. Mentions, replies, quotes and requests come here.",
   /** Both follow a name. */
-  asksToTalk: "wants to talk",
+  asksToTalk: "wants to message you",
   invitesYou: "invites you",
   /** Follows a name. */
-  asksAnew: "wants to restart your talk",
+  asksAnew: "wants to restart your direct message",
   anewMeans: (name: string) =>
-    `Somebody who stole ${name}’s device could ask this, too. Compare these words by voice first. You then leave the old talk, which stays readable.`,
+    `Somebody who stole ${name}’s device could ask this, too. Compare these words by voice first. You then leave the old direct message, which stays readable.`,
   beginAnew: "The words match",
   answerFirst: (name: string) =>
-    `${name} wants to restart your talk. Answer that in the inbox first.`,
-  talkIsOver: "This talk is over: one of you has left it, or somebody else has used its invite.",
+    `${name} wants to restart your direct message. Answer that in the inbox first.`,
+  talkIsOver:
+    "This direct message is over: one of you has left it, or somebody else has used its invite.",
   talkIsLost: (name: string) =>
-    `${name} has lost the device that was in this talk. What you write here does not reach them, and a thief may read it.`,
-  newTalk: "Start a new talk",
+    `${name} has lost the device that was in this direct message. What you write here does not reach them, and a thief may read it.`,
+  newTalk: "Start a new direct message",
   readWords: (name: string) => `If ${name} asks for the safety words, read these by voice:`,
-  bothIn: (topic: string) => `You are both in ${topic}. Only the two of you can read this talk.`,
+  bothIn: (topic: string) =>
+    `You are both in ${topic}. Only the two of you can read this direct message.`,
   /** `shared` is null if the invite came through a talk. */
   toTopic: (name: string, shared: string | null) =>
     `To the private topic ${name}.${shared === null ? "" : ` You are both in ${shared}.`}`,
-  talk: "Talk",
+  talk: "Message",
+  accept: "Accept",
   join: "Join",
   notNow: "Not now",
   notTold: (name: string) => `${name} is not told.`,
@@ -61,11 +64,11 @@ export const inboxEn = {
       ? "1 more request, from somebody you do not know."
       : `${grouped(n)} more requests, from people you do not know.`,
   notAnswered: "Could not answer the request.",
-  talkTo: (name: string) => `Talk to ${name}`,
+  talkTo: (name: string) => `Message ${name}`,
   sayHello: (name: string) => `Say hello to ${name}`,
-  sayHelloText: "They get all your messages when they open this talk.",
+  sayHelloText: "They get all your messages when they open this direct message.",
   onlyTwo: (name: string) => `Private: for you and ${name}`,
-  notAsked: (name: string) => `Could not start a talk with ${name}.`,
+  notAsked: (name: string) => `Could not start a direct message with ${name}.`,
   reactionsAreQuiet: "Reactions only appear here. They never notify.",
 };
 
@@ -84,5 +87,5 @@ export const homeEn = {
   readUpTo: (clock: string) => `Read up to here, ${clock}`,
   newAbove: (n: number) => `${grouped(n)} new above`,
   emptyTitle: "Nothing here yet",
-  empty: "New posts of all your topics come here.",
+  empty: "New messages of all your topics come here.",
 };

@@ -33,7 +33,7 @@ import { startJa } from "./start.ja";
 
 const g = grouped;
 const headcount = ({ people, hasOwnDevice }: Headcount) =>
-  people === 0 && hasOwnDevice ? "自分の別の端末" : `${g(people)} 人`;
+  people === 0 && hasOwnDevice ? "自分の別のデバイス" : `${g(people)} 人`;
 
 /** In a sentence the unit is a word. */
 const unitSaid = (time: string) =>
@@ -63,17 +63,17 @@ export const ja: Text = {
   starting: "kukuri を開いています",
 
   firstTitle: "お名前を教えてください",
-  firstNameHelp: "投稿の横に表示されます。",
+  firstNameHelp: "メッセージの横に表示されます。",
   firstNameMissing: "先に名前を入力してください。あとで変更できます。",
-  keyMade: "アカウントはこの端末に保存されます",
+  keyMade: "アカウントはこのデバイスに保存されます",
   keyInOs: "システムのキーリングで保護されます。パスワードを覚える必要はありません。",
   keyInFile: "パスフレーズで暗号化したファイルに保管します。",
   keyInMemory: "メモリーだけにあり、kukuri を終了すると失われます。",
   keyStoredOs: "保存済み",
   keyStoredFile: "暗号化して保存済み",
   topicsToBegin: "はじめに参加するトピック",
-  globalAbout: "誰でも読めて、誰でも投稿できます。",
-  announcementsAbout: "誰でも投稿できます。公式ではありません。",
+  globalAbout: "誰でも読めて、誰でも書き込めます。",
+  announcementsAbout: "誰でも書き込めます。公式ではありません。",
   topicAbout: "公開トピックです。",
   topicExample: "トピック名を入力（例：自作キーボード）",
   addTopic: "トピックを追加",
@@ -83,7 +83,7 @@ export const ja: Text = {
   worksWithoutInternet:
     "インターネットがなくても使えます。同じネットワークの人は自動で見つかります。",
   motto: "トピックを、そこにいる人たちで束ねます。",
-  mottoMore: "登録もサーバーも要りません。読んだもの、書いたものはこの端末に残ります。",
+  mottoMore: "登録もサーバーも要りません。読んだもの、書いたものはこのデバイスに残ります。",
 
   blockedKept: "何も変更していません。新しい鍵も作りません。",
   keyringRefuses: "キーリングに鍵を保管できません",
@@ -94,7 +94,7 @@ export const ja: Text = {
   ownPassphraseMeans: "起動のたびに入力します。再発行はできないので、書き留めてください。",
   madePassphrase: "kukuri が作るパスフレーズで暗号化したファイルに保管する",
   madePassphraseMeans: (path) =>
-    `入力なしで起動します。この端末のファイルを読める人は、あなたとして投稿できます。パスフレーズは ${path} に置きます。`,
+    `入力なしで起動します。このデバイスのファイルを読める人は、あなたとして書き込めます。パスフレーズは ${path} に置きます。`,
   passphrase: "パスフレーズ",
   showSecret: "入力を表示",
   hideSecret: "入力を隠す",
@@ -113,15 +113,15 @@ export const ja: Text = {
   haveKey: "鍵を持っている",
   haveKeyMore: "ほかの Nostr アプリの鍵です。",
   secretKey: "秘密鍵（nsec または ncryptsec）",
-  secretKeyHelp: "鍵はこの端末から出ません。「kukuri を開く」を押すまで何も送りません。",
+  secretKeyHelp: "鍵はこのデバイスから出ません。「kukuri を開く」を押すまで何も送りません。",
   itsPassphrase: "鍵のパスフレーズ",
   useKey: "この鍵を使う",
   isThisYou: "これはあなたですか？",
-  isThisYouMore: "これからここでは、この鍵で投稿します。",
+  isThisYouMore: "これからここでは、この鍵で書き込みます。",
 
   keyCopy: "鍵の控え",
   keyCopyHelp:
-    "パスフレーズで暗号化します（ncryptsec、NIP-49）。控えとパスフレーズがあれば、別の端末やほかの Nostr アプリでもあなたとして使えます。",
+    "パスフレーズで暗号化します（ncryptsec、NIP-49）。控えとパスフレーズがあれば、別のデバイスやほかの Nostr アプリでもあなたとして使えます。",
   makeCopy: "控えを作る",
   keyCopyText: "暗号化した鍵",
   keyCopyKeep:
@@ -130,7 +130,7 @@ export const ja: Text = {
 
   windowBroke: "この部分の表示に失敗しました",
   windowBrokeText:
-    "投稿に影響はありません。繰り返し起きる場合は、詳細をコピーして報告してください。",
+    "メッセージに影響はありません。繰り返し起きる場合は、詳細をコピーして報告してください。",
   showAgain: "もう一度表示する",
 
   publicTopics: "公開トピック",
@@ -155,8 +155,8 @@ export const ja: Text = {
   leaveTopic: "このトピックから退出",
   leaveTitle: (name) => `${name} から退出しますか？`,
   leaveText:
-    "このトピックの投稿の受け取りと受け渡しをやめます。保存済みの投稿はこの端末に残り、同じ名前でまた参加できます。",
-  leaveErase: "この端末にある投稿も消去する",
+    "このトピックのメッセージの受け取りと受け渡しをやめます。保存済みのメッセージはこのデバイスに残り、同じ名前でまた参加できます。",
+  leaveErase: "このデバイスにあるメッセージも消去する",
   leaveDo: "トピックから退出",
 
   paletteLabel: "トピックへの移動と検索",
@@ -174,8 +174,8 @@ export const ja: Text = {
   newSince: (n, time) => `新着 ${g(n)} 件・${time} から`,
   newBelow: (n) => `下に新着 ${g(n)} 件`,
   toNewest: "最新へ",
-  newPosts: (n, name) => `${name} に新しい投稿が ${g(n)} 件あります`,
-  keptSince: (day) => `${day}より前の投稿はこの端末に保存されていません`,
+  newPosts: (n, name) => `${name} に新しいメッセージが ${g(n)} 件あります`,
+  keptSince: (day) => `${day}より前のメッセージはこのデバイスに保存されていません`,
   replies: (n) => `返信 ${g(n)} 件`,
   lastBy: (name, time) => `最後は ${name} ${time}`,
   lastAt: (time) => `最後は ${time}`,
@@ -184,39 +184,39 @@ export const ja: Text = {
   moreOf: "その他",
   copyText: "本文をコピー",
   copyMarked: "選択した部分をコピー",
-  copyLink: "投稿へのリンクをコピー",
+  copyLink: "メッセージへのリンクをコピー",
   openThread: "スレッドを開く",
   copyId: "ID をコピー",
   muteAuthor: (name) => `${name} さんをミュート`,
-  mutedToast: (name) => `${name} さんをミュートしました。この人の投稿は表示しません。`,
+  mutedToast: (name) => `${name} さんをミュートしました。この人のメッセージは表示しません。`,
   editPost: "編集",
   editNote: "編集前の本文も、ほかの人から見られます。",
   edited: "編集済み",
   deletePost: "全員から削除",
-  deletingIn: "5 秒後にあなたの投稿を全員から削除します",
+  deletingIn: "5 秒後にあなたのメッセージを全員から削除します",
   deleted: "このメッセージは削除されました",
   youDeleted: "メッセージを削除しました",
   showAll: "すべて表示",
   showLess: "折りたたむ",
-  stored: "この端末に保存済み",
+  stored: "このデバイスに保存済み",
   sentTo: (n) => `${g(n)} 人に送信`,
   heldBy: (n) => `${g(n)} 人が保持`,
   waits: "接続を待っています",
   sameName: (name, end) => `知っている ${name} さんとは別の人です（…${end}）`,
   postBy: (name, time) => `${name}、${time}`,
   onlyYou: (name) => `${name} にいるのはあなただけです`,
-  onlyYouText: "トピック名を知っている人が参加できます。投稿は、あとから来た人にも届きます。",
-  nothingYet: (name) => `${name} にはまだ投稿がありません`,
-  nothingYetText: "投稿は、いまいる全員に届きます。あとから来た人にも届きます。",
-  writeFirst: "最初の投稿を書く",
+  onlyYouText: "トピック名を知っている人が参加できます。メッセージは、あとから来た人にも届きます。",
+  nothingYet: (name) => `${name} にはまだメッセージがありません`,
+  nothingYetText: "メッセージは、いまいる全員に届きます。あとから来た人にも届きます。",
+  writeFirst: "最初のメッセージを書く",
   whyAlone: "誰もいないのはなぜですか？",
-  readFailed: "投稿を読み込めませんでした",
+  readFailed: "メッセージを読み込めませんでした",
   manyAtOnce: "一度に多く届いたため、最新の 200 件を表示しています。",
 
   reactionCount: (what, n) => `${what}、${g(n)} 件`,
 
   writeTo: (name) => `${name} に書く`,
-  post: "投稿",
+  post: "送信",
   reply: "返信",
   replyToName: (name) => `${name} さんに返信`,
   publicComposer: "公開：名前を知る人は誰でも読めます",
@@ -228,8 +228,8 @@ export const ja: Text = {
   folderNotOpened: "フォルダーを開けませんでした",
   notEdited: "編集を保存できませんでした。",
   notPosted: {
-    disk_full: "投稿できませんでした：ディスクの空きがありません",
-    other: (why) => `投稿できませんでした：${why}`,
+    disk_full: "送信できませんでした：ディスクの空きがありません",
+    other: (why) => `送信できませんでした：${why}`,
   },
 
   link: {
@@ -262,7 +262,7 @@ export const ja: Text = {
     sameAs: (n) => `${g(n)} 人と一致しています`,
     emptyTitle: (name) => `${name} にはまだエントリがありません`,
     emptyText:
-      "エントリは、ここにいる全員が共有するキーと値の組です（例：rooftop/ip）。何度か書かれたキーは、どの端末でも最も新しい書き込みが有効です。",
+      "エントリは、ここにいる全員が共有するキーと値の組です（例：rooftop/ip）。何度か書かれたキーは、どのデバイスでも最も新しい書き込みが有効です。",
     addFirst: "最初のエントリを書く",
     nothingTitle: (prefix) => `${prefix} で始まるキーはありません`,
     nothingText: "大文字と小文字は区別されます。",
@@ -288,7 +288,7 @@ export const ja: Text = {
       size: "大きさ",
       state: "保存先",
     },
-    madeHere: "この端末で書き込み",
+    madeHere: "このデバイスで書き込み",
     you: { begin: "あなた", mid: "あなた", whose: "あなたの", whoseBegin: "あなたの" },
     person: (name) => ({
       begin: `${name}\u00a0さん`,
@@ -309,13 +309,13 @@ export const ja: Text = {
     onlyDeleted: (by) => `${by.begin}が削除しました。ここで分かる書き込みはこれだけです。`,
     again: (by) => `${by.begin}が書き直しました。後の書き込みが有効です。`,
     close: (winner, loser, by) =>
-      `${winner.begin}と${loser.mid}がほぼ同時に書きました。時計では${winner.whose}書き込みが ${by}後なので、どの端末でもこちらが有効です。`,
+      `${winner.begin}と${loser.mid}がほぼ同時に書きました。時計では${winner.whose}書き込みが ${by}後なので、どのデバイスでもこちらが有効です。`,
     later: (winner, loser, by) =>
-      `${winner.begin}が、${loser.begin}の ${by}後に書きました。どの端末でも後の書き込みが有効です。`,
+      `${winner.begin}が、${loser.begin}の ${by}後に書きました。どのデバイスでも後の書き込みが有効です。`,
     sameMs: (winner, loser) =>
-      `${winner.begin}と${loser.mid}が同じミリ秒に書きました。どの端末でもカウンターの大きい方が有効です。`,
+      `${winner.begin}と${loser.mid}が同じミリ秒に書きました。どのデバイスでもカウンターの大きい方が有効です。`,
     sameClock: (winner, loser) =>
-      `${winner.begin}と${loser.mid}の書き込みは時計が同じです。この場合は、どの端末でも公開鍵の大きい方が有効です。`,
+      `${winner.begin}と${loser.mid}の書き込みは時計が同じです。この場合は、どのデバイスでも公開鍵の大きい方が有効です。`,
     sameAuthor: "時計も書いた人も同じです。この場合は、リビジョンの大きい方が有効です。",
     deletes: (by) => `${by.begin}が削除しました。`,
     hasExpired: (time) => `${time} までの値で、期限が切れました。`,
@@ -346,8 +346,8 @@ export const ja: Text = {
     keyMissing: "先にキーを入力してください。",
     keyTooLong: (n) => `長すぎます。${g(n)} バイトあり、256 バイトまでです。`,
     value: "値",
-    valueHelp: (size) => `${size}（64 KiB まで）。トピックの全員が読めます。`,
-    valueTooLong: (size) => `長すぎます。${size} あり、64 KiB までです。`,
+    valueHelp: (size) => `${size}（65.5 kB まで）。トピックの全員が読めます。`,
+    valueTooLong: (size) => `長すぎます。${size} あり、65.5 kB までです。`,
     binaryReplaced: (size) => `いまの値はバイナリ（${size}）です。入力した内容に置き換わります。`,
     typeFirst: "置き換える内容を入力してください。",
     ends: "期限",
@@ -372,7 +372,7 @@ export const ja: Text = {
     notWritten: (why) => `書き込めませんでした：${why}`,
     deleteTitle: (key) => `${key} を削除しますか？`,
     deleteText:
-      "トピックの全員にとって、このキーの値がなくなります。以前の書き込みは、この端末でもほかの端末でも、少なくとも 30 日間は履歴に残ります。",
+      "トピックの全員にとって、このキーの値がなくなります。以前の書き込みは、このデバイスでもほかのデバイスでも、少なくとも 30 日間は履歴に残ります。",
     deleteDo: "キーを削除",
     deleteAnyway: "それでも削除",
     notDeleted: "削除できませんでした",
@@ -383,15 +383,15 @@ export const ja: Text = {
   allTopics: "すべてのトピック",
   matches: (n, isAll) => (isAll ? `${g(n)} 件` : `${g(n)} 件以上`),
   showInTimeline: "タイムラインで表示",
-  searchStart: "トピックと会話を検索",
+  searchStart: "トピックとダイレクトメッセージを検索",
   searchStartText: "検索した言葉がほかの人に伝わることはありません。",
   searchNothing: (text) => `${text} は見つかりません`,
-  searchNothingText: "検索するのは、この端末に保存された投稿だけです。",
+  searchNothingText: "検索するのは、このデバイスに保存されたメッセージだけです。",
   showMore: "さらに表示",
   clear: "消去",
   todayAt: (time) => `今日 ${time}`,
 
-  aDevice: "端末",
+  aDevice: "デバイス",
   foundBy: {
     ticket: (time) => `招待で発見・${time}`,
     known: (time) => `以前の接続先・${time}`,
@@ -407,10 +407,10 @@ export const ja: Text = {
 
   limits: limitsJa,
   stalled: {
-    disk_full: "ディスクに空きがないため、新しい投稿を受信できません",
+    disk_full: "ディスクに空きがないため、新しいメッセージを受信できません",
     disk_low: "ディスクの空きが少ないため、公開トピックの受信を止めています",
-    read_only: "データを保存できないため、新しい投稿を受信できません",
-    database: "保存データに問題があるため、新しい投稿を受信できません",
+    read_only: "データを保存できないため、新しいメッセージを受信できません",
+    database: "保存データに問題があるため、新しいメッセージを受信できません",
   },
   clock: ({ members, ahead_ms, suspect, effect }) => {
     const time = unitSaid(span(ahead_ms));
@@ -419,13 +419,13 @@ export const ja: Text = {
         ? `${g(members)} 人の時計が、あなたの時計より ${time}${ahead_ms > 0 ? "遅れています" : "進んでいます"}`
         : `${g(members)} 人によると、あなたの時計は ${time}${ahead_ms > 0 ? "進んでいます" : "遅れています"}`;
     const effects = {
-      refused: "あなたの投稿は受け取られません",
-      unseen: "その人たちの投稿は、その分だけ遅れて届きます",
-      misplaced: "投稿の順番が入れ替わることがあります",
+      refused: "あなたのメッセージは受け取られません",
+      unseen: "その人たちのメッセージは、その分だけ遅れて届きます",
+      misplaced: "メッセージの順番が入れ替わることがあります",
     };
     return `${claim}。${effects[effect]}`;
   },
-  clockUnknown: "この端末は時刻サーバーに合わせていないため、時計がずれているかもしれません。",
+  clockUnknown: "このデバイスは時刻サーバーに合わせていないため、時計がずれているかもしれません。",
   noNetworkSince: (time) => `${time} からオフラインです。読み書きはできます。`,
   why: "理由を見る",
   attached: (pid) =>
@@ -527,18 +527,18 @@ export const ja: Text = {
   },
   afterThat: "このあと",
   afterThatText:
-    "しばらくして、もう一度探します。待ち受けはずっと続けています。いま投稿した内容はこの端末に保存し、誰かが来たときに渡します。",
+    "しばらくして、もう一度探します。待ち受けはずっと続けています。いま書いた内容はこのデバイスに保存し、誰かが来たときに渡します。",
   asTable: "表で見る",
   hideTable: "表を閉じる",
-  keptHere: "この端末への保存",
+  keptHere: "このデバイスへの保存",
   keptOf: (stored, most) => `このトピックは ${stored} を使っています（上限 ${most}）。`,
   keptUnbounded: (stored) => `このトピックは ${stored} を使っています。上限はありません。`,
   keptAll: "上限のために消したものはありません。",
   keptAllUnbounded: "容量のために消すことはありません。",
   keptFrom: (day) => `${day}以降はすべて揃っています。それより前のものは保存されていません。`,
   keptSomeFrom: (day) =>
-    `${day}以降はすべて揃っています。それより前の投稿は一部だけ保存されています。`,
-  keptBeside: (size) => `ほかに、エントリ、プロフィール、古い投稿が ${size} を使っています。`,
+    `${day}以降はすべて揃っています。それより前のメッセージは一部だけ保存されています。`,
+  keptBeside: (size) => `ほかに、エントリ、プロフィール、古いメッセージが ${size} を使っています。`,
   attemptsTable: "試行の一覧",
   attemptHead: { source: "方法", who: "相手", at: "開始", took: "時間", result: "結果" },
   results: {
@@ -559,8 +559,8 @@ export const ja: Text = {
   copyName: "名前をコピー",
   leaveOpen: "開いたままにする",
   leaveOpenText: "kukuri は動いている間、探しながら待ち受けます。",
-  thisDevice: "この端末",
-  checkNow: "この端末を調べる",
+  thisDevice: "このデバイス",
+  checkNow: "このデバイスを調べる",
   checking: "調べています",
   checkedNow: "確認したばかり",
   checkedAgo: (age) => `${age}前に確認`,
@@ -589,7 +589,7 @@ export const ja: Text = {
 
   groups: {
     you: "あなた",
-    devices: "端末とバックアップ",
+    devices: "デバイスとバックアップ",
     keyring: "キーリング",
     network: "ネットワーク",
     finding: "メンバーの探し方",
@@ -610,7 +610,7 @@ export const ja: Text = {
   yourKeyHelp: "同じ名前の人とあなたを見分けるために使われます。",
   copyKey: "公開鍵をコピー",
   mutedPeople: "ミュートした人",
-  mutedHelp: "この人たちの投稿は、あなたの端末では表示しません。相手には伝わりません。",
+  mutedHelp: "この人たちのメッセージは、あなたのデバイスでは表示しません。相手には伝わりません。",
   mutedNone: "ミュートした人はいません。",
   unmute: "ミュートを解除",
   keyringOs: "鍵はシステムのキーリングに保管しています。",
@@ -643,18 +643,18 @@ export const ja: Text = {
   themes: { light: "ライト", dark: "ダーク", system: "システムの設定に従う" },
   languageSetting: "表示言語",
   languages: { en: "English", ja: "日本語" },
-  notificationsSetting: "新しい投稿を通知する",
+  notificationsSetting: "新しいメッセージを通知する",
   notificationsHelp: "このウィンドウが前面にないときに知らせます。リアクションは通知しません。",
   notices: {
     title: "トピックごとの設定",
-    help: "通知する投稿を選びます。",
+    help: "通知するメッセージを選びます。",
     of: (topic) => `${topic} の通知`,
-    kinds: { all: "すべての投稿", mine: "自分宛てだけ", none: "通知しない" },
+    kinds: { all: "すべてのメッセージ", mine: "自分宛てだけ", none: "通知しない" },
   },
   closed: {
     keepRunning: "ウィンドウを閉じても kukuri を動かしておく",
     keepRunningHelp:
-      "投稿の送受信と通知は続きます。ウィンドウを開くときと終了するときは、トレイのアイコンを使います。",
+      "メッセージの送受信と通知は続きます。ウィンドウを開くときと終了するときは、トレイのアイコンを使います。",
     noTray: "このデスクトップにはトレイがないため、ウィンドウを閉じると終了します。",
     startAtLogin: "ログイン時に起動する",
     startInTray: "ウィンドウを開かず、トレイで始めます。",
@@ -676,7 +676,7 @@ export const ja: Text = {
   logFolder: "ログ",
   open: "開く",
   profileName: "プロファイル",
-  deviceId: "端末",
+  deviceId: "デバイス",
 
   shortcutsTitle: "キーボード",
   keys: {
@@ -700,14 +700,14 @@ export const ja: Text = {
     textSize: "文字を大きく、小さく、元に戻す",
     newLine: "改行",
     regions: "次、前の領域（中の移動は矢印）",
-    posts: "次、前の投稿",
+    posts: "次、前のメッセージ",
     postActions: "返信、リアクション、スレッド、ブックマーク、届いた人",
     openPost: "写真、スレッド、エントリを開く",
     entryActions: "エントリの変更、削除",
     entryFilter: "エントリの絞り込み",
     escape: "閉じる、または入力欄に戻る",
-    post: "投稿",
-    lastOwn: "空の入力欄で、あなたの最後の投稿を編集",
+    post: "送信",
+    lastOwn: "空の入力欄で、あなたの最後のメッセージを編集",
   },
 
   bookmarks: bookmarksJa,

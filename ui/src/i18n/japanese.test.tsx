@@ -17,7 +17,7 @@ type User = Awaited<ReturnType<typeof openApp>>["user"];
 
 /** Names and units that Japanese writes with Latin letters. */
 const LATIN = new Set(
-  "kukuri OK Nostr NIP Mainline ID QR DHT LAN UDP TCP IP mDNS Wi Fi base64 nsec ncryptsec KiB MiB GiB ms Ctrl Alt Shift Enter English".split(
+  "kukuri OK Nostr NIP Mainline ID QR DHT LAN UDP TCP IP mDNS Wi Fi base64 nsec ncryptsec kB MB GB ms Ctrl Alt Shift Enter English".split(
     " ",
   ),
 );

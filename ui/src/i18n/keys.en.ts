@@ -7,7 +7,7 @@ export const keysEn = {
   orTicket:
     "If they see no request while you are both online, ask them to remove you, then for an invite by another way.",
   orAnew:
-    "If they see no request while you are both online, restart the talk when the other steps are done.",
+    "If they see no request while you are both online, restart the direct message when the other steps are done.",
   returning: "Your key is replaced as soon as a member answers. Keep kukuri running.",
   alone:
     "Your key is replaced as soon as a member answers. If nobody else ever joined, end the wait.",

@@ -16,15 +16,15 @@ export const mailboxEn = {
     waits: "Messages wait on servers for up to three weeks, so you need not be online together.",
     locked: "Messages are locked. The servers’ owners cannot read them.",
     seen: "The servers’ owners see your internet address, with whom you write, and when.",
-    members: "Each member is asked first. It also covers your talks with them.",
+    members: "Each member is asked first. It also covers your direct messages with them.",
     untried: "This is new, and untried on public servers.",
   },
   isOn: "The mailbox is on. Messages wait on these servers for up to three weeks.",
   seenAndUntried: `The servers’ owners cannot read messages. ${SEEN} The mailbox is untried on public servers.`,
   tries: "kukuri tries these servers, and uses up to three that work:",
-  inherits: "This talk uses the servers of the private topics that you share.",
+  inherits: "This direct message uses the servers of the private topics that you share.",
   inheritsOrTries:
-    "This talk uses the servers of the private topics that you share. If they have none, kukuri tries these, and uses up to three:",
+    "This direct message uses the servers of the private topics that you share. If they have none, kukuri tries these, and uses up to three:",
   switchOn: "Switch on",
   switchOff: "Switch off",
   trying: "Trying the servers. This can take a minute.",
@@ -42,7 +42,7 @@ export const mailboxEn = {
     byOwn: (hosts: readonly string[]) =>
       `One of your devices suggests a mailbox on ${servers(hosts)}.`,
     means: (coversTalks: boolean) =>
-      `Messages wait there for up to three weeks, locked, so you need not be online together. The servers’ owners cannot read them. ${SEEN}${coversTalks ? " This also covers your talks with these members." : ""}`,
+      `Messages wait there for up to three weeks, locked, so you need not be online together. The servers’ owners cannot read them. ${SEEN}${coversTalks ? " This also covers your direct messages with these members." : ""}`,
     accept: "Use it",
     decline: "No",
   },

@@ -15,6 +15,6 @@ export const mediaJa: typeof mediaEn = {
   stop: "録音を停止",
   discard: "録音を削除",
   send: "ボイスメッセージを送信",
-  microphoneRefused: "マイクを使えません。ブラウザーか端末の設定で許可してください。",
+  microphoneRefused: "マイクを使えません。ブラウザーかデバイスの設定で許可してください。",
   noMicrophone: "使えるマイクが見つかりません。",
 };

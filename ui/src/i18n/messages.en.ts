@@ -35,5 +35,5 @@ export const messagesEn = {
     empty: "Keep notes, photos and files here. They appear on all your devices.",
     failed: "Could not open your notes",
   },
-  details: { title: "Details", id: "Post ID", key: "Author’s key" },
+  details: { title: "Details", id: "Message ID", key: "Author’s key" },
 };

@@ -33,8 +33,8 @@ export const messagesJa: typeof messagesEn = {
     title: "自分用メモ",
     readers: "あなただけが読めます",
     write: "メモを書く",
-    empty: "メモや写真、ファイルを残せます。自分のどの端末からでも見られます。",
+    empty: "メモや写真、ファイルを残せます。自分のどのデバイスからでも見られます。",
     failed: "メモを開けませんでした",
   },
-  details: { title: "詳細", id: "投稿の ID", key: "投稿者の鍵" },
+  details: { title: "詳細", id: "メッセージの ID", key: "送信者の鍵" },
 };

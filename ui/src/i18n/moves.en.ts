@@ -11,7 +11,7 @@ export const movesEn = {
   link: "Move here from the old topic",
   title: "Move to the new topic?",
   does: (name: string, topic: string) =>
-    `${name} has recreated ${topic}. The new topic gets its name and shows the earlier posts. The old one stops.`,
+    `${name} has recreated ${topic}. The new topic gets its name and shows the earlier messages. The old one stops.`,
   compare: (name: string) =>
     `A thief can write as ${name} too. Move only if ${name} has told you these words by voice.`,
   done: "You have moved to the new topic.",

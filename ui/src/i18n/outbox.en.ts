@@ -6,7 +6,7 @@ const files = (n: number) => `${grouped(n)} ${n === 1 ? "file" : "files"}`;
 export const outboxEn = {
   caption: "Add a caption",
   camera: "Take a photo",
-  asPosts: (n: number) => `Will be sent as ${grouped(n)} posts.`,
+  asPosts: (n: number) => `Will be sent as ${grouped(n)} messages.`,
   leftOut: (n: number, most: number) =>
     `You can send ${files(most)} at once. ${files(n)} ${n === 1 ? "was" : "were"} left out.`,
   cancel: "Cancel sending",

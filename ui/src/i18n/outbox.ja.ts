@@ -5,7 +5,7 @@ import type { outboxEn } from "./outbox.en";
 export const outboxJa: typeof outboxEn = {
   caption: "コメントを追加",
   camera: "写真を撮る",
-  asPosts: (n) => `${grouped(n)} 件の投稿に分けて送ります。`,
+  asPosts: (n) => `${grouped(n)} 件のメッセージに分けて送ります。`,
   leftOut: (n, most) =>
     `一度に送れるファイルは ${grouped(most)} 件までです。${grouped(n)} 件は追加されませんでした。`,
   cancel: "送信をやめる",

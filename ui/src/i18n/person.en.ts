@@ -8,7 +8,7 @@ export const personEn = {
   shares: "Topics that you share",
   sharesNothing: "None at the moment.",
   mute: "Mute",
-  isMuted: "You do not see their posts.",
+  isMuted: "You do not see their messages.",
   aboutLeft: (n: number) => `${grouped(n)} characters left.`,
   aboutTooLong: (n: number) => `Too long: ${grouped(n)} of at most 500 characters.`,
 };

@@ -9,7 +9,7 @@ export const personJa: typeof personEn = {
   shares: "一緒に参加しているトピック",
   sharesNothing: "いまはありません。",
   mute: "ミュート",
-  isMuted: "この人の投稿は表示しません。",
+  isMuted: "この人のメッセージは表示しません。",
   aboutLeft: (n) => `あと ${grouped(n)} 文字書けます。`,
   aboutTooLong: (n) => `長すぎます（${grouped(n)} 文字）。500 文字まで書けます。`,
 };

@@ -17,7 +17,7 @@ export const phoneEn = {
   },
   waitsFor: (names: string) => `Waiting for ${names}`,
   inviteMeans:
-    "For one person. Whoever uses it first gets in and can read everything, older posts too.",
+    "For one person. Whoever uses it first gets in and can read everything, older messages too.",
   getsRequest: "gets it in their inbox",
   shareInvite: "Share an invite",
   showCode: "Show code",

@@ -16,7 +16,7 @@ export const phoneJa: typeof phoneEn = {
     members: (n) => (n < 2 ? "メンバーに届きます" : `${grouped(n)} 人が読めます`),
   },
   waitsFor: (names) => `接続待ち：${names}`,
-  inviteMeans: "1 人用です。最初に使った人が参加し、過去の投稿も含めてすべて読めます。",
+  inviteMeans: "1 人用です。最初に使った人が参加し、過去のメッセージも含めてすべて読めます。",
   getsRequest: "受信箱に届きます",
   shareInvite: "招待を共有",
   showCode: "コードを表示",

@@ -36,18 +36,18 @@ export const privateEn = {
   add: {
     kind: "Kind of topic",
     invite: "Use an invite",
-    privateHelp: "Only people you invite can find it, read it and post in it.",
+    privateHelp: "Only people you invite can find it, read it and write in it.",
     experimental: "Private topics are experimental: they have had no independent security review.",
     make: "Make the topic",
     making: "Making the topic",
     isPrivate: (name: string) =>
       `${name} is a private topic of yours. A public topic of this name is another place, which anyone can read.`,
     maybePrivate: (name: string) =>
-      `${name} could mean a private topic or a talk. A public topic of this name is another place, which anyone can read.`,
+      `${name} could mean a private topic or a direct message. A public topic of this name is another place, which anyone can read.`,
     openPrivate: "Open the private topic",
     joinPublic: "Join the public topic",
     notAtStart:
-      "One of these names could mean a private topic or a talk. Untick it. You can still join it as a public topic later, with “New talk or topic”.",
+      "One of these names could mean a private topic or a direct message. Untick it. You can still join it as a public topic later, with “New message or topic”.",
     inviteWaits:
       "This is an invite to a private topic. kukuri shows it to you as soon as it opens.",
     inviteLabel: "Invite",
@@ -119,10 +119,10 @@ export const privateEn = {
         "This is an owner key. Anyone who reads it could take over the topic. Its file belongs in Settings, “Devices and backup”, “Use the file”.",
     },
     inviteAtStart:
-      "This is an invite to a private topic. Once kukuri is open, use it under “New talk or topic”, “Use an invite”.",
+      "This is an invite to a private topic. Once kukuri is open, use it under “New message or topic”, “Use an invite”.",
     open: "Open it",
     paste: "Paste as text",
-    send: "Post anyway",
+    send: "Send anyway",
   },
 
   // Making an invite.
@@ -153,8 +153,8 @@ export const privateEn = {
     notSaved: "Could not save the file",
     words: "Safety words",
     wordsMore: "Read them to the other person, by voice if you can",
-    warning: "The first person who uses it gets in and can read everything, older posts too.",
-    warningMany: "Anyone who has the invite gets in and can read everything, older posts too.",
+    warning: "The first person who uses it gets in and can read everything, older messages too.",
+    warningMany: "Anyone who has the invite gets in and can read everything, older messages too.",
     unused: "Not used yet",
     usedBy: (names: readonly string[]) => `Used by ${names.join(", ")}`,
     over: "No longer valid",
@@ -240,7 +240,7 @@ export const privateEn = {
     member: (day: string, by: string | null, all: number) =>
       `Member since ${day}${by === null ? "" : `, invited by ${by}`}. ${devices(all)}.`,
     does: "What happens",
-    noPosts: (name: string) => `New posts and entries no longer reach ${name}.`,
+    noPosts: (name: string) => `New messages and entries no longer reach ${name}.`,
     newKey: "The topic’s encryption is renewed for everybody who stays.",
     invites: (n: number) =>
       n === 1
@@ -252,8 +252,8 @@ export const privateEn = {
     stays: (name: string) => `What ${name} wrote stays in the topic.`,
     away: (whose: readonly string[], n: number, name: string) =>
       n > 2
-        ? `${grouped(n)} devices are offline. Until they get this change, they can still send posts to ${name}.`
-        : `${whose.join(" and ")} ${n === 1 ? "is" : "are"} offline. Until ${n === 1 ? "it gets" : "they get"} this change, ${n === 1 ? "it" : "they"} can still send posts to ${name}.`,
+        ? `${grouped(n)} devices are offline. Until they get this change, they can still send messages to ${name}.`
+        : `${whose.join(" and ")} ${n === 1 ? "is" : "are"} offline. Until ${n === 1 ? "it gets" : "they get"} this change, ${n === 1 ? "it" : "they"} can still send messages to ${name}.`,
     again: (name: string) => `You can invite ${name} again later.`,
     keep: (name: string) => `Keep ${name}`,
     remove: (name: string) => `Remove ${name}`,
@@ -303,7 +303,7 @@ export const privateEn = {
     title: (name: string) => `Renew the encryption of ${name}?`,
     does: "All members get a new key automatically, as soon as they are online.",
     why: "You rarely need this: the topic changes its key every week, and whenever somebody is removed. Do it if a key may have fallen into the wrong hands.",
-    cannot: "People who had the old key can still read posts that were sent under it.",
+    cannot: "People who had the old key can still read messages that were sent under it.",
     do: "Renew",
     done: "Encryption renewed",
     failed: (why: string) => `Could not renew the encryption: ${why}`,
@@ -311,7 +311,7 @@ export const privateEn = {
 
   // Leaving.
   leave: {
-    text: "You leave on all your devices, and can no longer read new posts or write here. Nothing is deleted: you find the posts under “Topics you left”.",
+    text: "You leave on all your devices, and can no longer read new messages or write here. Nothing is deleted: you find the messages under “Topics you left”.",
     onlyHere: "The topic stops on this device only. Nothing is deleted.",
     heard: (name: string) => `You left ${name}. Another member has received the change.`,
     unheard: (name: string) => `You left ${name}. No member has received the change yet.`,
@@ -328,7 +328,7 @@ export const privateEn = {
   erase: {
     open: "Erase from this device",
     title: (name: string) => `Erase ${name}?`,
-    text: "Its posts, its member history and its keys are permanently deleted from this device. Nobody is told. Your other devices and your backups keep theirs.",
+    text: "Its messages, its member history and its keys are permanently deleted from this device. Nobody is told. Your other devices and your backups keep theirs.",
     ownerKey: (name: string) =>
       `The owner key of ${name} is deleted, too. Unless a file or a backup has it, nobody can ever appoint or remove an admin there again.`,
     unheard: "No member has received your latest change yet. This device would stop sending it.",

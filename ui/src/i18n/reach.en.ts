@@ -10,7 +10,7 @@ export const reachEn = {
   selfSigned: "The phone’s browser will warn of the certificate, and this way cannot notify you.",
   hostIt: "For notifications, and for use away from home, host the app. This command explains how:",
   onlyLan: "Only on this Wi-Fi",
-  onlyLanHelp: "The phone then talks straight to this computer, and not from anywhere else.",
+  onlyLanHelp: "The phone then connects straight to this computer, and not from anywhere else.",
   notAnywhere: (why: string) => `Could not make a code that works from anywhere: ${why}`,
   otherAddress: "If the phone does not get in, try another address",
   anywhere: "from anywhere",

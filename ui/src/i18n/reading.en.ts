@@ -17,27 +17,27 @@ export const readingEn = {
   notResent: "Could not send again",
   setting: "Read marks",
   settingHelp:
-    "In private topics and talks, others see which of their posts you have read here. If it is off, you do not see who has read yours either.",
+    "In private topics and direct messages, others see which of their messages you have read here. If it is off, you do not see who has read yours either.",
   sentFiles: (n: number): string =>
     n === 1 ? "Sent you a photo or file" : "Sent you photos or files",
-  wantsToTalk: "Wants to talk",
+  wantsToTalk: "Message request",
   firstLines: "First messages",
   opensLater: (name: string) =>
-    `You can write now. The talk opens when you and ${name} are online at the same time.`,
+    `You can write now. The direct message starts when you and ${name} are online at the same time.`,
   onlyYouTwo: (name: string) => `Only you and ${name} can read this.`,
-  restFollows: "The rest arrives when the talk opens.",
-  filesFollow: "Photos and files arrive when the talk opens.",
+  restFollows: "The rest arrives once you two are connected.",
+  filesFollow: "Photos and files arrive once you two are connected.",
   notChanged: "The message was not changed.",
   askAgain: "Ask again",
   holds: {
     no_private_topic:
-      "Your messages wait on this device until the talk opens, because you two share no private topic.",
+      "Your messages wait on this device until you two are connected, because you two share no private topic.",
     removed:
-      "Your messages wait on this device until the talk opens, because one of you was removed from a private topic.",
+      "Your messages wait on this device until you two are connected, because one of you was removed from a private topic.",
     lost_device:
-      "Your messages wait on this device until the talk opens, because a lost device of one of you could read them.",
+      "Your messages wait on this device until you two are connected, because a lost device of one of you could read them.",
     request_ended: "The request has expired. Your messages wait on this device.",
     over_limit:
-      "Only your first 20 messages go ahead, each up to 500 characters. The rest, photos and files wait until the talk opens.",
+      "Only your first 20 messages go ahead, each up to 500 characters. The rest, photos and files wait until you two are connected.",
   },
 };

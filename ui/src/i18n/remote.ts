@@ -6,7 +6,7 @@ const REMOTE: Record<string, string> = {
   "This device": "Your computer",
   "Keep kukuri running.": "Keep kukuri running on your computer.",
   "kukuri running for the files": "kukuri running on your computer for the files",
-  この端末: "パソコン",
+  このデバイス: "パソコン",
   "kukuri は起動したまま": "パソコンの kukuri は起動したまま",
   "kukuri を起動したまま": "パソコンの kukuri を起動したまま",
 };

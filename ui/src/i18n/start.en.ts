@@ -10,8 +10,8 @@ export const startEn = {
   },
 
   /** The pencil, and the title of its dialog. */
-  pencil: "New talk or topic",
-  talkTo: "Talk to",
+  pencil: "New message or topic",
+  talkTo: "Send a message to",
   newPrivate: "New private topic",
   public: "Public topic",
   joinPublic: (name: string) => `Join the public topic ${name}`,

@@ -10,8 +10,8 @@ export const startJa: typeof startEn = {
     public: { name: "見てまわる", help: "誰でも読める公開トピックに参加します。" },
   },
 
-  pencil: "新しい会話・トピック",
-  talkTo: "話す相手",
+  pencil: "新しいメッセージ・トピック",
+  talkTo: "メッセージを送る相手",
   newPrivate: "非公開トピックを作る",
   public: "公開トピック",
   joinPublic: (name) => `公開トピック ${name} に参加`,

@@ -1,8 +1,8 @@
-// Keeps a number and what it counts on one line: "7.9 秒", "5 人", "64 KiB".
+// Keeps a number and what it counts on one line: "7.9 秒", "5 人", "64 kB".
 import { phrased } from "./phrased";
 
 /** Names are isolated, and stay as their owners write them. */
-const PLACES = /\u2068[^\u2069]*\u2069|(\d) (?=[ぁ-ヺ一-鿿]|(?:ms|s|min|h|KiB|MiB|GiB)\b)/g;
+const PLACES = /\u2068[^\u2069]*\u2069|(\d) (?=[ぁ-ヺ一-鿿]|(?:ms|s|min|h|[kMGT]B)\b)/g;
 
 /** Few texts have one, and the window goes through all of them at its start. */
 const NUMBER = /\d /;

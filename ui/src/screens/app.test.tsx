@@ -22,14 +22,14 @@ describe("the timeline", () => {
     await screen.findByText(/13:00 works/);
     expect(screen.queryByText(/not kept on this device/)).toBeNull();
     changeTopic(mock, "mesh-lab", { complete_since: "2026-03-01T12:00:00.000Z" });
-    expect(await screen.findByText(/This device keeps no posts from before/)).toBeVisible();
+    expect(await screen.findByText(/This device keeps no messages from before/)).toBeVisible();
   });
 
   it("says above the composer why nothing is fetched", async () => {
     const { mock } = await openMeshLab();
     const full = { reason: "disk_full", since: "2026-03-01T12:00:00.000Z" } as const;
     changeTopic(mock, "mesh-lab", { stalled: full });
-    expect(await screen.findByText(/The disk is full: new posts cannot arrive/)).toBeVisible();
+    expect(await screen.findByText(/The disk is full: new messages cannot arrive/)).toBeVisible();
     changeTopic(mock, "mesh-lab", { stalled: null });
     expect(screen.queryByText(/The disk is full/)).toBeNull();
   });
@@ -44,7 +44,7 @@ describe("the timeline", () => {
     } as const;
     const clock = { members: 3, dispute, is_synchronised: null };
     changeTopic(mock, "mesh-lab", { clock });
-    const said = "3 people say that your clock is 58 min ahead; they reject your posts";
+    const said = "3 people say that your clock is 58 min ahead; they reject your messages";
     expect(await screen.findByText(said)).toBeVisible();
   });
 
@@ -88,8 +88,8 @@ describe("the timeline", () => {
     const { user, mock } = await openMeshLab();
     mock.failNext("post", "disk_full");
     await user.type(composer(), "土曜の件");
-    await user.click(screen.getByRole("button", { name: "Post" }));
-    expect(await screen.findByRole("alert")).toHaveTextContent("Not posted: the disk is full");
+    await user.click(screen.getByRole("button", { name: "Send" }));
+    expect(await screen.findByRole("alert")).toHaveTextContent("Not sent: the disk is full");
     expect(screen.getByText("土曜の件")).toHaveClass("refused-text");
     await user.click(screen.getByRole("button", { name: "Try again" }));
     await screen.findByText("土曜の件", { selector: ".post-text" });
@@ -197,7 +197,7 @@ describe("the timeline", () => {
     const { user } = await openApp();
     await user.click(row(/写真フィルム/));
     expect(await screen.findByText(/Only you are in/)).toBeVisible();
-    await user.click(screen.getByRole("button", { name: "Write the first post" }));
+    await user.click(screen.getByRole("button", { name: "Write the first message" }));
     expect(composer()).toHaveFocus();
   });
 
@@ -323,7 +323,7 @@ describe("search", () => {
       for (const mark of view.container.querySelectorAll("mark"))
         expect(mark).toHaveTextContent("アンテナ");
     });
-    expect(screen.getByText(/^\d+ posts?$/, { selector: ".search-count" })).toBeVisible();
+    expect(screen.getByText(/^\d+ messages?$/, { selector: ".search-count" })).toBeVisible();
     await user.click(screen.getAllByRole("button", { name: /アンテナの根元/ })[0] as HTMLElement);
     await waitFor(() => {
       expect(view.container.querySelector(".feed .post-found")).toHaveTextContent("アンテナの根元");
@@ -346,10 +346,10 @@ describe("connection", () => {
 
 describe("what a topic takes on the disk", () => {
   it.each([
-    ["en", "mesh-lab", "This topic takes 11.9 MiB of at most 1 GiB. kukuri has removed nothing"],
+    ["en", "mesh-lab", "This topic takes 12 MB of at most 1 GB. kukuri has removed nothing"],
     ["en", "自作キーボード", "It is complete since 1 Mar. This device keeps nothing from before."],
     ["ja", "自作キーボード", "3月1日以降はすべて揃っています。"],
-    ["ja", "mesh-lab", "このトピックは 11.9 MiB を使っています（上限 1 GiB）。"],
+    ["ja", "mesh-lab", "このトピックは 12 MB を使っています（上限 1 GB）。"],
   ] as const)("is said in the connection view, %s, %s", async (language, topic, said) => {
     vi.spyOn(Date, "now").mockReturnValue(Date.parse("2026-05-14T09:42:09+09:00"));
     await openApp({ language });
@@ -373,7 +373,7 @@ describe("what a topic takes on the disk", () => {
       useView.getState().openTopic(topicId("mesh-lab"));
       useView.getState().openTab("connection");
     });
-    expect(await screen.findByText(/This topic takes 1 KiB\. There is no limit\./)).toBeVisible();
+    expect(await screen.findByText(/This topic takes 1 B\. There is no limit\./)).toBeVisible();
   });
 });
 

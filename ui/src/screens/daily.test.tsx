@@ -105,7 +105,7 @@ describe("a right click on a post", () => {
     await user.click(await screen.findByRole("menuitem", { name: "Copy text" }));
     expect(copy).toHaveBeenLastCalledWith(expect.stringMatching(/^13:00 works/));
     fireEvent.contextMenu(postWith(/13:00 works/));
-    await user.click(await screen.findByRole("menuitem", { name: "Copy link to post" }));
+    await user.click(await screen.findByRole("menuitem", { name: "Copy link to message" }));
     expect(copy).toHaveBeenLastCalledWith(
       expect.stringMatching(/^kukuri:topic\/mesh-lab\/[0-9a-f]{64}\/note1/),
     );
@@ -197,7 +197,7 @@ describe("a search", () => {
       posts?.push(made(MINATO, Date.now() - n * 1000, `needle ${String(n)}`));
     }
     await user.keyboard("{Control>}{Shift>}f{/Shift}{/Control}needle");
-    expect(await screen.findByText("120 posts")).toBeVisible();
+    expect(await screen.findByText("120 messages")).toBeVisible();
   });
 });
 

@@ -49,7 +49,7 @@ describe.each([
     mock.failNext("post", "disk_full");
     await user.keyboard("ok{Enter}yes{Enter}see you");
     release();
-    await screen.findByText("Not posted: the disk is full");
+    await screen.findByText("Not sent: the disk is full");
     expect(field).toHaveValue("see you");
     expect(posted(mock)).toEqual(["ok"]);
     await user.click(screen.getByRole("button", { name: "Try again" }));

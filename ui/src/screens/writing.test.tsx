@@ -11,7 +11,7 @@ type User = Awaited<ReturnType<typeof openMeshLab>>["user"];
 describe("the composer has the focus", () => {
   it("after a topic was joined, and what is typed then joins no other", async () => {
     const { user, mock } = await openMeshLab();
-    await user.click(topics().getByRole("button", { name: "New talk or topic" }));
+    await user.click(topics().getByRole("button", { name: "New message or topic" }));
     await user.click(screen.getByRole("radio", { name: "Public topic" }));
     await user.type(screen.getByLabelText("Name of the topic"), "tea-club{Enter}");
     await waitFor(() => {
@@ -41,7 +41,7 @@ describe("the composer has the focus", () => {
       await user.keyboard("{Alt>}{ArrowDown}{/Alt}");
     },
     "the join dialog was closed": async (user) => {
-      await user.click(topics().getByRole("button", { name: "New talk or topic" }));
+      await user.click(topics().getByRole("button", { name: "New message or topic" }));
       await user.keyboard("{Escape}");
     },
     "the settings were closed": async (user) => {

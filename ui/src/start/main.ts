@@ -3,7 +3,7 @@
 
 const en = {
   loading: "Loading…",
-  path: "kukuri needs an address of its own, without a path: other pages at this address could read your posts. Tell whoever put it here.",
+  path: "kukuri needs an address of its own, without a path: other pages at this address could read your messages. Tell whoever put it here.",
   unsupported:
     "This browser cannot run kukuri here. Open the link in Safari, Chrome or Firefox, outside a private window, and allow it to store data.",
   insecure: "kukuri needs an address that begins with https.",
@@ -14,7 +14,7 @@ const en = {
 
 const ja: typeof en = {
   loading: "読み込み中…",
-  path: "kukuri には、パスのない専用のアドレスが必要です。同じアドレスの別のページから投稿を読まれるおそれがあります。設置した人に伝えてください。",
+  path: "kukuri には、パスのない専用のアドレスが必要です。同じアドレスの別のページからメッセージを読まれるおそれがあります。設置した人に伝えてください。",
   unsupported:
     "このブラウザーでは kukuri を使えません。Safari、Chrome、Firefox の通常のウィンドウでリンクを開き、データの保存を許可してください。",
   insecure: "kukuri には、https で始まるアドレスが必要です。",

@@ -37,7 +37,7 @@ test.describe("on a phone", () => {
     const link = await linkOf(aoi, "--post", "last");
     const nina = await nodes.start({ name: "Nina", topics: ["lobby"], peers: [aoi] });
     await nina.signIn(page);
-    await button(page, "New talk or topic").tap();
+    await button(page, "New message or topic").tap();
     await dialog(page).getByText("Public topic", { exact: true }).tap();
     await page.locator("#join-name").fill(link.slice(0, -3));
     await button(page, "Join").tap();
@@ -51,11 +51,13 @@ test.describe("on a phone", () => {
     await expect(post(page, "A kingfisher!")).toContainText("Founder");
 
     await composer(page).fill("Hello, I am new");
-    await button(page, "Post").tap();
-    await expect(post(page, "I am new")).toContainText("Waiting for a host’s welcome");
-    await expect(page.locator(".community-line")).toContainText("Your posts wait until a host");
+    await button(page, /^Send$/).tap();
+    await expect(post(page, "I am new")).toContainText("Waiting for a moderator’s welcome");
+    await expect(page.locator(".community-line")).toContainText(
+      "Your messages wait until a moderator",
+    );
     await label(aoi, nina, "welcome");
-    await expect(page.getByText("A host welcomed you.")).toBeVisible();
+    await expect(page.getByText("A moderator welcomed you.")).toBeVisible();
     await expect(page.locator(".post-standing, .community-line")).toHaveCount(0);
     await label(aoi, nina, "hide");
     await expect(post(page, "I am new")).toContainText(/Hidden by .Aoi/);
@@ -159,8 +161,8 @@ test("@long a reader sees no hidden word, and can leave the founder", async ({ p
   await expect(page.locator("main")).not.toContainText("pills");
   await write(page, "Thanks");
   await page.locator("#open-hidden").click();
-  await expect(dialog(page)).toContainText(/One post · Hidden by .Aoi/);
-  await dialog(page).getByText("All posts").click();
+  await expect(dialog(page)).toContainText(/One message · Hidden by .Aoi/);
+  await dialog(page).getByText("All messages").click();
   await expect(dialog(page)).toContainText("Buy my pills");
   await page.keyboard.press("Escape");
 

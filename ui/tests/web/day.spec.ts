@@ -52,13 +52,16 @@ test("a family's day on two phones", async ({ page: mika, browser, nodes }) => {
 
   await test.step("Ken asks for a talk, and Mika accepts", async () => {
     await post(ken, "We all do").locator(".post-person").tap();
-    await ken.getByRole("dialog").getByRole("button", { name: /^Talk/ }).tap();
+    await ken
+      .getByRole("dialog")
+      .getByRole("button", { name: /^Message / })
+      .tap();
     await expect(title(ken)).toContainText("Mika");
     await write(ken, "Shall we make a topic for the family?");
 
     await backToList(mika);
     await button(mika, /^Inbox/).tap();
-    const [folded, accept] = [mika.locator(".inbox-folded"), button(mika, /^Talk$/)];
+    const [folded, accept] = [mika.locator(".inbox-folded"), button(mika, /^Accept$/)];
     await folded.or(accept).waitFor();
     if (await folded.isVisible()) await folded.tap();
     await accept.tap();
@@ -70,7 +73,7 @@ test("a family's day on two phones", async ({ page: mika, browser, nodes }) => {
   await test.step("Mika makes a private topic and invites Ken", async () => {
     await backToList(mika);
     await button(mika, "Topics").tap();
-    await button(mika, "New talk or topic").tap();
+    await button(mika, "New message or topic").tap();
     await mika.getByRole("dialog").getByRole("textbox").tap();
     await mika.keyboard.insertText("Kitamura Family");
     await mika.locator(".dialog-foot .button-main").tap();

@@ -69,7 +69,7 @@ test("a switch keeps no posts @long @both", async ({ page, nodes }) => {
   await stored(page).toMatch(/content.{1,8}Not for the next guest/);
   await awaitWorker(page);
   await openBrowserSettings(page);
-  await page.getByRole("switch", { name: /Keep the latest posts/ }).click();
+  await page.getByRole("switch", { name: /Keep the latest messages/ }).click();
   await stored(page).not.toMatch(/guest|Mika/);
 
   await page.goto(node.url + (await node.pathOf("lobby")));

@@ -66,13 +66,13 @@ test("a family begins with a private topic and a QR code", async ({ page, browse
   await test.step("the pencil makes a private topic of a name, and offers Oba", async () => {
     await mika.goto("about:blank");
     await mika.goto(mikasNode.url);
-    await button(mika, "New talk or topic").tap();
+    await button(mika, "New message or topic").tap();
     await expect(mika.locator("#join-name")).toBeFocused();
     await mika.keyboard.type("Cousins\n");
     await expect(title(mika)).toContainText("Cousins");
     expect(await topicsOf(mikasNode)).toEqual(["private", "private"]);
     await button(mika, /^Back/).tap();
-    await button(mika, "New talk or topic").tap();
+    await button(mika, "New message or topic").tap();
     await mika.getByRole("dialog").getByRole("button", { name: "おばあちゃん" }).tap();
     await expect(title(mika)).toContainText("おばあちゃん");
   });
@@ -94,7 +94,7 @@ test("the camera takes only an invite, and stops; a photo does too @long", async
   const buffer = await pictureOf(ticket.toUpperCase());
   await pictureOf("https://example.org", CAMERA);
   await node.signIn(page);
-  await button(page, "New talk or topic").tap();
+  await button(page, "New message or topic").tap();
   await page.getByText("Use an invite").tap();
   await button(page, "Scan a QR code").tap();
   await expect(page.getByText("This QR code is not an invite or a link to a topic.")).toBeVisible();

@@ -91,7 +91,7 @@ test("a forgotten tab gives nothing to the next node @long", async ({ page, cont
   await first.stop();
   await write(page, "Unsent to the first");
   await openBrowserSettings(page);
-  await expect(page.getByText("Unsent posts will be lost.")).toBeVisible();
+  await expect(page.getByText("Unsent messages will be lost.")).toBeVisible();
   await button(page, "Sign out").click();
   await expect(heading(page)).toHaveText("This browser is signed out");
   await expect(page.getByText("remove this browser from its list")).toBeVisible();

@@ -81,7 +81,7 @@ async fn desktop_a_backup_brings_everything_back() -> anyhow::Result<()> {
     window
         .wait_for_text("Nothing was changed on this device yet")
         .await?;
-    window.wait_for_text("1 post. Made today.").await?;
+    window.wait_for_text("1 message. Made today.").await?;
     window.click("None, I still have them all").await?;
     window.click("Restore \u{2068}Mika\u{2069}").await?;
     window.find("nav bdi[title='lobby']").await?.click().await?;

@@ -122,7 +122,7 @@ async fn desktop_a_community_survives_a_nuisance() -> anyhow::Result<()> {
         output(&ken, &["post", "birds", text]).await?;
     }
     reads(&nina, "all fools", "newcomer").await?;
-    choose(&window, "Buy my pills", "Hide this post").await?;
+    choose(&window, "Buy my pills", "Hide this message").await?;
     shows(&window, ".timeline .post-deleted", "Hidden by Aoi").await?;
     timeline_lacks(&window, "Buy my pills").await?;
     keep(&window, "community-hidden-post.png").await?;

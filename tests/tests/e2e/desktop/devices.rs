@@ -75,7 +75,7 @@ async fn offer(laptop: &Window) -> anyhow::Result<String> {
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "needs a screen: cargo xtask test desktop"]
 async fn desktop_a_second_device_is_the_same_person() -> anyhow::Result<()> {
-    const WAY: &str = "別の端末で kukuri を使っている";
+    const WAY: &str = "別のデバイスで kukuri を使っている";
     let screen = Screen::start().await?;
     let laptop = AppProfile::on(&[])?.with_keys_and_topics(&[]).await?;
     let marks = mark_key(&laptop).await?;
@@ -102,7 +102,7 @@ async fn desktop_a_second_device_is_the_same_person() -> anyhow::Result<()> {
     field.clear().await?;
     field.send_keys(&format!("{ended}{ENTER}")).await?;
     at_phone
-        .wait_for_text("もう一方の端末が応答しません")
+        .wait_for_text("もう一方のデバイスが応答しません")
         .await?;
     keep(&at_phone, "other-device-refused-ja.png").await?;
 
@@ -130,7 +130,7 @@ async fn desktop_a_second_device_is_the_same_person() -> anyhow::Result<()> {
     let field = at_thief.find(TEXT).await?;
     field.send_keys(&format!("{text}{ENTER}")).await?;
     at_thief
-        .wait_for_text("もう一方の端末が応答しません")
+        .wait_for_text("もう一方のデバイスが応答しません")
         .await?;
     at_thief.quit().await?;
 

@@ -98,7 +98,7 @@ pub(super) async fn no_dialog(window: &Window) -> anyhow::Result<()> {
 }
 
 async fn found(window: &Window, topic: &str) -> anyhow::Result<()> {
-    window.click("New talk or topic").await?;
+    window.click("New message or topic").await?;
     press(window, "#join-name").await?;
     type_keys(window, &format!("{topic}{ENTER}")).await?;
     window.find(&format!("h1 bdi[title='{topic}']")).await?;
@@ -214,7 +214,7 @@ async fn evening(mika: &Window, ken: &Window, at_ken: &KensDesktop<'_>) -> anyho
     at_ken.close(ken).await?;
     let row = "//*[@data-person and contains(., '健')]";
     mika.find_by_path(row).await?.click().await?;
-    let talk = "//*[@role='menuitem' and contains(., 'Talk to')]";
+    let talk = "//*[@role='menuitem' and starts-with(normalize-space(.), 'Message ')]";
     mika.find_by_path(talk).await?.click().await?;
     let request = at_ken.notice("会話のリクエスト").await?;
     ensure!(request.summary == "Mika", "{request:?}");
@@ -263,8 +263,8 @@ async fn desktop_a_day_of_a_family() -> anyhow::Result<()> {
     let ken = Window::open(&screen, &kens).await?;
     let yui = Window::open(&screen, &yuis).await?;
     found(&mika, FAMILY).await?;
-    bring_in(&mika, &ken, ["新しい会話・トピック", "招待を使う"]).await?;
-    bring_in(&mika, &yui, ["New talk or topic", "Use an invite"]).await?;
+    bring_in(&mika, &ken, ["新しいメッセージ・トピック", "招待を使う"]).await?;
+    bring_in(&mika, &yui, ["New message or topic", "Use an invite"]).await?;
     morning(&mika, &ken, &yui).await?;
 
     // Yui is at school. A post waits for her, and reaches her when she is back.

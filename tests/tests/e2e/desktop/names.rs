@@ -66,7 +66,7 @@ async fn desktop_topics_of_one_name_stay_apart() -> anyhow::Result<()> {
     post(&at_ken, "the in-laws").await?;
 
     // The public topic takes an explicit choice.
-    window.click("New talk or topic").await?;
+    window.click("New message or topic").await?;
     let public = window.find(".join-kinds label:last-child").await?;
     public.click().await?;
     type_line(&window, "#join-name", "family").await?;
@@ -77,7 +77,7 @@ async fn desktop_topics_of_one_name_stay_apart() -> anyhow::Result<()> {
 
     // An invite in the field for names leads to the invite.
     let ticket = kukuri(&ken, &["topic", "invite", "family"]).await?;
-    window.click("New talk or topic").await?;
+    window.click("New message or topic").await?;
     type_line(
         &window,
         "#join-name",

@@ -120,7 +120,7 @@ export const CHECKS: ChecksView = {
     ok("DHT", 3, "183 nodes known", "183 ノードを把握"),
     ok("clock", 1, "right", "合っています"),
     ok("keyring", 12, "answers in 12 ms", "12 ms で応答"),
-    ok("database", 90, "31 MiB, sound", "31 MiB、破損なし"),
+    ok("database", 90, "31 MB, sound", "31 MB、破損なし"),
     ok("node", 2, "version 0.1.0", "バージョン 0.1.0"),
   ],
   cause: null,

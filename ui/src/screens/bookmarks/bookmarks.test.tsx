@@ -91,8 +91,8 @@ describe("bookmarks", () => {
       mock.tell({ topic: "mesh-lab", type: "post_changed", id: gone.event.id });
     });
     await view.findByText("This message was deleted");
-    view.getByText("This post is not available.");
-    await user.click(view.getByRole("button", { name: /bookmark of the post by/ }));
+    view.getByText("This message is not available.");
+    await user.click(view.getByRole("button", { name: /bookmark of the message by/ }));
     await user.click(view.getByRole("button", { name: "Remove bookmark" }));
     await view.findByText("No bookmarks yet");
     expect(mock.calls.filter((call) => call.name === "bookmark.remove")).toHaveLength(2);

@@ -7,7 +7,8 @@ import { KnotSign } from "../../components/signs/KnotSign";
 import { headcountOf, type Headcount } from "../../domain/headcount";
 import { lanesOf, tookOf } from "../../domain/lanes";
 import { isolated, nameOf, shortId } from "../../domain/names";
-import { duration, seconds, shortDay, storage } from "../../domain/time";
+import { sizeOf } from "../../domain/files";
+import { duration, seconds, shortDay } from "../../domain/time";
 import { useLanguage, useText, type Text } from "../../i18n";
 import type { ClockView, ExplainView, PeerView, TopicView } from "../../ipc/bindings";
 import { useConnection } from "../../stores/topics/connection";
@@ -100,14 +101,14 @@ function Kept({ topic }: { topic: TopicView }) {
   const ceiling = topic.ceiling_bytes;
   // Spared posts, entries and profiles do not count towards the ceiling.
   const uncounted = ceiling === null ? 0 : topic.spared_bytes + topic.current_bytes;
-  const stored = storage(topic.stored_bytes - uncounted);
+  const stored = sizeOf(topic.stored_bytes - uncounted);
   const keptFrom = topic.spared_bytes > 0 ? t.keptSomeFrom : t.keptFrom;
   const since = topic.complete_since;
   return (
     <section className="kept">
       <h3>{t.keptHere}</h3>
       <p>
-        {ceiling === null ? t.keptUnbounded(stored) : t.keptOf(stored, storage(ceiling))}
+        {ceiling === null ? t.keptUnbounded(stored) : t.keptOf(stored, sizeOf(ceiling))}
         {language === "ja" ? "" : " "}
         {since !== null
           ? keptFrom(shortDay(Date.parse(since), Date.now(), language))
@@ -115,7 +116,7 @@ function Kept({ topic }: { topic: TopicView }) {
             ? t.keptAllUnbounded
             : t.keptAll}
       </p>
-      {uncounted > 0 ? <p>{t.keptBeside(storage(uncounted))}</p> : null}
+      {uncounted > 0 ? <p>{t.keptBeside(sizeOf(uncounted))}</p> : null}
     </section>
   );
 }

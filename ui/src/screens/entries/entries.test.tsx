@@ -49,7 +49,7 @@ describe("the table of entries", () => {
     expect(rowOf("rooftop/ip")).toHaveTextContent("rooftop/ip10.64.3.1田中 蓮stored here");
     expect(rowOf("parts/mounting-plate")).toHaveTextContent("held by 4");
     expect(rowOf("parts/poe-injector")).toHaveTextContent("sent to 4");
-    expect(rowOf("firmware/image.sig")).toHaveTextContent("binary, 1.2 KiB");
+    expect(rowOf("firmware/image.sig")).toHaveTextContent("binary, 1.2 kB");
     expect(rowOf("wiki/start")).toHaveTextContent("# はじめに メッシュに参加する人のため");
     expect(screen.getByText("14 keys")).toBeVisible();
     expect(table()).toHaveAttribute("aria-rowcount", "15");
@@ -213,7 +213,7 @@ describe("one key", () => {
   it("shows bytes by their number, never as text, and copies them in base64", async () => {
     const { user } = await openEntries();
     await user.click(rowOf("firmware/image.sig"));
-    expect(await panel().findByText(/^Binary, 1.2 KiB/)).toBeVisible();
+    expect(await panel().findByText(/^Binary, 1.2 kB/)).toBeVisible();
     expect(panel().getByRole("button", { name: "Copy the value in base64" })).toBeVisible();
     expect(document.body.textContent).not.toMatch(/\/yRJbpO4|ÿ/);
   });
@@ -324,7 +324,7 @@ describe("writing", () => {
       target: { value: "あ".repeat(21_846) },
     });
     await app.user.click(screen.getByRole("button", { name: "Write" }));
-    expect(dialog().getByRole("alert")).toHaveTextContent("64.0 KiB of at most 64 KiB");
+    expect(dialog().getByRole("alert")).toHaveTextContent("65.5 kB of at most 65.5 kB");
     expect(sent(app)).toEqual([]);
   });
 
@@ -364,7 +364,7 @@ describe("writing", () => {
     await app.user.keyboard("{F2}");
     const field = await screen.findByRole("textbox", { name: "Value" });
     expect(field).toHaveValue("");
-    expect(dialog().getByText(/The current value is binary \(1.2 KiB\)/)).toBeVisible();
+    expect(dialog().getByText(/The current value is binary \(1.2 kB\)/)).toBeVisible();
     await app.user.click(screen.getByRole("button", { name: "Write" }));
     expect(dialog().getByRole("alert")).toHaveTextContent("Type the text");
     expect(sent(app)).toEqual([]);

@@ -36,7 +36,7 @@ describe("why a key holds what it holds", () => {
       "Jonas Weber and みなと wrote at nearly the same time. By the clocks Jonas Weber’s write is 462 ms later, so it counts, on every device alike. みなと’s write arrived here 14.0 s after the one that counts.",
     );
     expect(naze(by(JONAS, 0), late)).toBe(
-      "Jonas Weber さんと みなと さんがほぼ同時に書きました。時計では Jonas Weber さんの書き込みが 462 ミリ秒後なので、どの端末でもこちらが有効です。みなと さんの書き込みは、有効な書き込みの 14.0 秒後にここへ届きました。",
+      "Jonas Weber さんと みなと さんがほぼ同時に書きました。時計では Jonas Weber さんの書き込みが 462 ミリ秒後なので、どのデバイスでもこちらが有効です。みなと さんの書き込みは、有効な書き込みの 14.0 秒後にここへ届きました。",
     );
   });
 

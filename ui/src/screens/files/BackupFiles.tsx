@@ -1,6 +1,6 @@
 // The files that a backup holds, and those that it leaves out.
 import { Notice } from "../../components/Notice";
-import { storage } from "../../domain/time";
+import { sizeOf } from "../../domain/files";
 import { useText } from "../../i18n";
 import type { BackupFilesView } from "../../ipc/bindings";
 
@@ -9,7 +9,7 @@ export function BackupFiles({ files }: { files: BackupFilesView | null | undefin
   if (files == null) return null;
   return (["included", "others", "left_out", "missing"] as const).map((part) => {
     const { count, bytes } = files[part] ?? { count: 0, bytes: 0 };
-    const words = t[part](count, storage(bytes));
+    const words = t[part](count, sizeOf(bytes));
     if (count === 0) return null;
     return part === "missing" ? (
       <Notice key={part} kind="warn">

@@ -1,7 +1,7 @@
 // Warns of the files that would be gone for good with a topic, a profile or a device.
 import { Notice } from "../../components/Notice";
 import { useRead } from "../../components/useRead";
-import { storage } from "../../domain/time";
+import { sizeOf } from "../../domain/files";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { FileTotal, TopicId } from "../../ipc/bindings";
@@ -24,5 +24,5 @@ export function OnlyCopies({ count, where }: { count: Count; where: "here" | "th
   const t = useText().files.only;
   if (count === "unknown") return <Notice kind="warn">{t.unknown}</Notice>;
   if (count === null || count.count === 0) return null;
-  return <Notice kind="warn">{t[where](count.count, storage(count.bytes))}</Notice>;
+  return <Notice kind="warn">{t[where](count.count, sizeOf(count.bytes))}</Notice>;
 }

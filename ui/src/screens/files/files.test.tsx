@@ -448,7 +448,7 @@ describe("a photo", () => {
 
   it("is cropped by keys, and its dialog outlasts a failure", async () => {
     const { user, mock, stage } = await chooseOwn();
-    screen.getByText("People in your private topics and talks see it.");
+    screen.getByText("People in your private topics and direct messages see it.");
     expect(stage).toHaveFocus();
     await user.keyboard("+++++-{ArrowUp>11/}{ArrowRight>31/}");
     expect(screen.getByRole("slider", { name: "Zoom" })).toHaveValue("2");
@@ -506,7 +506,7 @@ it("the settings show the room, and change what is fetched", async () => {
   const { user, mock } = await openAlbum();
   await user.keyboard("{Control>},{/Control}");
   await user.click(button("Photos and files"));
-  await screen.findByText(/of 5\sGiB, in 12 files/);
+  await screen.findByText(/of 5.3\sGB, in 12 files/);
   await user.selectOptions(screen.getByLabelText("Storage limit"), "None");
   await user.click(screen.getByRole("radio", { name: /^Nothing/ }));
   await user.click(screen.getByRole("switch"));
@@ -521,8 +521,8 @@ it("warns below the topics when files near the ceiling, and leads to what helps"
   mock.world.settings.files_bytes_max = 2 ** 22;
   useRoom.getState().refresh.cancel();
   advance(mock.world, lastFiles(mock, FAMILY)[0]?.id ?? "", { held_by: 3 });
-  await user.click(await screen.findByRole("button", { name: /^Files take .* of 4\sMiB/ }));
-  await screen.findByText(/Others in private topics: [\d.]+\sMiB/);
+  await user.click(await screen.findByRole("button", { name: /^Files take .* of 4.1\sMB/ }));
+  await screen.findByText(/Others in private topics: [\d.]+\sMB/);
   screen.getByText(/Raise the limit below, make a backup/);
   const usage = await mock.transport.call("file.usage", {});
   answerWith(mock, { "file.usage": () => ({ ...usage, has_last_copies_at_risk: true }) });
@@ -570,7 +570,7 @@ describe("files without another copy", () => {
     const { mock } = await openAlbum();
     for (const id of mock.world.files.states.keys()) advance(mock.world, id, { held_by: 1 });
     advance(mock.world, lastFiles(mock, FAMILY)[0]?.id ?? "", { held_by: 0 });
-    const warning = /No other device is known to have 1 file .180\sKiB/;
+    const warning = /No other device is known to have 1 file .18\d\skB/;
     open({ kind: "erase", topic: topicId(FAMILY) });
     await screen.findByText(warning);
     open({ kind: "erase-profile" });
@@ -583,7 +583,7 @@ describe("files without another copy", () => {
     const { mock } = await openAlbum();
     mock.world.files.elsewhere = { count: 3, bytes: 2 ** 21 };
     open({ kind: "remove-device", peer: OTHER_DEVICE.peer_id });
-    await screen.findByText(/3 files of yours .2\sMiB. may exist only on that device/);
+    await screen.findByText(/3 files of yours .2\sMB. may exist only on that device/);
     mock.failNext("file.only_here", "database");
     open({ kind: "erase-profile" });
     await screen.findByText("kukuri cannot tell which files have no other copy.");

@@ -63,7 +63,7 @@ function Request({ request }: { request: RequestView }) {
     anew_words !== null
       ? [t.inbox.asksAnew, t.inbox.anewMeans(name), t.inbox.beginAnew]
       : invited_to === null
-        ? [t.inbox.asksToTalk, t.inbox.bothIn(isolated(topic)), t.inbox.talk]
+        ? [t.inbox.asksToTalk, t.inbox.bothIn(isolated(topic)), t.inbox.accept]
         : [
             t.inbox.invitesYou,
             t.inbox.toTopic(isolated(invited_to), isThroughTalk ? null : isolated(topic)),

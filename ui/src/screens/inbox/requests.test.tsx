@@ -28,7 +28,7 @@ describe("requests in the inbox", () => {
       expect(place()).toHaveTextContent("1 new");
     });
     await user.click(place());
-    await inbox().findByText(/wants to talk/);
+    await inbox().findByText(/wants to message you/);
     expect(inbox().getByText(/You are both in/)).toHaveTextContent(/Only the two of you/);
     expect(inbox().queryByText(/invites you/)).toBeNull();
     await user.click(inbox().getByRole("button", { name: /1 more request/ }));
@@ -39,7 +39,7 @@ describe("requests in the inbox", () => {
     const { user, mock } = await openMeshLab();
     ask(mock);
     await user.click(place());
-    await inbox().findByText(/wants to talk/);
+    await inbox().findByText(/wants to message you/);
     await user.click(inbox().getByRole("button", { name: /1 more request/ }));
     const notNow = inbox().getAllByRole("button", { name: "Not now" });
     await user.click(notNow[1] as HTMLElement);
@@ -47,11 +47,11 @@ describe("requests in the inbox", () => {
       expect(inbox().queryByText(/invites you/)).toBeNull();
     });
     expect(mock.world.requests).toHaveLength(1);
-    await user.click(inbox().getByRole("button", { name: "Talk" }));
+    await user.click(inbox().getByRole("button", { name: "Accept" }));
     await waitFor(() => {
       expect(useView.getState().topic).toBe(topicId("@henrik sørensen"));
     });
-    expect(inbox().queryByText(/wants to talk/)).toBeNull();
+    expect(inbox().queryByText(/wants to message you/)).toBeNull();
   });
 });
 
@@ -60,7 +60,7 @@ describe("a person", () => {
     const { user } = await openMeshLab();
     const post = within(postWith(/13:00 works/));
     await user.click(post.getByRole("button", { name: /About.*Léa Fournier/ }));
-    await user.click(await screen.findByRole("button", { name: /^Talk to .*Léa Fournier/ }));
+    await user.click(await screen.findByRole("button", { name: /^Message .*Léa Fournier/ }));
     await waitFor(() => {
       expect(useView.getState().topic).toBe(topicId("@léa fournier"));
     });
@@ -76,7 +76,7 @@ describe("a talk that begins anew", () => {
     mock.world.requests = [ANEW];
     const post = within(postWith(/13:00 works/));
     await user.click(post.getByRole("button", { name: /About.*Léa Fournier/ }));
-    await user.click(await screen.findByRole("button", { name: /^Talk to .*Léa Fournier/ }));
+    await user.click(await screen.findByRole("button", { name: /^Message .*Léa Fournier/ }));
     await screen.findByText(/Answer that in the inbox first/);
     expect(argsOf(mock, "talk")).toEqual([]);
     expect(inbox().getByText(/orchard/).parentElement).toHaveTextContent(ANEW.anew_words ?? "-");
@@ -105,7 +105,7 @@ describe("a talk that begins anew", () => {
       );
     });
     change({ is_over: true, words: null });
-    await user.click(await screen.findByRole("button", { name: "Start a new talk" }));
+    await user.click(await screen.findByRole("button", { name: "Start a new direct message" }));
     await waitFor(() => {
       expect(argsOf(mock, "talk")).toHaveLength(2);
     });

@@ -138,7 +138,7 @@ it("one tap answers for the servers that were shown, and a no can be taken back"
   expect(question).toHaveTextContent(
     /Mika suggests a mailbox on the servers one.example and two.example/,
   );
-  expect(question).toHaveTextContent(/see your internet address.*covers your talks/);
+  expect(question).toHaveTextContent(/see your internet address.*covers your direct messages/);
   await app.user.click(within(question).getByRole("button", { name: "No" }));
   await waitFor(() => expect(question).not.toBeInTheDocument());
 
@@ -224,7 +224,7 @@ it("both people of a talk that has not opened are told to meet once", async () =
   // Ken has said no, so they will have to meet each time.
   changeTopic(mock, FAMILY, { mailbox: { ...ON, missing: [ken] } });
   expect(sentence()).toBeNull();
-  screen.getByText(/talk opens when you and/);
+  screen.getByText(/direct message starts when you and/);
 });
 
 it("a first line gets the dot once it is in the mailbox", async () => {

@@ -57,7 +57,7 @@ describe("a quote", () => {
       user,
       postWith(await screen.findByText(/spare key/).then(() => /spare key/)),
     );
-    dialog.getByText("A post from a private topic can be quoted only there.");
+    dialog.getByText("A message from a private topic can be quoted only there.");
     expect(dialog.getByRole("combobox", { name: "Topic" })).toBeDisabled();
   });
 
@@ -74,8 +74,8 @@ describe("a quote", () => {
     show("one that is lost", false);
     show("one of a muted person", true);
     const lost = await quoting("one that is lost");
-    await lost.findByText("The quoted post is not available.");
+    await lost.findByText("The quoted message is not available.");
     const muted = await quoting("one of a muted person");
-    await muted.findByText("A post from somebody you have muted.");
+    await muted.findByText("A message from somebody you have muted.");
   });
 });

@@ -67,7 +67,7 @@ describe("a private topic", () => {
     const { mock, user } = await openFamily();
     await topics().findByText(/Chapter 9/, { ignore: false });
     await user.click(panel().getByRole("button", { name: "Notify" }));
-    expect(screen.getByRole("menuitemradio", { name: "All posts" })).toBeChecked();
+    expect(screen.getByRole("menuitemradio", { name: "All messages" })).toBeChecked();
     await user.keyboard("{ArrowUp}{Enter}");
     await panel().findByRole("button", { name: "Silent" });
     await waitFor(() => {
@@ -131,7 +131,7 @@ describe("a talk", () => {
     if (topic?.talk === undefined) throw new Error("the family has this talk");
     mock.world.topics.set(KEN_TALK, { ...topic, talk: { ...topic.talk, has_come: false } });
     mock.tell({ topic: KEN_TALK, type: "standing", standing: "in" });
-    await header().findByText("has not opened this talk yet");
+    await header().findByText("has not joined yet");
   });
 
   it("renames its person everywhere", async () => {

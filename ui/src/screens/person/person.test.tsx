@@ -26,7 +26,7 @@ describe("the card of a person", () => {
     await user.click(screen.getByRole("menuitem", { name: /^About/ }));
     const lea = await card("\u2068Léa Fournier\u2069");
     await user.click(await lea.findByRole("button", { name: "Mute" }));
-    await lea.findByText("You do not see their posts.");
+    await lea.findByText("You do not see their messages.");
     expect(mock.world.muted.size).toBe(1);
     await waitFor(() => {
       expect(screen.queryByText(/13:00 works/)).toBeNull();

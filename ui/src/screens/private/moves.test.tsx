@@ -89,6 +89,6 @@ it("a talk says that the other's device is lost", async () => {
   const { mock } = await openFamily(KEN_TALK);
   const talk = { with: KEN, has_come: true, is_over: true, has_lost_device: true, words: null };
   change(mock, KEN_TALK, { talk });
-  screen.getByText(/has lost the device that was in this talk/);
-  screen.getByRole("button", { name: "Start a new talk" });
+  screen.getByText(/has lost the device that was in this direct message/);
+  screen.getByRole("button", { name: "Start a new direct message" });
 });

@@ -137,7 +137,7 @@ describe("a private topic", () => {
     const items = screen.getAllByRole("menuitem").map((item) => item.textContent);
     expect(items).toEqual([
       `About ${isolated("Ken")}`,
-      `Talk to ${isolated("Ken")}`,
+      `Message ${isolated("Ken")}`,
       "Rename",
       `Make ${isolated("Ken")} an admin`,
       `Remove ${isolated("Ken")}`,
@@ -305,10 +305,10 @@ describe("a removal", () => {
     const { user, mock } = await ask();
     const name = isolated("みなと");
     for (const text of [
-      `New posts and entries no longer reach ${name}.`,
+      `New messages and entries no longer reach ${name}.`,
       "The open invite stops working. The person it was for needs a new one.",
       `${name} keeps what was read here, and can show it to others.`,
-      `${isolated("Ken")}’s device is offline. Until it gets this change, it can still send posts to ${name}.`,
+      `${isolated("Ken")}’s device is offline. Until it gets this change, it can still send messages to ${name}.`,
     ]) {
       dialog().getByText(text);
     }

@@ -69,7 +69,7 @@ describe("an invite within a text", () => {
     const { user, mock } = await openMeshLab();
     const text = `use ${TICKET.slice(0, 40)}`;
     await user.keyboard(`${text}{Enter}`);
-    const anyway = await screen.findByRole("button", { name: "Post anyway" });
+    const anyway = await screen.findByRole("button", { name: "Send anyway" });
     expect(argsOf(mock, "post")).toEqual([]);
     expect(composer()).toHaveValue(text);
     await user.click(anyway);
@@ -83,7 +83,7 @@ describe("an invite within a text", () => {
     await user.keyboard("{ArrowUp}");
     await user.paste(MAIL);
     await user.keyboard("{Enter}");
-    await screen.findByRole("button", { name: "Post anyway" });
+    await screen.findByRole("button", { name: "Send anyway" });
     expect(argsOf(mock, "edit")).toEqual([]);
   });
 });

@@ -6,7 +6,8 @@ import { Name, NameKey } from "../../components/Name";
 import { ErrorNotice, Notice } from "../../components/Notice";
 import { useRead } from "../../components/useRead";
 import { isolated, nameOf } from "../../domain/names";
-import { shortDay, storage } from "../../domain/time";
+import { sizeOf } from "../../domain/files";
+import { shortDay } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { AuthorView, FileUsage, ForgottenView } from "../../ipc/bindings";
@@ -15,7 +16,7 @@ import { useRoom } from "../../stores/files/room";
 import { useSettings } from "../../stores/app/settings";
 import { Choice, Group, Restart, Switch, useIsFixed } from "./fields";
 
-const CEILINGS = [1, 2, 5, 10, 20, 50, 100].map((gibibytes) => gibibytes * 2 ** 30);
+const CEILINGS = [1, 2, 5, 10, 20, 50, 100].map((gigabytes) => gigabytes * 1e9);
 const PARTS = ["own", "kept", "private", "public", "preview"] as const;
 /** Forgotten files listed at first, and with each press. */
 const FORGOTTEN_PAGE = 50;
@@ -77,19 +78,19 @@ function Usage({ usage }: { usage: FileUsage }) {
   return (
     <div className="setting">
       <h3 className="setting-label">{t.room}</h3>
-      <p>{t.used(usage.files, storage(bytes), ceiling === null ? null : storage(ceiling))}</p>
+      <p>{t.used(usage.files, sizeOf(bytes), ceiling === null ? null : sizeOf(ceiling))}</p>
       {ceiling === null ? null : (
         <progress className="meter meter-room" aria-label={t.room} value={bytes} max={ceiling} />
       )}
       <p className="help">
-        {PARTS.map((part) => t.parts[part](storage(usage[`${part}_bytes`]))).join(text.between)}
+        {PARTS.map((part) => t.parts[part](sizeOf(usage[`${part}_bytes`]))).join(text.between)}
       </p>
       {usage.only_here === 0 ? null : <p className="help">{t.onlyHere(usage.only_here)}</p>}
       {usage.is_nearly_full ? (
         <Notice kind="warn">{ipc.isBrowser() ? t.nearlyFullOnNode : t.nearlyFull}</Notice>
       ) : null}
       {usage.has_last_copies_at_risk ? (
-        <Notice kind="warn">{t.lastCopies(storage(usage.last_copy_bytes))}</Notice>
+        <Notice kind="warn">{t.lastCopies(sizeOf(usage.last_copy_bytes))}</Notice>
       ) : null}
     </div>
   );
@@ -121,7 +122,7 @@ function Ceiling() {
           .sort((a, b) => a - b)
           .map((size) => (
             <option key={size} value={size}>
-              {storage(size)}
+              {sizeOf(size)}
             </option>
           ))}
         <option value={0}>{t.noCeiling}</option>

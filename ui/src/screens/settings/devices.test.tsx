@@ -110,7 +110,7 @@ describe("one's own devices", () => {
     mock.world.isRemoved = true;
     await act(useDevices.getState().load);
     topics().getByRole("button", { name: "This device was removed" });
-    page.getByText(/^This device was removed\. New posts/);
+    page.getByText(/^This device was removed\. New messages/);
     expect(page.queryByRole("button", { name: /^(Add a device|Remove|Pair)/ })).toBeNull();
     page.getByRole("button", { name: "Erase this profile" });
   });
@@ -408,7 +408,7 @@ describe("a backup", () => {
     expect(await screen.findByRole("alert")).toHaveTextContent("The passphrase is wrong");
     await user.clear(passphrase);
     await user.type(passphrase, "correct horse{Enter}");
-    await screen.findByText("7 topics, 2 of them private, 18,204 posts. Made 40 days ago.");
+    await screen.findByText("7 topics, 2 of them private, 18,204 messages. Made 40 days ago.");
     await user.click(screen.getByRole("button", { name: "Choose another" }));
     await waitFor(() => {
       expect(screen.getByRole("textbox", { name: "Backup file or folder" })).toHaveFocus();
@@ -440,7 +440,7 @@ describe("notifications", () => {
       const field = page.getByRole("combobox", { name: new RegExp(topic) });
       await user.selectOptions(field, kind);
     };
-    await choose("announcements", "All posts");
+    await choose("announcements", "All messages");
     await choose("rust-jp", "Nothing");
     await waitFor(() => {
       expect(called(mock, "topic.set_preferences")).toEqual([

@@ -3,7 +3,7 @@ import { HardDrive, Hourglass, KeyRound, TriangleAlert } from "lucide-react";
 import { usePoll } from "../../components/usePoll";
 import { urgentSteps } from "../../domain/checklist";
 import { isolated, nameOf } from "../../domain/names";
-import { storage } from "../../domain/time";
+import { sizeOf } from "../../domain/files";
 import { useText } from "../../i18n";
 import { useDevices } from "../../stores/devices/devices";
 import { useKeyRequests } from "../../stores/private/key-requests";
@@ -129,7 +129,7 @@ function RoomReminder() {
       }}
     >
       <HardDrive {...ICON} />
-      {t.nearlyFullSign(storage(usage.bytes), storage(usage.ceiling_bytes))}
+      {t.nearlyFullSign(sizeOf(usage.bytes), sizeOf(usage.ceiling_bytes))}
     </button>
   );
 }

@@ -78,7 +78,9 @@ describe("a row", () => {
   it("shows the key only of people who share a name", async () => {
     await openFamily();
     await waitFor(() => {
-      const keys = [...group("Talks").querySelectorAll(".key")].map((one) => one.textContent);
+      const keys = [...group("Direct messages").querySelectorAll(".key")].map(
+        (one) => one.textContent,
+      );
       expect(keys).toEqual(["…0m4k", "…8r2c"]);
     });
   });
@@ -90,9 +92,9 @@ describe("the order", () => {
     await user.hover(await row("Ken"));
     minatoWrites(mock.world);
     await expectText(await row("Minato"), "Nine then?");
-    expect(titlesIn("Talks")).toEqual(["Ken", "Mika", "Mika", "Minato"]);
+    expect(titlesIn("Direct messages")).toEqual(["Ken", "Mika", "Mika", "Minato"]);
     await user.hover(screen.getByRole("main"));
-    expect(titlesIn("Talks")).toEqual(["Minato", "Ken", "Mika", "Mika"]);
+    expect(titlesIn("Direct messages")).toEqual(["Minato", "Ken", "Mika", "Mika"]);
   });
 
   it("has pinned rows first, and only those can be moved", async () => {

@@ -21,5 +21,5 @@ it.each([
   });
   await act(() => useTimeline.getState().reload(topicId("mesh-lab")));
   expect(screen.getByText(/13:00 works/)).toBeInTheDocument();
-  expect(screen.queryAllByText("Could not load the posts")).toHaveLength(notices);
+  expect(screen.queryAllByText("Could not load the messages")).toHaveLength(notices);
 });
