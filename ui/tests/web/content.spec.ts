@@ -60,8 +60,9 @@ test("files come back equal, and no cache keeps them @both", async ({ page, node
   await composer(page).dispatchEvent("drop", { dataTransfer });
   await expect(page.locator(".tiles img")).toHaveCount(1);
   await write(page, "The plan for New Year");
-  const picture = page.locator('main article img[src^="/picture/"]');
+  const picture = page.locator("main article .picture-open img");
   await expect(picture).toHaveJSProperty("naturalWidth", 192);
+  const address = String(await picture.getAttribute("src"));
 
   const started = page.waitForEvent("download");
   await page.locator(".file-card").getByRole("button", { name: /^Save/ }).click();
@@ -88,7 +89,7 @@ test("files come back equal, and no cache keeps them @both", async ({ page, node
   expect(kept.filter(([, text]) => text.includes("The plan for New Year"))).toEqual([]);
   expect(await storedTexts(node)).toHaveLength(1);
 
-  const addresses = [String(await picture.getAttribute("src")), download.url()];
+  const addresses = [address, download.url()];
   const statuses = () =>
     page.evaluate((all) => {
       const statusOf = async (url: string) => (await fetch(url, { cache: "force-cache" })).status;

@@ -193,20 +193,23 @@ test("a range is exact, or fails @long", async ({ page, node }) => {
   });
 });
 
-test("three pictures move at once, and an unread file stops moving @long", async ({
+test("three pictures move at once on a quick line, and an unread file stops moving @long", async ({
   page,
   node,
 }) => {
   const held: (() => void)[] = [];
   const picture = () => new Promise<Buffer>((give) => held.push(() => give(http("200 OK", []))));
+  // Only a quick picture shows that the line has room for more than one.
+  node.answer = () => http("200 OK", []);
+  await ask(page, node, "/picture/a/b/0");
   node.answer = (head) => (head.includes("/picture/") ? picture() : piece(head, 1e12));
   const pictures = Promise.all([1, 2, 3, 4].map((n) => ask(page, node, `/picture/a/b/${n}`)));
   await expect.poll(() => held.length, OFTEN).toBe(3);
   await ask(page, node, "/download/1", { headers: { Range: "bytes=0-1" } });
   expect(held).toHaveLength(3);
-  held[0]?.();
-  await expect.poll(() => held.length, OFTEN).toBe(4);
   for (const release of held) release();
+  await expect.poll(() => held.length, OFTEN).toBe(4);
+  held[3]?.();
   await pictures;
 
   const address = `/download/1?node=${node.id}`;

@@ -1,4 +1,5 @@
-// Send on a phone with a slow link: a message leaves whole, once and in order, or not at all.
+// Send on a phone with a slow link: a message leaves whole, once and in order, or not at all. Only text
+// passes a slow upload.
 import { randomBytes } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -74,7 +75,10 @@ const stored = async (node: KukuriNode, topic?: string) =>
     files.length,
   ]);
 
-test("three photos leave with their caption, across a reload", async ({ page, nodes }) => {
+test("text passes three photos, which leave with their caption across a reload", async ({
+  page,
+  nodes,
+}) => {
   const node = await openFamily(page, nodes);
   const speedUp = await slowDown(page);
   await choose(page, photos(3));
@@ -83,7 +87,11 @@ test("three photos leave with their caption, across a reload", async ({ page, no
   await send(page, "At the lake");
   await expect(bubbleTiles(page)).toHaveCount(3);
   await send(page, "See you");
-  await expect(waitingTexts(page)).toHaveText(["At the lake", "See you"]);
+  await choose(page, photos(1, 0));
+  await send(page, "One more");
+  await send(page, "Bye");
+  await expect(postTexts(page)).toHaveText(["See you", "Bye"]);
+  await expect(waitingTexts(page)).toHaveText(["At the lake", "One more"]);
   await expect.poll(() => sentBytes(page), OFTEN).toBeGreaterThan(90_000);
   const before = await sentBytes(page);
 
@@ -93,21 +101,62 @@ test("three photos leave with their caption, across a reload", async ({ page, no
     const offset = new URL(request.url()).searchParams.get("offset");
     if (offset !== null) offsets.push(Number(offset));
   });
-  await expect(bubbleTiles(page)).toHaveCount(3);
+  await expect(bubbleTiles(page)).toHaveCount(4);
   await expect.poll(() => offsets.length, OFTEN).toBeGreaterThan(1);
   expect(offsets[1], "it goes on where it was").toBeGreaterThanOrEqual(before % PHOTO_BYTES);
   await page.goBack();
-  await expect(button(page, /family/)).toContainText("Waiting: See you");
-  expect(await stored(node)).toEqual([]);
+  await expect(button(page, /family/)).toContainText("Waiting: One more");
+  expect(await stored(node)).toHaveLength(2);
 
   await speedUp();
   await expect
     .poll(() => stored(node), OFTEN)
     .toEqual([
-      ["At the lake", 3],
       ["See you", 0],
+      ["Bye", 0],
+      ["At the lake", 3],
+      ["One more", 1],
     ]);
   await expect(button(page, /family/)).not.toContainText("Waiting");
+});
+
+test("a large JPEG is scaled before its upload, unless the original is wanted", async ({
+  page,
+  nodes,
+}) => {
+  const node = await openFamily(page, nodes);
+  const lying = await page.evaluate(() => {
+    const canvas = Object.assign(document.createElement("canvas"), { width: 2600, height: 1950 });
+    const pixels = new ImageData(canvas.width, canvas.height);
+    pixels.data.set(pixels.data.map((_, at) => (at % 4 === 3 ? 255 : 100 + Math.random() * 40)));
+    canvas.getContext("2d")?.putImageData(pixels, 0, 0);
+    return canvas.toDataURL("image/jpeg", 0.95).split(",")[1] ?? "";
+  });
+  const bytes = Buffer.from(lying, "base64");
+  // Exif with the orientation 6, as a phone writes it that is held upright.
+  const exif = "ffe100224578696600004d4d002a00000008000101120003000000010006000000000000";
+  const buffer = Buffer.concat([bytes.subarray(0, 2), Buffer.from(exif, "hex"), bytes.subarray(2)]);
+  const photo = { name: "kite.jpg", mimeType: "image/jpeg", buffer };
+  const sizes = new Set<number>();
+  page.on("request", (request) => {
+    const size = new URL(request.url()).searchParams.get("size");
+    if (size !== null) sizes.add(Number(size));
+  });
+
+  await choose(page, [photo]);
+  await send(page, "Scaled");
+  await expect(postTexts(page)).toHaveCount(1);
+  expect(Math.max(...sizes)).toBeLessThan(buffer.length / 2);
+
+  await choose(page, [photo]);
+  await expect(page.locator(".tile progress")).toHaveCount(0);
+  await page.locator(".tile-original input").tap();
+  await send(page, "As it is");
+  await expect(postTexts(page)).toHaveCount(2);
+  expect((await postsOf(node)).map(({ files }) => files?.[0])).toMatchObject([
+    { name: "kite.jpg", width: 1536, height: 2048 },
+    { size: buffer.length },
+  ]);
 });
 
 test("Cancel posts nothing, and Edit holds nothing up", async ({ page, nodes }) => {

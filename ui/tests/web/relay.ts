@@ -17,14 +17,23 @@ export class Relay {
   bytesPerSecond: number | null = null;
   /** If a test sets this, it gets what the relay passes on. */
   traffic: Buffer[] | null = null;
+  /** If a test sets this, new connections of browsers go to this port, which leads to `innerPort`. */
+  phonePort: number | null = null;
   private readonly folder = mkdtempSync(join(tmpdir(), "kukuri-relay-"));
   private readonly lines = new Set<Line>();
-  private readonly server = createServer({ noDelay: true }, (client) => this.join(client));
+  private readonly server = createServer({ noDelay: true }, (client) => {
+    client.on("error", () => undefined);
+    client.once("data", (head: Buffer) => {
+      this.join(client.pause(), String(head));
+      client.unshift(head);
+      client.resume();
+    });
+  });
   private child: ChildProcess | null = null;
 
   private constructor(
     readonly port: number,
-    private readonly innerPort: number,
+    readonly innerPort: number,
   ) {}
 
   static async start(): Promise<Relay> {
@@ -76,13 +85,13 @@ export class Relay {
     rmSync(this.folder, { recursive: true });
   }
 
-  private join(client: Socket): void {
-    const relay = connect({ port: this.innerPort, host: "127.0.0.1", noDelay: true });
-    const line = { client, isPhone: false, isSilent: false };
+  private join(client: Socket, head: string): void {
+    const isBrowser = /^origin:/im.test(head);
+    const port = (isBrowser ? this.phonePort : null) ?? this.innerPort;
+    const relay = connect({ port, host: "127.0.0.1", noDelay: true });
+    const isPhone = isBrowser && /^upgrade: websocket/im.test(head);
+    const line = { client, isPhone, isSilent: false };
     this.lines.add(line);
-    client.once("data", (head: Buffer) => {
-      line.isPhone = /^upgrade: websocket/im.test(String(head)) && /^origin:/im.test(String(head));
-    });
     client.on("close", () => this.lines.delete(line));
     relay.on("data", (bytes: Buffer) => this.traffic?.push(bytes));
     for (const [from, to] of [

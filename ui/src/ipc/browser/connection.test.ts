@@ -15,7 +15,7 @@ let streams: Stream[] = [];
 let requests: { id?: string }[] = [];
 let confirmed: string[] = [];
 /** The answers to the next requests. Without one, the connection fails. */
-let answers: (Response | undefined)[] = [];
+let answers: (Response | Promise<Response> | undefined)[] = [];
 
 const pass = (ms: number) => vi.advanceTimersByTimeAsync(ms);
 
@@ -40,7 +40,8 @@ vi.stubGlobal("fetch", async (path: string, { headers, signal, body }: RequestIn
   const call = JSON.parse(body as string) as { id?: string; params: { last_id?: string } };
   if (call.params.last_id !== undefined) return Response.json(confirmed.push(call.params.last_id));
   requests.push(call);
-  return answers.shift() ?? Promise.reject(new TypeError("cut"));
+  const aborted = new Promise((_, fail) => signal?.addEventListener("abort", fail));
+  return Promise.race([answers.shift() ?? Promise.reject(new TypeError("cut")), aborted]);
 });
 afterAll(() => {
   vi.useRealTimers();
@@ -73,6 +74,30 @@ it("keeps a stream with comments, and replaces a silent one after its last messa
   expect([streams.at(-1)?.after, isLost()]).toEqual(["2", true]);
   await greet(3);
   expect(isLost()).toBe(false);
+});
+
+it("takes a slow answer for no loss, and keeps its stream", async () => {
+  answers = [new Promise((done) => setTimeout(done, 20_000, Response.json({ result: [] })))];
+  const topics = request("topic.list", {});
+  await pass(19_000);
+  expect([isLost(), streams.length]).toEqual([false, 1]);
+  await pass(1000);
+  expect([await topics, requests.length]).toEqual([[], 1]);
+});
+
+it("replaces a silent stream without a loss while other answers arrive", async () => {
+  await pass(20_000);
+  answers = [Response.json({ result: [] })];
+  await request("topic.list", {});
+  await pass(6000);
+  expect([isLost(), streams.length]).toEqual([false, 2]);
+});
+
+it("gives a request up when nothing at all arrives", async () => {
+  answers = [new Promise(() => undefined)];
+  const failed = request("topic.list", {}).catch(isUnreachable);
+  await pass(26_000);
+  expect([await failed, isLost(), requests.length]).toEqual([true, true, 1]);
 });
 
 it("tries more and more slowly, and at once when it is asked to", async () => {

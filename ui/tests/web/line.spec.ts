@@ -1,0 +1,96 @@
+// A slow line is only slow: the page blames nobody, comes to rest, and carries posts both ways.
+import type { Page } from "@playwright/test";
+import { TEST_TIMEOUT_MS } from "../../src/testing/deadline";
+import { killWorker } from "./anywhere";
+import { type Quality, signInOverLine } from "./line";
+import { expect, OFTEN, test } from "./nodes";
+import { awaitWorker, composer, postTexts, storedTexts, waitingTexts, write } from "./page";
+
+const LINES: Record<string, Quality> = {
+  "a round trip of 0.7 s": { roundTripMs: 700, bytesPerSecond: Infinity },
+  "a round trip of 2.5 s": { roundTripMs: 2500, bytesPerSecond: Infinity },
+  "128 kbit/s and a round trip of 2 s": { roundTripMs: 2000, bytesPerSecond: 16_000 },
+};
+
+/** The methods that the page calls from now on. A new event stream counts as `events`. */
+function watchRequests(page: Page): string[] {
+  const methods: string[] = [];
+  page.on("request", (request) => {
+    const { pathname } = new URL(request.url());
+    if (pathname === "/api/events") methods.push("events");
+    if (pathname === "/api") methods.push((request.postDataJSON() as { method: string }).method);
+  });
+  return methods;
+}
+
+/** Waits until the page has only confirmed the node's heartbeats, for two of them. */
+async function awaitRest(methods: string[]): Promise<void> {
+  const from = methods.length;
+  const latest = () => methods.slice(from).slice(-2);
+  await expect.poll(latest, OFTEN).toEqual(["confirm_events", "confirm_events"]);
+}
+
+for (const [name, quality] of Object.entries(LINES)) {
+  test(`a line with ${name} is only slow @long @both`, async ({ page, nodes }) => {
+    test.setTimeout(2 * TEST_TIMEOUT_MS);
+    const node = await nodes.start({ name: "Mika", topics: ["lobby"] });
+    const line = await signInOverLine(page, node, nodes);
+    await expect(composer(page)).toBeVisible();
+    await awaitWorker(page);
+    const address = page.url();
+    const methods = watchRequests(page);
+    const blames: string[] = [];
+    await page.exposeFunction("blame", (words: string) => blames.push(words));
+    await page.addInitScript(() => {
+      const { blame } = window as unknown as { blame: (words: string) => void };
+      const look = () => document.querySelector(".node-notice, .outgoing-lost, .gate, .toast");
+      const observer = new MutationObserver(() => look() && blame(look()?.textContent ?? ""));
+      observer.observe(document, { childList: true, subtree: true, attributes: true });
+    });
+
+    await test.step("the page starts, and posts go both ways", async () => {
+      await page.goto("about:blank");
+      line.quality = quality;
+      line.cut();
+      await page.goto(address, { waitUntil: "commit" });
+      await write(page, "From the train");
+      await expect(postTexts(page)).toHaveText(["From the train"]);
+      await node.request("post", { topic: "lobby", text: "From home" });
+      await expect(postTexts(page)).toHaveText(["From the train", "From home"]);
+      await awaitRest(methods);
+    });
+
+    await test.step("a cut costs a few requests", async () => {
+      methods.length = 0;
+      line.cut();
+      // The tunnel would mend a cut below the page.
+      if (nodes.anywhere !== undefined) await killWorker(page);
+      await awaitRest(methods);
+      expect(methods).toContain("events");
+      expect(methods.length, methods.join()).toBeLessThan(8);
+      await write(page, "After the cut");
+      await expect(postTexts(page)).toHaveCount(3);
+    });
+
+    await expect(waitingTexts(page)).toHaveCount(0);
+    expect(await storedTexts(node)).toEqual(["From the train", "From home", "After the cut"]);
+    expect([...new Set(blames)]).toEqual([]);
+  });
+}
+
+test("a browser that wrongly believes that it is offline dials @long @both", async ({
+  page,
+  context,
+  nodes,
+}) => {
+  const node = await nodes.start({ name: "Mika", topics: ["lobby"] });
+  await node.signIn(page);
+  await expect(composer(page)).toBeVisible();
+  await awaitWorker(page);
+  for (const scope of [page, ...context.serviceWorkers()]) {
+    await scope.evaluate("void Object.defineProperty(navigator, 'onLine', { value: false })");
+  }
+  await node.restart();
+  await write(page, "Through a VPN");
+  await expect(postTexts(page)).toHaveText(["Through a VPN"]);
+});
