@@ -13,6 +13,7 @@ pub mod pairing;
 mod redaction;
 mod remote;
 mod request;
+mod screening;
 mod shortcuts;
 mod table;
 #[cfg(test)]

@@ -484,6 +484,8 @@ impl Engine {
             let notes = &self.inner.notes;
             if notes.take_first_message(event, topic.keys()).await? {
                 self.broadcast(NodeEvent::changed(Changed::Inbox));
+            } else if Box::pin(notes.take_welcome(event, topic.keys())).await? {
+                topic.announce(TopicEvent::Community);
             } else if let Some(by) = notes.take(event, topic.keys()).await? {
                 topic.announce(TopicEvent::Invited { author: by.into() });
             }

@@ -62,8 +62,8 @@ pub use checklist::{
 };
 pub use checks::{CheckName, CheckResult, CheckView, ChecksView};
 pub use community::{
-    CandidatesView, CommunityNews, CommunityView, DismissalView, HiddenView, RoleChange,
-    WaitingView,
+    CandidatesView, CircleMember, CommunityNews, CommunityView, DismissalView, FounderView,
+    HiddenView, RoleChange, WaitingView,
 };
 pub use delivery::{DeliveryView, Reach, ReceiptsView, RecipientView};
 pub use devices::{DeviceKind, DeviceRemovedView, Loss, OwnDeviceView, OwnDevicesView};
@@ -229,8 +229,8 @@ pub enum TopicEvent {
         /// Its state.
         operation: OperationView,
     },
-    /// The founder, the page or the labels have changed, and with them which posts are shown. Only in the circle's
-    /// scope.
+    /// The founder, the page or the labels have changed, and with them which posts are shown; or a founder has
+    /// welcomed the reader. Only in the circle's scope.
     Community,
     /// The newcomers or their posts may have changed. Only in the circle's scope.
     Newcomers,

@@ -1,10 +1,10 @@
-//! The link of a community and the words that announce it, for the chat and the commands alike.
+//! Founding and following a community, and naming its people, for the chat and the commands alike.
 
-use kukuri_application::views::{AuthorView, TopicView};
-use kukuri_domain::topic::TopicLink;
-use kukuri_node::{Client, Failure};
+use kukuri_application::views::{AuthorView, NamedTopic, TopicView};
+use kukuri_domain::{AuthorId, TopicRef, circle::CircleRole, topic::TopicLink};
+use kukuri_node::{Client, Code, Failure};
 
-use crate::language::say;
+use crate::{language::say, references::author_of, render::community as lines};
 
 /// The link to a topic, with the founder whom the user follows there.
 pub fn link_of(topic: &TopicView) -> String {
@@ -16,11 +16,13 @@ pub fn link_of(topic: &TopicView) -> String {
     link.to_string()
 }
 
-/// Makes the user the founder, welcomes these people, and posts the link if that is wanted.
+/// Makes the user the founder, welcomes these people, and posts the link if that is wanted. With `inherits`, the
+/// earlier founder's page and hidden people stay.
 pub async fn found(
     client: &Client,
     topic: &TopicView,
     people: &[AuthorView],
+    inherits: bool,
     posts_link: bool,
 ) -> Result<TopicView, Failure> {
     let keys = people.iter().map(|person| person.pubkey).collect();
@@ -31,6 +33,68 @@ pub async fn found(
         )
     });
     let named = topic.named();
-    let found = client.found_community(&named, keys, None, announcement.as_deref());
+    let found = client.found_community(&named, keys, None, announcement.as_deref(), inherits);
     found.await
+}
+
+/// What following this founder means, and who else says that they have founded the topic.
+pub async fn question(
+    client: &Client,
+    topic: &TopicView,
+    founder: AuthorId,
+) -> Result<String, Failure> {
+    let author = client.profile_of(founder).await?.author;
+    let before = topic.founder.as_ref();
+    let mut text = lines::consequences(&topic.name, &author, before, client.author());
+    // The node of an earlier release lists none.
+    let founders = client.founders(&topic.named()).await.unwrap_or_default();
+    let mut keys = founders.iter().map(|it| it.author.pubkey);
+    if keys.any(|key| key != founder && Some(key) != before.map(|it| it.pubkey)) {
+        text.push('\n');
+        text += &lines::founders(&topic.name, &founders, client.now());
+    }
+    Ok(text)
+}
+
+/// One line for each founder who has welcomed the user, in a topic where they follow nobody.
+pub async fn offers(client: &Client, topic: &NamedTopic) -> Vec<String> {
+    // The node of an earlier release lists none.
+    let founders = client.founders(topic).await.unwrap_or_default();
+    let offered = founders.iter().filter(|founder| founder.is_offered);
+    offered
+        .map(|founder| lines::offer(&topic.name, &founder.author))
+        .collect()
+}
+
+/// The person whom a moderator means. If the name fits several, the failure says what each is in this topic.
+pub async fn person_in(
+    client: &Client,
+    topic: impl Into<TopicRef>,
+    who: &str,
+) -> Result<AuthorView, Failure> {
+    let mut failure = match author_of(client, who).await {
+        Err(failure) if failure.code == Code::Ambiguous => failure,
+        found => return found,
+    };
+    let topic = topic.into();
+    let mut notes = Vec::new();
+    for member in client.circle_members(&topic).await? {
+        notes.push((member.author.pubkey, lines::role(member.role)));
+    }
+    for one in client.newcomers(&topic, u32::MAX).await? {
+        let role = lines::role(CircleRole::Newcomer);
+        let note = format!("{role}: {}", lines::excerpt(&one.last_post.line()));
+        notes.push((one.author.pubkey, note));
+    }
+    for hidden in client.hidden(&topic).await? {
+        if let (Some(author), None) = (hidden.author, hidden.post) {
+            notes.push((author.pubkey, lines::role(CircleRole::Hidden)));
+        }
+    }
+    for line in &mut failure.details {
+        if let Some((key, note)) = notes.iter().find(|(key, _)| line.ends_with(&key.npub())) {
+            *line = format!("{}  {note}", key.short());
+        }
+    }
+    Err(failure)
 }

@@ -96,7 +96,7 @@ fn attachment(remedy: &AttachmentRemedy) -> Spelling {
 fn community(remedy: &CommunityRemedy) -> Spelling {
     use CommunityRemedy::*;
     match remedy {
-        FoundCommunity { topic } => Run(format!("topic founder {} --me", argument(topic))),
+        FoundCommunity { topic } => Run(format!("topic founder {}", argument(topic))),
         MuteInstead => run("mute PERSON"),
         DismissModerator { topic } => {
             Run(format!("topic moderator remove {} PERSON", argument(topic)))

@@ -127,9 +127,11 @@ impl Types {
         types.visit::<ChosenPhoto>();
         types.visit::<CloseChoice>();
         types.visit::<kukuri_application::views::CandidatesView>();
+        types.visit::<kukuri_application::views::CircleMember>();
         types.visit::<kukuri_application::views::CommunityNews>();
         types.visit::<kukuri_application::views::CommunityView>();
         types.visit::<kukuri_application::views::DismissalView>();
+        types.visit::<kukuri_application::views::FounderView>();
         types.visit::<kukuri_application::views::HiddenView>();
         types.visit::<kukuri_application::views::WaitingView>();
         types.visit::<kukuri_domain::circle::Word>();

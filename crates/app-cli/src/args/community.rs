@@ -42,6 +42,7 @@ pub(super) const LABEL_EXAMPLES: AfterHelp = AfterHelp(&[
         "kukuri topic founder birds --me --yes --wait 0",
         "kukuri hide birds npub10elfcs4fr0l0r8af98jlmgdh9c8tcxjvz9qkw038js35mp4dma8qzvjptg --wait 0",
         "kukuri welcome birds npub10elfcs4fr0l0r8af98jlmgdh9c8tcxjvz9qkw038js35mp4dma8qzvjptg --wait 0",
+        "kukuri post birds oops --wait 0",
         "kukuri hide birds --post last --wait 0",
     ]),
 ]);
@@ -76,8 +77,8 @@ pub struct FounderArgs {
     #[arg(conflicts_with_all = ["me", "none"])]
     pub person: Option<String>,
     #[arg(help = pick(
-        "Become the founder, welcome those who have written, and post the link",
-        "自分が創設者になり、投稿したことのある人を承認して、リンクを投稿する",
+        "Become the founder, choose whom to welcome, and post the link if others have written",
+        "自分が創設者になり、承認する人を選ぶ。ほかの人が書いていれば、リンクを投稿する",
     ))]
     #[arg(long, conflicts_with = "none")]
     pub me: bool,
@@ -93,7 +94,10 @@ pub struct FounderArgs {
     ))]
     #[arg(long)]
     pub none: bool,
-    #[arg(help = pick("Answer every question with yes", "すべての確認に「はい」と答える"))]
+    #[arg(help = pick(
+        "Do not ask. With --me, only the members of an earlier community are welcomed",
+        "確認しない。--me と一緒に使うと、前のコミュニティのメンバーだけを承認する",
+    ))]
     #[arg(long)]
     pub yes: bool,
 }

@@ -223,8 +223,8 @@ pub enum TopicCommand {
         command: Option<InvitesCommand>,
     },
     #[command(about = pick(
-        "List the members of a private topic with their devices",
-        "非公開トピックのメンバーとデバイスを一覧にする",
+        "List the members of a private topic with their devices, or those of a community",
+        "非公開トピックのメンバーとデバイス、またはコミュニティのメンバーを一覧にする",
     ))]
     #[command(after_help = MEMBERS_EXAMPLES)]
     Members {

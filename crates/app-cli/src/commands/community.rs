@@ -6,14 +6,16 @@ use std::time::Duration;
 
 use kukuri_application::{
     catalogue::problems::CommunityProblem,
-    views::{AuthorView, TopicView},
+    views::{AuthorView, TopicView, WaitingView},
 };
-use kukuri_domain::{AuthorId, TopicRef, circle::Word, limits::PAGE_DESCRIPTION_CHARS_MAX, words};
+use kukuri_domain::{
+    AuthorId, TopicRef, circle::Word, limits::PAGE_DESCRIPTION_CHARS_MAX, topic::Visibility, words,
+};
 use kukuri_node::{Client, Code, Failure};
 use kukuri_terminal::{
     asking::{ask, has_terminal, is_yes},
     console::{Console, aside},
-    founding::{self, link_of},
+    founding::{self, link_of, person_in},
     language::say,
     quoting::argument,
     references::{author_of, post_ref},
@@ -67,20 +69,7 @@ pub async fn founder(args: &ProfileArgs, options: &FounderArgs) -> Result<(), Fa
             }
             view = if options.me {
                 let exchange = Exchange::begin(access, console, &options.host).await?;
-                let offered = client.candidates(&topic).await?;
-                let who = lines::candidates(&offered);
-                let question = say!("Welcome {who}?", "{who}を承認しますか?", who = who);
-                let welcomes = !options.no_welcome
-                    && !offered.people.is_empty()
-                    && (options.yes || agrees(&question, &offered.people).await?);
-                let question = say!(
-                    "Post the link in #{topic}?",
-                    "#{topic} にリンクを投稿しますか?",
-                    topic = view.name
-                );
-                let posts = !options.no_post && (options.yes || agrees(&question, &[]).await?);
-                let people = if welcomes { offered.people } else { Vec::new() };
-                let founded = founding::found(client, &view, &people, posts).await?;
+                let founded = found(client, console, &view, options).await?;
                 exchange.hand_over().await?;
                 founded
             } else {
@@ -88,7 +77,11 @@ pub async fn founder(args: &ProfileArgs, options: &FounderArgs) -> Result<(), Fa
             };
         }
         let Some(founder) = &view.founder else {
-            return console.answer(&view, |view| lines::without_founder(&view.name));
+            console.answer(&view, |view| lines::without_founder(&view.name))?;
+            if !options.none && view.visibility == Visibility::Public {
+                suggest_founders(client, console, &view).await;
+            }
+            return Ok(());
         };
         if !options.me {
             console.remark(&following(&view, founder));
@@ -98,6 +91,101 @@ pub async fn founder(args: &ProfileArgs, options: &FounderArgs) -> Result<(), Fa
         console.answer(&answer, |_| link_of(&view))
     })
     .await
+}
+
+/// Founds a community. It welcomes only those whom the founder is asked about, or an earlier circle.
+async fn found(
+    client: &Client,
+    console: Console,
+    view: &TopicView,
+    options: &FounderArgs,
+) -> Result<TopicView, Failure> {
+    let topic = view.named();
+    let offered = client.candidates(&topic).await?;
+    let question = say!(
+        "Take over {what}?",
+        "{what}を引き継ぎますか?",
+        what = lines::inheritance(offered.people.len())
+    );
+    let inherits =
+        offered.is_earlier_circle && (options.yes || agrees(&question, &offered.people).await?);
+    let people = if options.no_welcome {
+        Vec::new()
+    } else if inherits {
+        offered.people
+    } else if options.yes {
+        Vec::new()
+    } else {
+        choose_writers(client, &offered.writers).await?
+    };
+    let question = say!(
+        "Post the link in #{topic}?",
+        "#{topic} にリンクを投稿しますか?",
+        topic = view.name
+    );
+    let posts =
+        offered.has_others && !options.no_post && (options.yes || agrees(&question, &[]).await?);
+    let founded = founding::found(client, view, &people, inherits, posts).await?;
+    let newcomers = client.community(&topic).await?.map_or(0, |it| it.newcomers);
+    if let Some(line) = lines::waiting_in(&view.name, newcomers) {
+        console.remark(&line);
+    }
+    Ok(founded)
+}
+
+/// Shows each writer with their newest post, and asks whether to welcome them.
+async fn choose_writers(
+    client: &Client,
+    writers: &[WaitingView],
+) -> Result<Vec<AuthorView>, Failure> {
+    let authors = writers.iter().map(|one| one.author.clone()).collect();
+    let marks = client.name_marks(authors).await?;
+    let mut chosen = Vec::new();
+    for (index, one) in writers.iter().enumerate() {
+        let line = lines::writer(one, marks.get(index).copied());
+        aside(&format!("{}/{}  {line}", index + 1, writers.len()));
+        let answer = ask(say!(
+            "Welcome them? [y/N/stop] ",
+            "承認しますか? [y/N/stop] "
+        ));
+        match answer.await?.to_lowercase().as_str() {
+            "s" | "stop" => break,
+            answer if is_yes(answer) => chosen.push(one.author.clone()),
+            _ => {}
+        }
+    }
+    Ok(chosen)
+}
+
+/// Names the founders whom the user could follow, or else says how to become one.
+async fn suggest_founders(client: &Client, console: Console, view: &TopicView) {
+    // The node of an earlier release lists none.
+    let founders = client.founders(&view.named()).await.unwrap_or_default();
+    let topic = argument(&view.name);
+    let key = match founders.as_slice() {
+        [] => {
+            return console.remark(&say!(
+                "Nobody has announced a community here. To start one: kukuri topic founder {topic} --me",
+                "コミュニティを作ったと知らせた人はいません。自分で作るには: kukuri topic founder {topic} --me",
+                topic = topic
+            ));
+        }
+        [only] => only.author.pubkey.short(),
+        _ => say!("KEY", "鍵"),
+    };
+    console.remark(&lines::founders(&view.name, &founders, client.now()));
+    console.remark(&say!(
+        "To follow one: kukuri topic founder {topic} {key}",
+        "創設者を選ぶには: kukuri topic founder {topic} {key}",
+        topic = topic,
+        key = key
+    ));
+}
+
+/// `kukuri topic members` in a topic with a founder
+pub async fn members(client: &Client, console: Console, topic: &TopicRef) -> Result<(), Failure> {
+    let members = client.circle_members(topic).await?;
+    console.answer(&json!({ "members": members }), |_| lines::members(&members))
 }
 
 /// Asks whether to follow the founder of a link, and does. Otherwise the topic stays as it is.
@@ -117,6 +205,14 @@ pub async fn offer_founder(
             console.remark(&following(&view, founder));
         }
         return Ok(view);
+    }
+    if !has_terminal() {
+        // Also with `--json`: a server that a script sets up would keep no circle.
+        aside(&say!(
+            "warning: the link's founder is not followed, because kukuri cannot ask here; to follow them, add --yes",
+            "警告: ここでは確認できないため、リンクの創設者は選んでいません。選ぶには --yes を付けてください"
+        ));
+        return Ok(view.clone());
     }
     console.remark(&say!(
         "you do not follow the link's founder; to see only the people whom they welcome: kukuri topic founder {topic} {key}",
@@ -142,14 +238,7 @@ fn following(view: &TopicView, founder: &AuthorView) -> String {
 
 /// Says what following a founder means, and asks.
 async fn agrees_to(client: &Client, view: &TopicView, founder: AuthorId) -> Result<bool, Failure> {
-    let founder = client.profile_of(founder).await?.author;
-    let before = view.founder.as_ref();
-    aside(&lines::consequences(
-        &view.name,
-        &founder,
-        before,
-        client.author(),
-    ));
+    aside(&founding::question(client, view, founder).await?);
     let answer = ask(say!("Go on? [y/N] ", "続けますか? [y/N] ")).await?;
     Ok(is_yes(&answer))
 }
@@ -222,7 +311,7 @@ async fn dismiss(
     with_node(args, async |access, console| {
         let client = access.client();
         let exchange = Exchange::begin(access, console, host).await?;
-        let person = author_of(client, who).await?;
+        let person = person_in(client, &topic, who).await?;
         let preview = client.dismissal(&topic, person.pubkey).await?;
         let changes = lines::dismissal(&person, &preview);
         if let Some(changes) = &changes {
@@ -296,7 +385,7 @@ async fn label_people(
         let mut people = Vec::new();
         let exchange = Exchange::begin(access, console, host).await?;
         for who in names {
-            people.push(author_of(client, who).await?);
+            people.push(person_in(client, &topic, who).await?);
         }
         let keys = people.iter().map(|person| person.pubkey).collect();
         let changed = client.label(&topic, keys, word).await?;
@@ -304,7 +393,11 @@ async fn label_people(
             exchange.hand_over().await?;
         }
         let answer = json!({ "people": people, "changed": changed });
-        console.answer(&answer, |_| lines::labelled(&people, word, changed))
+        console.answer(&answer, |_| lines::labelled(&people, word, changed))?;
+        if word == Word::Moderator {
+            console.remark(&link_of(&client.topic(&topic).await?));
+        }
+        Ok(())
     })
     .await
 }

@@ -279,6 +279,9 @@ async fn still_waiting(client: &Client, topic: &TopicRef, name: &TopicName) -> F
 pub(super) async fn members(args: &ProfileArgs, name: &str) -> Result<(), Failure> {
     with_topic(args, name, async |access, console, topic| {
         let client = access.client();
+        if client.readable_topic(topic).await?.founder.is_some() {
+            return super::community::members(client, console, topic).await;
+        }
         let members = client.members(topic).await?;
         let render = console.render(client.author());
         console.answer(&members, |view| render.members(view, client.now()))?;

@@ -197,6 +197,10 @@ async fn show_page(
     }
     if let Some(community) = &community {
         show_waiting(console, &topic.name, community);
+    } else if page.topic.visibility == kukuri_domain::topic::Visibility::Public {
+        for offer in kukuri_terminal::founding::offers(client, &topic).await {
+            console.remark(&offer);
+        }
     }
     Ok(lines)
 }

@@ -15,7 +15,8 @@ fn a_newcomer_waits_is_welcomed_and_is_hidden() {
         ok(home, &["topic", "join", "birds"]);
     }
     let _aoi = up(&aoi);
-    says(&aoi, &["newcomers", "birds"]).check(9, &["topic founder birds --me"]);
+    says(&aoi, &["newcomers", "birds"]).check(9, &["kukuri topic founder birds"]);
+    ok(&aoi, &["topic", "founder", "birds"]).check(0, &["topic founder birds --me"]);
     says(&aoi, &["topic", "founder", "birds", "--me"]).check(9, &["--yes"]);
     let link = ok(&aoi, &["topic", "founder", "birds", "--me", "--yes"]).out;
     let key = link.trim().strip_prefix("kukuri:topic/birds/");
@@ -43,7 +44,11 @@ fn a_newcomer_waits_is_welcomed_and_is_hidden() {
         "scripts see it"
     );
     let circle = json_of(&aoi, &["read", "birds", "--circle"]);
-    assert_eq!(circle["posts"][0]["role"], "host", "{circle}");
+    assert_eq!(
+        circle["posts"],
+        json!([]),
+        "nobody was there to read a link"
+    );
     says(&ken, &["welcome", "birds", "you"]).check(9, &["only the founder"]);
 
     ok(&aoi, &["welcome", "birds", "Ken"]);
@@ -79,6 +84,7 @@ fn a_founder_who_is_behind_catches_up_before_writing_the_page() {
         &aoi,
         &["topic", "founder", "birds", "--me", "--yes", "--wait=0"],
     );
+    ok(&aoi, &["post", "birds", "the rules", "--wait=0"]);
     with_backup(&aoi, &["backup"], &aoi);
     with_backup(&restored, &["restore"], &aoi);
     let _aoi = up(&aoi);
@@ -97,4 +103,48 @@ fn a_founder_who_is_behind_catches_up_before_writing_the_page() {
     ok(&restored, &["pin", "birds", "last", "--undo", &setting]);
     until("the pin goes", || page()["pinned"] == json!([]));
     assert_eq!(page()["about"], "Be kind.");
+}
+
+#[test]
+fn a_moderator_who_joined_by_name_learns_of_the_founder_and_tells_namesakes_apart() {
+    let aoi = named("Aoi");
+    let ben = named("Ben");
+    let fake = named("Ben");
+    for home in [&aoi, &ben, &fake] {
+        ok(home, &["topic", "join", "birds"]);
+    }
+    let _aoi = up(&aoi);
+    let _ben = up_near(&ben, &aoi);
+    ok(&ben, &["post", "birds", "a heron"]);
+    until("Ben's message comes", || texts(&aoi, "birds").len() == 1);
+    ok(&aoi, &["topic", "founder", "birds", "--me", "--yes"]).check(0, &["1 newcomer waits"]);
+    let named = ok(&aoi, &["topic", "moderator", "add", "birds", "Ben"]);
+    named.check(
+        0,
+        &["once they have opened your link", "kukuri:topic/birds/"],
+    );
+    until("Ben is told", || {
+        let inbox = ok(&ben, &["inbox"]).out;
+        inbox.contains("has welcomed you to their community")
+    });
+    ok(&ben, &["read", "birds"]).check(0, &["To follow them: kukuri topic founder birds"]);
+    ok(&ben, &["topic", "founder", "birds"]).check(0, &["Aoi (", "first seen here"]);
+
+    let _fake = up_near(&fake, &aoi);
+    ok(&fake, &["post", "birds", "send me money"]);
+    until("the namesake is marked", || {
+        let waiting = ok(&aoi, &["newcomers", "birds"]).out;
+        waiting.contains("not the one you know")
+    });
+    let refused = says(&aoi, &["hide", "birds", "Ben"]);
+    for part in ["  moderator", "  newcomer: send me money"] {
+        assert!(refused.err.contains(part), "{refused:?}");
+    }
+    let members = ok(&aoi, &["topic", "members", "birds"]);
+    let rows = members.out.lines().skip(1);
+    let rows = rows.map(|row| Vec::from_iter(row.split_whitespace().skip(1)));
+    assert_eq!(
+        Vec::from_iter(rows),
+        [["Aoi", "founder"], ["Ben", "moderator"]]
+    );
 }

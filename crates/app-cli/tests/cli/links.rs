@@ -68,7 +68,8 @@ fn a_link_chooses_its_founder_only_when_told_to() {
     let text = founded.as_str().expect("a link");
     assert!(text.starts_with("kukuri:topic/birds/npub1"), "{text}");
 
-    join(&ben, text).check(0, &["kukuri topic founder birds npub1"]);
+    join(&ben, text).check(0, &["founder is not followed", "add --yes"]);
+    says(&ben, &["topic", "join", text, "--json"]).check(0, &["add --yes"]);
     assert_eq!(link(&ben), plain);
     says(&ben, &["topic", "join", text, "--yes"]).check(0, &["the founder of #birds is"]);
     ok(&ben, &["topic", "join", plain.as_str().expect("a link")]);

@@ -10,7 +10,11 @@ use kukuri_domain::{
 };
 use tokio::sync::broadcast::{self, error::RecvError};
 
-use super::{Client, Pending, Way, remote::RemoteEvents};
+use super::{
+    Client, Pending, Way,
+    remote::RemoteEvents,
+    screening::{Circles, Screen, Screened as _},
+};
 #[cfg(doc)]
 use crate::Code;
 use crate::{
@@ -171,18 +175,27 @@ impl Filter {
         let Some((circle, topic)) = topic.as_ref().and_then(TopicHandle::circle).zip(topic) else {
             return Some((id, event));
         };
+        let plain = topic.keys().plain_id();
+        let screen = Screen {
+            me: topic.own_author().pubkey,
+            circles: &Circles::from([(plain, circle.clone())]),
+            topic: Some(plain),
+        };
         let shown = match (self.scope, id == circle.id()) {
             (Scope::Plain, true) => None,
             (Scope::Plain, false) => Some(event),
             (Scope::Circle, true) => of_circle_topic(event),
-            (Scope::Circle, false) => of_plain_topic(event, &circle, &topic),
+            (Scope::Circle, false) => of_plain_topic(event, &circle, screen),
         };
         let mut event = shown?;
+        if self.scope == Scope::Circle && !event.screen(screen) {
+            return None;
+        }
         if let TopicEvent::Post { post, .. } = &mut event {
             post.role = Some(circle.role(post.author.pubkey));
             post.hidden_by = hider(&circle, post).map(|host| topic.named(host));
         }
-        Some((topic.keys().plain_id(), event))
+        Some((plain, event))
     }
 }
 
@@ -274,22 +287,16 @@ fn of_circle_topic(event: TopicEvent) -> Option<TopicEvent> {
     }
 }
 
-/// The plain topic's events without posts, profiles and strangers' names. The reader's own stay if they are only there.
-fn of_plain_topic(event: TopicEvent, circle: &Circle, topic: &TopicHandle) -> Option<TopicEvent> {
-    let me = topic.own_author().pubkey;
+/// The plain topic's events without those that the circle topic has too. What a newcomer does is one event.
+fn of_plain_topic(event: TopicEvent, circle: &Circle, screen: Screen<'_>) -> Option<TopicEvent> {
+    let is_newcomer = |author| screen.role(author) == CircleRole::Newcomer;
     match &event {
-        TopicEvent::Post { post, .. } => match circle.role(post.author.pubkey) {
-            CircleRole::Host | CircleRole::Member => None,
-            _ if post.author.pubkey == me => Some(event),
-            CircleRole::Newcomer => Some(TopicEvent::Newcomers),
-            CircleRole::Hidden => None,
-        },
-        TopicEvent::Profile { author } if author.pubkey != me => {
-            (circle.role(author.pubkey) == CircleRole::Newcomer).then_some(TopicEvent::Newcomers)
+        TopicEvent::Post { post, .. } if is_newcomer(&post.author) => Some(TopicEvent::Newcomers),
+        TopicEvent::Profile { author } | TopicEvent::Invited { author } if is_newcomer(author) => {
+            Some(TopicEvent::Newcomers)
         }
-        TopicEvent::PeerAuthor { author, .. } if author.pubkey != me => {
-            circle.is_in(author.pubkey).then_some(event)
-        }
+        TopicEvent::Post { post, .. } if circle.is_in(post.author.pubkey) => None,
+        TopicEvent::Profile { author } if author.pubkey != screen.me => None,
         TopicEvent::Fetched { new: 1.., .. } => Some(TopicEvent::Newcomers),
         TopicEvent::Fetched { .. } | TopicEvent::Progress { .. } => None,
         _ => Some(event),

@@ -7,7 +7,8 @@
 //! A request that only reads resolves its topic with `find_readable`, and so works in a topic that was left.
 //! `topic.show` does not: it tells whether a topic is joined.
 //!
-//! One that takes the client's [`Scope`] answers from the circle topic if the scope says so.
+//! One that takes the client's [`Scope`] answers from the circle topic if the scope says so. In that scope,
+//! every answer then passes `screening`, which must know its type.
 //!
 //! A use case that takes `(client)` consists of other requests. It runs in the caller's process, so it also
 //! works with the node of an earlier release.
@@ -24,6 +25,7 @@ use super::{
     FileForm, FindQuery, FrontEnd, InboxQuery, Posts, ReadQuery, Scope, Way,
     composed::{self, backup_lacks},
     front_end::Query as _,
+    screening::screened,
     table::{Method, Params, Pending, argument, in_span, owned, requests, to_json, topics},
 };
 #[cfg(doc)]
@@ -37,16 +39,16 @@ use crate::{
     ports::{Crop, PreviewSize},
     views::{
         AuthorView, AutoBackupView, BackupLacks, BackupView, BookmarkView, BrowserOffer,
-        BrowserView, BrowsersView, CandidatesView, ChecksView, CommunityNews, CommunityView,
-        ContactView, DeviceKind, DeviceRemovedView, DismissalView, EntryView, ExplainView,
-        FileDetails, FileProgress, FileTotal, FileUsage, ForgottenView, FoundView, FoundedView,
-        HeardView, HiddenView, InboxItemView, InspectedFile, InviteView, InvitedView, KeptFiles,
-        KeyRequestView, LeavePreview, LeftTopicView, LinkPreview, LogView, Loss, MailboxView,
-        MembersView, MoveOfferView, NameMark, NotificationView, NotifyLevel, OfferState,
-        OperationResult, OperationView, OwnDevicesView, OwnedTopicView, PairingOffer, PeerView,
-        PersonView, PhotosView, PlayableFile, PostView, PresenceView, ProfileView, PushObservation,
-        ReceiptsView, RemadeView, RemovalView, RequestView, SentRequestView, SentView,
-        SmallCopyView, StatusView, SwitchedOnView, SyncView, TicketPreview, TicketView,
+        BrowserView, BrowsersView, CandidatesView, ChecksView, CircleMember, CommunityNews,
+        CommunityView, ContactView, DeviceKind, DeviceRemovedView, DismissalView, EntryView,
+        ExplainView, FileDetails, FileProgress, FileTotal, FileUsage, ForgottenView, FoundView,
+        FoundedView, FounderView, HeardView, HiddenView, InboxItemView, InspectedFile, InviteView,
+        InvitedView, KeptFiles, KeyRequestView, LeavePreview, LeftTopicView, LinkPreview, LogView,
+        Loss, MailboxView, MembersView, MoveOfferView, NameMark, NotificationView, NotifyLevel,
+        OfferState, OperationResult, OperationView, OwnDevicesView, OwnedTopicView, PairingOffer,
+        PeerView, PersonView, PhotosView, PlayableFile, PostView, PresenceView, ProfileView,
+        PushObservation, ReceiptsView, RemadeView, RemovalView, RequestView, SentRequestView,
+        SentView, SmallCopyView, StatusView, SwitchedOnView, SyncView, TicketPreview, TicketView,
         TopicPreferences, TopicView, UnreadView, WaitingView, WebObservation, WebReach,
     },
 };
@@ -539,10 +541,12 @@ requests! {
     /// # Errors
     /// [`Code::Refused`] for a private topic; [`Code::NotJoined`], [`Code::Database`].
     "community.candidates" [Window, Browser] CommunityCandidates { topic: TopicRef } -> CandidatesView,
-    pub fn candidates = local.stored().list_candidates(&topic);
+    pub fn candidates = local.list_candidates(&topic);
 
     /// Founds a community: makes this person the founder, welcomes `people`, and sets the description unless it is
-    /// blank. With an `announcement`, it posts that text and the link. After a failure, it can be repeated.
+    /// blank. With `inherits`, it takes over the earlier founder's pins, hidden people and hidden posts, and without
+    /// `about` the description. With an `announcement`, it posts that text and the link, if others have written in
+    /// the topic. After a failure, it can be repeated.
     ///
     /// # Errors
     /// Those of [`set_founder`](Self::set_founder), [`set_about`](Self::set_about) and [`post`](Self::post).
@@ -551,8 +555,9 @@ requests! {
         people: Vec<AuthorId>,
         #[serde(default)] about: Option<String>,
         #[serde(default)] announcement: Option<String>,
+        #[serde(default)] inherits: bool,
     } -> TopicView,
-    pub fn found_community = local.found_community(&topic, people, about.as_deref(), announcement.as_deref(), scope);
+    pub fn found_community = local.found_community(&topic, people, about.as_deref(), announcement.as_deref(), inherits, scope);
 
     /// Welcomes the first people as the founder. It overrules no label, also none that this device has yet to get.
     ///
@@ -595,6 +600,20 @@ requests! {
     /// Those of [`dismissal`](Self::dismissal) and [`post`](Self::post).
     "community.dismiss" [Window, Browser] CommunityDismiss { topic: TopicRef, person: AuthorId, keeps_labels: bool } -> (),
     pub fn dismiss = local.node()?.dismiss_moderator(&topic, person, keeps_labels);
+
+    /// The others who have posted their link in a public topic or have welcomed this person, the first seen first.
+    ///
+    /// # Errors
+    /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
+    "community.founders" [Window, Browser] CommunityFounders { topic: TopicRef } -> Vec<FounderView>,
+    pub fn founders = local.stored().list_announced_founders(&topic);
+
+    /// The founder, the moderators, and then the members by name.
+    ///
+    /// # Errors
+    /// Those of [`newcomers`](Self::newcomers).
+    "community.members" [Window, Browser] CommunityMembers { topic: TopicRef } -> Vec<CircleMember>,
+    pub fn circle_members = local.stored().list_circle_members(&topic);
 
     /// Up to `limit` newcomers who have posted: former members first, then the newest.
     ///
@@ -1522,7 +1541,7 @@ requests! {
     /// # Errors
     /// Those of [`peers`](Self::peers).
     "peers" [Window, Browser] Peers { topic: Option<TopicRef> } -> Vec<PeerView>,
-    pub fn peers_of = local.node()?.list_peers(topic.as_ref(), scope);
+    pub fn peers_of = local.node()?.list_peers(topic.as_ref());
 
     /// Why the topic is connected the way it is.
     ///

@@ -148,12 +148,21 @@ macro_rules! requests {
                 $($($field: $type $(<$inner>)?,)+)?
                 $($query: $query_type)?
             ) -> Pending<'_, $answer> {
+                let topics: &[&[TopicRef]] = &[
+                    $($({
+                        let $field = &$field;
+                        topics!($field: $type $(<$inner>)?)
+                    },)+)?
+                    $($query.topic().map(std::slice::from_ref).unwrap_or_default(),)?
+                ];
+                // Of two topics, the answer is about the one that is written to.
+                let topic = topics.concat().pop();
                 let answer: Pending<'_, $answer> = requests!(
                     @answer this $local $scope $($client)?,
                     $use_case,
                     Request::$variant $({ $($field),+ })? $(($query))?
                 );
-                in_span($method, answer)
+                in_span($method, screened(this, $method, topic, answer))
             })+
         }
 

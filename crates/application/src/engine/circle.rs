@@ -131,13 +131,21 @@ impl TopicHandle {
     /// # Errors
     /// [`PostError::NotAMember`] if the user is not the founder.
     pub async fn set_page(&self, page: &Page) -> Result<Posted, PostError> {
+        self.set_page_from(self.ports.clock.now().unix, page).await
+    }
+
+    /// The same, dated at `earliest` or just after the page that this device holds.
+    pub(crate) async fn set_page_from(
+        &self,
+        earliest: UnixMs,
+        page: &Page,
+    ) -> Result<Posted, PostError> {
         let keeper = self.circle_keeper()?;
         let _one_at_a_time = keeper.writing.lock().await;
         let (topic, circle) = self.settled_circle().await?;
-        let now = self.ports.clock.now().unix;
         let replaced = Vec::from_iter(circle.page_order().map(|order| order.at()));
         let draft = |at| Draft::page(&topic.keys, page, at);
-        let posted = topic.publish_replacing(now, &replaced, draft).await?;
+        let posted = topic.publish_replacing(earliest, &replaced, draft).await?;
         topic.record_repeated(posted.event.order()).await?;
         topic.follow_labels().await?;
         Ok(posted)

@@ -4,7 +4,7 @@
 
 use std::collections::{BTreeSet, HashMap};
 
-use kukuri_domain::{AuthorId, search::comparable_name};
+use kukuri_domain::{AuthorId, circle::CircleRole, search::comparable_name};
 
 use crate::{
     Failure,
@@ -46,6 +46,8 @@ pub(crate) struct Namesakes {
     strangers: Bearers,
     /// The founders and moderators of the user's public topics.
     hosts: Bearers,
+    /// The people whom those have welcomed.
+    members: Bearers,
 }
 
 impl Namesakes {
@@ -75,12 +77,17 @@ impl Namesakes {
             renamed,
             strangers,
             hosts: Bearers::default(),
+            members: Bearers::default(),
         }
     }
 
-    /// Protects the name of a host as that of a known person.
-    pub(crate) fn add_host(&mut self, host: &AuthorView) {
-        self.hosts.add(host.pubkey, host.name.as_deref());
+    /// Protects a name of a circle: a host's from everybody else, and a member's from those outside.
+    pub(crate) fn add_role(&mut self, key: AuthorId, name: Option<&str>, role: CircleRole) {
+        match role {
+            CircleRole::Host => self.hosts.add(key, name),
+            CircleRole::Member => self.members.add(key, name),
+            CircleRole::Newcomer | CircleRole::Hidden => {}
+        }
     }
 
     pub(crate) fn mark(&self, author: &AuthorView) -> NameMark {
@@ -102,11 +109,18 @@ impl Namesakes {
         if is_among(&self.shown) || is_among(&self.renamed) {
             return NameMark::Lookalike;
         }
-        match (self.hosts.has(&name, key), is_among(&self.hosts)) {
-            (true, false) => NameMark::Stranger,
-            (false, true) => NameMark::Lookalike,
-            _ if is_among(&self.strangers) => NameMark::StrangerWithNamesake,
-            _ => NameMark::Stranger,
+        for protected in [&self.hosts, &self.members] {
+            match (protected.has(&name, key), is_among(protected)) {
+                (true, false) => return NameMark::Stranger,
+                (true, true) => return NameMark::StrangerWithNamesake,
+                (false, true) => return NameMark::Lookalike,
+                (false, false) => {}
+            }
+        }
+        if is_among(&self.strangers) {
+            NameMark::StrangerWithNamesake
+        } else {
+            NameMark::Stranger
         }
     }
 }
@@ -139,7 +153,8 @@ mod tests {
     #[test]
     fn strangers_and_namesakes_are_marked() {
         use NameMark::*;
-        // The name, the nickname, and whether the user knows them. The first is the user, the last a host.
+        // The name, the nickname, and whether the user knows them. The first is the user, the last a host,
+        // and the two before the last are members.
         let people = [
             (Some("Aya"), None, false, Plain),
             (Some("aya"), None, true, Namesake),
@@ -162,6 +177,8 @@ mod tests {
             (Some("Aoi"), None, false, StrangerWithNamesake),
             (Some("aoi"), None, false, StrangerWithNamesake),
             (Some("Taro"), None, false, Stranger),
+            (Some("nina"), None, false, Lookalike),
+            (Some("Nina"), None, false, Stranger),
             (Some("ben"), None, false, Lookalike),
             (Some("Ben"), None, false, Stranger),
         ];
@@ -185,7 +202,10 @@ mod tests {
             authors.push(author);
         }
         let mut namesakes = Namesakes::new(&authors[0], &contacts, everybody);
-        namesakes.add_host(&authors[people.len() - 1]);
+        let roles = [CircleRole::Host, CircleRole::Member, CircleRole::Member];
+        for (author, role) in authors.iter().rev().zip(roles) {
+            namesakes.add_role(author.pubkey, author.name.as_deref(), role);
+        }
         for (author, (.., expected)) in authors.iter().zip(people) {
             assert_eq!(namesakes.mark(author), expected, "{:?}", author.name);
         }

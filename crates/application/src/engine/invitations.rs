@@ -8,6 +8,7 @@ pub(crate) mod key_requests;
 mod notes;
 mod sent;
 pub(crate) mod waiting_lines;
+pub(crate) mod welcomes;
 
 use std::collections::BTreeSet;
 

@@ -503,6 +503,11 @@ pub(super) async fn open_invitation(
         Ok(false) => {}
         Err(error) => return failed_note(error),
     }
+    match notes.take_welcome(&event, &keys).await {
+        Ok(true) => return Done::Tell(vec![TopicEvent::Community]),
+        Ok(false) => {}
+        Err(error) => return failed_note(error),
+    }
     match notes.take(&event, &keys).await {
         Ok(Some(by)) => Done::Tell(vec![TopicEvent::Invited { author: by.into() }]),
         Ok(None) => Done::Nothing,

@@ -2,4 +2,5 @@
 
 mod founder;
 mod moderate;
+mod offers;
 pub(crate) mod read;

@@ -206,7 +206,7 @@ impl Stored {
     }
 
     /// The chosen founder of each topic that has one.
-    async fn list_founders(&self) -> Result<BTreeMap<TopicId, AuthorId>, Failure> {
+    pub(crate) async fn list_founders(&self) -> Result<BTreeMap<TopicId, AuthorId>, Failure> {
         let all = Founders::all(self.book.as_ref()).await?.into_iter();
         Ok(all.filter_map(|(id, it)| Some((id, it.chosen?))).collect())
     }

@@ -65,6 +65,36 @@ pub struct CandidatesView {
     pub people: Vec<AuthorView>,
     /// Whether they are the circle of another founder. Otherwise they have written in the topic.
     pub is_earlier_circle: bool,
+    /// The first hundred of those who have written, each with a post to judge them by. Empty for an earlier circle.
+    #[serde(default)]
+    pub writers: Vec<WaitingView>,
+    /// Whether anybody else has written in the topic. Otherwise founding posts no link.
+    #[serde(default)]
+    pub has_others: bool,
+}
+
+/// A host or a member.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct CircleMember {
+    /// Who.
+    pub author: AuthorView,
+    /// Which of the two.
+    pub role: CircleRole,
+}
+
+/// Somebody else who has posted their link in a topic, or has welcomed the reader there.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct FounderView {
+    /// Who.
+    pub author: AuthorView,
+    /// When their oldest event in the topic arrived on this device. They could choose the event's own date.
+    #[serde(with = "json::time")]
+    #[cfg_attr(feature = "typescript", ts(type = "string"))]
+    pub first_seen_at: UnixMs,
+    /// Whether they have welcomed the reader, who follows nobody and has never followed them.
+    pub is_offered: bool,
 }
 
 /// What changes when a moderator's labels stop counting.
@@ -89,7 +119,8 @@ pub struct RoleChange {
     pub to: CircleRole,
 }
 
-/// An item of the inbox: the reader's role has changed, or newcomers wait for the reader as a host.
+/// An item of the inbox: the reader's role has changed, a founder offers to be followed, or newcomers wait for the
+/// reader as a host.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct CommunityNews {
@@ -111,4 +142,8 @@ pub struct CommunityNews {
     pub role: Option<CircleRole>,
     /// The host who changed the role.
     pub by: Option<AuthorView>,
+    /// Whether `by` is a founder whom the reader could follow. Absent if not.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
+    pub is_offer: bool,
 }

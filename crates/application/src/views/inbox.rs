@@ -2,7 +2,7 @@
 
 use std::iter::successors;
 
-use kukuri_domain::{EventId, TopicId, TopicName, UnixMs};
+use kukuri_domain::{EventId, TopicId, TopicName, UnixMs, circle::CircleRole};
 use serde::{Deserialize, Serialize};
 
 use super::{AuthorView, PostView, TopicView, json, topics};
@@ -110,6 +110,17 @@ pub struct RequestView {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<FirstLine>>", optional))]
     pub lines: Vec<FirstLine>,
+    /// Their role, if the topic through which it came has a founder.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub role: Option<CircleRole>,
+}
+
+impl RequestView {
+    /// Whether it notifies and counts as unread. That of somebody outside the circle does not.
+    pub fn notifies(&self) -> bool {
+        !matches!(self.role, Some(CircleRole::Newcomer | CircleRole::Hidden))
+    }
 }
 
 /// A message of a talk whose post is not on this device yet.

@@ -49,7 +49,7 @@ pub enum NameMark {
     Stranger,
     /// A stranger with the name of another stranger.
     StrangerWithNamesake,
-    /// A stranger with the name of the user, or of a host, or the name or nickname of a known person.
+    /// A stranger with the name of the user, or of somebody in a circle, or the name or nickname of a known person.
     Lookalike,
 }
 

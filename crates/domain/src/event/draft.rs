@@ -171,12 +171,17 @@ impl Draft {
     /// What an author tells about themselves (kind 0, NIP-01). It is protected (NIP-70) in every topic: at
     /// a Nostr relay it would replace the profile that the same key has there.
     pub fn profile<'a>(topic: impl Into<TopicTag<'a>>, profile: &Profile, at: UnixMs) -> Self {
-        let mut draft = Self::new(Kind::Metadata.as_u16(), topic, &profile.to_json(), at);
-        let protected = vec![PROTECTED_TAG.to_owned()];
-        if !draft.tags.contains(&protected) {
-            draft.tags.push(protected);
+        Self::new(Kind::Metadata.as_u16(), topic, &profile.to_json(), at).protected()
+    }
+
+    /// Asks Nostr relays to take it only from its author (NIP-70). Every replaceable kind needs that: else any
+    /// member could replace what the same key has published there.
+    pub(super) fn protected(mut self) -> Self {
+        let tag = vec![PROTECTED_TAG.to_owned()];
+        if !self.tags.contains(&tag) {
+            self.tags.push(tag);
         }
-        draft
+        self
     }
 
     /// The statement that an endpoint is this author's: an ephemeral event of no topic. The

@@ -47,7 +47,7 @@ impl Draft {
             let seconds = at.0.div_ceil(1_000).to_string();
             draft.tags.push(tag(&[EXPIRATION_TAG, &seconds]));
         }
-        draft
+        draft.protected()
     }
 }
 

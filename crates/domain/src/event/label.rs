@@ -28,6 +28,8 @@ const CIRCLE_TAG: &str = "circle";
 
 const DESCRIPTION_TAG: &str = "description";
 
+const SPELLING_TAG: &str = "name";
+
 /// What a label says.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -89,6 +91,8 @@ pub struct Page {
     pub description: String,
     /// At most [`PAGE_PINS_MAX`] posts.
     pub pinned: Vec<EventId>,
+    /// The topic's name as the founder types it. A reader must check that it spells this topic.
+    pub spelling: Option<String>,
 }
 
 impl Draft {
@@ -99,7 +103,8 @@ impl Draft {
             tag(&[DESCRIPTION_TAG, &page.description]),
         ];
         tags.extend(page.pinned.iter().map(|id| tag(&["e", &id.to_string()])));
-        Self::of_circle(PAGE_KIND, circle.id, tags, at)
+        tags.extend(page.spelling.iter().map(|it| tag(&[SPELLING_TAG, it])));
+        Self::of_circle(PAGE_KIND, circle.id, tags, at).protected()
     }
 
     /// A label for the circle topic with this id.
@@ -154,6 +159,7 @@ pub(super) fn page(event: &nostr::event::Event) -> Option<Page> {
     Some(Page {
         description: description.take(PAGE_DESCRIPTION_CHARS_MAX).collect(),
         pinned: pinned.take(PAGE_PINS_MAX).collect(),
+        spelling: named(event, &[SPELLING_TAG]).find_map(|tag| tag.get(1).cloned()),
     })
 }
 

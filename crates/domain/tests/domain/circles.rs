@@ -120,6 +120,7 @@ fn the_founders_latest_page_counts_within_the_limits() {
     let long = Page {
         description: "鷺".repeat(PAGE_DESCRIPTION_CHARS_MAX + 1),
         pinned: vec![EventId([1; 32]); PAGE_PINS_MAX + 1],
+        spelling: None,
     };
     let page = |who, page: &Page, ms| sign(who, Draft::page(&topic(), page, UnixMs(AT.0 + ms)));
     let empty = Page::default();

@@ -84,6 +84,7 @@ fn circle_vectors(vectors: &mut Vectors) {
     let page = Page {
         description: "Be kind.".to_owned(),
         pinned: vec![EventId([0x44; 32])],
+        spelling: Some("Lobby".to_owned()),
     };
     let label = Draft::label(circle.id, Word::Welcome, Subject::Key(founder), at);
     for (what, draft) in [("page", Draft::page(&circle, &page, at)), ("label", label)] {

@@ -107,6 +107,20 @@ fn a_profile_is_protected_in_every_topic() {
 }
 
 #[test]
+fn every_replaceable_kind_is_protected_once() {
+    let circle = TopicKeys::of_circle(lobby(), kukuri_domain::AuthorId([1; 32]));
+    let mut all = vec![Draft::page(&circle, &Default::default(), AT)];
+    all.extend(drafts(TopicTag::Public(&lobby())));
+    all.extend(drafts(HOME));
+    all.retain(|draft| matches!(draft.kind, 0 | 10_000..20_000 | 30_000..40_000));
+    assert_eq!(all.len(), 5);
+    for draft in all {
+        let marks = draft.tags.iter().filter(|it| **it == tag(&["-"]));
+        assert_eq!(marks.count(), 1, "{draft:?}");
+    }
+}
+
+#[test]
 fn posts_are_chat_messages_in_a_private_topic() {
     let post = sign(Draft::post(HOME, "hello", AT));
     let reply = Draft::reply(HOME, &post, "you too", AT);

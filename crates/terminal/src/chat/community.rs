@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use kukuri_application::{
     catalogue::problems::CommunityProblem,
-    views::{CommunityView, PostView},
+    views::{CandidatesView, CommunityView, PostView},
 };
 use kukuri_domain::{
     EventId,
@@ -17,7 +17,10 @@ use tokio::time::Instant;
 
 use super::Chat;
 use crate::{
-    asking::is_yes, founding, language::say, references::author_of, render::community as lines,
+    asking::is_yes,
+    founding::{self, person_in},
+    language::say,
+    render::community as lines,
 };
 
 /// Least time between two counts of the newcomers.
@@ -33,6 +36,8 @@ const ID_DIGITS_MIN: usize = 4;
 #[derive(Default)]
 pub(super) struct Told {
     view: Option<CommunityView>,
+    /// The lines about founders who have welcomed the user.
+    offers: Vec<String>,
     /// When the newcomers are counted next.
     pub(super) count_at: Option<Instant>,
     /// When a count was last shown.
@@ -69,6 +74,12 @@ impl Chat {
         let Some(view) = view else {
             if before.is_some() {
                 self.remark(&lines::without_founder(&topic));
+            }
+            for offer in founding::offers(&self.client, &self.topic).await {
+                if !self.community.offers.contains(&offer) {
+                    self.remark_plainly(&offer);
+                    self.community.offers.push(offer);
+                }
             }
             return;
         };
@@ -107,39 +118,20 @@ impl Chat {
         lines::role_changed(view.role, host.as_ref().unwrap_or(&view.founder))
     }
 
-    /// `/found`: says what it would do; `yes` does that, and `alone` welcomes nobody and posts nothing.
+    /// `/found`: says what it would do; `yes` does that, and `alone` takes over nothing and posts nothing.
     pub(super) async fn found(&mut self, answer: &str) -> Result<(), Failure> {
         let mut topic = self.client.topic(&self.topic).await?;
         let me = self.client.author();
         if topic.founder.as_ref().is_none_or(|it| it.pubkey != me) {
             let offered = self.client.candidates(&self.topic).await?;
             if !is_yes(answer) && answer != "alone" {
-                let before = topic.founder.as_ref();
-                self.remark_plainly(&lines::consequences(&topic.name, &me.into(), before, me));
-                self.remark_plainly(&if offered.people.is_empty() {
-                    say!(
-                        "To found it and post its link: /found yes",
-                        "創設してリンクを投稿するには: /found yes"
-                    )
-                } else {
-                    say!(
-                        "To found it, welcome {people} and post its link: /found yes",
-                        "創設して、{people}を承認し、リンクを投稿するには: /found yes",
-                        people = lines::candidates(&offered)
-                    )
-                });
-                self.remark_plainly(&say!(
-                    "Only to found it: /found alone",
-                    "創設だけするには: /found alone"
-                ));
+                self.remark_plainly(&founding::question(&self.client, &topic, me).await?);
+                self.remark_plainly(&ways_to_found(&offered));
                 return Ok(());
             }
-            let people = if is_yes(answer) {
-                offered.people
-            } else {
-                Vec::new()
-            };
-            topic = founding::found(&self.client, &topic, &people, is_yes(answer)).await?;
+            let inherits = is_yes(answer) && offered.is_earlier_circle;
+            let people = if inherits { &offered.people[..] } else { &[] };
+            topic = founding::found(&self.client, &topic, people, inherits, is_yes(answer)).await?;
         }
         self.output.print(&founding::link_of(&topic));
         Ok(())
@@ -200,7 +192,7 @@ impl Chat {
             self.remark(&lines::post_labelled(post, is_hidden));
             return Ok(());
         }
-        let person = author_of(&self.client, subject).await?;
+        let person = person_in(&self.client, &self.topic, subject).await?;
         let changed = self.client.label(&self.topic, vec![person.pubkey], word);
         let changed = changed.await?;
         self.remark(&lines::labelled(&[person], word, changed));
@@ -221,7 +213,7 @@ impl Chat {
             Some((who, "drop")) => (who, Some(false)),
             _ => (words, None),
         };
-        let person = author_of(&self.client, who).await?;
+        let person = person_in(&self.client, &self.topic, who).await?;
         let preview = self.client.dismissal(&self.topic, person.pubkey).await?;
         if keeps_labels.is_none()
             && let Some(changes) = lines::dismissal(&person, &preview)
@@ -241,4 +233,27 @@ impl Chat {
         self.remark(&lines::dismissed(&person));
         Ok(())
     }
+}
+
+/// The answers to `/found`.
+fn ways_to_found(offered: &CandidatesView) -> String {
+    let whole = if offered.is_earlier_circle {
+        say!(
+            "To found it, take over {what}, and post its link: /found yes",
+            "創設して、{what}を引き継ぎ、リンクを投稿するには: /found yes",
+            what = lines::inheritance(offered.people.len())
+        )
+    } else if offered.has_others {
+        say!(
+            "To found it and post its link: /found yes\nThose who have written here then wait for your welcome.",
+            "創設してリンクを投稿するには: /found yes\nここに書いたことのある人は、承認待ちになります。"
+        )
+    } else {
+        return say!("To found it: /found yes", "創設するには: /found yes");
+    };
+    let alone = say!(
+        "Only to found it: /found alone",
+        "創設だけするには: /found alone"
+    );
+    format!("{whole}\n{alone}")
 }

@@ -1,8 +1,8 @@
 //! The lines about a public topic with a founder: its hosts, its newcomers, and what hosts did.
 
 use kukuri_application::views::{
-    AuthorView, CandidatesView, CommunityNews, CommunityView, DismissalView, HiddenView, NameMark,
-    PostView, WaitingView,
+    AuthorView, CircleMember, CommunityNews, CommunityView, DismissalView, FounderView, HiddenView,
+    NameMark, PostView, WaitingView,
 };
 use kukuri_domain::{
     AuthorId, EventId, TopicName, UnixMs,
@@ -52,7 +52,7 @@ fn names(people: &[AuthorView], name: fn(&AuthorView) -> String) -> String {
     }
 }
 
-fn excerpt(words: &str) -> String {
+pub(crate) fn excerpt(words: &str) -> String {
     let line = text::lines(words).join(" ");
     text::shortened(&line, EXCERPT_COLUMNS)
 }
@@ -66,15 +66,23 @@ fn kept_by(topic: &TopicName, view: &CommunityView) -> String {
     )
 }
 
-/// The lines above the posts: the hosts, the start of the description, and the pinned posts.
+/// The lines above the posts: the hosts, the description, and the pinned posts. A member gets only the start of
+/// the description; a newcomer has yet to read the rules.
 pub fn intro(topic: &TopicName, view: &CommunityView) -> String {
-    let mut lines = vec![if view.about.is_empty() {
-        kept_by(topic, view)
-    } else {
-        format!("{}: {}", kept_by(topic, view), excerpt(&view.about))
-    }];
+    let start = excerpt(&view.about);
+    let mut lines = vec![kept_by(topic, view)];
+    if view.role == CircleRole::Newcomer && start != view.about {
+        lines.extend(about(view));
+    } else if !start.is_empty() {
+        lines[0] += &format!(": {start}");
+    }
     lines.extend(view.pinned.iter().map(pinned));
     lines.join("\n")
+}
+
+fn about(view: &CommunityView) -> Vec<String> {
+    let lines = text::lines(&view.about).into_iter();
+    lines.map(|line| format!("  {line}")).collect()
 }
 
 fn pinned(post: &PostView) -> String {
@@ -97,8 +105,7 @@ pub fn page(topic: &TopicName, view: &CommunityView) -> String {
         members = counted::members(view.members as u64)
     )];
     if !view.about.is_empty() {
-        let about = text::lines(&view.about).into_iter();
-        lines.extend(about.map(|line| format!("  {line}")));
+        lines.extend(about(view));
     }
     if let Some(moderators @ [_, ..]) = view.hosts.get(1..) {
         lines.push(say!(
@@ -190,6 +197,7 @@ pub fn waiting_in(topic: &TopicName, newcomers: usize) -> Option<String> {
 /// An item of the inbox.
 pub fn news(item: &CommunityNews) -> Option<String> {
     let line = match item.role.zip(item.by.as_ref()) {
+        Some((_, founder)) if item.is_offer => offer(&item.topic, founder),
         Some((role, host)) => role_changed(role, host),
         None => waiting_in(&item.topic, item.newcomers)?,
     };
@@ -297,22 +305,79 @@ pub fn consequences(
     line
 }
 
-/// Whom a founder is offered to welcome: "the 14 people who have written here".
-pub fn candidates(view: &CandidatesView) -> String {
-    let n = grouped(view.people.len() as u64);
-    match (view.people.as_slice(), view.is_earlier_circle) {
-        ([one], _) => name_and_key(one),
-        (_, true) => say!(
-            "the {n} people of the earlier founder's circle",
-            "以前の創設者のメンバー {n} 人",
-            n = n
-        ),
-        (_, false) => say!(
-            "the {n} people who have written here",
-            "ここに投稿したことのある {n} 人",
-            n = n
-        ),
+/// A founder has welcomed the reader, who does not follow them.
+pub fn offer(topic: &TopicName, founder: &AuthorView) -> String {
+    say!(
+        "{founder} has welcomed you to their community. To follow them: kukuri topic founder {topic} {key}",
+        "{founder} さんのコミュニティで、あなたが承認されました。この創設者を選ぶには: kukuri topic founder {topic} {key}",
+        founder = name_and_key(founder),
+        topic = argument(topic),
+        key = founder.pubkey.short()
+    )
+}
+
+/// The people who say that they have founded a topic, and since when each is there.
+pub fn founders(topic: &TopicName, all: &[FounderView], now: UnixMs) -> String {
+    let mut lines = vec![say!(
+        "Anybody can start a community in #{topic}, under any name. These have:",
+        "#{topic} のコミュニティは、誰でも、どんな名前でも作れます。作った人:",
+        topic = topic
+    )];
+    lines.extend(all.iter().map(|founder| {
+        say!(
+            "  {founder}, first seen here {when}",
+            "  {founder}（ここで初めて見たのは {when}）",
+            founder = name_and_key(&founder.author),
+            when = ago(founder.first_seen_at, now)
+        )
+    }));
+    lines.join("\n")
+}
+
+/// What a successor takes over.
+pub fn inheritance(people: usize) -> String {
+    say!(
+        "the earlier community's {members}, description, pins and hidden people",
+        "前のコミュニティの{members}、説明、ピン留め、非表示の人",
+        members = counted::members(people as u64)
+    )
+}
+
+/// Somebody who has written, with their newest post.
+pub fn writer(one: &WaitingView, mark: Option<NameMark>) -> String {
+    let mut who = name_and_key(&one.author);
+    if mark.is_some_and(NameMark::is_shared) {
+        who += &say!(" (somebody else has this name)", "（同名の人がいます）");
     }
+    say!(
+        "{who}, {posts}: {text}",
+        "{who}、{posts}: {text}",
+        who = who,
+        posts = counted::posts(one.posts),
+        text = excerpt(&one.last_post.line())
+    )
+}
+
+/// One line for each host and member. The founder is the first.
+pub fn members(all: &[CircleMember]) -> String {
+    let mut rows = vec![[
+        say!("key", "鍵"),
+        say!("name", "名前"),
+        say!("role", "役割"),
+    ]];
+    rows.extend(all.iter().enumerate().map(|(index, one)| {
+        let name = one.author.name.as_ref().map(|_| name(&one.author));
+        let role = match index {
+            0 => say!("founder", "創設者"),
+            _ => role(one.role),
+        };
+        [
+            one.author.pubkey.short(),
+            name.unwrap_or("-".to_owned()),
+            role,
+        ]
+    }));
+    table(&rows)
 }
 
 /// One line for each person.
@@ -351,8 +416,8 @@ pub fn labelled(people: &[AuthorView], word: Word, changed: usize) -> String {
             who = who
         ),
         (Word::Moderator, _) => say!(
-            "{who} is a moderator, and can welcome and hide people.",
-            "{who} さんをモデレーターにしました。人を承認したり非表示にしたりできます。",
+            "{who} is a moderator, and can welcome and hide people once they have opened your link.",
+            "{who} さんをモデレーターにしました。あなたのリンクを開いてもらうと、人を承認したり非表示にしたりできるようになります。",
             who = who
         ),
     }
@@ -418,7 +483,7 @@ pub fn without_founder(topic: &TopicName) -> String {
     )
 }
 
-fn role(role: CircleRole) -> String {
+pub(crate) fn role(role: CircleRole) -> String {
     match role {
         CircleRole::Host => say!("moderator", "モデレーター"),
         CircleRole::Member => say!("member", "メンバー"),

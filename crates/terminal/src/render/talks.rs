@@ -366,6 +366,7 @@ mod tests {
             expires_at: UnixMs(1),
             is_known: true,
             anew_words: Some("supper comic freckle flat travel".to_owned()),
+            role: None,
             message: None,
             lines: Vec::new(),
         };

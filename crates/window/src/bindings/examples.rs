@@ -465,6 +465,7 @@ fn requests() -> Vec<RequestView> {
         anew_words: invited_to.is_none().then(|| "one two".to_owned()),
         message: None,
         lines: Vec::new(),
+        role: None,
     };
     vec![request(None), request(Some("den"))]
 }

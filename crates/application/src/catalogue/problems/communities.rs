@@ -9,8 +9,8 @@ problems! {
     /// A problem with a public topic that has a founder, or needs one.
     CommunityProblem {
         NoFounder { topic: TopicName } => Refused,
-            "#{topic} has no founder",
-            "#{topic} には創設者がいません",
+            "you follow no founder in #{topic}",
+            "#{topic} では創設者を選んでいません",
             remedy = CommunityRemedy::FoundCommunity { topic: topic.clone() };
         PrivateHasNoHosts { topic: TopicName } => Refused,
             "#{topic} is a private topic; only a public one has a founder and moderators",
@@ -38,6 +38,9 @@ problems! {
         TooManyPins => Refused,
             "at most {PAGE_PINS_MAX} messages can be pinned; unpin one first",
             "ピン留めできるメッセージは {PAGE_PINS_MAX} 件までです。先にどれかを外してください";
+        AuthorHidden => NoEvent,
+            "a moderator has hidden the author of this message",
+            "このメッセージを書いた人は、モデレーターが非表示にしています";
         PinNotShown { id: EventId } => Refused,
             "the message {id} cannot be pinned: it is hidden, or its author is not welcomed",
             "メッセージ {id} はピン留めできません。非表示になっているか、投稿者がまだ承認されていません";
@@ -48,8 +51,8 @@ remedies! {
     /// A remedy that concerns founders and moderators.
     CommunityRemedy {
         FoundCommunity { topic: TopicName } =>
-            "open a founder's link, or become the founder yourself",
-            "創設者のリンクを開くか、自分が創設者になってください";
+            "see who has started a community there",
+            "コミュニティを作った人がいるか確かめてください";
         MuteInstead => "to hide somebody for yourself, mute them", "自分にだけ見えなくするには、ミュートしてください";
         DismissModerator { topic: TopicName } =>
             "the founder must end their role first",

@@ -67,7 +67,7 @@ impl Client {
         let events = client.subscribe_all().await?;
         // The node of an earlier release knows no founders.
         let news = client.community_news().await.unwrap_or_default();
-        let requests = self.requests().await?;
+        let requests = notifying_requests(&client).await?;
         let mut known_lines = BTreeMap::new();
         for request in &requests {
             take_new_line(&mut known_lines, &request.lines);
@@ -168,7 +168,9 @@ impl Pending {
             (TopicEvent::Invited { .. } | TopicEvent::Resync, _) => {
                 (self.has_requests, self.is_count_stale) = (true, true);
             }
-            (TopicEvent::Community, _) => (self.has_labels, self.is_count_stale) = (true, true),
+            (TopicEvent::Community, _) => {
+                (self.has_labels, self.has_requests, self.is_count_stale) = (true, true, true);
+            }
             (TopicEvent::TopicJoined | TopicEvent::TopicLeft, _) | (TopicEvent::Read, Some(_)) => {
                 self.is_count_stale = true;
             }
@@ -335,7 +337,7 @@ impl Watcher {
         })
     }
 
-    /// Reports each new role of the user.
+    /// Reports each new role of the user. An offer waits in the inbox: anybody can make one.
     async fn report_roles(&mut self) -> Result<(), Failure> {
         let news = self.client.community_news().await?;
         let ids = news.iter().map(|item| item.id.clone()).collect();
@@ -343,6 +345,7 @@ impl Watcher {
         for item in news {
             if let Some((role, host)) = item.role.zip(item.by)
                 && item.is_new
+                && !item.is_offer
                 && !known.contains(&item.id)
             {
                 self.ready.push_back(Alert::Notice(Notice {
@@ -422,7 +425,7 @@ impl Watcher {
 
     /// Reports the first request that is new or has a new message. Those of known people come first.
     async fn report_requests(&mut self) -> Result<(), Failure> {
-        let mut requests = self.client.requests().await?;
+        let mut requests = notifying_requests(&self.client).await?;
         let known = mem::replace(&mut self.known_requests, waiting_posts(&requests));
         requests.retain(|request| {
             let has_new_line = take_new_line(&mut self.known_lines, &request.lines).is_some();
@@ -472,6 +475,12 @@ fn take_new_line<'a>(
     let is_new = line.at > *reported;
     *reported = line.at.max(*reported);
     is_new.then_some(line)
+}
+
+async fn notifying_requests(client: &Client) -> Result<Vec<RequestView>, Failure> {
+    let mut requests = client.requests().await?;
+    requests.retain(RequestView::notifies);
+    Ok(requests)
 }
 
 fn waiting_posts(requests: &[RequestView]) -> BTreeMap<EventId, usize> {

@@ -1,5 +1,7 @@
 //! A community between whole nodes on fakes, as people and as scripts see it.
 
+mod hidden;
+
 use futures_util::FutureExt as _;
 use kukuri_domain::{
     AuthorId,
@@ -310,10 +312,12 @@ async fn founding_again_without_the_labels_overrules_none_of_them() {
 async fn founding_welcomes_describes_and_posts_the_link_last() {
     let [aya, ken, yui] = three(&Hub::new()).await;
     let lobby = name("lobby");
+    ken.post("lobby", "hello").await;
+    settle().await;
     let found = |about| {
         let people = vec![ken.client.author()];
         aya.client
-            .found_community(&lobby, people, Some(about), Some("Join us:"))
+            .found_community(&lobby, people, Some(about), Some("Join us:"), false)
     };
     let too_long = "x".repeat(2_001);
     found(&too_long)
@@ -324,7 +328,7 @@ async fn founding_welcomes_describes_and_posts_the_link_last() {
 
     let page = ken.client.read(ReadQuery::newest(&lobby, 10)).await;
     let posts = page.expect("read").posts;
-    assert_eq!(posts.len(), 1);
+    assert_eq!(posts.len(), 2);
     let link = posts[0]
         .text()
         .strip_prefix("Join us: ")
@@ -354,4 +358,111 @@ async fn a_private_topic_that_is_made_from_a_community_invites_only_its_circle()
         .client
         .create_from(name("club"), name("lobby"), Vec::new(), None, None);
     assert_eq!(founded.await.expect("founded").invited.len(), 1);
+}
+
+#[tokio::test(start_paused = true)]
+async fn whoever_joined_by_name_is_offered_the_founders_who_have_welcomed_them() {
+    let [aya, ken, yui] = three(&Hub::new()).await;
+    let lobby = name("lobby");
+    let mut alerts = ken.client.alerts().await.expect("a node");
+    let found = async |device: &Device| {
+        let founded = device
+            .client
+            .found_community(&lobby, Vec::new(), None, Some(""), false);
+        founded.await.expect("founded");
+        settle().await;
+    };
+    let founders = async || {
+        let all = ken.reader().founders(&lobby).await.expect("read");
+        let all = all.into_iter().map(|it| (it.author.pubkey, it.is_offered));
+        std::collections::BTreeMap::from_iter(all)
+    };
+    let offers = async || {
+        let news = ken.client.community_news().await.expect("read");
+        news.iter().filter(|item| item.is_offer).count()
+    };
+    found(&aya).await;
+    assert!(texts(&ken.client).await.is_empty(), "nobody has written");
+    assert!(founders().await.is_empty());
+
+    aya.label(Word::Moderator, &ken).await.expect("named");
+    aya.post("lobby", "a heron").await;
+    settle().await;
+    let offered = yui.client.candidates(&lobby).await.expect("read");
+    assert_eq!(offered.writers[0].last_post.text(), "a heron");
+    found(&yui).await;
+    let both = [(aya.client.author(), true), (yui.client.author(), false)];
+    assert_eq!(founders().await, both.into());
+    assert_eq!(offers().await, 1);
+    assert_eq!(heard(&mut alerts).await.0, []);
+    assert_eq!(ken.topic("lobby").await.founder, None);
+
+    ken.follow(&aya).await;
+    assert_eq!(ken.community().await.role, CircleRole::Host);
+    assert_eq!(offers().await, 0);
+    ken.client.set_founder(&lobby, None).await.expect("plain");
+    assert_eq!(offers().await, 0, "he has decided");
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_successor_inherits_the_page_and_what_was_hidden() {
+    let hub = Hub::new();
+    let [aya, ken, yui] = three(&hub).await;
+    let lobby = name("lobby");
+    aya.client.leave(&lobby).await.expect("left");
+    let joined = aya.client.join_topic(&lobby, false, Some("LOBBY"));
+    joined.await.expect("joined");
+    let people = vec![ken.client.author()];
+    let founded = aya
+        .client
+        .found_community(&lobby, people, Some("Be kind."), None, false);
+    founded.await.expect("founded");
+    let rules = aya.post("lobby", "the rules").await;
+    let slip = aya.post("lobby", "a slip").await;
+    aya.client
+        .set_pin(&lobby, rules, true)
+        .await
+        .expect("pinned");
+    aya.client
+        .hide_post(&lobby, slip, true)
+        .await
+        .expect("hidden");
+    yui.post("lobby", "pills").await;
+    aya.label(Word::Hide, &yui).await.expect("hidden");
+    ken.follow(&aya).await;
+    assert_eq!(ken.titles("lobby").await.0, "LOBBY");
+
+    let people = vec![aya.client.author()];
+    let founded = ken.client.found_community(&lobby, people, None, None, true);
+    founded.await.expect("founded");
+    let view = ken.community().await;
+    assert_eq!(view.founder.pubkey, ken.client.author());
+    assert_eq!((view.about.as_str(), view.newcomers), ("Be kind.", 0));
+    assert_eq!(view.pinned[0].event.id(), rules);
+    assert_eq!(ken.client.hidden(&lobby).await.expect("read").len(), 2);
+    assert_eq!(ken.titles("lobby").await.0, "LOBBY");
+    let members = ken.client.circle_members(&lobby).await.expect("read");
+    let members = members
+        .iter()
+        .map(|it| (it.author.name.as_deref(), it.role));
+    assert_eq!(
+        Vec::from_iter(members),
+        [
+            (Some("Ken"), CircleRole::Host),
+            (Some("Aya"), CircleRole::Member)
+        ]
+    );
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_newcomers_request_waits_without_a_notification() {
+    let hub = Hub::new();
+    let [aya, ken, _yui] = founded(&hub).await;
+    let mut alerts = aya.client.alerts().await.expect("a node");
+    ken.talk(&aya).await;
+    assert_eq!(heard(&mut alerts).await, (vec![], Some(0)));
+    assert_eq!(aya.reader().requests().await.expect("read").len(), 1);
+    aya.label(Word::Welcome, &ken).await.expect("welcomed");
+    let notified = (vec![NoticeKind::TalkRequest], Some(1));
+    assert_eq!(kinds(heard(&mut alerts).await), notified);
 }

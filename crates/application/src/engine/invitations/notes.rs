@@ -147,6 +147,24 @@ impl Notes {
         Ok((verdict == Verdict::Keep).then_some(by))
     }
 
+    /// The text in an invitation and its end, if it is for this person and has not ended.
+    pub(super) async fn unseal(
+        &self,
+        event: &SignedEvent,
+        now: UnixMs,
+    ) -> Option<(Zeroizing<String>, UnixMs)> {
+        let Meaning::Invitation(invitation) = event.meaning() else {
+            return None;
+        };
+        let by = event.author();
+        let latest = UnixMs(now.0 + INVITATION_MS + EVENT_FUTURE_MS_MAX);
+        if by == self.identity.author() || invitation.until <= now || invitation.until > latest {
+            return None;
+        }
+        let text = self.identity.open(invitation.sealed, by).await?;
+        Some((text, invitation.until))
+    }
+
     /// What an invite says, if it is for this person.
     async fn opened(
         &self,
@@ -154,16 +172,9 @@ impl Notes {
         through: TopicId,
         now: UnixMs,
     ) -> Option<ReceivedRequest> {
-        let Meaning::Invitation(invitation) = event.meaning() else {
-            return None;
-        };
         let by = event.author();
         let me = self.identity.author();
-        let latest = UnixMs(now.0 + INVITATION_MS + EVENT_FUTURE_MS_MAX);
-        if by == me || invitation.until <= now || invitation.until > latest {
-            return None;
-        }
-        let ticket = self.identity.open(invitation.sealed, by).await?;
+        let (ticket, until) = self.unseal(event, now).await?;
         // Whether its addresses can be right here is looked at when somebody joins by it.
         let ticket = Ticket::parse(&ticket, true).ok()?;
         let invited = ticket.name.invited_to_talk();
@@ -181,7 +192,7 @@ impl Notes {
             invite: Some(ticket.secret.key()),
             name: ticket.name,
             at: now,
-            until: invitation.until,
+            until,
             is_known: false,
             answer: None,
         })

@@ -466,7 +466,7 @@ async fn what_a_host_wrote_under_a_clock_that_was_ahead_reaches_the_members_and_
     const DAY_MS: i64 = 24 * 60 * 60 * 1_000;
     let page = |text: &str| Page {
         description: text.to_owned(),
-        pinned: Vec::new(),
+        ..Page::default()
     };
     let seen = async |community: &Community, role: CircleRole, text: &str| {
         community.link();

@@ -18,16 +18,20 @@ impl Local {
         people: Vec<AuthorId>,
         about: Option<&str>,
         announcement: Option<&str>,
+        inherits: bool,
         scope: Scope,
     ) -> Result<TopicView, Failure> {
         let node = self.node()?;
         let founder = Some(node.stored.profile.author);
         let founded = Box::pin(self.set_founder(topic, founder, scope)).await?;
+        Box::pin(node.begin_community(topic, inherits, about.is_none())).await?;
         Box::pin(node.welcome_first(topic, people)).await?;
         if let Some(about) = about.filter(|about| !about.trim().is_empty()) {
             Box::pin(node.set_about(topic, about)).await?;
         }
-        if let Some(announcement) = announcement {
+        if let Some(announcement) = announcement
+            && node.stored.has_other_writers(founded.id).await?
+        {
             let link = TopicLink {
                 name: founded.name.clone(),
                 founder,

@@ -8,23 +8,25 @@ use std::collections::BTreeSet;
 use kukuri_domain::{
     AuthorId, EventId, TopicRef, UnixMs,
     circle::{Circle, CircleRole, Label, Page, Subject, Word},
-    limits::{PAGE_DESCRIPTION_CHARS_MAX, PAGE_PINS_MAX},
+    limits::{INVITATION_MS, PAGE_DESCRIPTION_CHARS_MAX, PAGE_PINS_MAX},
+    topic::TopicLink,
 };
 
-use super::read::Community;
+use super::read::{Community, hidden_subjects};
 use crate::{
     Failure,
     catalogue::problems::{CommunityProblem, PostProblem},
     engine::TopicHandle,
     use_cases::{
         context::{Running, Stored},
+        preferences::Named,
         scope::Scope,
     },
     views::{DismissalView, RoleChange, SentView},
 };
 
-/// The date of the welcomes at a founding. A founder who was restored from an older backup founds again without
-/// knowing the labels that exist, and each of those must win.
+/// The date of the labels and the page at a founding. A founder who was restored from an older backup founds again
+/// without knowing those that exist, and each of them must win.
 const LONG_AGO: UnixMs = UnixMs(1_000);
 
 impl Running {
@@ -36,13 +38,43 @@ impl Running {
         if chars > PAGE_DESCRIPTION_CHARS_MAX {
             return Err(CommunityProblem::LongTopicDescription { chars }.into());
         }
-        if description != page.description {
-            let pinned = page.pinned.clone();
-            let page = Page {
-                description,
-                pinned,
-            };
-            handle.set_page(&page).await?;
+        let spelling = self.stored.find_own_spelling(&community).await?;
+        let changed = Page {
+            description,
+            pinned: page.pinned.clone(),
+            spelling: page.spelling.clone().or(spelling),
+        };
+        if changed != *page {
+            handle.set_page(&changed).await?;
+        }
+        Ok(())
+    }
+
+    /// Writes a new founder's first page. With `inherits`, it repeats what the earlier circle has pinned and hidden.
+    pub(super) async fn begin_community(
+        &self,
+        topic: &TopicRef,
+        inherits: bool,
+        inherits_description: bool,
+    ) -> Result<(), Failure> {
+        let (handle, community) = self.require_founder(topic).await?;
+        let circle = &community.circle;
+        let mut page = Page::default();
+        if inherits && let Some(earlier) = self.stored.load_earlier_circle(&community.topic).await?
+        {
+            let mut hidden = hidden_subjects(&earlier);
+            let me = Subject::Key(circle.founder());
+            hidden.retain(|subject| *subject != me && circle.deciding(*subject).is_none());
+            Box::pin(handle.label_from(LONG_AGO, Word::Hide, &hidden)).await?;
+            page = earlier.page().clone();
+            if !inherits_description {
+                page.description.clear();
+            }
+        }
+        let spelling = self.stored.find_own_spelling(&community).await?;
+        page.spelling = page.spelling.or(spelling);
+        if circle.page_order().is_none() && page != Page::default() {
+            Box::pin(handle.set_page_from(LONG_AGO, &page)).await?;
         }
         Ok(())
     }
@@ -116,6 +148,9 @@ impl Running {
             }
         }
         write_labels(&handle, word, &subjects).await?;
+        if word != Word::Hide && circle.founder() == self.stored.profile.author {
+            Box::pin(self.send_link(&handle, &community, &subjects)).await;
+        }
         Ok(subjects.len())
     }
 
@@ -128,7 +163,28 @@ impl Running {
         let is_new = |key: &AuthorId| community.circle.role(*key) == CircleRole::Newcomer;
         let people = BTreeSet::from_iter(people).into_iter().filter(is_new);
         let subjects = Vec::from_iter(people.map(Subject::Key));
-        Ok(Box::pin(handle.label_from(LONG_AGO, Word::Welcome, &subjects)).await?)
+        Box::pin(handle.label_from(LONG_AGO, Word::Welcome, &subjects)).await?;
+        Box::pin(self.send_link(&handle, &community, &subjects)).await;
+        Ok(())
+    }
+
+    /// Sends the founder's link to people who were welcomed. Without it they cannot see the label.
+    async fn send_link(&self, handle: &TopicHandle, community: &Community, people: &[Subject]) {
+        let link = TopicLink {
+            name: community.topic.name.clone(),
+            founder: Some(community.circle.founder()),
+            post: None,
+        };
+        let link = link.to_string();
+        let until = UnixMs(self.stored.now().0 + INVITATION_MS);
+        for person in people {
+            // The welcome counts all the same.
+            if let Subject::Key(key) = person
+                && let Err(error) = handle.send_invite(*key, &link, until).await
+            {
+                tracing::warn!(%error, "failed to send the link to somebody who was welcomed");
+            }
+        }
     }
 
     pub(crate) async fn hide_post(
@@ -214,6 +270,12 @@ impl Stored {
             }
         }
         Ok(DismissalView { changes, posts })
+    }
+
+    /// The topic's name as the user typed it when they joined.
+    async fn find_own_spelling(&self, community: &Community) -> Result<Option<String>, Failure> {
+        let names = self.preferences().await?.names().await?;
+        Ok(names.get(Named::Spelling(community.topic.id)))
     }
 
     /// Resolves a topic whose founder is this person.

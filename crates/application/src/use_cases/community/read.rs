@@ -23,13 +23,16 @@ use crate::{
         scope::{Scope, Source, merged},
     },
     views::{
-        AuthorView, CandidatesView, CommunityNews, CommunityView, HiddenView, NotifyLevel,
-        PostView, WaitingView,
+        AuthorView, CandidatesView, CircleMember, CommunityNews, CommunityView, HiddenView,
+        NotifyLevel, PostView, WaitingView,
     },
 };
 
 /// Most people whom a founder is offered to welcome at once.
 const CANDIDATES_MAX: usize = 1_000;
+
+/// Most of them whom the founder looks at then. The others wait as newcomers.
+const WRITERS_SHOWN_MAX: usize = 100;
 
 const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
 
@@ -130,14 +133,63 @@ impl Local {
         // The sort is stable, so the newest come first among both.
         waiting.sort_by_key(|writer| !former.contains(&writer.author));
         waiting.truncate(limit.min(PAGE_POSTS_MAX) as usize);
+        let topics = community.topics_of_newcomers();
+        let source = community.source(Scope::Plain);
+        self.build_waiting_views(&source, &topics, waiting, &former)
+            .await
+    }
+
+    pub(crate) async fn list_candidates(
+        &self,
+        topic: &TopicRef,
+    ) -> Result<CandidatesView, Failure> {
+        let stored = self.stored();
+        let topic = public(stored.find_topic(topic).await?)?;
+        let own = stored
+            .load_circle(&topic.name, stored.profile.author)
+            .await?;
+        let is_new = |key: &AuthorId| own.role(*key) == CircleRole::Newcomer;
+        let earlier = stored.load_earlier_circle(&topic).await?;
+        let mut people = earlier.as_ref().map(members).unwrap_or_default();
+        // A circle of one was never used, or has not arrived.
+        let is_earlier_circle = people.len() > 1;
+        let mut writers = Vec::new();
+        if !is_earlier_circle {
+            writers = stored.store.writers(topic.id).await?;
+            writers.retain(|writer| is_new(&writer.author));
+            // If they are too many, the newest are a flood.
+            writers.reverse();
+            people = writers.iter().map(|writer| writer.author).collect();
+        }
+        people.retain(is_new);
+        people.truncate(CANDIDATES_MAX);
+        writers.truncate(WRITERS_SHOWN_MAX);
+        let source = Source::single(topic.id);
+        let writers = self
+            .build_waiting_views(&source, &[topic.id], writers, &BTreeSet::new())
+            .await?;
+        Ok(CandidatesView {
+            people: stored.get_authors(people).await?,
+            is_earlier_circle,
+            writers,
+            has_others: stored.has_other_writers(topic.id).await?,
+        })
+    }
+
+    /// Each writer with their newest post, which lies in one of these topics.
+    async fn build_waiting_views(
+        &self,
+        source: &Source,
+        topics: &[TopicId],
+        waiting: Vec<Writer>,
+        former: &BTreeSet<AuthorId>,
+    ) -> Result<Vec<WaitingView>, Failure> {
         let ids = Vec::from_iter(waiting.iter().map(|it| it.last.id));
         let mut posts = Vec::new();
-        for topic in community.topics_of_newcomers() {
-            posts = merged(posts, stored.get_posts(topic, ids.clone()).await?);
+        for topic in topics {
+            posts = merged(posts, self.stored().get_posts(*topic, ids.clone()).await?);
         }
-        let posts = self
-            .complete_posts(&community.source(Scope::Plain), posts)
-            .await?;
+        let posts = self.complete_posts(source, posts).await?;
         let view = |writer: Writer| {
             let post = posts.iter().find(|it| it.event.id() == writer.last.id)?;
             Some(WaitingView {
@@ -173,9 +225,7 @@ impl Stored {
         let community = self.find_community(topic).await?;
         let circle = &community.circle;
         let source = community.source(Scope::Plain);
-        let subjects = BTreeSet::from_iter(circle.labels().map(|label| label.subject));
-        let hidden = subjects.into_iter();
-        let hidden = hidden.filter(|subject| circle.hidden_by(*subject).is_some());
+        let hidden = hidden_subjects(circle).into_iter();
         let mut labels = Vec::from_iter(hidden.filter_map(|it| circle.deciding(it).copied()));
         labels.sort_by_key(|label| Reverse(label.order));
         labels.truncate(PAGE_POSTS_MAX as usize);
@@ -198,38 +248,49 @@ impl Stored {
         Ok(views)
     }
 
-    pub(crate) async fn list_candidates(
+    pub(crate) async fn list_circle_members(
         &self,
         topic: &TopicRef,
-    ) -> Result<CandidatesView, Failure> {
-        let topic = public(self.find_topic(topic).await?)?;
-        let me = self.profile.author;
-        let Founders { chosen, earlier } = Founders::read(self.book.as_ref(), topic.id).await?;
-        let other = earlier.into_iter().chain(chosen).rfind(|key| *key != me);
-        let mut people = match other {
-            Some(founder) => members(&self.load_circle(&topic.name, founder).await?),
-            None => Vec::new(),
+    ) -> Result<Vec<CircleMember>, Failure> {
+        let circle = self.find_community(topic).await?.circle;
+        let mut people = self.get_authors(members(&circle)).await?;
+        people.sort_by_cached_key(|author| {
+            let is_founder = author.pubkey == circle.founder();
+            let is_host = circle.role(author.pubkey) == CircleRole::Host;
+            let name = author.name.as_deref().map(str::to_lowercase);
+            (!is_founder, !is_host, name.is_none(), name)
+        });
+        let view = |author: AuthorView| CircleMember {
+            role: circle.role(author.pubkey),
+            author,
         };
-        // A circle of one was never used, or has not arrived.
-        let is_earlier_circle = people.len() > 1;
-        if !is_earlier_circle {
-            // If they are too many, the newest are a flood.
-            let writers = self.store.writers(topic.id).await?.into_iter();
-            people = writers.rev().map(|writer| writer.author).collect();
+        Ok(people.into_iter().map(view).collect())
+    }
+
+    /// The circle of the last founder whom the user has followed, besides themselves.
+    pub(super) async fn load_earlier_circle(
+        &self,
+        topic: &JoinedTopic,
+    ) -> Result<Option<Circle>, Failure> {
+        let Founders { chosen, earlier } = Founders::read(self.book.as_ref(), topic.id).await?;
+        let mut founders = earlier.into_iter().chain(chosen);
+        match founders.rfind(|key| *key != self.profile.author) {
+            Some(founder) => Ok(Some(self.load_circle(&topic.name, founder).await?)),
+            None => Ok(None),
         }
-        let own = self.load_circle(&topic.name, me).await?;
-        people.retain(|key| own.role(*key) == CircleRole::Newcomer);
-        people.truncate(CANDIDATES_MAX);
-        Ok(CandidatesView {
-            people: self.get_authors(people).await?,
-            is_earlier_circle,
-        })
+    }
+
+    pub(super) async fn has_other_writers(&self, topic: TopicId) -> Result<bool, Failure> {
+        let keys = AuthorId([0; 32])..=AuthorId([u8::MAX; 32]);
+        let two = self.store.authors_within(topic, keys, 2).await?;
+        Ok(two.iter().any(|key| *key != self.profile.author))
     }
 
     pub(crate) async fn list_community_news(&self) -> Result<Vec<CommunityNews>, Failure> {
         let communities = self.list_communities().await?;
+        let offers = self.list_offers().await?;
         let mut news = Vec::new();
-        if communities.is_empty() {
+        if communities.is_empty() && offers.is_empty() {
             return Ok(news);
         }
         let preferences = self.preferences().await?;
@@ -238,6 +299,19 @@ impl Stored {
             if choices.notifying(&community.topic) != NotifyLevel::None {
                 news.extend(self.find_role_news(&community).await?);
                 news.extend(self.find_newcomer_news(&community).await?);
+            }
+        }
+        for offer in offers {
+            if let Some(topic) = self.book.joined_topic(offer.topic).await?
+                && choices.notifying(&topic) != NotifyLevel::None
+            {
+                let id = format!("{}+{}", topic.id.short(), offer.founder.short());
+                news.push(CommunityNews {
+                    role: Some(CircleRole::Member),
+                    by: Some(self.get_author(offer.founder).await?),
+                    is_offer: true,
+                    ..news_item(&topic, &id, offer.at)
+                });
             }
         }
         preferences.flag_new_news(&mut news).await?;
@@ -275,7 +349,7 @@ impl Stored {
         Ok(Some(CommunityNews {
             role: Some(role),
             by: Some(self.get_author(label.by).await?),
-            ..news_item(community, &id, label.order.at())
+            ..news_item(&community.topic, &id, label.order.at())
         }))
     }
 
@@ -291,7 +365,7 @@ impl Stored {
         let id = format!("{}+{}", community.topic.id.short(), self.now().0 / DAY_MS);
         Ok(waiting.first().map(|newest| CommunityNews {
             newcomers: waiting.len(),
-            ..news_item(community, &id, newest.last.at())
+            ..news_item(&community.topic, &id, newest.last.at())
         }))
     }
 
@@ -351,6 +425,13 @@ fn members(circle: &Circle) -> Vec<AuthorId> {
     members.map(|(key, _)| key).collect()
 }
 
+/// The people and posts that are hidden.
+pub(super) fn hidden_subjects(circle: &Circle) -> Vec<Subject> {
+    let mut subjects = BTreeSet::from_iter(circle.labels().map(|label| label.subject));
+    subjects.retain(|subject| circle.hidden_by(*subject).is_some());
+    Vec::from_iter(subjects)
+}
+
 pub(crate) fn public(topic: JoinedTopic) -> Result<JoinedTopic, Failure> {
     match topic.visibility {
         Visibility::Public => Ok(topic),
@@ -360,15 +441,16 @@ pub(crate) fn public(topic: JoinedTopic) -> Result<JoinedTopic, Failure> {
     }
 }
 
-fn news_item(community: &Community, id: &str, at: UnixMs) -> CommunityNews {
+fn news_item(topic: &JoinedTopic, id: &str, at: UnixMs) -> CommunityNews {
     CommunityNews {
         id: format!("{NEWS_ID_PREFIX}{id}"),
-        topic: community.topic.name.clone(),
-        topic_id: community.topic.id,
+        topic: topic.name.clone(),
+        topic_id: topic.id,
         at,
         is_new: false,
         newcomers: 0,
         role: None,
         by: None,
+        is_offer: false,
     }
 }

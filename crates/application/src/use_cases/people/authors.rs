@@ -89,7 +89,7 @@ fn ambiguous(who: &str, matches: &BTreeMap<AuthorId, Option<String>>) -> Failure
     let details = matches
         .keys()
         .take(MATCHES_MAX)
-        .map(AuthorId::npub)
+        .map(|key| format!("{}  {}", key.short(), key.npub()))
         .collect();
     Failure {
         details,

@@ -1,6 +1,6 @@
 //! The people whom the user knows, their nicknames, and who shares a name.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use kukuri_domain::{AuthorId, topic::Visibility};
 
@@ -49,11 +49,19 @@ impl Local {
         let stored = self.stored();
         let contacts = self.list_contacts().await?;
         let everybody = stored.store.names(NAMES_MAX).await?;
+        let communities = stored.list_communities().await?;
+        let mut names = BTreeMap::new();
+        if !communities.is_empty() {
+            names.extend(everybody.iter().cloned());
+        }
         let mut namesakes = Namesakes::new(&stored.get_own_author().await?, &contacts, everybody);
-        for community in stored.list_communities().await? {
-            for host in stored.get_authors(community.circle.hosts()).await? {
-                namesakes.add_host(&host);
-            }
+        for (key, role) in communities.iter().flat_map(|it| it.circle.roles()) {
+            let name = match names.get(&key) {
+                // A flood of profiles may have pushed it out of the list.
+                None if names.len() == NAMES_MAX as usize => stored.get_author(key).await?.name,
+                name => name.cloned(),
+            };
+            namesakes.add_role(key, name.as_deref(), role);
         }
         Ok(authors.iter().map(|it| namesakes.mark(it)).collect())
     }

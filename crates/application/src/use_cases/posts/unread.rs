@@ -172,7 +172,9 @@ impl Stored {
             .list_flagged_inbox(&on_mentions, &sources, query)
             .await?;
         let mentions = items.iter().filter(|item| is_new_post(item)).count() as u64;
-        let requests = self.list_requests().await?.len() as u64;
+        let mut requests = self.list_requests().await?;
+        requests.retain(|request| scope == Scope::Plain || request.notifies());
+        let requests = requests.len() as u64;
         Ok(UnreadView {
             total: posts + mentions + requests,
             posts,

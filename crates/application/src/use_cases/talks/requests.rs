@@ -12,6 +12,7 @@ use crate::{
     use_cases::{
         context::{Running, Stored, apart},
         members::roster::naming,
+        scope::Scope,
         topics::rename::check_name,
     },
     views::{
@@ -213,7 +214,10 @@ impl Stored {
             // A thief can ask to begin anew, and must not speak before the words are compared.
             let may_speak = received.is_talk() && anew_words.is_none();
             let notes = if may_speak { &messages[..] } else { &[] };
+            let source = self.load_source(through.id, &through.name, Scope::Circle);
+            let circle = Box::pin(source).await?.circle;
             requests.push(RequestView {
+                role: circle.map(|circle| circle.role(received.by)),
                 id: received.id,
                 by: self.get_profile(received.by).await?.author,
                 topic: through.name.clone(),

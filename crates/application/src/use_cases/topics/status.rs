@@ -49,27 +49,15 @@ impl Local {
 }
 
 impl Running {
-    /// The neighbours in a topic, or in all. In a circle, those outside it have no name.
+    /// The neighbours in a topic, or in all.
     pub(crate) async fn list_peers(
         &self,
         topic: Option<&TopicRef>,
-        scope: Scope,
     ) -> Result<Vec<PeerView>, Failure> {
-        let Some(topic) = topic else {
-            return self.list_all_peers().await;
-        };
-        let handle = self.resolve_handle(topic).await?;
-        let me = self.stored.profile.author;
-        let mut peers = handle.peers().await?;
-        if let Some(circle) = handle.circle().filter(|_| scope == Scope::Circle) {
-            for peer in &mut peers {
-                let key = peer.author.as_ref().map(|author| author.pubkey);
-                if !key.is_some_and(|key| key == me || circle.is_in(key)) {
-                    (peer.author, peer.name) = (None, None);
-                }
-            }
+        match topic {
+            Some(topic) => Ok(self.resolve_handle(topic).await?.peers().await?),
+            None => self.list_all_peers().await,
         }
-        Ok(peers)
     }
 
     /// Every peer once, with the topics in which it is a neighbour, as it was first found.

@@ -14,6 +14,7 @@ use crate::{
     use_cases::{
         context::{Running, Stored},
         preferences::{Named, Nickname, write},
+        scope::Scope,
     },
     views::{Standing, TopicView},
 };
@@ -33,8 +34,14 @@ impl Stored {
                     names.get(Named::Person(talk.with.pubkey)),
                 ),
                 (None, Visibility::Public) => {
-                    let typed = names.get(Named::Spelling(view.id));
-                    let spelling = typed.and_then(|typed| spelling_of(&view.name, &typed));
+                    let mut typed = vec![names.get(Named::Spelling(view.id))];
+                    if view.founder.is_some() {
+                        let source = self.load_source(view.id, &view.name, Scope::Circle);
+                        let circle = Box::pin(source).await?.circle;
+                        typed.insert(0, circle.and_then(|it| it.page().spelling.clone()));
+                    }
+                    let mut typed = typed.iter().flatten();
+                    let spelling = typed.find_map(|typed| spelling_of(&view.name, typed));
                     (spelling.unwrap_or(name), names.get(Named::Topic(view.id)))
                 }
                 (None, Visibility::Private) => {

@@ -1,0 +1,66 @@
+//! Tells somebody who joined a public topic by its name that a founder has welcomed them.
+//!
+//! Labels are only in the circle topic, which that person has not joined. So the founder also sends them the link,
+//! sealed like an invite. Must never follow a founder: anybody can send such a link.
+
+use kukuri_domain::{
+    AuthorId, SignedEvent, TopicId, TopicKeys, UnixMs,
+    topic::{TopicLink, Visibility},
+};
+use serde::{Deserialize, Serialize};
+
+use super::notes::{Notes, read};
+use crate::ports::{EntryStore, StoreError};
+
+/// Before the plain topic and the founder.
+const WELCOME: &str = "welcome/";
+
+/// Most founders that are noted for one topic. Keys are free.
+const FOUNDERS_MAX: usize = 10;
+
+/// A founder's word that they have welcomed this person.
+#[derive(Debug, Clone, Copy, Serialize, Deserialize)]
+pub(crate) struct Welcome {
+    pub(crate) topic: TopicId,
+    pub(crate) founder: AuthorId,
+    /// When it came, by the clock of this node.
+    pub(crate) at: UnixMs,
+}
+
+/// The welcomes in all topics that have not ended.
+pub(crate) async fn all_welcomes(store: &dyn EntryStore) -> Result<Vec<Welcome>, StoreError> {
+    read(store, WELCOME).await
+}
+
+impl Notes {
+    /// Notes an invitation that holds its author's link to this topic. Returns whether that is new.
+    pub(crate) async fn take_welcome(
+        &self,
+        event: &SignedEvent,
+        topic: &TopicKeys,
+    ) -> Result<bool, StoreError> {
+        if topic.visibility != Visibility::Public {
+            return Ok(false);
+        }
+        let _one_at_a_time = self.friends.lock().await;
+        let at = self.clock.now().unix;
+        let Some((text, until)) = self.unseal(event, at).await else {
+            return Ok(false);
+        };
+        let founder = event.author();
+        let is_own_link = |link: TopicLink| link.id() == topic.id && link.founder == Some(founder);
+        if !text.parse().is_ok_and(is_own_link) {
+            return Ok(false);
+        }
+        let topic = topic.id;
+        let prefix = format!("{WELCOME}{topic}/");
+        let noted: Vec<Welcome> = read(self.store.as_ref(), &prefix).await?;
+        if noted.len() >= FOUNDERS_MAX || noted.iter().any(|one| one.founder == founder) {
+            return Ok(false);
+        }
+        let welcome = Welcome { topic, founder, at };
+        let key = format!("{prefix}{founder}");
+        self.write(&key, &welcome, Some(until)).await?;
+        Ok(true)
+    }
+}

@@ -1,0 +1,95 @@
+//! The founders whom somebody who joined a public topic by its name could follow.
+//!
+//! Must never rank them by anything that they could choose themselves.
+
+use std::collections::BTreeSet;
+
+use kukuri_domain::{
+    AuthorId, TopicId, TopicRef, UnixMs,
+    search::SearchQuery,
+    topic::{TopicLink, Visibility},
+};
+
+use crate::{
+    Failure,
+    engine::invitations::welcomes::{Welcome, all_welcomes},
+    ports::circles::Founders,
+    use_cases::context::Stored,
+    views::FounderView,
+};
+
+/// The words with which every link begins.
+const LINK_WORDS: &str = "kukuri:topic";
+
+/// The newest posts with a link among which founders are looked for.
+const LINKS_MAX: u32 = 200;
+
+/// Most founders that a question lists. Each costs a pass through the topic.
+const FOUNDERS_MAX: usize = 20;
+
+impl Stored {
+    pub(crate) async fn list_announced_founders(
+        &self,
+        topic: &TopicRef,
+    ) -> Result<Vec<FounderView>, Failure> {
+        let topic = self.find_readable(topic).await?;
+        if topic.visibility == Visibility::Private {
+            return Ok(Vec::new());
+        }
+        let mut offers = self.list_offers().await?;
+        offers.retain(|offer| offer.topic == topic.id);
+        let mut keys = Vec::from_iter(offers.iter().map(|offer| offer.founder));
+        keys.extend(self.list_link_posters(topic.id).await?);
+        let mut seen = BTreeSet::from([self.profile.author]);
+        keys.retain(|key| seen.insert(*key));
+        let mut founders = Vec::new();
+        for key in keys.into_iter().take(FOUNDERS_MAX) {
+            founders.push(FounderView {
+                author: self.get_author(key).await?,
+                first_seen_at: self.find_first_arrival(topic.id, key).await?,
+                is_offered: offers.iter().any(|offer| offer.founder == key),
+            });
+        }
+        founders.sort_by_key(|founder| founder.first_seen_at);
+        Ok(founders)
+    }
+
+    /// The welcomes in topics where the user follows nobody, without those of muted and earlier founders.
+    pub(super) async fn list_offers(&self) -> Result<Vec<Welcome>, Failure> {
+        let mut offers = Vec::new();
+        for welcome in all_welcomes(self.store.as_ref()).await? {
+            let followed = Founders::read(self.book.as_ref(), welcome.topic).await?;
+            if followed.chosen.is_none()
+                && !followed.earlier.contains(&welcome.founder)
+                && !self.store.muted().await?.contains(&welcome.founder)
+            {
+                offers.push(welcome);
+            }
+        }
+        Ok(offers)
+    }
+
+    /// The authors of posts with their own link to this topic, that of the oldest post first.
+    async fn list_link_posters(&self, topic: TopicId) -> Result<Vec<AuthorId>, Failure> {
+        let words = SearchQuery::parse(LINK_WORDS)?;
+        let me = self.profile.author;
+        let found = self.store.search(vec![topic], words, LINKS_MAX, None, me);
+        let mut posters = Vec::new();
+        for hit in found.await?.iter().rev() {
+            let author = hit.stored.event.author();
+            let is_own = |link: TopicLink| link.id() == topic && link.founder == Some(author);
+            let mut words = hit.stored.text().split_whitespace();
+            if words.any(|word| word.parse().is_ok_and(is_own)) {
+                posters.push(author);
+            }
+        }
+        Ok(posters)
+    }
+
+    async fn find_first_arrival(&self, topic: TopicId, key: AuthorId) -> Result<UnixMs, Failure> {
+        let oldest = self.store.events_by(topic, [key].into(), None, 1).await?;
+        let ids = oldest.iter().map(|event| event.id()).collect();
+        let stored = self.store.get(topic, ids).await?.pop();
+        Ok(stored.map_or_else(|| self.now(), |stored| stored.received_at))
+    }
+}
