@@ -35,13 +35,13 @@ const EXAMPLES: AfterHelp = AfterHelp(&[
          \x20 kukuri join lobby                    # chat in the topic #lobby\n\
          \x20 echo hello | kukuri join lobby       # post a line and end\n\
          \x20 kukuri --profile work join team      # as another person, with another database\n\
-         \x20 kukuri --set network.mode=lan join lobby",
+         \x20 kukuri post --help                   # the options and examples of a command",
         "例:\n\
          \x20 kukuri demo                          # このマシンの三つのノードが互いを見つけて話す\n\
          \x20 kukuri join lobby                    # トピック #lobby でチャットする\n\
          \x20 echo hello | kukuri join lobby       # 一行を投稿して終わる\n\
          \x20 kukuri --profile work join team      # 別の人として、別のデータベースで参加する\n\
-         \x20 kukuri --set network.mode=lan join lobby",
+         \x20 kukuri post --help                   # コマンドのオプションと例を表示する",
     ),
     Text(
         "Exit codes: 0 done, 1 unexpected, 2 usage, 3 configuration, 4 profile in use, 5 network,\n\
@@ -69,6 +69,7 @@ pub struct Cli {
 
 /// Options of every command that uses a profile.
 #[derive(Debug, Clone, Args)]
+#[command(next_help_heading = pick("Global options", "共通のオプション"))]
 pub struct ProfileArgs {
     #[arg(help = pick(
         "Folder that holds everything of the profile, configuration included",
@@ -78,7 +79,7 @@ pub struct ProfileArgs {
     pub home: Option<PathBuf>,
     #[arg(help = pick(
         "Profile: its own identity, database and port",
-        "プロファイル。本人を表す鍵、データベース、ポートを別に持つ",
+        "プロファイル。アカウント、データベース、ポートを別に持つ",
     ))]
     #[arg(
         long,
@@ -309,8 +310,8 @@ pub enum Command {
     #[command(after_help = messages::FORWARD_EXAMPLES)]
     Forward(ForwardArgs),
     #[command(about = pick(
-        "Pin a message in a private topic or as a founder; without a message, list the pinned ones",
-        "非公開トピックで、または創設者としてメッセージをピン留めする。メッセージを省略すると一覧を表示する",
+        "Pin a message for all members; without one, list the pinned ones",
+        "メッセージをメンバー全員に向けてピン留めする。省略すると一覧を表示する",
     ))]
     #[command(after_help = messages::PIN_EXAMPLES)]
     Pin(PinArgs),
@@ -347,7 +348,7 @@ pub enum Command {
     #[command(subcommand, after_help = entries::KV_EXAMPLES)]
     Kv(KvCommand),
     #[command(about = pick(
-        "Type commands in a topic, with completion and history; from a pipe one command per line",
+        "Type commands in a topic, with completion and history, or read them from a pipe",
         "トピックでコマンドを打つ。補完と履歴が使える。パイプからは一行に一つのコマンド",
     ))]
     #[command(after_help = shell::SHELL_EXAMPLES)]
@@ -367,7 +368,7 @@ pub enum Command {
         wait: u64,
     },
     #[command(about = pick(
-        "Show what others wrote for you in all topics: mentions, replies, reactions and requests",
+        "Show the mentions, replies, reactions and requests for you in all topics",
         "全トピックであなた宛てに届いたものを表示する（メンション、返信、リアクション、リクエスト）",
     ))]
     #[command(after_help = INBOX_EXAMPLES)]
@@ -404,11 +405,11 @@ pub enum Command {
         yes: bool,
     },
     #[command(about = pick(
-        "Bookmark messages, and find them again",
-        "メッセージをブックマークして、あとで見返す",
+        "Bookmark a message; without one, list your bookmarks",
+        "メッセージをブックマークする。省略すると一覧を表示する",
     ))]
-    #[command(subcommand, after_help = bookmarks::BOOKMARK_EXAMPLES)]
-    Bookmark(BookmarkCommand),
+    #[command(after_help = bookmarks::BOOKMARK_EXAMPLES)]
+    Bookmark(BookmarkArgs),
     #[command(about = pick(
         "Find messages by their words, in Japanese and English",
         "日本語や英語の言葉でメッセージを探す",
@@ -442,7 +443,7 @@ pub enum Command {
         author: Option<String>,
     },
     #[command(about = pick(
-        "Hide the messages of an author on your devices; without an author, list the muted ones",
+        "Hide somebody's messages on your devices; without a name, list the muted people",
         "投稿者のメッセージを自分のデバイスで隠す。省略すると、ミュートしている人を表示する",
     ))]
     #[command(after_help = MUTE_EXAMPLES)]
@@ -456,12 +457,15 @@ pub enum Command {
         ))]
         #[arg(long, requires = "author")]
         forget_files: bool,
+        #[arg(help = pick("Show their messages again", "その人のメッセージをまた表示する"))]
+        #[arg(long, requires = "author", conflicts_with = "forget_files")]
+        undo: bool,
     },
     #[command(about = pick(
         "Show the messages of a muted author again",
         "ミュートした人のメッセージをまた表示する",
     ))]
-    #[command(after_help = MUTE_EXAMPLES)]
+    #[command(hide = true, after_help = MUTE_EXAMPLES)]
     Unmute {
         #[arg(help = shared::author())]
         author: String,
@@ -542,7 +546,7 @@ pub enum Command {
     #[command(after_help = STATUS_EXAMPLES)]
     Status,
     #[command(about = pick(
-        "Watch what the running node does: topics, members, delivery, DHT, traffic, what waits",
+        "Watch the running node: topics, members, delivery, DHT, traffic, what waits",
         "動作中のノードを見る: トピック、メンバー、配送、DHT、通信量、待っているもの",
     ))]
     #[command(after_help = TOP_EXAMPLES)]
@@ -892,7 +896,7 @@ const MUTE_EXAMPLES: AfterHelp = AfterHelp(&[
         "kukuri mute npub10elfcs4fr0l0r8af98jlmgdh9c8tcxjvz9qkw038js35mp4dma8qzvjptg",
         "kukuri mute",
         "kukuri mute 7e7e9c42 --forget-files",
-        "kukuri unmute 7e7e9c42",
+        "kukuri mute 7e7e9c42 --undo",
     ]),
 ]);
 
@@ -1018,6 +1022,8 @@ mod devices;
 mod entries;
 mod erase;
 mod files;
+mod groups;
+mod guesses;
 mod help;
 mod identity;
 mod mailbox;
@@ -1029,7 +1035,7 @@ mod topics;
 mod web;
 
 pub use backup::{BackupArgs, RestoreArgs};
-pub use bookmarks::BookmarkCommand;
+pub use bookmarks::{BookmarkArgs, BookmarkCommand};
 pub use community::{
     FounderArgs, HostArgs, LabelArgs, ModeratorCommand, NewcomersArgs, TopicPageArgs,
 };
@@ -1040,6 +1046,8 @@ pub use erase::EraseArgs;
 pub use files::{
     AttachArgs, AttachOption, FILE_WAIT_SECS, FileCommand, FileGetArgs, PhotoArgs, WhichFiles,
 };
+pub use groups::grouped_command;
+pub use guesses::guess;
 pub use help::{help_text, in_users_language, wrong_usage_failure, wrong_usage_text};
 pub use identity::{ExportArgs, IdentityArgs, IdentityCommand, ImportArgs, NameArgs};
 pub use mailbox::MailboxArgs;

@@ -3,6 +3,7 @@
 //! Owns the order of the command: check the name, take the profile, start the node, chat, stop.
 //! Must never end a terminal in raw mode, and never take longer than five seconds to stop.
 
+use kukuri_domain::TopicRef;
 use kukuri_node::Failure;
 use kukuri_terminal::{
     chat::{Chat, Ended, open_terminal},
@@ -10,6 +11,7 @@ use kukuri_terminal::{
     language::say,
     screen::{LogScreen, Typed},
     stopping::{self, StopGuard},
+    subject::Subject,
 };
 use kukuri_wiring::{Access, Need};
 use tokio::sync::mpsc;
@@ -45,6 +47,8 @@ pub async fn run(
     };
     let client = access.client().clone();
     let topic = joined.named();
+    // The argument may have been a link.
+    Subject::new(Some(&TopicRef::from(&topic.name)), None).install();
     let mut chat = Chat::new(client, topic, output.clone(), has_commands, copy_for_chat);
     let ended = chat.run(&joined, &mut typed, &guard).await;
     log.show_on(None);

@@ -12,13 +12,25 @@ mod join;
 mod person;
 mod shell;
 
-use std::{ffi::OsString, io::Write as _, process::ExitCode, time::Duration};
+use std::{
+    ffi::{OsStr, OsString},
+    io::Write as _,
+    path::Path,
+    process::ExitCode,
+    time::Duration,
+};
 
-use clap::{CommandFactory as _, FromArgMatches as _, error::ErrorKind, parser::ValueSource};
+use clap::{
+    ArgMatches, CommandFactory as _, FromArgMatches as _,
+    error::{ContextKind, ErrorKind},
+    parser::ValueSource,
+};
 use kukuri_application::catalogue::Language;
-use kukuri_domain::{circle::Word, words};
+use kukuri_domain::{TopicRef, circle::Word, words};
 use kukuri_node::{Code, Exit, Failure, client::Scope};
-use kukuri_terminal::{console::Console, failure, language, profile_flags::ProfileFlags, screen};
+use kukuri_terminal::{
+    console::Console, failure, language, profile_flags::ProfileFlags, screen, subject::Subject,
+};
 
 use args::{Cli, Command, TopicCommand};
 use commands::{
@@ -64,23 +76,49 @@ fn main() -> ExitCode {
 /// Reads the arguments; the help speaks the user's language.
 fn parsed() -> Result<Cli, clap::Error> {
     language::choose(language::of_environment());
-    let mut command = Cli::command();
+    let mut command = args::grouped_command();
     if language::is_japanese() {
         command = args::in_users_language(command);
     }
     let matches = command.try_get_matches_from_mut(std::env::args_os())?;
     let mut cli = Cli::from_arg_matches(&matches).map_err(|error| error.format(&mut command))?;
     cli.profile.set = settings_in(std::env::args_os());
+    profile_flags_in(&command, &matches).install();
+    subject_in(&matches).install();
+    Ok(cli)
+}
+
+/// The flags that hints repeat.
+fn profile_flags_in(command: &clap::Command, matches: &ArgMatches) -> ProfileFlags {
     // The environment names the same profile for the next command too.
-    let is_typed = |flag: &str| matches.value_source(flag) == Some(ValueSource::CommandLine);
+    let typed = |flag: &str| {
+        let is_typed = matches.value_source(flag) == Some(ValueSource::CommandLine);
+        raw_value(matches, flag).filter(|_| is_typed)
+    };
     let names = command.get_subcommands().map(clap::Command::get_name);
     ProfileFlags::new(
-        cli.profile.home.as_deref().filter(|_| is_typed("home")),
-        is_typed("profile").then_some(cli.profile.profile.as_str()),
+        typed("home").map(Path::new),
+        typed("profile").and_then(OsStr::to_str),
         names.map(str::to_owned).collect(),
     )
-    .install();
-    Ok(cli)
+}
+
+/// The topic and the key that the command names.
+fn subject_in(mut matches: &ArgMatches) -> Subject {
+    while let Some((_, inner)) = matches.subcommand() {
+        matches = inner;
+    }
+    let text = |id: &str| raw_value(matches, id).and_then(OsStr::to_str);
+    // With a second topic, a hint may mean either.
+    let topic = text("topic").filter(|_| text("into").is_none());
+    // The command reports a text that is no topic.
+    let topic: Option<TopicRef> = topic.and_then(|topic| topic.parse().ok());
+    Subject::new(topic.as_ref(), text("key"))
+}
+
+fn raw_value<'a>(matches: &'a ArgMatches, id: &str) -> Option<&'a OsStr> {
+    // It fails for a command without this argument.
+    matches.try_get_raw(id).ok()??.next()
 }
 
 /// The value of each `--set` in arguments that clap has accepted. Of a global option, clap keeps only those
@@ -192,13 +230,19 @@ async fn run(cli: Cli) -> Result<(), Failure> {
             limit, requests, ..
         } => inbox::inbox(args, limit, requests).await,
         Command::Talk { person, yes } => commands::talks::talk(args, &person, yes).await,
-        Command::Bookmark(command) => bookmarks::run(args, &command).await,
+        Command::Bookmark(options) => bookmarks::run(args, &options).await,
         Command::Profile { author } => people::profile(args, author.as_deref()).await,
+        Command::Mute {
+            author: Some(author),
+            undo: true,
+            ..
+        }
+        | Command::Unmute { author } => authors::unmute(args, &author).await,
         Command::Mute {
             author,
             forget_files,
+            ..
         } => authors::mute(args, author.as_deref(), forget_files).await,
-        Command::Unmute { author } => authors::unmute(args, &author).await,
         Command::Newcomers(options) => community::newcomers(args, &options).await,
         Command::Welcome(options) => community::label(args, &options, Word::Welcome).await,
         Command::Hide(options) => community::label(args, &options, Word::Hide).await,
@@ -250,13 +294,11 @@ fn wrong_usage(error: &clap::Error) -> ExitCode {
     if !error.use_stderr() {
         print_help(error);
     }
-    if error.kind() == ErrorKind::UnknownArgument
-        && let Some(file) = patterns::stray_files().first()
-    {
-        if is_json {
-            language::choose(Language::English);
-        }
-        return ended(&patterns::refusal(file), is_json);
+    if is_json {
+        language::choose(Language::English);
+    }
+    if let Some(failure) = explain_usage(error) {
+        return ended(&failure, is_json);
     }
     if !is_json && language::is_japanese() {
         // Without a reader the exit code says it.
@@ -269,6 +311,28 @@ fn wrong_usage(error: &clap::Error) -> ExitCode {
     let failure =
         args::wrong_usage_failure(error).hint("see kukuri --help", "kukuri --help をご覧ください");
     ended(&failure, true)
+}
+
+/// A failure that helps more than the parser's words.
+fn explain_usage(error: &clap::Error) -> Option<Failure> {
+    match error.kind() {
+        ErrorKind::UnknownArgument => {
+            let files = patterns::stray_files();
+            files.first().map(|file| patterns::refusal(file))
+        }
+        ErrorKind::InvalidSubcommand => {
+            let word = error.get(ContextKind::InvalidSubcommand)?.to_string();
+            let root = Cli::command().ignore_errors(true);
+            // `help WORD` fails again, and the parser's words do for it.
+            let matches = root.clone().try_get_matches().ok()?;
+            if matches.subcommand().is_some() {
+                return None;
+            }
+            profile_flags_in(&root, &matches).install();
+            args::guess(&root, &word)
+        }
+        _ => None,
+    }
 }
 
 /// Help and version, which are no error.

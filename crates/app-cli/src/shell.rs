@@ -16,7 +16,7 @@ use std::{
 use kukuri_application::views::NamedTopic;
 use kukuri_domain::{TopicRef, words};
 use kukuri_node::{Client, Code, Failure, client::ReadQuery};
-use kukuri_terminal::{console::Console, language::say, mailbox, render};
+use kukuri_terminal::{console::Console, language::say, mailbox, render, subject::Subject};
 use kukuri_wiring::{Access, Need};
 use serde_json::json;
 
@@ -158,6 +158,8 @@ impl<'a> Shell<'a> {
     async fn command(&mut self, command: ShellCommand) -> Result<(), Failure> {
         let client = self.client();
         let console = self.console;
+        let topic = self.topic.as_ref().map(|topic| TopicRef::from(&topic.name));
+        Subject::new(topic.as_ref(), command.key()).install();
         match command {
             ShellCommand::Add { put } => self.add(&put).await,
             ShellCommand::Get { get } => {

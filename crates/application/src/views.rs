@@ -753,6 +753,10 @@ pub struct PeerView {
 pub struct OutOfStepView {
     /// Its endpoint.
     pub peer: PeerId,
+    /// Who runs it, where it has proved that. Only the terminal reads it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(skip))]
+    pub author: Option<AuthorView>,
     /// When a comparison last found the same set.
     #[serde(with = "json::time")]
     #[cfg_attr(feature = "typescript", ts(type = "string"))]
@@ -765,6 +769,10 @@ pub struct OutOfStepView {
 pub struct InStepView {
     /// Its endpoint.
     pub peer: PeerId,
+    /// Who runs it, where it has proved that. Only the terminal reads it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(skip))]
+    pub author: Option<AuthorView>,
     /// Since when, without a difference seen in between.
     #[serde(with = "json::time")]
     #[cfg_attr(feature = "typescript", ts(type = "string"))]

@@ -42,7 +42,7 @@ pub enum KeyTextError {
     #[error("the passphrase is not UTF-8 text, which NIP-49 asks for")]
     PassphraseBytes,
     /// Opening it would take too much memory.
-    #[error("this encrypted key asks for more memory than 1 GiB to open it")]
+    #[error("this encrypted key asks for more memory than 1 GB to open it")]
     TooMuchWork,
     /// Sealing did not work.
     #[error("the key could not be sealed")]

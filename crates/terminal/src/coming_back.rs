@@ -3,7 +3,7 @@
 use kukuri_application::views::{MemberWarning, Standing, TopicView};
 use kukuri_node::Client;
 
-use crate::{language::say, quoting::name_or_id, render};
+use crate::{language::say, quoting::name_or_id, render, text::with_sign};
 
 /// The topic's warnings after a loss. None if this device is not in, or the node cannot tell.
 pub async fn warnings(client: &Client, topic: &TopicView) -> Vec<MemberWarning> {
@@ -23,10 +23,10 @@ pub async fn lines(client: &Client, topic: &TopicView) -> Vec<String> {
         MemberWarning::ReturnWaits => Some(return_waits(topic)),
         _ => None,
     });
-    let name = &topic.name;
+    let name = with_sign(&topic.name);
     let lost = topic.talk.as_ref().filter(|talk| talk.has_lost_device);
     let lines = lines.chain(lost.map(|talk| render::talk_lost(&talk.with)));
-    let lines = lines.map(|line| format!("#{name}: {line}"));
+    let lines = lines.map(|line| format!("{name}: {line}"));
     lines.chain(render::replaced(topic)).collect()
 }
 

@@ -15,7 +15,7 @@ use std::{
 
 use kukuri_application::catalogue::{Language, Words};
 
-use crate::profile_flags::ProfileFlags;
+use crate::{profile_flags::ProfileFlags, text::with_sign};
 
 /// Says something in the user's language: the English and the Japanese text, then a value for each
 /// placeholder. A placeholder is a bare name in braces. Commands in the text get the profile's flags.
@@ -101,19 +101,23 @@ pub fn pick(en: &'static str, ja: &'static str) -> &'static str {
 }
 
 /// Fills the named places of a text, and adds the profile's flags to its commands. A value is taken as
-/// it is, whatever it looks like.
+/// it is, whatever it looks like. After a `#` it is a topic, and gets its own sign.
 pub fn filled(text: &str, values: &[(&str, &dyn Display)]) -> String {
     let flags = ProfileFlags::of_process();
     let mut filled = String::new();
     let mut rest = text;
     while let Some((before, after)) = rest.split_once('{') {
-        filled.push_str(&flags.add_to(before));
         let known = values
             .iter()
             .find_map(|(name, value)| Some((value, after.strip_prefix(name)?.strip_prefix('}')?)));
         let (value, tail) = known.map_or(("{".to_owned(), after), |(value, tail)| {
             (value.to_string(), tail)
         });
+        let (before, value) = match before.strip_suffix('#') {
+            Some(before) => (before, with_sign(value)),
+            None => (before, value),
+        };
+        filled.push_str(&flags.add_to(before));
         filled.push_str(&value);
         rest = tail;
     }

@@ -29,5 +29,6 @@ mod remedies;
 pub mod render;
 pub mod screen;
 pub mod stopping;
+pub mod subject;
 pub mod text;
 pub mod top;

@@ -6,7 +6,7 @@
 
 use std::{path::Path, sync::OnceLock};
 
-use crate::quoting::literal;
+use crate::{quoting::literal, subject::Subject};
 
 const PROGRAM: &str = "kukuri ";
 
@@ -55,9 +55,11 @@ impl ProfileFlags {
         OF_PROCESS.get().unwrap_or(Self::NONE)
     }
 
-    /// `kukuri` with the flags and these arguments. Arguments that name a profile themselves get none.
+    /// `kukuri` with the flags and these arguments, filled with the [`Subject`]. Arguments that name a
+    /// profile themselves get neither.
     pub fn command(&self, arguments: &str) -> String {
         if self.is_command(arguments) {
+            let arguments = Subject::of_process().fill(arguments);
             format!("{PROGRAM}{}{arguments}", self.flags)
         } else {
             format!("{PROGRAM}{arguments}")

@@ -87,8 +87,8 @@ fn spelling(remedy: &Remedy) -> Spelling {
 fn attachment(remedy: &AttachmentRemedy) -> Spelling {
     use AttachmentRemedy::*;
     match remedy {
-        FetchFile => run("file get TOPIC POST"),
-        UnforgetFile => run("file forget TOPIC POST --undo"),
+        FetchFile => run("file get TOPIC ID"),
+        UnforgetFile => run("file forget TOPIC ID --undo"),
         SplitFile | WaitForFile | SaveAsJpeg | RaiseFileCeiling | MakeRoomForFiles => Plain,
     }
 }
@@ -312,7 +312,7 @@ fn post(remedy: &PostRemedy) -> Spelling {
     match remedy {
         ListPosts { topic } => Run(format!("read {}", argument(topic))),
         MuteAuthor => run("mute AUTHOR"),
-        ListBookmarks => run("bookmark list"),
+        ListBookmarks => run("bookmark"),
         ListEntries => run("kv list TOPIC"),
         QuoteInOwnTopic => Append(", without --into", "（--into は付けません）"),
         SearchForWords => Append(
@@ -335,7 +335,7 @@ fn talk(remedy: &TalkRemedy) -> Spelling {
     use TalkRemedy::*;
     match remedy {
         BeginTalk => run("talk PERSON"),
-        SendTicket => run("topic create NAME --private"),
+        SendTicket => run("topic create NAME"),
         OpenInbox => run("inbox"),
         ListDevices => run("device list"),
         UseAnotherDevice => Instead(
@@ -376,9 +376,7 @@ fn topic(remedy: &TopicRemedy) -> Spelling {
         InviteInstead { topic } => Run(format!("topic invite {}", argument(topic))),
         ListTopics => run("topic list"),
         ListTopicIds => run("topic list --json"),
-        CreatePrivateTopic | CreateAnotherTopic | CreateTopicAlone => {
-            run("topic create NAME --private")
-        }
+        CreatePrivateTopic | CreateAnotherTopic | CreateTopicAlone => run("topic create NAME"),
         NameTopic => Append(
             ", for example: kukuri join lobby",
             "。例: kukuri join lobby",

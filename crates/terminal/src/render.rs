@@ -336,7 +336,7 @@ impl<Tz: TimeZone> Render<Tz> {
         let day = self
             .date(at)
             .map_or_else(|| "-".to_owned(), |date| date.to_string());
-        self.dim(&format!("#{topic}  {day}"))
+        self.dim(&format!("{}  {day}", text::with_sign(topic)))
     }
 
     /// A post that a search found, the matches emphasised where that can be shown.

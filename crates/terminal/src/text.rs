@@ -12,6 +12,16 @@ use unicode_width::{UnicodeWidthChar as _, UnicodeWidthStr as _};
 
 pub use wrapping::wrapped;
 
+/// A topic's name with its sign: `#lobby`. The name of a direct message has its own: `@ken`.
+pub fn with_sign(name: impl std::fmt::Display) -> String {
+    let name = name.to_string();
+    if name.trim_start_matches(['"', '\'']).starts_with('@') {
+        name
+    } else {
+        format!("#{name}")
+    }
+}
+
 /// One line of safe text: line breaks are shown as `↵`.
 pub fn one_line(text: &str) -> String {
     let mut safe = String::with_capacity(text.len());

@@ -28,7 +28,7 @@ pub(super) const BACKUP_EXAMPLES: AfterHelp = AfterHelp(&[
     ),
     Examples(&[
         "kukuri backup --auto /media/usb/",
-        "kukuri backup --auto off",
+        "kukuri backup --auto --undo",
         "kukuri backup /media/usb/kukuri.backup",
         "kukuri backup kukuri.backup --passphrase-file ~/.export-passphrase",
         "kukuri backup kukuri.backup --passphrase-file ~/.export-passphrase --yes --all-files",
@@ -78,12 +78,18 @@ pub struct BackupArgs {
     #[arg(required_unless_present_any = ["auto", "no_reminders"])]
     pub file: Option<PathBuf>,
     #[arg(help = pick(
-        "Make a backup into this folder now, and every day while your node runs; 'off' ends that",
-        "このフォルダーに今すぐバックアップを作り、ノードが動いている間は毎日作る。off でやめる",
+        "Make a backup into this folder now, and every day while your node runs",
+        "このフォルダーに今すぐバックアップを作り、ノードが動いている間は毎日作る",
     ))]
-    #[arg(long, value_name = "FOLDER|off")]
+    #[arg(long, value_name = "FOLDER")]
     #[arg(conflicts_with_all = ["file", "yes", "all_files", "allow_fewer_files"])]
-    pub auto: Option<PathBuf>,
+    pub auto: Option<Option<PathBuf>>,
+    #[arg(help = pick(
+        "With --auto: stop the daily backups; those that were made stay",
+        "--auto と一緒に使う。毎日のバックアップをやめる。作成済みのものは残る",
+    ))]
+    #[arg(long, requires = "auto", conflicts_with_all = ["file", "no_reminders"])]
+    pub undo: bool,
     #[arg(help = pick(
         "Make no backup, and stop warning that there is none, until you make one",
         "バックアップは作らず、次に作るまで、バックアップがないという警告をやめる",

@@ -19,7 +19,7 @@ pub(super) const FOUNDER_EXAMPLES: AfterHelp = AfterHelp(&[
         "kukuri topic join birds",
         "kukuri topic founder birds --me --yes --wait 0",
         "kukuri topic founder birds",
-        "kukuri topic founder birds --none",
+        "kukuri topic founder birds --undo",
     ]),
 ]);
 
@@ -92,7 +92,7 @@ pub struct FounderArgs {
         "Follow no founder, and see everybody's messages again",
         "創設者を選ぶのをやめ、全員のメッセージをまた表示する",
     ))]
-    #[arg(long)]
+    #[arg(long = "undo", alias = "none")]
     pub none: bool,
     #[arg(help = pick(
         "Do not ask. With --me, only the members of an earlier community are welcomed",

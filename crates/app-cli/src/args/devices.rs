@@ -13,7 +13,7 @@ pub(super) const DEVICE_EXAMPLES: AfterHelp = AfterHelp(&[
         "どのデバイスもあなたとして使えます。名前、トピック、ミュートした人は共通です。",
     ),
     Examples(&[
-        "kukuri topic create family --private",
+        "kukuri topic create family",
         "kukuri device add",
         "kukuri --profile phone device accept",
         "kukuri device list",
@@ -39,7 +39,7 @@ const ADD_EXAMPLES: AfterHelp = AfterHelp(&[
     Examples(&[
         "kukuri device add",
         "kukuri device add --full --qr",
-        "kukuri device add --limited --out server.code",
+        "kukuri device add --limited --output server.code",
     ]),
 ]);
 
@@ -63,7 +63,7 @@ const LIST_EXAMPLES: AfterHelp = AfterHelp(&[
         "デバイスを外した後は、残っている作業のチェックリストも表示します。",
     ),
     Examples(&[
-        "kukuri topic create family --private",
+        "kukuri topic create family",
         "kukuri device list",
         "kukuri device list --json",
     ]),
@@ -75,7 +75,7 @@ const RENAME_EXAMPLES: AfterHelp = AfterHelp(&[
         "名前が見えるのは自分のデバイスだけです。",
     ),
     Examples(&[
-        "kukuri topic create family --private",
+        "kukuri topic create family",
         "kukuri device rename laptop",
         "kukuri device rename phone --device 3f3f3f3f",
     ]),
@@ -130,7 +130,7 @@ pub enum DeviceCommand {
             "Write the code into this new file, which only you can read",
             "コードを、自分だけが読める新しいファイルに書く",
         ))]
-        #[arg(long, value_name = "FILE")]
+        #[arg(long = "output", short, alias = "out", value_name = "FILE")]
         out: Option<PathBuf>,
     },
     #[command(about = pick(

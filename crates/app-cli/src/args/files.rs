@@ -153,7 +153,7 @@ pub struct PhotoArgs {
     #[arg(required_unless_present = "remove")]
     pub file: Option<PathBuf>,
     #[arg(help = pick("Remove the photo", "写真を外す"))]
-    #[arg(long, conflicts_with = "file")]
+    #[arg(long = "undo", alias = "remove", conflicts_with = "file")]
     pub remove: bool,
 }
 
@@ -330,7 +330,7 @@ pub(super) const OWN_PHOTO_EXAMPLES: AfterHelp = AfterHelp(&[
     ),
     Examples(&[
         "kukuri identity photo me.jpg",
-        "kukuri identity photo --remove",
+        "kukuri identity photo --undo",
     ]),
 ]);
 
@@ -340,9 +340,9 @@ pub(super) const TOPIC_PHOTO_EXAMPLES: AfterHelp = AfterHelp(&[
         "中央を 256 ピクセルの正方形に切り抜く。写真を選べるのは管理者だけ。",
     ),
     Examples(&[
-        "kukuri topic create family --private",
+        "kukuri topic create family",
         "kukuri topic photo family heron.jpg",
-        "kukuri topic photo family --remove",
+        "kukuri topic photo family --undo",
     ]),
 ]);
 

@@ -45,7 +45,7 @@ pub struct MailboxArgs {
     #[arg(long, value_name = "URL")]
     pub drop: Vec<String>,
     #[arg(help = pick("Stop using all servers", "すべてのサーバーを使うのをやめる"))]
-    #[arg(long)]
+    #[arg(long = "undo", alias = "off")]
     pub off: bool,
     #[arg(help = pick(
         "Do not ask whether to contact the servers of --on",
@@ -66,18 +66,18 @@ pub(super) const MAILBOX_EXAMPLES: AfterHelp = AfterHelp(&[
     ),
     Text(
         "Each device chooses for itself, and your direct messages with the members use the same servers. Without an option\n\
-         the command shows what each server last did. After --drop and --off, kukuri tries once to erase your\n\
+         the command shows what each server last did. After --drop and --undo, kukuri tries once to erase your\n\
          parcels there.",
         "使うかどうかはデバイスごとに選びます。メンバーとのダイレクトメッセージにも同じサーバーを使います。オプションなしでは、\n\
-         各サーバーの最新の状態を表示します。--drop と --off の後は、預けたデータの消去を一度だけ試みます。",
+         各サーバーの最新の状態を表示します。--drop と --undo の後は、預けたデータの消去を一度だけ試みます。",
     ),
     Examples(&[
-        "kukuri topic create family --private",
+        "kukuri topic create family",
         "kukuri topic mailbox family",
         "kukuri topic mailbox family --on",
         "kukuri topic mailbox family wss://one.example wss://two.example",
         "kukuri topic mailbox family --accept",
         "kukuri topic mailbox family --drop wss://two.example",
-        "kukuri topic mailbox family --off",
+        "kukuri topic mailbox family --undo",
     ]),
 ]);

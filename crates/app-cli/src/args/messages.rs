@@ -16,7 +16,7 @@ pub(super) const FORWARD_EXAMPLES: AfterHelp = AfterHelp(&[
          非公開トピックから公開トピックへ送るときは、先に確認する。",
     ),
     Examples(&[
-        "kukuri topic create family --private",
+        "kukuri topic create family",
         "kukuri topic join lobby",
         "kukuri post lobby 'the market opens at nine' --wait 0",
         "kukuri forward lobby last family --wait 0",
@@ -32,7 +32,7 @@ pub(super) const PIN_EXAMPLES: AfterHelp = AfterHelp(&[
          公開トピックでは、創設者が 3 件までピン留めできる。",
     ),
     Examples(&[
-        "kukuri topic create family --private",
+        "kukuri topic create family",
         "kukuri post family 'dinner is at seven' --wait 0",
         "kukuri pin family last --wait 0",
         "kukuri pin family",

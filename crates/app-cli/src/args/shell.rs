@@ -142,6 +142,17 @@ pub enum ShellCommand {
     Exit,
 }
 
+impl ShellCommand {
+    /// The key that a hint about this command may name.
+    pub fn key(&self) -> Option<&str> {
+        match self {
+            Self::Add { put } => Some(&put.key),
+            Self::Get { get } => Some(&get.key),
+            _ => None,
+        }
+    }
+}
+
 pub(super) const SHELL_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
         "Commands: add, get, list, delete, watch, history, why, post, read, sync, topics, use, status, peers,\n\

@@ -31,7 +31,7 @@ fn reference() -> String {
          This page is made from the program: `KUKURI_TEST_WRITE=1 cargo test -p kukuri-cli reference`.\n\
          What is fixed for scripts (`--json`, exit codes) is in [json.md](json.md) and [errors.md](errors.md).\n",
     );
-    let mut root = Cli::command().term_width(100);
+    let mut root = grouped_command().term_width(100);
     root.build();
     describe(&mut page, &root, 2);
     page
@@ -133,6 +133,51 @@ fn the_examples_suit_windows_powershell() {
             .contains(&command[0]);
             assert!(is_cmdlet || is_known, "{line}");
         }
+    }
+}
+
+#[test]
+fn the_global_options_come_last_under_their_heading() {
+    let help = grouped_command().try_get_matches_from(["kukuri", "kv", "put", "-h"]);
+    let help = help.expect_err("help is asked for").to_string();
+    let (own, global) = help.split_once("\nGlobal options:\n").expect("a heading");
+    assert!(own.contains("--ttl") && !own.contains("--home"), "{help}");
+    assert!(
+        global.contains("--home") && !global.contains("--ttl"),
+        "{help}"
+    );
+}
+
+#[test]
+fn a_released_spelling_means_the_same_and_is_not_shown() {
+    let parsed = |line: &str| {
+        let words = std::iter::once("kukuri").chain(line.split(' '));
+        format!("{:?}", Cli::try_parse_from(words).expect(line))
+    };
+    let page = reference();
+    for (command, old, new) in [
+        ("identity photo", "--remove", "--undo"),
+        ("topic photo a", "--remove", "--undo"),
+        ("topic founder a", "--none", "--undo"),
+        ("topic mailbox a", "--off", "--undo"),
+        ("topic invite a", "--out x", "--output x"),
+        ("device add", "--out x", "-o x"),
+        ("topic owner a", "--to owner.key", "--output owner.key"),
+    ] {
+        assert_eq!(
+            parsed(&format!("{command} {old}")),
+            parsed(&format!("{command} {new}"))
+        );
+        assert!(!page.contains(old), "{old}");
+    }
+    for old in [
+        "--out ",
+        "--private",
+        "unmute",
+        "--auto off",
+        "bookmark add",
+    ] {
+        assert!(!page.contains(old), "{old}");
     }
 }
 

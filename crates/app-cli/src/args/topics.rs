@@ -164,9 +164,9 @@ pub enum TopicCommand {
             "トピックの名前。# はあってもなくてもよい",
         ))]
         name: String,
-        #[arg(help = pick("Only invited people can join", "招待された人だけが参加できる"))]
-        #[arg(long)]
-        private: bool,
+        // Released versions demanded it.
+        #[arg(long = "private", hide = true)]
+        _private: bool,
         #[arg(help = pick(
             "Invite everybody who is in this topic",
             "このトピックにいる全員を招待する",
@@ -356,7 +356,7 @@ pub struct InviteArgs {
         "Write the invite into this new file, which only you can read",
         "招待を、自分だけが読める新しいファイルに書く",
     ))]
-    #[arg(long, value_name = "FILE")]
+    #[arg(long = "output", short, alias = "out", value_name = "FILE")]
     pub out: Option<PathBuf>,
 }
 
@@ -402,7 +402,9 @@ pub struct OwnerArgs {
         "所有者の鍵を、自分だけが読める新しいファイルに移す",
     ))]
     #[arg(
-        long,
+        long = "output",
+        short = 'o',
+        alias = "to",
         value_name = "FILE",
         required_unless_present_any = ["from", "returns", "alone"],
         conflicts_with = "from"
@@ -522,7 +524,7 @@ pub(super) const TOPIC_EXAMPLES: AfterHelp = AfterHelp(&[Examples(&[
     "kukuri topic list",
     "kukuri topic show lobby --tracker",
     "kukuri topic leave lobby",
-    "kukuri topic create family --private",
+    "kukuri topic create family",
     "kukuri topic members family",
 ])]);
 
@@ -548,7 +550,7 @@ const LEAVE_EXAMPLES: AfterHelp = AfterHelp(&[
          非公開トピックに戻るには、新しい招待か所有者の鍵が必要です。",
     ),
     Examples(&[
-        "kukuri topic create family --private",
+        "kukuri topic create family",
         "kukuri topic leave family --yes",
         "kukuri topic list --all",
         "kukuri read family",
@@ -563,7 +565,7 @@ const ERASE_EXAMPLES: AfterHelp = AfterHelp(&[
          自分のほかのデバイスには残ります。先にトピックから退出してください。",
     ),
     Examples(&[
-        "kukuri topic create club --private",
+        "kukuri topic create club",
         "kukuri topic leave club --yes",
         "kukuri topic erase club --yes",
     ]),
@@ -576,18 +578,15 @@ const RENAME_EXAMPLES: AfterHelp = AfterHelp(&[
         "自分のほかのデバイスでも新しい名前になります。ほかのメンバーの側では変わりません。\n\
          招待には、作った人が付けた名前が入ります。",
     ),
-    Examples(&[
-        "kukuri topic create club --private",
-        "kukuri topic rename club choir",
-    ]),
+    Examples(&["kukuri topic create club", "kukuri topic rename club choir"]),
 ]);
 
 const CREATE_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
         "You own the topic. Only members can find it, read it and post in it. A member can copy what they\n\
-         read, and their database is not encrypted.",
+         read, and their database is not encrypted. A public topic need not be made: join it by its name.",
         "トピックの所有者はあなたです。見つけて、読んで、投稿できるのはメンバーだけです。メンバーは読んだものを\n\
-         写せます。メンバーのデータベースは暗号化されません。",
+         写せます。メンバーのデータベースは暗号化されません。公開トピックは作らずに、名前で参加します。",
     ),
     Text(
         "With --from, everybody in the other topic gets a request: all its members, or in a public topic those who\n\
@@ -596,7 +595,7 @@ const CREATE_EXAMPLES: AfterHelp = AfterHelp(&[
          届きます。所有者の鍵をなくしたときに使ってください。盗まれたときは kukuri topic remake を使います。",
     ),
     Examples(&[
-        "kukuri topic create family --private",
+        "kukuri topic create family",
         "kukuri topic create family2 --from family",
         "kukuri topic invite family",
         "kukuri join family",
@@ -613,11 +612,11 @@ const INVITE_EXAMPLES: AfterHelp = AfterHelp(&[
          あります。",
     ),
     Examples(&[
-        "kukuri topic create family --private",
+        "kukuri topic create family",
         "kukuri topic invite family",
         "kukuri topic invite family --once --expires 2h",
         "kukuri topic invite family --once --label 'for Grandma'",
-        "kukuri topic invite family --out invite.txt",
+        "kukuri topic invite family --output invite.txt",
         "kukuri topic invite family --json",
     ]),
 ]);
@@ -643,7 +642,7 @@ const INVITES_EXAMPLES: AfterHelp = AfterHelp(&[
         "招待を取り消しても、それで参加した人はメンバーのままです。",
     ),
     Examples(&[
-        "kukuri topic create family --private",
+        "kukuri topic create family",
         "kukuri topic invite family",
         "kukuri topic invites family",
         "kukuri topic invites revoke family all",
@@ -652,7 +651,7 @@ const INVITES_EXAMPLES: AfterHelp = AfterHelp(&[
 ]);
 
 const MEMBERS_EXAMPLES: AfterHelp = AfterHelp(&[Examples(&[
-    "kukuri topic create family --private",
+    "kukuri topic create family",
     "kukuri topic members family",
     "kukuri topic members family --json",
 ])]);
@@ -693,7 +692,7 @@ const MOVE_EXAMPLES: AfterHelp = AfterHelp(&[
          盗んだ人も所有者の名前で移動を持ちかけられます。照合ワードを所有者本人の声で確かめてください。",
     ),
     Examples(&[
-        "kukuri topic create family --private",
+        "kukuri topic create family",
         "kukuri topic remake family",
         "kukuri topic move family --undo",
         "kukuri topic move family --yes",
@@ -710,7 +709,7 @@ const REMAKE_EXAMPLES: AfterHelp = AfterHelp(&[
          引き継ぎ、以前のメッセージも表示します。元のトピックにはお知らせが残り、全員がそろうと止まります。",
     ),
     Examples(&[
-        "kukuri topic create family --private",
+        "kukuri topic create family",
         "kukuri topic remake family home",
         "kukuri topic remake family --skip ken",
     ]),
@@ -740,8 +739,8 @@ const OWNER_EXAMPLES: AfterHelp = AfterHelp(&[
          会うと、招待をすべて取り消し、以前の自分のメンバーの鍵を外します。",
     ),
     Examples(&[
-        "kukuri topic create family --private",
-        "kukuri topic owner family --to owner.key",
+        "kukuri topic create family",
+        "kukuri topic owner family --output owner.key",
         "kukuri topic owner family --from owner.key",
         "kukuri topic owner family --return",
     ]),
@@ -754,10 +753,7 @@ const ROTATE_EXAMPLES: AfterHelp = AfterHelp(&[
         "kukuri は毎週、また人が外されたときに、自動でこれをします。誰かが秘密を写したと思うときは、自分で実行\n\
          してください。",
     ),
-    Examples(&[
-        "kukuri topic create family --private",
-        "kukuri topic rotate family",
-    ]),
+    Examples(&["kukuri topic create family", "kukuri topic rotate family"]),
 ]);
 
 const LOG_EXAMPLES: AfterHelp = AfterHelp(&[
@@ -766,7 +762,7 @@ const LOG_EXAMPLES: AfterHelp = AfterHelp(&[
         "どの行にも署名があり、kukuri が確かめています。",
     ),
     Examples(&[
-        "kukuri topic create family --private",
+        "kukuri topic create family",
         "kukuri topic log family",
         "kukuri topic log family --json",
     ]),

@@ -1,4 +1,4 @@
-//! `kukuri mute`, `kukuri unmute`
+//! `kukuri mute`
 
 use kukuri_application::views::AuthorView;
 use kukuri_node::Failure;
@@ -60,7 +60,7 @@ pub async fn mute(
     .await
 }
 
-/// `kukuri unmute`
+/// `kukuri mute --undo`
 pub async fn unmute(args: &ProfileArgs, who: &str) -> Result<(), Failure> {
     with_client(args, Need::Note, async |access, console| {
         let author = author_of(access.client(), who).await?;

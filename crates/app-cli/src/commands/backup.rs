@@ -56,10 +56,18 @@ pub async fn backup(args: &ProfileArgs, options: &BackupArgs) -> Result<(), Fail
         });
     }
     let file = match (&options.auto, &options.file) {
-        (Some(off), _) if off.as_os_str() == "off" => {
+        // Released versions had the folder `off` in place of the flag.
+        (Some(folder), _) if options.undo || folder.as_deref() == Some(Path::new("off")) => {
             return automatic::switch_off(&place, console).await;
         }
-        (Some(folder), _) => {
+        (Some(None), _) => {
+            let message = words!("--auto needs a folder", "--auto にはフォルダーが必要です");
+            return Err(Failure::new(Code::Usage, message).hint(
+                "name one: kukuri backup --auto FOLDER; to stop the daily backups, add --undo",
+                "kukuri backup --auto FOLDER のように指定してください。毎日のバックアップをやめるには --undo を付けます",
+            ));
+        }
+        (Some(Some(folder)), _) => {
             let passphrase_file = options.passphrase_file.as_deref();
             return Box::pin(automatic::switch_on(
                 &place,

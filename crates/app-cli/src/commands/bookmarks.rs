@@ -10,14 +10,18 @@ use kukuri_wiring::Need;
 use serde_json::json;
 
 use super::with_client;
-use crate::args::{BookmarkCommand, ProfileArgs};
+use crate::args::{BookmarkArgs, BookmarkCommand, ProfileArgs};
 
 /// `kukuri bookmark`
-pub async fn run(args: &ProfileArgs, command: &BookmarkCommand) -> Result<(), Failure> {
-    match command {
-        BookmarkCommand::Add { topic, id } => add(args, topic, id).await,
-        BookmarkCommand::List { limit } => list(args, *limit).await,
-        BookmarkCommand::Remove { id } => remove(args, id).await,
+pub async fn run(args: &ProfileArgs, options: &BookmarkArgs) -> Result<(), Failure> {
+    let post = options.topic.as_deref().zip(options.id.as_deref());
+    match (&options.command, post) {
+        (None, Some((topic, id))) if options.undo => remove(args, Some(topic), id).await,
+        (None, Some((topic, id))) => add(args, topic, id).await,
+        (None, None) => list(args, options.list.limit).await,
+        (Some(BookmarkCommand::Add { topic, id }), _) => add(args, topic, id).await,
+        (Some(BookmarkCommand::List(options)), _) => list(args, options.limit).await,
+        (Some(BookmarkCommand::Remove { id }), _) => remove(args, None, id).await,
     }
 }
 
@@ -48,13 +52,16 @@ async fn add(args: &ProfileArgs, topic: &str, id: &str) -> Result<(), Failure> {
     .await
 }
 
-async fn remove(args: &ProfileArgs, id: &str) -> Result<(), Failure> {
+/// An id needs no topic, which may have been erased. Without a topic, `last` is the latest bookmark.
+async fn remove(args: &ProfileArgs, topic: Option<&str>, id: &str) -> Result<(), Failure> {
+    let topic: Option<TopicRef> = topic.map(str::parse).transpose()?;
     let id = post_ref(id)?;
     with_client(args, Need::Note, async |access, console| {
         let client = access.client();
-        let id = match id {
-            PostName::Id(id) => id,
-            PostName::Last => newest(client).await?.into(),
+        let id = match (id, &topic) {
+            (PostName::Id(id), _) => id,
+            (last, Some(topic)) => last.found(client, topic, None).await?.event.id().into(),
+            (PostName::Last, None) => newest(client).await?.into(),
         };
         let id = client.remove_bookmark(id).await?;
         let answer = json!({ "bookmarked": false, "changed": true, "id": id });
@@ -98,8 +105,8 @@ async fn list(args: &ProfileArgs, limit: u32) -> Result<(), Failure> {
         }
         if bookmarks.is_empty() {
             console.remark(&say!(
-                "you have no bookmarks; add one: kukuri bookmark add TOPIC ID",
-                "ブックマークはまだありません。メッセージを残すには: kukuri bookmark add TOPIC ID"
+                "you have no bookmarks; add one: kukuri bookmark TOPIC ID",
+                "ブックマークはまだありません。メッセージを残すには: kukuri bookmark TOPIC ID"
             ));
         }
         let mut render = console.render(client.author());

@@ -55,21 +55,10 @@ where
 pub(super) async fn create(
     args: &ProfileArgs,
     name: &str,
-    is_private: bool,
     local_name: Option<TopicName>,
 ) -> Result<(), Failure> {
     let spelling = Some(name);
     let name = name.parse::<TopicName>()?;
-    if !is_private {
-        let message = words!(
-            "a public topic need not be made: it is there as soon as somebody joins it",
-            "公開トピックは作る必要がありません。誰かが参加すれば、そのまま使えます"
-        );
-        return Err(Failure::new(Code::Usage, message).hint(
-            "add --private for one that only invited people join; a public one needs only its name",
-            "招待した人だけのトピックなら --private を付けてください。公開トピックは名前だけで参加できます",
-        ));
-    }
     with_client(args, Need::Node, async |access, console| {
         let asked = local_name.clone().unwrap_or_else(|| name.clone());
         let topic = access

@@ -44,11 +44,8 @@ pub async fn run(args: &ProfileArgs, command: &TopicCommand) -> Result<(), Failu
             ..
         } => members::create_from(args, name, from, without, parsed(local_name)?).await,
         TopicCommand::Create {
-            name,
-            private,
-            local_name,
-            ..
-        } => members::create(args, name, *private, parsed(local_name)?).await,
+            name, local_name, ..
+        } => members::create(args, name, parsed(local_name)?).await,
         TopicCommand::Invite(options) => members::invites::invite(args, options).await,
         TopicCommand::Accept(AcceptArgs {
             request: Some(request),

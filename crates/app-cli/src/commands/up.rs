@@ -168,7 +168,7 @@ fn line_of(event: &NodeEvent, authors: &HashMap<PeerId, AuthorView>) -> Option<S
         name.map_or_else(|| peer.short(), text::one_line)
     };
     let topic = match &event.topic {
-        Some(name) => format!("#{name}"),
+        Some(name) => text::with_sign(name),
         None => say!("all topics", "すべてのトピック"),
     };
     let text = match &event.event {

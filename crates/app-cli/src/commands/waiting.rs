@@ -13,6 +13,7 @@ use kukuri_terminal::{
     language::say,
     mailbox::{self, FLUSH_WITHIN},
     render,
+    text::with_sign,
 };
 use kukuri_wiring::Access;
 use serde_json::{Value, json};
@@ -89,7 +90,7 @@ async fn warn_of_mailboxes(client: &Client, console: Console, topics: &[TopicRef
             && client.heard(topic).await.is_ok_and(|it| it.has_others)
         {
             let why = render::mailbox::not_deposited(mailbox);
-            console.remark(&format!("#{}: {why}", view.name));
+            console.remark(&format!("{}: {why}", with_sign(&view.name)));
         }
     }
 }

@@ -477,7 +477,12 @@ fn bookmarks_keep_posts_of_all_topics() {
         assert_eq!(listed(&[]).0, Vec::<String>::new());
         scene
             .run(&["bookmark", "remove", short])
-            .check(8, &["kukuri bookmark list"]);
+            .check(8, &["kukuri bookmark\n"]);
+        let added = scene.json(&["bookmark", "lobby", "last"]);
+        assert_eq!(scene.json(&["bookmark"])["bookmarks"][0]["id"], added["id"]);
+        let removed = scene.json(&["bookmark", "lobby", "last", "--undo"]);
+        assert_eq!(removed["id"], added["id"]);
+        assert_eq!(removed["bookmarked"], false);
         scene
             .run(&["bookmark", "add", "lobby", "xyz"])
             .check(2, &["not the id of a message"]);

@@ -94,7 +94,7 @@ fn a_second_device_is_the_same_person_from_then_on() {
     // Later changes go both ways.
     says(&phone, &["topic", "join", "cats"]).check(0, &[]);
     says(&laptop, &["topic", "leave", "lobby"]).check(0, &[]);
-    says(&laptop, &["unmute", stranger]).check(0, &[]);
+    says(&laptop, &["mute", stranger, "--undo"]).check(0, &[]);
     says(&laptop, &["topic", "create", "team", "--private"]).check(0, &[]);
     says(&phone, &["topic", "create", "club", "--private"]).check(0, &[]);
     says(&phone, &["identity", "name", "mika k"]).check(0, &[]);

@@ -183,12 +183,13 @@ fn hints_repeat_the_profile_of_the_command_line_in_both_languages() {
     says(&home, &["topic", "join", "lobby"]).check(0, &[]);
     for language in ["C.UTF-8", "ja_JP.UTF-8"] {
         for (args, hint) in [
-            (&["bookmark", "list"][..], "bookmark add TOPIC ID"),
+            (&["bookmark", "list"][..], "bookmark TOPIC ID"),
             (&["read", "nowhere"], "topic join nowhere"),
+            (&["dm", "ken"], "talk PERSON"),
             (&["identity", "import"], "identity import -"),
         ] {
             let said = |flags: &[&str]| {
-                let mut command = home.kukuri(&[args, flags].concat());
+                let mut command = home.kukuri(&[flags, args].concat());
                 let said = run(command.env("LANG", language), "");
                 said.out + &said.err
             };
@@ -199,6 +200,39 @@ fn hints_repeat_the_profile_of_the_command_line_in_both_languages() {
             assert!(without.contains(&format!("kukuri {hint}")), "{without}");
         }
     }
+}
+
+#[test]
+fn hints_name_the_topic_and_the_key_of_the_command() {
+    let home = Home::new();
+    for topic in ["lab", "shed"] {
+        says(&home, &["topic", "join", topic]).check(0, &[]);
+    }
+    says(&home, &["kv", "get", "lab", "nothing"]).check(8, &["kukuri kv list lab\n"]);
+    let put = ["kv", "put", "lab", "a b", "1", "--wait", "0"];
+    says(&home, &put).check(0, &[]);
+    let again = says(&home, &[&put[..], &["--if-revision", "none"]].concat());
+    again.check(9, &["kukuri kv get lab \"a b\"\n"]);
+    let shell = &mut home.kukuri(&["shell", "lab"]);
+    run(shell, "use shed\nget nothing\n").check(8, &["kukuri kv list shed\n"]);
+}
+
+#[test]
+fn a_guessed_command_leads_to_the_real_one() {
+    let home = Home::new();
+    for (line, hint) in [
+        ("invite family", "kukuri topic invite TOPIC"),
+        ("dm ken hello", "kukuri talk PERSON"),
+        ("reply lobby last hi", "--reply-to ID"),
+        ("ban ken", "kukuri mute PERSON"),
+        ("--json send lobby hi", "kukuri post TOPIC TEXT\""),
+        ("accept", "kukuri topic accept, kukuri device accept"),
+        ("statsu", "'status'"),
+        ("config put", "unrecognized subcommand 'put'"),
+    ] {
+        says(&home, &Vec::from_iter(line.split(' '))).check(2, &[hint]);
+    }
+    assert!(!home.path().join("kukuri.db").exists());
 }
 
 #[test]

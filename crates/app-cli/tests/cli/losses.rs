@@ -280,7 +280,9 @@ fn one_command_begins_a_talk_anew_that_is_newer_than_the_backup() {
     with_backup(&ken, &["restore", "--lost", "all"], &laptop);
     let _ken = up(&ken);
     until("her talk is over", || {
-        ok(&oma, &["topic", "list"]).out.contains("talk is over")
+        ok(&oma, &["topic", "list"])
+            .out
+            .contains("direct message is over")
     });
     until("he finds her old request", || is_asked(&ken));
     says(&ken, &["talk", "mika"]).check(0, &["begins a new direct message"]);

@@ -292,8 +292,8 @@ fn a_ticket_is_never_an_argument_and_says_what_is_wrong_with_it() {
     accept(&["--yes", "-"], "hello").check(9, &["an invite begins with"]);
     accept(&["--yes", "-"], "kukuri1abcdef").check(9, &["damaged or incomplete"]);
     accept(&["--yes", "no-such-file"], "").check(2, &["no-such-file"]);
-    let public = run(&mut home.kukuri(&["topic", "create", "lobby"]), "");
-    public.check(2, &["--private"]);
+    let created = run(&mut home.kukuri(&["topic", "create", "lobby"]), "");
+    assert!(created.out.contains("is a private topic"), "{created:#?}");
 }
 
 #[test]

@@ -264,7 +264,9 @@ fn after_one_has_left_the_other_accepts_a_new_talk_and_keeps_the_old_one() {
     says(&ken, &["post", "@aoi", "old words"]).check(0, &[]);
     says(&aoi, &["topic", "leave", "@ken"]).check(0, &[]);
     until("ken sees that it is over", || {
-        says(&ken, &["topic", "list"]).out.contains("talk is over")
+        says(&ken, &["topic", "list"])
+            .out
+            .contains("direct message is over")
     });
 
     let asked = json_of(&aoi, &["talk", "ken"]);

@@ -84,11 +84,17 @@ impl TopicHandle {
                 Validity::KeepsUp | Validity::IfUnchanged => true,
             };
             let last = agreement.last;
+            let author = self.audience.author_of(peer);
             if holds && is_in && summary.dated_ahead == 0 {
                 let since = agreement.since;
-                in_step.push(InStepView { peer, since, last });
+                in_step.push(InStepView {
+                    peer,
+                    author,
+                    since,
+                    last,
+                });
             } else {
-                out_of_step.push(OutOfStepView { peer, last });
+                out_of_step.push(OutOfStepView { peer, author, last });
             }
         }
         Ok((in_step, out_of_step))

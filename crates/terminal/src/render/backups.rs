@@ -304,7 +304,7 @@ pub fn still_reading(devices: &[EarlierDeviceView]) -> String {
 }
 
 pub(super) fn named(topics: &[TopicName]) -> String {
-    let topics: Vec<String> = topics.iter().map(|topic| format!("#{topic}")).collect();
+    let topics: Vec<String> = topics.iter().map(text::with_sign).collect();
     topics.join(", ")
 }
 

@@ -329,7 +329,7 @@ fn checklist_line(line: &ChecklistLine) -> String {
         LineState::Partly => '~',
         LineState::Done => 'x',
     };
-    let mut step = format!("[{mark}] #{}: {}", line.topic, cure(line));
+    let mut step = format!("[{mark}] {}: {}", text::with_sign(&line.topic), cure(line));
     if line.has_mailbox && line.state() != LineState::Done {
         step = say!(
             "{step}\n    This topic has a mailbox: until this line is done, a thief may read there without being online with anybody",

@@ -57,6 +57,9 @@ impl<Tz: TimeZone> Render<Tz> {
             .map_or_else(String::new, |date| date.to_string());
         let reaction = item.reaction.as_deref().map(text::one_line);
         let reaction = reaction.map_or_else(String::new, |sign| format!(": {sign}"));
-        self.dim(&format!("#{}  {day}  {what}{reaction}", item.topic))
+        self.dim(&format!(
+            "{}  {day}  {what}{reaction}",
+            text::with_sign(&item.topic)
+        ))
     }
 }

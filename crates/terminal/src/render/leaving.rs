@@ -4,7 +4,7 @@ use kukuri_application::views::{LeavePreview, LeftTopicView, NamedTopic, TopicVi
 use kukuri_domain::TopicName;
 
 use super::counted;
-use crate::{heard::Heard, language::say, quoting::column};
+use crate::{heard::Heard, language::say, quoting::column, text::with_sign};
 
 /// What a member hears before leaving a private topic.
 pub fn consequences(topic: &TopicView, preview: &LeavePreview) -> String {
@@ -74,8 +74,8 @@ pub fn losses(topic: &TopicName, preview: &LeavePreview) -> String {
     }
     if preview.has_owner_key {
         lines.push(say!(
-            "The owner key stays on this device. To keep it or pass it on: kukuri topic owner TOPIC --to FILE",
-            "所有者の鍵はこのデバイスに残ります。保管したり渡したりするには: kukuri topic owner トピック --to ファイル"
+            "The owner key stays on this device. To keep it or pass it on: kukuri topic owner TOPIC --output FILE",
+            "所有者の鍵はこのデバイスに残ります。保管したり渡したりするには: kukuri topic owner トピック --output ファイル"
         ));
     } else if preview.is_owner {
         lines.push(say!(
@@ -96,8 +96,8 @@ pub fn erasure(topic: &NamedTopic, posts: u64, has_owner_key: bool, heard: &Hear
     )];
     if has_owner_key {
         lines.push(say!(
-            "The owner key of #{topic} goes too. To keep it: kukuri topic owner id:{id} --to FILE",
-            "#{topic} の所有者の鍵も消えます。残すには: kukuri topic owner id:{id} --to ファイル",
+            "The owner key of #{topic} goes too. To keep it: kukuri topic owner id:{id} --output FILE",
+            "#{topic} の所有者の鍵も消えます。残すには: kukuri topic owner id:{id} --output ファイル",
             topic = topic.name,
             id = topic.id.short()
         ));
@@ -143,7 +143,7 @@ pub fn list(left: &[LeftTopicView]) -> String {
             );
             return format!("id:{}  {name}", topic.id.short());
         }
-        let named = format!("id:{}  #{name}", topic.id.short());
+        let named = format!("id:{}  {}", topic.id.short(), with_sign(&name));
         if topic.is_replaced {
             return say!(
                 "{topic}  (recreated; the new topic shows its messages)",

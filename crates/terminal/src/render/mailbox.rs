@@ -205,8 +205,8 @@ pub fn restored(topic: &TopicView) -> Option<String> {
     let urls = Vec::from_iter(own.map(|relay| relay.url.clone()));
     (!urls.is_empty()).then(|| {
         say!(
-            "#{name} keeps its mailbox on {servers}; to stop using it: kukuri topic mailbox {topic} --off",
-            "#{name} では、引き続き {servers} のメールボックスを使います。やめるには: kukuri topic mailbox {topic} --off",
+            "#{name} keeps its mailbox on {servers}; to stop using it: kukuri topic mailbox {topic} --undo",
+            "#{name} では、引き続き {servers} のメールボックスを使います。やめるには: kukuri topic mailbox {topic} --undo",
             name = column(&topic.name, topic.id),
             servers = hosts(&urls),
             topic = name_or_id(topic)
@@ -240,7 +240,7 @@ pub fn status(topics: &[TopicView], now: UnixMs) -> Vec<String> {
         let name = column(&topic.name, topic.id);
         let proposal = mailbox.proposal.iter().map(|open| question(topic, open));
         let of_topic = list_shortfalls(mailbox).into_iter().chain(proposal);
-        lines.extend(of_topic.map(|line| format!("#{name}: {line}")));
+        lines.extend(of_topic.map(|line| format!("{}: {line}", text::with_sign(&name))));
     }
     lines
 }

@@ -19,7 +19,7 @@ pub fn person(person: &PersonView, is_own: bool) -> String {
         }
         None => lines.push(say!("no description yet", "自己紹介はありません")),
     }
-    let topics = person.topics.iter().map(|topic| format!("#{topic}"));
+    let topics = person.topics.iter().map(text::with_sign);
     let topics: Vec<String> = topics.collect();
     lines.push(match (is_own, topics.is_empty()) {
         (true, _) => say!(

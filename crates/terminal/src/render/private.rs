@@ -248,8 +248,8 @@ impl<Tz: TimeZone> Render<Tz> {
             return Vec::new();
         }
         let mut advice = vec![say!(
-            "Without this device nobody can name admins. Keep the owner key in a file elsewhere: kukuri topic owner {topic} --to owner.key",
-            "このデバイスがないと、誰も管理者を決められません。所有者の鍵をファイルに移し、別の場所に置いてください: kukuri topic owner {topic} --to owner.key",
+            "Without this device nobody can name admins. Keep the owner key in a file elsewhere: kukuri topic owner {topic} --output owner.key",
+            "このデバイスがないと、誰も管理者を決められません。所有者の鍵をファイルに移し、別の場所に置いてください: kukuri topic owner {topic} --output owner.key",
             topic = argument(topic)
         )];
         if !is_backed_up {

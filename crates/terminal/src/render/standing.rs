@@ -7,11 +7,11 @@ use chrono::DateTime;
 use kukuri_application::{
     ports::StoreTrouble,
     views::{
-        InStepView, OtherCopyView, OutOfStepView, PeerView, StalledView, Standing, StatusView,
-        TopicView,
+        AuthorView, InStepView, OtherCopyView, OutOfStepView, PeerView, StalledView, Standing,
+        StatusView, TopicView,
     },
 };
-use kukuri_domain::{AuthorId, Epoch, UnixMs, peer::PeerSpec, topic::Visibility};
+use kukuri_domain::{AuthorId, Epoch, PeerId, UnixMs, peer::PeerSpec, topic::Visibility};
 use kukuri_node::{client::Posts, size::size_text};
 
 use super::{
@@ -79,14 +79,14 @@ pub fn up_intro(status: &StatusView) -> String {
         0 => {
             say!(
                 "you have joined no topic; join one from another terminal: kukuri topic join lobby",
-                "参加しているトピックはまだありません。別のデバイスから参加するには: kukuri topic join lobby"
+                "参加しているトピックはまだありません。別のターミナルから参加するには: kukuri topic join lobby"
             )
         }
         n => {
             let names: Vec<String> = status
                 .topics
                 .iter()
-                .map(|topic| format!("#{}", column(&topic.name, topic.id)))
+                .map(|topic| text::with_sign(column(&topic.name, topic.id)))
                 .collect();
             format!("{}: {}", counted::topics(n as u64), names.join(", "))
         }
@@ -154,14 +154,14 @@ pub fn node_status(status: &StatusView, peers: &[PeerView], now: UnixMs) -> Stri
     lines.push(String::new());
     lines.push(topics(&status.topics, now));
     for topic in &status.topics {
-        let name = column(&topic.name, topic.id);
-        lines.push(format!("#{name}: {}", kept(topic)));
-        lines.extend(stalled(topic, now).map(|stalled| format!("#{name}: {stalled}")));
-        lines.extend(dated_ahead(topic.dated_ahead).map(|line| format!("#{name}: {line}")));
+        let name = text::with_sign(column(&topic.name, topic.id));
+        lines.push(format!("{name}: {}", kept(topic)));
+        lines.extend(stalled(topic, now).map(|stalled| format!("{name}: {stalled}")));
+        lines.extend(dated_ahead(topic.dated_ahead).map(|line| format!("{name}: {line}")));
         let limits = super::limits::of_topic(topic).into_iter();
-        lines.extend(limits.map(|line| format!("#{name}: {line}")));
+        lines.extend(limits.map(|line| format!("{name}: {line}")));
         let members = compared_members(topic, peers, now).into_iter();
-        lines.extend(members.map(|line| format!("#{name}: {line}")));
+        lines.extend(members.map(|line| format!("{name}: {line}")));
     }
     lines.extend(super::mailbox::status(&status.topics, now));
     lines.join("\n")
@@ -594,11 +594,17 @@ pub(super) fn out_of_step(topic: &TopicView, peers: &[PeerView], now: UnixMs) ->
         say!(
             "{peer} was last in step {ago} ago, and may lack newer messages",
             "{peer} と同じ内容だったのは{ago}前までで、新しいメッセージは届いていないかもしれません",
-            peer = named(&member.peer.short(), peers),
+            peer = name_of(member.peer, member.author.as_ref(), peers),
             ago = duration(now.0.saturating_sub(member.last.0))
         )
     };
     topic.out_of_step.iter().map(line).collect()
+}
+
+/// The name of a member, also of one who is not connected; else the start of the device's id.
+fn name_of(peer: PeerId, author: Option<&AuthorView>, peers: &[PeerView]) -> String {
+    let name = author.and_then(|author| author.name.as_deref());
+    name.map_or_else(|| named(&peer.short(), peers), text::one_line)
 }
 
 /// With whom the topic is known to be complete.
@@ -607,7 +613,7 @@ pub(super) fn in_step(member: &InStepView, peers: &[PeerView], now: UnixMs) -> S
     say!(
         "in step with {peer} for {time}, seen {ago} ago",
         "{peer} と{time}前から同じ内容（{ago}前に確認）",
-        peer = named(&member.peer.short(), peers),
+        peer = name_of(member.peer, member.author.as_ref(), peers),
         time = ago(member.since),
         ago = ago(member.last)
     )

@@ -398,7 +398,10 @@ mod tests {
         };
         assert_eq!(talk_state(&talk(false)).as_deref(), Some("waits for ken"));
         assert_eq!(after_talk(&talk(false)), None);
-        assert_eq!(talk_state(&talk(true)).as_deref(), Some("talk is over"));
+        assert_eq!(
+            talk_state(&talk(true)).as_deref(),
+            Some("direct message is over")
+        );
         assert!(after_talk(&talk(true)).is_some_and(|line| line.ends_with("talk 7e7e7e7e")));
     }
 }

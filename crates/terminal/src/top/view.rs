@@ -307,7 +307,7 @@ impl Column {
     fn text(self, topic: &TopicFigures) -> String {
         match self {
             Column::Topic => {
-                let name = format!("#{}", text::one_line(&topic.name));
+                let name = text::with_sign(text::one_line(&topic.name));
                 text::shortened(&name, *NAME_COLUMNS.end())
             }
             Column::State if topic.is_stalled => say!("cannot store", "保存不可"),

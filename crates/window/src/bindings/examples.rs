@@ -436,10 +436,12 @@ fn topic(state: Option<ConnectionState>) -> TopicView {
         fingerprint: is_known.then(|| "ab".to_owned()),
         complete_with: is_known.then_some(1),
         out_of_step: Vec::from_iter(is_known.then_some(OutOfStepView {
+            author: None,
             peer: PeerId([3; 32]),
             last: UnixMs(1),
         })),
         in_step: vec![InStepView {
+            author: None,
             peer: PeerId([7; 32]),
             since: AT,
             last: AT,

@@ -92,7 +92,7 @@ pub(super) async fn switch_on(
     Ok(())
 }
 
-/// `kukuri backup --auto off`
+/// `kukuri backup --auto --undo`
 pub(super) async fn switch_off(place: &Place, console: Console) -> Result<(), Failure> {
     let backups = auto_backups(place);
     let switching = async |_: &Progress| backups.switch_off().await;

@@ -19,6 +19,7 @@ use kukuri_terminal::{
     heard::Heard,
     language::say,
     render,
+    text::with_sign,
 };
 use serde_json::json;
 
@@ -126,7 +127,7 @@ async fn find(client: &Client, meant: &TopicRef) -> Result<Target, Failure> {
         });
         let lines = left
             .iter()
-            .map(|left| format!("#{} id:{}", left.name, left.id));
+            .map(|left| format!("{} id:{}", with_sign(&left.name), left.id));
         return Err(lines.fold(failure, Failure::detail));
     }
     if let Some(LeftTopicView {

@@ -26,6 +26,7 @@ fn a_topic_says_since_when_it_is_complete_and_how_much_room_it_takes() {
     );
     let peer = kukuri_domain::PeerId([7; 32]);
     topic.in_step.push(InStepView {
+        author: None,
         peer,
         since: UnixMs(1),
         last: UnixMs(1),
@@ -58,6 +59,7 @@ fn only_recent_events_are_shown_against_the_ceiling() {
 fn a_topic_says_with_whom_it_is_complete() {
     let mut topic = topic();
     topic.in_step = vec![InStepView {
+        author: None,
         peer: PeerId([0x3f; 32]),
         since: UnixMs(NOW.0 - 240_000),
         last: UnixMs(NOW.0 - 12_000),
@@ -68,7 +70,11 @@ fn a_topic_says_with_whom_it_is_complete() {
         "in step with 3f3f3f3f for 4 min, seen 12 s ago"
     );
     let InStepView { peer, last, .. } = topic.in_step.remove(0);
-    topic.out_of_step = vec![OutOfStepView { peer, last }];
+    topic.out_of_step = vec![OutOfStepView {
+        peer,
+        author: None,
+        last,
+    }];
     assert!(!headline(&topic).contains("complete"));
     assert_eq!(
         out_of_step(&topic, &[], NOW),
