@@ -8,6 +8,7 @@ export const mediaEn = {
   playGif: "Play the GIF",
   noCodec: "This computer lacks the codec to play it here. Another app may have it.",
   noCodecInBrowser: "This browser cannot play this format. Another app may.",
+  onlySound: "Only the sound plays here.",
   voice: "Voice message",
   record: "Record a voice message",
   stop: "Stop recording",

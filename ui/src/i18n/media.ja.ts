@@ -10,6 +10,7 @@ export const mediaJa: typeof mediaEn = {
   playGif: "GIF を再生",
   noCodec: "再生に必要なコーデックがありません。ほかのアプリで開いてください。",
   noCodecInBrowser: "このブラウザーでは再生できない形式です。ほかのアプリで開いてください。",
+  onlySound: "ここでは音声だけを再生します。",
   voice: "ボイスメッセージ",
   record: "ボイスメッセージを録音",
   stop: "録音を停止",
