@@ -6,7 +6,8 @@ export type Block =
   | { kind: "list"; isNumbered: boolean; start: number; items: string[] };
 
 const FENCE = /^```/;
-const QUOTE = /^> ?(.*)$/;
+/** Without its space the sign may begin a face: `>_<`. */
+const QUOTE = /^>(?: |$)(.*)$/;
 const BULLET = /^[-*•] +(\S.*)$/;
 const NUMBER = /^(\d{1,3})[.)] +(\S.*)$/;
 

@@ -79,5 +79,6 @@ export function linkTo(topic: Pick<TopicView, "id" | "name" | "founder">, post?:
   return post === undefined ? link : `${link}/${bech32("note", bytesOf(post))}`;
 }
 
-/** Whether a text is meant as a link to a topic, and not to an invite. Only Rust reads it. */
-export const isTopicLink = (text: string): boolean => /^\s*<?kukuri:(?!kukuri)\S/i.test(text);
+/** Whether a text is meant as a link to a topic, or has one in a sentence. Only Rust reads it. */
+export const isTopicLink = (text: string): boolean =>
+  /^\s*<?kukuri:(?!kukuri)\S|kukuri:topic\//i.test(text);

@@ -91,7 +91,7 @@ describe("a link without markup", () => {
 describe("emphasis", () => {
   it("begins only outside a word, also right after a refused sign", () => {
     expect(parts("2*3* a_b_ é_c_")).toEqual([{ kind: "text", text: "2*3* a_b_ é_c_" }]);
-    expect(parts("a*b,*,c*").at(-1)).toMatchObject({ kind: "em", text: ",c" });
+    expect(parts("a*b,*#c*").at(-1)).toMatchObject({ kind: "em", text: "#c" });
   });
 });
 

@@ -1,6 +1,7 @@
 // Cuts a line of a post into plain text, emphasis, code, addresses and mentions. Pure. Everything
 // stays text: an address is shown and never loaded, and nothing is markup but these signs.
 import { blocksOf, type Block } from "./blocks";
+import { folded } from "./folded";
 import { cleanText } from "./names";
 import { phoneNumbersIn } from "./phone";
 
@@ -14,11 +15,18 @@ export type Segment =
 /** Letters between two signs of emphasis, at most: each sign is looked for its partner. */
 const SPAN_MAX = 500;
 
-const CODE = "`([^`\\n]+)`";
-const IN_ADDRESS = '[^\\s<>"`、。，．（）「」『』【】]';
-const ADDRESS = `\\b((?:https?|ftp|wss?):\\/\\/${IN_ADDRESS}+)`;
+/** The backtick of a face such as (´・ω・`) begins no code. */
+const CODE = "`(?!\\**[)）])([^`´\\n]+)`";
+/** Letters of Japanese, Chinese and Korean, which follow an address without a space. を is never in one. */
+const UNSPACED = "[\\p{sc=Han}\\p{sc=Hangul}ぁ-ゑん-ゖァ-ー]";
+const PARTICLE = "[がはにでのとへもだ]|から|より|って|など|こ[れち]";
+/** They belong to an address where they begin a part of it, as in /wiki/東京, but not as a particle. */
+const UNSPACED_PART = `(?:=|(?:_\\(|[/#_+])(?!${PARTICLE}))${UNSPACED}(?:${UNSPACED}|\\d)*`;
+/** Also ASCII without `"<>` and the backtick, and the letters of alphabets. */
+const IN_ADDRESS = `(?:${UNSPACED_PART}|[!#-;=?-_a-~–]|(?=[\\p{L}\\p{M}])[\\u00c0-\\u1fff])`;
+const ADDRESS = `\\b((?:https?|ftp|wss?):(?:\\/\\/|\\/(?=${UNSPACED_PART}))${IN_ADDRESS}+)`;
 /** The host has Latin letters only: Japanese follows it without a space, and laughs as "www". */
-const WWW = `\\b(www(?:\\.[a-z0-9-]{1,63}){1,8}\\.[a-z]{2,24}\\b(?::\\d{1,5})?(?:[/?#]${IN_ADDRESS}*)?)`;
+const WWW = `\\b(www(?:\\.[a-z0-9-]{1,63}){1,8}\\.[a-z]{2,24}\\b(?::\\d{1,5})?(?:(?=[/?#])${IN_ADDRESS}+)?)`;
 /** `[text](address)`, for web addresses only. An address may hold pairs of parentheses. */
 const LINK = `\\[([^\\[\\]\\n]{1,${String(SPAN_MAX)}})\\]\\((https?:\\/\\/(?:[^\\s()]|\\([^\\s()]*\\))+)\\)`;
 const TOPIC_LINK = "\\b(kukuri:topic\\/[a-z0-9%/-]*[a-z0-9])";
@@ -27,11 +35,13 @@ const HASHTAG =
   "([#＃](?=[\\p{N}_-]{0,63}\\p{L})[\\p{L}\\p{N}](?:[\\p{L}\\p{M}\\p{N}_-]{0,62}[\\p{L}\\p{M}\\p{N}])?)";
 const STRIKE = `~~(?=[^\\s~])([^\\n]{0,${String(SPAN_MAX)}}?[^\\s~])~~(?!~)`;
 const STRONG = `\\*\\*(?=[^\\s*])([^\\n]{0,${String(SPAN_MAX)}}?[^\\s*])\\*\\*(?!\\*)`;
-const EM = `\\*(?=[^\\s*])([^*\\n]{0,${String(SPAN_MAX)}}[^\\s*]|[^\\s*])\\*(?![A-Za-z0-9*])`;
-const UNDERLINED = `_(?=[^\\s_])([^_\\n]{0,${String(SPAN_MAX)}}[^\\s_]|[^\\s_])_(?![\\p{L}\\p{N}_])`;
+/** One sign is also an eye, a mouth or a cheek, as in (^_^). It begins emphasis only before a word. */
+const WORD_AHEAD = "(?=[@＠#＃\"'“‘「『[`~*_$]{0,3}[\\p{Lu}\\p{Ll}\\p{Lo}\\p{N}])";
+const EM = `\\*${WORD_AHEAD}(?=[^*])([^*\\n]{0,${String(SPAN_MAX)}}[^\\s*]|[^\\s*])\\*(?![A-Za-z0-9*])`;
+const UNDERLINED = `_${WORD_AHEAD}(?=[^_])([^_\\n]{0,${String(SPAN_MAX)}}[^\\s_]|[^\\s_])_(?![\\p{L}\\p{N}_])`;
 // What must not stand before a match. Safari before 16.4 fails on a look-behind.
-const BEFORE_EM = /[A-Za-z0-9*]$/;
-const BEFORE_UNDERLINED = /[\p{L}\p{N}_]$/u;
+const BEFORE_EM = /[A-Za-z0-9*(（\\]$/;
+const BEFORE_UNDERLINED = /[\p{L}\p{N}_(（\\]$/u;
 const BEFORE_WWW = /(?:@|\w[./-])$/;
 const BEFORE_HASHTAG = /[A-Za-z0-9&/#]$/;
 /** Most lines have none of these, and the pattern is slow to compile. */
@@ -103,7 +113,7 @@ function withoutEnd(address: string): string {
   for (; end > 0; end -= 1) {
     const last = address.charAt(end - 1);
     if (last === ")" && open < 0) open += 1;
-    else if (!/[.,;:!?'*_]/u.test(last)) break;
+    else if (!/[.,;:!?'*(–・]/u.test(last)) break;
   }
   return address.slice(0, end);
 }
@@ -123,41 +133,50 @@ function words(text: string, names: readonly string[], own: string | null): Segm
   });
 }
 
+const AT = /[@＠]/g;
+const IN_WORD = /\w/;
+
 function mentions(text: string, names: readonly string[], own: string | null): Segment[] {
   if (text === "") return [];
-  if (!text.includes("@")) return [{ kind: "text", text }];
+  if (text.search(AT) === -1) return [{ kind: "text", text }];
   const parts: Segment[] = [];
-  const longestFirst = [...new Set(own === null ? names : [own, ...names])]
+  const longestFirst = (own === null ? names : [own, ...names])
+    .map(folded)
     .filter((name) => name !== "")
     .sort((a, b) => b.length - a.length);
+  // A letter may be written as a base and two marks.
+  const reach = 3 * (longestFirst[0]?.length ?? 0) + 1;
   let plain = 0;
-  let at = text.indexOf("@");
-  while (at !== -1) {
-    const start = at;
-    const name = longestFirst.find((known) => isNamedAt(text, start + 1, known));
-    if (name !== undefined) {
-      if (start > plain) parts.push({ kind: "text", text: text.slice(plain, start) });
-      parts.push({ kind: name === own ? "own-mention" : "mention", text: `@${name}` });
-      plain = start + 1 + name.length;
-    }
-    at = text.indexOf("@", Math.max(start + 1, plain));
+  for (const { index: start } of text.matchAll(AT)) {
+    // Within a word it is that of a mail address.
+    if (start < plain || IN_WORD.test(text.charAt(start - 1))) continue;
+    const written = text.slice(start + 1, start + 1 + reach);
+    const rest = folded(written);
+    const name = longestFirst.find((known) => beginsWithName(rest, known));
+    if (name === undefined) continue;
+    let length = 1;
+    while (!folded(written.slice(0, length)).startsWith(name)) length += 1;
+    if (start > plain) parts.push({ kind: "text", text: text.slice(plain, start) });
+    plain = start + 1 + length;
+    const kind = name === folded(own ?? "") ? "own-mention" : "mention";
+    parts.push({ kind, text: text.slice(start, plain) });
   }
   if (plain < text.length) parts.push({ kind: "text", text: text.slice(plain) });
   return parts;
 }
 
 /** Whether the name stands there as a whole: "@Ann" is not a mention in "@Anna". */
-function isNamedAt(text: string, at: number, name: string): boolean {
-  if (!text.startsWith(name, at)) return false;
-  const next = text.slice(at + name.length, at + name.length + 1);
-  return !/[A-Za-z0-9_]/u.test(next) || !/[A-Za-z0-9_]$/u.test(name);
+function beginsWithName(text: string, name: string): boolean {
+  const goesOn = IN_WORD.test(name.slice(-1)) && IN_WORD.test(text.charAt(name.length));
+  return text.startsWith(name) && !goesOn;
 }
 
 /** Whether the text mentions this name. */
 export function isMentioned(text: string, own: string | null): boolean {
   const isOwn = (part: Segment): boolean =>
     part.kind === "own-mention" || ("parts" in part && part.parts.some(isOwn));
-  return own !== null && text.includes(`@${own}`) && segments(text, [], own).some(isOwn);
+  if (own === null || text.search(AT) === -1) return false;
+  return folded(text).includes(`@${folded(own)}`) && segments(text, [], own).some(isOwn);
 }
 
 /** A paragraph without its inline Markdown. A link becomes its text. */
