@@ -62,8 +62,9 @@ export function SearchView() {
             aria-label={t.searchPlaceholder}
             maxLength={256}
             onChange={(event) => {
-              search.setText(event.target.value);
+              search.setText(event.target.value, (event.nativeEvent as InputEvent).isComposing);
             }}
+            onCompositionEnd={(event) => search.setText(event.currentTarget.value)}
             onKeyDown={(event) => {
               if (isComposing(event.nativeEvent)) return;
               const chosen = search.found.find((one) => one.event.id === search.chosen);

@@ -24,7 +24,8 @@ type SearchStore = {
   chosen: string | null;
   /** Chooses the next result (1) or the one before (-1). */
   step: (by: 1 | -1) => void;
-  setText: (text: string) => void;
+  /** While an input method composes the text, it is too early to say that nothing was found. */
+  setText: (text: string, isComposing?: boolean) => void;
   setTopic: (topic: string | null) => void;
   choose: (id: string | null) => void;
   more: () => Promise<void>;
@@ -32,6 +33,7 @@ type SearchStore = {
 
 let timer: ReturnType<typeof setTimeout> | null = null;
 let turn = 0;
+let isUnfinished = false;
 
 export const useSearch = create<SearchStore>((set, get) => {
   const query = (before: number | null) => ({
@@ -53,8 +55,10 @@ export const useSearch = create<SearchStore>((set, get) => {
       if (own !== turn) return;
       const hasMore = found.length >= PAGE;
       const total = hasMore ? null : { count: found.length, isAll: true };
-      set({ found, hasMore, total, isAnswered: true, isSearching: false, error: null });
-      if (hasMore) await count(own, found);
+      const isAnswered = found.length > 0 || !isUnfinished;
+      set({ found, hasMore, total, isAnswered, isSearching: false, error: null });
+      // A first letter matches thousands of posts, which a phone's line must not carry for a number.
+      if (hasMore && !ipc.isBrowser()) await count(own, found);
     } catch (thrown) {
       if (own === turn) set({ isSearching: false, found: [], error: ipc.errorOf(thrown) });
     }
@@ -95,7 +99,8 @@ export const useSearch = create<SearchStore>((set, get) => {
     isSearching: false,
     error: null,
     chosen: null,
-    setText: (text) => {
+    setText: (text, isComposing = false) => {
+      isUnfinished = isComposing;
       set({ text, chosen: null });
       runSoon();
     },
