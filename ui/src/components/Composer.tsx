@@ -34,10 +34,10 @@ import { useLink } from "../stores/app/link";
 import { editMessages, placeShowing, useOutbox, type Message } from "../stores/writing/outbox";
 import { noteTyping } from "../stores/people/presence";
 import { openInvite } from "../stores/private/secrets";
-import { sendAgain, sendDraft, sendFile } from "../stores/writing/sending";
+import { sendAgain, sendDraft } from "../stores/writing/sending";
 import { useView } from "../stores/app/view";
 import { IconButton } from "./Button";
-import { Recorder, Tiles } from "./deferred";
+import { Recorder, Tiles, VoiceDraft } from "./deferred";
 import { EmojiPicker } from "./EmojiPicker";
 import { isComposing } from "./focus";
 import { typeInto } from "./insert";
@@ -108,6 +108,8 @@ export function Composer(props: ComposerProps) {
   if (recordsIn !== null && recordsIn !== key) setRecordsIn(null);
   // A page that came by plain HTTP has no microphone.
   const canRecord = props.isPrivate === true && "mediaDevices" in navigator;
+  const voice =
+    text === "" && files.length === 1 && files[0]?.extra?.playback?.waveform ? files[0] : null;
   const frame = useRef<HTMLDivElement>(null);
   /** The clipboard's text, between a paste and the change that it causes. */
   const pasted = useRef<string | null>(null);
@@ -154,6 +156,8 @@ export function Composer(props: ComposerProps) {
   const refocus = () => {
     if (!isTouch()) field.current?.focus();
   };
+  /** A voice message hides the field until the next frame. */
+  const refocusSoon = () => requestAnimationFrame(refocus);
   const submit = () => {
     refocus();
     const undecided = attachmentsOf(key).find(needsConsent);
@@ -320,7 +324,7 @@ export function Composer(props: ComposerProps) {
             </IconButton>
           </div>
         )}
-        {files.length > 0 ? (
+        {files.length > 0 && voice === null ? (
           <Tiles
             draft={key}
             files={files}
@@ -340,15 +344,15 @@ export function Composer(props: ComposerProps) {
         ) : null}
         {recordsIn === key ? (
           <Recorder
-            onEnd={(voice) => {
+            draft={key}
+            onEnd={() => {
               setRecordsIn(null);
-              // The field is hidden until then.
-              requestAnimationFrame(refocus);
-              if (voice === null) return;
-              sendFile(place, replyTo, voice.file, { playback: voice.playback });
-              props.onPosted?.();
+              refocusSoon();
             }}
+            onSend={submit}
           />
+        ) : voice !== null ? (
+          <VoiceDraft key={voice.id} file={voice} onEnd={refocusSoon} onSend={submit} />
         ) : null}
         {/* The text once more, unseen: as high as it is, so is the field. */}
         <div className="composer-text" data-text={`${text}\u200b`}>

@@ -8,3 +8,4 @@ export const loadComponents = load;
 export const PostSheet = deferred((components) => components.PostSheet);
 export const Recorder = deferred((components) => components.Recorder);
 export const Tiles = deferred((components) => components.Tiles);
+export const VoiceDraft = deferred((components) => components.VoiceDraft);

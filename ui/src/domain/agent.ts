@@ -39,3 +39,7 @@ export function agentOf(device: Device & Pick<Navigator, "language">): string {
 }
 
 export const isIos = (device: Device): boolean => systemOf(device)?.startsWith("iP") === true;
+
+/** The engine of the window on Linux, and of GNOME Web. */
+export const isWebKitGtk = (device: Device): boolean =>
+  systemOf(device) === "Linux" && nameIn(BROWSERS, device.userAgent) === "Safari";

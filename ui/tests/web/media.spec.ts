@@ -101,12 +101,93 @@ test("a GIF moves, a missing codec is named, and a public video is a download @l
   await expect(page.locator(".video, .composer-mic")).toHaveCount(0);
 });
 
+test("sound plays whatever its brand and its first time, also out of sight", async ({
+  page,
+  nodes,
+}) => {
+  const node = await openFamily(page, nodes);
+  for (const name of ["android.m4a", "uptime.webm"]) {
+    await node.json("post", "family", "--attach", pathOf(name), "--wait", "0");
+  }
+  const android = page.getByRole("group", { name: "android.m4a" });
+  await button(android, "Play").tap();
+  await expect.poll(() => timeOf(android.locator("audio"))).toBeGreaterThan(0);
+
+  const uptime = page.getByRole("group", { name: "uptime.webm" });
+  await button(uptime, "Play").tap();
+  await expect(uptime.locator(".sound-time")).toHaveText(/^0:0[12]$/);
+  const player = await uptime.locator("audio").elementHandle();
+  await player?.evaluate((it: HTMLAudioElement) => {
+    it.loop = true;
+    return it.play();
+  });
+  for (let n = 1; n <= 40; n += 1)
+    await node.request("post", { topic: "family", text: `line ${n}` });
+  await expect(page.getByText("line 40", { exact: true })).toBeInViewport();
+  await expect(android).toHaveCount(0);
+  expect(await player?.evaluate((it: HTMLAudioElement) => it.isConnected && !it.paused)).toBe(true);
+});
+
+test("a recording stays as a draft after Back, a reload and the end of the microphone", async ({
+  page,
+  nodes,
+}) => {
+  await page.addInitScript(() => {
+    const open = navigator.mediaDevices.getUserMedia.bind(navigator.mediaDevices);
+    navigator.mediaDevices.getUserMedia = async (wanted) => {
+      const stream = await open(wanted);
+      // Chromium's made-up microphone cannot be pulled out, and `stop` fires no event.
+      addEventListener("unplug", () => {
+        for (const track of stream.getTracks()) {
+          track.stop();
+          track.dispatchEvent(new Event("ended"));
+        }
+      });
+      return stream;
+    };
+  });
+  const node = await openFamily(page, nodes);
+  const recorder = page.locator(".recorder");
+  const record = async () => {
+    await button(page, "Record a voice message").tap();
+    await expect(recorder.getByRole("timer")).toHaveText(/0:0[2-9]/);
+  };
+  await record();
+  await page.locator(".back-button").tap();
+  await expect(recorder).toBeHidden();
+  await page.getByText("family", { exact: true }).first().tap();
+  await expect(button(recorder, "Play")).toBeVisible();
+  await page.reload();
+  await button(recorder, "Play").tap();
+  await expect.poll(() => timeOf(recorder.locator("audio"))).toBeGreaterThan(0);
+  await button(recorder, "Discard").tap();
+
+  await record();
+  await page.evaluate(() => dispatchEvent(new Event("unplug")));
+  await expect(button(recorder, "Play")).toBeVisible();
+  await button(recorder, "Send").tap();
+  await expect(page.locator("main article .sound")).toHaveCount(1);
+
+  await record();
+  await button(recorder, "Send").tap();
+  await expect(page.locator("main article .sound")).toHaveCount(2);
+  await expect(composer(page)).toBeVisible();
+  expect(await filesIn(node)).toMatchObject([{ kind: "audio" }, { kind: "audio" }]);
+});
+
+const WEBKIT_GTK = "Mozilla/5.0 (X11; Linux x86_64) AppleWebKit/605.1.15 Safari/605.1.15";
+
 for (const { title, type } of [
   { title: "a voice message is recorded, heard and sent @both", type: "audio/webm" },
-  { title: "an engine without a recorder sends WAV @long", type: "audio/x-wav" },
+  { title: "WebKitGTK sends WAV @long", type: "audio/x-wav" },
 ]) {
   test(title, async ({ page, nodes }) => {
-    if (type !== "audio/webm") await page.addInitScript("delete window.MediaRecorder");
+    if (type !== "audio/webm") {
+      await page.addInitScript(
+        (value) => Object.defineProperty(navigator, "userAgent", { value }),
+        WEBKIT_GTK,
+      );
+    }
     const node = await openFamily(page, nodes);
     const recorder = page.locator(".recorder");
     await button(page, "Record a voice message").tap();

@@ -1,42 +1,52 @@
-// Takes the place of the composer's field while a voice message is recorded, listened to, and sent or discarded.
-import { useEffect, useRef, useState } from "react";
+// Takes the place of the composer's field while a voice message is recorded, and while it is the draft.
+// However a recording ends, it becomes the draft's file: only the bin discards it.
+import { useEffect, useRef, useState, type ReactNode } from "react";
 import { ArrowUp, Square, Trash2 } from "lucide-react";
 import { BARS, clockOf, waveformOf } from "../../domain/sound";
 import { useText } from "../../i18n";
 import { isTouch } from "../../stores/app/device";
 import { useToasts } from "../../stores/app/toasts";
+import { attachFiles, removeAttachment, type Attachment } from "../../stores/files/attachments";
+import { held } from "../../stores/files/held";
 import { IconButton } from "../Button";
 import { pauseOthers } from "./usePlayable";
-import { record, type Recording, type Voice } from "./recording";
+import { record, type Recording } from "./recording";
 import { Bars, SoundControls } from "./Sound";
 
 /** Then the recording stops, and waits to be sent. */
 const LENGTH_MS_MAX = 5 * 60_000;
 
-/** Ends with the message to send, or with null. */
-export function Recorder({ onEnd }: { onEnd: (voice: Voice | null) => void }) {
+type RecorderProps = { draft: string; onEnd: () => void; onSend: () => void };
+
+export function Recorder({ draft, onEnd, onSend }: RecorderProps) {
   const t = useText().media;
   const [live, setLive] = useState({ levels: [] as number[], ms: 0 });
-  const [taken, setTaken] = useState<{ voice: Voice; address: string } | null>(null);
+  /** Null before the microphone is open, and once the recording is ending. */
   const recording = useRef<Recording | null>(null);
-  const end = useRef(onEnd);
-  end.current = onEnd;
 
-  const stop = async () => {
-    const voice = await recording.current?.stop();
-    if (voice !== undefined) setTaken({ voice, address: URL.createObjectURL(voice.file) });
+  /** Moves the recording into the draft. Returns whether there was one. */
+  const keep = async (): Promise<boolean> => {
+    const running = recording.current;
+    recording.current = null;
+    const voice = await running?.stop();
+    if (voice != null) attachFiles(draft, [voice.file], { playback: voice.playback });
+    if (running !== null) onEnd();
+    return voice != null;
   };
+  const latest = useRef({ keep, onEnd });
+  latest.current = { keep, onEnd };
   useEffect(() => {
     let isOpen = true;
+    const stop = () => void latest.current.keep();
     pauseOthers(null);
-    const started = record((levels, ms) => {
+    const onProgress = (levels: readonly number[], ms: number) => {
       setLive({
         levels: [...Array<number>(BARS).fill(0), ...levels.slice(-BARS)].slice(-BARS),
         ms,
       });
-      if (ms >= LENGTH_MS_MAX) void stop();
-    });
-    started.then(
+      if (ms >= LENGTH_MS_MAX) stop();
+    };
+    record(onProgress, stop).then(
       (one) => {
         if (isOpen) recording.current = one;
         else void one.stop();
@@ -47,67 +57,110 @@ export function Recorder({ onEnd }: { onEnd: (voice: Voice | null) => void }) {
           kind: "error",
           text: ({ media }) => (isRefused ? media.microphoneRefused : media.noMicrophone),
         });
-        if (isOpen) end.current(null);
+        if (isOpen) latest.current.onEnd();
       },
     );
     return () => {
       isOpen = false;
-      void recording.current?.stop();
+      stop();
     };
   }, []);
-  useEffect(() => () => URL.revokeObjectURL(taken?.address ?? ""), [taken]);
 
-  const send = async () => {
-    const one = recording.current;
-    // A second tap must not send it again.
+  const discard = () => {
+    void recording.current?.stop();
     recording.current = null;
-    if (one !== null) onEnd(await one.stop());
+    onEnd();
   };
+  const isEmpty = live.ms === 0;
+  return (
+    <VoiceBar
+      isEmpty={isEmpty}
+      onDiscard={discard}
+      onSend={() => void keep().then((isKept) => isKept && onSend())}
+      // One key must not cost a long message.
+      onEscape={isEmpty ? discard : () => void keep()}
+    >
+      <div className="sound-controls">
+        <IconButton
+          className="sound-play recorder-stop"
+          label={t.stop}
+          disabled={isEmpty}
+          onClick={() => void keep()}
+        >
+          <Square size={14} fill="currentColor" />
+        </IconButton>
+        <Bars heights={waveformOf(live.levels)} played={1} />
+        <span className="sound-time" role="timer">
+          {clockOf(live.ms)}
+        </span>
+      </div>
+    </VoiceBar>
+  );
+}
+
+type VoiceDraftProps = { file: Attachment; onEnd: () => void; onSend: () => void };
+
+export function VoiceDraft({ file, onEnd, onSend }: VoiceDraftProps) {
+  const [address, setAddress] = useState<string | null>(null);
+  useEffect(() => {
+    const made = held<File>(file.id).then((bytes) => (bytes ? URL.createObjectURL(bytes) : null));
+    void made.then(setAddress);
+    return () => void made.then((url) => URL.revokeObjectURL(url ?? ""));
+  }, [file.id]);
+  const playback = file.extra?.playback;
+  return (
+    <VoiceBar
+      isEmpty={false}
+      onDiscard={() => {
+        removeAttachment(file);
+        onEnd();
+      }}
+      onSend={() => {
+        onSend();
+        onEnd();
+      }}
+    >
+      <SoundControls
+        address={address}
+        lengthMs={playback?.duration_ms ?? null}
+        waveform={playback?.waveform ?? null}
+      />
+    </VoiceBar>
+  );
+}
+
+type VoiceBarProps = {
+  isEmpty: boolean;
+  onDiscard: () => void;
+  onSend: () => void;
+  onEscape?: () => void;
+  children: ReactNode;
+};
+
+function VoiceBar({ isEmpty, onDiscard, onSend, onEscape, children }: VoiceBarProps) {
+  const t = useText().media;
   return (
     <div
       className="recorder"
       role="group"
       aria-label={t.voice}
       onKeyDown={(event) => {
-        if (event.key !== "Escape") return;
+        if (event.key !== "Escape" || onEscape === undefined) return;
         event.stopPropagation();
-        // One key must not cost a long message.
-        if (taken === null && live.ms > 0) void stop();
-        else onEnd(null);
+        onEscape();
       }}
     >
-      <IconButton label={t.discard} onClick={() => onEnd(null)}>
+      <IconButton label={t.discard} onClick={onDiscard}>
         <Trash2 size={18} strokeWidth={1.75} />
       </IconButton>
-      {taken === null ? (
-        <div className="sound-controls">
-          <IconButton
-            className="sound-play recorder-stop"
-            label={t.stop}
-            disabled={live.ms === 0}
-            onClick={() => void stop()}
-          >
-            <Square size={14} fill="currentColor" />
-          </IconButton>
-          <Bars heights={waveformOf(live.levels)} played={1} />
-          <span className="sound-time" role="timer">
-            {clockOf(live.ms)}
-          </span>
-        </div>
-      ) : (
-        <SoundControls
-          address={taken.address}
-          lengthMs={taken.voice.playback.duration_ms}
-          waveform={taken.voice.playback.waveform}
-        />
-      )}
+      {children}
       <IconButton
         className="recorder-send"
         label={t.send}
         autoFocus={!isTouch()}
-        aria-disabled={live.ms === 0}
+        aria-disabled={isEmpty}
         onClick={() => {
-          if (live.ms > 0) void send();
+          if (!isEmpty) onSend();
         }}
       >
         <ArrowUp size={18} strokeWidth={2} />

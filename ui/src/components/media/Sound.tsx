@@ -51,9 +51,12 @@ export function SoundControls({ address, lengthMs, waveform, loading }: SoundCon
   const [isFast, setFast] = useState(false);
   const [atMs, setAt] = useState(0);
   const [foundMs, setFound] = useState(0);
+  /** The first time in the file. In earlier recordings of WebKitGTK it is the machine's uptime. */
+  const [firstMs, setFirst] = useState<number | null>(null);
+  const offsetMs = firstMs ?? 0;
   if (address === null && isPlaying) setPlaying(false);
   // A recording may not tell its length before it has played to its end.
-  const totalMs = lengthMs ?? foundMs;
+  const totalMs = lengthMs ?? Math.max(0, foundMs - offsetMs);
   const isBusy = loading?.isBusy === true;
   const startsAtOnce = loading !== undefined && address !== null;
   useEffect(() => {
@@ -71,8 +74,11 @@ export function SoundControls({ address, lengthMs, waveform, loading }: SoundCon
         <audio
           ref={audio}
           src={address}
-          onLoadedMetadata={({ currentTarget }) => {
-            if (atMs > 0) currentTarget.currentTime = atMs / 1000;
+          onLoadedData={({ currentTarget }) => {
+            const { buffered } = currentTarget;
+            const first = firstMs ?? (buffered.length > 0 ? buffered.start(0) * 1000 : 0);
+            setFirst(first);
+            if (atMs > 0) currentTarget.currentTime = (first + atMs) / 1000;
             if (isFast) currentTarget.playbackRate = FAST;
           }}
           onDurationChange={({ currentTarget: { duration } }) => {
@@ -84,7 +90,7 @@ export function SoundControls({ address, lengthMs, waveform, loading }: SoundCon
           }}
           onPause={() => setPlaying(false)}
           onTimeUpdate={({ currentTarget: { ended, currentTime } }) =>
-            setAt(ended ? 0 : currentTime * 1000)
+            setAt(ended ? 0 : Math.max(0, currentTime * 1000 - offsetMs))
           }
           onEnded={() => setAt(0)}
           onError={loading?.onError}
@@ -109,7 +115,7 @@ export function SoundControls({ address, lengthMs, waveform, loading }: SoundCon
           onChange={({ target }) => {
             const ms = (target.valueAsNumber * totalMs) / 100;
             setAt(ms);
-            if (audio.current !== null) audio.current.currentTime = ms / 1000;
+            if (audio.current !== null) audio.current.currentTime = (offsetMs + ms) / 1000;
           }}
         />
       </span>

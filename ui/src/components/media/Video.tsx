@@ -13,7 +13,7 @@ import { pauseOthers, start, usePlayable } from "./usePlayable";
 export function Video({ topic, post, file }: { topic: string; post: PostView; file: FileView }) {
   const { media: t, files, between } = useText();
   const box = useRef<HTMLDivElement>(null);
-  const { address, isBusy, toggle, onError, onNoCodec, note } = usePlayable(topic, file, box);
+  const { address, isBusy, toggle, onError, onNoPicture, note } = usePlayable(topic, file, box);
   const poster = posterOf(post, file);
   const { width, height } = videoBoxOf(post, file);
   const label = cleanText(file.alt ?? file.name);
@@ -35,8 +35,8 @@ export function Video({ topic, post, file }: { topic: string; post: PostView; fi
             playsInline
             onPlay={({ target }) => pauseOthers(target)}
             onError={onError}
-            // An engine that knows only the codec of the sound reports no error.
-            onLoadedData={({ currentTarget }) => currentTarget.videoWidth === 0 && onNoCodec()}
+            // An engine reports no error if it knows only the codec of the sound, or there is only sound.
+            onLoadedData={({ currentTarget }) => currentTarget.videoWidth === 0 && onNoPicture()}
             // Seeking is no swipe, and the keys of the player are no shortcuts.
             onPointerDown={(event) => event.stopPropagation()}
             onKeyDown={(event) =>

@@ -1,4 +1,5 @@
 // Records the microphone: as Opus in WebM where the engine can, and else as WAV. Chromium and WebKit play both.
+import { isWebKitGtk } from "../../domain/agent";
 import { waveformOf, wavOf } from "../../domain/sound";
 import type { Playback } from "../../ipc/bindings";
 
@@ -10,20 +11,29 @@ const BLOCK_SAMPLES = 2048;
 export type Voice = { file: File; playback: Playback };
 
 export type Recording = {
-  /** Frees the microphone. Each call gives the same result. */
-  stop: () => Promise<Voice>;
+  /** Frees the microphone. Each call gives the same result, which is null if nothing was heard yet. */
+  stop: () => Promise<Voice | null>;
 };
 
-/** Reports the loudness of each block so far, and their length. Fails without a microphone. */
+/**
+ * Reports the loudness of each block so far, and their length. Calls `onCut` when the microphone ends by
+ * itself, as when a headset is pulled out. Fails without a microphone.
+ */
 export async function record(
   onProgress: (levels: readonly number[], ms: number) => void,
+  onCut: () => void,
 ): Promise<Recording> {
-  const hasOpus = "MediaRecorder" in window && MediaRecorder.isTypeSupported(OPUS.mimeType);
+  // The times in WebKitGTK's recordings begin at the machine's uptime.
+  const hasOpus =
+    !isWebKitGtk(navigator) &&
+    "MediaRecorder" in window &&
+    MediaRecorder.isTypeSupported(OPUS.mimeType);
   const stream = await navigator.mediaDevices.getUserMedia({ audio: true });
   const free = () => stream.getTracks().forEach((track) => track.stop());
   try {
     const context = new AudioContext(hasOpus ? {} : { sampleRate: WAV_RATE });
-    const [levels, blocks]: [number[], Float32Array[]] = [[], []];
+    const levels: number[] = [];
+    const blocks: Float32Array[] = [];
     const startedAt = performance.now();
     // A busy page misses blocks, and the engine's recorder does not.
     const length = () =>
@@ -47,20 +57,23 @@ export async function record(
       recorder?.addEventListener("dataavailable", ({ data }) => resolve(data));
     });
     recorder?.start();
+    recorder?.addEventListener("error", onCut);
+    for (const track of stream.getTracks()) track.addEventListener("ended", onCut);
 
-    const finish = async (): Promise<Voice> => {
+    const finish = async (): Promise<Voice | null> => {
       const playback = { duration_ms: length(), waveform: waveformOf(levels), poster: null };
       tap.onaudioprocess = null;
       source.disconnect();
-      recorder?.stop();
+      if (recorder?.state === "recording") recorder.stop();
       free();
       void context.close();
+      if (levels.length === 0) return null;
       const file = hasOpus
         ? new File([await encoded], "voice.webm", { type: "audio/webm" })
         : new File([wavOf(blocks, context.sampleRate)], "voice.wav", { type: "audio/wav" });
       return { file, playback };
     };
-    let voice: Promise<Voice> | undefined;
+    let voice: Promise<Voice | null> | undefined;
     return { stop: () => (voice ??= finish()) };
   } catch (thrown) {
     free();

@@ -29,7 +29,7 @@ export function usePlayable(topic: string, file: FileView, box: RefObject<Elemen
   const { availability, phase } = useFile(topic, file, box);
   const [isAsked, setAsked] = useState(false);
   const [address, setAddress] = useState<string | null>(null);
-  const [failure, setFailure] = useState<AppError | "codec" | null>(null);
+  const [failure, setFailure] = useState<AppError | "codec" | "picture" | null>(null);
   const fail = (why: AppError | "codec" | null) => {
     setAsked(false);
     setFailure(why);
@@ -116,13 +116,18 @@ export function usePlayable(topic: string, file: FileView, box: RefObject<Elemen
       // After a lost connection the next tap tries again.
       else fail(isCut || useLink.getState().isLost ? null : "codec");
     },
-    onNoCodec: () => fail("codec"),
+    /** The sound plays on. */
+    onNoPicture: () => setFailure("picture"),
     /** Why it does not play, or not yet. */
     note:
       failure !== null ? (
         <p className="media-note" role="alert">
           <span className="grow">
-            {failure === "codec" ? codec : said(failure.problem.words, language)}
+            {failure === "codec"
+              ? codec
+              : failure === "picture"
+                ? text.media.onlySound
+                : said(failure.problem.words, language)}
           </span>
           <Button size="small" onClick={() => void open()}>
             {t.open}

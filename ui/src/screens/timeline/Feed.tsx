@@ -28,6 +28,7 @@ import { showPostById } from "../../stores/posts/places";
 import { useTimeline, type Divider, type Timeline } from "../../stores/posts/timeline";
 import { postsOnScreen } from "./onScreen";
 import { Row, type RowProps } from "./Row";
+import { usePlayedRow } from "./usePlayedRow";
 import { useTopicName } from "../../stores/topics/topics";
 
 /** Posts before the edge of what is held at which more are read. */
@@ -159,7 +160,9 @@ export function Feed(props: FeedProps) {
       cancelAnimationFrame(frame);
     };
   }, []);
+  const rangeExtractor = usePlayedRow(scroller, indexOf);
   const virtualizer = useVirtualizer({
+    rangeExtractor,
     count: posts.length,
     getScrollElement: () => scroller.current,
     estimateSize: (index) => {

@@ -8,7 +8,6 @@ import type { AppError, PostView, FoundSecret, TopicId } from "../../ipc/binding
 import { fileGone, isUnreachable } from "../../ipc/browser/errors";
 import {
   addPlayback,
-  attachFiles,
   attachmentsOf,
   choiceOf,
   chooseTile,
@@ -69,20 +68,6 @@ export function sendDraft(place: Place, replyTo: string | null): boolean {
   clear(place);
   sendOutbox();
   return true;
-}
-
-/** Sends a file of the page's making as a message of its own. The draft keeps its text and its files. */
-export function sendFile(
-  place: Place,
-  replyTo: string | null,
-  file: File,
-  extra?: Attachment["extra"],
-) {
-  const { answers, setTarget } = useDrafts.getState();
-  const content = { text: "", replyTo: answers[draftKey(place)] ?? replyTo, allowed: "" };
-  addMessage({ ...place, ...content }, (key) => attachFiles(key, [file], extra));
-  setTarget(place, null);
-  sendOutbox();
 }
 
 export function sendAgain(messages: readonly Message[]): void {
