@@ -6,6 +6,8 @@
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
+use crate::catalogue::Words;
+
 /// The name of the variant that has the `kind` of this JSON object.
 pub(super) fn read_variant_name(json: &Value) -> Option<String> {
     let mut name = String::new();
@@ -20,6 +22,20 @@ pub(super) fn read_variant_name(json: &Value) -> Option<String> {
 /// Reads a field of a row. A missing field counts as `null`, and another form gives `None`.
 pub(super) fn read_field<T: DeserializeOwned>(json: &Value, name: &str) -> Option<T> {
     T::deserialize(&json[name]).ok()
+}
+
+/// Removes the `#` that a row puts before a topic, where that field is a direct message such as `@ken`.
+pub(super) fn without_hash(mut words: Words, fields: &[String]) -> Words {
+    for field in fields {
+        // A `TopicRef` brings its own `#`.
+        let name = field.strip_prefix('#').unwrap_or(field);
+        if name.starts_with('@') {
+            let signed = format!("#{name}");
+            words.en = words.en.replace(&signed, name);
+            words.ja = words.ja.replace(&signed, name);
+        }
+    }
+    words
 }
 
 /// Defines the enum of one table, and the words of its rows.
@@ -75,10 +91,13 @@ macro_rules! problems {
                 use $crate::catalogue::{Language::*, Words, problems::fields::Field as _};
                 // `format!` refuses a named argument that its text does not use.
                 match self {$(
-                    Self::$name { $($($field),*)? } => Words {
-                        en: format!($en $($(, $field = $field.text(English))*)?),
-                        ja: format!($ja $($(, $field = $field.text(Japanese))*)?),
-                    },
+                    Self::$name { $($($field),*)? } => {
+                        let words = Words {
+                            en: format!($en $($(, $field = $field.text(English))*)?),
+                            ja: format!($ja $($(, $field = $field.text(Japanese))*)?),
+                        };
+                        super::table::without_hash(words, &[$($($field.text(English)),*)?])
+                    }
                 )*}
             }
 
