@@ -68,4 +68,6 @@ fn a_member_who_has_stopped_is_in_step_until_the_next_post() {
     let explained = ok(&mika, &["explain", "family"]).out;
     assert!(explained.contains("was last in step"), "{explained}");
     assert!(!explained.contains("complete"), "{explained}");
+    let status = ok(&mika, &["status"]).out;
+    assert!(status.contains(": oma was last in step"), "{status}");
 }

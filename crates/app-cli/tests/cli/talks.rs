@@ -92,6 +92,21 @@ fn two_people_talk_and_a_third_sees_nothing_of_it() {
         "{listed}"
     );
     says(&aoi, &["topic", "invite", "@ken"]).check(9, &["for two people"]);
+    for line in [
+        "status",
+        "top --once",
+        "search there",
+        "profile ken",
+        "kv list @ken",
+        "thread @ken 3f3f3f3f",
+    ] {
+        let said = says(&aoi, &Vec::from_iter(line.split(' ')));
+        let said = said.out + &said.err;
+        assert!(
+            said.contains("@ken") && !said.contains("#@"),
+            "{line}: {said}"
+        );
+    }
 
     until("ken is asked", || list(&requests(&ken)).len() == 1);
     let request = &requests(&ken)[0];

@@ -216,7 +216,7 @@ async fn evening(mika: &Window, ken: &Window, at_ken: &KensDesktop<'_>) -> anyho
     mika.find_by_path(row).await?.click().await?;
     let talk = "//*[@role='menuitem' and starts-with(normalize-space(.), 'Message ')]";
     mika.find_by_path(talk).await?.click().await?;
-    let request = at_ken.notice("会話のリクエスト").await?;
+    let request = at_ken.notice("メッセージリクエスト").await?;
     ensure!(request.summary == "Mika", "{request:?}");
     at_ken.desktop.click(&request).await?;
     at_ken.is_shown(ken, true).await?;
