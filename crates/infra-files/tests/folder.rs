@@ -489,3 +489,29 @@ async fn netns_a_full_disk_refuses_every_write_and_heals() {
     }
     store.verify(fetched.file).await.expect("sound");
 }
+
+#[tokio::test]
+async fn the_type_of_a_real_file_comes_from_its_tracks() {
+    let fixture = Fixture::new();
+    let samples = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/fixtures");
+    for (name, playable) in [
+        // Its tracks stand behind the first 8 KiB.
+        ("android.m4a", Some("audio/mp4")),
+        ("tone.m4a", Some("audio/mp4")),
+        ("xavc.mp4", Some("video/mp4")),
+        ("film.3gp", Some("video/mp4")),
+        ("film.mov", Some("video/quicktime")),
+        ("gstreamer.webm", Some("audio/webm")),
+        ("film.webm", Some("video/webm")),
+        ("film.mkv", Some("video/x-matroska")),
+        ("film.ogv", Some("video/ogg")),
+        ("film.wmv", None),
+        ("card.avif", None),
+    ] {
+        let file = fixture
+            .peek(&samples.join(name), 0)
+            .await
+            .expect("a sample");
+        assert_eq!(file.media.playable(), playable, "{name}");
+    }
+}

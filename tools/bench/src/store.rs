@@ -38,7 +38,7 @@ const DUPLICATES_PER_EVENT_MIN: f64 = 20.0;
 /// How long the search index may take after the last event.
 const INDEX_LAG_MAX: Duration = Duration::from_secs(10);
 
-const SEARCH_MAX: Duration = Duration::from_millis(100);
+const SEARCH_MAX: Duration = Duration::from_millis(50);
 
 const START_MAX: Duration = Duration::from_secs(1);
 
@@ -332,6 +332,7 @@ fn queries(writers: &Writers) -> Vec<(&'static str, Vec<String>)> {
     vec![
         ("frequent words", words(&[0, 1, 2, 5])),
         ("rare words", words(&[5_000, 12_000, 19_000])),
+        ("starts of words", texts(&["k", "su", "dram", "ka lo"])),
         ("two words", vec![pair(0, 3), pair(1, 9_000), pair(40, 700)]),
         (
             "Japanese",
