@@ -189,9 +189,12 @@ pub enum Command {
     Read {
         #[arg(help = shared::topic())]
         topic: String,
-        #[arg(help = pick("How many of the newest messages to print", "新しいものから何件か"))]
-        #[arg(long, value_name = "N", default_value_t = 50, value_parser = clap::value_parser!(u32).range(1..=1000))]
-        limit: u32,
+        #[arg(help = pick(
+            "How many of the newest messages to print: by default 50, with --cursor or --exec 0",
+            "新しいものから何件表示するか。既定は 50、--cursor か --exec があれば 0",
+        ))]
+        #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(0..=1000))]
+        limit: Option<u32>,
         #[arg(help = pick(
             "Only messages before this one (its id or the first 8 digits, note1..., nevent1...) or \
              this time (RFC 3339)",
@@ -212,6 +215,12 @@ pub enum Command {
         ))]
         #[arg(long, short)]
         follow: bool,
+        /// For scripts that follow.
+        #[command(flatten)]
+        following: FollowArgs,
+        #[arg(help = pick("Do not mark the messages as read", "メッセージを既読にしない"))]
+        #[arg(long)]
+        keep_unread: bool,
         #[arg(help = pick(
             "With a founder: the plain topic, with newcomers and hidden people, as with --json",
             "創設者がいるとき、承認待ちの人や非表示の人も含む公開トピックそのものを表示する。--json の既定の動作",
@@ -694,13 +703,9 @@ pub struct PostArgs {
     ))]
     #[arg(long, requires = "attach")]
     pub with_location: bool,
-    #[arg(help = pick(
-        "Seconds to wait for a member to receive it, if no node is running: by default 10, with \
-         files 30",
-        "ノードが動いていないとき、受け取る相手を待つ秒数。既定は 10、ファイルがあれば 30",
-    ))]
-    #[arg(long, value_name = "SECS")]
-    pub wait: Option<u64>,
+    /// How long to wait for a member.
+    #[command(flatten)]
+    pub delivery: DeliveryArgs,
 }
 
 fn socket_address(text: &str) -> Result<SocketAddr, &'static str> {
@@ -763,6 +768,7 @@ const READ_EXAMPLES: AfterHelp = AfterHelp(&[
         "kukuri read lobby --author you",
         "kukuri read lobby --json",
         "kukuri read lobby --follow",
+        "kukuri read lobby --follow --cursor lobby.cursor --json",
     ]),
 ]);
 
@@ -1022,6 +1028,7 @@ mod devices;
 mod entries;
 mod erase;
 mod files;
+mod following;
 mod groups;
 mod guesses;
 mod help;
@@ -1046,6 +1053,7 @@ pub use erase::EraseArgs;
 pub use files::{
     AttachArgs, AttachOption, FILE_WAIT_SECS, FileCommand, FileGetArgs, PhotoArgs, WhichFiles,
 };
+pub use following::{DeliveryArgs, FollowArgs};
 pub use groups::grouped_command;
 pub use guesses::guess;
 pub use help::{help_text, in_users_language, wrong_usage_failure, wrong_usage_text};

@@ -14,6 +14,7 @@ pub mod doctor;
 pub mod entries;
 pub mod erase;
 pub mod files;
+mod following;
 pub mod forwarding;
 pub mod inbox;
 pub mod man;

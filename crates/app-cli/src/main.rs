@@ -195,6 +195,8 @@ async fn run(cli: Cli) -> Result<(), Failure> {
             before,
             author,
             follow,
+            following,
+            keep_unread,
             all,
             circle,
         } => {
@@ -204,7 +206,9 @@ async fn run(cli: Cli) -> Result<(), Failure> {
                 before: before.as_deref(),
                 author: author.as_deref(),
                 follow,
-                scope: if all || (args.json && !circle) {
+                following: &following,
+                keep_unread,
+                scope: if all || (args.json && !circle && following.exec.is_none()) {
                     Scope::Plain
                 } else {
                     Scope::Circle

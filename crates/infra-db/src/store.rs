@@ -98,6 +98,7 @@ mod tests {
             search::WAITING,
         ];
         let more = [
+            crate::arrivals::QUERIES,
             circles::QUERIES,
             files::QUERIES,
             files::records::QUERIES,

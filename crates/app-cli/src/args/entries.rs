@@ -11,6 +11,7 @@ use kukuri_domain::EventRef;
 use kukuri_terminal::language::pick;
 
 use super::{
+    DeliveryArgs, FollowArgs,
     after_help::{AfterHelp, Examples, Text},
     shared,
 };
@@ -29,13 +30,9 @@ pub enum KvCommand {
         /// What is stored, and when.
         #[command(flatten)]
         put: PutArgs,
-        #[arg(help = pick(
-            "Seconds to wait for a member to receive it, if no node is running: by default 10, \
-             with files 30",
-            "ノードが動いていないとき、受け取る相手を待つ秒数。既定は 10、ファイルがあれば 30",
-        ))]
-        #[arg(long, value_name = "SECS")]
-        wait: Option<u64>,
+        /// How long to wait for a member.
+        #[command(flatten)]
+        delivery: DeliveryArgs,
     },
     #[command(about = pick(
         "Print the value of a key, byte for byte",
@@ -81,6 +78,9 @@ pub enum KvCommand {
         /// What.
         #[command(flatten)]
         watch: WatchArgs,
+        /// For scripts.
+        #[command(flatten)]
+        following: FollowArgs,
     },
     #[command(about = pick(
         "List the writes to a key; the one that counts comes first",
@@ -222,7 +222,10 @@ pub struct WatchArgs {
     #[arg(help = pick("Only keys that begin with this text", "この文字で始まるキーだけ"))]
     #[arg(default_value = "", hide_default_value = true)]
     pub prefix: String,
-    #[arg(help = pick("Print the present values first", "はじめに今ある値を表示する"))]
+    #[arg(help = pick(
+        "Print the present values first; with --cursor, only at the first start",
+        "はじめに今ある値を表示する。--cursor があれば初回だけ",
+    ))]
     #[arg(long)]
     pub current: bool,
 }
@@ -428,7 +431,7 @@ const WATCH_EXAMPLES: AfterHelp = AfterHelp(&[
         "kukuri kv put lobby config/colour indigo",
         "kukuri kv watch lobby",
         "kukuri kv watch lobby config/ --current",
-        "kukuri kv watch lobby config/ --json",
+        "kukuri kv watch lobby config/ --cursor config.cursor --json",
     ]),
 ]);
 

@@ -41,14 +41,18 @@ use super::{
     sending::{self, Sending},
     sync, with_client, with_node,
 };
-use crate::args::{DeletionArgs, GetArgs, KvCommand, ProfileArgs, PutArgs};
+use crate::args::{DeletionArgs, DeliveryArgs, GetArgs, KvCommand, ProfileArgs, PutArgs};
 
 pub use value::{Write, no_value, write_of};
 
 /// Runs the command.
 pub async fn run(args: &ProfileArgs, command: KvCommand) -> Result<(), Failure> {
     match command {
-        KvCommand::Put { topic, put, wait } => self::put(args, &topic, &put, wait).await,
+        KvCommand::Put {
+            topic,
+            put,
+            delivery,
+        } => self::put(args, &topic, &put, delivery).await,
         KvCommand::Get { topic, get } => self::get(args, &topic, &get).await,
         KvCommand::List { topic, page } => {
             with_kv(args, &topic, async |kv| kv.list(page).await).await
@@ -62,8 +66,18 @@ pub async fn run(args: &ProfileArgs, command: KvCommand) -> Result<(), Failure> 
             topic,
             deletion,
             wait,
-        } => written(args, &topic, deletion_of(&deletion)?.into(), Some(wait)).await,
-        KvCommand::Watch { topic, watch } => watching::run(args, &topic, watch).await,
+        } => {
+            let delivery = DeliveryArgs {
+                wait: Some(wait),
+                require_receipt: false,
+            };
+            written(args, &topic, deletion_of(&deletion)?.into(), delivery).await
+        }
+        KvCommand::Watch {
+            topic,
+            watch,
+            following,
+        } => watching::run(args, &topic, watch, &following).await,
         KvCommand::History { topic, history } => {
             with_kv(args, &topic, async |kv| kv.history(&history).await).await
         }
@@ -110,11 +124,11 @@ async fn put(
     args: &ProfileArgs,
     topic: &str,
     put: &PutArgs,
-    wait: Option<u64>,
+    delivery: DeliveryArgs,
 ) -> Result<(), Failure> {
     // What is wrong with the topic is said before anybody is asked for a value.
     topic.parse::<TopicRef>()?;
-    written(args, topic, write_of(args, put).await?, wait).await
+    written(args, topic, write_of(args, put).await?, delivery).await
 }
 
 /// Makes one write and says what became of it.
@@ -122,14 +136,14 @@ async fn written(
     args: &ProfileArgs,
     topic: &str,
     write: Write,
-    wait: Option<u64>,
+    delivery: DeliveryArgs,
 ) -> Result<(), Failure> {
     let topic: TopicRef = topic.parse()?;
     with_node(args, async |access, console| {
         let kv = KvTopic::open(access.client(), console, &topic).await?;
         kv.check_location(&write, has_terminal()).await?;
         let began = Instant::now();
-        let wait = sending::wait_of(wait, write.file.is_some());
+        let wait = sending::wait_of(delivery.wait, write.file.is_some());
         let mut waited = Duration::ZERO;
         if is_conditional(&write.entry)
             && !sync::before_write(kv.client, console, &topic, wait).await?
@@ -138,6 +152,9 @@ async fn written(
             waited = began.elapsed();
         }
         let mut sending = Sending::begin(access, &topic, wait).await?;
+        if delivery.require_receipt {
+            sending.require_receipt(wait);
+        }
         sending.count_waited(waited);
         let mut entry = kv.write(write).await?;
         if sending.follow_entry(console, &mut entry).await != entry.revision
@@ -153,7 +170,8 @@ async fn written(
             entry.file.as_ref().map(|file| file.id),
         )
         .await;
-        kv.warn_of_alike(&entry).await
+        kv.warn_of_alike(&entry).await?;
+        sending.check_receipt(entry.state, entry.file.as_deref())
     })
     .await
 }

@@ -39,7 +39,7 @@ pub async fn post(args: &ProfileArgs, options: &PostArgs) -> Result<(), Failure>
     }
     let reply_to = options.reply_to.as_deref().map(post_ref).transpose()?;
     let mut files = attaching::forms_of(&options.attach, options.with_location)?;
-    let wait = sending::wait_of(options.wait, !files.is_empty());
+    let wait = sending::wait_of(options.delivery.wait, !files.is_empty());
     let text = match options.text.as_deref() {
         None if !files.is_empty() => String::new(),
         text => text_given(args, text)?,
@@ -49,7 +49,10 @@ pub async fn post(args: &ProfileArgs, options: &PostArgs) -> Result<(), Failure>
         if let Some(request) = client.request_named(&topic).await? {
             client.accept_request(request.id, None).await?;
         }
-        let sending = Sending::begin(access, &topic, wait).await?;
+        let mut sending = Sending::begin(access, &topic, wait).await?;
+        if options.delivery.require_receipt {
+            sending.require_receipt(wait);
+        }
         let reply_to = match reply_to {
             Some(answered) => Some(answered.found(client, &topic, None).await?.event.id()),
             None => None,

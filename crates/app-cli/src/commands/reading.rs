@@ -1,9 +1,9 @@
 //! `kukuri read`, `kukuri search`
 
-use std::collections::HashSet;
+mod follow;
 
 use chrono::Local;
-use kukuri_application::views::{CommunityView, FirstLine, NodeEvent, PostView, TopicEvent};
+use kukuri_application::views::{CommunityView, FirstLine, PostView};
 use kukuri_domain::{EventId, EventRef, TopicName, TopicRef, UnixMs, words};
 use kukuri_node::{
     Client, Code, Failure,
@@ -14,14 +14,17 @@ use kukuri_terminal::{
     first_lines::FirstLines,
     language::say,
     mailbox,
-    references::{author_of, learn, with_quote},
+    references::{author_of, learn},
     render::{self, Render, Rest},
 };
 use kukuri_wiring::Need;
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::with_client;
-use crate::args::ProfileArgs;
+use crate::args::{FollowArgs, ProfileArgs};
+
+/// Posts that are printed unless the user says otherwise.
+const LIMIT_DEFAULT: u32 = 50;
 
 /// What `kukuri read` was asked for.
 #[derive(Debug)]
@@ -29,59 +32,84 @@ pub struct ReadOptions<'a> {
     /// In which topic.
     pub topic: &'a str,
     /// How many.
-    pub limit: u32,
+    pub limit: Option<u32>,
     /// Before which post or time.
     pub before: Option<&'a str>,
     /// Of whom.
     pub author: Option<&'a str>,
     /// Whether to go on.
     pub follow: bool,
+    /// From where to go on, and who gets the posts.
+    pub following: &'a FollowArgs,
+    /// Whether the posts stay unread.
+    pub keep_unread: bool,
     /// Whose posts, if the topic has a founder.
     pub scope: Scope,
 }
 
+impl ReadOptions<'_> {
+    /// The query as far as it needs no client.
+    fn parse(&self) -> Result<(ReadQuery, Option<Position>), Failure> {
+        if self.following.is_given() && !self.follow {
+            let message = words!(
+                "--cursor and --exec need --follow",
+                "--cursor と --exec には --follow が必要です"
+            );
+            return Err(Failure::new(Code::Usage, message));
+        }
+        let limit = match self.limit {
+            Some(1..) if self.following.cursor.is_some() => {
+                let message = words!(
+                    "--cursor begins with the next new message, so it takes no --limit",
+                    "--cursor は次に届くメッセージから始まるので、--limit は指定できません"
+                );
+                return Err(Failure::new(Code::Usage, message));
+            }
+            Some(limit) => limit,
+            None if self.following.is_given() => 0,
+            None => LIMIT_DEFAULT,
+        };
+        let query = ReadQuery::newest(self.topic.parse::<TopicRef>()?, limit);
+        Ok((query, self.before.map(before).transpose()?))
+    }
+
+    /// Adds the author and the position to the query.
+    async fn resolve(
+        &self,
+        client: &Client,
+        query: &mut ReadQuery,
+        before: Option<Position>,
+    ) -> Result<(), Failure> {
+        if let Some(who) = self.author {
+            query.author = Some(author_of(client, who).await?.pubkey);
+        }
+        if let Some(before) = before {
+            query.before = Some(before.found(client, &query.topic).await?);
+        }
+        Ok(())
+    }
+}
+
 /// `kukuri read`
 pub async fn read(args: &ProfileArgs, options: ReadOptions<'_>) -> Result<(), Failure> {
-    let mut query = ReadQuery {
-        topic: options.topic.parse()?,
-        limit: options.limit,
-        before: None,
-        author: None,
-        roots: false,
-    };
-    let before = options.before.map(before).transpose()?;
-    let need = if options.follow {
-        Need::LastingNode
-    } else {
-        Need::Read
-    };
-    with_client(args, need, async |access, console| {
-        if let Some(node) = access.own_node() {
-            node.join_noted_topics().await?;
-        }
+    if options.follow {
+        return Box::pin(follow::run(args, &options)).await;
+    }
+    let (mut query, before) = options.parse()?;
+    with_client(args, Need::Read, async |access, console| {
         let client = &access.client().in_scope(options.scope);
         if !console.is_json
-            && !options.follow
             && let Some(request) = client.request_named(&query.topic).await?
         {
             let render = console.render(client.author());
             return console.text(&render.requests(&[request], true).concat());
         }
-        if let Some(who) = options.author {
-            query.author = Some(author_of(client, who).await?.pubkey);
+        options.resolve(client, &mut query, before).await?;
+        let mut shown = print_unmarked(client, console, &query).await?;
+        if options.keep_unread {
+            return Ok(());
         }
-        query.before = match before {
-            None => None,
-            Some(before) => Some(before.found(client, &query.topic).await?),
-        };
-        if options.follow {
-            tokio::select! {
-                done = follow(client, console, &query) => done,
-                () = console.reader_gone() => Err(Failure::output_gone()),
-            }
-        } else {
-            print_page(client, console, &query).await
-        }
+        shown.mark_read(client, &query.topic).await
     })
     .await
 }
@@ -92,23 +120,48 @@ pub async fn print_page(
     console: Console,
     query: &ReadQuery,
 ) -> Result<(), Failure> {
-    let page = client.read(query).await?;
-    let shown = Shown::of(&page);
-    if console.is_json {
-        console.json(&page)?;
-    } else {
-        let mut render = console.render(client.author());
-        cut_long(console, &page.topic.name, &mut render);
-        show_begin(console, query, &page);
-        show_page(client, console, query, page, &mut render).await?;
-    }
+    let mut shown = print_unmarked(client, console, query).await?;
     shown.mark_read(client, &query.topic).await
 }
 
+async fn print_unmarked(
+    client: &Client,
+    console: Console,
+    query: &ReadQuery,
+) -> Result<Shown, Failure> {
+    let page = client.read(query).await?;
+    let mut shown = Shown::of(&page);
+    if console.is_json {
+        let mut document = json!({ "topic": page.topic });
+        document["posts"] = page.posts.iter().map(with_text).collect();
+        if !page.earlier.is_empty() {
+            document["earlier"] = page.earlier.iter().map(with_text).collect();
+        }
+        console.json(&document)?;
+    } else if query.limit > 0 {
+        let mut render = console.render(client.author());
+        cut_long(console, &page.topic.name, &mut render);
+        show_begin(console, query, &page);
+        shown.lines = show_page(client, console, query, page, &mut render).await?;
+    }
+    Ok(shown)
+}
+
+/// A post in JSON, with the text that a person sees now. A deleted one has none.
+fn with_text(post: &PostView) -> Value {
+    let mut form = json!(post);
+    if post.deleted_at.is_none() {
+        form["text"] = json!(post.text());
+    }
+    form
+}
+
 /// The posts of a page, for marking them as read once they are printed.
+#[derive(Default)]
 struct Shown {
     newest: Option<EventId>,
     ids: Vec<EventId>,
+    lines: FirstLines,
 }
 
 impl Shown {
@@ -118,14 +171,17 @@ impl Shown {
         Self {
             newest: page.posts.first().map(|post| post.event.id()),
             ids: ids.collect(),
+            lines: FirstLines::default(),
         }
     }
 
     /// Without a node nothing is written for reading alone.
-    async fn mark_read(self, client: &Client, topic: &TopicRef) -> Result<(), Failure> {
-        match self.newest {
+    async fn mark_read(&mut self, client: &Client, topic: &TopicRef) -> Result<(), Failure> {
+        self.lines.mark_seen(client, topic.clone()).await?;
+        match self.newest.take() {
             Some(newest) if client.has_node() => {
-                client.mark_seen(topic, newest, Some(self.ids)).await
+                let ids = self.ids.clone();
+                client.mark_seen(topic, newest, Some(ids)).await
             }
             _ => Ok(()),
         }
@@ -185,7 +241,6 @@ async fn show_page(
         console.remark(&render::newest_posts());
     }
     show_posts(client, console, &posts, &mut lines, render)?;
-    lines.mark_seen(client, query.topic.clone()).await?;
     if let Some(hold) = lines.take_hold(&page.topic) {
         console.remark(&render::hold(hold));
     }
@@ -254,91 +309,6 @@ fn show_waiting(console: Console, topic: &TopicName, community: &CommunityView) 
     for line in others.into_iter().chain(own) {
         console.remark(&line);
     }
-}
-
-/// The page, then what happens. In JSON every line is an object with a `type`.
-async fn follow(client: &Client, console: Console, query: &ReadQuery) -> Result<(), Failure> {
-    let topic = client.topic(&query.topic).await?.named();
-    let mut events = client.subscribe(&query.topic).await?;
-    let mut render = console.render(client.author());
-    cut_long(console, &topic.name, &mut render);
-    let page = client.read(query).await?;
-    let shown = Shown::of(&page);
-    // A post that came since the subscription is on the page, and comes as an event too.
-    let on_page = page.posts.iter().chain(&page.earlier);
-    let mut on_page: HashSet<EventId> = on_page.map(|post| post.event.id()).collect();
-    let is_talk = page.topic.talk.is_some();
-    let mut lines = FirstLines::default();
-    if console.is_json {
-        for post in page.earlier.iter().chain(page.posts.iter().rev()) {
-            let mut line = json!(post);
-            line["type"] = json!("post");
-            line["topic"] = json!(topic.name);
-            line["topic_id"] = json!(topic.id);
-            console.json(&line)?;
-        }
-    } else {
-        show_begin(console, query, &page);
-        lines = show_page(client, console, query, page, &mut render).await?;
-        shown.mark_read(client, &query.topic).await?;
-    }
-    let is_wanted = |post: &PostView| query.author.is_none_or(|by| by == post.author.pubkey);
-    while let Some(event) = events.next().await {
-        match event {
-            TopicEvent::Post { ref post, .. }
-                if !is_wanted(post) || on_page.contains(&post.event.id()) => {}
-            TopicEvent::File { .. } => {}
-            event if console.is_json => console.json(&NodeEvent::of(topic.clone(), event))?,
-            TopicEvent::Post { post, .. } if lines.has_printed(&post) => {}
-            TopicEvent::PostChanged { .. } if is_talk && query.author.is_none() => {
-                lines.update(&client.topic(&query.topic).await?);
-                let new = lines.take_before(None);
-                show_lines(client, console, &render, &new, &mut Some(client.now()))?;
-                lines.mark_seen(client, query.topic.clone()).await?;
-            }
-            TopicEvent::Post { post, .. } => {
-                if post.role.is_some() {
-                    on_page.insert(post.event.id());
-                }
-                let post = with_quote(client, &topic, post).await;
-                learn(client, &topic, [&post], &mut render).await?;
-                console.text(&render.post(&post, post.delivery, console.columns()))?;
-            }
-            // The posts of somebody who was welcomed come without an event each.
-            TopicEvent::Community => {
-                let mut posts = client.read(query).await?.posts;
-                posts.retain(|post| on_page.insert(post.event.id()));
-                learn(client, &topic, &posts, &mut render).await?;
-                for post in posts.iter().rev() {
-                    console.text(&render.post(post, post.delivery, console.columns()))?;
-                }
-            }
-            TopicEvent::Profile { author } => render.seen.name(&author),
-            TopicEvent::Resync => {
-                console.remark(&say!(
-                    "some messages were skipped because the output was too slow",
-                    "出力が追いつかず、一部のメッセージを飛ばしました"
-                ));
-            }
-            TopicEvent::TopicLeft => console.remark(&say!(
-                "you left #{topic}",
-                "#{topic} から退出しました",
-                topic = topic
-            )),
-            _ => {}
-        }
-    }
-    Err(Failure::new(
-        Code::Unexpected,
-        words!(
-            "kukuri has stopped following #{topic}",
-            "#{topic} の新着の表示が止まりました"
-        ),
-    )
-    .detail(say!(
-        "you left the topic, or the node stopped",
-        "トピックから退出したか、ノードが止まりました"
-    )))
 }
 
 /// `kukuri search`

@@ -1,7 +1,7 @@
 //! An own event on its way out of a one-shot command.
 //!
 //! Owns the wait for a member to receive it and for the mailbox, where the node was started for this command and
-//! ends with it. Must never wait on a node that goes on running.
+//! ends with it. Must never wait on a node that goes on running, unless the user requires a receipt.
 
 use std::{cell::Cell, time::Duration};
 
@@ -9,8 +9,8 @@ use kukuri_application::{
     ports::PostState,
     views::{EntryView, FileView, NamedTopic, PostView, Reach, TopicEvent, TopicView},
 };
-use kukuri_domain::{EntryKey, EventId, FileId, TopicRef};
-use kukuri_node::{Client, Failure, TopicEvents};
+use kukuri_domain::{EntryKey, EventId, FileId, TopicRef, words};
+use kukuri_node::{Client, Code, Failure, TopicEvents};
 use kukuri_terminal::{
     console::{Console, aside},
     delivery::{Delivery, in_the_mailbox, is_only_in_mailbox},
@@ -89,6 +89,8 @@ pub struct Sending<'a> {
     view: TopicView,
     /// The topic, if it is the user's notes.
     notes: Option<NamedTopic>,
+    /// Whether the command fails unless another device confirms the event.
+    requires_receipt: bool,
 }
 
 impl<'a> Sending<'a> {
@@ -127,7 +129,44 @@ impl<'a> Sending<'a> {
             mailbox_wait: mailbox::patience(wait),
             view,
             notes,
+            requires_receipt: false,
         })
+    }
+
+    /// Waits for a receipt also where a node goes on running, or a mailbox has the event.
+    pub fn require_receipt(&mut self, wait: Duration) {
+        self.wait = wait;
+        self.requires_receipt = true;
+    }
+
+    /// Checks that another device has the event and its files, if that is required.
+    ///
+    /// # Errors
+    /// [`Code::Network`] if none has said so.
+    pub fn check_receipt<'f>(
+        &self,
+        state: PostState,
+        files: impl IntoIterator<Item = &'f FileView>,
+    ) -> Result<(), Failure> {
+        let has_files = files.into_iter().all(|it| it.availability.held_by > 0);
+        if !self.requires_receipt || state.held_by > 0 && has_files {
+            return Ok(());
+        }
+        let message = if state.held_by > 0 {
+            words!(
+                "a member has received it, but nobody has fetched its files yet",
+                "メンバーには届きましたが、ファイルはまだ誰も取得していません"
+            )
+        } else {
+            words!(
+                "no member has confirmed it yet; it is stored, and will still be sent",
+                "受け取りを確認したメンバーはまだいません。保存済みで、あとで送られます"
+            )
+        };
+        Err(Failure::new(Code::Network, message).hint(
+            "do not send it again; keep a node running, or run kukuri sync later",
+            "送り直す必要はありません。ノードを動かしておくか、あとで kukuri sync を実行してください",
+        ))
     }
 
     /// Counts an earlier wait for a member against `--wait`.
@@ -171,6 +210,7 @@ impl<'a> Sending<'a> {
             }
             return (id.get(), read_delivery(*state).await);
         }
+        let is_mailbox_enough = !has_files && !self.requires_receipt;
         let talk = mailbox::unopened_talk(&self.view).map(|talk| talk.with.pubkey);
         let member = async {
             self.wait_for_holder(console, written, &id, state).await;
@@ -180,7 +220,7 @@ impl<'a> Sending<'a> {
             if let Some(person) = talk {
                 let is_ready = through_shared(client, console, person, within).await;
                 let view = client.topic(&topic).await.ok().and_then(|it| it.talk);
-                return is_ready && !has_files && view.is_some_and(|it| it.hold.is_none());
+                return is_ready && is_mailbox_enough && view.is_some_and(|it| it.hold.is_none());
             }
             let mailbox = mailbox::flush(client, &topic, within).await;
             let people = read_delivery(PostState::default()).await.people;
@@ -191,7 +231,7 @@ impl<'a> Sending<'a> {
             if let Some(mailbox) = mailbox.filter(|_| is_needed && !people.is_in_mailbox) {
                 console.remark(&render::mailbox::not_deposited(&mailbox));
             }
-            people.is_in_mailbox && !has_files
+            people.is_in_mailbox && is_mailbox_enough
         };
         Box::pin(mailbox::wait_for_both(member, deposit)).await;
         (id.get(), read_delivery(*state).await)
@@ -299,15 +339,16 @@ impl<'a> Sending<'a> {
     /// Waits until somebody holds a post, and says how far it has come.
     ///
     /// # Errors
-    /// [`Failure`] when the output is closed.
+    /// [`Failure`] when the output is closed, or a required receipt is missing.
     pub async fn finish_post(
         mut self,
         console: Console,
         mut post: PostView,
     ) -> Result<(), Failure> {
         self.follow_post(console, &mut post).await;
+        let confirmed = self.check_receipt(post.state, &post.files);
         if let Some(notes) = &self.notes {
-            return console.answer(&post, |post| match post.state.held_by {
+            let answered = console.answer(&post, |post| match post.state.held_by {
                 0 => say!("saved in {notes}", "{notes} に保存しました", notes = notes),
                 _ => say!(
                     "saved in {notes}; another device of yours has it",
@@ -315,12 +356,13 @@ impl<'a> Sending<'a> {
                     notes = notes
                 ),
             });
+            return answered.and(confirmed);
         }
         answer_posted(console, &post, self.has_mailbox())?;
         self.say_way_of_lines(console).await;
         let ids = post.files.iter().map(|file| file.id);
         warn_of_only_here(self.access, console, self.topic, ids).await;
-        Ok(())
+        confirmed
     }
 
     /// Says how a post travels in a talk that has not opened.

@@ -1,7 +1,7 @@
 //! `kukuri kv watch`
 //!
 //! Owns what is known of each key while it is watched. Must never print a write after a greater
-//! one of the same key, nor one twice; what was missed is read again.
+//! one of the same key that still counts, nor one twice; what was missed is read again. A cursor holds what is known.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -9,20 +9,20 @@ use std::{
 };
 
 use kukuri_application::views::{EntryView, NodeEvent, Outcome, TopicEvent};
-use kukuri_domain::{EntryKey, TopicRef, UnixMs, entry::EntryRank, words};
-use kukuri_node::{Code, Failure};
+use kukuri_domain::{AuthorId, EntryKey, EventId, Hlc, TopicRef, UnixMs, entry::EntryRank};
+use kukuri_node::{Failure, client::Scope};
 use kukuri_terminal::{
     language::say,
     render::{self, Render},
 };
-use kukuri_wiring::Need;
+use serde::{Deserialize, Serialize};
 use serde_json::json;
 use tokio::time::sleep;
 
 use super::KvTopic;
 use crate::{
-    args::{ProfileArgs, WatchArgs},
-    commands::with_client,
+    args::{FollowArgs, ProfileArgs, WatchArgs},
+    commands::following::{self, Outlet, Position},
 };
 
 /// Longest sleep until a time to live ends: the machine may sleep, and its clock be set.
@@ -37,60 +37,132 @@ const LOOK_AGAIN_MS: u64 = 100;
 const DEAD_MAX: usize = 10_000;
 
 /// `kukuri kv watch`
-pub(super) async fn run(args: &ProfileArgs, topic: &str, watch: WatchArgs) -> Result<(), Failure> {
+pub(super) async fn run(
+    args: &ProfileArgs,
+    topic: &str,
+    wanted: WatchArgs,
+    options: &FollowArgs,
+) -> Result<(), Failure> {
     let topic: TopicRef = topic.parse()?;
-    with_client(args, Need::LastingNode, async |access, console| {
-        if let Some(node) = access.own_node() {
-            node.join_noted_topics().await?;
-        }
-        let kv = KvTopic::open(access.client(), console, &topic).await?;
-        kv.watch(watch).await
-    })
+    let mut watch = Watch::new(wanted.prefix);
+    Box::pin(following::run(args, options, async |client, outlet| {
+        // Entries are those of the plain topic, also where it has a founder.
+        let client = client.in_scope(Scope::Plain);
+        let kv = KvTopic::open(&client, outlet.console, &topic).await?;
+        kv.follow(&mut watch, outlet, wanted.current).await
+    }))
     .await
 }
 
 impl KvTopic<'_> {
     /// Prints what changes until nothing more can come, or nobody reads it.
     pub async fn watch(&self, wanted: WatchArgs) -> Result<(), Failure> {
-        tokio::select! {
-            done = self.follow(wanted) => done,
+        let mut watch = Watch::new(wanted.prefix);
+        let mut outlet = Outlet::printing(self.console);
+        let ended = tokio::select! {
+            ended = self.follow(&mut watch, &mut outlet, wanted.current) => ended,
             () = self.console.reader_gone() => Err(Failure::output_gone()),
+        };
+        if self.client.is_lost() {
+            return Err(Failure::closed());
         }
+        ended
     }
 
-    async fn follow(&self, wanted: WatchArgs) -> Result<(), Failure> {
-        let mut watch = Watch::new(wanted.prefix);
-        let mut render = self.render(&[]).await;
-        self.catch_up(&mut watch, wanted.current.then_some(&mut render))
-            .await?;
-        let mut events = self.client.subscribe(&self.topic).await?;
-        // What was written between the first look and the subscription.
-        self.catch_up(&mut watch, Some(&mut render)).await?;
-        self.console.remark(&say!(
+    async fn follow(
+        &self,
+        watch: &mut Watch,
+        outlet: &mut Outlet<Known>,
+        tells_current: bool,
+    ) -> Result<(), Failure> {
+        let mut watcher = Watcher {
+            kv: self,
+            render: self.render(&[]).await,
+            watch,
+            outlet,
+        };
+        if let Some(handled) = watcher.outlet.finish_earlier().await? {
+            watcher.watch.put(handled);
+        }
+        if !watcher.watch.has_begun {
+            watcher.begin(tells_current).await?;
+        }
+        watcher.follow().await
+    }
+}
+
+/// A watch with its present node.
+struct Watcher<'a> {
+    kv: &'a KvTopic<'a>,
+    render: Render<chrono::Local>,
+    watch: &'a mut Watch,
+    outlet: &'a mut Outlet<Known>,
+}
+
+impl Watcher<'_> {
+    /// Takes what the last run knew, or else the present values.
+    async fn begin(&mut self, tells_current: bool) -> Result<(), Failure> {
+        let kv = self.kv;
+        let prefix = self.watch.prefix.clone();
+        let saved = self.outlet.load(&kv.topic)?;
+        let is_first = saved.is_none();
+        for known in saved.into_iter().flatten() {
+            if self.watch.is_wanted(&known.key) {
+                self.watch.put(known);
+            }
+        }
+        if is_first && !tells_current {
+            let take = async |page: Vec<EntryView>| {
+                page.iter().for_each(|it| self.watch.put(Known::of(it)));
+                Ok(())
+            };
+            kv.each_page(&prefix, take).await?;
+        }
+        self.save()?;
+        self.watch.has_begun = true;
+        if is_first && tells_current {
+            let tell = async |page: Vec<EntryView>| {
+                for entry in page {
+                    self.tell(entry).await?;
+                }
+                Ok(())
+            };
+            kv.each_page(&prefix, tell).await?;
+        }
+        Ok(())
+    }
+
+    async fn follow(&mut self) -> Result<(), Failure> {
+        let kv = self.kv;
+        let mut events = kv.client.subscribe(&kv.topic).await?;
+        // What was written before the subscription.
+        self.catch_up().await?;
+        kv.console.remark(&say!(
             "watching #{topic}, {entries} now; Ctrl-C ends it",
             "#{topic} を見ています（今は{entries}）。Ctrl-C で終わります",
-            topic = self.topic,
-            entries = render::entries_counted(watch.live as u64)
+            topic = kv.topic,
+            entries = render::entries_counted(self.watch.live as u64)
         ));
         loop {
-            let due = watch.next_end();
+            let due = self.watch.next_end();
+            let ms = due.map_or(0, |at| at.0.saturating_sub(kv.client.now().0));
             let event = tokio::select! {
                 event = events.next() => event,
-                () = self.sleep_until(due), if due.is_some() => {
-                    self.end_what_is_over(&mut watch, &mut render).await?;
+                () = sleep(Duration::from_millis(ms).min(SLEEP_MAX)), if due.is_some() => {
+                    self.end_what_is_over().await?;
                     continue;
                 }
             };
             match event {
-                Some(TopicEvent::Entry { entry }) if watch.is_wanted(&entry) => {
-                    self.show(&mut watch, &mut render, entry).await?;
+                Some(TopicEvent::Entry { entry }) if self.watch.is_wanted(&entry.key) => {
+                    self.tell(entry).await?;
                 }
-                Some(TopicEvent::Profile { author }) => render.seen.name(&author),
-                Some(TopicEvent::Resync) => self.catch_up(&mut watch, Some(&mut render)).await?,
+                Some(TopicEvent::Profile { author }) => self.render.seen.name(&author),
+                Some(TopicEvent::Resync) => self.catch_up().await?,
                 Some(TopicEvent::TopicLeft) => {
-                    if self.console.is_json {
-                        let left = json!({ "type": "topic_left", "topic": self.topic.name });
-                        self.console.json(&left)?;
+                    if self.outlet.prints_json() {
+                        let left = json!({ "type": "topic_left", "topic": kv.topic.name });
+                        kv.console.json(&left)?;
                     }
                     break;
                 }
@@ -98,31 +170,20 @@ impl KvTopic<'_> {
                 None => break,
             }
         }
-        let topic = &self.topic;
-        let message = words!(
-            "kukuri has stopped watching #{topic}",
-            "#{topic} の監視が止まりました"
-        );
-        Err(Failure::new(Code::Unexpected, message).detail(say!(
-            "you left the topic, or the node stopped",
-            "トピックから退出したか、ノードが止まりました"
-        )))
+        Err(following::topic_left(&kv.topic))
     }
 
-    /// Reads everything that is watched, and prints what is news, if it is to be printed.
-    async fn catch_up(
-        &self,
-        watch: &mut Watch,
-        mut render: Option<&mut Render<chrono::Local>>,
-    ) -> Result<(), Failure> {
-        let mut gone = watch.live_keys();
-        let prefix = watch.prefix.clone();
-        self.each_page(&prefix, async |page| {
+    /// Reads everything that is watched, and tells of the news in the order of their arrival.
+    async fn catch_up(&mut self) -> Result<(), Failure> {
+        let kv = self.kv;
+        let mut gone = self.watch.live_keys();
+        let mut news = Vec::new();
+        let prefix = self.watch.prefix.clone();
+        kv.each_page(&prefix, async |page| {
             for entry in page {
                 gone.remove(&entry.key);
-                match render.as_deref_mut() {
-                    Some(render) => self.show(watch, render, entry).await?,
-                    None => _ = watch.take(&entry),
+                if self.watch.differs_from(&entry) {
+                    news.push(entry);
                 }
             }
             Ok(())
@@ -130,62 +191,72 @@ impl KvTopic<'_> {
         .await?;
         // What held something and is not among the entries now was deleted or has expired.
         for key in gone {
-            match (
-                self.client.entry(&self.topic, key.clone()).await?,
-                &mut render,
-            ) {
-                (Some(entry), Some(render)) => self.show(watch, render, entry).await?,
-                (Some(entry), None) => _ = watch.take(&entry),
-                (None, _) => watch.forget(&key),
+            match kv.client.entry(&kv.topic, key.clone()).await? {
+                Some(entry) if self.watch.differs_from(&entry) => news.push(entry),
+                Some(_) => {}
+                None => self.watch.forget(&key),
             }
+        }
+        news.sort_by_key(|entry| (entry.received_at, entry.rank()));
+        for entry in news {
+            self.tell(entry).await?;
         }
         Ok(())
     }
 
     /// Tells of the values whose time is over.
-    async fn end_what_is_over(
-        &self,
-        watch: &mut Watch,
-        render: &mut Render<chrono::Local>,
-    ) -> Result<(), Failure> {
-        let now = self.client.now();
-        for key in watch.take_ended(now) {
-            match self.client.entry(&self.topic, key.clone()).await? {
+    async fn end_what_is_over(&mut self) -> Result<(), Failure> {
+        let kv = self.kv;
+        let now = kv.client.now();
+        for key in self.watch.take_ended(now) {
+            match kv.client.entry(&kv.topic, key.clone()).await? {
                 Some(entry) => {
                     let is_live = entry.outcome == Outcome::Won;
-                    self.show(watch, render, entry).await?;
+                    self.tell(entry).await?;
                     if is_live {
-                        watch.look_again(&key, UnixMs(now.0 + LOOK_AGAIN_MS));
+                        self.watch.look_again(&key, UnixMs(now.0 + LOOK_AGAIN_MS));
                     }
                 }
-                None => watch.forget(&key),
+                None => self.watch.forget(&key),
             }
         }
         Ok(())
     }
 
-    /// Prints a write, if it is news.
-    async fn show(
-        &self,
-        watch: &mut Watch,
-        render: &mut Render<chrono::Local>,
-        entry: EntryView,
-    ) -> Result<(), Failure> {
-        if !watch.take(&entry) {
+    /// Prints a write or hands it to the program, if it is news.
+    async fn tell(&mut self, mut entry: EntryView) -> Result<(), Failure> {
+        let kv = self.kv;
+        // The key may have changed again while the program was busy.
+        if self.outlet.runs_program() && self.watch.is_news(&entry) {
+            let present = kv.client.entry(&kv.topic, entry.key.clone()).await?;
+            entry = present.unwrap_or(entry);
+        }
+        if !self.watch.is_news(&entry) {
             return Ok(());
         }
-        if self.console.is_json {
-            let event = NodeEvent::of(self.topic.clone(), TopicEvent::Entry { entry });
-            return self.console.json(&event);
+        let known = Known::of(&entry);
+        if self.outlet.takes_json() {
+            let mut line = json!(NodeEvent::of(kv.topic.clone(), TopicEvent::Entry { entry }));
+            line["id"] = json!(known.revision);
+            line["is_own"] = json!(known.author == kv.client.author());
+            self.outlet.hand(&line, Some(known.clone())).await?;
+        } else {
+            self.render.seen.name(&entry.author);
+            kukuri_terminal::references::mark_names(kv.client, &mut self.render).await;
+            kv.console
+                .text(&self.render.entry(&entry, kv.client.now()))?;
+            self.outlet.record(&known)?;
         }
-        render.seen.name(&entry.author);
-        kukuri_terminal::references::mark_names(self.client, render).await;
-        self.console.text(&render.entry(&entry, self.client.now()))
+        self.watch.put(known);
+        if self.outlet.is_due_for_saving() {
+            self.save()?;
+        }
+        Ok(())
     }
 
-    async fn sleep_until(&self, at: Option<UnixMs>) {
-        let ms = at.map_or(0, |at| at.0.saturating_sub(self.client.now().0));
-        sleep(Duration::from_millis(ms).min(SLEEP_MAX)).await;
+    fn save(&mut self) -> Result<(), Failure> {
+        let known = self.watch.known.values().cloned();
+        self.outlet.save(&self.kv.topic, known)
     }
 }
 
@@ -193,6 +264,7 @@ impl KvTopic<'_> {
 #[derive(Debug, Default)]
 struct Watch {
     prefix: String,
+    has_begun: bool,
     known: BTreeMap<EntryKey, Known>,
     /// When the values with a time to live are looked at.
     ends: BTreeSet<(UnixMs, EntryKey)>,
@@ -200,11 +272,41 @@ struct Watch {
     live: usize,
 }
 
-#[derive(Debug, Clone, Copy)]
+/// The write to a key that was handled last, without its value.
+#[derive(Debug, Clone, Serialize, Deserialize)]
 struct Known {
-    rank: EntryRank,
+    key: EntryKey,
+    clock: Hlc,
+    author: AuthorId,
+    revision: EventId,
     is_live: bool,
     end: Option<UnixMs>,
+}
+
+impl Position for Known {
+    const COMMAND: &str = "kv watch";
+}
+
+impl Known {
+    fn of(entry: &EntryView) -> Self {
+        let is_live = entry.outcome == Outcome::Won;
+        Self {
+            key: entry.key.clone(),
+            clock: entry.clock,
+            author: entry.author.pubkey,
+            revision: entry.revision,
+            is_live,
+            end: entry.expires_at.filter(|_| is_live),
+        }
+    }
+
+    fn rank(&self) -> EntryRank {
+        EntryRank {
+            clock: self.clock,
+            author: self.author,
+            id: self.revision,
+        }
+    }
 }
 
 impl Watch {
@@ -215,38 +317,41 @@ impl Watch {
         }
     }
 
-    fn is_wanted(&self, entry: &EntryView) -> bool {
-        entry.key.as_str().starts_with(&self.prefix)
+    fn is_wanted(&self, key: &EntryKey) -> bool {
+        key.as_str().starts_with(&self.prefix)
     }
 
-    /// Notes the write that counts of a key; `false` if it, or a greater one, is known already and
-    /// the key still holds as much.
-    fn take(&mut self, entry: &EntryView) -> bool {
-        let rank = entry.rank();
+    /// Whether a write changes what its key is known to hold. The deletion that follows an expiry does not.
+    fn is_news(&self, entry: &EntryView) -> bool {
         let is_live = entry.outcome == Outcome::Won;
-        let before = self.known.get(&entry.key).copied();
-        let is_news = match before {
-            // The expiry itself was reported, or came before the watch began.
-            None | Some(Known { is_live: false, .. }) if entry.is_expiry() => false,
-            None => true,
-            Some(before) if rank == before.rank => before.is_live && !is_live,
-            Some(before) => rank > before.rank,
-        };
-        if !is_news {
-            return false;
+        match self.known.get(&entry.key) {
+            None => !entry.is_expiry(),
+            Some(before) if entry.rank() == before.rank() => before.is_live && !is_live,
+            Some(before) => entry.rank() > before.rank() && (before.is_live || is_live),
         }
-        self.forget(&entry.key);
-        let end = entry.expires_at.filter(|_| is_live);
-        if let Some(end) = end {
-            self.ends.insert((end, entry.key.clone()));
+    }
+
+    /// The same for a write that the store says counts now. A greater one that is known has then left the store, as
+    /// one from a clock that was ahead does, and must not hide the later writes.
+    fn differs_from(&mut self, present: &EntryView) -> bool {
+        if let Some(known) = self.known.get_mut(&present.key)
+            && known.rank() > present.rank()
+        {
+            known.clock = Hlc::default();
         }
-        self.live += usize::from(is_live);
-        let known = Known { rank, is_live, end };
-        self.known.insert(entry.key.clone(), known);
+        self.is_news(present)
+    }
+
+    fn put(&mut self, known: Known) {
+        self.forget(&known.key);
+        if let Some(end) = known.end {
+            self.ends.insert((end, known.key.clone()));
+        }
+        self.live += usize::from(known.is_live);
+        self.known.insert(known.key.clone(), known);
         if self.known.len() - self.live > DEAD_MAX {
             self.known.retain(|_, known| known.is_live);
         }
-        true
     }
 
     fn forget(&mut self, key: &EntryKey) {
@@ -296,9 +401,19 @@ impl Watch {
 #[cfg(test)]
 mod tests {
     use kukuri_application::ports::PostState;
-    use kukuri_domain::{AuthorId, EventId, Hlc};
 
     use super::*;
+
+    impl Watch {
+        /// Handles a write, and returns whether it was news.
+        fn take(&mut self, entry: &EntryView) -> bool {
+            let is_news = self.is_news(entry);
+            if is_news {
+                self.put(Known::of(entry));
+            }
+            is_news
+        }
+    }
 
     fn key(text: &str) -> EntryKey {
         EntryKey::new(text).expect("a key")
@@ -324,8 +439,8 @@ mod tests {
     #[test]
     fn no_write_is_news_twice_or_after_a_greater_one() {
         let mut watch = Watch::new("a".to_owned());
-        assert!(watch.is_wanted(&write("ab", 1, Outcome::Won, None)));
-        assert!(!watch.is_wanted(&write("b", 1, Outcome::Won, None)));
+        assert!(watch.is_wanted(&key("ab")));
+        assert!(!watch.is_wanted(&key("b")));
         assert!(watch.take(&write("a", 5, Outcome::Won, None)));
         for ms in [5, 4] {
             assert!(!watch.take(&write("a", ms, Outcome::Won, None)), "{ms}");
@@ -351,6 +466,7 @@ mod tests {
         watch.look_again(&key("a"), UnixMs(11));
         assert_eq!(watch.take_ended(UnixMs(12)), [key("a")]);
         assert!(watch.take(&write("a", 1, Outcome::Deleted, Some(10))));
+        assert!(!watch.take(&write("a", 2, Outcome::Deleted, Some(10))));
         assert!(watch.take(&write("b", 2, Outcome::Won, None)));
         assert_eq!(watch.next_end(), None);
         assert_eq!(watch.live_keys(), BTreeSet::from([key("b")]));
@@ -368,6 +484,16 @@ mod tests {
             watch.take(&write("a", 1, known, Some(10)));
             assert_eq!(watch.take(&expiry), is_news);
         }
+    }
+
+    #[test]
+    fn a_write_that_left_the_store_hides_no_other() {
+        let mut watch = Watch::default();
+        watch.take(&write("a", 900, Outcome::Won, None));
+        let present = write("a", 5, Outcome::Won, None);
+        assert!(!watch.is_news(&present), "as an event, it is only late");
+        assert!(watch.differs_from(&present) && watch.take(&present));
+        assert!(!watch.differs_from(&present));
     }
 
     #[test]

@@ -1,0 +1,291 @@
+//! `kukuri read --follow`
+//!
+//! An event only wakes the follower, which then reads the posts behind its cursor. So it loses none to a full queue
+//! or a restart, and gets each as it is now. Must never run the program for a post that a person would not see.
+
+use chrono::Local;
+use kukuri_application::views::{Arrival, NamedTopic, NodeEvent, PostView, TopicEvent, TopicView};
+use kukuri_domain::{EventId, circle::CircleRole};
+use kukuri_node::{
+    Client, Code, Failure,
+    client::{ArrivedPost, Cursor, ReadQuery, Scope},
+};
+use kukuri_terminal::{
+    language::say,
+    references::{learn, with_quote},
+    render::Render,
+};
+use serde_json::{Value, json};
+
+use super::{ReadOptions, Shown, cut_long, show_begin, show_lines, show_page, with_text};
+use crate::{
+    args::ProfileArgs,
+    commands::following::{self, Outlet, Position},
+};
+
+/// Posts that are read at once, unless a program takes its time with each.
+const PAGE_POSTS: u32 = 100;
+
+impl Position for Cursor {
+    const COMMAND: &str = "read";
+}
+
+pub(super) async fn run(args: &ProfileArgs, options: &ReadOptions<'_>) -> Result<(), Failure> {
+    let (query, before) = options.parse()?;
+    let mut state = State {
+        query,
+        has_begun: false,
+        cursor: None,
+        shown: Shown::default(),
+    };
+    following::run(args, options.following, async |client, outlet| {
+        let client = &client.in_scope(options.scope);
+        if !state.has_begun {
+            options.resolve(client, &mut state.query, before).await?;
+        }
+        let view = client.topic(&state.query.topic).await?;
+        let mut render = outlet.console.render(client.author());
+        cut_long(outlet.console, &view.name, &mut render);
+        render.seen.shows_hidden = options.scope == Scope::Plain;
+        let mut follower = Follower {
+            client,
+            options,
+            topic: view.named(),
+            render,
+            state: &mut state,
+            outlet,
+        };
+        follower.follow(&view).await
+    })
+    .await
+}
+
+/// What outlasts a node.
+struct State {
+    query: ReadQuery,
+    has_begun: bool,
+    /// `None` with the node of an earlier release, which has only its events.
+    cursor: Option<Cursor>,
+    /// What was printed apart from the cursor, which may come to it later.
+    shown: Shown,
+}
+
+/// A follower with its present node.
+struct Follower<'a> {
+    client: &'a Client,
+    options: &'a ReadOptions<'a>,
+    topic: NamedTopic,
+    render: Render<Local>,
+    state: &'a mut State,
+    outlet: &'a mut Outlet<Cursor>,
+}
+
+impl Follower<'_> {
+    /// The page, then what happens. In JSON every line is an object with a `type`.
+    async fn follow(&mut self, view: &TopicView) -> Result<(), Failure> {
+        if let Some(cursor) = self.outlet.finish_earlier().await? {
+            self.state.cursor = Some(cursor);
+        }
+        let mut events = self.client.subscribe(&self.state.query.topic).await?;
+        if self.state.cursor.is_none() {
+            self.place_cursor().await?;
+        }
+        if self.state.has_begun {
+            // Edits and reactions may have come meanwhile.
+            self.print_event(TopicEvent::Resync)?;
+        } else {
+            self.show_first_page(view).await?;
+            self.state.has_begun = true;
+        }
+        self.catch_up(None).await?;
+        while let Some(event) = events.next().await {
+            match event {
+                TopicEvent::Post { post, arrival } => self.take_post(post, arrival).await?,
+                TopicEvent::File { .. } => {}
+                // Posts may have come without an event each, as those of somebody who was welcomed do.
+                TopicEvent::Resync | TopicEvent::Community | TopicEvent::Fetched { .. } => {
+                    self.catch_up(None).await?;
+                    self.print_event(event)?;
+                }
+                TopicEvent::TopicLeft => {
+                    self.print_event(event)?;
+                    break;
+                }
+                event if self.outlet.takes_json() => self.print_event(event)?,
+                TopicEvent::PostChanged { .. } if view.talk.is_some() => {
+                    self.show_new_lines().await?
+                }
+                TopicEvent::Profile { author } => self.render.seen.name(&author),
+                _ => {}
+            }
+        }
+        Err(following::topic_left(&self.topic))
+    }
+
+    /// Takes the cursor of the last run, or else that of this moment.
+    async fn place_cursor(&mut self) -> Result<(), Failure> {
+        let saved = self.outlet.load(&self.topic)?.unwrap_or_default().pop();
+        let needs_cursor = self.options.following.cursor.is_some();
+        let cursor = match self.client.arrivals(&self.state.query.topic, None, 1).await {
+            Ok(now) => saved.unwrap_or(now.cursor),
+            Err(failure) if failure.code == Code::Request && !needs_cursor => return Ok(()),
+            Err(failure) => return Err(failure),
+        };
+        self.outlet.save(&self.topic, [cursor].into_iter())?;
+        self.state.cursor = Some(cursor);
+        Ok(())
+    }
+
+    async fn show_first_page(&mut self, view: &TopicView) -> Result<(), Failure> {
+        let client = self.client;
+        let console = self.outlet.console;
+        let query = self.state.query.clone();
+        if query.limit == 0 {
+            // The lines of a talk that has not opened are history too.
+            self.state.shown.lines.update(view);
+            self.state.shown.lines.take_before(None);
+            console.remark(&say!(
+                "watching #{topic}; Ctrl-C ends it",
+                "#{topic} を見ています。Ctrl-C で終わります",
+                topic = self.topic
+            ));
+            return Ok(());
+        }
+        let page = client.read(&query).await?;
+        if self.outlet.takes_json() {
+            for post in page.earlier.iter().chain(page.posts.iter().rev()) {
+                if self.is_wanted(post) {
+                    self.outlet.hand(&self.line_of(post), None).await?;
+                    self.state.shown.ids.push(post.event.id());
+                }
+            }
+            return Ok(());
+        }
+        let mut shown = Shown::of(&page);
+        show_begin(console, &query, &page);
+        shown.lines = show_page(client, console, &query, page, &mut self.render).await?;
+        self.state.shown = shown;
+        self.mark_read().await
+    }
+
+    async fn take_post(&mut self, post: PostView, arrival: Arrival) -> Result<(), Failure> {
+        let id = post.event.id();
+        // A newcomer's own post is not in the circle topic, whose posts the cursor counts.
+        let is_outside = self.options.scope == Scope::Circle
+            && matches!(post.role, Some(CircleRole::Newcomer | CircleRole::Hidden));
+        if self.state.cursor.is_some() && !is_outside {
+            return self.catch_up(Some((id, arrival))).await;
+        }
+        let post = with_quote(self.client, &self.topic, post).await;
+        self.tell(&post, arrival, None).await?;
+        if is_outside {
+            self.state.shown.ids.push(id);
+        }
+        Ok(())
+    }
+
+    /// Tells of the posts behind the cursor. Only an event says how a post came, so after one it stops at that post,
+    /// and leaves the later ones to their events.
+    async fn catch_up(&mut self, event: Option<(EventId, Arrival)>) -> Result<(), Failure> {
+        let limit = if event.is_some() || self.outlet.runs_program() {
+            1
+        } else {
+            PAGE_POSTS
+        };
+        let mut goes_on = true;
+        while goes_on && let Some(after) = self.state.cursor {
+            let topic = &self.state.query.topic;
+            let page = self.client.arrivals(topic, Some(after), limit).await?;
+            goes_on = page.has_more;
+            for ArrivedPost { post, cursor } in page.posts {
+                let own_event = event.filter(|(id, _)| *id == post.event.id());
+                goes_on &= own_event.is_none();
+                let arrival = match own_event {
+                    Some((_, arrival)) => arrival,
+                    None if post.delivery.is_some() => Arrival::Local,
+                    None => Arrival::Fetched,
+                };
+                self.tell(&post, arrival, Some(cursor)).await?;
+                self.state.cursor = Some(cursor);
+            }
+            if self.state.cursor != Some(page.cursor) {
+                self.outlet.record(&page.cursor)?;
+                self.state.cursor = Some(page.cursor);
+            }
+            if self.outlet.is_due_for_saving() {
+                self.outlet.save(&self.topic, [page.cursor].into_iter())?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Prints a post or hands it to the program, if it is wanted, and records the cursor behind it.
+    async fn tell(
+        &mut self,
+        post: &PostView,
+        arrival: Arrival,
+        cursor: Option<Cursor>,
+    ) -> Result<(), Failure> {
+        let is_wanted = self.is_wanted(post);
+        if is_wanted && self.outlet.takes_json() {
+            let mut line = self.line_of(post);
+            line["arrival"] = json!(arrival);
+            return self.outlet.hand(&line, cursor).await;
+        }
+        if is_wanted && !self.state.shown.lines.has_printed(post) {
+            let console = self.outlet.console;
+            learn(self.client, &self.topic, [post], &mut self.render).await?;
+            console.text(&self.render.post(post, post.delivery, console.columns()))?;
+        }
+        cursor.map_or(Ok(()), |cursor| self.outlet.record(&cursor))
+    }
+
+    fn is_wanted(&self, post: &PostView) -> bool {
+        let is_hidden = post.hidden_by.is_some() && self.options.scope == Scope::Circle;
+        let is_visible = post.deleted_at.is_none() && !is_hidden;
+        let author = self.state.query.author;
+        author.is_none_or(|author| author == post.author.pubkey)
+            && (is_visible || !self.outlet.runs_program())
+            && !self.state.shown.ids.contains(&post.event.id())
+    }
+
+    fn line_of(&self, post: &PostView) -> Value {
+        let mut line = with_text(post);
+        line["type"] = json!("post");
+        line["topic"] = json!(self.topic.name);
+        line["topic_id"] = json!(self.topic.id);
+        line["id"] = json!(post.event.id());
+        line["is_own"] = json!(post.author.pubkey == self.client.author());
+        line
+    }
+
+    fn print_event(&self, event: TopicEvent) -> Result<(), Failure> {
+        if !self.outlet.prints_json() {
+            return Ok(());
+        }
+        let event = NodeEvent::of(self.topic.clone(), event);
+        self.outlet.console.json(&event)
+    }
+
+    /// Prints the new lines of a talk that has not opened.
+    async fn show_new_lines(&mut self) -> Result<(), Failure> {
+        if self.state.query.author.is_some() {
+            return Ok(());
+        }
+        let client = self.client;
+        let view = client.topic(&self.state.query.topic).await?;
+        self.state.shown.lines.update(&view);
+        let new = self.state.shown.lines.take_before(None);
+        let last_at = &mut Some(client.now());
+        show_lines(client, self.outlet.console, &self.render, &new, last_at)?;
+        self.mark_read().await
+    }
+
+    async fn mark_read(&mut self) -> Result<(), Failure> {
+        if self.options.keep_unread {
+            return Ok(());
+        }
+        let State { shown, query, .. } = &mut *self.state;
+        shown.mark_read(self.client, &query.topic).await
+    }
+}
