@@ -1,4 +1,4 @@
-//! `cargo xtask site`: the files of the static host from which phones get the app (ADR 0087).
+//! `cargo xtask site`: the files of the static host from which phones get the app (ADR 0086).
 
 use std::path::{Path, PathBuf};
 

@@ -4,7 +4,7 @@
 //!
 //! It must never open a second client, serve other people's queries,
 //! or construct the stock tracker's `RecordPublisher` (which owns a client of its own
-//! and prints the secret in its `Debug`). Why each of these: `docs/adr`, the tracker driver.
+//! and prints the secret in its `Debug`). Why each of these: ADR 0030 and ADR 0054.
 //!
 //! What comes from the DHT was written by strangers: it is verified, counted when it is wrong,
 //! and never an error that ends a loop.

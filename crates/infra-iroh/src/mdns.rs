@@ -5,7 +5,10 @@
 //! other endpoints. Must never give a tag to another address lookup (the DHT and relays would publish it).
 //!
 //! A node that joins is found within a tenth of a second, because it shows itself at once and not
-//! because others ask often (ADR 0033).
+//! because others ask often.
+//!
+//! No crate fits. `swarm-discovery` 0.6 asks late, uses one interface, and hides that it could not
+//! send. `mdns-sd` puts its records into sections where earlier nodes do not look.
 
 mod adverts;
 mod interfaces;

@@ -7,7 +7,7 @@
 //!
 //! All calls block and therefore run on the blocking pool, one at a time in this process. The
 //! store is made by us and not by the crate `keyring`, which makes one and remembers its failure
-//! for the life of the process (ADR 0015). Calls share one connection, because KeePassXC asks its
+//! for the life of the process. Calls share one connection, because KeePassXC asks its
 //! user for permission once per connection. A connection that fails or hangs is replaced. What an
 //! entry contains is in `payload`, how a platform's errors are understood in `platform`.
 

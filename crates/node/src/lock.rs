@@ -187,6 +187,7 @@ fn is_held(home: &Home) -> bool {
     matches!(tried, Err(TryLockError::WouldBlock))
 }
 
+/// A file lock of Windows would keep others from reading who holds it.
 #[cfg(windows)]
 fn open_without_writers(options: &mut OpenOptions, path: &Path) -> Result<File, TryLockError> {
     use std::os::windows::fs::OpenOptionsExt as _;

@@ -1,5 +1,6 @@
 // Where the keys go. The composer has the focus unless something else was chosen by the keyboard or
 // is typed into; Tab stays inside of what is open; and a Japanese word is composed undisturbed.
+// A key that was meant for a text must never act elsewhere, so no screen moves the focus by itself.
 import type { KeyboardEvent } from "react";
 import { isTouch } from "../stores/app/device";
 

@@ -1,4 +1,4 @@
-// The service worker of the static host (ADR 0087). It serves the app, and carries its requests to one node.
+// The service worker of the static host (ADR 0086). It serves the app, and carries its requests to one node.
 // Any site can navigate to it, also with a form, so a navigation reaches the node only with a download's ticket.
 import { showNotifications, TAPPED } from "../worker/notifications.js";
 import { keepShare, SHARED } from "../worker/share.js";

@@ -1,4 +1,7 @@
-//! The icon on Linux, which `ksni` offers as a StatusNotifierItem (ADR 0046).
+//! The icon on Linux, which `ksni` offers as a StatusNotifierItem.
+//!
+//! Tauri's own tray panics without `libayatana-appindicator3`, and cannot tell whether a panel
+//! shows the icon. The app must know that before it runs on without its window.
 //!
 //! Nothing here may keep the window from opening or closing: a desktop without a tray is as good.
 

@@ -1,4 +1,4 @@
-//! The two entries by which a private topic takes the place of another (ADR 0092).
+//! The two entries by which a private topic takes the place of another (ADR 0076).
 //!
 //! The new topic has the *offer*, which names the old one, and the old topic has the *notice*. Both count only from
 //! the old topic's founder. Her thief has her identity, so neither proves that the new topic is hers: only its safety

@@ -1,4 +1,4 @@
-//! Moves a person from a private topic to the one that replaces it, on all their devices (ADR 0092).
+//! Moves a person from a private topic to the one that replaces it, on all their devices (ADR 0076).
 //!
 //! The new topic gets the name, the nickname and the settings, and the old one is renamed and stopped. Must never
 //! move anybody but the founder unasked, and never leave the old topic: a thief can offer a move too, and it has to

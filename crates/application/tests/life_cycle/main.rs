@@ -97,7 +97,7 @@ fn check_limits_are_rare(total: &Tally) {
         apart * 50 < total.of(Finding::Together),
         "too many members stay apart"
     );
-    // ADR 0062 says which generated acts cause these two kinds.
+    // README.md says which generated acts cause these two kinds.
     let untold = limits(&[Limit::UnknownTopic, Limit::LeftTopic]);
     assert!(
         untold * 2 < total.of(Finding::LeakTold),

@@ -1,4 +1,4 @@
-//! Answering the calls of other devices (ADR 0074).
+//! Answering the calls of other devices (ADR 0061).
 //!
 //! Owns who is dialled, and the warning of a device that a caller refuses. `Show` gives the whole log away
 //! before the receiver has proved anything. So this must never show it to an endpoint that was put out, nor

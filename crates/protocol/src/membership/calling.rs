@@ -1,4 +1,4 @@
-//! This device's call: it asks members whom its log may not name to dial it (ADR 0074).
+//! This device's call: it asks members whom its log may not name to dial it (ADR 0061).
 //!
 //! Owns when it calls, which key signs, and which ended invites it overlooks meanwhile. Must never stop at
 //! the first answer: members who do not know each other would stay in separate groups.

@@ -1,4 +1,4 @@
-//! Writes this device's call and reads those of others, in the DHT and on the LAN (ADR 0074).
+//! Writes this device's call and reads those of others, in the DHT and on the LAN (ADR 0061).
 //!
 //! Owns how often that happens. Must never judge a call, or dial: the membership does.
 

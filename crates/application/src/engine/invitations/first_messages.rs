@@ -1,6 +1,6 @@
 //! The lines that somebody wrote in a talk before it opened, as they travel and as this profile has noted them.
 //!
-//! They come sealed in an event like that of the request, and let nobody in (ADR 0091). Must never take any
+//! They come sealed in an event like that of the request, and let nobody in (ADR 0044). Must never take any
 //! from a public topic, nor from somebody who already writes in the talk: a thief of their identity has no
 //! place there.
 

@@ -1,4 +1,4 @@
-//! Forwarding: the user's own copy of a post, or of one of its files (ADR 0083).
+//! Forwarding: the user's own copy of a post, or of one of its files (ADR 0013).
 //!
 //! A copy names neither the author nor the topic of the original. Must never copy from a private topic
 //! into a public one without the user's word.

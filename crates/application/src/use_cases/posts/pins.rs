@@ -1,4 +1,4 @@
-//! Pinned posts of private topics (ADR 0083). Those of a public topic are on its founder's page.
+//! Pinned posts of private topics (ADR 0013). Those of a public topic are on its founder's page.
 //!
 //! Must never put a post's text into its pin: the pin would outlive a deletion.
 

@@ -1,4 +1,4 @@
-//! Notes to oneself: a talk whose other person is the user (ADR 0083).
+//! Notes to oneself: a talk whose other person is the user (ADR 0044).
 //!
 //! Device sync and backups carry it like any talk. Must never lose a note when two devices have each
 //! founded one, and never put a note where a stolen device has keys.

@@ -1,4 +1,4 @@
-//! The checks of the invariants. ADR 0062 lists them by number.
+//! The checks of the invariants. `life_cycle/README.md` lists them by number.
 
 use kukuri_application::views::{BackupView, KeyKind};
 
