@@ -29,6 +29,14 @@ export const communityJa: typeof communityEn = {
     replacesOwn: "今はあなたが創設者です。選び直すと、自分のコミュニティは表示されなくなります。",
     follow: "この創設者を選ぶ",
     justOpen: "トピックだけ開く",
+    others: "コミュニティは、誰でも、どんな名前でも作れます。ここで作った人は次のとおりです。",
+    firstSeen: (time) => `初めて見た日時: ${time}`,
+  },
+  offer: {
+    line: (name) => `${name} さんのコミュニティで承認されました。`,
+    did: "さんのコミュニティで承認されました",
+    open: "見る",
+    later: "あとで",
   },
   found: {
     open: "コミュニティを作る",
@@ -39,8 +47,10 @@ export const communityJa: typeof communityEn = {
       "あなたのリンクを開いた人には、あなたとモデレーターが承認した人のメッセージだけが表示されます。トピックの名前は、これからも誰でも使えます。",
     about: "説明",
     aboutExample: "どんな場所で、どんなルールがありますか？",
-    welcome: (n) => `ここに書き込んだ ${grouped(n)} 人を承認する`,
-    welcomeEarlier: (n) => `前のコミュニティの ${grouped(n)} 人を承認する`,
+    choose: "承認する人を選ぶ",
+    posts: (n) => `${grouped(n)} 件`,
+    othersWait: "選ばなかった人は承認待ちになります。",
+    inherit: "前のコミュニティのメンバー、ピン留め、非表示の人を引き継ぐ",
     postLink: "リンクをトピックに送信する",
     do: "作る",
     done: "コミュニティを作りました。リンクを共有しましょう。",
@@ -79,13 +89,20 @@ export const communityJa: typeof communityEn = {
   },
   welcomedYou: "モデレーターに承認されました。あなたのメッセージはみんなに表示されます。",
 
-  lists: { newcomers: "承認待ち", hidden: "非表示", all: "すべてのメッセージ" },
+  lists: {
+    members: "メンバー",
+    newcomers: "承認待ち",
+    hidden: "非表示",
+    all: "すべてのメッセージ",
+  },
   listMeans: {
+    members: "この人たちのメッセージがタイムラインに表示されます。",
     newcomers: "モデレーターが承認すると、メッセージがタイムラインに表示されます。",
     hidden: "誰が誰を非表示にしたかは、全員が確認できます。",
     all: "創設者を選ばない場合のトピックです。承認待ちの人や、非表示のメッセージも含みます。",
   },
   listEmpty: {
+    members: "メンバーはまだいません。",
     newcomers: "承認待ちの人はいません。",
     hidden: "非表示の人やメッセージはありません。",
     all: "メッセージはまだありません。",
@@ -115,7 +132,7 @@ export const communityJa: typeof communityEn = {
       "モデレーターは、人を承認したり、人やメッセージを非表示にしたりできます。任命できるのはあなただけです。",
     nobody: "最近書き込んだメンバーから選びます。該当する人はまだいません。",
     make: "モデレーターにする",
-    made: (name) => `${name} さんをモデレーターにしました`,
+    made: (name) => `${name} さんをモデレーターにしました。あなたのリンクを開いてもらってください`,
     end: "モデレーターを解任",
     endTitle: (name) => `${name} さんをモデレーターから解任しますか？`,
     endMeans:

@@ -99,6 +99,8 @@ export const setFounder = (topic: TopicId, founder: string | null) =>
   call("community.set_founder", { topic: ref(topic), founder });
 export const founderCandidates = (topic: TopicId) =>
   call("community.candidates", { topic: ref(topic) });
+export const founders = (topic: TopicId) => call("community.founders", { topic: ref(topic) });
+export const circleMembers = (topic: TopicId) => call("community.members", { topic: ref(topic) });
 export type Founding = Omit<Args<"community.found">, "topic">;
 export const foundCommunity = (topic: TopicId, founding: Founding) =>
   call("community.found", { topic: ref(topic), ...founding });

@@ -49,6 +49,7 @@ test.describe("on a phone", () => {
     await button(page, "Join").tap();
     await expect(page.locator(".post-found")).toContainText("A kingfisher!");
     await expect(post(page, "A kingfisher!")).toContainText("Founder");
+    await expect(page.locator(".community-rules")).toHaveText("Birds of the river. Be kind.");
 
     await composer(page).fill("Hello, I am new");
     await button(page, /^Send$/).tap();
@@ -182,4 +183,39 @@ test("@long a reader sees no hidden word, and can leave the founder", async ({ p
   await button(page, "Follow nobody").click();
   await expect(post(page, "A kingfisher!")).toBeVisible();
   await expect(page.locator(".community-line, .post-standing, .host-chip")).toHaveCount(0);
+});
+
+test("a founder welcomes whom she ticks, and he is offered her community", async ({
+  browser,
+  page,
+  nodes,
+}) => {
+  const aoi = await nodes.start({ name: "Aoi", topics: [topic] });
+  const ben = await nodes.start({ name: "Ben", topics: [topic], peers: [aoi] });
+  const ken = await nodes.start({ name: "Ken", topics: [topic], peers: [aoi] });
+  await ben.request("post", { topic, text: "A heron!" });
+  await ken.request("post", { topic, text: "Buy my pills" });
+  await aoi.signIn(page);
+  await expect(postTexts(page)).toHaveCount(2);
+  await button(page, "Start a community").click();
+  await expect(dialog(page).getByRole("checkbox", { name: /Buy my pills/ })).not.toBeChecked();
+  await dialog(page)
+    .getByRole("checkbox", { name: /A heron!/ })
+    .check();
+  await button(page, "Start").click();
+  await expect(button(page, "1 newcomer waits")).toBeVisible();
+  await page.locator("#open-circle-members").click();
+  await expect(dialog(page).getByRole("listitem")).toHaveText([/Aoi.*Founder/, /Ben.*Member/]);
+
+  await ken.request("community.found", { topic, people: [], announcement: "" });
+  const phone = await (await browser.newContext(PHONE)).newPage();
+  await ben.signIn(phone);
+  await phone.goto(ben.url + (await ben.pathOf(topic)));
+  await expect(postTexts(phone)).toHaveCount(4);
+  await expect(phone.locator(".community-line")).toContainText(/Aoi. welcomed you/);
+  await button(phone, "View").tap();
+  await expect(phone.locator(".community-founders li")).toHaveCount(2);
+  await button(phone, "Follow").tap();
+  await expect(postTexts(phone)).toHaveCount(2);
+  await expect(phone.locator("main")).not.toContainText("pills");
 });

@@ -17,7 +17,13 @@ use crate::{
     Code, Failure,
     catalogue::{causes::Conclusion, problems::CommunityProblem},
     use_cases::{
-        context::Stored, devices::requests::DeviceAdmission, entries::Entries, posts::read::Posts,
+        context::Stored,
+        devices::requests::DeviceAdmission,
+        entries::Entries,
+        posts::{
+            arrivals::{Arrivals, ArrivedPost},
+            read::Posts,
+        },
         scope::Scope,
     },
     views::{self, AuthorView, TopicEvent},
@@ -223,6 +229,8 @@ macro_rules! screened {
 screened! {
     |view, screen|
     Posts => view.posts.screen(screen) && view.earlier.screen(screen),
+    Arrivals => view.posts.screen(screen),
+    ArrivedPost => view.post.screen(screen),
     Entries => view.entries.screen(screen),
     views::BookmarkView => view.post.screen(screen.within(view.topic_id)),
     views::CommunityView => view.pinned.screen(screen),

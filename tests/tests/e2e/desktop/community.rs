@@ -91,7 +91,8 @@ async fn desktop_a_community_survives_a_nuisance() -> anyhow::Result<()> {
     // One dialog founds it, describes it, welcomes Ken and posts the link.
     window.click("Start a community").await?;
     fill_in(&window, "#community-about", "Birds of the river. Be kind.").await?;
-    shows(&window, ".dialog", "Welcome the 1 person who wrote here").await?;
+    shows(&window, ".community-candidates", "Good morning").await?;
+    press(&window, ".community-candidates .checkbox").await?;
     keep(&window, "community-found.png").await?;
     window.click("Start").await?;
     no_dialog(&window).await?;

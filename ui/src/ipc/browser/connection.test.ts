@@ -139,7 +139,13 @@ it("repeats a write with its id, and gives each write another one", async () => 
 it("asks for an update of a node that lacks the method, and stays connected", async () => {
   const refusal = (message: string) => Response.json({ error: { code: "request", message } });
   const found = () =>
-    request("community.found", { topic: "lobby", people: [], about: null, announcement: null });
+    request("community.found", {
+      topic: "lobby",
+      people: [],
+      about: null,
+      announcement: null,
+      inherits: false,
+    });
   answers = [refusal("there is no method 'community.found'"), refusal("the parameters do not fit")];
   await expect(found()).rejects.toThrow("update kukuri on the computer");
   await expect(found()).rejects.toThrow("the parameters do not fit");

@@ -8,6 +8,7 @@ import {
   ShieldPlus,
   UserRoundCog,
   UserRoundPlus,
+  UsersRound,
 } from "lucide-react";
 import { Button } from "../../components/Button";
 import { copyText } from "../../components/clipboard";
@@ -90,7 +91,7 @@ type FoundedProps = { topic: string; community: CommunityView; isFounder: boolea
 
 function Founded({ topic, community, isFounder }: FoundedProps) {
   const c = useText().community;
-  const { about, pinned, hosts, newcomers } = community;
+  const { about, pinned, hosts, members, newcomers } = community;
   return (
     <>
       {about === "" && !isFounder ? null : (
@@ -141,6 +142,13 @@ function Founded({ topic, community, isFounder }: FoundedProps) {
             onOpen={opens({ kind: "add-moderator", topic })}
           />
         ) : null}
+        <Link
+          name="circle-members"
+          icon={UsersRound}
+          label={c.lists.members}
+          note={grouped(members)}
+          onOpen={opens({ kind: "community", topic, list: "members" })}
+        />
         <Link
           name="newcomers"
           icon={UserRoundPlus}

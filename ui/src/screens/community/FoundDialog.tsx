@@ -2,18 +2,21 @@
 import { useState } from "react";
 import { Button } from "../../components/Button";
 import { Dialog } from "../../components/Dialog";
-import { Name, NameKey } from "../../components/Name";
+import { Name } from "../../components/Name";
 import { ErrorNotice } from "../../components/Notice";
+import { AuthorKey } from "../../components/post/AuthorKey";
 import { Tick } from "../../components/Tick";
 import { useAsking } from "../../components/useAsking";
 import { useRead } from "../../components/useRead";
 import { isolated, titleOf } from "../../domain/names";
+import { shownTextOf } from "../../domain/post";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
-import type { TopicView } from "../../ipc/bindings";
+import type { AuthorView, TopicView, WaitingView } from "../../ipc/bindings";
 import { refreshCommunity, useCommunity } from "../../stores/topics/community";
 import { useToasts } from "../../stores/app/toasts";
 import { useTopics } from "../../stores/topics/topics";
+import { Founders } from "./Founders";
 
 /** `PAGE_DESCRIPTION_CHARS_MAX` of Rust. */
 const ABOUT_CHARS_MAX = 2000;
@@ -26,12 +29,20 @@ export function FoundDialog({ topic, onClose }: DialogProps) {
   const { id } = topic;
   const earlier = useCommunity(id);
   const [about, setAbout] = useState(earlier?.about ?? "");
-  const [leftOut, setLeftOut] = useState<readonly string[]>([]);
+  // The people whose tick the user has changed.
+  const [turned, setTurned] = useState<readonly string[]>([]);
+  const [keepsEarlier, setKeepsEarlier] = useState(true);
   const [postsLink, setPostsLink] = useState(true);
   const { value: candidates, error: notRead } = useRead(ipc.founderCandidates, [id]);
   const { isBusy, error, ask } = useAsking();
-  const people = candidates?.people ?? [];
-  const chosen = people.map(({ pubkey }) => pubkey).filter((key) => !leftOut.includes(key));
+  const isSuccessor = candidates?.is_earlier_circle === true;
+  const inherits = isSuccessor && keepsEarlier;
+  // The node of an earlier release lists no writers: they wait as newcomers then.
+  const writers = candidates?.writers ?? [];
+  const people = inherits ? candidates.people : writers.map(({ author }) => author);
+  // Moderators have looked at an earlier circle. Whoever has only written needs the founder's tick.
+  const isChosen = (key: string) => turned.includes(key) !== inherits;
+  const chosen = people.map(({ pubkey }) => pubkey).filter(isChosen);
   const found = async () => {
     if (candidates === null) return;
     const founded = await useTopics.getState().foundCommunity(id, {
@@ -39,6 +50,7 @@ export function FoundDialog({ topic, onClose }: DialogProps) {
       about: about.trim(),
       // An empty announcement posts the link alone.
       announcement: postsLink ? "" : null,
+      inherits,
     });
     if ("code" in founded) return founded;
     refreshCommunity(id, true);
@@ -68,40 +80,58 @@ export function FoundDialog({ topic, onClose }: DialogProps) {
       <div className="community-stack">
         <p className="dialog-text">{c.means}</p>
         <AboutField text={about} onText={setAbout} />
+        <Founders topic={topic} chosen={null} />
+        {isSuccessor ? (
+          <Tick isOn={keepsEarlier} onChange={setKeepsEarlier}>
+            {c.inherit}
+          </Tick>
+        ) : null}
         {people.length === 0 ? null : (
           <div>
-            <Tick
-              isOn={chosen.length > 0}
-              onChange={(isOn) => {
-                setLeftOut(isOn ? [] : people.map(({ pubkey }) => pubkey));
-              }}
-            >
-              {(candidates?.is_earlier_circle === true ? c.welcomeEarlier : c.welcome)(
-                chosen.length || people.length,
-              )}
-            </Tick>
+            {inherits ? null : <p className="setting-label">{c.choose}</p>}
             <div className="community-candidates">
-              {people.map((person) => (
+              {people.map((person, index) => (
                 <Tick
                   key={person.pubkey}
-                  isOn={!leftOut.includes(person.pubkey)}
+                  isOn={isChosen(person.pubkey)}
                   onChange={(isOn) => {
-                    const others = leftOut.filter((key) => key !== person.pubkey);
-                    setLeftOut(isOn ? others : [...others, person.pubkey]);
+                    const others = turned.filter((key) => key !== person.pubkey);
+                    setTurned(isOn === inherits ? others : [...others, person.pubkey]);
                   }}
                 >
-                  <Name author={person} /> <NameKey author={person} />
+                  <Candidate topic={id} person={person} writer={writers[index]} />
                 </Tick>
               ))}
             </div>
+            {inherits ? null : <p className="help community-why">{c.othersWait}</p>}
           </div>
         )}
-        <Tick isOn={postsLink} onChange={setPostsLink}>
-          {c.postLink}
-        </Tick>
+        {candidates?.has_others === false ? null : (
+          <Tick isOn={postsLink} onChange={setPostsLink}>
+            {c.postLink}
+          </Tick>
+        )}
       </div>
       {failure === null ? null : <ErrorNotice error={failure} title={c.failed} />}
     </Dialog>
+  );
+}
+
+type CandidateProps = { topic: string; person: AuthorView; writer: WaitingView | undefined };
+
+function Candidate({ topic, person, writer }: CandidateProps) {
+  const c = useText().community.found;
+  return (
+    <span className="community-candidate">
+      <span className="member-head">
+        <Name author={person} />
+        {person.name === null ? null : <AuthorKey author={person} topic={topic} />}
+        {writer === undefined ? null : <span className="member-note">{c.posts(writer.posts)}</span>}
+      </span>
+      {writer === undefined ? null : (
+        <bdi className="member-note ellipsis">{shownTextOf(writer.last_post)}</bdi>
+      )}
+    </span>
   );
 }
 

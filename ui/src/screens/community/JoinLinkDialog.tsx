@@ -9,6 +9,7 @@ import type { LinkPreview } from "../../ipc/bindings";
 import { useOwn } from "../../stores/app/app";
 import { showLinked } from "../../stores/topics/topic-links";
 import { useTopics } from "../../stores/topics/topics";
+import { Founders } from "./Founders";
 import { PersonLine } from "./PersonLine";
 
 type JoinLinkProps = { link: string; preview: LinkPreview; onClose: () => void };
@@ -64,6 +65,7 @@ export function JoinLinkDialog({ link, preview, onClose }: JoinLinkProps) {
               : c.replaces(isolated(nameOf(joined.founder)))}
           </p>
         )}
+        {isJoined && founder !== null ? <Founders topic={joined} chosen={founder.pubkey} /> : null}
         {isJoined ? null : <p className="dialog-text">{t.publicMeans}</p>}
       </div>
       {isReserved ? (

@@ -1,4 +1,4 @@
-// What the timeline of a community leaves out: newcomers, who hid what, and the plain topic.
+// The members of a community, and what its timeline leaves out: newcomers, who hid what, and the plain topic.
 // Everybody reads it; hosts also get buttons.
 import { useState, type ReactNode } from "react";
 import { Button } from "../../components/Button";
@@ -22,7 +22,7 @@ import { hide, showPostAgain, welcome } from "../../stores/topics/hosting";
 import type { CommunityList } from "../../stores/app/view";
 import { PersonLine } from "./PersonLine";
 
-const LISTS: readonly CommunityList[] = ["newcomers", "hidden", "all"];
+const LISTS: readonly CommunityList[] = ["members", "newcomers", "hidden", "all"];
 /** How many more items "Show more" adds, and the most that one request reads. */
 const STEP = 50;
 const ITEMS_MAX = 500;
@@ -34,7 +34,7 @@ export function ListsDialog({ topic, first, onClose }: ListsProps) {
   const c = useText().community;
   const [list, setList] = useState(first);
   const role = useCommunity(topic.id)?.role;
-  const List = { newcomers: Newcomers, hidden: Hidden, all: AllPosts }[list];
+  const List = { members: Members, newcomers: Newcomers, hidden: Hidden, all: AllPosts }[list];
   return (
     <Dialog isAtTop title={isolated(titleOf(topic))} onClose={onClose}>
       <div className="community-stack">
@@ -65,6 +65,32 @@ export function ListsDialog({ topic, first, onClose }: ListsProps) {
 type ListProps = { topic: string; role: CircleRole | undefined };
 
 const useTurn = () => useCommunities((store) => store.turn);
+
+function Members({ topic, role }: ListProps) {
+  const c = useText().community;
+  const [limit, setLimit] = useState(STEP);
+  const { value, error } = useRead(ipc.circleMembers, [topic], [useTurn()]);
+  const more = () => {
+    setLimit(limit + STEP);
+  };
+  return (
+    <Items list="members" error={error} onMore={(value?.length ?? 0) > limit ? more : null}>
+      {value?.slice(0, limit).map(({ author, role: theirs }, index) => (
+        <li key={author.pubkey}>
+          <PersonLine
+            topic={topic}
+            author={author}
+            note={c.roles[index === 0 ? "founder" : theirs === "host" ? "moderator" : "member"]}
+          >
+            {role === "host" && theirs === "member" ? (
+              <Decide topic={topic} person={author} role={theirs} />
+            ) : null}
+          </PersonLine>
+        </li>
+      ))}
+    </Items>
+  );
+}
 
 function Newcomers({ topic, role }: ListProps) {
   const t = useText();
@@ -250,19 +276,21 @@ function Decide({ topic, person, role, onDone }: DecideProps) {
   const name = isolated(nameOf(person));
   return (
     <span className="community-decide">
-      <Button
-        size="small"
-        aria-label={c.welcomePerson(name)}
-        onClick={() => void welcome(topic, person).then(onDone)}
-      >
-        {c.welcome}
-      </Button>
+      {role === "member" ? null : (
+        <Button
+          size="small"
+          aria-label={c.welcomePerson(name)}
+          onClick={() => void welcome(topic, person).then(onDone)}
+        >
+          {c.welcome}
+        </Button>
+      )}
       {role === "hidden" ? null : (
         <Button
           size="small"
           look="danger"
           aria-label={c.hidePerson(name)}
-          onClick={() => void hide(topic, person, false).then(onDone)}
+          onClick={() => void hide(topic, person, role === "member").then(onDone)}
         >
           {c.hide}
         </Button>

@@ -8,13 +8,14 @@ import { clock } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import type { CommunityNews } from "../../ipc/bindings";
 import { readNews } from "../../stores/topics/community";
+import { offerFounder } from "../../stores/topics/topic-links";
 import { useTopic } from "../../stores/topics/topics";
 import { useView } from "../../stores/app/view";
 
 export function NewsItem({ item }: { item: CommunityNews }) {
   const t = useText();
   const language = useLanguage();
-  const { topic_id: id, role, by, at } = item;
+  const { topic_id: id, role, by, at, is_offer: isOffer = false } = item;
   const topic = useTopic(id);
   if (topic === undefined) return null;
   return (
@@ -26,6 +27,7 @@ export function NewsItem({ item }: { item: CommunityNews }) {
         readNews([item]);
         openTopic(id);
         if (role === null) setOverlay({ kind: "community", topic: id, list: "newcomers" });
+        else if (isOffer && by !== null) void offerFounder(topic, by);
       }}
     >
       {by === null ? (
@@ -42,7 +44,7 @@ export function NewsItem({ item }: { item: CommunityNews }) {
               t.community.became[role](isolated(titleOf(topic)))
             ) : (
               <>
-                <Name author={by} /> {t.community.did[role]}
+                <Name author={by} /> {isOffer ? t.community.offer.did : t.community.did[role]}
               </>
             )}
           </span>

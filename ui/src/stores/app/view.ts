@@ -40,7 +40,7 @@ export type UnsentQuote = {
   error: AppError | null;
   secret: FoundSecret | null;
 };
-export type CommunityList = "newcomers" | "hidden" | "all";
+export type CommunityList = "members" | "newcomers" | "hidden" | "all";
 /** The dialogs about a joined public topic. */
 export type CommunityOverlay =
   | { kind: "topic-code" | "found" | "about" | "founder" | "add-moderator"; topic: TopicId }

@@ -48,17 +48,17 @@ export function useNameMark(author: AuthorView): NameMark {
   const isOwn = useApp((store) => ownAuthor(store.state)?.pubkey === author.pubkey);
   const ownName = useApp((store) => ownAuthor(store.state)?.name);
   const mark = useMarks(({ marks }) => marks.get(keyOf(author)));
-  const hosts = useCommunities(({ byTopic }) =>
+  const circles = useCommunities(({ byTopic }) =>
     Object.values(byTopic)
-      .flatMap((community) => community?.hosts.map(keyOf) ?? [])
+      .flatMap((one) => (one === undefined ? [] : [one.members, ...one.hosts.map(keyOf)]))
       .join(),
   );
   const contact = contacts?.get(author.pubkey);
   const isNamed = (contact?.nickname ?? author.name) !== null;
   const isStranger = !isOwn && isNamed && contact?.is_known !== true;
   useEffect(() => {
-    if (isStranger && contacts !== null) ask(author, [contacts, ownName, hosts]);
-  }, [author, isStranger, contacts, ownName, hosts]);
+    if (isStranger && contacts !== null) ask(author, [contacts, ownName, circles]);
+  }, [author, isStranger, contacts, ownName, circles]);
   if (isStranger) return mark ?? "stranger";
   return contact?.has_namesake === true ? "namesake" : "plain";
 }

@@ -5,11 +5,14 @@ import { paced } from "../../domain/pace";
 import { isSame } from "../../domain/same";
 import * as ipc from "../../ipc";
 import type { CircleRole, CommunityNews, CommunityView, TopicId } from "../../ipc/bindings";
+import { useEntries } from "../entries/entries";
+import { useMembers } from "../people/members";
 import { useHome } from "../posts/home";
 import { useInbox } from "../posts/inbox";
 import { usePins } from "../posts/pins";
 import { useThread } from "../posts/thread";
 import { useTimeline } from "../posts/timeline";
+import { useRequests } from "../private/requests";
 import { useToasts } from "../app/toasts";
 import { useTopics } from "./topics";
 import { useView } from "../app/view";
@@ -39,6 +42,8 @@ const readOutdated = paced(REFRESH_MS, () => {
     if (hasOtherPosts) readPosts(topic);
   }
   useCommunities.setState(({ turn }) => ({ turn: turn + 1 }));
+  // A newcomer's request has no event of its own, and those of a hidden person go.
+  if (topics.length > 0) useRequests.getState().refresh();
   void loadNews();
 });
 
@@ -52,6 +57,8 @@ export function refreshCommunities(): void {
   for (const { id, founder } of useTopics.getState().topics) {
     if (founder !== undefined) refreshCommunity(id, false);
   }
+  // A founder's offer belongs to a topic without one.
+  readOutdated();
 }
 
 async function load(topic: TopicId): Promise<void> {
@@ -84,6 +91,8 @@ function readPosts(topic: TopicId): void {
   useTopics.getState().refresh();
   useInbox.getState().refresh();
   usePins.getState().refresh();
+  useMembers.getState().refresh();
+  void useEntries.getState().reload(topic);
   if (useTimeline.getState().opened.includes(topic)) void useTimeline.getState().recheck(topic);
   if (useThread.getState().topic === topic) void useThread.getState().reload();
   if (useView.getState().screen === "home") void useHome.getState().open();
@@ -92,7 +101,9 @@ function readPosts(topic: TopicId): void {
 async function loadNews(): Promise<void> {
   // After a failure the next change reads them again.
   const news = await ipc.communityNews().catch(() => null);
-  if (news !== null) useCommunities.setState({ news });
+  if (news !== null && !isSame(news, useCommunities.getState().news)) {
+    useCommunities.setState({ news });
+  }
 }
 
 /** Marks these items of the inbox as read. */

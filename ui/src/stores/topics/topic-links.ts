@@ -1,7 +1,8 @@
 // Opens links to public topics, and `#names`. Joins nothing and chooses no founder: a dialog asks first.
+import { linkTo } from "../../domain/link";
 import type { Text } from "../../i18n/en";
 import * as ipc from "../../ipc";
-import type { TopicId } from "../../ipc/bindings";
+import type { AuthorView, TopicId, TopicView } from "../../ipc/bindings";
 import { normalized } from "./joining";
 import { showPostById } from "../posts/places";
 import { useToasts, whileIn } from "../app/toasts";
@@ -34,6 +35,10 @@ export async function openTopicLink(link: string): Promise<void> {
     useToasts.getState().show({ kind: "error", key: "link", text, error });
   }
 }
+
+/** Asks whether to follow this founder in a joined topic. */
+export const offerFounder = (topic: TopicView, founder: AuthorView): Promise<void> =>
+  openTopicLink(linkTo({ ...topic, founder }));
 
 /** Opens the joined topic of this name, a public one first. Without one, offers to join. */
 export function openHashtag(tag: string): void {
