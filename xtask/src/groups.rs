@@ -11,7 +11,7 @@ use crate::bundle::Platform;
 use crate::prerequisite::{
     ARM_COMPILER, ARM_STD, BINFMT, C_COMPILER, CADDY, CARGO_DENY, CHROMIUM, CJK_FONTS, CLANG,
     CLIPPY, COMPOSE, CXX_COMPILER, DBUS, DEBOOTSTRAP, DOCKER, DPKG_DEV, FAKETIME, FFMPEG, FIREFOX,
-    GNOME_KEYRING, IPROUTE2, IPTABLES, IROH_RELAY, LIBTORRENT, MINGW, NETNS, NGINX, NODE,
+    GNOME_KEYRING, IPROUTE2, IPTABLES, IROH_RELAY, JQ, LIBTORRENT, MINGW, NETNS, NGINX, NODE,
     NOSTR_RELAYS, NSIS, OPENSSL, PIP, POWERSHELL, PROMETHEUS, PYTHON, Prerequisite, QEMU, RPM,
     RUSTFMT, SHELLS, STRACE, TINYPROXY, VENV, WASM_STD, WEBDRIVER, WEBKITGTK, WINDOWS_STD, XDOTOOL,
     XVFB,
@@ -166,7 +166,7 @@ pub const GROUPS: &[Group] = &[
     Group {
         name: coverage::SLOW.name,
         about: "the tests that wait on real timers, start many processes or simulate a crowd",
-        needs: &[C_COMPILER],
+        needs: &[C_COMPILER, JQ, PYTHON],
         stage: Stage::System,
         run: |run| coverage::test_counted(run, &coverage::SLOW),
     },

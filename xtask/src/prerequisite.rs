@@ -131,7 +131,14 @@ pub const IPTABLES: Prerequisite = Prerequisite {
     install: Install::Apt(&["iptables"]),
 };
 
-/// What runs the search through the rules of private topics.
+/// What the guide's scripts read JSON with.
+pub const JQ: Prerequisite = Prerequisite {
+    name: "jq",
+    check: |workspace| version(workspace, "jq", &["--version"]),
+    install: Install::Apt(&["jq"]),
+};
+
+/// What runs the search through the rules of private topics, and the guide's bot.
 pub const PYTHON: Prerequisite = Prerequisite {
     name: "Python",
     check: |workspace| version(workspace, "python3", &["--version"]),

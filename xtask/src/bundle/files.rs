@@ -22,6 +22,7 @@ pub const ZSH: &str = "share/zsh/site-functions";
 const FILES: &[(&str, &str)] = &[
     ("deploy/kukuri.service", UNITS),
     ("deploy/kukuri@.service", UNITS),
+    ("deploy/kukuri-watch@.service", UNITS),
     ("deploy/family/Caddyfile", "share/doc/kukuri/examples"),
     ("deploy/family/nginx.conf", "share/doc/kukuri/examples"),
     ("LICENSE-APACHE", "share/doc/kukuri"),

@@ -85,6 +85,7 @@ fn look_into_rpm(workspace: &Workspace, package: &Path) -> anyhow::Result<()> {
     let others = [
         "/usr/lib/systemd/user/kukuri.service",
         "/usr/lib/systemd/user/kukuri@.service",
+        "/usr/lib/systemd/user/kukuri-watch@.service",
         "/usr/share/applications/kukuri-desktop.desktop",
         "/usr/share/kukuri/site/site.json",
         "/usr/share/man/man1/kukuri.1.gz",

@@ -375,10 +375,10 @@ fn end_of_what_is_followed() -> Said {
     let home = joined();
     let post = ["post", "lobby", "hello", "--wait", "0"];
     run(&mut home.kukuri(&post), "").check(0, &[]);
-    let node = node(&home);
+    let _node = node(&home);
     let mut follow = Running::start(&mut home.kukuri(&["--json", "read", "lobby", "--follow"]));
     follow.wait_for("hello");
-    drop(node);
+    run(&mut home.kukuri(&["topic", "leave", "lobby"]), "").check(0, &[]);
     follow.end()
 }
 

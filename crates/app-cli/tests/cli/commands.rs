@@ -260,8 +260,8 @@ fn wrong_names_and_ids_are_answered_the_same_way() {
 }
 
 #[test]
-fn follow_tells_what_comes_and_ends_with_the_node() {
-    let mut scene = Scene::with_node();
+fn follow_tells_what_comes_and_ends_with_the_topic() {
+    let scene = Scene::with_node();
     scene.json(&["topic", "join", "lobby"]);
     scene.json(&["post", "lobby", "before", "--wait", "0"]);
     let mut args = scene.home.kukuri(&["--json", "read", "lobby", "--follow"]);
@@ -274,7 +274,8 @@ fn follow_tells_what_comes_and_ends_with_the_node() {
     let second: Value = serde_json::from_str(&follow.wait_for("\"after\"")).expect("JSON");
     assert_eq!(second["type"], "post");
     assert_eq!(second["event"]["content"], "after");
-    drop(scene.node.take());
+    assert_eq!(second["arrival"], "local");
+    scene.json(&["topic", "leave", "lobby"]);
     let said = follow.end();
     said.check(1, &["\"error\""]);
 }

@@ -451,7 +451,7 @@ fn assert_all_run(failures: &[String]) {
     assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 
-fn page(path: &str) -> String {
+pub fn page(path: &str) -> String {
     let path = Path::new(env!("CARGO_MANIFEST_DIR"))
         .join("../..")
         .join(path);

@@ -24,6 +24,8 @@ mod family;
 mod faults;
 #[cfg(unix)]
 mod files;
+#[cfg(unix)]
+mod following;
 #[cfg(target_os = "linux")]
 mod foreign;
 #[cfg(unix)]
@@ -55,6 +57,8 @@ mod retention;
 #[cfg(unix)]
 mod rust_programs;
 mod samples;
+#[cfg(unix)]
+mod scripts;
 #[cfg(target_os = "linux")]
 mod secrets;
 #[cfg(unix)]

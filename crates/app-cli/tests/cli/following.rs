@@ -1,0 +1,249 @@
+//! `read --follow` and `kv watch` with a cursor and a program, beside nodes that come and go.
+
+use std::{fs, os::unix::fs::PermissionsExt as _, process::Command};
+
+use rustix::process::Signal;
+use serde_json::{Value, json};
+
+use crate::{
+    family::{member, named, ok, owner, up_near, up_with},
+    program::{Home, Running, json_of, run, says, through_shell, until, up},
+};
+
+/// Writes an executable file beside the home.
+pub fn write_script(home: &Home, name: &str, text: &str) {
+    let path = home.beside(name);
+    fs::write(&path, text).expect("written");
+    fs::set_permissions(&path, fs::Permissions::from_mode(0o700)).expect("set");
+}
+
+fn in_lobby() -> Home {
+    let home = named("aoi");
+    ok(&home, &["topic", "join", "lobby"]);
+    home
+}
+
+/// A command in the folder beside the home.
+fn command(home: &Home, words: &str) -> Command {
+    let mut command = home.kukuri(&Vec::from_iter(words.split(' ')));
+    command.current_dir(home.beside(""));
+    command
+}
+
+/// Starts a follower whose remarks are among its output, and waits until it watches.
+fn start(home: &Home, words: &str) -> Running {
+    let mut command = through_shell(&command(home, words), "exec \"$0\" \"$@\" 2>&1");
+    let mut follower = Running::start(command.current_dir(home.beside("")));
+    follower.wait_for("watching #");
+    follower
+}
+
+fn write(home: &Home, words: &str) -> Value {
+    let args = words.split(' ').chain(["--wait", "0"]);
+    json_of(home, &Vec::from_iter(args))
+}
+
+fn next_line(follower: &mut Running, of_type: &str) -> Value {
+    let line = follower.wait_for(&format!("\"type\":\"{of_type}\""));
+    serde_json::from_str(&line).expect("JSON")
+}
+
+#[test]
+fn a_program_gets_each_new_post_as_it_is_now_until_it_has_handled_it() {
+    let home = in_lobby();
+    let _node = up(&home);
+    write_script(&home, "bot", "#!/bin/sh\ncat\ntest ! -e broken\n");
+    let words = "read lobby --follow --cursor cursor --exec ./bot";
+    write(&home, "post lobby history");
+    let mut bot = start(&home, words);
+    let first = write(&home, "post lobby $(first)");
+    let line = next_line(&mut bot, "post");
+    assert_eq!(line["text"], "$(first)");
+    assert_eq!(line["id"], first["event"]["id"]);
+    assert_eq!(line["is_own"], true);
+    run(&mut command(&home, words), "").check(4, &["another process uses the cursor"]);
+    bot.stop().check(130, &[]);
+
+    for words in [
+        "post lobby 4711",
+        "delete lobby last",
+        "post lobby Saterday",
+        "edit lobby last Saturday",
+        "post lobby last",
+    ] {
+        write(&home, words);
+    }
+    fs::write(home.beside("broken"), "").expect("written");
+    let failed = run(&mut command(&home, words), "");
+    failed.check(9, &["./bot failed on"]);
+    assert_eq!(failed.out.lines().count(), 1, "{failed:#?}");
+    fs::remove_file(home.beside("broken")).expect("removed");
+    let mut bot = start(&home, words);
+    for text in ["Saturday", "last"] {
+        assert_eq!(next_line(&mut bot, "post")["text"], text);
+    }
+    let page = json_of(&home, &["read", "lobby", "--limit", "3"]);
+    let texts = [0, 1, 2].map(|n| page["posts"][n].get("text"));
+    assert_eq!(
+        texts,
+        [Some(&json!("last")), Some(&json!("Saturday")), None]
+    );
+}
+
+#[test]
+fn a_watcher_goes_on_with_what_changed_meanwhile_in_the_order_of_arrival() {
+    let home = in_lobby();
+    let _node = up(&home);
+    let words = "--json kv watch lobby --current --cursor cursor";
+    for key in ["deleted", "same"] {
+        write(&home, &format!("kv put lobby {key} 1"));
+    }
+    let mut watch = Running::start(&mut command(&home, words));
+    watch.wait_for("\"same\"");
+    write(&home, "kv put lobby expired 1 --ttl 3s");
+    watch.wait_for("\"expired\"");
+    let before = watch.stop().out;
+    write(&home, "kv put lobby z 2");
+    write(&home, "kv delete lobby deleted");
+    write(&home, "kv put lobby a 2");
+    until("the value has expired", || {
+        says(&home, &["kv", "get", "lobby", "expired"]).code == Some(8)
+    });
+
+    let mut watch = Running::start(&mut command(&home, words));
+    watch.wait_for("\"key\":\"a\"");
+    write(&home, "kv put lobby end 3");
+    watch.wait_for("\"end\"");
+    let after = watch.stop().out;
+    let changes = before.lines().chain(after.lines()).map(|line| {
+        let line: Value = serde_json::from_str(line).expect("JSON");
+        let fields = ["key", "outcome"].map(|field| line[field].as_str().expect("a text"));
+        fields.join(" ")
+    });
+    let (expiry, others): (Vec<_>, Vec<_>) = changes.partition(|it| it.starts_with("expired"));
+    assert_eq!(expiry, ["expired won", "expired deleted"]);
+    let expected = "deleted won, same won, z won, deleted deleted, a won, end won";
+    assert_eq!(others.join(", "), expected);
+}
+
+#[test]
+fn up_takes_over_from_a_follower_which_then_waits_for_it() {
+    let home = in_lobby();
+    let mut watch = start(&home, "kv watch lobby");
+    let mut follow = start(&home, "read lobby --follow --limit 0");
+    let status = json_of(&home, &["status"]);
+    let address = status["listen"][0].as_str().expect("an address");
+    let node = up_with(&home, &format!("network.bind={address}"));
+    watch.wait_for("takes over");
+    says(&home, &["up"]).check(4, &["running already"]);
+    let mut check = |text: &str| {
+        write(&home, &format!("post lobby {text}"));
+        write(&home, &format!("kv put lobby key {text}"));
+        follow.wait_for(text);
+        watch.wait_for(text);
+    };
+    check("first");
+    node.stop().check(0, &[]);
+    watch.wait_for("waiting until it runs again");
+    follow.wait_for("waiting until it runs again");
+    assert_eq!(json_of(&home, &["status"])["pid"], Value::Null);
+
+    write(&home, "post lobby meanwhile");
+    write(&home, "kv put lobby key meanwhile");
+    let node = up(&home);
+    for follower in [&mut watch, &mut follow] {
+        follower.wait_for("meanwhile");
+    }
+    drop(node);
+    for mut follower in [watch, follow] {
+        follower.wait_for("waiting until it runs again");
+        let said = follower.stop();
+        said.check(130, &[]);
+        assert_eq!(said.out.matches("first").count(), 1, "{said:#?}");
+    }
+}
+
+#[test]
+fn a_program_outlasts_the_hand_over_and_a_follower_replaces_another() {
+    let home = in_lobby();
+    // It is busy until the test opens the pipe.
+    write_script(&home, "bot", "#!/bin/sh\ncat\n[ ! -p gate ] || cat gate\n");
+    let mut mkfifo = Command::new("mkfifo");
+    assert!(
+        mkfifo
+            .arg(home.beside("gate"))
+            .status()
+            .expect("it runs")
+            .success()
+    );
+    let first = start(&home, "kv watch lobby");
+    let mut bot = start(&home, "read lobby --follow --exec ./bot");
+    first.signal(Signal::TERM);
+    first.end().check(130, &[]);
+    until("the bot runs a node", || {
+        json_of(&home, &["status"])["pid"].is_u64()
+    });
+    write(&home, "post lobby slow");
+    assert_eq!(next_line(&mut bot, "post")["text"], "slow");
+    let _node = up(&home);
+    fs::write(home.beside("gate"), "").expect("the program still reads it");
+    fs::remove_file(home.beside("gate")).expect("removed");
+    write(&home, "post lobby next");
+    assert_eq!(next_line(&mut bot, "post")["text"], "next");
+}
+
+#[test]
+fn wrong_cursors_and_programs_are_refused() {
+    let home = in_lobby();
+    ok(&home, &["topic", "join", "other"]);
+    let _node = up(&home);
+    start(&home, "kv watch lobby --cursor kv").stop();
+    let notes = home.beside("notes");
+    fs::write(&notes, "mine").expect("written");
+    for (words, code, part) in [
+        ("read lobby --follow --cursor kv", 2, "not a cursor"),
+        ("kv watch other --cursor kv", 2, "not a cursor"),
+        ("kv watch lobby --cursor notes", 2, "not a cursor"),
+        ("kv watch lobby --cursor home", 2, "not a cursor"),
+        ("kv watch lobby --cursor no/folder", 7, "failed to use"),
+        ("kv watch lobby --exec no-such-program", 8, "failed to run"),
+        ("read lobby --cursor new", 2, "need --follow"),
+        ("read lobby --follow --cursor new --limit 1", 2, "--limit"),
+    ] {
+        run(&mut command(&home, words), "").check(code, &[part]);
+    }
+    assert_eq!(fs::read_to_string(notes).expect("readable"), "mine");
+}
+
+#[test]
+fn a_receipt_can_be_required_and_a_post_be_read_without_marking_it() {
+    let (mika, mikas_node) = owner();
+    let ken = member(&mika, "ken");
+    let _kens_node = up_near(&ken, &mika);
+    let require = |words: &str, wait: &str| {
+        let words = format!("{words} --json --require-receipt --wait {wait}");
+        run(&mut command(&ken, &words), "")
+    };
+    let writes = ["post family hello", "kv put family key value"];
+    for words in writes {
+        require(words, "60").check(0, &[]);
+    }
+    let unread = || json_of(&mika, &["topic", "show", "family"])["unread"].take();
+    assert!(
+        ok(&mika, &["read", "family", "--keep-unread"])
+            .out
+            .contains("hello")
+    );
+    assert_eq!(ok(&mika, &["read", "family", "--limit", "0"]).out, "");
+    assert_eq!(unread(), 1);
+    ok(&mika, &["read", "family"]);
+    assert_eq!(unread(), 0);
+
+    mikas_node.stop();
+    for words in writes {
+        let said = require(words, "1");
+        said.check(5, &["it is stored, and will still be sent"]);
+        let answer: Value = serde_json::from_str(&said.out).expect("one document");
+        assert_eq!(answer["state"]["held_by"], 0);
+    }
+}
