@@ -491,12 +491,30 @@ impl App {
         if let Some(is_on) = change.start_at_login {
             self.at_login.set(is_on)?;
         }
+        let sets_app_url = change.app_url.is_some();
         let mut window = self.window.lock().await;
         settings::change(&self.home, &self.flags, &mut window, change)?;
         let language = window.language;
         drop(window);
         self.tray.speak(language).await;
+        if sets_app_url {
+            self.apply_app_url().await?;
+        }
         self.settings().await
+    }
+
+    /// Starts the own node anew if the app's host has changed: its tunnel, its certificate authorities and its
+    /// contact for push services all depend on that. The node of another program waits for its next start.
+    async fn apply_app_url(&self) -> Result<(), AppError> {
+        let wanted = self.configured()?.settings.web.app_url;
+        let opened = self.opened.lock().await;
+        let is_outdated = opened.as_ref().is_some_and(|open| {
+            open.access.own_node().is_some() && open.settings.web.app_url != wanted
+        });
+        if is_outdated {
+            self.change_stopped(opened, async |_| Ok(())).await?;
+        }
+        Ok(())
     }
 
     /// The settings that concern the window alone.
@@ -676,6 +694,24 @@ pub mod tests {
         let settings = again.settings().await.expect("the configuration is right");
         assert!(!settings.needs_restart);
         again.close().await;
+    }
+
+    #[tokio::test(flavor = "multi_thread")]
+    async fn the_address_of_the_app_acts_without_a_restart() {
+        let folder = tempfile::tempdir().expect("a temporary folder");
+        let app = app(&folder, &[]);
+        app.open().await.expect("it opens");
+        let set = async |typed: &str| {
+            let mut change = SettingsChange::default();
+            change.app_url = Some(typed.to_owned());
+            let settings = app.change_settings(change).await.ok()?;
+            Some((settings.app_url, settings.needs_restart))
+        };
+        let origin = "https://app.invalid".to_owned();
+        assert_eq!(set(" app.invalid/ ").await, Some((origin, false)));
+        assert_eq!(set("app.invalid/kukuri").await, None);
+        assert_eq!(set("").await, Some((String::new(), false)));
+        app.close().await;
     }
 
     #[tokio::test(flavor = "multi_thread")]

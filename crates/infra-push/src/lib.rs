@@ -42,6 +42,9 @@ const REASON_BYTES_MAX: usize = 40;
 /// How long a service may take, once its name is resolved.
 const SEND_MAX: Duration = Duration::from_secs(10);
 
+/// The `Topic` of the messages that replace each other (RFC 8030, section 5.4). It must be base64url.
+const REPLACEABLE_TOPIC: &str = "overflow";
+
 const ENDPOINT_BYTES_MAX: usize = 2_048;
 
 /// Sends push messages in the name of one node.
@@ -139,6 +142,7 @@ impl WebPush {
         url: Url,
         addresses: &[SocketAddr],
         body: Vec<u8>,
+        is_replaceable: bool,
     ) -> Result<(), PushError> {
         // The address is a secret of the browser.
         let failed = |error: reqwest::Error| unavailable(&error.without_url());
@@ -150,7 +154,7 @@ impl WebPush {
             .redirect(redirect::Policy::none())
             .build()
             .map_err(failed)?;
-        let request = client
+        let mut request = client
             .post(url.clone())
             .header(
                 header::AUTHORIZATION,
@@ -160,6 +164,9 @@ impl WebPush {
             .header(header::CONTENT_TYPE, "application/octet-stream")
             .header("ttl", TTL.as_secs())
             .header("urgency", "high");
+        if is_replaceable {
+            request = request.header("topic", REPLACEABLE_TOPIC);
+        }
         judge(request.body(body).send().await.map_err(failed)?).await
     }
 }
@@ -220,13 +227,19 @@ impl PushService for WebPush {
         self.parse(subscription).map(drop)
     }
 
-    async fn send(&self, subscription: &PushForm, message: Vec<u8>) -> Result<(), PushError> {
+    async fn send(
+        &self,
+        subscription: &PushForm,
+        message: Vec<u8>,
+        is_replaceable: bool,
+    ) -> Result<(), PushError> {
         let (url, key, auth) = self.parse(subscription)?;
         let body = web_push_native::encrypt(message, &key, &auth);
         let body = body.map_err(|error| PushError::Failed(error.to_string()))?;
         // The system ends a look-up by itself. Under our limit, a slow name server would fail every attempt.
         let addresses = destination::resolve(&url, self.config.allows_loopback).await?;
-        let sent = tokio::time::timeout(SEND_MAX, self.post(url, &addresses, body)).await;
+        let posting = self.post(url, &addresses, body, is_replaceable);
+        let sent = tokio::time::timeout(SEND_MAX, posting).await;
         sent.map_err(|elapsed| unavailable(&elapsed))?
     }
 }

@@ -115,7 +115,7 @@ fn the_browser_of_these_tests_reads_the_message_of_the_rfc() {
 async fn a_message_is_encrypted_for_the_browser_and_signed_for_the_service() {
     let service = Service::start().await;
     let push = sender(1, true);
-    let sent = push.send(&service.at(201), b"at six".to_vec()).await;
+    let sent = push.send(&service.at(201), b"at six".to_vec(), false).await;
     assert_eq!(sent, Ok(()));
     let (headers, body) = service.requests().remove(0);
     assert_eq!(decrypt(body.to_vec()), b"at six");
@@ -138,7 +138,7 @@ async fn a_message_is_encrypted_for_the_browser_and_signed_for_the_service() {
 
     // A new signature would end a second later.
     tokio::time::sleep(Duration::from_secs(1)).await;
-    let sent = push.send(&service.at(201), vec![1]).await;
+    let sent = push.send(&service.at(201), vec![1], false).await;
     assert_eq!(sent, Ok(()));
     assert_eq!(service.requests()[1].0["authorization"], authorization);
 }
@@ -148,10 +148,10 @@ async fn a_refusal_has_its_reason_and_a_busy_service_its_pause() {
     let service = Service::start().await;
     let push = sender(1, true);
     let cause = "the push service answers 403 Forbidden (BadJwtToken)".to_owned();
-    let refused = push.send(&service.at(403), vec![1]).await;
+    let refused = push.send(&service.at(403), vec![1], false).await;
     assert_eq!(refused, Err(PushError::Failed(cause)));
     for status in [429, 503] {
-        let sent = push.send(&service.at(status), vec![1]).await;
+        let sent = push.send(&service.at(status), vec![1], false).await;
         let Err(PushError::Unavailable { retry_after, .. }) = sent else {
             panic!("{status}: {sent:?}");
         };
@@ -164,7 +164,7 @@ async fn an_ended_subscription_is_gone_and_a_redirect_is_not_followed() {
     let service = Service::start().await;
     let push = sender(1, true);
     for status in [404, 410, 307, 500] {
-        let error = push.send(&service.at(status), vec![1]).await;
+        let error = push.send(&service.at(status), vec![1], false).await;
         let is_gone = error.expect_err("not delivered") == PushError::Gone;
         assert_eq!(is_gone, [404, 410].contains(&status), "{status}");
     }
@@ -178,7 +178,7 @@ async fn nothing_goes_to_a_private_address() {
     let port = service.address.port();
     for origin in ["http://127.0.0.1", "https://127.0.0.1", "https://localhost"] {
         let to = subscription(&format!("{origin}:{port}/201"));
-        let sent = push.send(&to, vec![1]).await;
+        let sent = push.send(&to, vec![1], false).await;
         assert!(matches!(sent, Err(PushError::Refused(_))), "{sent:?}");
     }
     assert!(service.requests().is_empty());
@@ -201,4 +201,17 @@ fn a_malformed_subscription_is_refused() {
         change(&mut form);
         assert!(matches!(push.check(&form), Err(PushError::Refused(_))));
     }
+}
+
+#[tokio::test]
+async fn only_a_replaceable_message_has_a_topic() {
+    let service = Service::start().await;
+    let push = sender(1, true);
+    for is_replaceable in [false, true] {
+        let sent = push.send(&service.at(201), vec![1], is_replaceable).await;
+        assert_eq!(sent, Ok(()));
+    }
+    let requests = service.requests();
+    assert!(!requests[0].0.contains_key("topic"));
+    assert_eq!(requests[1].0["topic"], "overflow");
 }

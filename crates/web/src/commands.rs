@@ -39,6 +39,10 @@ pub struct BrowserSession {
     pub push_key: String,
     /// The node's version.
     pub version: String,
+    /// The origin of the app's host, if phones can use one.
+    pub app_url: Option<String>,
+    /// The size above which a video should not pass the node's relays unasked.
+    pub relay_bytes_max: Option<u64>,
 }
 
 #[derive(Deserialize)]
@@ -230,5 +234,7 @@ async fn session(site: &Site, browser: &BrowserId) -> Result<BrowserSession, Fai
         node_name: node_name(site).await,
         push_key: site.client.push_key()?,
         version: site.client.profile().version.clone(),
+        app_url: site.client.browsers().await?.app_url,
+        relay_bytes_max: site.config.relay_bytes_max,
     })
 }

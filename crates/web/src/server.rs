@@ -77,6 +77,8 @@ pub struct ServerConfig {
     pub local_addresses: fn() -> BoxFuture<'static, Vec<IpAddr>>,
     /// The endpoint for browsers anywhere; `None` if the node uses no relays.
     pub tunnel: Option<Arc<dyn Tunnel>>,
+    /// The limit for files that pass the tunnel's relays.
+    pub relay_bytes_max: Option<u64>,
     /// The authorities that it trusts when it tries its own public address, or the host of the app.
     pub client_tls: Arc<rustls::ClientConfig>,
 }

@@ -184,6 +184,8 @@ pub struct SettingsView {
     pub files_carry: bool,
     /// The bytes that files may take; 0 for no ceiling.
     pub files_bytes_max: u64,
+    /// The origin of the app's host; empty without one.
+    pub app_url: String,
     /// Keys that the environment or the command line sets, above the file.
     pub fixed: Vec<String>,
     /// Whether a changed setting waits for the next start of the node.
@@ -226,6 +228,8 @@ pub struct SettingsChange {
     files_fetch: Option<FetchSetting>,
     files_carry: Option<bool>,
     files_bytes_max: Option<u64>,
+    /// Empty for none.
+    pub app_url: Option<String>,
 }
 
 /// What the desktop does for the program.
@@ -251,6 +255,8 @@ pub fn view(
     let sources = ConfigSources::of_process(&home.config_file(), flags.to_vec());
     let settings = config::load(&sources).map_err(Failure::from)?;
     let shown = |peers: &[_]| peers.iter().map(ToString::to_string).collect();
+    let app_url = settings.web.app_url.as_ref();
+    let app_url = app_url.map(|url| url.origin().ascii_serialization());
     Ok(SettingsView {
         window: window.clone(),
         network_mode: settings.network.mode,
@@ -262,6 +268,7 @@ pub fn view(
         files_fetch: FetchSetting::of(settings.files.fetch),
         files_carry: settings.files.carry,
         files_bytes_max: settings.files.bytes_max.unwrap_or(0),
+        app_url: app_url.unwrap_or_default(),
         fixed: fixed_keys(flags),
         needs_restart: running.is_some_and(|running| *running != settings),
         has_tray: desktop.has_tray,
@@ -316,7 +323,7 @@ pub fn change(
     let fetch = change.files_fetch.map(FetchSetting::code);
     // TOML has no greater number.
     let bytes = |bytes| value(i64::try_from(bytes).unwrap_or(i64::MAX));
-    let keys: [(&str, Option<Item>); 9] = [
+    let keys: [(&str, Option<Item>); 10] = [
         ("network.mode", mode.map(value)),
         ("discovery.dht.enabled", change.dht.map(value)),
         ("discovery.mdns.enabled", change.mdns.map(value)),
@@ -329,6 +336,7 @@ pub fn change(
         ("files.fetch", fetch.map(value)),
         ("files.carry", change.files_carry.map(value)),
         ("storage.files_bytes_max", change.files_bytes_max.map(bytes)),
+        ("web.app_url", change.app_url.as_deref().map(host_address)),
     ];
     let keys = keys
         .into_iter()
@@ -341,6 +349,15 @@ pub fn change(
     }
     config.commit()?;
     Ok(())
+}
+
+/// An address as people type it, with or without its scheme. An empty one removes the key.
+fn host_address(typed: &str) -> Item {
+    match typed.trim() {
+        "" => Item::None,
+        url if url.contains("://") => value(url),
+        host => value(format!("https://{host}")),
+    }
 }
 
 fn list(values: Vec<String>) -> Item {

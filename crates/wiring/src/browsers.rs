@@ -48,6 +48,11 @@ pub(crate) fn with_node(
         ..network_config(&place.settings, &Copies::default())
     };
     let has_relays = network.mode == NetworkMode::Internet;
+    let relay_bytes_max = if place.settings.network.relays.is_empty() {
+        place.settings.files.public_relay_bytes_max
+    } else {
+        place.settings.files.relay_bytes_max
+    };
     let tunnel: Arc<dyn Tunnel> = Arc::new(RelayTunnel::new(&keys.web_endpoint_key, network));
     let server = Arc::new(Server::new(ServerConfig {
         settings: web.clone(),
@@ -56,6 +61,7 @@ pub(crate) fn with_node(
         suggested_topics: place.settings.topics.default.clone(),
         local_addresses: || Box::pin(local_addresses()),
         tunnel: has_relays.then_some(tunnel),
+        relay_bytes_max,
         client_tls: tls.clone(),
     }));
     let push = PushConfig {

@@ -231,6 +231,10 @@ export type BrowserSession = {
   push_key: string;
   /** The node's version. */
   version: string;
+  /** The origin of the app's host, if phones can use one. */
+  app_url: string | null;
+  /** The size above which a video should not pass the node's relays unasked. */
+  relay_bytes_max: number | null;
 };
 
 /** A browser that is signed in, or whose invites still matter. */
@@ -3092,6 +3096,8 @@ export type SettingsChange = {
   files_fetch?: FetchSetting;
   files_carry?: boolean;
   files_bytes_max?: number;
+  /** Empty for none. */
+  app_url?: string;
 };
 
 /** What the window shows of all settings. */
@@ -3117,6 +3123,8 @@ export type SettingsView = {
   files_carry: boolean;
   /** The bytes that files may take; 0 for no ceiling. */
   files_bytes_max: number;
+  /** The origin of the app's host; empty without one. */
+  app_url: string;
   /** Keys that the environment or the command line sets, above the file. */
   fixed: Array<string>;
   /** Whether a changed setting waits for the next start of the node. */

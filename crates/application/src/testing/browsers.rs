@@ -130,6 +130,7 @@ impl WebListener for FakeListener {
 #[derive(Default)]
 pub struct FakePush {
     sent: Mutex<Vec<(String, Value)>>,
+    replaceable: Mutex<usize>,
     errors: Mutex<VecDeque<PushError>>,
 }
 
@@ -137,6 +138,11 @@ impl FakePush {
     /// The address and the content of each message so far.
     pub fn sent(&self) -> Vec<(String, Value)> {
         lock(&self.sent).clone()
+    }
+
+    /// The number of those that were replaceable.
+    pub fn replaceable(&self) -> usize {
+        *lock(&self.replaceable)
     }
 
     /// Answers the next messages with these errors.
@@ -163,7 +169,12 @@ impl PushService for FakePush {
         }
     }
 
-    async fn send(&self, subscription: &PushForm, message: Vec<u8>) -> Result<(), PushError> {
+    async fn send(
+        &self,
+        subscription: &PushForm,
+        message: Vec<u8>,
+        is_replaceable: bool,
+    ) -> Result<(), PushError> {
         if subscription.endpoint.ends_with("/gone") {
             return Err(PushError::Gone);
         }
@@ -171,6 +182,7 @@ impl PushService for FakePush {
             return Err(error);
         }
         let message = serde_json::from_slice(&message).expect("a message is JSON");
+        *lock(&self.replaceable) += usize::from(is_replaceable);
         lock(&self.sent).push((subscription.endpoint.clone(), message));
         Ok(())
     }

@@ -34,6 +34,8 @@ pub struct Withdrawal {
     pub topic_id: TopicId,
     /// The post.
     pub post: EventId,
+    /// Whether the user has read it.
+    pub is_read: bool,
     /// The notification for the topic's posts that are still new, if any.
     pub instead: Option<Notice>,
 }

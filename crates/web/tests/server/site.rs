@@ -81,6 +81,7 @@ impl Site {
             suggested_topics: Vec::new(),
             local_addresses: || Box::pin(async { Vec::new() }),
             tunnel: Some(tunnel.clone()),
+            relay_bytes_max: None,
             client_tls: Arc::new(trusting(roots.clone())),
         });
         let server = Arc::new(server);

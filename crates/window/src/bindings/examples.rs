@@ -935,6 +935,7 @@ fn settings() -> Vec<SettingsView> {
         files_fetch: FetchSetting::Auto,
         files_carry: true,
         files_bytes_max: 5 << 30,
+        app_url: String::new(),
         fixed: vec!["a key".to_owned()],
         needs_restart: true,
         has_tray: true,

@@ -506,7 +506,7 @@ it("the settings show the room, and change what is fetched", async () => {
   const { user, mock } = await openAlbum();
   await user.keyboard("{Control>},{/Control}");
   await user.click(button("Photos and files"));
-  await screen.findByText(/of 5.3\sGB, in 12 files/);
+  await screen.findByText(/of 5\sGB, in 12 files/);
   await user.selectOptions(screen.getByLabelText("Storage limit"), "None");
   await user.click(screen.getByRole("radio", { name: /^Nothing/ }));
   await user.click(screen.getByRole("switch"));

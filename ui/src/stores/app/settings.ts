@@ -37,6 +37,7 @@ export const DEFAULT_SETTINGS: SettingsView = {
   files_fetch: "auto",
   files_carry: true,
   files_bytes_max: 0,
+  app_url: "",
   bootstrap: [],
   peers: [],
   fixed: [],

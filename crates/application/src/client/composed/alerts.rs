@@ -298,6 +298,7 @@ impl Watcher {
         Ok(Some(Withdrawal {
             topic_id,
             post,
+            is_read,
             instead,
         }))
     }

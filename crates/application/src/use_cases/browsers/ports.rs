@@ -196,9 +196,15 @@ pub trait PushService: Send + Sync {
     /// [`PushError::Refused`].
     fn check(&self, subscription: &PushForm) -> Result<(), PushError>;
 
-    /// Encrypts a message for the browser, and hands it to its push service.
+    /// Encrypts a message for the browser, and hands it to its push service. Of the replaceable messages
+    /// that wait there, the service keeps only the newest.
     ///
     /// # Errors
     /// [`PushError`].
-    async fn send(&self, subscription: &PushForm, message: Vec<u8>) -> Result<(), PushError>;
+    async fn send(
+        &self,
+        subscription: &PushForm,
+        message: Vec<u8>,
+        is_replaceable: bool,
+    ) -> Result<(), PushError>;
 }

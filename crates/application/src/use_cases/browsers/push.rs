@@ -231,8 +231,8 @@ impl Browsers {
             };
             message["withdraws"] = json!(post);
             message["note"] = json!(match to.language {
-                Language::English => "The message has been read or deleted.",
-                Language::Japanese => "メッセージは既読になったか、削除されました。",
+                Language::English => "A message was deleted.",
+                Language::Japanese => "メッセージが削除されました。",
             });
             self.send(browser, to, message)
         });
@@ -250,7 +250,11 @@ impl Browsers {
     ) -> Result<Result<(), PushError>, Failure> {
         let mut bytes = message.to_string().into_bytes();
         bytes.resize(bytes.len().next_multiple_of(PADDING_BYTES), b' ');
-        let sent = self.push()?.send(to, bytes).await;
+        let is_crowded = {
+            let state = self.state().await?;
+            state.queues.get(browser).is_some_and(PushQueue::is_crowded)
+        };
+        let sent = self.push()?.send(to, bytes, is_crowded).await;
         if let Err(error) = &sent {
             tracing::warn!(%error, "failed to send a push message");
         }
@@ -267,6 +271,9 @@ impl Browsers {
         record.last_push = Some(outcome);
         if sent == Err(PushError::Gone) {
             record.push = None;
+        }
+        if sent.is_ok() {
+            state.queue(browser).count_taken();
         }
         // Only a new answer is worth a write. A full disk must not stop notifications.
         if is_news && let Err(failure) = self.services.store.save(&state.records).await {

@@ -28,10 +28,16 @@ const ASKED_PAUSE_MAX: Duration = Duration::from_secs(60 * 60);
 /// Failures in a row after which the waiting notifications are given up: about two hours.
 pub(super) const RETRIES_MAX: u32 = 16;
 
+/// Messages since the page's last confirmation from which on further ones replace each other at the service.
+/// Google stores 100 for a phone that is off, and drops them all when another comes.
+pub(super) const STORED_MAX: u32 = 50;
+
 #[derive(Default)]
 pub(super) struct PushQueue {
     waiting: Pacer,
     confirmed_at: Option<Instant>,
+    /// Messages that the service has taken since then.
+    unconfirmed: u32,
     /// Failures in a row that may pass, and the time of the next try.
     retry: Option<(u32, Instant)>,
     /// The post of each topic whose notification the browser may still show.
@@ -42,6 +48,17 @@ impl PushQueue {
     /// Notes that the page is there.
     pub(super) fn confirm(&mut self, now: Instant) {
         self.confirmed_at = Some(now);
+        self.unconfirmed = 0;
+    }
+
+    /// Counts a message that the service has taken.
+    pub(super) fn count_taken(&mut self) {
+        self.unconfirmed = self.unconfirmed.saturating_add(1);
+    }
+
+    /// Whether the service may store [`STORED_MAX`] messages for this browser.
+    pub(super) fn is_crowded(&self) -> bool {
+        self.unconfirmed >= STORED_MAX
     }
 
     /// Until when the page counts as there, if it has an event stream.
@@ -59,9 +76,15 @@ impl PushQueue {
     }
 
     /// Drops or replaces a waiting notification. Returns the post whose notification the browser must give up.
+    ///
+    /// A post that was read is never returned. Each push message must leave something visible, so it would only
+    /// trade one notification for another. The page closes that one when it opens.
     pub(super) fn withdraw(&mut self, withdrawal: &Withdrawal) -> Option<EventId> {
         let topic = withdrawal.topic_id;
         self.waiting.withdraw(withdrawal);
+        if withdrawal.is_read {
+            return None;
+        }
         match withdrawal.instead.as_ref().and_then(|notice| notice.post) {
             // The browser may show an earlier post, which is not new either.
             None => self.shown.remove(&topic),

@@ -623,7 +623,7 @@ async fn a_busy_service_is_tried_again_and_a_refusal_is_kept() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn deleting_or_reading_a_post_withdraws_its_notification() {
+async fn deleting_a_post_withdraws_its_notification_and_reading_sends_nothing() {
     let home = Home::start().await;
     let (ken, topic) = home.with_ken().await;
     home.subscribed().await;
@@ -642,6 +642,22 @@ async fn deleting_or_reading_a_post_withdraws_its_notification() {
     ken.client.delete(&topic, second).await.expect("deleted");
     assert_eq!(last().await, json!([second, first, 1]));
     home.client.mark_read(family(), second).await.expect("read");
-    assert_eq!(last().await, json!([first, null, 0]));
-    assert_eq!(home.push.sent().len(), 4);
+    sleep(MINUTE).await;
+    assert_eq!(home.push.sent().len(), 3);
+}
+
+#[tokio::test(start_paused = true)]
+async fn messages_replace_each_other_once_many_are_unconfirmed() {
+    let home = Home::start().await;
+    let phone = home.subscribed().await;
+    for _ in 0..super::queue::STORED_MAX + 2 {
+        home.client.test_push(&phone).await.expect("subscribed");
+    }
+    assert_eq!(home.push.replaceable(), 2);
+    home.client
+        .confirm_page(&phone, false)
+        .await
+        .expect("signed in");
+    home.client.test_push(&phone).await.expect("subscribed");
+    assert_eq!(home.push.replaceable(), 2);
 }
