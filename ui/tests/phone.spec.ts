@@ -210,7 +210,10 @@ test("an invite for one person is shared, with its five words", async ({ page })
   await openFamily(page);
   await button(page, "Kitamura Family").tap();
   await button(page, "Share an invite").tap();
-  await expect(page.locator("body")).toHaveAttribute("data-shared", /^kukuri/);
+  await expect(page.locator("body")).toHaveAttribute(
+    "data-shared",
+    /invites you to “Kitamura Family”.*\nkukuri1/s,
+  );
   await expect(page.locator(".safety-words span")).toHaveCount(5);
   await button(page, "Done").tap();
   await button(page, "Show code").tap();

@@ -207,6 +207,7 @@ const invite = inOrder(homelab, async (page) => {
 });
 /** The invite of the mock, as somebody else would paste it. */
 const checkInvite = inOrder(invite, async (page) => {
+  await page.locator(".dialog .details > .link").click();
   const text = await page.locator("#invite-text").inputValue();
   await page.keyboard.press("Escape");
   await page.keyboard.press("Control+N");

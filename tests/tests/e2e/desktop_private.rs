@@ -75,6 +75,7 @@ async fn desktop_a_private_topic_in_three_windows() -> anyhow::Result<()> {
     keep(&at_mika, "private-empty-en.png").await?;
     press(&at_mika, ".empty .button-main").await?;
     at_mika.click("Make the invite").await?;
+    press(&at_mika, ".invite-made .details > .link").await?;
     let ticket = at_mika.find("#invite-text").await?.prop("value").await?;
     let ticket = ticket.context("the invite has no text")?;
     let words = text_of(&at_mika, ".safety-words").await?;

@@ -21,6 +21,16 @@ export const anywhereEn = {
     copied: "Code copied",
     skip: "Stay in this browser",
   },
+  invited: {
+    title: "You are invited to a private topic",
+    steps: [
+      "Copy the invite.",
+      "In your kukuri, press the pencil.",
+      "Choose “Use an invite”, and paste it.",
+    ],
+    copy: "Copy invite",
+    needsKukuri: "No kukuri yet? It needs a computer. Ask the person who invited you.",
+  },
   paste: {
     how: "On your computer, choose “Use kukuri on your phone”, and scan the code with the camera. If you have copied a code, paste it here.",
     do: "Paste code",

@@ -273,7 +273,6 @@ export const devicesEn = {
   },
   // First start.
   other: "I already use kukuri on another device",
-  otherMore: "Use the same account on both.",
   otherTicket: "Pairing code from your other device",
   otherTicketHelp:
     "You find it there under Settings, “Devices and backup”, “Add a device”. In a terminal: kukuri device add",
@@ -284,7 +283,6 @@ export const devicesEn = {
   arriveHere: (here: number, all: number) =>
     `This device is paired. Syncing topics: ${grouped(here)} of ${grouped(all)}.`,
   restore: "Restore a backup",
-  restoreMore: "The file or folder, and its passphrase.",
   backupFile: "Backup file or folder",
   chooseFolder: "Choose a folder",
   backupFileHelp: "Of a folder, kukuri takes the newest backup that opens.",

@@ -264,7 +264,6 @@ export const devicesJa: typeof devicesEn = {
     },
   },
   other: "別のデバイスで kukuri を使っている",
-  otherMore: "両方で同じアカウントを使います。",
   otherTicket: "もう一方のデバイスのペアリングコード",
   otherTicketHelp:
     "そのデバイスの設定の「デバイスとバックアップ」で「デバイスを追加」を押すと表示されます。ターミナルでは kukuri device add です。",
@@ -275,7 +274,6 @@ export const devicesJa: typeof devicesEn = {
   arriveHere: (here, all) =>
     `このデバイスを追加しました。トピックを受け取っています（${grouped(all)} 件中 ${grouped(here)} 件）。`,
   restore: "バックアップから復元",
-  restoreMore: "保存したファイルかフォルダーを使います。",
   backupFile: "バックアップのファイルかフォルダー",
   chooseFolder: "フォルダーを選ぶ",
   backupFileHelp: "フォルダーなら、開ける最新のバックアップを使います。",

@@ -65,12 +65,8 @@ export const en = {
   firstTitle: "What should people call you?",
   firstNameHelp: "People see it beside your messages.",
   firstNameMissing: "Type a name first. You can change it later.",
-  keyMade: "Your account is stored on this device",
-  keyInOs: "The system keyring protects it. There is no password to remember.",
-  keyInFile: "It is in a file that your passphrase protects.",
-  keyInMemory: "It is only in memory, and is lost when kukuri quits.",
-  keyStoredOs: "saved",
-  keyStoredFile: "encrypted and saved",
+  keyInMemory: "Your account is only in memory, and is lost when kukuri quits.",
+  unreviewed: "kukuri has had no independent security review.",
   topicsToBegin: "Topics to begin with",
   globalAbout: "Open to all. Anybody can write.",
   announcementsAbout: "Open to all. Nothing here is official.",
@@ -81,9 +77,7 @@ export const en = {
     "Public: anyone who knows the name can read, and members see each other’s IP addresses.",
   openKukuri: "Open kukuri",
   opening: "Opening",
-  worksWithoutInternet: "Works without internet: kukuri finds people on the same network.",
   motto: "Topics, held together by the people in them.",
-  mottoMore: "No sign-up and no server. This device keeps the messages that you read and write.",
 
   // Blocked.
   blockedKept: "kukuri has changed nothing, and makes no new key.",
@@ -111,9 +105,7 @@ export const en = {
   // A key that somebody has already.
   howToBegin: "How do you want to begin?",
   newHere: "I am new here",
-  newHereMore: "No email address or phone number needed.",
   haveKey: "I already have a key",
-  haveKeyMore: "From another Nostr app.",
   secretKey: "Secret key, nsec or ncryptsec",
   secretKeyHelp: "It stays on this device. kukuri sends nothing before you press “Open kukuri”.",
   itsPassphrase: "Its passphrase",
@@ -483,7 +475,6 @@ export const en = {
     neighbour: "through another member",
     inbound: "by their own search",
   },
-  showLanes: "How it was found",
   lookAgain: "Look again now",
   lookingAgain: "Looking again",
   /** A time on the axis. */

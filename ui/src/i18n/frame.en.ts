@@ -67,7 +67,7 @@ export const frameEn = {
   // Inviting somebody whom the user knows.
   known: {
     title: "People you know",
-    help: "They find the invite in their inbox. Whoever joins can read older messages, too.",
+    help: "They find the invite in their inbox.",
     invite: (name: string) => `Invite ${name}`,
     invited: "Invited",
     invitedPerson: (name: string) => `Invited: ${name}`,

@@ -55,7 +55,7 @@ export const frameJa: typeof frameEn = {
 
   known: {
     title: "知り合いを招待",
-    help: "招待は相手の受信箱に届きます。参加した人は以前のメッセージも読めます。",
+    help: "招待は相手の受信箱に届きます。",
     invite: (name) => `${san(name)}を招待`,
     invited: "招待済み",
     invitedPerson: (name) => `${san(name)}を招待済み`,

@@ -16,9 +16,10 @@ export const phoneEn = {
     members: (n: number) => (n < 2 ? "For the members" : `For the ${grouped(n)} members`),
   },
   waitsFor: (names: string) => `Waiting for ${names}`,
-  inviteMeans:
-    "For one person. Whoever uses it first gets in and can read everything, older messages too.",
   getsRequest: "gets it in their inbox",
-  shareInvite: "Share an invite",
+  save: { loading: "Downloading…", ready: "Ready to save" },
+  largeVideo: (size: string) =>
+    `This video is ${size}. From here it may load slowly, and delay your messages.`,
+  playAnyway: "Play anyway",
   showCode: "Show code",
 };

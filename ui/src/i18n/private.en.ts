@@ -36,8 +36,7 @@ export const privateEn = {
   add: {
     kind: "Kind of topic",
     invite: "Use an invite",
-    privateHelp: "Only people you invite can find it, read it and write in it.",
-    experimental: "Private topics are experimental: they have had no independent security review.",
+    privateHelp: "Only for people you invite.",
     make: "Make the topic",
     making: "Making the topic",
     isPrivate: (name: string) =>
@@ -128,11 +127,19 @@ export const privateEn = {
   // Making an invite.
   invite: {
     title: (name: string) => `Invite to ${name}`,
+    options: "Options",
+    share: "Share an invite",
+    /** Shared above the invite. */
+    message: {
+      invites: (name: string | null, topic: string) =>
+        `${name === null ? "You are invited" : `${name} invites you`} to “${topic}” on kukuri.`,
+      open: "Open this link to join.",
+      paste:
+        "Copy this whole message. In kukuri, press the pencil, choose “Use an invite”, and paste it.",
+    },
     who: "Who can use it",
     once: "One person",
-    onceMore: "It works only once.",
-    many: "Anyone, until it expires",
-    manyMore: "Up to 100 people who have the invite.",
+    many: "Up to 100 people",
     lasts: "How long it can be used",
     spans: { hour: "1 hour", day: "1 day", week: "7 days" },
     until: (at: Moment) => `Until ${at.full}`,
@@ -140,8 +147,6 @@ export const privateEn = {
     labelExample: "for Grandma",
     labelHelp: "Optional. Only you see it.",
     make: "Make the invite",
-    makeNew: "Make a new one",
-    makeNewMore: "The invite above then stops working.",
     making: "Making the invite",
     code: "QR code",
     larger: "Show the code larger",
@@ -152,20 +157,17 @@ export const privateEn = {
     saved: (path: string) => `Saved as ${path}`,
     notSaved: "Could not save the file",
     words: "Safety words",
-    wordsMore: "Read them to the other person, by voice if you can",
-    warning: "The first person who uses it gets in and can read everything, older messages too.",
-    warningMany: "Anyone who has the invite gets in and can read everything, older messages too.",
+    wordsMore: "Compare them by voice.",
+    warning: "Whoever uses the invite first can join, and read older messages too.",
+    warningMany: "Anyone with the invite can join, and read older messages too.",
     unused: "Not used yet",
     usedBy: (names: readonly string[]) => `Used by ${names.join(", ")}`,
     over: "No longer valid",
     takeBack: "Revoke",
     takenBack: "Revoked",
     done: "Done",
-    mustBeHere: "One of the members must be online when it is used.",
-    anyMember:
-      "Once another member has received this invite, it also works while you are offline and they are online.",
-    onlyNamed:
-      "Only some of the members’ devices can accept this invite. Keep kukuri running until it is used.",
+    mustBeHere: "A member must be online when it is used.",
+    onlyNamed: "Keep kukuri running until it is used.",
     notMade: (why: string) => `Could not make the invite: ${why}`,
     notTakenBack: "Could not revoke the invite",
   },

@@ -29,8 +29,7 @@ export const privateJa: PrivateText = {
   add: {
     kind: "トピックの種類",
     invite: "招待を使う",
-    privateHelp: "招待した人だけが見つけて、読み書きできます。",
-    experimental: "非公開トピックは試験段階です。外部の専門家による検証はまだ受けていません。",
+    privateHelp: "招待した人だけの場所です。",
     make: "トピックを作る",
     making: "トピックを作っています",
     isPrivate: (name) =>
@@ -111,11 +110,18 @@ export const privateJa: PrivateText = {
 
   invite: {
     title: (name) => `${name} に招待`,
+    options: "オプション",
+    share: "招待を共有",
+    message: {
+      invites: (name, topic) =>
+        `${name === null ? "" : `${name} さんから、`}kukuri の「${topic}」への招待が届きました。`,
+      open: "参加するには、このリンクを開いてください。",
+      paste:
+        "このメッセージ全体をコピーし、kukuri の鉛筆ボタンから「招待を使う」に貼り付けてください。",
+    },
     who: "使える人",
     once: "一人だけ",
-    onceMore: "1 回だけ使えます。",
-    many: "期限まで誰でも",
-    manyMore: "招待を持つ人が 100 人まで使えます。",
+    many: "100 人まで",
     lasts: "使える期間",
     spans: { hour: "1 時間", day: "1 日", week: "7 日間" },
     until: (at) => `${at.full} まで`,
@@ -123,8 +129,6 @@ export const privateJa: PrivateText = {
     labelExample: "おばあちゃん用",
     labelHelp: "省略できます。あなたにだけ表示されます。",
     make: "招待を作る",
-    makeNew: "作り直す",
-    makeNewMore: "上の招待は取り消されます。",
     making: "招待を作っています",
     code: "QR コード",
     larger: "コードを大きく表示",
@@ -135,20 +139,17 @@ export const privateJa: PrivateText = {
     saved: (path) => `${path} に保存しました`,
     notSaved: "ファイルを保存できませんでした",
     words: "照合ワード",
-    wordsMore: "相手に読み上げてください。できれば声で",
-    warning: "この招待を先に使った人が参加し、以前のメッセージも含めてすべて読めます。",
-    warningMany: "この招待を持つ人は誰でも参加し、以前のメッセージも含めてすべて読めます。",
+    wordsMore: "声で読み合わせてください。",
+    warning: "招待を最初に使った 1 人が参加し、以前のメッセージも読めます。",
+    warningMany: "招待を持つ人は誰でも参加でき、以前のメッセージも読めます。",
     unused: "まだ使われていません",
     usedBy: (names) => `${names.map(san).join("、")}が使いました`,
     over: "この招待はもう使えません",
     takeBack: "取り消す",
     takenBack: "取り消しました",
     done: "完了",
-    mustBeHere: "使うときに、メンバーの誰か一人がオンラインである必要があります。",
-    anyMember:
-      "この招待がほかのメンバーに伝わったあとは、その人がオンラインなら、あなたがオフラインでも参加できます。",
-    onlyNamed:
-      "この招待を受け付けられるのは、メンバーの一部のデバイスだけです。使われるまで kukuri を起動したままにしてください。",
+    mustBeHere: "メンバーの誰かがオンラインのときに使えます。",
+    onlyNamed: "使われるまで kukuri を起動したままにしてください。",
     notMade: (why) => `招待を作れませんでした：${why}`,
     notTakenBack: "取り消せませんでした",
   },

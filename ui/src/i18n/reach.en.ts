@@ -8,7 +8,10 @@ export const reachEn = {
   host: (host: string) =>
     `The app comes from ${host}. Whoever controls that address could read and write as you.`,
   selfSigned: "The phone’s browser will warn of the certificate, and this way cannot notify you.",
-  hostIt: "For notifications, and for use away from home, host the app. This command explains how:",
+  address: {
+    label: "Address of the phone app",
+    help: "Needed for notifications, and away from home. To get one:",
+  },
   onlyLan: "Only on this Wi-Fi",
   onlyLanHelp: "The phone then connects straight to this computer, and not from anywhere else.",
   notAnywhere: (why: string) => `Could not make a code that works from anywhere: ${why}`,

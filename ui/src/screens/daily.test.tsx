@@ -42,9 +42,10 @@ describe("a topic", () => {
     await user.click(row(/rust-jp/));
     act(() => {
       arrive(mock.world, "announcements", MINATO, "@Aya Kitamura look at this");
+      arrive(mock.world, "announcements", MINATO, "and at this");
     });
     await waitFor(() => {
-      expect(row(/announcements/)).toHaveTextContent("@ 1");
+      expect(row(/announcements/)).toHaveTextContent(/@([2-9])\1 unread 1 for you/);
     });
     await waitFor(() => {
       expect(document.title).toBe("(1) rust-jp – kukuri");
@@ -53,7 +54,7 @@ describe("a topic", () => {
     await waitFor(() => {
       expect(document.title).toBe("announcements – kukuri");
     });
-    expect(row(/announcements/)).not.toHaveTextContent("@ 1");
+    expect(row(/announcements/)).not.toHaveTextContent("@");
     vi.restoreAllMocks();
   });
 

@@ -3,7 +3,6 @@
 
 const en = {
   loading: "Loading…",
-  path: "kukuri needs an address of its own, without a path: other pages at this address could read your messages. Tell whoever put it here.",
   unsupported:
     "This browser cannot run kukuri here. Open the link in Safari, Chrome or Firefox, outside a private window, and allow it to store data.",
   insecure: "kukuri needs an address that begins with https.",
@@ -14,7 +13,6 @@ const en = {
 
 const ja: typeof en = {
   loading: "読み込み中…",
-  path: "kukuri には、パスのない専用のアドレスが必要です。同じアドレスの別のページからメッセージを読まれるおそれがあります。設置した人に伝えてください。",
   unsupported:
     "このブラウザーでは kukuri を使えません。Safari、Chrome、Firefox の通常のウィンドウでリンクを開き、データの保存を許可してください。",
   insecure: "kukuri には、https で始まるアドレスが必要です。",
@@ -57,7 +55,9 @@ async function installWorker(): Promise<void> {
 
 async function start(): Promise<void> {
   // Browsers do not separate the paths of one host.
-  if (!["/", "/index.html"].includes(location.pathname)) return show(t.path);
+  if (!["/", "/index.html"].includes(location.pathname)) {
+    return document.querySelector(".below-path")?.removeAttribute("class");
+  }
   if (!window.isSecureContext) return show(t.insecure);
   if (!("serviceWorker" in navigator)) return show(t.unsupported);
   show(t.loading);

@@ -42,8 +42,8 @@ async function show({ title, body, tag, topic_id: topic, post }, silent = false)
 }
 
 /**
- * Replaces or closes the notification of a post that was read or deleted. Browsers demand that some
- * notification shows after each push message, so the last one gives way to a silent one.
+ * Replaces or closes the notification of a post that was deleted. Unless some notification shows after a
+ * push message, Chromium adds one of its own. So a silent one stays, even if the user had dismissed the post's.
  */
 async function withdraw(message) {
     const all = await self.registration.getNotifications();
@@ -52,9 +52,6 @@ async function withdraw(message) {
     outdated?.close();
     if (all.some((other) => other !== outdated)) return;
     await show({ title: "kukuri", body: message.note, tag: WITHDRAWN }, true);
-    if (outdated !== undefined) return;
-    // The user had dismissed it, and gets no other in its place.
-    for (const shown of await self.registration.getNotifications({ tag: WITHDRAWN })) shown.close();
 }
 
 /** A page that is loading misses a message, and iOS may ignore the address. So the page takes it from the cache. */

@@ -63,7 +63,7 @@ test("late posts stay unread until the line has led to them", async ({ page, nod
   await ken.request("post", { topic, text: "anybody here?" });
   await expect(post(page, "anybody here?")).toBeInViewport();
   await expectCounts(mika, 2, 2);
-  await expect(row(page, topic).locator(".count")).toContainText("@ 1");
+  await expect(row(page, topic).locator(".count")).toContainText("@2");
   await expect(page).toHaveTitle(/^\(1\) /);
 
   await line(page).click();

@@ -33,7 +33,7 @@ function overflowing(page: Page): Promise<string[]> {
     while (walker.nextNode() !== null) {
       const { parentElement: parent, textContent: text } = walker.currentNode;
       if (!parent?.checkVisibility({ visibilityProperty: true }) || !text?.trim()) continue;
-      if (parent.closest(".hidden-text, .settings-groups, .search-scopes")) continue;
+      if (parent.closest(".hidden-text, .search-scopes")) continue;
       const range = new Range();
       range.selectNode(walker.currentNode);
       const box = (parent.closest(".ellipsis") ?? range).getBoundingClientRect();

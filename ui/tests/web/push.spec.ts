@@ -141,9 +141,12 @@ test("@long a notification follows its post, and a tap outlasts the page's start
   await deliverNext();
   const targets = `registration.getNotifications().then((all) => all.map((it) => [it.data.post, it.silent]))`;
   expect(await worker.evaluate(targets)).toEqual([[first, true]]);
-  await mika.request("mark_read", { topic: "lobby", up_to: first });
+  // Also after the user has swiped it away, a push message leaves something visible.
+  await worker.evaluate(`registration.getNotifications().then(([it]) => it.close())`);
+  await expect.poll(bodies, OFTEN).toEqual([]);
+  await ken.request("delete", { topic: "lobby", id: first });
   await deliverNext();
-  expect(await bodies()).toEqual(["The message has been read or deleted."]);
+  expect(await bodies()).toEqual(["A message was deleted."]);
 
   // No app runs to hear of the tap, and the one that starts has no address.
   await post("third");

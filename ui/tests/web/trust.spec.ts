@@ -207,11 +207,17 @@ test("the start page does nothing in a frame, or under a path @long", async ({
   await page.goto(site);
   await page.setContent(`<iframe src="${host.url}/"></iframe>`);
   await expect(page.frameLocator("iframe").getByRole("heading")).toHaveText("kukuri");
-  await expect(page.frameLocator("iframe").locator("[role=status]")).toBeEmpty();
+  await expect(page.frameLocator("iframe").locator("[role=status]")).toHaveText("", {
+    useInnerText: true,
+  });
 
   for (const [path, file] of [...host.files]) host.files.set(`kukuri/${path}`, file);
   await page.goto(`${host.url}/kukuri/index.html`);
-  await expect(page.getByRole("status")).toContainText("without a path");
+  await expect(page.getByText("without a path")).toBeVisible();
+  // Usually the host has nothing at its top, so no script of the page runs.
+  for (const path of host.files.keys()) if (!path.startsWith("kukuri/")) host.files.delete(path);
+  await page.reload();
+  await expect(page.getByText("without a path")).toBeVisible();
   expect(await workers(page)).toBe(0);
   expect(host.log.filter((line) => line.includes("sw.js"))).toEqual([]);
   const inline = () =>

@@ -33,6 +33,7 @@ test("a phone counts photos, and says only what is true there", async ({ page, n
   await button(page, "Appearance").tap();
   await expect(page.getByLabel("Text size")).toBeVisible();
   await expect(page.getByRole("switch", { name: /Enter|shortcuts/ })).toHaveCount(0);
+  await page.goBack();
   await button(page, "Photos and files").tap();
   await expect(page.getByRole("heading", { name: "Storage on your computer" })).toBeVisible();
 });

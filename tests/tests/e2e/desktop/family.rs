@@ -109,6 +109,7 @@ async fn found(window: &Window, topic: &str) -> anyhow::Result<()> {
 async fn bring_in(host: &Window, guest: &Window, words: [&str; 2]) -> anyhow::Result<()> {
     press(host, ".panel-actions .button").await?;
     host.click("Make the invite").await?;
+    press(host, ".invite-made .details > .link").await?;
     let ticket = host.find("#invite-text").await?.prop("value").await?;
     let ticket = ticket.context("the invite has no text")?;
     for word in words {

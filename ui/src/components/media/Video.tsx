@@ -1,5 +1,5 @@
 // A video that plays in place, with the engine's own controls. Until a tap it is its poster.
-import { useRef } from "react";
+import { useRef, useState } from "react";
 import { Play, X } from "lucide-react";
 import { posterOf, sizeOf, videoBoxOf } from "../../domain/files";
 import { cleanText, isolated } from "../../domain/names";
@@ -7,13 +7,17 @@ import { clockOf } from "../../domain/sound";
 import { useText } from "../../i18n";
 import type { FileView, PostView } from "../../ipc/bindings";
 import { isTouch } from "../../stores/app/device";
+import { useLink } from "../../stores/app/link";
+import { Button } from "../Button";
 import { Picture } from "../files/Picture";
 import { pauseOthers, start, usePlayable } from "./usePlayable";
 
 export function Video({ topic, post, file }: { topic: string; post: PostView; file: FileView }) {
-  const { media: t, files, between } = useText();
+  const { media: t, files, phone, between } = useText();
   const box = useRef<HTMLDivElement>(null);
   const { address, isBusy, toggle, onError, onNoPicture, note } = usePlayable(topic, file, box);
+  const isLarge = useLink(({ relayBytesMax }) => file.size > (relayBytesMax ?? Infinity));
+  const [isAsking, setAsking] = useState(false);
   const poster = posterOf(post, file);
   const { width, height } = videoBoxOf(post, file);
   const label = cleanText(file.alt ?? file.name);
@@ -53,7 +57,7 @@ export function Video({ topic, post, file }: { topic: string; post: PostView; fi
               className="video-start"
               aria-label={files.of(isBusy ? t.cancel : t.play, isolated(label))}
               aria-busy={isBusy}
-              onClick={toggle}
+              onClick={isLarge && !isBusy ? () => setAsking(!isAsking) : toggle}
             >
               <span className="media-sign">
                 <Icon size={22} fill="currentColor" aria-hidden="true" />
@@ -65,7 +69,22 @@ export function Video({ topic, post, file }: { topic: string; post: PostView; fi
           </>
         )}
       </div>
-      {note}
+      {isAsking ? (
+        <p className="media-note" role="alert">
+          <span className="grow">{phone.largeVideo(sizeOf(file.size))}</span>
+          <Button
+            size="small"
+            onClick={() => {
+              setAsking(false);
+              toggle();
+            }}
+          >
+            {phone.playAnyway}
+          </Button>
+        </p>
+      ) : (
+        note
+      )}
     </div>
   );
 }

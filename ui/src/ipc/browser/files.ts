@@ -7,6 +7,7 @@ import { secretInFile } from "./errors";
 import { request } from "./http";
 import { isTunnel } from "./node";
 import { scaledPhoto } from "./scale";
+import { fetchAsFile, saveBySheet, savesBySheet } from "./share-sheet";
 import { navigateToDownload } from "./tunnel";
 import { upload } from "./upload";
 
@@ -67,11 +68,18 @@ export async function droppedSecret(): Promise<DroppedFile | null> {
   return found.find(({ secret }) => secret !== null) ?? found[0] ?? null;
 }
 
-/** Has the browser save a file of the node. */
-export async function download(topic: string, file: string, name: string | null): Promise<void> {
-  const address = ticketAddress(await request("download", { topic, file, name }));
-  if (isTunnel) await navigateToDownload(address);
-  else saveLink(address);
+/** Has the browser save files of the node. Without a name, each gets the one that its post gives it. */
+export async function download(topic: string, ids: string[], name: string | null): Promise<void> {
+  const addressOf = async (file: string) =>
+    ticketAddress(await request("download", { topic, file, name }));
+  if (savesBySheet()) {
+    return saveBySheet(() => Promise.all(ids.map((id) => addressOf(id).then(fetchAsFile))));
+  }
+  for (const id of ids) {
+    const address = await addressOf(id);
+    if (isTunnel) await navigateToDownload(address);
+    else saveLink(address);
+  }
 }
 
 /** Without a name, the browser takes the one that the node sends. */
@@ -86,7 +94,11 @@ function saveLink(address: string, name = ""): void {
 export async function saveInvite(ticket: string): Promise<string> {
   const { topic } = await request("ticket.preview", { ticket });
   const name = `kukuri-${topic.replace(/[^\p{L}\p{N}]/gu, "-")}.invite`;
-  const file = new Blob([ticket, "\n"], { type: "application/octet-stream" });
+  const file = new File([ticket, "\n"], name, { type: "application/octet-stream" });
+  if (savesBySheet()) {
+    await saveBySheet(() => Promise.resolve([file]));
+    return name;
+  }
   const address = URL.createObjectURL(file);
   saveLink(address, name);
   setTimeout(() => URL.revokeObjectURL(address), DOWNLOAD_MS);

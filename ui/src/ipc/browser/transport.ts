@@ -37,12 +37,12 @@ const PAGE_COMMANDS: PageCommands = {
   delete_at_close: () => null,
   save_invite: ({ ticket }) => files.saveInvite(ticket),
   save_file: async ({ topic, file, name }) => {
-    await files.download(topic, file, name);
+    await files.download(topic, [file], name);
     // Only the browser knows whether it was saved, and says so.
     return false;
   },
   save_files: async ({ topic, files: ids }) => {
-    for (const file of ids) await files.download(topic, file, null);
+    await files.download(topic, ids, null);
     return false;
   },
   open_link: ({ address }) => {

@@ -8,6 +8,7 @@ import { isIos } from "../../domain/agent";
 import { fragmentOf, parseLink, type SignInLink } from "../../domain/sign-in-link";
 import { useText } from "../../i18n";
 import { useApp } from "../../stores/app/app";
+import { isInstalled } from "../../stores/app/device";
 import { acceptLink, dismissLink, offerLink, useAnywhere } from "../../stores/browser/anywhere";
 import { signInWith, useSignIn } from "../../stores/browser/sign-in";
 import { Gate } from "./Gate";
@@ -16,15 +17,38 @@ import { useSignInError } from "./SignIn";
 import { SignOut } from "./SignOut";
 
 export function AnywhereSignIn() {
-  const { link, code } = useAnywhere();
+  const { link, code, invite } = useAnywhere();
   const { wasSignedOut, error } = useSignIn();
   if (link !== null) return <Question key={link.code} link={link} />;
+  if (invite !== null) return <Invited key={invite} invite={invite} />;
   const isOver = wasSignedOut || (error !== null && error.code !== "closed");
   return code === null || isOver ? <PasteCode /> : <Dialling code={code} />;
 }
 
 /** An iPhone's installed app has a storage of its own, and the camera opens Safari. */
-const needsInstalling = () => isIos(navigator) && !matchMedia("(display-mode: standalone)").matches;
+const needsInstalling = () => isIos(navigator) && !isInstalled();
+
+/** The guest's kukuri is elsewhere: on a computer, on the Home Screen, or at another address. */
+function Invited({ invite }: { invite: string }) {
+  const t = useText();
+  const p = t.anywhere.invited;
+  const [isCopied, setCopied] = useState(false);
+  const copy = () => void copyText(invite).then(() => setCopied(true));
+  return (
+    <Gate title={p.title} note={p.needsKukuri}>
+      <ol className="gate-steps">
+        {p.steps.map((step) => (
+          <li key={step}>{step}</li>
+        ))}
+      </ol>
+      <div className="gate-form">
+        <Button look="main" size="large" onClick={copy}>
+          {isCopied ? t.copied : p.copy}
+        </Button>
+      </div>
+    </Gate>
+  );
+}
 
 function Question({ link }: { link: SignInLink }) {
   const t = useText().anywhere;

@@ -11,6 +11,7 @@ import * as ipc from "../../ipc";
 import type { BrowserView } from "../../ipc/bindings";
 import { useSettings } from "../../stores/app/settings";
 import { Switch } from "../settings/fields";
+import { AppAddress } from "./AppAddress";
 import { BrowserList, OpenInLeft, SignOutQuestion } from "./BrowserList";
 import { Offer, Question } from "./Offer";
 import { useOffer } from "./useOffer";
@@ -101,6 +102,8 @@ export function BrowsersDialog({ onClose }: { onClose: () => void }) {
               isBusy={isBusy}
               onShow={(isLan) => void ask(() => show(isLan))}
             />
+            {/* A change starts the node anew, which would end the code. */}
+            {offer === null ? <AppAddress /> : null}
             <KeepRunning />
             <BrowserList browsers={browsers} onChanged={load} onRemove={remove} />
             {removed.map((browser) => (

@@ -84,14 +84,7 @@ export function Offer({ offer: made, state, view, isBusy, onShow }: OfferProps) 
         {why === undefined ? null : <Notice kind="warn">{reach.notAnywhere(why)}</Notice>}
         {host === null ? null : <Notice kind="warn">{reach.host(new URL(host).host)}</Notice>}
         {isAnywhere || view?.is_self_signed !== true ? null : (
-          <Notice kind="info">
-            <p>{reach.selfSigned}</p>
-            {appUrl !== null || offer !== null ? null : (
-              <p>
-                {reach.hostIt} <code className="selectable">kukuri web site --help</code>
-              </p>
-            )}
-          </Notice>
+          <Notice kind="info">{reach.selfSigned}</Notice>
         )}
         {made === null || made.other_addresses.length === 0 ? null : (
           <label className="offer-addresses">

@@ -7,7 +7,7 @@ import { linkTo } from "../../domain/link";
 import { isolated, titleOf } from "../../domain/names";
 import { useText } from "../../i18n";
 import type { TopicView } from "../../ipc/bindings";
-import { canShare, share } from "../panel/InviteCard";
+import { canShare, share } from "../../components/share";
 
 export function ShareDialog({ topic, onClose }: { topic: TopicView; onClose: () => void }) {
   const c = useText().community.link;

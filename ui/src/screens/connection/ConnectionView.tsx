@@ -26,6 +26,7 @@ export function ConnectionView({ topic }: { topic: TopicView }) {
   const { explain, error, at, isLooking, lookAgain, watch } = useConnection();
   const everywhere = useMembers((store) => store.everywhere);
   useEffect(() => watch(topic.id), [topic.id, watch]);
+  const [hasDetails, setDetails] = useState(false);
   const isHere = explain !== null && explain.topic.id === topic.id;
   const axis = isHere ? lanesOf(explain, at) : null;
   const isAlone = !isHere || explain.peers.length === 0;
@@ -61,7 +62,7 @@ export function ConnectionView({ topic }: { topic: TopicView }) {
                         elsewhere,
                         t,
                       )
-                    : firstSentence(explain, t)}
+                    : null}
             </p>
           </div>
           <Button
@@ -76,9 +77,11 @@ export function ConnectionView({ topic }: { topic: TopicView }) {
         <Clock clock={isHere ? explain.topic.clock : topic.clock} />
         <LimitNotice topic={topic} />
         {isHere ? <CauseNotice explain={explain} /> : null}
-        {isHere ? <DeviceList topic={explain.topic} peers={explain.peers} /> : null}
+        {isHere ? (
+          <DeviceList topic={explain.topic} peers={explain.peers} hasDetails={hasDetails} />
+        ) : null}
         {axis === null || !isHere ? null : (
-          <Lanes axis={axis} isAlone={isAlone} explain={explain} />
+          <Lanes {...{ axis, isAlone, explain }} isOpen={hasDetails} onToggle={setDetails} />
         )}
         <Kept topic={isHere ? explain.topic : topic} />
       </div>
@@ -121,16 +124,26 @@ function Kept({ topic }: { topic: TopicView }) {
   );
 }
 
-type LanesProps = { axis: ReturnType<typeof lanesOf>; isAlone: boolean; explain: ExplainView };
+type LanesProps = {
+  axis: ReturnType<typeof lanesOf>;
+  isAlone: boolean;
+  explain: ExplainView;
+  isOpen: boolean;
+  onToggle: (isOpen: boolean) => void;
+};
 
-function Lanes({ axis, isAlone, explain }: LanesProps) {
+function Lanes({ axis, isAlone, explain, isOpen, onToggle }: LanesProps) {
   const t = useText();
-  const [isOpen, setOpen] = useState(false);
   const table = <AttemptsTable attempts={explain.attempts} peers={explain.peers} />;
   if (!isAlone) {
     return (
       <div className="folded">
-        <FoldButton isOpen={isOpen} onToggle={setOpen} words={[t.showLanes, t.showLanes]} />
+        <FoldButton
+          isOpen={isOpen}
+          onToggle={onToggle}
+          words={[t.frame.details, t.frame.details]}
+        />
+        {isOpen ? <p className="help">{firstSentence(explain, t)}</p> : null}
         {isOpen ? <LaneList axis={axis} isAlone={isAlone} /> : null}
         {isOpen ? table : null}
       </div>

@@ -17,7 +17,10 @@ import { useRosterOf } from "../../stores/private/roster";
 /** A neighbour that the log does not name has no `device`, and an absent member no `peer`. */
 type Row = { id: string; author: AuthorView | null; device?: DeviceView; peer?: PeerView };
 
-export function DeviceList({ topic, peers }: { topic: TopicView; peers: readonly PeerView[] }) {
+/** With `hasDetails`, it names the path to each device and its round trip. */
+type DeviceListProps = { topic: TopicView; peers: readonly PeerView[]; hasDetails: boolean };
+
+export function DeviceList({ topic, peers, hasDetails }: DeviceListProps) {
   const t = useText();
   const heading = useId();
   const members = useRosterOf(topic.id)?.members ?? [];
@@ -43,11 +46,12 @@ export function DeviceList({ topic, peers }: { topic: TopicView; peers: readonly
           <DeviceRow
             key={`${row.author?.pubkey ?? ""} ${row.id}`}
             {...row}
+            hasDetails={hasDetails}
             lastInStep={topic.out_of_step?.find(({ peer }) => peer === row.id)?.last}
           />
         ))}
       </ul>
-      {peers.some((peer) => peer.path === "relay") ? (
+      {hasDetails && peers.some((peer) => peer.path === "relay") ? (
         <p className="route-note">{t.relayMeans}</p>
       ) : null}
     </section>
@@ -55,9 +59,9 @@ export function DeviceList({ topic, peers }: { topic: TopicView; peers: readonly
 }
 
 /** `lastInStep` is set for a device that is no longer known to have the same posts. */
-type DeviceRowProps = Row & { lastInStep: string | undefined };
+type DeviceRowProps = Row & { lastInStep: string | undefined; hasDetails: boolean };
 
-function DeviceRow({ id, author, device, peer, lastInStep }: DeviceRowProps) {
+function DeviceRow({ id, author, device, peer, lastInStep, hasDetails }: DeviceRowProps) {
   const t = useText();
   const language = useLanguage();
   const isThis = useApp(({ state }) => state.stage === "ready" && state.status.peer_id === id);
@@ -67,6 +71,7 @@ function DeviceRow({ id, author, device, peer, lastInStep }: DeviceRowProps) {
   const isAway = !isThis && !isOnline && peer === undefined;
   const state = (): string => {
     if (isThis) return t.private.thisDevice;
+    if (peer && !hasDetails) return t.frame.online;
     if (peer) return t.foundBy[peer.found_by](clock(Date.parse(peer.connected_at), language));
     if (isOnline) return t.connectionView.throughOthers;
     const at = seen === null ? null : moment(Date.parse(seen), now, language);
@@ -99,7 +104,7 @@ function DeviceRow({ id, author, device, peer, lastInStep }: DeviceRowProps) {
           <p className="route-note">{t.private.getsKey}</p>
         ) : null}
       </div>
-      {peer === undefined ? null : (
+      {peer === undefined || !hasDetails ? null : (
         <p className="route-path">
           <Path kind={peer.path} />
           <span>{t.paths[peer.path]}</span>

@@ -1,5 +1,6 @@
 // Connection lists the devices of a topic with their paths.
 import { render, screen, waitFor, within } from "@testing-library/react";
+import userEvent from "@testing-library/user-event";
 import { expect, it } from "vitest";
 import { KEN } from "../../ipc/mock/people";
 import { setOnline } from "../../ipc/mock/presence";
@@ -17,6 +18,8 @@ async function open(name: string) {
   if (topic.visibility === "private") await useRoster.getState().load(topic.id);
   render(<ConnectionView topic={topic} />);
   const list = within(await screen.findByRole("region", { name: "Devices" }));
+  expect(screen.queryByText(/relay|\sms$/)).toBeNull();
+  await userEvent.click(screen.getByRole("button", { name: "Details" }));
   return { world, rows: () => list.getAllByRole("listitem").map((row) => row.textContent) };
 }
 

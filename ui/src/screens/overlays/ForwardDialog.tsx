@@ -3,20 +3,22 @@ import { useEffect, useEffectEvent, useState, type ReactNode } from "react";
 import { Check } from "lucide-react";
 import { Button } from "../../components/Button";
 import { Dialog } from "../../components/Dialog";
+import { Face } from "../../components/Face";
 import { Field } from "../../components/Field";
-import { NameKey } from "../../components/Name";
+import { Name, NameKey } from "../../components/Name";
 import { ErrorNotice, Notice } from "../../components/Notice";
 import { NotesPicture, TopicPicture } from "../../components/TopicPicture";
 import { useAsking } from "../../components/useAsking";
 import { folded } from "../../domain/folded";
 import { isMember } from "../../domain/groups";
-import { isNotes, isolated, titleOf } from "../../domain/names";
+import { isNotes, isolated, nameOf, titleOf } from "../../domain/names";
 import { textOf } from "../../domain/post";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
-import type { FileView, PostView, TopicView } from "../../ipc/bindings";
+import type { AuthorView, FileView, PostView, TopicView } from "../../ipc/bindings";
 import { useOwn } from "../../stores/app/app";
-import { useHasNamesake } from "../../stores/people/contacts";
+import { knownPeople, useContacts, useHasNamesake } from "../../stores/people/contacts";
+import { mayTalkTo } from "../../stores/private/requests";
 import { isTouch } from "../../stores/app/device";
 import { availabilityOf, fetchFile, useFiles } from "../../stores/files/files";
 import { enqueue } from "../../stores/writing/outbox";
@@ -24,8 +26,16 @@ import { useToasts, whileIn } from "../../stores/app/toasts";
 import { useTopicName, useTopics } from "../../stores/topics/topics";
 import { useView } from "../../stores/app/view";
 
-/** Stands for the notes, which may not exist yet. */
-export const NOTES = "notes";
+/** Where a copy goes: a topic, or the talk with a person, which may not exist yet. That with oneself is the notes. */
+export type Target = { name: string } & ({ topic: string } | { person: AuthorView });
+
+const keyOf = (target: Target) => ("topic" in target ? target.topic : target.person.pubkey);
+
+/** The target's topic, which is begun if need be. Null if the user must answer that person first. */
+export async function topicOf(target: Target): Promise<string | null> {
+  if ("topic" in target) return target.topic;
+  return (await mayTalkTo(target.person)) ? (await ipc.talk(target.person.pubkey)).id : null;
+}
 
 type Consent = { to_public: boolean; with_location: boolean };
 type Step = "choosing" | "fetching" | keyof Consent;
@@ -40,19 +50,19 @@ type ForwardProps = { topic: string; post: PostView; file: FileView | null; onCl
 export function ForwardDialog({ topic, post, file, onClose }: ForwardProps) {
   const t = useText();
   const f = t.messages.forward;
-  const own = useOwn()?.pubkey ?? "";
-  const [into, setInto] = useState<string | null>(null);
+  const [into, setInto] = useState<Target | null>(null);
   const [step, setStep] = useState<Step>("choosing");
   const [consent, setConsent] = useState<Consent>({ to_public: false, with_location: false });
   const { isBusy, error, ask } = useAsking();
   const from = useTopicName(topic);
-  const intoName = useTopicName(into) || t.messages.notes.title;
+  const intoName = into?.name ?? "";
   const files = filesToCopy(post, file);
   const send = (given: Consent) =>
     ask(async () => {
       if (into === null) return null;
       setConsent(given);
-      const target = into === NOTES ? (await ipc.talk(own)).id : into;
+      const target = await topicOf(into);
+      if (target === null) return null;
       try {
         const choice = { file: file?.id ?? null, ...given };
         await enqueue(() => ipc.forward(topic, post.event.id, target, choice), target);
@@ -115,8 +125,8 @@ export function ForwardDialog({ topic, post, file, onClose }: ForwardProps) {
       ) : (
         <Targets
           chosen={into}
-          onChoose={(id) => {
-            setInto(id);
+          onChoose={(target) => {
+            setInto(target);
             setConsent({ to_public: false, with_location: false });
           }}
         />
@@ -155,33 +165,67 @@ const takesPosts = (topic: TopicView) =>
     topic.talk?.is_over !== true &&
     !isNotes(topic));
 
-type TargetsProps = { chosen: string | null; help?: string; onChoose: (id: string) => void };
+type TargetsProps = { chosen: Target | null; help?: string; onChoose: (target: Target) => void };
 
 export function Targets({ chosen, help, onChoose }: TargetsProps) {
   const { forward: f, notes } = useText().messages;
   const topics = useTopics((store) => store.topics);
+  const people = knownPeople(useContacts((store) => store.contacts));
+  const own = useOwn();
   const [words, setWords] = useState("");
-  // What is chosen stays in sight.
-  const fits = (id: string, name: string) =>
-    id === chosen || folded(name).includes(folded(words.trim()));
-  const found = topics.filter((one) => takesPosts(one) && fits(one.id, titleOf(one)));
-  const row = (id: string, picture: ReactNode, words: ReactNode) => (
-    <li key={id}>
-      <button
-        type="button"
-        className="member"
-        aria-pressed={id === chosen}
-        onClick={() => {
-          onChoose(id);
-        }}
-      >
-        {picture}
-        <span className="grow">{words}</span>
-        {id === chosen ? <Check size={18} aria-hidden="true" /> : null}
-      </button>
-    </li>
-  );
-  const hasNotes = fits(NOTES, notes.title);
+  const row = (target: Target, picture: ReactNode, label: ReactNode) => {
+    const isChosen = chosen !== null && keyOf(chosen) === keyOf(target);
+    // What is chosen stays in sight.
+    if (!isChosen && !folded(target.name).includes(folded(words.trim()))) return [];
+    return [
+      <li key={keyOf(target)}>
+        <button
+          type="button"
+          className="member"
+          aria-pressed={isChosen}
+          onClick={() => {
+            onChoose(target);
+          }}
+        >
+          {picture}
+          <span className="grow">{label}</span>
+          {isChosen ? <Check size={18} aria-hidden="true" /> : null}
+        </button>
+      </li>,
+    ];
+  };
+  const open = topics.filter(takesPosts);
+  const inTalks = new Set(open.map(({ talk }) => talk?.with.pubkey));
+  const rows = [
+    ...(own === null
+      ? []
+      : row(
+          { name: notes.title, person: own },
+          <NotesPicture size={32} />,
+          <span className="member-head">
+            <span className="name">{notes.title}</span>
+          </span>,
+        )),
+    ...open.flatMap((one) =>
+      row(
+        { name: titleOf(one), topic: one.id },
+        <TopicPicture topic={one} size={32} />,
+        <TargetName topic={one} />,
+      ),
+    ),
+    ...people
+      .filter(({ author }) => !inTalks.has(author.pubkey))
+      .flatMap(({ author, has_namesake }) =>
+        row(
+          { name: nameOf(author), person: author },
+          <Face pubkey={author.pubkey} size={32} />,
+          <span className="member-head">
+            <Name author={author} />
+            {has_namesake ? <NameKey author={author} /> : null}
+          </span>,
+        ),
+      ),
+  ];
   return (
     <>
       <Field
@@ -190,24 +234,11 @@ export function Targets({ chosen, help, onChoose }: TargetsProps) {
         placeholder={f.find}
         value={words}
         onText={setWords}
-        help={found.length > 0 || hasNotes ? (help ?? f.asYours) : f.nothing}
+        help={rows.length > 0 ? (help ?? f.asYours) : f.nothing}
         // A phone's keyboard would hide the list.
         data-first-focus={isTouch() ? undefined : true}
       />
-      <ul className="forward-targets">
-        {hasNotes
-          ? row(
-              NOTES,
-              <NotesPicture size={32} />,
-              <span className="member-head">
-                <span className="name">{notes.title}</span>
-              </span>,
-            )
-          : null}
-        {found.map((one) =>
-          row(one.id, <TopicPicture topic={one} size={32} />, <TargetName topic={one} />),
-        )}
-      </ul>
+      <ul className="forward-targets">{rows}</ul>
     </>
   );
 }

@@ -191,9 +191,7 @@ export function JoinDialog({ opened, onClose }: JoinProps) {
           <p id="join-help" className="help">
             {kind === "private" ? p.privateHelp : `${t.joinHelp} ${t.publicMeans}`}
           </p>
-          {kind === "private" ? (
-            <Notice kind="info">{p.experimental}</Notice>
-          ) : (
+          {kind === "private" ? null : (
             <div className="join-invite join-scan">
               <Scan onText={(text) => void submit(false, text)} />
             </div>

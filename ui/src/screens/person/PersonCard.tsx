@@ -2,6 +2,7 @@
 import { Copy, Pencil } from "lucide-react";
 import { IconButton } from "../../components/Button";
 import { copyText } from "../../components/clipboard";
+import { Details } from "../../components/Details";
 import { Dialog } from "../../components/Dialog";
 import { Face } from "../../components/Face";
 import { ErrorNotice } from "../../components/Notice";
@@ -32,20 +33,6 @@ export function PersonCard({ author, onClose }: PersonCardProps) {
       <div className="person-card">
         <Face pubkey={author.pubkey} size={48} />
         <div className="grow">
-          <p className="key-line">
-            <span className="key">{shortNpub(author.npub)}</span>
-            <IconButton label={t.copyKey} onClick={() => void copyText(author.npub)}>
-              <Copy size={16} strokeWidth={1.75} />
-            </IconButton>
-            <IconButton
-              label={t.frame.rename.do}
-              onClick={() => {
-                useView.getState().setOverlay({ kind: "rename-person", author: shown });
-              }}
-            >
-              <Pencil size={16} strokeWidth={1.75} />
-            </IconButton>
-          </p>
           {nameOf(shown) === profileNameOf(shown) ? null : (
             <p className="help">{t.frame.ownName(isolated(profileNameOf(shown)))}</p>
           )}
@@ -57,6 +44,14 @@ export function PersonCard({ author, onClose }: PersonCardProps) {
             </p>
           )}
         </div>
+        <IconButton
+          label={t.frame.rename.do}
+          onClick={() => {
+            useView.getState().setOverlay({ kind: "rename-person", author: shown });
+          }}
+        >
+          <Pencil size={16} strokeWidth={1.75} />
+        </IconButton>
       </div>
       {error === null ? null : <ErrorNotice error={error} title={t.person.notRead} />}
       {person === null ? null : (
@@ -81,6 +76,14 @@ export function PersonCard({ author, onClose }: PersonCardProps) {
           </ul>
         </section>
       )}
+      <Details>
+        <p className="key-line">
+          <span className="key">{shortNpub(author.npub)}</span>
+          <IconButton label={t.copyKey} onClick={() => void copyText(author.npub)}>
+            <Copy size={16} strokeWidth={1.75} />
+          </IconButton>
+        </p>
+      </Details>
     </Dialog>
   );
 }

@@ -5,11 +5,11 @@ import { Archive, Clock, Eye, KeyRound, Lock, MessageCircle, UserPlus } from "lu
 import { Avatar } from "../../components/Avatar";
 import { Button } from "../../components/Button";
 import { Dialog } from "../../components/Dialog";
-import { Name } from "../../components/Name";
+import { Name, NameKey } from "../../components/Name";
 import { ErrorNotice } from "../../components/Notice";
 import { useAsking } from "../../components/useAsking";
 import { invitedBy } from "../../domain/changes";
-import { isolated, nameOf, shortNpub } from "../../domain/names";
+import { isolated, nameOf } from "../../domain/names";
 import type { Person } from "../../domain/presence";
 import { moment } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
@@ -108,8 +108,7 @@ function Removal({ topic, person, persons, hindrance, onClose }: RemovalProps) {
       <div className="removal-who">
         <Avatar pubkey={author.pubkey} size={40} />
         <div className="grow">
-          <Name author={author} />{" "}
-          {author.name === null ? null : <span className="key">{shortNpub(author.npub)}</span>}
+          <Name author={author} /> {author.name === null ? null : <NameKey author={author} />}
           <p className="person-how">
             {p.member(since, inviter === null ? null : called(inviter, t), person.devices.length)}
           </p>

@@ -152,11 +152,18 @@ describe("an invite", () => {
     const make = dialog().getByRole("button", { name: "Make the invite" });
     expect(document.activeElement).toBe(make);
     expect(called(mock, "topic.invite")).toEqual([]);
+    await user.click(dialog().getByRole("button", { name: "Options" }));
     await user.click(dialog().getByRole("radio", { name: "7 days" }));
     await user.click(make);
+    await screen.findByText("Not used yet");
+    expect(document.activeElement?.textContent).toBe("Copy");
+    await user.keyboard("{Enter}");
+    expect(await navigator.clipboard.readText()).toMatch(
+      /^Aya Kitamura invites you to “kobo homelab” on kukuri\.\nCopy this whole .*\n\nkukuri1\w+$/,
+    );
+    await user.click(dialog().getByRole("button", { name: "Details" }));
     const text = await dialog().findByRole<HTMLInputElement>("textbox", { name: "Text" });
     expect(text.value).toMatch(/^kukuri1/);
-    expect(document.activeElement?.textContent).toBe("Copy");
     // Within a minute.
     const inAWeek: unknown = expect.closeTo(Date.now() + 7 * 86_400_000, -5);
     expect(called(mock, "topic.invite")).toEqual([
@@ -170,23 +177,21 @@ describe("an invite", () => {
     await dialog().findByText("Revoked");
   });
 
-  it("is made anew when it is to be another one, and the old one is taken back", async () => {
+  it("can be for many people, and then says so", async () => {
     const { user, mock } = await openHomelab();
-    await user.keyboard("{Control>}i{/Control}{Enter}");
-    await dialog().findByText("Not used yet");
-    await user.click(dialog().getByRole("radio", { name: /Anyone, until it expires/ }));
-    dialog().getByText("The invite above then stops working.");
-    await user.click(dialog().getByRole("button", { name: "Make a new one" }));
-    await waitFor(() => {
-      expect(called(mock, "topic.invite")).toHaveLength(2);
-    });
-    expect(called(mock, "topic.revoke")).toHaveLength(1);
+    await user.keyboard("{Control>}i{/Control}");
+    await user.click(dialog().getByRole("button", { name: "Options" }));
+    await user.click(dialog().getByRole("radio", { name: "Up to 100 people" }));
+    await user.click(dialog().getByRole("button", { name: "Make the invite" }));
+    await screen.findByText("Not used yet");
+    dialog().getByText(/^Anyone with the invite can join/);
+    expect(called(mock, "topic.invite")).toMatchObject([{ once: false }]);
   });
 
   it("says who came by it", async () => {
     const { user, mock } = await openHomelab();
     await user.keyboard("{Control>}i{/Control}{Enter}");
-    await dialog().findByText("Not used yet");
+    await screen.findByText("Not used yet");
     const invite = mock.world.rosters.get(NAME)?.invites.at(-1)?.id ?? "";
     enter(mock.world, NAME, PRIYA, invite);
     await dialog().findByText(`Used by ${isolated("Priya Raman")}`);
@@ -195,8 +200,9 @@ describe("an invite", () => {
   it("has a label, by which the list says who used it", async () => {
     const { user, mock } = await openHomelab();
     await user.keyboard("{Control>}i{/Control}");
+    await user.click(dialog().getByRole("button", { name: "Options" }));
     await user.type(dialog().getByRole("textbox", { name: "Label" }), " for <i>Priya</i> {Enter}");
-    await dialog().findByText(/^Once another member has received this invite/);
+    await screen.findByText(/^A member must be online/);
     expect(called(mock, "topic.invite")).toMatchObject([{ label: "for <i>Priya</i>" }]);
     enter(mock.world, NAME, PRIYA, mock.world.rosters.get(NAME)?.invites.at(-1)?.id ?? "");
     await dialog().findByText(/^Used by/);
@@ -212,7 +218,7 @@ describe("an invite", () => {
     const { user, mock } = await openHomelab();
     mock.world.isOffline = true;
     await user.keyboard("{Control>}i{/Control}{Enter}");
-    await dialog().findByText(/^Only some of the members’ devices/);
+    await screen.findByText("Keep kukuri running until it is used.");
   });
 
   it("is looked at before it is used", async () => {

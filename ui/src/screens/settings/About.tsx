@@ -46,6 +46,7 @@ export function About({ status }: { status: StatusView }) {
           {t.version} {ipc.isBrowser() ? status.version : settings.version}
         </span>
       </p>
+      <p className="help">{t.unreviewed}</p>
       {error === null ? null : <ErrorNotice error={error} />}
       <dl className="facts">
         <dt>{t.profileName}</dt>

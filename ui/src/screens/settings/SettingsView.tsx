@@ -1,16 +1,19 @@
-// The settings: one page, its groups at the left.
+// The settings: one page, its groups at the left. A phone shows the list of groups, or one of them.
 import { lazy, Suspense, useEffect, useRef } from "react";
-import { KeyRound, X } from "lucide-react";
+import { ChevronRight, KeyRound, X } from "lucide-react";
+import { Avatar } from "../../components/Avatar";
 import { IconButton } from "../../components/Button";
+import { Name } from "../../components/Name";
 import { ErrorNotice } from "../../components/Notice";
 import { OtherCopy } from "../../components/OtherCopy";
 import { TopicIcon } from "../../components/signs/TopicIcon";
 import { useAsking } from "../../components/useAsking";
+import { useBack } from "../../components/useBack";
 import { isolated, titleOf } from "../../domain/names";
 import { useText, type Text } from "../../i18n";
 import { isBrowser } from "../../ipc";
 import type { AuthorView, KeyStore, StatusView } from "../../ipc/bindings";
-import { useIsTouch } from "../../stores/app/device";
+import { useIsPhone, useIsTouch } from "../../stores/app/device";
 import { TEXT_SIZES, useSettings } from "../../stores/app/settings";
 import { notifyLevelOf, setNotifyLevel } from "../../stores/topics/preferences";
 import { usePresence } from "../../stores/people/presence";
@@ -18,6 +21,7 @@ import { useShelf } from "../../stores/topics/shelf";
 import { useTopics } from "../../stores/topics/topics";
 import { useView, type SettingsGroup } from "../../stores/app/view";
 import { NodeNotice } from "../browsers/NodeNotice";
+import { BackButton } from "../shell/ListButton";
 import { About } from "./About";
 import { Backup } from "./Backup";
 import { Checklist } from "./Checklist";
@@ -64,8 +68,13 @@ const titleOfGroup = (group: SettingsGroup, t: Text) =>
 export function SettingsView({ own, status }: { own: AuthorView; status: StatusView }) {
   const t = useText();
   const groups = isBrowser() ? BROWSER_GROUPS : GROUPS;
+  const chosen = useView((store) => store.settingsGroup);
+  const isPhone = useIsPhone();
+  const wanted = chosen ?? "you";
   // "This browser" says where the other groups are.
-  const group = useView(({ settingsGroup: one }) => (groups.includes(one) ? one : "browser"));
+  const group = groups.includes(wanted) ? wanted : "browser";
+  const hasList = !isPhone || chosen === null;
+  const hasPage = !isPhone || chosen !== null;
   const error = useSettings((store) => store.error);
   const page = useRef<HTMLDivElement>(null);
   const { openSettings, backToTopic } = useView.getState();
@@ -82,43 +91,66 @@ export function SettingsView({ own, status }: { own: AuthorView; status: StatusV
       }}
     >
       <header className="head">
-        <h1 className="heading grow">{t.settings}</h1>
-        <IconButton label={t.close} onClick={backToTopic}>
-          <X size={18} strokeWidth={1.75} />
-        </IconButton>
+        {hasList ? null : <BackToList />}
+        <h1 className="heading grow">{hasList ? t.settings : titleOfGroup(group, t)}</h1>
+        {isPhone ? null : (
+          <IconButton label={t.close} onClick={backToTopic}>
+            <X size={18} strokeWidth={1.75} />
+          </IconButton>
+        )}
       </header>
-      <nav className="settings-groups" aria-label={t.settingsGroups}>
-        {groups.map((one) => (
-          <button
-            key={one}
-            type="button"
-            className="row"
-            aria-current={one === group ? "page" : undefined}
-            onClick={() => {
-              openSettings(one);
-            }}
-          >
-            {titleOfGroup(one, t)}
-          </button>
-        ))}
-      </nav>
-      <div
-        className="settings-page"
-        ref={page}
-        tabIndex={0}
-        role="group"
-        aria-label={titleOfGroup(group, t)}
-      >
-        <NodeNotice />
-        <div className="settings-content">
-          {error === null ? null : <ErrorNotice error={error} title={t.notSaved} />}
-          <Suspense>
-            <Chosen group={group} own={own} status={status} />
-          </Suspense>
+      {hasList ? (
+        <nav className="settings-groups" aria-label={t.settingsGroups}>
+          {groups.map((one) => (
+            <button
+              key={one}
+              type="button"
+              className="row"
+              aria-current={hasPage && one === group ? "page" : undefined}
+              onClick={() => {
+                openSettings(one);
+              }}
+            >
+              {isPhone && one === "you" ? (
+                <>
+                  <Avatar pubkey={own.pubkey} size={48} />
+                  <Name author={own} />
+                </>
+              ) : (
+                titleOfGroup(one, t)
+              )}
+              {isPhone ? <ChevronRight size={18} strokeWidth={1.75} aria-hidden="true" /> : null}
+            </button>
+          ))}
+        </nav>
+      ) : null}
+      {hasPage ? (
+        <div
+          className="settings-page"
+          ref={page}
+          tabIndex={0}
+          role="group"
+          aria-label={titleOfGroup(group, t)}
+        >
+          <NodeNotice />
+          <div className="settings-content">
+            {error === null ? null : <ErrorNotice error={error} title={t.notSaved} />}
+            <Suspense>
+              <Chosen group={group} own={own} status={status} />
+            </Suspense>
+          </div>
         </div>
-      </div>
+      ) : null}
     </section>
   );
+}
+
+function BackToList() {
+  const showList = () => {
+    useView.getState().openSettings();
+  };
+  useBack(showList);
+  return <BackButton onBack={showList} />;
 }
 
 function Chosen({

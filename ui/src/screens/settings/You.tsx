@@ -4,11 +4,11 @@ import { Copy } from "lucide-react";
 import { Avatar } from "../../components/Avatar";
 import { Button } from "../../components/Button";
 import { copyText } from "../../components/clipboard";
+import { Details } from "../../components/Details";
 import { Field } from "../../components/Field";
-import { Name } from "../../components/Name";
+import { Name, NameKey } from "../../components/Name";
 import { ErrorNotice } from "../../components/Notice";
 import { useRead } from "../../components/useRead";
-import { shortNpub } from "../../domain/names";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { AppError, AuthorView } from "../../ipc/bindings";
@@ -100,7 +100,8 @@ export function You({ own }: { own: AuthorView }) {
         <p className="help">{t.files.photo.help}</p>
         <PhotoButtons topic={null} hasPhoto={hasPhoto} />
       </div>
-      <div className="setting">
+      <Muted />
+      <Details>
         <h3 className="setting-label">{t.yourKey}</h3>
         <p className="key-line">
           <code className="selectable">{own.npub}</code>
@@ -113,8 +114,7 @@ export function You({ own }: { own: AuthorView }) {
           </Button>
         </p>
         <p className="help">{t.yourKeyHelp}</p>
-      </div>
-      <Muted />
+      </Details>
     </Group>
   );
 }
@@ -143,7 +143,9 @@ function Muted() {
           <li key={author.pubkey} className="person">
             <Avatar pubkey={author.pubkey} size={24} />
             <Name author={author} />
-            <span className="key grow">{shortNpub(author.npub)}</span>
+            <span className="grow">
+              <NameKey author={author} />
+            </span>
             <Button size="small" look="quiet" onClick={() => void forgetFilesOf(author)}>
               {t.files.forgetTheirs}
             </Button>

@@ -24,6 +24,7 @@ export function TabBar({ own }: { own: AuthorView }) {
         type="button"
         aria-current={current === name ? "page" : undefined}
         onClick={() => {
+          useView.setState({ settingsGroup: null });
           showPage(page);
         }}
       >

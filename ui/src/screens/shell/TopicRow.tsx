@@ -198,7 +198,12 @@ export function Unread({ unread, mentions, isAccent }: UnreadProps) {
   const t = useText();
   return (
     <span className={mentions > 0 || isAccent ? "count count-accent" : "count"}>
-      <span aria-hidden="true">{mentions > 0 ? `@ ${badge(mentions)}` : badge(unread)}</span>
+      {mentions > 0 ? (
+        <span className="count-mention" aria-hidden="true">
+          @
+        </span>
+      ) : null}
+      {unread > 0 ? <span aria-hidden="true">{badge(unread)}</span> : null}
       <span className="hidden-text">
         {t.unreadCount(unread)}
         {mentions > 0 ? ` ${t.mentionCount(mentions)}` : ""}

@@ -9,7 +9,6 @@ import {
   MonitorSmartphone,
   Plus,
   Sprout,
-  Wifi,
 } from "lucide-react";
 import { Avatar } from "../../components/Avatar";
 import { Button } from "../../components/Button";
@@ -18,7 +17,6 @@ import { Field } from "../../components/Field";
 import { ErrorNotice, Notice } from "../../components/Notice";
 import { onPastedSecret } from "../../components/onPastedSecret";
 import { SecretNotice } from "../../components/SecretNotice";
-import { KnotSign } from "../../components/signs/KnotSign";
 import { Mark } from "../../components/signs/Mark";
 import { shortNpub } from "../../domain/names";
 import { isTopicLink } from "../../domain/link";
@@ -146,7 +144,6 @@ export function FirstStart({ author, keyStore, suggested }: FirstStartProps) {
             <span>kukuri</span>
           </p>
           <p className="first-motto-line">{t.motto}</p>
-          <p className="first-motto-more">{t.mottoMore}</p>
         </div>
       </aside>
       <main className="first-main">
@@ -205,9 +202,8 @@ export function FirstStart({ author, keyStore, suggested }: FirstStartProps) {
                 }}
               />
             </div>
-            {ipc.isBrowser() ? null : (
-              <KeyCard author={author} keyStore={keyStore} isImported={way === "imported"} />
-            )}
+            {way === "imported" ? <ImportedKey author={author} /> : null}
+            {keyStore === "memory" ? <Notice kind="warn">{t.keyInMemory}</Notice> : null}
             <Purposes purpose={purpose} isMissing={isPurposeMissing} onChange={setPurpose} />
             {/* No fieldset: WebKitGTK keeps the height that one had before the letters came. */}
             <div role="group" aria-labelledby="first-topics-label" hidden={purpose !== "public"}>
@@ -274,10 +270,7 @@ export function FirstStart({ author, keyStore, suggested }: FirstStartProps) {
             <Button look="main" size="large" type="submit" aria-busy={isBusy}>
               {isBusy ? t.opening : t.openKukuri}
             </Button>
-            <p className="first-lan">
-              <Wifi size={14} strokeWidth={2} aria-hidden="true" />
-              {t.worksWithoutInternet}
-            </p>
+            <p className="first-note">{t.unreviewed}</p>
           </div>
         </form>
       </main>
@@ -290,28 +283,18 @@ type WaysProps = { way: Way; onChange: (way: Way) => void };
 function Ways({ way, onChange }: WaysProps) {
   const t = useText();
   const ways = [
-    { value: "new", Icon: Sprout, label: t.newHere, help: t.newHereMore },
-    { value: "key", Icon: KeyRound, label: t.haveKey, help: t.haveKeyMore },
-    {
-      value: "backup",
-      Icon: ArchiveRestore,
-      label: t.devices.restore,
-      help: t.devices.restoreMore,
-    },
-    {
-      value: "device",
-      Icon: MonitorSmartphone,
-      label: t.devices.other,
-      help: t.devices.otherMore,
-    },
+    { value: "new", Icon: Sprout, label: t.newHere },
+    { value: "key", Icon: KeyRound, label: t.haveKey },
+    { value: "backup", Icon: ArchiveRestore, label: t.devices.restore },
+    { value: "device", Icon: MonitorSmartphone, label: t.devices.other },
   ] as const;
   const isChosen = (value: Way) => value === (way === "imported" ? "key" : way);
   return (
     <div className="ways" role="radiogroup" aria-label={t.howToBegin}>
-      {ways.map(({ value, Icon, label, help }) => (
+      {ways.map(({ value, Icon, label }) => (
         <Choice
           key={value}
-          {...{ Icon, label, help }}
+          {...{ Icon, label }}
           name="way"
           checked={isChosen(value)}
           // A key that was brought along stays; there is no new one to go back to.
@@ -368,7 +351,7 @@ function Purposes({ purpose, isMissing, onChange }: PurposesProps) {
   );
 }
 
-type ChoiceProps = ComponentProps<"input"> & { Icon: typeof Hash; label: string; help: string };
+type ChoiceProps = ComponentProps<"input"> & { Icon: typeof Hash; label: string; help?: string };
 
 function Choice({ Icon, label, help, ...input }: ChoiceProps) {
   return (
@@ -377,33 +360,21 @@ function Choice({ Icon, label, help, ...input }: ChoiceProps) {
       <Icon size={18} strokeWidth={1.75} aria-hidden="true" />
       <span>
         <span className="way-name">{label}</span>
-        <span className="way-help">{help}</span>
+        {help === undefined ? null : <span className="way-help">{help}</span>}
       </span>
     </label>
   );
 }
 
-type KeyCardProps = { author: AuthorView; keyStore: KeyStore; isImported: boolean };
-
-function KeyCard({ author, keyStore, isImported }: KeyCardProps) {
+function ImportedKey({ author }: { author: AuthorView }) {
   const t = useText();
-  const where = { os: t.keyInOs, file: t.keyInFile, memory: t.keyInMemory }[keyStore];
-  const proof = { os: t.keyStoredOs, file: t.keyStoredFile, memory: null }[keyStore];
   return (
     <div className="key-card">
       <KeyRound size={18} strokeWidth={1.75} aria-hidden="true" />
       <div className="grow">
-        <h2 className="key-title">{isImported ? t.isThisYou : t.keyMade}</h2>
-        <p className="key-text">{isImported ? t.isThisYouMore : where}</p>
-        <p className="key-proof">
-          <span className="key">{shortNpub(author.npub)}</span>
-          {proof === null ? null : (
-            <span>
-              <KnotSign kind="done" size={12} />
-              {proof}
-            </span>
-          )}
-        </p>
+        <h2 className="key-title">{t.isThisYou}</h2>
+        <p className="key-text">{t.isThisYouMore}</p>
+        <p className="key">{shortNpub(author.npub)}</p>
       </div>
     </div>
   );

@@ -60,7 +60,6 @@ export function EmptyTimeline({ topic, isAlone, onWrite }: EmptyProps) {
           </Button>
           <Button onClick={onWrite}>{t.writeFirst}</Button>
         </div>
-        <p className="empty-note">{t.private.add.experimental}</p>
       </div>
     );
   }

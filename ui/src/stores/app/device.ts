@@ -20,3 +20,8 @@ export const useIsTouch = (): boolean => useDevice((device) => device.isTouch);
 
 /** Whether menus and popovers rise from the bottom as sheets. */
 export const useHasSheets = (): boolean => useDevice((device) => device.isPhone || device.isTouch);
+
+/** Whether the page runs as an installed app. Some iPhones say so only in a property of their own. */
+export const isInstalled = (): boolean =>
+  (navigator as { standalone?: boolean }).standalone === true ||
+  matchMedia("(display-mode: standalone)").matches;

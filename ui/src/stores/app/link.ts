@@ -8,6 +8,10 @@ import type { TunnelFailure } from "../../tunnel/messages";
 type LinkStore = {
   /** The name of the device that runs the node. */
   nodeName: string | null;
+  /** The origin of the app's host, if there is one. */
+  appUrl: string | null;
+  /** The size above which a video plays only after a question. Null without relays, or without a limit. */
+  relayBytesMax: number | null;
   /** The node's last try to answer failed. */
   isLost: boolean;
   /** When the node last answered, once it has been lost for some seconds or a start is slow. Otherwise null. */
@@ -22,6 +26,8 @@ type LinkStore = {
 
 export const useLink = create<LinkStore>(() => ({
   nodeName: null,
+  appUrl: null,
+  relayBytesMax: null,
   isLost: false,
   awayAsOf: null,
   failure: null,

@@ -115,7 +115,8 @@ type ViewStore = {
   /** The topic list, where the window is too narrow to show it always. */
   isListOpen: boolean;
   isThreadOpen: boolean;
-  settingsGroup: SettingsGroup;
+  /** Null until one is chosen. A phone then shows their list. */
+  settingsGroup: SettingsGroup | null;
   overlay: Overlay | null;
   /** Grows whenever something was chosen or closed, and the composer is to have the focus. */
   turn: number;
@@ -155,7 +156,7 @@ export const useView = create<ViewStore>((set, get) => ({
   isInboxOpen: false,
   isListOpen: false,
   isThreadOpen: false,
-  settingsGroup: "you",
+  settingsGroup: null,
   overlay: null,
   turn: 0,
   openTopic: (topic) => {
@@ -176,7 +177,7 @@ export const useView = create<ViewStore>((set, get) => ({
     set({ screen: "topic", tab, isThreadOpen: false, isPanelOpen, turn: get().turn + 1 });
   },
   openSettings: (group) => {
-    set({ screen: "settings", overlay: null, isListOpen: false, settingsGroup: group ?? "you" });
+    set({ screen: "settings", overlay: null, isListOpen: false, settingsGroup: group ?? null });
   },
   openSearch: () => {
     set({ screen: "search", overlay: null, isListOpen: false, isThreadOpen: false });

@@ -1,6 +1,7 @@
 // Links from anywhere, and the page's care for the tunnel. Anybody can make such a link, so it never signs out,
 // and the page dials only after its user has agreed.
 import { create } from "zustand";
+import { inviteInFragment } from "../../domain/invite-link";
 import { fragmentOf, parseLink, type SignInLink } from "../../domain/sign-in-link";
 import { tunnelNode } from "../../ipc/browser/node";
 import { changeSettings } from "../../ipc/browser/settings";
@@ -9,6 +10,7 @@ import { askWorker, tunnelFailure } from "../../ipc/browser/tunnel";
 import { useLink } from "../app/link";
 import { useSettings } from "../app/settings";
 import { forgetOtherNodes } from "../app/storage";
+import { openInvite } from "../private/secrets";
 import { loadSession } from "./session";
 import { erased, signInWith } from "./sign-in";
 import { followNewWorker, install, lookForNewVersion } from "./worker";
@@ -25,18 +27,23 @@ type AnywhereStore = {
   link: SignInLink | null;
   /** The code of the link that the user has accepted. */
   code: string | null;
+  /** The invite of a link that was opened while signed out. */
+  invite: string | null;
 };
 
-export const useAnywhere = create<AnywhereStore>(() => ({ link: null, code: null }));
+export const useAnywhere = create<AnywhereStore>(() => ({ link: null, code: null, invite: null }));
 
 /** Call it once, before anything else reads the address. */
 export function enterTunnel(reconnect: () => void): void {
   const takeLink = () => {
-    if (!/^#(?:node|code|relay)=/.test(location.hash)) return;
+    if (!/^#(?:node|code|relay|invite)=/.test(location.hash)) return;
     const link = parseLink(location.hash);
-    // Neither history nor bookmarks keep the code.
+    const invite = inviteInFragment(location.hash);
+    // Neither history nor bookmarks keep the secret.
     history.replaceState(history.state, "", location.pathname);
     if (link !== null) void offerLink(link);
+    else if (invite !== null && isSignedIn()) void openInvite(invite);
+    else useAnywhere.setState({ invite });
   };
   takeLink();
   window.addEventListener("hashchange", takeLink);

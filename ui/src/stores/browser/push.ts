@@ -1,6 +1,7 @@
 // Web Push: this browser's subscription with its maker's service, which the node then posts to.
 import { agentOf, isIos } from "../../domain/agent";
 import { request } from "../../ipc/browser/http";
+import { isInstalled } from "../app/device";
 import { useSettings } from "../app/settings";
 import { closeNotifications } from "./notifications";
 import { registerWorker } from "./worker";
@@ -17,8 +18,7 @@ export async function pushHindrance(): Promise<Hindrance | null> {
     if (!("serviceWorker" in navigator)) return "unsupported";
   }
   if (!("PushManager" in window && "Notification" in window)) {
-    const isInstalled = matchMedia("(display-mode: standalone)").matches;
-    return isIos(navigator) && !isInstalled ? "install" : "unsupported";
+    return isIos(navigator) && !isInstalled() ? "install" : "unsupported";
   }
   return Notification.permission === "denied" ? "denied" : null;
 }

@@ -2,6 +2,7 @@
 import { create } from "zustand";
 import type { BrowserSession } from "../../ipc/bindings";
 import { request } from "../../ipc/browser/http";
+import { isTunnel } from "../../ipc/browser/node";
 import { useLink } from "../app/link";
 import { keep, kept } from "../app/storage";
 
@@ -15,6 +16,11 @@ export async function loadSession(): Promise<void> {
   const view = await request("session", {}).catch(() => null);
   if (view === null) return;
   useSession.setState({ view });
-  useLink.setState({ nodeName: view.node_name });
+  // The node of an earlier release names neither the host nor a limit.
+  useLink.setState({
+    nodeName: view.node_name,
+    appUrl: isTunnel ? location.origin : (view.app_url ?? null),
+    relayBytesMax: isTunnel ? (view.relay_bytes_max ?? null) : null,
+  });
   keep("node-name", view.node_name);
 }

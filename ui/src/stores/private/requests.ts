@@ -106,11 +106,16 @@ export async function acceptAnew({ id, by }: RequestView): Promise<void> {
   if (await openTalk(by)) forget(id);
 }
 
-/**
- * Opens the talk with a person. If there is none yet, they are asked. If they want to begin anew, the
- * inbox opens instead: the node would accept that, and the user must compare the words first.
- */
+/** Opens the talk with a person. If there is none yet, they are asked. */
 export async function talkTo(person: AuthorView): Promise<void> {
+  if (await mayTalkTo(person)) await openTalk(person);
+}
+
+/**
+ * Checks that a person does not want to begin anew. If they do, the inbox opens: the node would accept that, and
+ * the user must compare the words first.
+ */
+export async function mayTalkTo(person: AuthorView): Promise<boolean> {
   const name = isolated(nameOf(person));
   const { show } = useToasts.getState();
   let requests: readonly RequestView[];
@@ -118,11 +123,10 @@ export async function talkTo(person: AuthorView): Promise<void> {
     requests = await ipc.requests();
   } catch (thrown) {
     show({ kind: "error", text: (t) => t.inbox.notAsked(name), error: ipc.errorOf(thrown) });
-    return;
+    return false;
   }
   if (!requests.some((one) => one.by.pubkey === person.pubkey && one.anew_words !== null)) {
-    await openTalk(person);
-    return;
+    return true;
   }
   useRequests.setState({ requests });
   useView.getState().setOverlay(null);
@@ -133,6 +137,7 @@ export async function talkTo(person: AuthorView): Promise<void> {
     key: "talk",
     lasts: () => useView.getState().isInboxOpen,
   });
+  return false;
 }
 
 /** Returns whether the talk is open. */

@@ -1,0 +1,27 @@
+// The message that hands an invite over in another app: who invites to what, what to do, and the invite.
+import { useRead } from "../../components/useRead";
+import { inviteLink } from "../../domain/invite-link";
+import { isolated, originalTitleOf, titleOf } from "../../domain/names";
+import { useText } from "../../i18n";
+import * as ipc from "../../ipc";
+import type { TopicView } from "../../ipc/bindings";
+import { useOwn } from "../../stores/app/app";
+import { useLink } from "../../stores/app/link";
+
+/** The marks that only lay a text out on screen. Some apps draw them as boxes. */
+const LAYOUT_MARKS = /[\u200b\u2068\u2069]/g;
+
+const readAppUrl = async () => (ipc.isBrowser() ? null : (await ipc.browsers()).app_url);
+
+export function useInviteMessage(topic: TopicView): (invite: string) => string {
+  const p = useText().private.invite.message;
+  const name = useOwn()?.name ?? null;
+  const ofSession = useLink((link) => link.appUrl);
+  // After a failure the message has the bare invite, which works too.
+  const appUrl = useRead(readAppUrl, []).value ?? ofSession;
+  // A name that the user gave the topic is theirs alone.
+  const title = isolated(originalTitleOf(topic) ?? titleOf(topic));
+  const who = p.invites(name === null ? null : isolated(name), title);
+  const words = `${who}\n${appUrl === null ? p.paste : p.open}`.replace(LAYOUT_MARKS, "");
+  return (invite) => `${words}\n\n${appUrl === null ? invite : inviteLink(appUrl, invite)}`;
+}
