@@ -162,7 +162,6 @@ pub(super) async fn measure(options: Options) -> anyhow::Result<Report> {
         let said = program::run(command, &["cp"]).await?;
         ensure!(said.code == Some(0), "{said:?}");
         copy.set_program(options.program.as_deref());
-        copy.up().await?;
     }
     stage.nodes[0].up().await?;
 
@@ -181,6 +180,9 @@ pub(super) async fn measure(options: Options) -> anyhow::Result<Report> {
     deposit_and_kill(&mut stage.nodes[0], MAILBOXES_OF_FIRST).await?;
 
     let window = Duration::from_secs(options.seconds);
+    // A node dials absent members most often just after its start, so all three start together.
+    plain.up().await?;
+    with_dht.up().await?;
     measure_day(&mut stage, [&plain, &with_dht], window, &mut report).await?;
     let connections = count_connections(&plain)? + count_connections(&with_dht)?;
     let text = format!("nodes without a mailbox open {connections} TCP connections");
