@@ -13,7 +13,7 @@ use std::{
 };
 
 use anyhow::{Context as _, ensure};
-use kukuri_domain::{EventId, TopicId, TopicKeys, TopicName};
+use kukuri_domain::{EventId, TopicId, TopicKeys, TopicName, mailbox::SMALL_COPY_KIND};
 use kukuri_harness::{
     netns::Lan,
     node::{eventually, fresh_topic},
@@ -152,12 +152,14 @@ async fn equal(nodes: &[Kukuri], topic: TopicId) -> anyhow::Result<usize> {
         .context("the sets differ")
 }
 
-/// The ids in the sync set. A deleted post has left it.
+/// The ids in the sync set. A deleted post has left it. A small copy has an end too, but weeks ahead.
 fn events_of(node: &Kukuri, topic: TopicId) -> anyhow::Result<BTreeSet<Vec<u8>>> {
     let path = node.home().join("kukuri.db");
     let database = Connection::open_with_flags(path, OpenFlags::SQLITE_OPEN_READ_ONLY)?;
-    let mut ids =
-        database.prepare("SELECT id FROM topic_events WHERE topic = ? AND until IS NULL")?;
-    let ids = ids.query_map([topic.0], |row| row.get(0))?;
+    let mut ids = database.prepare(
+        "SELECT id FROM topic_events JOIN events USING (id)
+         WHERE topic = ? AND (until IS NULL OR kind = ?)",
+    )?;
+    let ids = ids.query_map((topic.0, SMALL_COPY_KIND), |row| row.get(0))?;
     Ok(ids.collect::<Result<_, _>>()?)
 }
