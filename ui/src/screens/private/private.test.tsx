@@ -224,6 +224,8 @@ describe("an invite", () => {
   it("is looked at before it is used", async () => {
     const { user, mock } = await openHomelab();
     await user.keyboard("{Control>}i{/Control}{Enter}");
+    await screen.findByText("Not used yet");
+    await user.click(dialog().getByRole("button", { name: "Details" }));
     const text = await dialog().findByRole<HTMLInputElement>("textbox", { name: "Text" });
     const ticket = text.value;
     await user.keyboard("{Escape}{Control>}n{/Control}");

@@ -9,7 +9,7 @@ const argsOf = (mock: Awaited<ReturnType<typeof openApp>>["mock"], name: string)
 describe("first start", () => {
   it("asks for a name, takes topics, and opens", async () => {
     const { user, mock } = await openApp({ stage: "first_start" });
-    expect(screen.getByText("saved")).toBeVisible();
+    expect(screen.getByText(/no independent security review/)).toBeVisible();
     await user.click(screen.getByRole("button", { name: "Open kukuri" }));
     expect(screen.getByRole("alert")).toHaveTextContent("Type a name first");
     await user.type(screen.getByRole("textbox", { name: /people call you/ }), "Aya Kitamura");
