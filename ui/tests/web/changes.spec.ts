@@ -18,7 +18,7 @@ test("changes wait across a reload without the node @long @both", async ({ page,
   for (const text of ["Liked", "At nien", "Said in haste"]) await write(page, text);
   await expect(postTexts(page)).toHaveCount(3);
   const liked = { topic: "lobby", id: (await storedPosts(node))[0]?.event.id ?? "" };
-  await node.request("react", { ...liked, content: "🎉" });
+  await node.request("react.toggle", { ...liked, content: "🎉" });
   await expect.poll(() => storedInBrowser(page), OFTEN).toContain("🎉");
   await awaitWorker(page);
   await node.stop();

@@ -87,9 +87,9 @@ test("a browser that wrongly believes that it is offline dials @long @both", asy
   await node.signIn(page);
   await expect(composer(page)).toBeVisible();
   await awaitWorker(page);
-  for (const scope of [page, ...context.serviceWorkers()]) {
-    await scope.evaluate("void Object.defineProperty(navigator, 'onLine', { value: false })");
-  }
+  const lie = () => void Object.defineProperty(navigator, "onLine", { value: false });
+  await page.evaluate(lie);
+  for (const worker of context.serviceWorkers()) await worker.evaluate(lie);
   await node.restart();
   await write(page, "Through a VPN");
   await expect(postTexts(page)).toHaveText(["Through a VPN"]);

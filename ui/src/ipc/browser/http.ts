@@ -79,7 +79,7 @@ export function sessionResultOf(status: number, text: string): unknown {
 }
 
 type Answer = [status: number, text: string];
-type Question = RequestInit & { headers?: Record<string, string> };
+type Question = Omit<RequestInit, "headers"> & { headers?: Record<string, string> };
 
 /** Asks once, and gives up when nothing of the answer has come for `patienceMs()`. The status is 0 then. */
 async function exchange(
