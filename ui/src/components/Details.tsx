@@ -6,7 +6,7 @@ import { FoldButton } from "./Button";
 export function Details({ label, children }: { label?: string; children: ReactNode }) {
   const t = useText();
   const [isOpen, setOpen] = useState(false);
-  const word = label ?? t.frame.details;
+  const word = label ?? t.messages.details.title;
   return (
     <div className="details">
       <FoldButton isOpen={isOpen} onToggle={setOpen} words={[word, word]} />

@@ -71,8 +71,7 @@ export const browsersEn = {
   },
   first: {
     title: "Welcome to kukuri",
-    keyStays:
-      "Your account is stored on your computer. To use an existing account or a backup, set it up there.",
+    keyStays: "Already have an account? Set it up on your computer.",
   },
   away: {
     title: "Your computer cannot be reached",

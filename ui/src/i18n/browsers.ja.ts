@@ -71,8 +71,7 @@ export const browsersJa: typeof browsersEn = {
   },
   first: {
     title: "kukuri へようこそ",
-    keyStays:
-      "アカウントはパソコンに保存されます。既存のアカウントやバックアップを使う場合は、パソコンで設定してください。",
+    keyStays: "アカウントをお持ちの場合は、パソコンで設定してください。",
   },
   away: {
     title: "パソコンにつながりません",

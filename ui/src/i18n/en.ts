@@ -63,7 +63,6 @@ export const en = {
 
   // First start.
   firstTitle: "What should people call you?",
-  firstNameHelp: "People see it beside your messages.",
   firstNameMissing: "Type a name first. You can change it later.",
   keyInMemory: "Your account is only in memory, and is lost when kukuri quits.",
   unreviewed: "kukuri has had no independent security review.",

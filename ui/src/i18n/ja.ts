@@ -63,7 +63,6 @@ export const ja: Text = {
   starting: "kukuri を開いています",
 
   firstTitle: "お名前を教えてください",
-  firstNameHelp: "メッセージの横に表示されます。",
   firstNameMissing: "先に名前を入力してください。あとで変更できます。",
   keyInMemory: "アカウントはメモリにだけあり、kukuri を終了すると失われます。",
   unreviewed: "kukuri は第三者によるセキュリティ検証を受けていません。",

@@ -1,12 +1,12 @@
 // How somebody begins: the first start, the pencil, reading a QR code and accepting an invite. In
 // English. Names come in isolated.
 export const startEn = {
-  purpose: "What would you like to do first?",
+  purpose: "What comes first?",
   purposeMissing: "Choose one. You can do the others later.",
   purposes: {
-    invite: { name: "Join with an invite", help: "Somebody sent you one, or shows you a QR code." },
-    private: { name: "Start a private topic", help: "For your family or friends, by invite only." },
-    public: { name: "Look around", help: "Public topics, which anyone can read." },
+    invite: { name: "Join with an invite", help: "A message or a QR code." },
+    private: { name: "Start a private topic", help: "For family or friends." },
+    public: { name: "Look around", help: "Anyone can read public topics." },
   },
 
   /** The pencil, and the title of its dialog. */

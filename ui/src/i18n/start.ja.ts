@@ -6,7 +6,7 @@ export const startJa: typeof startEn = {
   purposeMissing: "1 つ選んでください。ほかのことは、あとからでもできます。",
   purposes: {
     invite: { name: "招待で参加する", help: "届いた招待や QR コードを使います。" },
-    private: { name: "非公開トピックを作る", help: "家族や友だちなど、招待した人だけの場所です。" },
+    private: { name: "非公開トピックを作る", help: "家族や友だちだけの場所です。" },
     public: { name: "見てまわる", help: "誰でも読める公開トピックに参加します。" },
   },
 

@@ -141,7 +141,7 @@ function Lanes({ axis, isAlone, explain, isOpen, onToggle }: LanesProps) {
         <FoldButton
           isOpen={isOpen}
           onToggle={onToggle}
-          words={[t.frame.details, t.frame.details]}
+          words={[t.messages.details.title, t.messages.details.title]}
         />
         {isOpen ? <p className="help">{firstSentence(explain, t)}</p> : null}
         {isOpen ? <LaneList axis={axis} isAlone={isAlone} /> : null}

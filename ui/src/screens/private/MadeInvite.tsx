@@ -15,6 +15,7 @@ import { moment } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { TicketView, TopicView } from "../../ipc/bindings";
+import { isTouch } from "../../stores/app/device";
 import { useToasts } from "../../stores/app/toasts";
 import { useRoster, useRosterOf } from "../../stores/private/roster";
 import { HeardLine, useHeard } from "./Heard";
@@ -80,7 +81,8 @@ export function MadeInvite({ topic, invite, message, hasCode, onClose }: MadeInv
               ) : null}
               <Button
                 look={canShare() ? "plain" : "main"}
-                data-first-focus
+                // On a low screen the focus would scroll the code away.
+                data-first-focus={isTouch() ? undefined : true}
                 icon={<Copy {...ICON} />}
                 onClick={() => void copyText(message)}
               >

@@ -195,7 +195,7 @@ export function FirstStart({ author, keyStore, suggested }: FirstStartProps) {
                   takeSecret(found, text);
                 })}
                 isWrong={isNameMissing}
-                help={isNameMissing ? t.firstNameMissing : t.firstNameHelp}
+                help={isNameMissing ? t.firstNameMissing : null}
                 onText={(text) => {
                   setName(text);
                   setNameMissing(false);
