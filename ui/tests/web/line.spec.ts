@@ -60,14 +60,13 @@ for (const [name, quality] of Object.entries(LINES)) {
       await awaitRest(methods);
     });
 
-    await test.step("a cut costs a few requests", async () => {
+    await test.step("a cut costs one new stream, and no list is read again", async () => {
       methods.length = 0;
       line.cut();
       // The tunnel would mend a cut below the page.
       if (nodes.anywhere !== undefined) await killWorker(page);
       await awaitRest(methods);
-      expect(methods).toContain("events");
-      expect(methods.length, methods.join()).toBeLessThan(8);
+      expect(methods.filter((method) => /^events$|\.list$/.test(method))).toEqual(["events"]);
       await write(page, "After the cut");
       await expect(postTexts(page)).toHaveCount(3);
     });

@@ -24,7 +24,7 @@ export type Method = keyof Methods;
 /** For the methods that encode pictures, check a large file or try servers. */
 const SLOW_ANSWER_MS = 180_000;
 const SLOW: readonly Method[] = ["post_files", "set_photo", "download", "mailbox.add"];
-/** How long nothing of an answer may come. The tunnel's worker finds a dead connection itself. */
+/** For all others. The tunnel's worker finds a dead connection itself. */
 const ANSWER_MS = isTunnel ? SLOW_ANSWER_MS : 30_000;
 /** The same while the node is lost. */
 const LOST_ANSWER_MS = 4000;
@@ -81,7 +81,7 @@ export function sessionResultOf(status: number, text: string): unknown {
 type Answer = [status: number, text: string];
 type Question = Omit<RequestInit, "headers"> & { headers?: Record<string, string> };
 
-/** Asks once, and gives up when nothing of the answer has come for `patienceMs()`. The status is 0 then. */
+/** Asks once, and waits `patienceMs()` for the answer's head and then for its body. Status 0 is no answer. */
 async function exchange(
   path: string,
   question: Question,
@@ -97,15 +97,9 @@ async function exchange(
     question.signal?.throwIfAborted();
     const headers = { ...question.headers, ...sessionHeaders() };
     const answer = await fetchNode(path, { ...question, headers, signal: stop.signal });
-    const pieces = answer.body?.getReader();
-    const decoder = new TextDecoder();
-    let text = "";
-    for (let piece = await pieces?.read(); piece?.done === false; piece = await pieces?.read()) {
-      heardAt = performance.now();
-      if (answer.ok) noteArrival();
-      text += decoder.decode(piece.value, { stream: true });
-    }
-    return [answer.status, text];
+    heardAt = performance.now();
+    if (answer.ok) noteArrival();
+    return [answer.status, await answer.text()];
   } catch {
     return [0, ""];
   } finally {

@@ -21,7 +21,7 @@ export const isLost = (): boolean => reach.getState().lostAt !== null;
 
 export const lastHeardAt = (): number | null => heardAt;
 
-/** Notes a sign of life that is no whole answer: a part of one, or a picture. */
+/** Notes a sign of life that is no whole answer: the head of one, or a picture. */
 export function noteArrival(): void {
   arrivedAt = performance.now();
 }
