@@ -19,7 +19,8 @@ const TILES_MAX = 6;
 type OutboxProps = { messages: readonly Message[]; onEdit?: (message: Message) => void };
 
 /** Mount it only while there are messages. */
-export function Outbox({ messages, onEdit }: OutboxProps) {
+export function Outbox({ messages: all, onEdit }: OutboxProps) {
+  const messages = all.filter(({ tried }) => tried?.isInTimeline !== true);
   const t = useText().browsers.away;
   const isLost = useLink((store) => store.isLost);
   const [isLate, setLate] = useState(false);
@@ -34,7 +35,7 @@ export function Outbox({ messages, onEdit }: OutboxProps) {
   useEffect(() => {
     list.current?.scrollTo({ top: list.current.scrollHeight });
   }, [messages.length, isShown]);
-  if (!isShown) return null;
+  if (!isShown || messages.length === 0) return null;
   return (
     <div className="outgoing">
       <ul ref={list} aria-label={t.waiting} tabIndex={0}>

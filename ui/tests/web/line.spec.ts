@@ -4,7 +4,15 @@ import { TEST_TIMEOUT_MS } from "../../src/testing/deadline";
 import { killWorker } from "./anywhere";
 import { type Quality, signInOverLine } from "./line";
 import { expect, OFTEN, test } from "./nodes";
-import { awaitWorker, composer, postTexts, storedTexts, waitingTexts, write } from "./page";
+import {
+  awaitWorker,
+  composer,
+  openLobby,
+  postTexts,
+  storedTexts,
+  waitingTexts,
+  write,
+} from "./page";
 
 const LINES: Record<string, Quality> = {
   "a round trip of 0.7 s": { roundTripMs: 700, bytesPerSecond: Infinity },
@@ -92,4 +100,38 @@ test("a browser that wrongly believes that it is offline dials @long @both", asy
   await node.restart();
   await write(page, "Through a VPN");
   await expect(postTexts(page)).toHaveText(["Through a VPN"]);
+});
+
+test.describe(() => {
+  // Playwright cannot route what passes a service worker.
+  test.use({ serviceWorkers: "block" });
+
+  test("a post that overtakes its answer shows once", async ({ page, nodes }) => {
+    await openLobby(page, nodes);
+    let release = (): void => undefined;
+    const released = new Promise<void>((done) => (release = done));
+    await page.route("**/api", async (route) => {
+      const { method } = route.request().postDataJSON() as { method: string };
+      if (method !== "post") return route.fallback();
+      const response = await route.fetch();
+      await released;
+      return route.fulfill({ response });
+    });
+    await write(page, "First");
+    await write(page, "Second");
+    await expect(postTexts(page)).toHaveText(["First"]);
+    await expect(waitingTexts(page)).toHaveText(["Second"]);
+    release();
+    await expect(postTexts(page)).toHaveText(["First", "Second"]);
+  });
+});
+
+test("words that come without a key stay after a long wait", async ({ page, nodes }) => {
+  await page.clock.install();
+  await openLobby(page, nodes);
+  await composer(page).focus();
+  await page.clock.fastForward(61_000);
+  await page.keyboard.insertText("Dictated");
+  await page.keyboard.press("Enter");
+  await expect(postTexts(page)).toHaveText(["Dictated"]);
 });

@@ -38,6 +38,9 @@ const REPEAT_AFTER_MS = [100, 700];
 const IDEMPOTENT =
   /^(?:read|posts|posts\.late|thread|receipts|search|inbox|status|session|peers|presence|explain|person|profile|muted|typing|active|mark_read|init_p2p|notifies|find_secret|check_cause|draft\.\w+|file\.look|mailbox\.(?:show|suggested)|topic\.(?:is_new|members|log|heard|unheard|key_requests|left|invites|preferences)|\w+\.(?:list|get))$/;
 
+/** The user waits for these and for writes. A browser has six connections, and gives them out by priority. */
+const AWAITED: readonly Method[] = ["init_p2p", "read", "thread", "search", "find_secret"];
+
 function parsed(text: string): { result?: unknown; error?: AppError; session_ended?: boolean } {
   try {
     const body: unknown = JSON.parse(text);
@@ -149,9 +152,9 @@ export function request<K extends Method>(
   id = IDEMPOTENT.test(method) ? undefined : newId(),
 ): Promise<Methods[K]["result"]> {
   const patienceMs = SLOW.includes(method) ? SLOW_ANSWER_MS : ANSWER_MS;
-  return askNode("/api", asJson({ method, params, id }), patienceMs) as Promise<
-    Methods[K]["result"]
-  >;
+  const priority = id !== undefined || AWAITED.includes(method) ? "high" : "low";
+  const question: Question = { ...asJson({ method, params, id }), priority };
+  return askNode("/api", question, patienceMs) as Promise<Methods[K]["result"]>;
 }
 
 /** Tells the node that the page is there, and how far it has read. If this is lost, the node sends a push message. */

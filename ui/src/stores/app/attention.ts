@@ -9,6 +9,12 @@ const REPORT_MS = 15_000;
 /** Coming to the front counts as input. A scroll does not: new posts cause that too. */
 const INPUTS = ["pointerdown", "keydown", "input", "wheel", "touchmove", "focus"] as const;
 
+/**
+ * Without capture, only the window's own focus arrives. An `input` must reach its field first: a render before
+ * that would put the old text back, and dictated words come without a key.
+ */
+const isCaptured = (type: string) => type !== "focus" && type !== "input";
+
 export const useAttention = create<{ isAttending: boolean }>(() => ({ isAttending: false }));
 
 let inputAt = 0;
@@ -45,14 +51,13 @@ export function watchAttention(): () => void {
     else onInput();
   };
   for (const type of INPUTS) {
-    // Without capture, only the window's own focus arrives.
-    addEventListener(type, onInput, { capture: type !== "focus", passive: true });
+    addEventListener(type, onInput, { capture: isCaptured(type), passive: true });
   }
   addEventListener("pointermove", onMove, { passive: true });
   document.addEventListener("visibilitychange", onVisibility);
   onInput();
   return () => {
-    for (const type of INPUTS) removeEventListener(type, onInput, { capture: type !== "focus" });
+    for (const type of INPUTS) removeEventListener(type, onInput, { capture: isCaptured(type) });
     removeEventListener("pointermove", onMove);
     document.removeEventListener("visibilitychange", onVisibility);
     clearTimeout(timer);

@@ -17,6 +17,7 @@ import { useContacts } from "../people/contacts";
 import { isPhone } from "./device";
 import { useDevices } from "../devices/devices";
 import { saveDrafts } from "../writing/drafts";
+import { noteOwnPosts } from "../writing/outbox";
 import { useEntries } from "../entries/entries";
 import { useEntry } from "../entries/entry";
 import { applyProgress, refreshFiles } from "../files/files";
@@ -188,6 +189,7 @@ export function applyBatch(batch: NewsBatch): void {
       useRoom.getState().refresh();
     }
     collectStale(topic, news);
+    noteOwnPosts(topic, news.posts);
     // A pin may come before its post.
     if (topic === usePins.getState().topic && news.changed.size + news.posts.length > 0) {
       usePins.getState().refresh();

@@ -97,8 +97,10 @@ async function sendAll(): Promise<void> {
 async function send(change: Change): Promise<void> {
   const { topic, post, id, act } = change;
   if (change.mayBeDone) {
-    const found = await ipc.readSome(topic, [post]);
-    if (found.every((one) => isDone(act, one))) return showCopies(topic, found);
+    // Any other failure comes again below.
+    const orNone = (thrown: unknown) => (isUnreachable(thrown) ? Promise.reject(thrown) : []);
+    const [found] = await ipc.readSome(topic, [post]).catch(orNone);
+    if (found !== undefined && isDone(act, found)) return showCopies(topic, [found]);
   }
   if (act.kind === "react") {
     let toggled = await ipc.react(topic, post, act.content, id);

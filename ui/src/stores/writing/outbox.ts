@@ -1,7 +1,8 @@
 // The outbox of the window and of a browser. A message waits in the storage under a key of its own, from Send
 // until the node has confirmed it, and so does a change of a post. sending.ts and changes.ts take them from there.
 import { create } from "zustand";
-import type { AppError, TopicId } from "../../ipc/bindings";
+import { textOf } from "../../domain/post";
+import type { AppError, PostView, TopicId } from "../../ipc/bindings";
 import { newId } from "../../ipc/id";
 import {
   attachmentsOf,
@@ -32,7 +33,7 @@ export type Message = Place & {
   /** How many of its files have left in earlier posts. */
   filesPosted?: number;
   /** When the node was asked to post it, and the own post before. Absent after an answer. */
-  tried?: { at: number; after: string | null } | undefined;
+  tried?: { at: number; after: string | null; isInTimeline?: boolean } | undefined;
   /** Why the node refused it, or one before it. It waits for the user then. */
   error?: AppError | undefined;
 };
@@ -158,6 +159,18 @@ export function changeMessage(key: string, change: Partial<Message>): void {
   const message = messageAt(key);
   if (message !== undefined) keepAnyway(key, { ...message, ...change });
   readOutbox();
+}
+
+/** Notes the messages whose posts have overtaken their answers, so that none shows twice. */
+export function noteOwnPosts(topic: TopicId, posts: readonly PostView[]): void {
+  for (const { key, text, tried, ...message } of useOutbox.getState().messages) {
+    const isIt = (post: PostView) =>
+      post.delivery !== undefined &&
+      post.event.id !== tried?.after &&
+      textOf(post).trim() === text.trim();
+    if (tried === undefined || message.topic !== topic || !posts.some(isIt)) continue;
+    changeMessage(key, { tried: { ...tried, isInTimeline: true } });
+  }
 }
 
 /** Takes a message out of the outbox. Returns the files that it has not posted. */
