@@ -285,6 +285,10 @@ export type CandidatesView = {
   people: Array<AuthorView>;
   /** Whether they are the circle of another founder. Otherwise they have written in the topic. */
   is_earlier_circle: boolean;
+  /** The first hundred of those who have written, each with a post to judge them by. Empty for an earlier circle. */
+  writers: Array<WaitingView>;
+  /** Whether anybody else has written in the topic. Otherwise founding posts no link. */
+  has_others: boolean;
 };
 
 /**
@@ -389,6 +393,14 @@ export type ChosenPhoto = {
   preview: string;
 };
 
+/** A host or a member. */
+export type CircleMember = {
+  /** Who. */
+  author: AuthorView;
+  /** Which of the two. */
+  role: CircleRole;
+};
+
 /** What a key is in a topic with a founder. The first that fits decides. */
 export type CircleRole = "host" | "hidden" | "member" | "newcomer";
 
@@ -423,7 +435,10 @@ export type ClockView = {
 /** The user's answer to the question whether kukuri should keep running. */
 export type CloseChoice = "keep_running" | "minimize" | "quit";
 
-/** An item of the inbox: the reader's role has changed, or newcomers wait for the reader as a host. */
+/**
+ * An item of the inbox: the reader's role has changed, a founder offers to be followed, or newcomers wait for the
+ * reader as a host.
+ */
 export type CommunityNews = {
   /** Its id for `inbox.mark_read`. The item about newcomers has another one each day. */
   id: string;
@@ -441,6 +456,8 @@ export type CommunityNews = {
   role: CircleRole | null;
   /** The host who changed the role. */
   by: AuthorView | null;
+  /** Whether `by` is a founder whom the reader could follow. Absent if not. */
+  is_offer?: boolean;
 };
 
 /** What the founder and the moderators have made of a topic. */
@@ -1510,6 +1527,16 @@ export type FoundView = {
   hidden_by?: AuthorView;
   /** The topic in which it was written, if the user has moved here from that one. It can only be read. */
   earlier_topic_id?: TopicId;
+};
+
+/** Somebody else who has posted their link in a topic, or has welcomed the reader there. */
+export type FounderView = {
+  /** Who. */
+  author: AuthorView;
+  /** When their oldest event in the topic arrived on this device. They could choose the event's own date. */
+  first_seen_at: string;
+  /** Whether they have welcomed the reader, who follows nobody and has never followed them. */
+  is_offered: boolean;
 };
 
 /** Whether the latest removal, invite or leave of this device has reached anybody. */
@@ -3035,6 +3062,8 @@ export type RequestView = {
   message?: FirstMessage;
   /** All lines that came, oldest first, with those that the user wrote on another device. */
   lines?: Array<FirstLine>;
+  /** Their role, if the topic through which it came has a founder. */
+  role?: CircleRole;
 };
 
 /** What somebody may do in a private topic. */
@@ -3783,15 +3812,21 @@ export type Requests = {
   "community.dismissal": { args: { topic: TopicRef; person: AuthorId }; result: DismissalView };
   /**
    * Founds a community: makes this person the founder, welcomes `people`, and sets the description unless it is
-   * blank. With an `announcement`, it posts that text and the link. After a failure, it can be repeated.
+   * blank. With `inherits`, it takes over the earlier founder's pins, hidden people and hidden posts, and without
+   * `about` the description. With an `announcement`, it posts that text and the link, if others have written in
+   * the topic. After a failure, it can be repeated.
    */
-  "community.found": { args: { topic: TopicRef; people: Array<AuthorId>; about: string | null; announcement: string | null }; result: TopicView };
+  "community.found": { args: { topic: TopicRef; people: Array<AuthorId>; about: string | null; announcement: string | null; inherits: boolean }; result: TopicView };
+  /** The others who have posted their link in a public topic or have welcomed this person, the first seen first. */
+  "community.founders": { args: { topic: TopicRef }; result: Array<FounderView> };
   /** The people and posts that hosts have hidden, the last hidden first. */
   "community.hidden": { args: { topic: TopicRef }; result: Array<HiddenView> };
   /** Hides a post as a host, or shows it again. */
   "community.hide_post": { args: { topic: TopicRef; id: EventId; is_hidden: boolean }; result: null };
   /** Welcomes or hides people as a host, or names moderators as the founder. Returns how many got a new role. */
   "community.label": { args: { topic: TopicRef; people: Array<AuthorId>; word: Word }; result: number };
+  /** The founder, the moderators, and then the members by name. */
+  "community.members": { args: { topic: TopicRef }; result: Array<CircleMember> };
   /** Up to `limit` newcomers who have posted: former members first, then the newest. */
   "community.newcomers": { args: { topic: TopicRef; limit: number }; result: Array<WaitingView> };
   /** The items of the inbox about the reader's roles, and for a host about newcomers, newest first. */
@@ -4166,9 +4201,11 @@ export const METHODS: readonly string[] = [
   "community.dismiss",
   "community.dismissal",
   "community.found",
+  "community.founders",
   "community.hidden",
   "community.hide_post",
   "community.label",
+  "community.members",
   "community.newcomers",
   "community.news",
   "community.set_about",
@@ -4332,9 +4369,11 @@ export const BROWSER_METHODS: readonly string[] = [
   "community.dismiss",
   "community.dismissal",
   "community.found",
+  "community.founders",
   "community.hidden",
   "community.hide_post",
   "community.label",
+  "community.members",
   "community.newcomers",
   "community.news",
   "community.set_about",

@@ -119,10 +119,8 @@ fn a_moderator_who_joined_by_name_learns_of_the_founder_and_tells_namesakes_apar
     until("Ben's message comes", || texts(&aoi, "birds").len() == 1);
     ok(&aoi, &["topic", "founder", "birds", "--me", "--yes"]).check(0, &["1 newcomer waits"]);
     let named = ok(&aoi, &["topic", "moderator", "add", "birds", "Ben"]);
-    named.check(
-        0,
-        &["once they have opened your link", "kukuri:topic/birds/"],
-    );
+    named.check(0, &["kukuri:topic/birds/"]);
+    assert!(named.out.contains("opened your link"), "{named:?}");
     until("Ben is told", || {
         let inbox = ok(&ben, &["inbox"]).out;
         inbox.contains("has welcomed you to their community")

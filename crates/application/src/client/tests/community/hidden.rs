@@ -140,6 +140,9 @@ async fn no_answer_event_or_notification_has_a_word_of_a_hidden_person() {
     for is_connected in [false, true] {
         ken.connect(&hub, &[&yui], is_connected).await;
     }
+    let swarm = TopicKeys::public(lobby.clone()).swarm;
+    hub.link(swarm, ken.client.peer_id(), yui.client.peer_id());
+    settle().await;
     assert_eq!(heard(&mut alerts).await, (vec![], Some(0)));
     let mut seen = Vec::new();
     while let Some(Some(event)) = all_events.next().now_or_never() {
