@@ -141,7 +141,7 @@ async fn posts_with_repeated_words_leave_an_index_that_got_each_word_once() {
     let each_word_once = "
         INSERT INTO terms (terms) VALUES ('delete-all');
         INSERT INTO terms (rowid, words)
-        SELECT place, 'tick tock \u{e000}' || lower(hex(topic)) FROM indexed";
+        SELECT place, 't ti tic tick to toc tock \u{e000}' || lower(hex(topic)) FROM indexed";
     change(&path, each_word_once);
 
     let db = open_with(home.path(), CEILING).await;
