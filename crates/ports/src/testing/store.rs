@@ -261,12 +261,12 @@ impl Topic {
     }
 
     /// Numbers the posts that the present write has added.
-    fn number_arrivals(&mut self) {
+    fn number_arrivals(&mut self, now: UnixMs) {
         for order in BTreeSet::from_iter(&self.marks.arrived) {
             if let Some(row) = self.rows.get_mut(order)
                 && is_post(row.event.kind())
             {
-                self.last_arrival = crate::next_arrival(self.last_arrival, row.received_at);
+                self.last_arrival = crate::next_arrival(self.last_arrival, now);
                 row.arrival = self.last_arrival;
             }
         }
@@ -478,7 +478,10 @@ impl MemoryStore {
             return Err(fault.error());
         }
         let written = write(&mut state);
-        state.topics.values_mut().for_each(Topic::number_arrivals);
+        let now = state.now;
+        for topic in state.topics.values_mut() {
+            topic.number_arrivals(now);
+        }
         state.note_arrivals();
         Ok(written)
     }

@@ -52,22 +52,25 @@ impl State {
     ) {
         let now = self.now;
         let source = self.topics.entry(from).or_default();
-        let own = |event: &VerifiedEvent| source.row(&event.id())?.own.clone();
-        let owns = Vec::from_iter(events.iter().map(own));
+        let rows = Vec::from_iter(events.iter().map(|event| source.row(&event.id()).cloned()));
         if is_move {
             source.remove(&Vec::from_iter(events.iter().map(VerifiedEvent::order)));
             source.resets_horizon = true;
         }
         let target = self.topics.entry(to).or_default();
         target.members.take();
-        for (event, own) in events.into_iter().zip(owns) {
+        for (event, earlier) in events.into_iter().zip(rows) {
             let order = event.order();
             // As an own event it is stored also behind the horizon.
             let is_new = target.put(event, Origin::Local, now).is_new;
             if let Some(row) = target.rows.get_mut(&order)
                 && (is_new || row.own.is_none())
             {
-                row.own = own;
+                // The database has one time for an event, in whatever topics it is.
+                row.received_at = earlier
+                    .as_ref()
+                    .map_or(row.received_at, |it| it.received_at);
+                row.own = earlier.and_then(|it| it.own);
             }
         }
     }
