@@ -25,11 +25,13 @@ use kukuri_application::{
     },
 };
 use kukuri_domain::{
-    DeviceId, EventId, SignedEvent, TopicId,
+    AuthorId, DeviceId, EventId, SignedEvent, TopicId, UnixMs,
+    event::Meaning,
     mailbox::{Address, Contents, ParcelLabel, RelayUrl, Tweak},
     roster::{Act, Statement},
     topic::GroupId,
 };
+use serde::Deserialize;
 use tokio::sync::watch;
 
 use crate::acts::{Device, Mood, RELAYS, Relay};
@@ -43,6 +45,8 @@ pub struct Relays {
     ledger: Arc<Mutex<Ledger>>,
     /// The device keys, also of the devices that are gone.
     keys: BTreeMap<Device, Arc<FakeIdentity>>,
+    /// The keys of the people, which open what they sealed for each other.
+    identities: BTreeMap<Device, FakeIdentity>,
     /// Whether the line of each running node is up.
     lines: BTreeMap<Device, watch::Sender<bool>>,
 }
@@ -106,6 +110,7 @@ impl Relays {
             fake: FakeRelays::new(true_time),
             ledger: Arc::default(),
             keys: BTreeMap::new(),
+            identities: BTreeMap::new(),
             lines: BTreeMap::new(),
         };
         relays.fake.set_round_trip(ROUND_TRIP);
@@ -115,11 +120,38 @@ impl Relays {
         relays
     }
 
+    /// The talk and the time of each first line that a parcel has for `reader`.
+    pub fn list_first_lines(&self, sent: &Sent, reader: AuthorId) -> Vec<(TopicId, UnixMs)> {
+        #[derive(Deserialize)]
+        struct Sealed {
+            topic_id: TopicId,
+            lines: Vec<FirstLine>,
+        }
+        #[derive(Deserialize)]
+        struct FirstLine {
+            at: UnixMs,
+        }
+        let open = |event: &SignedEvent| {
+            let Meaning::Invitation(invitation) = event.meaning() else {
+                return None;
+            };
+            let opening = self.identities[&sent.by].open(invitation.sealed, reader);
+            let text = opening.now_or_never().expect("the fake does not wait")?;
+            serde_json::from_str::<Sealed>(&text).ok()
+        };
+        let seals = sent.contents.events.iter().filter_map(open);
+        let lines =
+            seals.flat_map(|it| it.lines.into_iter().map(move |line| (it.topic_id, line.at)));
+        lines.collect()
+    }
+
     /// Gives the next node of a device a line. It is down until [`set_line`](Self::set_line).
     pub async fn lay_line(&mut self, device: Device, profile: &mut FakeProfile) {
         let keys = open_or_create_keys(profile.vault.as_ref(), false).await;
-        let key = FakeIdentity::from_secret(&keys.expect("it has keys").device_key);
-        let key = Arc::new(key);
+        let keys = keys.expect("it has keys");
+        let identity = FakeIdentity::from_secret(&keys.identity_secret);
+        self.identities.insert(device, identity);
+        let key = Arc::new(FakeIdentity::from_secret(&keys.device_key));
         let (switch, is_up) = watch::channel(false);
         self.keys.insert(device, key.clone());
         self.lines.insert(device, switch);

@@ -197,7 +197,7 @@ impl Simulation {
 
     /// Invariants 29 and 30: a check and a dot have their evidence.
     fn check_deliveries(&mut self, device: Device, shown: &Shown) -> Checked {
-        let mut carriers: BTreeMap<TopicId, BTreeSet<EventId>> = BTreeMap::new();
+        let waiting = self.list_waiting(device);
         for (&(topic, post), delivery) in &shown.deliveries {
             let holders = self.disks.iter().filter(|(one, disk)| {
                 self.arrivals.contains_key(&(**one, post)) || disk.deleted.contains(&post)
@@ -212,8 +212,6 @@ impl Simulation {
             );
             if delivery.is_in_mailbox {
                 self.tally.add(Finding::Dot);
-                let waiting = carriers.entry(topic);
-                let waiting = waiting.or_insert_with(|| self.list_waiting(device, topic));
                 ensure!(
                     30,
                     waiting.contains(&post),
@@ -224,19 +222,33 @@ impl Simulation {
         Ok(())
     }
 
-    /// The events of a device's parcels at the relays that also have another person's head which it opens.
-    fn list_waiting(&self, device: Device, topic: TopicId) -> BTreeSet<EventId> {
+    /// The events of a device's parcels at the relays that also have another person's head which it opens, and
+    /// the posts whose first lines are among them for that person.
+    fn list_waiting(&self, device: Device) -> BTreeSet<EventId> {
+        let relays = &self.world.relays;
         let mut waiting = BTreeSet::new();
+        let mut lines = BTreeSet::new();
         for relay in RELAYS {
-            let mut parcels = self.world.relays.servable(relay);
-            parcels.retain(|it| it.topic == topic && it.label.expires_at > self.world.now());
-            let has_company = parcels.iter().rev().any(|sent| {
+            let mut parcels = relays.servable(relay);
+            parcels.retain(|it| it.label.expires_at > self.world.now());
+            let heads = parcels.iter().filter(|sent| {
                 sent.label.number == HEAD
                     && sent.by.person != device.person
-                    && self.world.relays.opens(device, sent)
+                    && relays.opens(device, sent)
             });
-            let own = parcels.iter().filter(|it| has_company && it.by == device);
-            waiting.extend(own.flat_map(|sent| sent.event_ids()));
+            for (topic, reader) in BTreeSet::from_iter(heads.map(|it| (it.topic, it.by.person))) {
+                for own in parcels
+                    .iter()
+                    .filter(|it| (it.by, it.topic) == (device, topic))
+                {
+                    waiting.extend(own.event_ids());
+                    lines.extend(relays.list_first_lines(own, self.world.authors[reader]));
+                }
+            }
+        }
+        for (talk, at) in lines {
+            let posts = self.list_own_posts(device, talk).into_iter();
+            waiting.extend(posts.filter(|post| post.1 == at).map(|(id, _)| id));
         }
         waiting
     }
