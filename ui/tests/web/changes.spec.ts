@@ -17,9 +17,9 @@ test("changes wait across a reload without the node @long @both", async ({ page,
   const node = await openLobby(page, nodes);
   for (const text of ["Liked", "At nien", "Said in haste"]) await write(page, text);
   await expect(postTexts(page)).toHaveCount(3);
-  const liked = { topic: "lobby", id: (await storedPosts(node))[0]?.event.id ?? "" };
-  await node.request("react.toggle", { ...liked, content: "🎉" });
-  await expect.poll(() => storedInBrowser(page), OFTEN).toContain("🎉");
+  await choose(page, "Liked", /^React/);
+  await page.getByRole("option", { name: "thumbs up" }).first().click();
+  await expect.poll(() => storedInBrowser(page), OFTEN).toMatch(/reactions.{1,20}content/);
   await awaitWorker(page);
   await node.stop();
 
@@ -82,8 +82,10 @@ test("pins and previews are kept, and go with their post @long @both", async ({ 
   });
   const node = await openLobby(page, nodes);
   await expect(page.locator("body")).toHaveAttribute("data-persists", "asked");
-  await node.json("post", "lobby", "The map", "--attach", ICON, "--wait", "0");
-  const map = { topic: "lobby", id: (await storedPosts(node))[0]?.event.id ?? "" };
+  const { id: topic } = await node.request("topic.create", { name: "family" });
+  await node.json("post", "family", "The map", "--attach", ICON, "--wait", "0");
+  await page.goto(`${node.url}/#/topic/${topic}`);
+  const map = { topic: "family", id: (await post(page, "The map").getAttribute("data-id")) ?? "" };
   await node.request("pin.set", { ...map, is_pinned: true });
   const stored = () => expect.poll(() => storedInBrowser(page), OFTEN);
   await stored().toContain("data:image/jpeg");
