@@ -21,6 +21,9 @@ use crate::{NOW, TOPIC, change, home, indexed, number, open, private_topics::KEY
 
 /// Removes what later schemas added.
 pub(crate) const AS_IN_SCHEMA_14: &str = "
+    DROP INDEX topic_events_arrival;
+    ALTER TABLE topic_events DROP COLUMN arrival;
+    ALTER TABLE topic_totals DROP COLUMN last_arrival;
     DROP TABLE late_posts;
     DROP TABLE late_totals;
     DROP TABLE readings;
