@@ -58,6 +58,8 @@ describe("why a key holds what it holds", () => {
     );
     const ended: EntryView = { ...by(JONAS, 0, "1", { expiresAt: AT + 1 }), outcome: "deleted" };
     expect(why(ended)).toMatch(/^The value was meant until .*09:31 and has expired\./);
+    const deletion = by(JONAS, 0, null, { expiresAt: AT + 1, counter: 1 });
+    expect(why({ ...deletion, outcome: "deleted" }, ended)).toMatch(/^The value .* has expired\.$/);
   });
 });
 
