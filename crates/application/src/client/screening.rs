@@ -176,6 +176,18 @@ impl Screened for views::PeerView {
     }
 }
 
+impl Screened for views::TopicView {
+    fn screen(&mut self, screen: Screen<'_>) -> bool {
+        let screen = screen.within(self.id);
+        let in_step = self.in_step.iter_mut().map(|one| &mut one.author);
+        let out_of_step = self.out_of_step.iter_mut().map(|one| &mut one.author);
+        for author in in_step.chain(out_of_step) {
+            author.take_if(|author| !screen.is_in(author));
+        }
+        true
+    }
+}
+
 impl Screened for views::FileDetails {
     fn screen(&mut self, screen: Screen<'_>) -> bool {
         self.holders.retain(|author| screen.is_in(author));
@@ -228,19 +240,20 @@ macro_rules! screened {
 
 screened! {
     |view, screen|
-    Posts => view.posts.screen(screen) && view.earlier.screen(screen),
+    Posts => view.topic.screen(screen) && view.posts.screen(screen) && view.earlier.screen(screen),
     Arrivals => view.posts.screen(screen),
     ArrivedPost => view.post.screen(screen),
     Entries => view.entries.screen(screen),
     views::BookmarkView => view.post.screen(screen.within(view.topic_id)),
     views::CommunityView => view.pinned.screen(screen),
     views::EntryView => !screen.hides(&view.author),
-    views::ExplainView => view.peers.screen(screen),
+    views::ExplainView => view.topic.screen(screen) && view.peers.screen(screen),
     views::FoundView => view.post.screen(screen.within(view.topic_id)),
     views::FounderView => !screen.hides(&view.author),
     views::InboxItemView => view.post.screen(screen.within(view.topic_id)),
     views::NotificationView => view.post.screen(screen),
     views::RequestView => !screen.within(view.topic_id).hides(&view.by),
+    views::StatusView => view.topics.screen(screen),
     views::WaitingView => view.last_post.screen(screen),
 }
 
@@ -277,7 +290,7 @@ unscreened! {
         InspectedFile, InviteView, InvitedView, KeptFiles, KeyRequestView, LeavePreview, LeftTopicView, LogView,
         MailboxView, MembersView, MoveOfferView, NameMark, OfferState, OperationResult, OperationView, OwnDevicesView,
         OwnedTopicView, PairingOffer, PhotosView, PlayableFile, PresenceView, PushObservation, ReceiptsView,
-        RemadeView, RemovalView, SentRequestView, SentView, SmallCopyView, StatusView, SwitchedOnView, SyncView,
-        TicketPreview, TicketView, TopicPreferences, TopicView, UnreadView, WebObservation,
+        RemadeView, RemovalView, SentRequestView, SentView, SmallCopyView, SwitchedOnView, SyncView,
+        TicketPreview, TicketView, TopicPreferences, UnreadView, WebObservation,
     }
 }

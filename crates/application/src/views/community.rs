@@ -51,7 +51,7 @@ pub struct HiddenView {
     pub post: Option<EventId>,
     /// The host.
     pub by: AuthorView,
-    /// When, by the host's clock.
+    /// When, by the host's clock. For what a successor has inherited, when that arrived here.
     #[serde(with = "json::time")]
     #[cfg_attr(feature = "typescript", ts(type = "string"))]
     pub at: UnixMs,

@@ -439,7 +439,9 @@ async fn a_successor_inherits_the_page_and_what_was_hidden() {
     assert_eq!(view.founder.pubkey, ken.client.author());
     assert_eq!((view.about.as_str(), view.newcomers), ("Be kind.", 0));
     assert_eq!(view.pinned[0].event.id(), rules);
-    assert_eq!(ken.client.hidden(&lobby).await.expect("read").len(), 2);
+    let hidden = ken.client.hidden(&lobby).await.expect("read");
+    assert_eq!(hidden.len(), 2);
+    assert!(hidden[0].at.is_within(60_000, ken.client.now()));
     assert_eq!(ken.titles("lobby").await.0, "LOBBY");
     let members = ken.client.circle_members(&lobby).await.expect("read");
     let members = members

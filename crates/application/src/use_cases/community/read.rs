@@ -238,11 +238,22 @@ impl Stored {
                     (post.map(|post| post.author), Some(id))
                 }
             };
+            let mut at = label.order.at();
+            // An inherited label has no true date.
+            if at.0 < DAY_MS
+                && let Some(stored) = self
+                    .store
+                    .get(circle.id(), vec![label.order.id])
+                    .await?
+                    .pop()
+            {
+                at = stored.received_at;
+            }
             views.push(HiddenView {
                 author,
                 post,
                 by: self.get_author(label.by).await?,
-                at: label.order.at(),
+                at,
             });
         }
         Ok(views)

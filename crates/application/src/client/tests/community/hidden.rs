@@ -17,7 +17,8 @@ const EXEMPT: [&str; 5] = [
 ];
 
 /// The methods that would take away what is looked at, or copy a post at her command.
-const SKIPPED: [&str; 12] = [
+const SKIPPED: [&str; 13] = [
+    "file.forget_author",
     "delete",
     "bookmark.remove",
     "request.accept",
