@@ -327,7 +327,7 @@ fn explain_usage(error: &clap::Error) -> Option<Failure> {
         ErrorKind::InvalidSubcommand => {
             let word = error.get(ContextKind::InvalidSubcommand)?.to_string();
             let root = Cli::command().ignore_errors(true);
-            // `help WORD` fails again, and the parser's words do for it.
+            // Should it fail even so, the parser's words will do.
             let matches = root.clone().try_get_matches().ok()?;
             if matches.subcommand().is_some() {
                 return None;

@@ -35,7 +35,6 @@ pub enum ConfigCommand {
         "Show every key with its value and the place that sets it",
         "すべてのキーの値と、設定元を表示する",
     ))]
-    #[command(alias = "list")]
     Show {
         #[arg(help = pick(
             "Show every key with its meaning and default, in the form of a config.toml",

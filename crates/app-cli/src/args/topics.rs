@@ -704,7 +704,7 @@ const REMAKE_EXAMPLES: AfterHelp = AfterHelp(&[
         "Send the invites outside kukuri, because a thief who has your identity can open what you send in it.\n\
          Run it again for new invites for those who have not come. The new topic gets the entries and the\n\
          photo, and shows the earlier messages. The old one gets a notice, and stops when everybody has come.",
-        "招待は kukuri 以外の方法で送ってください。あなたのアカウントを持つ人は、kukuri で送ったものを開けます。\n\
+        "招待は kukuri 以外の方法で送ってください。あなたのアカウントの鍵を持つ人は、kukuri で送ったものを開けます。\n\
          もう一度実行すると、まだ参加していない人の招待を新しく作ります。新しいトピックはエントリーと写真を\n\
          引き継ぎ、以前のメッセージも表示します。元のトピックにはお知らせが残り、全員がそろうと止まります。",
     ),

@@ -39,7 +39,7 @@ fn a_value_is_set_read_and_unset_and_the_comments_stay() {
     config(&home, &["set", "files.fetch", "asked"]).check(0, &[]);
     let set = "# mine\n[files]\n# slow line\nfetch = \"asked\" # since May\n";
     assert_eq!(read(&file), set);
-    assert_eq!(config(&home, &["get", "files.fetch"]).out, "asked\n");
+    assert_eq!(config(&home, &["get", "files.fetch"]).out, "asked");
     let again = json_of(&home, &["config", "set", "files.fetch", "asked"]);
     assert_eq!(again["changed"], false);
 
@@ -91,7 +91,7 @@ fn a_variable_that_overrides_the_file_is_named() {
     let mut set = home.kukuri(&["config", "set", "files.fetch", "asked"]);
     let said = run(set.env("KUKURI_FILES__FETCH", "all"), "").out;
     assert!(said.contains("KUKURI_FILES__FETCH overrides"), "{said}");
-    assert_eq!(config(&home, &["get", "files.fetch"]).out, "asked\n");
+    assert_eq!(config(&home, &["get", "files.fetch"]).out, "asked");
 }
 
 #[test]

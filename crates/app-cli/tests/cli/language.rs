@@ -19,7 +19,7 @@ fn help_is_japanese() {
     said.check(0, &[]);
     for part in [
         "使い方: kukuri",
-        "コマンド:",
+        "トピックと人:",
         "オプション:",
         "例:\n",
         "終了コード:",
