@@ -3,6 +3,7 @@
 import init, { bind, type Endpoint, publicRelays, type Stream } from "tunnel-module";
 import { fileOf } from "./build";
 import { type Answer, exchange, type Question, whole } from "./http";
+import { watchSockets } from "./sockets";
 import { Failed, misfit, store, type StoredNode, withNode } from "./stored";
 
 const DIAL_MS = 30_000;
@@ -99,6 +100,7 @@ class Connection {
   private roundTripMs = ROUND_TRIP_MS_MIN;
   private requests = 0;
   private isProbing = false;
+  private readonly hasSocket = watchSockets();
 
   constructor(private readonly node: StoredNode) {
     connections.add(this);
@@ -113,7 +115,7 @@ class Connection {
   /** Why there is no answer. */
   failure(): Failed {
     if (!navigator.onLine) return new Failed("offline");
-    return new Failed(this.endpoint?.hasRelay() === false ? "no_relay" : "no_answer");
+    return new Failed(this.endpoint === undefined || this.hasRelay() ? "no_answer" : "no_relay");
   }
 
   async ask(question: Question, patienceMs: number): Promise<OpenAnswer> {
@@ -143,6 +145,10 @@ class Connection {
     this.endpoint = undefined;
   }
 
+  private hasRelay(): boolean {
+    return this.hasSocket() || this.endpoint?.hasRelay() === true;
+  }
+
   /** Closes the connection if it is dead, so that the page repeats its requests on a new one. */
   private async probe(): Promise<void> {
     if (this.isProbing) return;
@@ -158,7 +164,7 @@ class Connection {
     const late = new Promise<never>((_, reject) => {
       timer = setInterval(() => {
         const elapsedMs = Date.now() - begun;
-        if (this.endpoint?.hasRelay()) patienceMs = Math.min(patienceMs, NODE_MS + 4 * elapsedMs);
+        if (this.hasRelay()) patienceMs = Math.min(patienceMs, NODE_MS + 4 * elapsedMs);
         if (elapsedMs >= patienceMs) reject(this.failure());
       }, DIAL_CHECK_MS);
     });

@@ -19,7 +19,7 @@ test("changes wait across a reload without the node @long @both", async ({ page,
   await expect(postTexts(page)).toHaveCount(3);
   await choose(page, "Liked", /^React/);
   await page.getByRole("option", { name: "thumbs up" }).first().click();
-  await expect.poll(() => storedInBrowser(page), OFTEN).toMatch(/reactions.{1,20}content/);
+  await expect.poll(() => storedInBrowser(page), OFTEN).toMatch(/own\W+[\da-f]{64}/);
   await awaitWorker(page);
   await node.stop();
 

@@ -82,6 +82,13 @@ for (const [name, quality] of Object.entries(LINES)) {
     await expect(waitingTexts(page)).toHaveCount(0);
     expect(await storedTexts(node)).toEqual(["From the train", "From home", "After the cut"]);
     expect([...new Set(blames)]).toEqual([]);
+
+    await test.step("a computer that is off is blamed, and not the relay", async () => {
+      await page.goto("about:blank");
+      await node.stop();
+      await page.goto(address, { waitUntil: "commit" });
+      await expect(page.locator(".node-notice strong")).toContainText("Your computer");
+    });
   });
 }
 
