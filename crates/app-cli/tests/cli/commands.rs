@@ -241,7 +241,7 @@ fn wrong_names_and_ids_are_answered_the_same_way() {
             (&["explain", "nowhere"], 8, "not_joined"),
             (&["read", "lobby", "--before", "yesterday"], 2, "usage"),
             (&["read", "lobby", "--author", "mika"], 2, "usage"),
-            (&["read", "lobby", "--limit", "0"], 2, "usage"),
+            (&["read", "lobby", "--limit", "1001"], 2, "usage"),
             (&["search", "..."], 2, "query"),
             (&["mute", "mika"], 2, "usage"),
             (&["no-such-command"], 2, "usage"),

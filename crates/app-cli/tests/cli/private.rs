@@ -115,7 +115,7 @@ fn three_people_share_a_private_topic_until_one_is_removed() {
     let advised = mika.says(&["topic", "members", "family"]);
     advised.check(
         0,
-        &["--to owner.key", "kukuri backup", "Name a second admin"],
+        &["--output owner.key", "kukuri backup", "Name a second admin"],
     );
     assert_eq!(ken.says(&["topic", "members", "family"]).err, "");
 

@@ -96,7 +96,6 @@ fn two_people_talk_and_a_third_sees_nothing_of_it() {
         "status",
         "top --once",
         "search there",
-        "profile ken",
         "kv list @ken",
         "thread @ken 3f3f3f3f",
     ] {

@@ -469,7 +469,7 @@ fn a_terminal_of_twenty_columns_shows_everything() {
     for (args, parts) in [
         (
             &["topic", "list"][..],
-            &["topic      #lobby", "last message  "][..],
+            &["topic         #lobby", "last message  "][..],
         ),
         (&["topic", "show", "lobby"], &["lobby"]),
         (&["status"], &["lobby"]),
