@@ -212,7 +212,7 @@ test("a founder welcomes whom she ticks, and he is offered her community", async
   await ben.signIn(phone);
   await phone.goto(ben.url + (await ben.pathOf(topic)));
   await expect(postTexts(phone)).toHaveCount(4);
-  await expect(phone.locator(".community-line")).toContainText(/Aoi. welcomed you/);
+  await expect(phone.locator(".community-line")).toContainText(/Aoi.* welcomed you/);
   await button(phone, "View").tap();
   await expect(phone.locator(".community-founders li")).toHaveCount(2);
   await button(phone, "Follow").tap();

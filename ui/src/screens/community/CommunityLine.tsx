@@ -1,6 +1,5 @@
 // Above the composer of a community: its rules for a newcomer, where the user stands, and how many
 // newcomers wait. Without a founder: one who has welcomed the user.
-import { NameKey } from "../../components/Name";
 import { PostText } from "../../components/post/PostText";
 import { isolated, nameOf } from "../../domain/names";
 import { useText } from "../../i18n";
@@ -56,9 +55,7 @@ function Offer({ id }: { id: string }) {
   if (topic === undefined || item === undefined || founder === null) return null;
   return (
     <div className="community-line">
-      <p>
-        {c.line(isolated(nameOf(founder)))} <NameKey author={founder} />
-      </p>
+      <p>{c.line(`${isolated(nameOf(founder))} (…${founder.npub.slice(-4)})`)}</p>
       <span className="community-decide">
         <button type="button" className="link" onClick={() => void offerFounder(topic, founder)}>
           {c.open}
