@@ -1,5 +1,12 @@
 # Puts the app for phones on GitHub Pages when a release is published. It has never run, and does nothing until a
-# publisher has set it up: docs/guide/anywhere.md. A page from `main` would be ahead of every released node.
+# publisher has set it up. A page from `main` would be ahead of every released node.
+#
+# 1. Create an organisation and its repository NAME.github.io, as in docs/guide/phone.md. Require two-factor sign-in
+#    of all who may write there or publish a release.
+# 2. Give that repository a deploy key that may write. In this repository, store its private half as the secret
+#    SITE_DEPLOY_KEY of an environment `site`, with a required reviewer. Set the variable SITE_REPOSITORY to
+#    NAME/NAME.github.io.
+# 3. Make the address the default of `web.app_url`. Ask the operator of the public relays before many people use them.
 name: site
 
 on:
