@@ -508,6 +508,35 @@ fn every_exception_is_still_an_example() {
     }
 }
 
+/// The commands in all fenced blocks of a page, also in those that no test runs.
+fn commands_of(page: &str) -> Vec<String> {
+    let blocks = page.split("```").skip(1).step_by(2);
+    let examples = blocks.flat_map(|block| {
+        // The first line names the language.
+        let lines: Vec<&str> = block.lines().skip(1).collect();
+        of_block(&lines)
+    });
+    examples.map(|example| example.command).collect()
+}
+
+/// So the tests of the English pages hold for the Japanese ones too.
+#[test]
+fn the_japanese_pages_have_the_commands_of_the_english_ones() {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
+    let readme = page("README.ja.md");
+    let mut compared = 0;
+    for file in fs::read_dir(root.join("docs/ja")).expect("the pages are there") {
+        let name = file.expect("readable").file_name();
+        let name = name.to_string_lossy();
+        let path = format!("docs/ja/{name}");
+        let english = commands_of(&page(&format!("docs/guide/{name}")));
+        assert_eq!(commands_of(&page(&path)), english, "{path}");
+        assert!(readme.contains(&path), "README.ja.md lacks {path}");
+        compared += english.len();
+    }
+    assert!(compared > 40, "the pages were not understood");
+}
+
 #[test]
 fn a_block_is_read_as_its_reader_does() {
     let example = |command: &str, shown: &[&str]| Example {
