@@ -344,7 +344,8 @@ async fn authors_are_found_by_a_name_of_their_own_or_eight_digits() {
     noted.expect("noted");
     let error = find("aya").await.expect_err("two are called so");
     assert_eq!(error.code, Code::Ambiguous);
-    assert!(error.details.contains(&other.npub()), "{error:?}");
+    let line = format!("07070707  {}", other.npub());
+    assert!(error.details.contains(&line), "{error:?}");
     assert_eq!(key(find("07070707").await.expect("found")), Some(other));
 }
 
