@@ -93,10 +93,10 @@ export function MadeInvite({ topic, invite, message, hasCode, onClose }: MadeInv
             <p className="help dialog-note">
               {invite.has_meeting_place ? p.mustBeHere : p.onlyNamed}
             </p>
+            {heard === null ? null : <HeardLine view={heard} />}
             <Details>
               <p className="help">{p.until(end)}</p>
               <BareInvite ticket={invite.ticket} />
-              {heard === null ? null : <HeardLine view={heard} />}
             </Details>
           </>
         )}

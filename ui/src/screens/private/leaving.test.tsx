@@ -171,7 +171,7 @@ describe("a change that no member has heard of", () => {
   it("is told beside a new invite", async () => {
     const { user, mock } = await open("北村家");
     await user.keyboard("{Control>}i{/Control}{Enter}");
-    await dialog().findByText(NOT_YET);
+    await screen.findByText(NOT_YET);
     mock.world.unheard.clear();
     await dialog().findByText("Another member has received the change.");
   });

@@ -313,7 +313,7 @@ describe("a backup", () => {
     const { user, mock, page } = await openGroup("devices");
     await page.findByText("40 days old");
     page.getByText(/Made on 4 Apr.*kukuri\.backup/);
-    await page.findByText(/It does not include .北村家. and at least 2,310.posts/);
+    await page.findByText(/It does not include .北村家. and at least 2,310.messages/);
     await user.click(page.getByRole("button", { name: "Make a backup" }));
     const file = page.getByRole("textbox", { name: "New file" });
     expect(file).toHaveValue("~/Documents/kukuri.backup");
