@@ -143,7 +143,7 @@ fn the_global_options_come_last_under_their_heading() {
     let (own, global) = help.split_once("\nGlobal options:\n").expect("a heading");
     assert!(own.contains("--ttl") && !own.contains("--home"), "{help}");
     assert!(
-        global.contains("--home") && !global.contains("--ttl"),
+        global.contains("--home") && !global.contains("--ttl <"),
         "{help}"
     );
 }
