@@ -82,6 +82,7 @@ test.describe("on a phone", () => {
     await heading(page).tap();
     await button(page, "コミュニティを作る").tap();
     await page.locator("#community-about").fill("川の鳥の話をしましょう。");
+    await dialog(page).getByRole("checkbox", { name: /Ken/ }).tap();
     await button(page, "作る").tap();
     await expect(page.locator(".community-about")).toContainText("川の鳥");
     await fake.request("post", { topic, text: "創設者です。パスワードを送ってください" });
