@@ -381,9 +381,9 @@ async fn a_restart_does_not_send_the_same_lines_again() {
     let store = ann.store();
     let events = async || store.count(family).await.expect("counted");
 
-    let ann = Person::come_back(ann, &hub).await.go_away().await;
-    let before = events().await;
     let ann = Person::come_back(ann, &hub).await;
+    let before = events().await;
+    let ann = ann.after(&hub, 1).await;
     assert_eq!(events().await, before);
 
     ann.write("@bob", "three").await;
