@@ -252,7 +252,7 @@ async fn a_backup_with_fewer_files_replaces_another_only_if_that_is_allowed() {
     };
     let lacks = |count| {
         let file = FILE.to_owned();
-        let size = "1 KiB".to_owned();
+        let size = "1 kB".to_owned();
         Err(BackupProblem::BackupHasMoreFiles { file, count, size }.into())
     };
     assert_eq!(replace(false, false).await.expect("made").others, None);
