@@ -1561,7 +1561,7 @@ export type HiddenView = {
   post: EventId | null;
   /** The host. */
   by: AuthorView;
-  /** When, by the host's clock. */
+  /** When, by the host's clock. For what a successor has inherited, when that arrived here. */
   at: string;
 };
 
