@@ -109,8 +109,16 @@ async fn found(window: &Window, topic: &str) -> anyhow::Result<()> {
 async fn bring_in(host: &Window, guest: &Window, words: [&str; 2]) -> anyhow::Result<()> {
     press(host, ".panel-actions .button").await?;
     host.click("Make the invite").await?;
-    press(host, ".invite-made .details > .link").await?;
-    let ticket = host.find("#invite-text").await?.prop("value").await?;
+    // The click can miss, because the line above changes when a member has the invite.
+    let field = eventually(deadline(), async || {
+        let fields = host.client().find_all(Locator::Css("#invite-text"));
+        let field = fields.await?.pop();
+        if field.is_none() {
+            press(host, ".invite-made .details > .link").await?;
+        }
+        Ok(field)
+    });
+    let ticket = field.await?.prop("value").await?;
     let ticket = ticket.context("the invite has no text")?;
     for word in words {
         guest.click(word).await?;
