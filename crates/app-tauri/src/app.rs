@@ -7,6 +7,7 @@ mod erasure;
 mod keys;
 mod owner_keys;
 mod setup;
+mod sockets;
 
 use std::sync::{
     Arc,
@@ -200,7 +201,7 @@ impl App {
         Ok(client)
     }
 
-    /// Tells of each later opening of the profile.
+    /// Tells of each later opening of the profile, and when its node stops for that.
     pub fn openings(&self) -> watch::Receiver<()> {
         self.openings.subscribe()
     }
@@ -368,9 +369,13 @@ impl App {
     ) -> Result<AppState, AppError> {
         // A wrong configuration must show before the node ends.
         let place = self.place()?;
+        let addresses = self.configured()?.settings.network.bind;
         let access = take_own_node(&mut opened)?;
+        // Whoever keeps a client of the old node keeps its port.
+        self.openings.send_replace(());
         let changed = async {
             access.close().await?;
+            sockets::wait_until_free(&addresses).await;
             let _lock = access::hold(&place).await?;
             change(place.clone()).await
         };

@@ -210,7 +210,8 @@ pub async fn subscribe(app: State<'_, App>, channel: Channel<NewsBatch>) -> Answ
     let client = client.in_scope(kukuri_node::client::Scope::Circle);
     let events = client.subscribe_all().await?;
     let named = app.page_requests();
-    tauri::async_runtime::spawn(news::run(client, events, named, channel));
+    let openings = app.openings();
+    tauri::async_runtime::spawn(news::run(client, events, named, openings, channel));
     Ok(())
 }
 

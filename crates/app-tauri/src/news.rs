@@ -3,7 +3,10 @@
 use kukuri_bridge::news::{Batches, NewsBatch};
 use kukuri_node::{Client, client::NodeEvents};
 use tauri::ipc::Channel;
-use tokio::sync::broadcast::{self, error::RecvError};
+use tokio::sync::{
+    broadcast::{self, error::RecvError},
+    watch,
+};
 
 use crate::app::PageRequest;
 
@@ -13,11 +16,14 @@ pub async fn run(
     client: Client,
     events: NodeEvents,
     named: broadcast::Receiver<PageRequest>,
+    mut openings: watch::Receiver<()>,
     window: Channel<NewsBatch>,
 ) {
     tokio::select! {
         () = forward(events, |batch| batch.without_deleted(&client), &window) => {}
         () = forward_requests(named, &window) => {}
+        // The events of the own node do not end while its client is here.
+        _ = openings.changed() => {}
     }
     let end = NewsBatch {
         is_over: true,

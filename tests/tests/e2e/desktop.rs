@@ -13,6 +13,7 @@ mod frame;
 mod login;
 mod media;
 mod names;
+mod phone_app;
 mod secrets;
 mod theft;
 mod tray;
