@@ -117,7 +117,7 @@ safeguards! {
     CountMissingFiles,
     /// A post that arrives behind the read mark counts as unread.
     CountLatePosts,
-    /// An earlier comparison counts as "in step" only while it is true.
+    /// An earlier comparison counts as "in sync" only while it is true.
     AgeAgreements,
     /// Accepting a proposal only adds relays to a mailbox.
     AcceptOnlyAdds,

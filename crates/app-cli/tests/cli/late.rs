@@ -1,4 +1,4 @@
-//! Members who are not online together: posts that arrive late, and who is in step.
+//! Members who are not online together: posts that arrive late, and who is in sync.
 
 use serde_json::Value;
 
@@ -66,8 +66,8 @@ fn a_member_who_has_stopped_is_in_step_until_the_next_post() {
     ok(&mika, &["post", "family", "only here"]);
     assert_eq!(family(&mika)["complete_with"], 0);
     let explained = ok(&mika, &["explain", "family"]).out;
-    assert!(explained.contains("was last in step"), "{explained}");
+    assert!(explained.contains("was last in sync"), "{explained}");
     assert!(!explained.contains("complete"), "{explained}");
     let status = ok(&mika, &["status"]).out;
-    assert!(status.contains(": oma was last in step"), "{status}");
+    assert!(status.contains(": oma was last in sync"), "{status}");
 }

@@ -32,7 +32,7 @@ fn sync_exchanges_in_both_directions_and_ends() {
     let said = ok(&machine, &["sync"]);
     assert_eq!(
         (&*said.out, &*said.err),
-        ("#shed: in step with a member", "")
+        ("#shed: in sync with a member", "")
     );
     for home in [&server, &machine] {
         assert_eq!(texts(home, "shed").len(), 2);
@@ -91,7 +91,7 @@ fn a_fresh_read_has_what_was_written_meanwhile() {
         "get motd --fresh\nsync\n",
     );
     shell.check(0, &[]);
-    assert_eq!(shell.out, "two\n#shed: in step with a member");
+    assert_eq!(shell.out, "two\n#shed: in sync with a member");
 }
 
 #[test]

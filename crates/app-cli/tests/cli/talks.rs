@@ -139,9 +139,9 @@ fn two_people_talk_and_a_third_sees_nothing_of_it() {
         until("both have both posts", || texts(home, topic).len() == 2);
     }
 
-    // A post that comes later shows that mika is in step.
+    // A post that comes later shows that mika is in sync.
     says(&ken, &["post", "lobby", "bye"]).check(0, &[]);
-    until("mika is in step", || texts(&mika, "lobby").len() == 2);
+    until("mika is in sync", || texts(&mika, "lobby").len() == 2);
     assert_eq!(names(&mika), ["lobby"]);
     assert_eq!(
         json_of(&mika, &["inbox", "--requests"]),

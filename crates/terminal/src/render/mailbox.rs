@@ -258,7 +258,7 @@ pub fn synced(mailbox: &MailboxView) -> Vec<String> {
     let reached = read.map(|servers| {
         if is_done {
             say!(
-                "in step with the mailbox on {servers}",
+                "in sync with the mailbox on {servers}",
                 "{servers} のメールボックスと送受信しました",
                 servers = servers
             )

@@ -579,7 +579,7 @@ fn state_of(topic: &TopicView) -> String {
     }
 }
 
-/// A line for each member who is in step, and for each who was.
+/// A line for each member who is in sync, and for each who was.
 fn compared_members(topic: &TopicView, peers: &[PeerView], now: UnixMs) -> Vec<String> {
     let lines = topic
         .in_step
@@ -592,7 +592,7 @@ fn compared_members(topic: &TopicView, peers: &[PeerView], now: UnixMs) -> Vec<S
 pub(super) fn out_of_step(topic: &TopicView, peers: &[PeerView], now: UnixMs) -> Vec<String> {
     let line = |member: &OutOfStepView| {
         say!(
-            "{peer} was last in step {ago} ago, and may lack newer messages",
+            "{peer} was last in sync {ago} ago, and may lack newer messages",
             "{peer} と同じ内容だったのは{ago}前までで、新しいメッセージは届いていないかもしれません",
             peer = name_of(member.peer, member.author.as_ref(), peers),
             ago = duration(now.0.saturating_sub(member.last.0))
@@ -611,7 +611,7 @@ fn name_of(peer: PeerId, author: Option<&AuthorView>, peers: &[PeerView]) -> Str
 pub(super) fn in_step(member: &InStepView, peers: &[PeerView], now: UnixMs) -> String {
     let ago = |at: UnixMs| duration(now.0.saturating_sub(at.0));
     say!(
-        "in step with {peer} for {time}, seen {ago} ago",
+        "in sync with {peer} for {time}, seen {ago} ago",
         "{peer} と{time}前から同じ内容（{ago}前に確認）",
         peer = name_of(member.peer, member.author.as_ref(), peers),
         time = ago(member.since),

@@ -11,7 +11,7 @@ pub fn synced(view: &SyncView) -> String {
     let mut lines = vec![match (view.met, view.complete) {
         (true, true) if missing == MissingFiles::default() => {
             say!(
-                "#{topic}: in step with a member",
+                "#{topic}: in sync with a member",
                 "#{topic}: メンバーと同じ内容になりました",
                 topic = topic
             )

@@ -17,7 +17,7 @@ const AWAY_POLLS = 6;
 const AWAY_AFTER_MS = 20_000;
 const SIGNS_OF_LIFE = ["keydown", "pointermove", "focus"] as const;
 
-/** Who is in step changes without events. So do invites, the checklist, and what a terminal did. */
+/** Who is in sync changes without events. So do invites, the checklist, and what a terminal did. */
 function refreshTopics(): void {
   useTopics.getState().refresh();
   useRoster.getState().refresh();

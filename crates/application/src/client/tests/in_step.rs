@@ -6,7 +6,7 @@ use crate::testing::store::StoreFault;
 const SECOND: Duration = Duration::from_secs(1);
 
 impl Device {
-    /// The numbers of members of the family who are in step, and who were.
+    /// The numbers of members of the family who are in sync, and who were.
     async fn steps(&self) -> (u64, usize) {
         let view = self.client.topic(name(FAMILY)).await.expect("joined");
         (view.complete_with.expect("a node"), view.out_of_step.len())

@@ -1,4 +1,4 @@
-//! Invariant 21: a peer that a device calls "in step" is a member, and has the posts of that device.
+//! Invariant 21: a peer that a device calls "in sync" is a member, and has the posts of that device.
 
 use kukuri_application::protocol::safeguard::Safeguard;
 
@@ -38,7 +38,7 @@ impl Simulation {
         ensure!(
             21,
             view.complete_with.unwrap_or(0) == count,
-            "{device} counts {:?} in step in {title}, and names {count}",
+            "{device} counts {:?} in sync in {title}, and names {count}",
             view.complete_with
         );
         // Without this safeguard a key that has left counts at once, and the run would end before the leak.
@@ -52,7 +52,7 @@ impl Simulation {
             ensure!(
                 21,
                 roster.as_ref().is_some_and(|roster| roster.serves(peer)),
-                "{device} is in step with {other}, which has no place in {title}"
+                "{device} is in sync with {other}, which has no place in {title}"
             );
             for (post, _) in disk.live_posts(view.id) {
                 let has_had = self.arrivals.contains_key(&(other, post))
@@ -60,7 +60,7 @@ impl Simulation {
                 ensure!(
                     21,
                     has_had || self.may_be_on_its_way(post, device, other),
-                    "{device} is in step with {other} in {title}, which lacks the post {}",
+                    "{device} is in sync with {other} in {title}, which lacks the post {}",
                     post.short()
                 );
             }
@@ -101,7 +101,7 @@ impl Simulation {
         }
         if let Some((device, topic)) = waiting.first() {
             let title = self.title(*topic);
-            ensure!(21, false, "{device} is in step with nobody in {title}");
+            ensure!(21, false, "{device} is in sync with nobody in {title}");
         }
         Ok(())
     }

@@ -155,7 +155,7 @@ fn a_sync_is_in_step_only_with_servers_that_have_everything() {
     let read = "read the mailbox on one.example";
     assert_eq!(
         first(MailboxRelayState::Ready, None),
-        "in step with the mailbox on one.example"
+        "in sync with the mailbox on one.example"
     );
     assert_eq!(first(MailboxRelayState::Sending, None), read);
     assert_eq!(

@@ -67,7 +67,7 @@ fn a_topic_says_with_whom_it_is_complete() {
     assert!(headline(&topic).ends_with(", complete: the same as 1 member"));
     assert_eq!(
         in_step(&topic.in_step[0], &[], NOW),
-        "in step with 3f3f3f3f for 4 min, seen 12 s ago"
+        "in sync with 3f3f3f3f for 4 min, seen 12 s ago"
     );
     let InStepView { peer, last, .. } = topic.in_step.remove(0);
     topic.out_of_step = vec![OutOfStepView {
@@ -78,7 +78,7 @@ fn a_topic_says_with_whom_it_is_complete() {
     assert!(!headline(&topic).contains("complete"));
     assert_eq!(
         out_of_step(&topic, &[], NOW),
-        ["3f3f3f3f was last in step 12 s ago, and may lack newer messages"]
+        ["3f3f3f3f was last in sync 12 s ago, and may lack newer messages"]
     );
 }
 
