@@ -33,6 +33,9 @@ pub use values::parse_address;
 use settings::Reader;
 use sources::Entries;
 
+/// The origin of a key or value that the user has just typed, and that stands in no file.
+pub(crate) const TYPED: &str = "as typed";
+
 /// Why the configuration was not taken. Each names the key and where it was set.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 pub enum ConfigError {

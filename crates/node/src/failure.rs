@@ -7,6 +7,7 @@ use kukuri_application::catalogue::problems::{FileProblem, FileRemedy, KeyProble
 
 use crate::{
     ConfigError, Home, HomeError, IdentityFileError, LockError, ProfileLock,
+    config::TYPED,
     control::{AttachError, ControlError, HELLO_MAX, PROTOCOL},
     home::{PROFILE_CHARS_MAX, is_full},
     identity_file,
@@ -35,6 +36,18 @@ pub fn not_written(path: &Path, error: &io::Error) -> Failure {
 impl From<ConfigError> for Failure {
     fn from(error: ConfigError) -> Self {
         match error {
+            ConfigError::UnknownKey {
+                key,
+                origin,
+                similar: None,
+            } if origin == TYPED => Self::from(FileProblem::UnknownSetting { key, origin })
+                .remedy(FileRemedy::LookUpSetting),
+            ConfigError::Value {
+                key,
+                origin,
+                problem: cause,
+            } if origin == TYPED => Self::from(FileProblem::InvalidSetting { key, origin, cause })
+                .remedy(FileRemedy::LookUpSetting),
             ConfigError::UnknownKey {
                 key,
                 origin,

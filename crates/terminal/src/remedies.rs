@@ -179,6 +179,7 @@ fn file(remedy: &FileRemedy) -> Spelling {
         MakeFolderWritable => Append(", or name another with --home DIR", OTHER_FOLDER_JA),
         JoinFirstTopic => run("topic join lobby"),
         StartNodeOnce => run("up"),
+        LookUpSetting => run("config show --default"),
         SetHome => Append(", or name a folder with --home DIR", OTHER_FOLDER_JA),
         RenameProfile => Append(" with --profile NAME", ": --profile NAME"),
         ReplaceDatabase => Instead(

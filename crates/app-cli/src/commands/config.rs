@@ -42,7 +42,7 @@ pub fn run(args: &ProfileArgs, command: &ConfigCommand) -> Result<(), Failure> {
             console.text(&render::config(&keys))
         }
         ConfigCommand::Get { key } => {
-            let view = config::shown_key(&sources, key, "config get")?;
+            let view = config::shown_key(&sources, key)?;
             console.answer(&view, |view| {
                 config::plain_text(view.value.as_deref().unwrap_or_default())
             })

@@ -77,6 +77,20 @@ fn what_is_refused_changes_nothing() {
 }
 
 #[test]
+fn a_typing_error_is_not_blamed_on_the_file() {
+    let (home, _) = with_file("");
+    for line in [
+        "set colour red",
+        "get colour",
+        "unset colour",
+        "set files.fetch x",
+    ] {
+        let parts = ["(as typed)", "kukuri config show --default"];
+        config(&home, &Vec::from_iter(line.split(' '))).check(3, &parts);
+    }
+}
+
+#[test]
 fn a_wrong_file_is_repaired_key_by_key() {
     let (home, file) = with_file("[files]\nfetch = 'x'\ncary = true\n");
     config(&home, &["set", "log.format", "x"]).check(3, &["`log.format`"]);

@@ -7,7 +7,7 @@ use ::config::{Value, ValueKind};
 use serde::Serialize;
 
 use super::{
-    ConfigError, ConfigSources, KEYS, load, merged,
+    ConfigError, ConfigSources, KEYS, TYPED, load, merged,
     sources::{known, of_variable, origin_of},
 };
 
@@ -55,12 +55,12 @@ pub fn shown(sources: &ConfigSources) -> Result<Vec<KeyView>, ConfigError> {
         .collect())
 }
 
-/// One key as it stands. `origin` says where its name was given.
+/// One key as it stands.
 ///
 /// # Errors
 /// As [`shown`], and if there is no such key.
-pub fn shown_key(sources: &ConfigSources, key: &str, origin: &str) -> Result<KeyView, ConfigError> {
-    let key = known(key.to_owned(), origin)?;
+pub fn shown_key(sources: &ConfigSources, key: &str) -> Result<KeyView, ConfigError> {
+    let key = known(key.to_owned(), TYPED)?;
     let view = shown(sources)?.into_iter().find(|view| view.key == key);
     Ok(view.expect("every key is shown"))
 }

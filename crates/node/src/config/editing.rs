@@ -11,7 +11,7 @@ use kukuri_domain::encoding::with_plain_line_ends;
 use toml_edit::{Array, Document, DocumentMut, InlineTable, Item, Table, TableLike, Value, value};
 
 use super::{
-    ConfigError, ConfigSources, Settings,
+    ConfigError, ConfigSources, Settings, TYPED,
     keys::{self, Kind},
     merged_onto,
     settings::Reader,
@@ -52,7 +52,7 @@ impl Edit {
             before.push('\n');
         }
         let after = with_changes(&name, &before, changes)?;
-        check_values(&name, changes)?;
+        check_values(changes)?;
         if load_text(&name, &before, sources).is_ok() {
             load_text(&name, &after, sources)?;
         }
@@ -119,13 +119,13 @@ fn load_text(name: &str, text: &str, sources: &ConfigSources) -> Result<Settings
 }
 
 /// Checks the new values without the rest, where a variable or another error could hide theirs.
-fn check_values(name: &str, changes: &[(&str, Item)]) -> Result<(), ConfigError> {
+fn check_values(changes: &[(&str, Item)]) -> Result<(), ConfigError> {
     let values = changes.iter().filter(|(_, item)| !item.is_none());
     let mut values = Vec::from_iter(values.cloned());
     // These two are valid only as a pair, and the rest may have the other one.
     values.retain(|(key, _)| !["web.certificate", "web.key"].contains(key));
-    let alone = with_changes(name, "", &values)?;
-    load_text(name, &alone, &ConfigSources::default()).map(drop)
+    let alone = with_changes(TYPED, "", &values)?;
+    load_text(TYPED, &alone, &ConfigSources::default()).map(drop)
 }
 
 /// The text with the byte-order mark and the line ends that the file had.
@@ -146,7 +146,7 @@ fn with_changes(name: &str, text: &str, changes: &[(&str, Item)]) -> Result<Stri
             .map_err(|error| ConfigError::File(format!("{error} in {name}")))?;
         let is_set = find(&document, key).is_some_and(Item::is_value);
         if !(is_set && item.is_none()) {
-            sources::known((*key).to_owned(), name)?;
+            sources::known((*key).to_owned(), TYPED)?;
         }
         if !item.is_none() {
             text = with_key(document.into_mut(), key, item.clone());
@@ -277,7 +277,7 @@ mod tests {
                 let text = text.trim_matches('\'');
                 let item = parse_item(key.name, text);
                 assert_eq!(plain_text(item.to_string().trim()), plain_text(key.default));
-                check_values("config.toml", &[(key.name, item)]).expect(key.name);
+                check_values(&[(key.name, item)]).expect(key.name);
                 let set = edited(&document, &format!("{}={text}", key.name));
                 assert_eq!(edited(&set, key.name), document, "{}", key.name);
             }

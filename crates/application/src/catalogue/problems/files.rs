@@ -143,6 +143,9 @@ remedies! {
         CorrectSetting =>
             "correct the value, or remove it to use the default",
             "値を直すか、削除して既定値を使ってください";
+        LookUpSetting =>
+            "nothing was changed; look up the keys and their values",
+            "何も変更していません。キーと値の一覧を確かめてください";
         ChangeNetworkMode =>
             "remove it, or choose another network.mode",
             "それを削除するか、network.mode を変えてください";
