@@ -3,9 +3,9 @@
 //! Must never move a cursor past a post that the reader would see and has not got. Where that cannot be known, a
 //! post comes twice.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use kukuri_domain::{TopicId, TopicRef, UnixMs};
+use kukuri_domain::{EventId, TopicId, TopicRef, UnixMs};
 use serde::{Deserialize, Serialize};
 
 use crate::{
@@ -13,7 +13,7 @@ use crate::{
     ports::ARRIVALS_PER_MS,
     use_cases::{
         context::{Local, PAGE_POSTS_MAX, Stored},
-        scope::Scope,
+        scope::{Scope, Source},
     },
     views::PostView,
 };
@@ -25,8 +25,30 @@ pub struct Cursor {
     source: TopicId,
     /// The arrival number of the last post before the position.
     arrival: u64,
-    /// Posts that this device received before this time are copies from the earlier source.
-    since: UnixMs,
+    /// When the reader came to the position.
+    reached_at: UnixMs,
+    /// The position in the source before this one, whose posts may come again as copies.
+    earlier: Option<EarlierPosition>,
+}
+
+impl Cursor {
+    fn moved_to(self, arrival: u64, now: UnixMs) -> Self {
+        if arrival == self.arrival {
+            return self;
+        }
+        Self {
+            arrival,
+            reached_at: now,
+            ..self
+        }
+    }
+}
+
+/// Where a reader left a source.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+struct EarlierPosition {
+    source: TopicId,
+    arrival: u64,
 }
 
 /// A post, and the position behind it.
@@ -62,19 +84,23 @@ impl Local {
         let stored = self.stored();
         let (_, source) = stored.resolve_source(topic, scope).await?;
         let shown = source.shown();
-        let after = stored.adapt_cursor(after, shown).await?;
+        let after = stored.adapt_cursor(after, &source).await?;
         let limit = limit.clamp(1, PAGE_POSTS_MAX);
         let found = stored.store.arrivals(shown, after.arrival, limit).await?;
         let ids = Vec::from_iter(found.posts.iter().map(|(_, id)| *id));
         let mut posts = stored.get_posts(shown, ids).await?;
         let muted = stored.store.muted().await?;
-        posts
-            .retain(|post| post.received_at >= after.since && !muted.contains(&post.author.pubkey));
+        posts.retain(|post| !muted.contains(&post.author.pubkey));
+        if let Some(earlier) = after.earlier {
+            let passed = stored.find_passed(earlier, &posts).await?;
+            posts.retain(|post| !passed.contains(&post.event.id()));
+        }
         let posts = self.complete_posts(&source, posts).await?;
         let mut posts = BTreeMap::from_iter(posts.into_iter().map(|it| (it.event.id(), it)));
+        let now = stored.now();
         let arrived = found.posts.iter().filter_map(|&(arrival, id)| {
             let post = posts.remove(&id)?;
-            let cursor = Cursor { arrival, ..after };
+            let cursor = after.moved_to(arrival, now);
             Some(ArrivedPost { post, cursor })
         });
         // A cursor beyond `last` is from a database that this one has replaced, and comes back to it here.
@@ -82,7 +108,7 @@ impl Local {
         let arrival = end_of_full_page.map_or(found.last, |(arrival, _)| *arrival);
         Ok(Arrivals {
             posts: arrived.collect(),
-            cursor: Cursor { arrival, ..after },
+            cursor: after.moved_to(arrival, now),
             has_more: arrival < found.last,
         })
     }
@@ -93,32 +119,69 @@ impl Stored {
     async fn adapt_cursor(
         &self,
         cursor: Option<Cursor>,
-        source: TopicId,
+        source: &Source,
     ) -> Result<Cursor, Failure> {
-        let mut cursor = cursor.unwrap_or(Cursor {
-            source,
-            arrival: u64::MAX,
-            since: UnixMs(0),
-        });
-        if cursor.source != source {
-            let due = self
-                .store
-                .arrivals(cursor.source, cursor.arrival, 1)
-                .await?;
-            let since = match due.posts.first() {
-                Some((first, _)) => first / ARRIVALS_PER_MS,
-                None => cursor.arrival / ARRIVALS_PER_MS + 1,
+        let shown = source.shown();
+        let Some(mut cursor) = cursor else {
+            return Ok(Cursor {
+                source: shown,
+                arrival: u64::MAX,
+                reached_at: self.now(),
+                earlier: None,
+            });
+        };
+        if cursor.source != shown {
+            cursor.earlier = Some(EarlierPosition {
+                source: cursor.source,
+                arrival: cursor.arrival,
+            });
+            // The reader has no post of a recreated topic yet. Other sources agree only on the millisecond.
+            cursor.arrival = if source.earlier.contains(&cursor.source) {
+                0
+            } else {
+                arrival_before(time_of(cursor.arrival))
             };
-            cursor = Cursor {
-                source,
-                arrival: since.saturating_mul(ARRIVALS_PER_MS).saturating_sub(1),
-                since: UnixMs(since),
-            };
+            cursor.source = shown;
         }
-        // The clock was put back, and new posts would look like copies.
-        if cursor.since > UnixMs(self.now().0 + 1) {
-            cursor.since = UnixMs(0);
+        // A clock that was once ahead leaves its numbers ahead. A restored database numbers by the true time again.
+        if time_of(cursor.arrival) > cursor.reached_at
+            && self.store.arrivals(shown, cursor.arrival, 1).await?.last < cursor.arrival
+        {
+            cursor.arrival = arrival_before(cursor.reached_at);
         }
         Ok(cursor)
     }
+
+    /// Those of `posts` that the reader had passed when it left the earlier source.
+    async fn find_passed(
+        &self,
+        earlier: EarlierPosition,
+        posts: &[PostView],
+    ) -> Result<BTreeSet<EventId>, Failure> {
+        let EarlierPosition { source, arrival } = earlier;
+        let older = posts
+            .iter()
+            .filter(|post| post.received_at <= time_of(arrival));
+        let older = Vec::from_iter(older.map(|post| post.event.id()));
+        let mut passed = BTreeSet::from_iter(older.iter().copied());
+        if passed.is_empty() {
+            return Ok(passed);
+        }
+        let missing = self.store.missing(source, older).await?;
+        let due = self.store.arrivals(source, arrival, u32::MAX).await?.posts;
+        for id in missing.iter().chain(due.iter().map(|(_, id)| id)) {
+            passed.remove(id);
+        }
+        Ok(passed)
+    }
+}
+
+/// The latest time at which the post with this number can have arrived.
+fn time_of(arrival: u64) -> UnixMs {
+    UnixMs(arrival / ARRIVALS_PER_MS)
+}
+
+/// The position before all posts that arrived at this time or later.
+fn arrival_before(at: UnixMs) -> u64 {
+    at.0.saturating_mul(ARRIVALS_PER_MS).saturating_sub(1)
 }
