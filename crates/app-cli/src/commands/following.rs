@@ -7,7 +7,8 @@ mod program;
 
 use std::{future::pending, time::Duration};
 
-use kukuri_application::views::NamedTopic;
+use kukuri_application::views::{NamedTopic, TopicEvent};
+use kukuri_domain::{TopicRef, topic::Visibility};
 use kukuri_node::{Client, Code, Failure};
 use kukuri_terminal::{
     console::{Console, aside},
@@ -30,12 +31,15 @@ pub(super) use cursor_file::Position;
 /// How long a program may go on after Ctrl-C or a signal. The node needs the rest of the time to stop.
 const PROGRAM_GRACE: Duration = Duration::from_secs(2);
 
+/// The name that a follower was given has passed to another topic, as after a move to a recreated one.
+pub(super) struct Moved;
+
 /// Runs `follow` with one node after the other, until it fails for another reason than a lost node. It is cancelled
-/// when `kukuri up` asks for the profile, and so keeps its state outside.
+/// when `kukuri up` asks for the profile, and runs again after [`Moved`], so it keeps its state outside.
 pub(super) async fn run<P: Position>(
     args: &ProfileArgs,
     options: &FollowArgs,
-    mut follow: impl AsyncFnMut(&Client, &mut Outlet<P>) -> Result<(), Failure>,
+    mut follow: impl AsyncFnMut(&Client, &mut Outlet<P>) -> Result<Moved, Failure>,
 ) -> Result<(), Failure> {
     let console = Console::of_process(args.json);
     let mut outlet = Outlet::open(args, options, console)?;
@@ -59,9 +63,15 @@ pub(super) async fn run<P: Position>(
             if let Some(node) = access.own_node() {
                 node.join_noted_topics().await?;
             }
-            follow(access.client(), &mut outlet).await
+            loop {
+                let Moved = follow(access.client(), &mut outlet).await?;
+                console.remark(&say!(
+                    "another topic has this name now; going on there",
+                    "この名前は別のトピックに引き継がれました。そちらで続けます"
+                ));
+            }
         };
-        let ended = tokio::select! {
+        let ended: Option<Result<(), Failure>> = tokio::select! {
             biased;
             failure = until_ended(console, &guard) => Some(Err(failure)),
             () = asked_to_hand_over(&access) => None,
@@ -88,6 +98,27 @@ pub(super) async fn run<P: Position>(
             // The profile is free all the same.
             aside(&failure.message);
         }
+    }
+}
+
+/// Whether `wanted` means another topic than `followed` after this event. A thief may still write in the old one.
+pub(super) async fn has_moved(
+    client: &Client,
+    wanted: &TopicRef,
+    followed: &NamedTopic,
+    event: &TopicEvent,
+) -> Result<bool, Failure> {
+    if !matches!(
+        event,
+        TopicEvent::TopicJoined | TopicEvent::TopicLeft | TopicEvent::Resync
+    ) {
+        return Ok(false);
+    }
+    match client.topic(wanted).await {
+        // After a leave, the name may mean a public topic, where anybody can write.
+        Ok(view) => Ok(view.id != followed.id && view.visibility == Visibility::Private),
+        Err(failure) if matches!(failure.code, Code::NotJoined | Code::Ambiguous) => Ok(false),
+        Err(failure) => Err(failure),
     }
 }
 

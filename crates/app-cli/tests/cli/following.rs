@@ -193,6 +193,28 @@ fn a_program_outlasts_the_hand_over_and_a_follower_replaces_another() {
 }
 
 #[test]
+fn followers_go_on_in_a_recreated_topic() {
+    let (mika, _node) = owner();
+    // The old topic runs on while Ken has not come.
+    let _ken = member(&mika, "ken");
+    write(&mika, "kv put family door 1234");
+    let words = "kv watch family --cursor cursor --exec cat";
+    start(&mika, words).stop();
+    write(&mika, "kv delete family door");
+    let mut watch = start(&mika, "kv watch family");
+    let mut follow = start(&mika, "read family --follow --limit 0");
+
+    ok(&mika, &["topic", "remake", "family"]);
+    write(&mika, "post family afterwards");
+    write(&mika, "kv put family wifi afterwards");
+    follow.wait_for("afterwards");
+    watch.wait_for("afterwards");
+    let mut resumed = Running::start(&mut command(&mika, words));
+    let line = next_line(&mut resumed, "entry");
+    assert_eq!([&line["key"], &line["outcome"]], ["door", "deleted"]);
+}
+
+#[test]
 fn wrong_cursors_and_programs_are_refused() {
     let home = in_lobby();
     ok(&home, &["topic", "join", "other"]);

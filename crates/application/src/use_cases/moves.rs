@@ -208,14 +208,29 @@ impl Moves {
             .engine
             .topic(&moved.old)
             .ok_or(MoveProblem::CannotMoveBack { topic })?;
-        self.try_rename(new, &moved.before.new).await?;
-        self.try_rename(moved.old, &moved.before.old).await?;
+        self.pass_name((new, &moved.before.new), (moved.old, &moved.before.old))
+            .await?;
         Ok(old)
     }
 
     async fn give_names(&self, new: TopicId, moved: &Move) -> Result<(), Failure> {
-        self.try_rename(moved.old, &moved.after.old).await?;
-        self.try_rename(new, &moved.after.new).await
+        self.pass_name((moved.old, &moved.after.old), (new, &moved.after.new))
+            .await
+    }
+
+    /// Renames two topics, of which the second may take the name of the first.
+    async fn pass_name(
+        &self,
+        (from, from_name): (TopicId, &TopicName),
+        (to, to_name): (TopicId, &TopicName),
+    ) -> Result<(), Failure> {
+        self.try_rename(from, from_name).await?;
+        self.try_rename(to, to_name).await?;
+        // Only now can those who listen to the first by its name find the second.
+        if let Some(topic) = self.engine.topic(&from) {
+            topic.announce(TopicEvent::TopicJoined);
+        }
+        Ok(())
     }
 
     /// Renames a topic on this device, unless another one has that name here.

@@ -8,7 +8,10 @@ use std::{
     time::Duration,
 };
 
-use kukuri_application::views::{EntryView, NodeEvent, Outcome, TopicEvent};
+use kukuri_application::{
+    ports::PostState,
+    views::{EntryView, NodeEvent, Outcome, TopicEvent},
+};
 use kukuri_domain::{AuthorId, EntryKey, EventId, Hlc, TopicRef, UnixMs, entry::EntryRank};
 use kukuri_node::{Failure, client::Scope};
 use kukuri_terminal::{
@@ -22,7 +25,7 @@ use tokio::time::sleep;
 use super::KvTopic;
 use crate::{
     args::{FollowArgs, ProfileArgs, WatchArgs},
-    commands::following::{self, Outlet, Position},
+    commands::following::{self, Moved, Outlet, Position},
 };
 
 /// Longest sleep until a time to live ends: the machine may sleep, and its clock be set.
@@ -49,7 +52,7 @@ pub(super) async fn run(
         // Entries are those of the plain topic, also where it has a founder.
         let client = client.in_scope(Scope::Plain);
         let kv = KvTopic::open(&client, outlet.console, &topic).await?;
-        kv.follow(&mut watch, outlet, wanted.current).await
+        kv.follow(&topic, &mut watch, outlet, wanted.current).await
     }))
     .await
 }
@@ -59,8 +62,9 @@ impl KvTopic<'_> {
     pub async fn watch(&self, wanted: WatchArgs) -> Result<(), Failure> {
         let mut watch = Watch::new(wanted.prefix);
         let mut outlet = Outlet::printing(self.console);
+        let by_id = TopicRef::from(&self.topic);
         let ended = tokio::select! {
-            ended = self.follow(&mut watch, &mut outlet, wanted.current) => ended,
+            ended = self.follow(&by_id, &mut watch, &mut outlet, wanted.current) => ended.map(|Moved| ()),
             () = self.console.reader_gone() => Err(Failure::output_gone()),
         };
         if self.client.is_lost() {
@@ -71,10 +75,11 @@ impl KvTopic<'_> {
 
     async fn follow(
         &self,
+        wanted: &TopicRef,
         watch: &mut Watch,
         outlet: &mut Outlet<Known>,
         tells_current: bool,
-    ) -> Result<(), Failure> {
+    ) -> Result<Moved, Failure> {
         let mut watcher = Watcher {
             kv: self,
             render: self.render(&[]).await,
@@ -87,7 +92,7 @@ impl KvTopic<'_> {
         if !watcher.watch.has_begun {
             watcher.begin(tells_current).await?;
         }
-        watcher.follow().await
+        watcher.follow(wanted).await
     }
 }
 
@@ -132,7 +137,7 @@ impl Watcher<'_> {
         Ok(())
     }
 
-    async fn follow(&mut self) -> Result<(), Failure> {
+    async fn follow(&mut self, wanted: &TopicRef) -> Result<Moved, Failure> {
         let kv = self.kv;
         let mut events = kv.client.subscribe(&kv.topic).await?;
         // What was written before the subscription.
@@ -153,6 +158,11 @@ impl Watcher<'_> {
                     continue;
                 }
             };
+            if let Some(event) = &event
+                && following::has_moved(kv.client, wanted, &kv.topic, event).await?
+            {
+                return Ok(Moved);
+            }
             match event {
                 Some(TopicEvent::Entry { entry }) if self.watch.is_wanted(&entry.key) => {
                     self.tell(entry).await?;
@@ -194,7 +204,7 @@ impl Watcher<'_> {
             match kv.client.entry(&kv.topic, key.clone()).await? {
                 Some(entry) if self.watch.differs_from(&entry) => news.push(entry),
                 Some(_) => {}
-                None => self.watch.forget(&key),
+                None => self.tell_missing(&key).await?,
             }
         }
         news.sort_by_key(|entry| (entry.received_at, entry.rank()));
@@ -217,7 +227,7 @@ impl Watcher<'_> {
                         self.watch.look_again(&key, UnixMs(now.0 + LOOK_AGAIN_MS));
                     }
                 }
-                None => self.watch.forget(&key),
+                None => self.tell_missing(&key).await?,
             }
         }
         Ok(())
@@ -235,6 +245,26 @@ impl Watcher<'_> {
             return Ok(());
         }
         let known = Known::of(&entry);
+        self.hand(entry, known).await
+    }
+
+    /// Reports a value as deleted that the store lacks without a deletion, as a recreated topic may.
+    async fn tell_missing(&mut self, key: &EntryKey) -> Result<(), Failure> {
+        let Some(last) = self.watch.known.get(key) else {
+            return Ok(());
+        };
+        let entry = last.to_deletion(self.kv.client.now());
+        // The same write is news if a member brings it back, as after a restore.
+        let known = Known {
+            clock: Hlc::default(),
+            ..Known::of(&entry)
+        };
+        self.hand(entry, known).await
+    }
+
+    /// Gives a change to the outlet, and records what is known of its key afterwards.
+    async fn hand(&mut self, entry: EntryView, known: Known) -> Result<(), Failure> {
+        let kv = self.kv;
         if self.outlet.takes_json() {
             let mut line = json!(NodeEvent::of(kv.topic.clone(), TopicEvent::Entry { entry }));
             line["id"] = json!(known.revision);
@@ -297,6 +327,24 @@ impl Known {
             revision: entry.revision,
             is_live,
             end: entry.expires_at.filter(|_| is_live),
+        }
+    }
+
+    /// The end of this write. Like an expiry, it has the write's own revision and author.
+    fn to_deletion(&self, now: UnixMs) -> EntryView {
+        EntryView {
+            key: self.key.clone(),
+            value: None,
+            value_base64: None,
+            file: None,
+            revision: self.revision,
+            author: self.author.into(),
+            clock: self.clock,
+            written_at: UnixMs(self.clock.ms),
+            expires_at: None,
+            received_at: now,
+            state: PostState::default(),
+            outcome: Outcome::Deleted,
         }
     }
 
@@ -400,8 +448,6 @@ impl Watch {
 
 #[cfg(test)]
 mod tests {
-    use kukuri_application::ports::PostState;
-
     use super::*;
 
     impl Watch {

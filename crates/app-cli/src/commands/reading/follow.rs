@@ -20,7 +20,7 @@ use serde_json::{Value, json};
 use super::{ReadOptions, Shown, cut_long, show_begin, show_lines, show_page, with_text};
 use crate::{
     args::ProfileArgs,
-    commands::following::{self, Outlet, Position},
+    commands::following::{self, Moved, Outlet, Position},
 };
 
 /// Posts that are read at once, unless a program takes its time with each.
@@ -82,7 +82,7 @@ struct Follower<'a> {
 
 impl Follower<'_> {
     /// The page, then what happens. In JSON every line is an object with a `type`.
-    async fn follow(&mut self, view: &TopicView) -> Result<(), Failure> {
+    async fn follow(&mut self, view: &TopicView) -> Result<Moved, Failure> {
         if let Some(cursor) = self.outlet.finish_earlier().await? {
             self.state.cursor = Some(cursor);
         }
@@ -99,6 +99,10 @@ impl Follower<'_> {
         }
         self.catch_up(None).await?;
         while let Some(event) = events.next().await {
+            let wanted = &self.state.query.topic;
+            if following::has_moved(self.client, wanted, &self.topic, &event).await? {
+                return Ok(Moved);
+            }
             match event {
                 TopicEvent::Post { post, arrival } => self.take_post(post, arrival).await?,
                 TopicEvent::File { .. } => {}
@@ -128,7 +132,13 @@ impl Follower<'_> {
         let needs_cursor = self.options.following.cursor.is_some();
         let cursor = match self.client.arrivals(&self.state.query.topic, None, 1).await {
             Ok(now) => saved.unwrap_or(now.cursor),
-            Err(failure) if failure.code == Code::Request && !needs_cursor => return Ok(()),
+            Err(failure) if failure.code == Code::Request && !needs_cursor => {
+                self.outlet.console.remark(&say!(
+                    "the running node is an older kukuri, so messages can be missed while it restarts",
+                    "動作中のノードは古い kukuri のため、再起動の間のメッセージを取りこぼすことがあります"
+                ));
+                return Ok(());
+            }
             Err(failure) => return Err(failure),
         };
         self.outlet.save(&self.topic, [cursor].into_iter())?;
@@ -194,8 +204,10 @@ impl Follower<'_> {
         };
         let mut goes_on = true;
         while goes_on && let Some(after) = self.state.cursor {
-            let topic = &self.state.query.topic;
-            let page = self.client.arrivals(topic, Some(after), limit).await?;
+            let page = self
+                .client
+                .arrivals(&self.topic, Some(after), limit)
+                .await?;
             goes_on = page.has_more;
             for ArrivedPost { post, cursor } in page.posts {
                 let own_event = event.filter(|(id, _)| *id == post.event.id());
