@@ -229,6 +229,7 @@ fn wrong_cursors_and_programs_are_refused() {
         ("kv watch lobby --cursor home", 2, "not a cursor"),
         ("kv watch lobby --cursor no/folder", 7, "failed to use"),
         ("kv watch lobby --exec no-such-program", 8, "failed to run"),
+        ("kv watch lobby --exec ./notes", 9, "permission denied"),
         ("read lobby --cursor new", 2, "need --follow"),
         ("read lobby --follow --cursor new --limit 1", 2, "--limit"),
     ] {

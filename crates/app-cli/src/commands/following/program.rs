@@ -32,9 +32,7 @@ pub(super) struct Program {
 impl Program {
     /// Fails at once if there is no such program, since the first post may come days later.
     pub(super) fn find(path: &Path, args: &ProfileArgs) -> Result<Self, Failure> {
-        if !exists(path) {
-            return Err(not_started(path, &io::ErrorKind::NotFound.into()));
-        }
+        check_runnable(path).map_err(|kind| not_started(path, &kind.into()))?;
         let mut command = Command::new(path);
         command.stdin(Stdio::piped()).kill_on_drop(true);
         // A `kukuri` that the program runs uses the same profile.
@@ -102,14 +100,27 @@ async fn feed_and_wait(mut child: Child, line: String) -> io::Result<ExitStatus>
     }
 }
 
-/// Whether the path names a file, or the bare name one in `PATH`.
-fn exists(path: &Path) -> bool {
-    let is_file = |it: &Path| it.is_file() || cfg!(windows) && it.with_extension("exe").is_file();
-    if path.components().count() > 1 {
-        return is_file(path);
+/// Checks that the path names an executable file, or the bare name one in `PATH`.
+fn check_runnable(path: &Path) -> Result<(), io::ErrorKind> {
+    let mut files = if path.components().count() > 1 {
+        vec![path.to_owned()]
+    } else {
+        let folders = env::var_os("PATH").unwrap_or_default();
+        Vec::from_iter(env::split_paths(&folders).map(|folder| folder.join(path)))
+    };
+    files.retain(|it| it.is_file() || cfg!(windows) && it.with_extension("exe").is_file());
+    if files.is_empty() {
+        return Err(io::ErrorKind::NotFound);
     }
-    let folders = env::var_os("PATH").unwrap_or_default();
-    env::split_paths(&folders).any(|folder| is_file(&folder.join(path)))
+    #[cfg(unix)]
+    {
+        use std::os::unix::fs::MetadataExt as _;
+        let is_executable = |file: &PathBuf| file.metadata().is_ok_and(|it| it.mode() & 0o111 != 0);
+        if !files.iter().any(is_executable) {
+            return Err(io::ErrorKind::PermissionDenied);
+        }
+    }
+    Ok(())
 }
 
 fn not_started(path: &Path, error: &io::Error) -> Failure {
