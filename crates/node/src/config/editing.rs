@@ -85,8 +85,16 @@ pub fn parse_item(key: &str, text: &str) -> Item {
         (Some(Kind::Number), Ok(Value::Integer(number))) => value(number.into_value()),
         (Some(Kind::List), Ok(Value::Array(items))) => value(items),
         (Some(Kind::List), _) => value(Array::from_iter(sources::split_list(text))),
+        (Some(Kind::Path), _) => value(to_absolute(text).as_deref().unwrap_or(text)),
         _ => value(text),
     }
+}
+
+/// The path as a service or a cron job needs it, which start in another folder. `None` if it stays as it is.
+fn to_absolute(text: &str) -> Option<String> {
+    let path = Some(Path::new(text)).filter(|path| !path.starts_with("~"))?;
+    // An empty path has no absolute form.
+    Some(std::path::absolute(path).ok()?.to_str()?.to_owned())
 }
 
 /// A value in TOML as [`parse_item`] takes it back: without quotes, and a list with commas.
@@ -266,6 +274,18 @@ mod tests {
         ];
         for (before, change, after) in table {
             assert_eq!(edited(before, change), after, "{change} in {before}");
+        }
+    }
+
+    #[test]
+    fn a_path_is_saved_so_that_it_works_from_any_folder() {
+        let here = std::env::current_dir().expect("a folder");
+        for (key, typed, saved) in [
+            ("keyring.passphrase_file", "pass", here.join("pass")),
+            ("keyring.passphrase_file", "~/pass", "~/pass".into()),
+            ("log.file", "kukuri.log", "kukuri.log".into()),
+        ] {
+            assert_eq!(parse_item(key, typed).as_str(), saved.to_str());
         }
     }
 

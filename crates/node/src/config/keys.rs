@@ -6,6 +6,8 @@
 pub enum Kind {
     /// Text, or one of a few words.
     Text,
+    /// A file or folder; a relative one begins at the working directory.
+    Path,
     /// `true` or `false`.
     Switch,
     /// A whole number.
@@ -76,7 +78,7 @@ pub const KEYS: &[Key] = &[
     ),
     key(
         "network.ca_file",
-        Kind::Text,
+        Kind::Path,
         "",
         "a PEM file with private certificate authorities to trust for relays",
     ),
@@ -239,7 +241,7 @@ pub const KEYS: &[Key] = &[
     ),
     key(
         "keyring.passphrase_file",
-        Kind::Text,
+        Kind::Path,
         "",
         "for the store `file`: file whose first line is the passphrase; without it kukuri asks on the terminal",
     ),
@@ -269,19 +271,19 @@ pub const KEYS: &[Key] = &[
     ),
     key(
         "web.certificate",
-        Kind::Text,
+        Kind::Path,
         "",
         "a PEM file with the certificate for browsers; by default a self-signed one",
     ),
     key(
         "web.key",
-        Kind::Text,
+        Kind::Path,
         "",
         "a PEM file with the key of that certificate",
     ),
     key(
         "web.page",
-        Kind::Text,
+        Kind::Path,
         "",
         "a folder with a built front end to serve in place of the one in the program",
     ),
