@@ -183,6 +183,19 @@ impl Choices {
         }
     }
 
+    /// Gives a recreated topic the answers for the old one, unless it has its own.
+    pub(crate) fn carry_over(&mut self, old: TopicId, new: GroupId) {
+        if let Some(old) = self.get(old)
+            && self.get(new.local_id()).is_none()
+        {
+            self.topics.push(TopicChoice {
+                group: new.0,
+                clearing: BTreeSet::new(),
+                ..old.clone()
+            });
+        }
+    }
+
     /// Forgets a relay that was cleared. A topic that was left goes with its last one.
     pub(crate) fn forget_cleared(&mut self, topic: TopicId, relay: &RelayUrl, is_joined: bool) {
         self.topics.retain_mut(|choice| {

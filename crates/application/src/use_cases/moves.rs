@@ -27,6 +27,7 @@ use crate::{
     use_cases::{
         devices::Devices,
         files::Files,
+        mailbox_record::{CHOICES, Choices},
         preferences::{Move, MoveList, Named, Nickname, TopicNames},
     },
     views::TopicEvent,
@@ -158,6 +159,7 @@ impl Moves {
         let shared = self.shared().await?;
         let preferences = &self.devices.preferences;
         preferences.set_move(shared.as_ref(), new, &moved).await?;
+        self.copy_mailbox(old, new).await?;
         self.give_names(new, &moved).await?;
         self.share_names(old, new).await?;
         self.hand_over_settings(old, new).await
@@ -183,6 +185,7 @@ impl Moves {
                 match self.devices.remade(old).await? {
                     Some(remade) => Box::pin(self.serve_old_topic(&remade, carried)).await?,
                     None => {
+                        self.copy_mailbox(old, *new).await?;
                         self.give_names(*new, moved).await?;
                         self.copy_notify_level(old, *new).await?;
                         self.engine.stop(old).await?;
@@ -285,6 +288,18 @@ impl Moves {
         let level = choices.level(from, Visibility::Private);
         if level != choices.level(to, Visibility::Private) {
             preferences.set_notify_level(to, level).await?;
+        }
+        Ok(())
+    }
+
+    /// Each device chooses its own relays. The mailboxes read the choices again when the topics are renamed.
+    async fn copy_mailbox(&self, old: TopicId, new: TopicId) -> Result<(), Failure> {
+        let book = &self.ports.book;
+        if book.record(CHOICES).await?.is_some()
+            && let Some(new) = book.group(new).await?
+        {
+            let carry_over = |choices: &mut Choices| choices.carry_over(old, new.group);
+            book.update_record(CHOICES, carry_over).await?;
         }
         Ok(())
     }

@@ -1,4 +1,4 @@
-//! A stolen device that still has a place in a talk.
+//! Mailboxes after a theft.
 
 use kukuri_application::views::{Loss, MailboxPause};
 use kukuri_domain::TopicRef;
@@ -52,4 +52,33 @@ async fn a_partner_who_is_warned_seals_no_post_for_the_stolen_device() {
     assert!(!oma.finds("the theft", world.relays.stored(&url(ONE))).await);
     // The family goes on, without the stolen laptop.
     assert_eq!(jun.mailbox().await.pause, None);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_recreated_topic_keeps_the_mailbox() {
+    let world = World::default();
+    let mut all = world.family().await;
+    switch_on(&all, &[ONE]).await;
+    let [oma, jun] = &mut all;
+    oma.client()
+        .remake(home(), None, None)
+        .await
+        .expect("recreated");
+    let invite = oma
+        .client()
+        .invite(home(), true, None)
+        .await
+        .expect("invited");
+    jun.client().accept(&invite.ticket).await.expect("accepted");
+    settle().await;
+    jun.client().move_topic(home()).await.expect("moved");
+    settle().await;
+
+    oma.stop().await;
+    jun.say("after the move").await;
+    settle().await;
+    jun.stop().await;
+    world.start(oma).await;
+    settle().await;
+    assert!(oma.texts().await.contains(&"after the move".to_owned()));
 }
