@@ -76,7 +76,7 @@ pub use members::{
     alone, explain, fetched, looking, peer_author, peer_joined, peer_known, peer_left, peers,
     progress,
 };
-pub use moves::{move_later, move_offer, moved, moved_back, replaced, stayed};
+pub use moves::{left_behind, move_later, move_offer, moved, moved_back, replaced, stayed};
 pub use new_keys::{key_request, remade};
 pub use people::person;
 pub use private::{

@@ -14,6 +14,8 @@ export const movesEn = {
     `${name} has recreated ${topic}. The new topic gets its name and shows the earlier messages. The old one stops.`,
   compare: (name: string) =>
     `A thief can write as ${name} too. Move only if ${name} has told you these words by voice.`,
+  leftBehind: (count: number) =>
+    `Nobody has confirmed ${count} of your messages and values in the old topic. Write them again after the move. The newest:`,
   done: "You have moved to the new topic.",
   undo: {
     link: "Undo the move",

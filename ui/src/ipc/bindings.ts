@@ -1973,6 +1973,11 @@ export type MoveOfferView = {
    * the owner herself.
    */
   words: string | null;
+  /**
+   * The texts of own posts and the keys of own entries in the old topic that no other member has confirmed, newest
+   * first. After the move they are never sent.
+   */
+  unconfirmed: Array<string>;
 };
 
 /** The user's answer to the offer of a move. */

@@ -3,7 +3,7 @@
 pub(crate) mod arrivals;
 pub(crate) mod bookmarks;
 mod complete;
-mod delivery;
+pub(super) mod delivery;
 mod forward;
 pub(crate) mod inbox;
 mod pins;

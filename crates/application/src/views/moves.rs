@@ -61,4 +61,7 @@ pub struct MoveOfferView {
     /// The safety words of the invite by which this person joined, to be compared with the owner by voice. `None` for
     /// the owner herself.
     pub words: Option<String>,
+    /// The texts of own posts and the keys of own entries in the old topic that no other member has confirmed, newest
+    /// first. After the move they are never sent.
+    pub unconfirmed: Vec<String>,
 }

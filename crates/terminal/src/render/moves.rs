@@ -3,7 +3,13 @@
 use kukuri_application::views::{MoveOfferView, TopicView};
 
 use super::{devices::person_name, safety_words};
-use crate::{language::say, quoting::argument};
+use crate::{language::say, quoting::argument, text};
+
+/// Unconfirmed messages that are quoted before a move.
+const QUOTED_MAX: usize = 5;
+
+/// Columns of each quote.
+const QUOTE_COLUMNS: usize = 70;
 
 /// The warning of a topic that its owner has recreated.
 pub fn replaced(topic: &TopicView) -> Option<String> {
@@ -37,6 +43,10 @@ pub fn move_offer(offer: &MoveOfferView) -> String {
         old = offer.old_topic,
         new = offer.topic
     );
+    let what = match left_behind(offer) {
+        Some(warning) => format!("{what}\n{warning}"),
+        None => what,
+    };
     let Some(words) = &offer.words else {
         return what;
     };
@@ -47,6 +57,23 @@ pub fn move_offer(offer: &MoveOfferView) -> String {
         who = who,
         words = safety_words(words)
     )
+}
+
+/// The warning about own messages and values that a move leaves behind.
+pub fn left_behind(offer: &MoveOfferView) -> Option<String> {
+    if offer.unconfirmed.is_empty() {
+        return None;
+    }
+    let mut lines = vec![say!(
+        "Nobody has confirmed {count} of your messages and values in the old topic. Write them again after the move. The newest:",
+        "元のトピックに書いたメッセージと値のうち {count} 件は、誰も受け取りを確認していません。移動後にもう一度書いてください。新しい順:",
+        count = offer.unconfirmed.len()
+    )];
+    for quoted in offer.unconfirmed.iter().take(QUOTED_MAX) {
+        let quoted = text::shortened(&text::one_line(quoted), QUOTE_COLUMNS);
+        lines.push(format!("  {quoted}"));
+    }
+    Some(lines.join("\n"))
 }
 
 /// How to move later.

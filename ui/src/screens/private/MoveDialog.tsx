@@ -25,6 +25,20 @@ function arrive(answer: TopicView | AppError, done?: (t: Text) => string): AppEr
   return null;
 }
 
+const QUOTED_MAX = 5;
+const QUOTE_CHARS = 40;
+
+/** The user's messages and values that the move leaves behind. */
+function LeftBehind({ texts }: { texts: readonly string[] }) {
+  const p = useText().moves;
+  if (texts.length === 0) return null;
+  const quotes = texts.slice(0, QUOTED_MAX).map((text) => {
+    const start = Array.from(text).slice(0, QUOTE_CHARS).join("");
+    return `“${isolated(start === text ? text : `${start}…`)}”`;
+  });
+  return <Fact icon={TriangleAlert}>{[p.leftBehind(texts.length), ...quotes].join(" ")}</Fact>;
+}
+
 /** No button has the first focus: the dialog may open by itself while the user types. */
 export function MoveDialog({ topic, onClose }: MoveProps) {
   const p = useText().moves;
@@ -57,6 +71,7 @@ export function MoveDialog({ topic, onClose }: MoveProps) {
         <>
           <ul className="facts-list">
             <Fact icon={History}>{p.does(name, oldName)}</Fact>
+            <LeftBehind texts={offer.unconfirmed} />
             {offer.words === null ? null : <Fact icon={Phone}>{p.compare(name)}</Fact>}
           </ul>
           {offer.words === null ? null : <SafetyWords words={offer.words} />}

@@ -47,12 +47,14 @@ it("an offer is asked once, in place of a new name, and Enter does not answer it
   const { mock, user } = await openFamily();
   const topic_id = topicId(FAMILY);
   const offer = { topic: FAMILY, topic_id, old_topic: CIRCLE, old_topic_id: OTHER, by: KEN };
-  answerWith(mock, { "topic.move_offer": () => ({ ...offer, words: WORDS }) });
+  const unconfirmed = ["dinner at six"];
+  answerWith(mock, { "topic.move_offer": () => ({ ...offer, words: WORDS, unconfirmed }) });
   act(() => {
     useView.getState().setOverlay({ kind: "rename", topic: topic_id, taken: CIRCLE });
   });
   change(mock, FAMILY, { replaces: { topic: CIRCLE, topic_id: OTHER, state: "offered" } });
   await screen.findByText(/told you these words by voice/);
+  screen.getByText(/Nobody has confirmed 1 of your messages.*dinner at six/);
   expect(screen.getByRole("dialog").querySelector(".safety-words")).toHaveTextContent(WORDS);
   await user.keyboard("{Enter}");
   expect(mock.calls.filter(({ name }) => /^topic.(move|stay)$/.test(name))).toEqual([]);

@@ -27,8 +27,13 @@ pub async fn move_topic(args: &ProfileArgs, options: &MoveArgs) -> Result<(), Fa
         }
         let view = client.topic(topic).await?;
         let has_moved = view.replaced.is_none() && move_state(&view) == Some(MoveState::Moved);
-        if !options.yes && !has_moved {
-            confirm(console, &client.move_offer(topic).await?).await?;
+        if !has_moved {
+            let offer = client.move_offer(topic).await?;
+            if !options.yes {
+                confirm(console, &offer).await?;
+            } else if let Some(warning) = render::left_behind(&offer) {
+                console.remark(&warning);
+            }
         }
         console.answer(&client.move_topic(topic).await?, render::moved)
     })

@@ -2,6 +2,8 @@
 //!
 //! Must never let anything be written into a topic whose owner has recreated it, until the user has chosen to stay.
 
+mod unconfirmed;
+
 use kukuri_domain::{AuthorId, EventId, TopicId, TopicName, TopicRef, topic::Visibility};
 use kukuri_protocol::safeguard::Safeguard;
 
@@ -121,6 +123,7 @@ impl Running {
             old_topic_id: old.id,
             by: self.stored.get_author(claim.by).await?,
             words,
+            unconfirmed: Box::pin(self.list_unconfirmed(old.id)).await?,
         })
     }
 

@@ -367,3 +367,25 @@ async fn only_the_founder_of_the_old_topic_can_offer_a_move() {
     assert_eq!(refused.expect_err("there is no offer").code, Code::NotFound);
     assert_eq!(ken.refusal_to_post().await, None);
 }
+
+#[tokio::test(start_paused = true)]
+async fn an_offer_names_what_the_move_would_leave_behind() {
+    let mika = Device::first().await;
+    let jun = mika.neighbour().await;
+    mika.invite(&jun, "family").await;
+    jun.post("family", "delivered").await;
+    sleep(OUTAGE).await;
+    mika.remake().await;
+    jun.follow(&mika).await;
+    // With its last member gone over, the owner has stopped the old topic.
+    jun.client.stay(name("family")).await.expect("dismissed");
+    jun.post("family", "stranded").await;
+    sleep(OUTAGE).await;
+    jun.put("bins", Some("friday")).await;
+    let offer = jun
+        .client
+        .move_offer(name("family"))
+        .await
+        .expect("offered");
+    assert_eq!(offer.unconfirmed, ["bins", "stranded"]);
+}
