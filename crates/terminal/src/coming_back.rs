@@ -17,6 +17,7 @@ pub async fn warnings(client: &Client, topic: &TopicView) -> Vec<MemberWarning> 
 /// The lines of `status` and of the chat for the [`warnings`], and for a topic that is replaced or a talk that is lost.
 pub async fn lines(client: &Client, topic: &TopicView) -> Vec<String> {
     let warnings = warnings(client, topic).await;
+    let talk_warning = talk_warning(client, topic).await;
     let lines = warnings.iter().filter_map(|warning| match warning {
         MemberWarning::UnknownTo { member } => Some(render::unknown_to(member)),
         MemberWarning::Unanswered => Some(render::unanswered()),
@@ -24,10 +25,22 @@ pub async fn lines(client: &Client, topic: &TopicView) -> Vec<String> {
         _ => None,
     });
     let name = with_sign(&topic.name);
-    let lost = topic.talk.as_ref().filter(|talk| talk.has_lost_device);
-    let lines = lines.chain(lost.map(|talk| render::talk_lost(&talk.with)));
+    let lines = lines.chain(talk_warning);
     let lines = lines.map(|line| format!("{name}: {line}"));
     lines.chain(render::replaced(topic)).collect()
+}
+
+/// The warning for a direct message that the other person may no longer read.
+pub async fn talk_warning(client: &Client, topic: &TopicView) -> Option<String> {
+    let talk = topic.talk.as_ref()?;
+    if talk.has_lost_device {
+        return Some(render::talk_lost(&talk.with));
+    }
+    // A node that cannot tell must not stop the message.
+    let requests = client.requests().await.ok()?;
+    let mut restarts = requests.iter().filter(|it| it.anew_words.is_some());
+    let is_asked = restarts.any(|request| request.by.pubkey == talk.with.pubkey);
+    is_asked.then(|| render::talk_restarts(&talk.with))
 }
 
 /// Why a return is not finished, and how an owner who was alone finishes it.

@@ -91,8 +91,8 @@ pub use standing::{
     other_copy, status, storage, topic, topic_intro, topics, up_intro,
 };
 pub use sync::synced;
-pub use talks::talk_lost;
 pub use talks::{hold, invited};
+pub use talks::{talk_lost, talk_restarts};
 pub use words::state;
 
 /// Columns of the name of an author.

@@ -45,6 +45,8 @@ export const inboxEn = {
     `${name} wants to restart your direct message. Answer that in the inbox first.`,
   talkIsOver:
     "This direct message is over: one of you has left it, or somebody else has used its invite.",
+  talkRestarts: (name: string) =>
+    `${name} wants to restart this direct message, and may never get what you write here. Answer in your inbox first.`,
   talkIsLost: (name: string) =>
     `${name} has lost the device that was in this direct message. What you write here does not reach them, and a thief may read it.`,
   newTalk: "Start a new direct message",

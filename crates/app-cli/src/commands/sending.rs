@@ -12,6 +12,7 @@ use kukuri_application::{
 use kukuri_domain::{EntryKey, EventId, FileId, TopicRef, words};
 use kukuri_node::{Client, Code, Failure, TopicEvents};
 use kukuri_terminal::{
+    coming_back::talk_warning,
     console::{Console, aside},
     delivery::{Delivery, in_the_mailbox, is_only_in_mailbox},
     files,
@@ -109,8 +110,8 @@ impl<'a> Sending<'a> {
         let client = access.client();
         let events = client.subscribe(topic).await?;
         let view = client.topic(topic).await?;
-        if let Some(talk) = view.talk.as_ref().filter(|talk| talk.has_lost_device) {
-            aside(&render::talk_lost(&talk.with));
+        if let Some(warning) = talk_warning(client, &view).await {
+            aside(&warning);
         }
         let with = view.talk.as_ref().map(|talk| talk.with.pubkey);
         let notes = (with == Some(client.author())).then(|| view.named());

@@ -339,6 +339,16 @@ pub fn talk_lost(with: &AuthorView) -> String {
     )
 }
 
+/// The warning in a talk while the other person asks for a new one.
+pub fn talk_restarts(with: &AuthorView) -> String {
+    say!(
+        "{who} wants to restart this direct message, and may never get what you write in the old one. Answer first: kukuri talk {key}",
+        "{who} さんから、このダイレクトメッセージをやり直すリクエストが届いています。今のまま書いても届かないおそれがあります。先に応答するには: kukuri talk {key}",
+        who = super::devices::person_name(with),
+        key = with.pubkey.short()
+    )
+}
+
 #[cfg(test)]
 mod tests {
     use kukuri_application::views::TalkView;

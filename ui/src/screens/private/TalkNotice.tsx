@@ -6,7 +6,7 @@ import { linesOf } from "../../domain/first-lines";
 import { isolated, nameOf } from "../../domain/names";
 import { useText } from "../../i18n";
 import type { TalkView, TopicView } from "../../ipc/bindings";
-import { talkTo } from "../../stores/private/requests";
+import { asksToRestart, talkTo, useRequests } from "../../stores/private/requests";
 import { FirstLines } from "./FirstLines";
 import { HoldNotice } from "./HoldNotice";
 import { SafetyWords } from "./SafetyWords";
@@ -15,9 +15,22 @@ export function TalkNotice({ topic, talk }: { topic: TopicView; talk: TalkView }
   return (
     <>
       <Standing talk={talk} />
+      <RestartNotice talk={talk} />
       <HoldNotice talk={talk} />
       <FirstLines topic={topic} lines={linesOf(topic)} />
     </>
+  );
+}
+
+/** The other person's request for a new talk can arrive before the news that they have left this one. */
+function RestartNotice({ talk }: { talk: TalkView }) {
+  const p = useText().inbox;
+  const isAsked = useRequests(({ requests }) => asksToRestart(requests, talk.with));
+  if (!isAsked || talk.is_over) return null;
+  return (
+    <div className="timeline-notice">
+      <Notice kind="warn">{p.talkRestarts(isolated(nameOf(talk.with)))}</Notice>
+    </div>
   );
 }
 

@@ -5,6 +5,8 @@ import type { TopicView } from "../../ipc/bindings";
 import { topicId, type Mock } from "../../ipc/mock";
 import { FAMILY, KEN_TALK } from "../../ipc/mock/family";
 import { KEN } from "../../ipc/mock/people";
+import { ANEW } from "../../ipc/mock/talks";
+import { useRequests } from "../../stores/private/requests";
 import { useTopics } from "../../stores/topics/topics";
 import { useView } from "../../stores/app/view";
 import { answerWith, openFamily } from "../../testing/app";
@@ -93,4 +95,11 @@ it("a talk says that the other's device is lost", async () => {
   change(mock, KEN_TALK, { talk });
   screen.getByText(/has lost the device that was in this direct message/);
   screen.getByRole("button", { name: "Start a new direct message" });
+});
+
+it("a talk warns while the other asks to restart it", async () => {
+  await openFamily(KEN_TALK);
+  expect(screen.queryByText(/may never get what you write/)).toBeNull();
+  act(() => useRequests.setState({ requests: [{ ...ANEW, by: KEN }] }));
+  screen.getByText(/may never get what you write/);
 });

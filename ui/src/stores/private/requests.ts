@@ -32,6 +32,11 @@ export const useRequests = create<RequestsStore>((set) => {
   return { requests: [], refresh: paced(REFRESH_MS, load) };
 });
 
+/** Whether this person asks for a new talk in place of the present one. */
+export function asksToRestart(requests: readonly RequestView[], person: AuthorView): boolean {
+  return requests.some((one) => one.by.pubkey === person.pubkey && one.anew_words !== null);
+}
+
 /** The requests for a first talk that came from a contact through a private topic. They stand in the list. */
 export function useListedRequests(): readonly RequestView[] {
   const contacts = useContacts((store) => store.contacts);
@@ -125,9 +130,7 @@ export async function mayTalkTo(person: AuthorView): Promise<boolean> {
     show({ kind: "error", text: (t) => t.inbox.notAsked(name), error: ipc.errorOf(thrown) });
     return false;
   }
-  if (!requests.some((one) => one.by.pubkey === person.pubkey && one.anew_words !== null)) {
-    return true;
-  }
+  if (!asksToRestart(requests, person)) return true;
   useRequests.setState({ requests });
   useView.getState().setOverlay(null);
   useView.getState().setInbox(true);
