@@ -14,7 +14,7 @@ use super::{
     figures::{duration, table},
     grouped,
 };
-use crate::{language::say, quoting::argument, text};
+use crate::{language::say, profile_flags::ProfileFlags, quoting::argument, text};
 
 /// Columns of a description or a post on one line.
 const EXCERPT_COLUMNS: usize = 60;
@@ -191,7 +191,8 @@ pub fn waiting(newcomers: usize, command: &str) -> Option<String> {
 
 /// The same outside the chat.
 pub fn waiting_in(topic: &TopicName, newcomers: usize) -> Option<String> {
-    waiting(newcomers, &format!("kukuri newcomers {}", argument(topic)))
+    let command = ProfileFlags::of_process().command(&format!("newcomers {}", argument(topic)));
+    waiting(newcomers, &command)
 }
 
 /// An item of the inbox.
