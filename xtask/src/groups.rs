@@ -27,6 +27,13 @@ const PARSER_CASES: &str = "100000";
 /// How many times the usual timeout a test gets that runs so many cases, or a thousand swarms.
 const LONG_TEST_PATIENCE: f64 = 12.0;
 
+/// The tests of the desktop app that take longest, as a filterset of nextest.
+const LONG_DESKTOP: &str = "test(/^desktop(::(devices|family|theft)|_burst|_private)::/)";
+
+const DESKTOP_NEEDS: &[Prerequisite] = &[
+    C_COMPILER, NODE, WEBKITGTK, WEBDRIVER, XDOTOOL, XVFB, CJK_FONTS, DBUS,
+];
+
 /// One row: a set of checks that pass or fail together.
 pub struct Group {
     /// What it is called on the command line and in the report.
@@ -254,31 +261,11 @@ pub const GROUPS: &[Group] = &[
         run: |run| system_tests(run, "prometheus"),
     },
     Group {
-        name: "compose",
-        about: "nodes in containers meet, talk, and keep everything when one stops",
-        needs: &[
-            C_COMPILER,
-            DOCKER,
-            COMPOSE,
-            DEBOOTSTRAP,
-            IPROUTE2,
-            IPTABLES,
-            NETNS,
-        ],
-        stage: Stage::System,
-        run: |run| run.with_retry(|_| compose::run(run.workspace)),
-    },
-    Group {
         name: "desktop",
         about: "the desktop app in real windows",
-        needs: &[
-            C_COMPILER, NODE, WEBKITGTK, WEBDRIVER, XDOTOOL, XVFB, CJK_FONTS, DBUS,
-        ],
+        needs: DESKTOP_NEEDS,
         stage: Stage::System,
-        run: |run| {
-            front_end::build(run.workspace)?;
-            system_tests(run, "desktop")
-        },
+        run: |run| desktop(run, &format!("not {LONG_DESKTOP}")),
     },
     Group {
         name: "web",
@@ -557,6 +544,28 @@ pub const GROUPS: &[Group] = &[
         run: |run| bundle::trial::run(run, Platform::ArmServer),
     },
     Group {
+        name: "compose",
+        about: "nodes in containers meet, talk, and keep everything when one stops",
+        needs: &[
+            C_COMPILER,
+            DOCKER,
+            COMPOSE,
+            DEBOOTSTRAP,
+            IPROUTE2,
+            IPTABLES,
+            NETNS,
+        ],
+        stage: Stage::Release,
+        run: |run| run.with_retry(|_| compose::run(run.workspace)),
+    },
+    Group {
+        name: "long-desktop",
+        about: "the desktop app in real windows: long stories with several devices",
+        needs: DESKTOP_NEEDS,
+        stage: Stage::Release,
+        run: |run| desktop(run, LONG_DESKTOP),
+    },
+    Group {
         name: "long-web",
         about: "the page against real nodes: slow links, restarts and rarer ways",
         needs: &[
@@ -695,6 +704,11 @@ fn system_tests_within(run: &Run<'_>, mark: &str, within: &str) -> anyhow::Resul
             command
         })
     })
+}
+
+fn desktop(run: &Run<'_>, within: &str) -> anyhow::Result<()> {
+    front_end::build(run.workspace)?;
+    system_tests_within(run, "desktop", within)
 }
 
 fn deny(run: &Run<'_>) -> anyhow::Result<()> {

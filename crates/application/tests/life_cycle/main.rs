@@ -29,13 +29,14 @@ use kukuri_application::protocol::safeguard::Safeguard;
 use runs::Run;
 use tally::{Finding, Limit, Tally};
 
-/// The seeds of an ordinary test run.
+/// The seeds unless `KUKURI_SIM_SEEDS` names others.
 const SEEDS: Range<u64> = 0..4;
 
 /// From this many seeds on, the totals must show that the checks had something to decide.
 const MANY_SEEDS: u64 = 100;
 
 #[test]
+#[ignore = "takes minutes without optimisation"]
 fn generated_runs_keep_the_invariants() {
     let script =
         variable("SCRIPT").map(|path| acts::lines(&fs::read_to_string(path).expect("a script")));
@@ -117,6 +118,7 @@ fn check_limits_are_rare(total: &Tally) {
 #[test]
 fn equal_seeds_give_equal_runs() {
     let first = Run::generate(1, None);
+    assert!(first.violation.is_none(), "{first}");
     assert_eq!(first, Run::generate(1, None));
     let keys = |seed| Run::play(seed, None, &acts::lines("mika.laptop create family")).fingerprint;
     assert_ne!(keys(1), keys(2));
