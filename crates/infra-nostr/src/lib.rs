@@ -60,7 +60,8 @@ impl WebSocketRelays {
         let url = destination::http_url(relay)?;
         let destination = destination::find(relay, &url, &self.config).await?;
         let client = self.build_client(&url, destination).await?;
-        handshake::upgrade(&client, url).await.map(Connection::new)
+        let (stream, opened_at) = handshake::upgrade(&client, url).await?;
+        Ok(Connection::new(stream, opened_at))
     }
 
     async fn load_tls(&self) -> io::Result<rustls::ClientConfig> {

@@ -5,7 +5,7 @@
 
 use async_trait::async_trait;
 use kukuri_domain::{
-    EventId, SignedEvent,
+    EventId, SignedEvent, UnixMs,
     language::Words,
     mailbox::{Address, RelayUrl},
     words,
@@ -35,6 +35,9 @@ pub trait NostrRelays: Send + Sync {
 /// An open connection. Dropping it closes it.
 #[async_trait]
 pub trait RelayConnection: Send {
+    /// The time on the relay's clock when the connection opened. Not every relay tells it.
+    fn opened_at(&self) -> Option<UnixMs>;
+
     /// Sends a message.
     ///
     /// # Errors
@@ -122,6 +125,8 @@ pub enum RelayError {
     NotKept,
     /// It sent too much that nobody asked for.
     Flooding,
+    /// Its clock and this device's are so far apart that members refuse events across such a gap.
+    ClockDiffers,
 }
 
 impl RelayError {
@@ -167,6 +172,10 @@ impl RelayError {
             Self::Flooding => words!(
                 "it sends too much that nobody asked for",
                 "要求していないデータを大量に送ってきます"
+            ),
+            Self::ClockDiffers => words!(
+                "its clock is more than ten minutes from this device's; with a wrong clock here, messages do not arrive",
+                "このデバイスと時計が 10 分以上ずれています。こちらの時計が違っていると、メッセージは届きません"
             ),
         }
     }

@@ -94,9 +94,9 @@ impl Mailboxes {
             }
             Input::TryAgain => self.links.values_mut().for_each(Link::end_pause),
             Input::Flush => self.topics.values_mut().for_each(Topic::release_receipts),
-            Input::Connected(connection) => {
+            Input::Connected(connection, relay_time) => {
                 if let Some((_, link)) = self.find_link(connection) {
-                    link.open(now);
+                    link.open(relay_time, now);
                 }
             }
             Input::Received(connection, message) => self.receive(connection, message, now),
@@ -201,6 +201,9 @@ impl Mailboxes {
         for url in &urls {
             if self.links[url].is_silent(now) {
                 self.fail(url, RelayError::Silent, now);
+            } else if self.links[url].was_clock_set(now) {
+                // The next read also brings the events that a wrong clock has refused.
+                self.disconnect(url, now);
             }
         }
         let mut has_news = false;
@@ -208,7 +211,7 @@ impl Mailboxes {
             let job = topic.next_job(&self.links, now);
             let group = topic.group();
             self.effects.extend(job.map(|job| Effect::Job(group, job)));
-            let changes = topic.review(now);
+            let changes = topic.review(&self.links, now);
             has_news |= changes.is_status_changed;
             if !changes.dots.is_empty() {
                 self.effects.push(Effect::DotsChanged(*id, changes.dots));

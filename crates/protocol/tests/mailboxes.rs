@@ -94,7 +94,7 @@ impl Node {
 
     fn carry_out(&mut self, effect: Effect) -> Option<Input> {
         match effect {
-            Effect::Connect(id, _) => return Some(Input::Connected(id)),
+            Effect::Connect(id, _) => return Some(Input::Connected(id, None)),
             Effect::Job(group, job) => {
                 return Some(Input::Topic(group.local_id(), self.run(group, job)));
             }

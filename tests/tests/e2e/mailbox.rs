@@ -8,7 +8,7 @@ use std::{net::Ipv4Addr, sync::Arc};
 
 use futures_util::future::try_join_all;
 use kukuri_application::{
-    ports::{Clock as _, testing::contract_relays::check_relays},
+    ports::{Clock as _, RelayError, testing::contract_relays::check_relays},
     testing::deadline,
     views::Standing,
 };
@@ -119,6 +119,30 @@ async fn nostr_a_relay_for_short_events_fails_the_trial() -> anyhow::Result<()> 
     assert_ne!(said.code, Some(0), "{said:?}");
     assert!(said.err.contains("refuses"), "{said:?}");
     assert!(!mika.client()?.mailbox(&topic).await?.is_on());
+    Ok(())
+}
+
+#[tokio::test(flavor = "multi_thread")]
+#[ignore = "needs root and real Nostr relays: cargo xtask ci mailbox"]
+async fn nostr_a_post_with_a_wrong_clock_is_not_called_in_the_mailbox() -> anyhow::Result<()> {
+    let mut family = Family::<2>::gather(RelayProgram::NostrRelay).await?;
+    let [mika, oma] = &mut family.nodes;
+    let topic = &family.topic;
+    switch_on(mika, topic).await?;
+    accept(oma, topic).await?;
+    end_sitting(mika, topic).await?;
+    end_sitting(oma, topic).await?;
+
+    oma.set_clock("+30m");
+    oma.up().await?;
+    let id = oma.post(topic, "ahead").await?;
+    let client = oma.client()?;
+    let mailbox = client.flush_mailbox(topic, 60_000).await?;
+    let failure = mailbox.relays[0].failure.as_ref();
+    let error = failure.map(|failure| &failure.error);
+    assert_eq!(error, Some(&RelayError::ClockDiffers), "{mailbox:?}");
+    let delivery = client.receipts(topic, id).await?.delivery;
+    assert!(delivery.is_some_and(|it| !it.is_in_mailbox), "{delivery:?}");
     Ok(())
 }
 

@@ -69,6 +69,7 @@ export const mailboxEn = {
     rate_limited: "Asks to slow down",
     not_kept: "Does not keep messages",
     flooding: "Sends too much unwanted data",
+    clock_differs: "Its clock differs from this device’s. Check your date and time",
   },
   inherited: "From a topic that you share",
   showAddress: "Show the address",

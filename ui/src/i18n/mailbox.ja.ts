@@ -67,6 +67,7 @@ export const mailboxJa: typeof mailboxEn = {
     rate_limited: "送信の間隔を空けるよう求められました",
     not_kept: "メッセージが保管されません",
     flooding: "不要なデータを大量に送ってきます",
+    clock_differs: "このデバイスと時計がずれています。日付と時刻を確認してください",
   },
   inherited: "共通のトピックのサーバー",
   showAddress: "アドレスを表示",

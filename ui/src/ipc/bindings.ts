@@ -2935,6 +2935,9 @@ export type RelayError =
   }
   | {
     "kind": "flooding"
+  }
+  | {
+    "kind": "clock_differs"
   };
 
 /** The URL of a Nostr relay. Its path may be a secret, so `Debug` shows only the host. */

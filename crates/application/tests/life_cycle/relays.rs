@@ -328,6 +328,10 @@ impl NostrRelays for Line {
 
 #[async_trait]
 impl RelayConnection for Connection {
+    fn opened_at(&self) -> Option<UnixMs> {
+        self.inner.opened_at()
+    }
+
     async fn send(&mut self, message: ToRelay) -> Result<(), RelayError> {
         self.line.check()?;
         if let ToRelay::Event(parcel) = &message {

@@ -309,30 +309,3 @@ async fn posts_that_a_full_disk_refused_are_taken_when_it_has_room() {
     settle().await;
     assert_eq!(jun.texts().await.len(), 40);
 }
-
-#[tokio::test(start_paused = true)]
-async fn a_start_with_the_clock_a_year_wrong_does_not_harm_the_next() {
-    for ahead_ms in [365 * DAY_MS, -365 * DAY_MS] {
-        let world = World::default();
-        let [mut oma, mut jun] = world.family_using(&[ONE]).await;
-        world
-            .sit(&mut oma, async |oma| oma.say("before").await)
-            .await;
-        oma.clock.set_ahead_ms(ahead_ms);
-        world.sit(&mut oma, async |_| {}).await;
-        oma.clock.set_ahead_ms(0);
-        world
-            .sit(&mut oma, async |oma| {
-                let id = oma.say("after").await;
-                settle().await;
-                assert!(oma.delivery(id).await.is_in_mailbox, "{ahead_ms}");
-            })
-            .await;
-        world
-            .sit(&mut jun, async |jun| {
-                assert_eq!(jun.texts().await, ["before", "after"], "{ahead_ms}");
-                assert_eq!(jun.mailbox().await.missing, Some(Vec::new()), "{ahead_ms}");
-            })
-            .await;
-    }
-}

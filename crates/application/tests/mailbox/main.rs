@@ -3,6 +3,7 @@
 //! The life cycle simulation shows that each rule is needed; these tests show what users and relays see.
 
 mod choices;
+mod clocks;
 mod delivery;
 mod losses;
 mod relays;

@@ -1,17 +1,11 @@
 //! Relays that are slow, limited, broken or false.
 
 use kukuri_application::{
-    ports::RelayError,
-    testing::nostr_relays::Conduct,
-    views::{MailboxRelayState, MailboxView},
+    ports::RelayError, testing::nostr_relays::Conduct, views::MailboxRelayState,
 };
 use tokio::time::{Instant, sleep};
 
 use crate::support::*;
-
-fn error_of(view: &MailboxView) -> Option<RelayError> {
-    view.relays[0].failure.clone().map(|failure| failure.error)
-}
 
 #[tokio::test(start_paused = true)]
 async fn a_relay_that_says_ok_and_stores_nothing_causes_no_dot_until_it_recovers() {

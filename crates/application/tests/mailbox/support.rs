@@ -9,7 +9,7 @@ use kukuri_application::{
     keys::open_or_create_keys,
     mailbox::{MailboxServices, open_parcel},
     operations::Progress,
-    ports::{Clock as _, Identity as _, TopicBook as _},
+    ports::{Clock as _, Identity as _, RelayError, TopicBook as _},
     testing::{
         clock::TokioClock,
         network::Hub,
@@ -47,6 +47,11 @@ pub fn url(text: &str) -> RelayUrl {
 
 pub fn typed(urls: &[&str]) -> Vec<String> {
     urls.iter().map(|url| (*url).to_owned()).collect()
+}
+
+/// The failure of the first relay.
+pub fn error_of(view: &MailboxView) -> Option<RelayError> {
+    view.relays[0].failure.clone().map(|failure| failure.error)
 }
 
 pub struct World {

@@ -84,12 +84,13 @@ struct Connection {
     relays: FakeRelays,
     url: RelayUrl,
     client: usize,
+    opened_at: UnixMs,
     inbox: mpsc::UnboundedReceiver<(Instant, FromRelay)>,
     next: Option<(Instant, FromRelay)>,
 }
 
 impl FakeRelays {
-    /// No relay yet. `clock` tells the relays when a parcel has expired.
+    /// No relay yet. `clock` is that of the relays.
     pub fn new(clock: Arc<dyn Clock>) -> Self {
         let state = Arc::default();
         Self { clock, state }
@@ -167,6 +168,7 @@ impl NostrRelays for FakeRelays {
             relays: self.clone(),
             url: url.clone(),
             client,
+            opened_at: self.clock.now().unix,
             inbox,
             next: None,
         }))
@@ -175,6 +177,10 @@ impl NostrRelays for FakeRelays {
 
 #[async_trait]
 impl RelayConnection for Connection {
+    fn opened_at(&self) -> Option<UnixMs> {
+        Some(self.opened_at)
+    }
+
     async fn send(&mut self, message: ToRelay) -> Result<(), RelayError> {
         let now = self.relays.clock.now().unix;
         let state = &mut *lock(&self.relays.state);

@@ -50,8 +50,8 @@ pub enum Input {
     TryAgain,
     /// The node may stop soon, so receipts should wait no longer.
     Flush,
-    /// A connection is open.
-    Connected(ConnectionId),
+    /// A connection is open, and the relay may have told its time.
+    Connected(ConnectionId, Option<UnixMs>),
     /// A relay has sent a message.
     Received(ConnectionId, FromRelay),
     /// A connection has ended, or never came about.

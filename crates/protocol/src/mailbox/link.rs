@@ -4,7 +4,9 @@
 
 use std::{collections::BTreeMap, mem};
 
-use kukuri_domain::{EventId, Now, SignedEvent, TopicId, UnixMs, mailbox::Address};
+use kukuri_domain::{
+    EventId, Now, SignedEvent, TopicId, UnixMs, limits::EVENT_FUTURE_MS_MAX, mailbox::Address,
+};
 use kukuri_ports::{FETCHED_PARCELS_MAX, FromRelay, ParcelFilter, RelayError, RequestId, ToRelay};
 use serde::{Deserialize, Serialize};
 
@@ -92,6 +94,8 @@ pub(super) struct Link {
     dials_at_ms: u64,
     /// Whether it has failed, and has answered no fetch since. Nothing waits for such a relay.
     has_failed: bool,
+    /// When its last connection opened, if the clocks differed then.
+    clock_differed_at: Option<UnixMs>,
     outcome: Outcome,
     shown_failure: Option<RelayError>,
 }
@@ -101,6 +105,8 @@ struct Connection {
     id: ConnectionId,
     dialled_ms: u64,
     is_open: bool,
+    /// The relay's time, and the monotonic time at which it was told.
+    relay_clock: Option<(UnixMs, u64)>,
     /// When the relay last answered, or began to owe an answer.
     heard_ms: u64,
     is_pinged: bool,
@@ -173,11 +179,35 @@ impl Link {
         });
     }
 
-    pub(super) fn open(&mut self, now: Now) {
-        if let Some(connection) = &mut self.connection {
-            connection.is_open = true;
-            connection.heard_ms = now.mono_ms;
+    pub(super) fn open(&mut self, relay_time: Option<UnixMs>, now: Now) {
+        let Some(connection) = &mut self.connection else {
+            return;
+        };
+        connection.is_open = true;
+        connection.heard_ms = now.mono_ms;
+        connection.relay_clock = relay_time.map(|time| (time, now.mono_ms));
+        self.clock_differed_at = connection.clock_differs(now).then_some(now.unix);
+        if self.clock_differs() {
+            self.clear_failure();
         }
+    }
+
+    /// Whether one of the two clocks is wrong. The relay is still read and written, since it may be the relay's.
+    pub(super) fn clock_differs(&self) -> bool {
+        self.clock_differed_at.is_some()
+    }
+
+    /// Whether this device's clock has become right or wrong since the connection opened.
+    pub(super) fn was_clock_set(&self, now: Now) -> bool {
+        let connection = self.connection.as_ref().filter(|it| it.is_open);
+        connection.is_some_and(|it| it.clock_differs(now) != self.clock_differs())
+    }
+
+    /// Forgets the last failure. A difference of the clocks stays.
+    fn clear_failure(&mut self) {
+        self.outcome.failure = self
+            .clock_differed_at
+            .map(|at| (RelayError::ClockDiffers, at));
     }
 
     pub(super) fn close(&mut self) -> Option<ConnectionId> {
@@ -343,7 +373,7 @@ impl Link {
             }
             Ok(Some((_, Report::Stored(_)))) => {
                 self.outcome.stored_at = Some(now.unix);
-                self.outcome.failure = None;
+                self.clear_failure();
             }
             _ => {}
         }
@@ -353,15 +383,14 @@ impl Link {
     /// Sends a ping that is due. `is_done` says that all is read and written. Returns whether the relay has
     /// failed or recovered since the last call.
     pub(super) fn review(&mut self, is_done: bool, now: Now) -> bool {
-        let may_ask = self.may_ask(now);
         if let Some(connection) = self.connection.as_mut().filter(|it| !it.owes_answer()) {
-            if is_done && may_ask {
-                self.outcome.failure = None;
-            }
             if connection.heard_ms + PING_MS <= now.mono_ms {
                 connection.expect_answer(now);
                 connection.is_pinged = true;
                 connection.outbox.push(ToRelay::Ping);
+            }
+            if is_done && self.may_ask(now) {
+                self.clear_failure();
             }
         }
         let failure = self.outcome.failure.as_ref().map(|(error, _)| error);
@@ -394,6 +423,13 @@ impl Link {
 impl Connection {
     fn owes_answer(&self) -> bool {
         !self.is_open || self.is_pinged || !self.fetches.is_empty() || !self.deposits.is_empty()
+    }
+
+    fn clock_differs(&self, now: Now) -> bool {
+        self.relay_clock.is_some_and(|(time, told_ms)| {
+            let relay_now_ms = time.0.saturating_add(now.mono_ms - told_ms);
+            relay_now_ms.abs_diff(now.unix.0) > EVENT_FUTURE_MS_MAX
+        })
     }
 
     fn expect_answer(&mut self, now: Now) {

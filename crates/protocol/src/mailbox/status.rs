@@ -79,8 +79,8 @@ impl Evidence {
             && !self.unaware.contains(&person)
     }
 
-    pub(super) fn gather(
-        shelves: &BTreeMap<RelayUrl, Shelf>,
+    pub(super) fn gather<'a>(
+        shelves: impl Iterator<Item = &'a Shelf>,
         wanted: &Wanted,
         addresses: &BTreeMap<Address, DeviceId>,
         now: Now,
@@ -91,11 +91,7 @@ impl Evidence {
         let mut users = BTreeMap::<AuthorId, bool>::new();
         let mut was_read = false;
         let is_evidence = |shelf: &&Shelf| shelf.role == Role::Use && shelf.is_known(now);
-        for shelf in shelves
-            .values()
-            .filter(is_evidence)
-            .filter(|_| wanted.members.is_in)
-        {
+        for shelf in shelves.filter(is_evidence).filter(|_| wanted.members.is_in) {
             was_read = true;
             let mut has_reader = false;
             for (address, opens_here) in shelf.users(now) {

@@ -525,7 +525,7 @@ impl Topic {
     }
 
     /// Plans anew if anything has changed, and lets go of the relays that are cleared.
-    pub(super) fn review(&mut self, now: Now) -> Changes {
+    pub(super) fn review(&mut self, links: &Links, now: Now) -> Changes {
         let mut changes = Changes::default();
         if !self.is_current() || !mem::take(&mut self.must_plan) {
             return changes;
@@ -542,7 +542,11 @@ impl Topic {
             .map(|(url, _)| url)
             .collect();
         if let Some(wanted) = &self.wanted {
-            let evidence = Evidence::gather(&self.shelves, wanted, &self.addresses, now);
+            // With a wrong clock, the others refuse what this device writes, or it takes their heads for expired.
+            let shelves = self.shelves.iter().filter_map(|(url, shelf)| {
+                (!links.get(url).is_some_and(Link::clock_differs)).then_some(shelf)
+            });
+            let evidence = Evidence::gather(shelves, wanted, &self.addresses, now);
             let before = mem::replace(&mut self.evidence, evidence);
             changes.dots = self.evidence.changed_dots(&before, wanted);
             changes.is_status_changed = self.evidence.differs_in_status(&before);

@@ -298,7 +298,7 @@ async fn converse(
     };
     let talking = async {
         let mut connection = relays.connect(&url).await?;
-        report(Input::Connected(id)).await;
+        report(Input::Connected(id, connection.opened_at())).await;
         loop {
             tokio::select! {
                 biased;

@@ -69,6 +69,7 @@ pub(super) fn switched_on() -> SwitchedOnView {
         RelayError::RateLimited,
         RelayError::NotKept,
         RelayError::Flooding,
+        RelayError::ClockDiffers,
     ];
     SwitchedOnView {
         mailbox: MailboxView::default(),
