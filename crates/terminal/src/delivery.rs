@@ -65,8 +65,8 @@ impl Delivery {
                 state = state
             ),
             (Reach::Waiting, 0, 0) if self.has_mailbox => say!(
-                "{state}; it goes out through the mailbox, or when another member is online",
-                "{state}。メールボックス経由で、またはほかのメンバーがオンラインになったときに送られます",
+                "{state}; kukuri must run until the mailbox or another member has it",
+                "{state}。メールボックスかほかのメンバーに届くまで、kukuri を動かしておく必要があります",
                 state = state
             ),
             (Reach::Waiting, 0, 0) => say!(
@@ -144,7 +144,7 @@ mod tests {
             (
                 0,
                 false,
-                "; it goes out through the mailbox, or when another member is online",
+                "; kukuri must run until the mailbox or another member has it",
             ),
             (0, true, " · in the mailbox"),
             (1, false, " · 1 of 2 has it"),

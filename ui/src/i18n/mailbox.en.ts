@@ -76,7 +76,7 @@ export const mailboxEn = {
   hideAddress: "Hide the address",
   remove: "Remove",
   missing: (names: readonly string[]) =>
-    `${listed(names)} ${names.length === 1 ? "does" : "do"} not use this mailbox.`,
+    `There is no sign that ${listed(names)} ${names.length === 1 ? "uses" : "use"} this mailbox.`,
   unaware: (names: readonly string[]) =>
     `This device cannot open the messages of ${listed(names)}. They do not know it yet, or it was removed.`,
   waiting: (n: number) =>

@@ -74,7 +74,7 @@ export const mailboxJa: typeof mailboxEn = {
   hideAddress: "アドレスを隠す",
   remove: "外す",
   missing: (names) =>
-    `${names.map((name) => `${name} さん`).join("、")}は、このメールボックスを使っていません。`,
+    `${names.map((name) => `${name} さん`).join("、")}がこのメールボックスを使っているかは、確認できていません。`,
   unaware: (names) =>
     `${names.map((name) => `${name} さん`).join("、")}のメッセージは、このデバイスでは開けません。このデバイスがまだ知られていないか、トピックから外されています。`,
   waiting: (n) => `${grouped(n)} 件の更新が送信待ちです。kukuri は起動したままにしてください。`,

@@ -1869,7 +1869,7 @@ export type MailboxView = {
   proposal: MailboxProposal | null;
   /** The proposal, if the user has declined all of its relays. They can still accept it. */
   declined: MailboxProposal | null;
-  /** The other members who use none of these relays; `None` until one was read. */
+  /** The other members who were not seen at these relays; `None` until one was read. */
   missing: Array<AuthorView> | null;
   /** The members who use it and seal nothing for this device. They do not know it yet, or it was removed. */
   unaware: Array<AuthorView>;

@@ -79,7 +79,7 @@ test("a post waits in the mailbox while nobody is online", async ({
   const dialog = page.getByRole("dialog");
   await expect(dialog).toContainText(host);
   await button(page, "Switch on").click();
-  await expect(dialog).toContainText("Ken does not use this mailbox");
+  await expect(dialog).toContainText("no sign that Ken uses this mailbox");
 
   const kens = await browser.newPage();
   await open(ken, kens);
@@ -87,7 +87,7 @@ test("a post waits in the mailbox while nobody is online", async ({
   await expect(question).toContainText(`Mika suggests a mailbox on the server ${host}`);
   await button(kens, "Use it").click();
   await expect(question).toBeHidden();
-  await expect(dialog).not.toContainText("does not use");
+  await expect(dialog).not.toContainText("no sign");
   await expect(dialog).toContainText("Working");
   await kens.close();
   await ken.stop();

@@ -16,7 +16,7 @@ pub struct MailboxView {
     pub proposal: Option<MailboxProposal>,
     /// The proposal, if the user has declined all of its relays. They can still accept it.
     pub declined: Option<MailboxProposal>,
-    /// The other members who use none of these relays; `None` until one was read.
+    /// The other members who were not seen at these relays; `None` until one was read.
     pub missing: Option<Vec<AuthorView>>,
     /// The members who use it and seal nothing for this device. They do not know it yet, or it was removed.
     pub unaware: Vec<AuthorView>,

@@ -353,18 +353,18 @@ fn list_obstacles(mailbox: &MailboxView) -> Vec<String> {
     of_relays.chain(list_shortfalls(mailbox)).collect()
 }
 
-/// The pause, the members who do not use the mailbox, and the parcels that wait.
+/// The pause, the members who were not seen in the mailbox, and the parcels that wait.
 fn list_shortfalls(mailbox: &MailboxView) -> Vec<String> {
     let missing = match mailbox.missing.as_deref().unwrap_or_default() {
         [] => None,
         [one] => Some(say!(
-            "{who} does not use this mailbox",
-            "{who} さんはこのメールボックスを使っていません",
+            "there is no sign that {who} uses this mailbox",
+            "{who} さんがこのメールボックスを使っているかは、確認できていません",
             who = person_name(one)
         )),
         several => Some(say!(
-            "{who} do not use this mailbox",
-            "{who} さんはこのメールボックスを使っていません",
+            "there is no sign that {who} use this mailbox",
+            "{who} さんがこのメールボックスを使っているかは、確認できていません",
             who = people(several)
         )),
     };

@@ -508,7 +508,7 @@ fn the_first_lines_say_who_can_see_you_and_what_is_asked() {
          kukuri keeps looking; it stores your messages, and sends them when somebody comes"
     );
     assert!(alone(&[], false).contains("switched off"));
-    assert!(alone(&sources(), true).contains("through the mailbox"));
+    assert!(alone(&sources(), true).contains("until the mailbox takes"));
 }
 
 #[test]

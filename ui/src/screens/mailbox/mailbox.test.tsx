@@ -108,7 +108,7 @@ it("shows each server's state as text, and its path only on request", async () =
   await dialog.findByText("blocked: <b>pay</b> at https://two.example");
   const text = () => screen.getByRole("dialog").innerHTML;
   expect(screen.getByRole("dialog")).toHaveTextContent(
-    /Ken does not use this mailbox.*2\supdates wait/,
+    /no sign that Ken uses this mailbox.*2\supdates wait/,
   );
   expect(text()).not.toContain("k7Qx2");
   await press("Show the address");

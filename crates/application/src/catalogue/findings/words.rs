@@ -397,8 +397,8 @@ impl Finding {
             Finding::MailboxUnused { topic, people } => {
                 let people = people.join(", ");
                 words!(
-                    "#{topic}: the mailbox is not used by {people}",
-                    "#{topic}: メールボックスを使っていないメンバー: {people}"
+                    "#{topic}: there is no sign that the mailbox is used by {people}",
+                    "#{topic}: メールボックスの利用を確認できていないメンバー: {people}"
                 )
             }
             Finding::MailboxParcelsWait { count } => words!(

@@ -156,7 +156,7 @@ async fn a_report_names_neither_the_servers_nor_the_people_of_a_mailbox() {
         "the mailbox server address-",
         "failed 0 s ago: it cannot be reached",
         "last answered 10 min ago",
-        "the mailbox is not used by person-1",
+        "no sign that the mailbox is used by person-1",
     ] {
         assert!(text.contains(kept), "{kept}: {text}");
     }

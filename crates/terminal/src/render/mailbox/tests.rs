@@ -77,7 +77,7 @@ fn the_page_says_what_each_server_last_did_and_who_is_missing() {
         "#family: the mailbox is on",
         "  wss://one.example  read 10 min ago, written 5 s ago",
         r#"  ws://[::1]:7/~x  failed 2 min ago: it refuses, saying "full\x1b[2J""#,
-        "taro does not use this mailbox",
+        "there is no sign that taro uses this mailbox",
         "parcels that wait for their turn, and go into the mailbox while kukuri runs: 3",
         r#"kukuri tries a failing server again by itself; to stop using it: kukuri topic mailbox family --drop "ws://[::1]:7/~x""#,
     ];
