@@ -212,7 +212,21 @@ fn without_key(document: Document<String>, key: &str) -> String {
     let line = text[..span.start].rfind('\n').map_or(0, |end| end + 1);
     let rest = text[span.end..].trim_start_matches([' ', '\t']);
     let rest = rest.strip_prefix('\n').unwrap_or(rest);
-    format!("{}{rest}", &text[..line])
+    let mut before = &text[..line];
+    let next = rest.trim_start();
+    if next.is_empty() || next.starts_with('[') {
+        before = without_header(before, key);
+    }
+    format!("{before}{rest}")
+}
+
+/// The text without its last line, if that opens the table of `key`. An older program refuses even an empty
+/// table that it does not know.
+fn without_header<'a>(text: &'a str, key: &str) -> &'a str {
+    let (table, _) = key.rsplit_once('.').unwrap_or_default();
+    let rest = text.strip_suffix(&format!("[{table}]\n"));
+    rest.filter(|rest| rest.is_empty() || rest.ends_with('\n'))
+        .unwrap_or(text)
 }
 
 /// The table that holds a key, and the key's name in it. Missing tables are made.
@@ -270,7 +284,10 @@ mod tests {
             ("[log]\n# a\n", "files.carry=false", "[log]\n# a\n\n[files]\ncarry = false\n"),
             ("# a\n", "topics.default=x, y", "# a\n[topics]\ndefault = [\"x\", \"y\"]\n"),
             ("# a\n", "log.format", "# a\n"),
-            ("[log]\nfromat = 'text'\n", "log.fromat", "[log]\n"),
+            ("[log]\nfromat = 'text'\n", "log.fromat", ""),
+            ("[log]\nformat = 'text'\n[files]\ncarry = false\n", "log.format", "[files]\ncarry = false\n"),
+            ("[log]\nformat = 'text'\nfile = 'x'\n", "log.format", "[log]\nfile = 'x'\n"),
+            ("[log]\nfile = 'x'\nformat = 'text'\n", "log.format", "[log]\nfile = 'x'\n"),
         ];
         for (before, change, after) in table {
             assert_eq!(edited(before, change), after, "{change} in {before}");
