@@ -110,7 +110,7 @@ impl Tray {
         lines.collect()
     }
 
-    /// Chooses a line of the menu.
+    /// Chooses a line of the menu. It asks for no answer, because the app may quit before it has sent one.
     ///
     /// # Errors
     /// When there is no such line.
@@ -121,7 +121,12 @@ impl Tray {
         let id = line.map_or(0, |(id, _)| *id);
         let path = self.menu_path().await?;
         let event = (id, "clicked", Value::from(0), 0_u32);
-        self.ask((&path, MENU), "Event", &event).await.map(drop)
+        let message = zbus::Message::method_call(path, "Event")?
+            .destination(self.item().context("there is no icon")?)?
+            .interface(MENU)?
+            .with_flags(zbus::message::Flags::NoReplyExpected)?
+            .build(&event)?;
+        Ok(self.connection.send(&message).await?)
     }
 
     async fn menu_path(&self) -> anyhow::Result<String> {
