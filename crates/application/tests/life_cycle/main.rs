@@ -22,7 +22,13 @@ mod stories;
 mod tally;
 mod world;
 
-use std::{env, fs, num::NonZero, ops::Range, sync::mpsc, thread};
+use std::{
+    env, fs, iter,
+    num::NonZero,
+    ops::Range,
+    sync::{Mutex, mpsc},
+    thread,
+};
 
 use kukuri_application::protocol::safeguard::Safeguard;
 
@@ -35,6 +41,9 @@ const SEEDS: Range<u64> = 0..4;
 /// From this many seeds on, the totals must show that the checks had something to decide.
 const MANY_SEEDS: u64 = 100;
 
+/// The number of runs between two lines of progress.
+const PROGRESS_EVERY: u64 = 10;
+
 #[test]
 #[ignore = "takes minutes without optimisation"]
 fn generated_runs_keep_the_invariants() {
@@ -43,7 +52,8 @@ fn generated_runs_keep_the_invariants() {
     let default = if script.is_some() { 0..1 } else { SEEDS };
     let seeds = variable("SEEDS").map_or(default, |text| seeds(&text));
     let off = switched_off();
-    let is_single = seeds.end - seeds.start == 1;
+    let count = seeds.end - seeds.start;
+    let mut played = 0;
     let mut total = Tally::default();
     let mut failed = Vec::new();
     let play = |seed| match &script {
@@ -53,19 +63,23 @@ fn generated_runs_keep_the_invariants() {
     on_all_cores(seeds.clone(), play, |mut run| {
         total += &run.tally;
         if run.violation.is_some() {
-            // Shrinking takes about a hundred runs.
             if failed.is_empty() && variable("SHRINK").is_none_or(|value| value != "0") {
+                eprintln!("seed {} fails; shrinking it takes about 100 runs", run.seed);
                 run = run.shrink();
             }
             failed.push(run.seed);
         }
-        if run.violation.is_some() || is_single || variable("ALL").is_some() {
+        if run.violation.is_some() || count == 1 || variable("ALL").is_some() {
             println!("{run}");
+        }
+        played += 1;
+        if played % PROGRESS_EVERY == 0 {
+            eprintln!("{played} of {count} seeds played, {} failed", failed.len());
         }
     });
     println!("{total}");
     assert!(failed.is_empty(), "these seeds fail: {failed:?}");
-    if seeds.end - seeds.start >= MANY_SEEDS {
+    if count >= MANY_SEEDS {
         check_limits_are_rare(&total);
     }
 }
@@ -145,12 +159,14 @@ fn a_failing_run_shrinks_to_the_acts_that_matter() {
 fn on_all_cores(seeds: Range<u64>, play: impl Fn(u64) -> Run + Sync, take: impl FnMut(Run)) {
     let cores = thread::available_parallelism().map_or(1, NonZero::get);
     let (ended, runs) = mpsc::channel();
+    // Seeds differ widely in their cost, so a core takes the next one when it is free.
+    let seeds = Mutex::new(seeds);
+    let next_seed = || seeds.lock().expect("counting does not panic").next();
     thread::scope(|scope| {
-        for core in 0..cores {
+        for _ in 0..cores {
             let ended = ended.clone();
-            let play = &play;
-            let share = seeds.clone().skip(core).step_by(cores);
-            scope.spawn(move || share.map(play).try_for_each(|run| ended.send(run).ok()));
+            let mut runs = iter::from_fn(&next_seed).map(&play);
+            scope.spawn(move || runs.try_for_each(|run| ended.send(run).ok()));
         }
         drop(ended);
         runs.into_iter().for_each(take);
