@@ -138,7 +138,7 @@ async fn each_relay_of_a_mailbox_is_reported_once_without_its_path() {
         checks[1].detail,
         "the mailbox server server.local last answered 10 min ago"
     );
-    assert!(checks[2].detail.ends_with("is not used by Nobody"));
+    assert!(checks[2].detail.ends_with("is used by Nobody"));
 }
 
 #[tokio::test(start_paused = true)]
