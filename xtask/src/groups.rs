@@ -113,13 +113,6 @@ pub const GROUPS: &[Group] = &[
         run: clippy,
     },
     Group {
-        name: "doc",
-        about: "the documentation builds without a warning",
-        needs: &[C_COMPILER],
-        stage: Stage::Lint,
-        run: doc,
-    },
-    Group {
         name: "unit+integration",
         about: "the ordinary tests pass; in the full build, they cover 80 % of each layer",
         needs: &[C_COMPILER],
@@ -308,6 +301,13 @@ pub const GROUPS: &[Group] = &[
         needs: &[C_COMPILER, POWERSHELL],
         stage: Stage::Release,
         run: |run| system_tests(run, "powershell"),
+    },
+    Group {
+        name: "doc",
+        about: "the documentation builds without a warning",
+        needs: &[C_COMPILER],
+        stage: Stage::Release,
+        run: doc,
     },
     Group {
         name: "deny",
