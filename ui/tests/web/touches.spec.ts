@@ -169,7 +169,7 @@ test("saving all fetches a stranger's photos, and an error goes with its cause @
 
   await mika.stop();
   await hold();
-  await button(page, "React with ❤️").tap();
+  await page.getByRole("menuitem", { name: "Bookmark" }).tap();
   await expect(page.locator(".toast[role=alert]")).toBeVisible();
   await expect(page.locator("main .node-notice")).toBeVisible();
   await mika.start();
