@@ -172,6 +172,10 @@ export function Composer(props: ComposerProps) {
     editMessages(chosen, place);
     field.current?.focus();
   };
+  const retry = () => {
+    refocus();
+    sendAgain(refused);
+  };
   const onPaste = (event: ClipboardEvent<HTMLTextAreaElement>) => {
     const { clipboardData: data, currentTarget: area } = event;
     const words = data.getData("text");
@@ -258,11 +262,7 @@ export function Composer(props: ComposerProps) {
         <RefusedPosts
           messages={refused}
           error={refusal}
-          onRetry={() => {
-            refocus();
-            sendAgain(refused);
-          }}
-          onEdit={() => edit(refused)}
+          composer={{ retry, edit: () => edit(refused) }}
         />
       )}
       {props.children}

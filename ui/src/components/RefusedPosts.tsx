@@ -3,8 +3,8 @@ import { CircleAlert } from "lucide-react";
 import { useLanguage, useText } from "../i18n";
 import { detailsOf, meaningOf } from "../i18n/errors";
 import * as ipc from "../ipc";
-import type { AppError } from "../ipc/bindings";
-import { cancelMessages, type Message } from "../stores/writing/outbox";
+import type { AppError, TopicId } from "../ipc/bindings";
+import { cancelMessages, useOutbox, type Message } from "../stores/writing/outbox";
 import { useToasts } from "../stores/app/toasts";
 import { Button } from "./Button";
 import { copyText } from "./clipboard";
@@ -13,14 +13,29 @@ import { MessageTiles } from "./Outbox";
 type RefusedPostsProps = {
   messages: readonly Message[];
   error: AppError;
-  onRetry: () => void;
-  onEdit: () => void;
+  /** Absent where the user can no longer write. */
+  composer?: { retry: () => void; edit: () => void };
 };
 
-export function RefusedPosts({ messages, error, onRetry, onEdit }: RefusedPostsProps) {
+/** The refused messages of a topic that has no composer, for example because the user was removed. */
+export function StrandedPosts({ topic }: { topic: TopicId }) {
+  const messages = useOutbox((store) => store.messages).filter(
+    (message) => message.topic === topic && message.error !== undefined,
+  );
+  const error = messages.at(-1)?.error;
+  if (error === undefined) return null;
+  return (
+    <div className="composer-area">
+      <RefusedPosts messages={messages} error={error} />
+    </div>
+  );
+}
+
+export function RefusedPosts({ messages, error, composer }: RefusedPostsProps) {
   const t = useText();
   const language = useLanguage();
   const isDiskFull = error.code === "disk_full";
+  const texts = messages.map(({ text }) => text).filter((text) => text !== "");
   return (
     <div className="refused">
       {messages.map((message) => (
@@ -36,12 +51,20 @@ export function RefusedPosts({ messages, error, onRetry, onEdit }: RefusedPostsP
         </span>
       </p>
       <div className="refused-actions" data-arrows="3">
-        <Button size="small" look="danger" onClick={onRetry}>
-          {t.conversation.tryAgain}
-        </Button>
-        <Button size="small" onClick={onEdit}>
-          {t.editPost}
-        </Button>
+        {composer !== undefined ? (
+          <>
+            <Button size="small" look="danger" onClick={composer.retry}>
+              {t.conversation.tryAgain}
+            </Button>
+            <Button size="small" onClick={composer.edit}>
+              {t.editPost}
+            </Button>
+          </>
+        ) : texts.length > 0 ? (
+          <Button size="small" onClick={() => void copyText(texts.join("\n"))}>
+            {t.copyText}
+          </Button>
+        ) : null}
         <Button size="small" onClick={() => cancelMessages(messages)}>
           {t.outbox.discard}
         </Button>

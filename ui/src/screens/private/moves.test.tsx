@@ -9,11 +9,12 @@ import { ANEW } from "../../ipc/mock/talks";
 import { useRequests } from "../../stores/private/requests";
 import { useTopics } from "../../stores/topics/topics";
 import { useView } from "../../stores/app/view";
-import { answerWith, openFamily } from "../../testing/app";
+import { answerWith, argsOf, composer, openFamily, topics } from "../../testing/app";
 
 const CIRCLE = "book circle";
 const OTHER = topicId(CIRCLE);
 const WORDS = "able acorn actor adobe agent";
+const REPLACED = { by: KEN, new_topic: null, new_topic_id: null, has_moved: false };
 
 function change({ world }: Mock, key: string, fields: Partial<TopicView>): void {
   const topic = world.topics.get(key);
@@ -34,8 +35,7 @@ function menuOfLastPost(): string {
 
 it("a recreated topic takes no writing, and leads to an invite", async () => {
   const { mock, user } = await openFamily();
-  const replaced = { by: KEN, new_topic: null, new_topic_id: null, has_moved: false };
-  change(mock, FAMILY, { replaced });
+  change(mock, FAMILY, { replaced: REPLACED });
   screen.getByText(/for an invite outside kukuri/);
   expect(composers()).toHaveLength(0);
   expect(screen.queryByRole("button", { name: "Invite" })).toBeNull();
@@ -43,6 +43,44 @@ it("a recreated topic takes no writing, and leads to an invite", async () => {
   expect(useView.getState().overlay).toEqual({ kind: "join", as: "invite" });
   await user.keyboard("{Escape}");
   expect(menuOfLastPost()).not.toMatch(/Reply/);
+});
+
+/** Writes a message that the node refuses. */
+async function writeRefused({ mock, user }: Awaited<ReturnType<typeof openFamily>>) {
+  mock.failNext("post", "unexpected");
+  await user.type(composer(), "the door code{Enter}");
+  await screen.findByRole("button", { name: "Try again" });
+}
+
+it.each<[string, Partial<TopicView>]>([
+  ["was recreated", { replaced: REPLACED }],
+  ["has removed the user", { standing: "out" }],
+])("a refused message stays on screen in a topic that %s", async (_, fields) => {
+  const app = await openFamily();
+  await writeRefused(app);
+  change(app.mock, FAMILY, fields);
+  expect(composers()).toHaveLength(0);
+  expect(document.querySelector(".refused-text")).toHaveTextContent("the door code");
+  topics().getByRole("img", { name: "Not sent" });
+  expect(screen.queryByRole("button", { name: "Try again" })).toBeNull();
+  await app.user.click(screen.getByRole("button", { name: "Copy text" }));
+  expect(await navigator.clipboard.readText()).toBe("the door code");
+  await app.user.click(screen.getByRole("button", { name: "Discard" }));
+  expect(screen.queryByText("the door code")).toBeNull();
+});
+
+it("a refused message follows a move, and leaves only when the user says so", async () => {
+  const app = await openFamily();
+  const { mock, user } = app;
+  await writeRefused(app);
+  const replaces = { topic: FAMILY, topic_id: topicId(FAMILY), state: "moved" } as const;
+  change(mock, CIRCLE, { replaces });
+  await user.click(screen.getByRole("button", { name: "Open the new topic" }));
+  const retry = await screen.findByRole("button", { name: "Try again" });
+  expect(argsOf(mock, "post")).toHaveLength(1);
+  await user.click(retry);
+  const post = { topic: CIRCLE, text: "the door code" };
+  await waitFor(() => expect(argsOf(mock, "post")).toMatchObject([{}, post]));
 });
 
 it("an offer is asked once, in place of a new name, and Enter does not answer it", async () => {

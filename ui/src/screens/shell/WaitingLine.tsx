@@ -2,7 +2,6 @@
 import { CircleAlert } from "lucide-react";
 import { KnotSign } from "../../components/signs/KnotSign";
 import { countOf } from "../../domain/files";
-import { isMember } from "../../domain/groups";
 import { useText } from "../../i18n";
 import type { TopicView } from "../../ipc/bindings";
 import { NO_ATTACHMENTS, useAttachments } from "../../stores/files/attachments";
@@ -10,9 +9,8 @@ import { useOutbox, type Message } from "../../stores/writing/outbox";
 
 /** The topic's first refused message, or else its newest. */
 export function useWaiting(topic: TopicView): Message | undefined {
-  const canWrite = topic.visibility === "public" || isMember(topic);
   return useOutbox(({ messages }) => {
-    const own = canWrite ? messages.filter((message) => message.topic === topic.id) : [];
+    const own = messages.filter((message) => message.topic === topic.id);
     return own.find(({ error }) => error !== undefined) ?? own.at(-1);
   });
 }

@@ -4,6 +4,7 @@ import { Composer } from "../../components/Composer";
 import { isChosenByKeys, isSelectedByKeys, isTyping } from "../../components/focus";
 import { Notice, ReadFailed } from "../../components/Notice";
 import { OtherCopy } from "../../components/OtherCopy";
+import { StrandedPosts } from "../../components/RefusedPosts";
 import { changesOf, type Change } from "../../domain/changes";
 import { leavesFilesBehind, readersOf, unansweredIn } from "../../domain/delivery";
 import { filesOf } from "../../domain/files";
@@ -80,6 +81,7 @@ export function TimelineView({ topic, own }: TimelineProps) {
   const isPrivate = topic.visibility === "private";
   const isIn = !isPrivate || isMember(topic);
   const movedTo = useTopics(({ topics }) => successorOf(topics, id)?.id);
+  const hasComposer = isIn && movedTo === undefined && topic.replaced === undefined;
   const awaitsMeeting = useTopics(({ topics }) => needsOneMeeting(topic, topics));
   const isTalk = topic.talk !== undefined;
   const title = titleOf(topic);
@@ -288,11 +290,12 @@ export function TimelineView({ topic, own }: TimelineProps) {
           <Announcer name={title} posts={announced} />
         </>
       )}
+      {hasComposer ? null : <StrandedPosts topic={id} />}
       {movedTo !== undefined ? (
         <MovedAway to={movedTo} isRunning={topic.state !== null} />
       ) : isIn && topic.replaced !== undefined ? (
         <Replaced topic={id} replaced={topic.replaced} />
-      ) : isIn ? (
+      ) : hasComposer ? (
         <Composer
           place={{ topic: id, root: null }}
           replyTo={null}

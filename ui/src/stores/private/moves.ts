@@ -2,11 +2,13 @@
 // move the user unasked: a thief can offer a move too.
 import { predecessorOf, successorOf } from "../../domain/moves";
 import type { TopicId, TopicView } from "../../ipc/bindings";
+import { newId } from "../../ipc/id";
 import { useGallery } from "../files/gallery";
 import { usePins } from "../posts/pins";
 import { useTimeline } from "../posts/timeline";
 import { useTopics } from "../topics/topics";
 import { useView } from "../app/view";
+import { changeMessage, useOutbox } from "../writing/outbox";
 
 /** Follows moves and their offers, until the returned function is called. */
 export function watchMoves(): () => void {
@@ -25,14 +27,28 @@ export function watchMoves(): () => void {
     if (topics === before.topics) return;
     reloadMoved(topics, before.topics);
     leaveStopped(topics, before.topics);
+    bringRefused();
     askOnce();
   });
   const stopView = useView.subscribe(askOnce);
+  const stopOutbox = useOutbox.subscribe(bringRefused);
   askOnce();
   return () => {
     stopTopics();
     stopView();
+    stopOutbox();
   };
+}
+
+/** Messages that the old topic has refused go to the composer of the new one. They still wait for the user. */
+function bringRefused(): void {
+  const { topics } = useTopics.getState();
+  for (const { key, topic, error } of useOutbox.getState().messages) {
+    const successor = error === undefined ? undefined : successorOf(topics, topic);
+    if (successor === undefined) continue;
+    // An earlier post takes no replies.
+    changeMessage(key, { id: newId(), topic: successor.id, root: null, replyTo: null });
+  }
 }
 
 /** A move brings the earlier posts into a topic, and its undoing takes them away. */
