@@ -16,6 +16,12 @@ export const isOn = (mailbox: MailboxView | undefined): boolean =>
 export const pauseOf = (mailbox: MailboxView | undefined): MailboxPause | null =>
   isOn(mailbox) ? (mailbox?.pause ?? null) : null;
 
+/** Whether every server that this device uses finds its clock wrong. */
+export function hasWrongClock(mailbox: MailboxView | undefined): boolean {
+  const used = mailbox?.relays.filter(({ state }) => state !== "clearing") ?? [];
+  return used.length > 0 && used.every(({ failure }) => failure?.error.kind === "clock_differs");
+}
+
 /**
  * Whether a talk has not opened, and its two people will need no further meeting once it has. Only the topics that
  * they share can tell whether the other uses a mailbox.

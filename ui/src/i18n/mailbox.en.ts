@@ -81,6 +81,8 @@ export const mailboxEn = {
     `This device cannot open the messages of ${listed(names)}. They do not know it yet, or it was removed.`,
   waiting: (n: number) =>
     `${grouped(n)} ${n === 1 ? "update waits" : "updates wait"} to be sent. Keep kukuri running.`,
+  wrongClock:
+    "This computer’s clock differs from the mailbox’s, so messages may not arrive. Check its date and time.",
   paused: "Your messages stay out of the mailbox for now.",
   pauses: {
     lost_device:

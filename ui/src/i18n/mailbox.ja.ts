@@ -78,6 +78,8 @@ export const mailboxJa: typeof mailboxEn = {
   unaware: (names) =>
     `${names.map((name) => `${name} さん`).join("、")}のメッセージは、このデバイスでは開けません。このデバイスがまだ知られていないか、トピックから外されています。`,
   waiting: (n) => `${grouped(n)} 件の更新が送信待ちです。kukuri は起動したままにしてください。`,
+  wrongClock:
+    "このパソコンの時計がメールボックスの時計とずれているため、メッセージが届かないことがあります。日付と時刻を確認してください。",
   paused: "いまは、メッセージをメールボックスに預けません。",
   pauses: {
     lost_device:

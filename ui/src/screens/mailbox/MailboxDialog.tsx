@@ -19,7 +19,7 @@ import { useOwn } from "../../stores/app/app";
 import { useToasts } from "../../stores/app/toasts";
 import { addServers, answerProposal, dropServers } from "../../stores/private/mailbox";
 import { Fact } from "../private/RemoveDialog";
-import { pauseText, proposalText } from "./sentences";
+import { proposalText, warningsOf } from "./sentences";
 import { OwnServer, Servers, Unfit } from "./Servers";
 
 /** No event tells of a server's times and state. */
@@ -187,24 +187,18 @@ function Suggested({ urls, isTalk }: { urls: readonly string[]; isTalk: boolean 
 function Summary({ mailbox }: { mailbox: MailboxView }) {
   const t = useText();
   const p = t.mailbox;
-  const pause = pauseOf(mailbox);
   const missing = (mailbox.missing ?? []).map((author) => isolated(nameOf(author)));
-  const unaware = mailbox.unaware.map((author) => isolated(nameOf(author)));
   return (
     <>
-      {pause === null ? (
-        <p className="dialog-text">{p.isOn}</p>
-      ) : (
-        <Notice kind="warn">{pauseText(pause, t)}</Notice>
-      )}
+      {pauseOf(mailbox) === null ? <p className="dialog-text">{p.isOn}</p> : null}
+      {warningsOf(mailbox, t).map((warning) => (
+        <Notice key={warning} kind="warn">
+          <Told text={warning} />
+        </Notice>
+      ))}
       {missing.length === 0 ? null : (
         <Notice kind="info">
           <Told text={p.missing(missing)} />
-        </Notice>
-      )}
-      {unaware.length === 0 ? null : (
-        <Notice kind="warn">
-          <Told text={p.unaware(unaware)} />
         </Notice>
       )}
       {mailbox.waiting === 0 ? null : (

@@ -1,28 +1,28 @@
-// Above the posts: why they stay out of the mailbox, and a member's proposal with its two answers.
+// Above the posts: what keeps the mailbox from working, and a member's proposal with its two answers.
 import { Button } from "../../components/Button";
 import { ErrorNotice, Notice } from "../../components/Notice";
 import { Told } from "../../components/Told";
 import { useAsking } from "../../components/useAsking";
-import { pauseOf } from "../../domain/mailbox";
 import { useText } from "../../i18n";
 import type { MailboxProposal, TopicView } from "../../ipc/bindings";
 import { useOwn } from "../../stores/app/app";
 import { answerProposal } from "../../stores/private/mailbox";
-import { pauseText, proposalText } from "./sentences";
+import { proposalText, warningsOf } from "./sentences";
 
 type NoticesProps = { topic: TopicView; onAnswered: () => void };
 
 export function MailboxNotices({ topic, onAnswered }: NoticesProps) {
   const t = useText();
-  const pause = pauseOf(topic.mailbox);
   const proposal = topic.mailbox?.proposal ?? null;
   return (
     <>
-      {pause === null ? null : (
-        <div className="timeline-notice">
-          <Notice kind="warn">{pauseText(pause, t)}</Notice>
+      {warningsOf(topic.mailbox, t).map((warning) => (
+        <div key={warning} className="timeline-notice">
+          <Notice kind="warn">
+            <Told text={warning} />
+          </Notice>
         </div>
-      )}
+      ))}
       {proposal === null ? null : (
         <Proposal topic={topic} proposal={proposal} onAnswered={onAnswered} />
       )}

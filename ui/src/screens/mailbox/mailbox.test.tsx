@@ -172,6 +172,15 @@ it("the conversation says why posts stay out, also for a reason that it does not
   expect(screen.queryByText(/stay out of the mailbox/)).toBeNull();
 });
 
+it("the conversation warns of a wrong clock once every server has seen it", async () => {
+  const failure = { error: { kind: "clock_differs" }, at: "2026-03-01T12:00:00.000Z" } as const;
+  const differing = { ...WORKING, url: "wss://other.example", state: "failing", failure } as const;
+  const { mock } = await openWith({ ...ON, relays: [differing] });
+  screen.getByText(/clock differs from the mailbox’s/);
+  changeTopic(mock, FAMILY, { mailbox: { ...ON, relays: [differing, WORKING] } });
+  expect(screen.queryByText(/clock differs/)).toBeNull();
+});
+
 it("a post gains and loses its dot, and no hint contradicts it", async () => {
   const { mock, user } = await openWith(ON, KEN_TALK);
   const { world } = mock;
@@ -245,6 +254,7 @@ it("says whose messages this device cannot open", async () => {
   const app = await openWith(ON);
   const unaware = { ...ON, unaware: [familyOf(app.mock.world).ken] };
   changeTopic(app.mock, FAMILY, { mailbox: unaware });
+  expect(screen.getByRole("main")).toHaveTextContent(/cannot open the messages of .?Ken/);
   await openDialog(app);
   await waitFor(() =>
     expect(screen.getByRole("dialog")).toHaveTextContent(/cannot open the messages of .?Ken/),

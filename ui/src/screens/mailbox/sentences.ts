@@ -1,8 +1,8 @@
 // A mailbox in words. A newer node may send values that this page does not know.
-import { hostOf } from "../../domain/mailbox";
+import { hasWrongClock, hostOf, isOn, pauseOf } from "../../domain/mailbox";
 import { isolated, nameOf } from "../../domain/names";
 import type { Text } from "../../i18n";
-import type { MailboxPause, MailboxProposal, RelayError } from "../../ipc/bindings";
+import type { MailboxPause, MailboxProposal, MailboxView, RelayError } from "../../ipc/bindings";
 
 /** Who proposes which servers. `own` is the user's key. */
 export function proposalText(
@@ -15,8 +15,20 @@ export function proposalText(
   return by.pubkey === own ? byOwn(hosts) : byOther(isolated(nameOf(by)), hosts);
 }
 
-export const pauseText = (pause: MailboxPause, { mailbox }: Text): string =>
+const pauseText = (pause: MailboxPause, { mailbox }: Text): string =>
   mailbox.pauses[pause] ?? mailbox.paused;
+
+/** Why messages do not pass a mailbox that is on. A server that cannot be reached is no reason to warn. */
+export function warningsOf(mailbox: MailboxView | undefined, t: Text): string[] {
+  if (mailbox === undefined || !isOn(mailbox)) return [];
+  const pause = pauseOf(mailbox);
+  const unaware = mailbox.unaware.map((author) => isolated(nameOf(author)));
+  return [
+    ...(pause === null ? [] : [pauseText(pause, t)]),
+    ...(hasWrongClock(mailbox) ? [t.mailbox.wrongClock] : []),
+    ...(unaware.length === 0 ? [] : [t.mailbox.unaware(unaware)]),
+  ];
+}
 
 export const errorText = ({ kind }: RelayError, { mailbox }: Text): string =>
   mailbox.errors[kind] ?? mailbox.states.failing;
