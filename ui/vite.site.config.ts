@@ -45,9 +45,10 @@ const site: Plugin = {
     const page = readFileSync(join(PAGE, "index.html"), "utf8");
     app.delete("index.html");
     app.delete("sw.js");
-    for (const [path, bytes] of app) emit(path, bytes);
+    for (const [path, file] of app) emit(path, file);
 
-    const build = { interface: INTERFACE, page, files: hashes(app, "/") };
+    const bytes = [...app.values()].reduce((sum, file) => sum + file.length, 0);
+    const build = { interface: INTERFACE, page, bytes, files: hashes(app, "/") };
     const version = sha256(JSON.stringify(build)).slice(0, 16);
     const alias = { "tunnel-module": join(MODULE, "tunnel.js") };
     emit("sw.js", await workerScript("src/tunnel/worker.js", { version, ...build }, alias));

@@ -1,5 +1,6 @@
 // The only page on the static host. It installs the worker, which then serves the app at the same address.
 // It never dials, and leaves the link's code where it is.
+import { LOADING_CHANNEL } from "../tunnel/messages";
 
 const en = {
   loading: "Loading…",
@@ -28,8 +29,18 @@ function show(text: string): void {
   document.querySelector("p")?.replaceChildren(text);
 }
 
+/** The app takes minutes on a slow line. */
+function showProgress(): void {
+  const bar = document.querySelector("progress");
+  if (bar === null) return;
+  new BroadcastChannel(LOADING_CHANNEL).onmessage = ({ data }: MessageEvent<number>) => {
+    Object.assign(bar, { hidden: false, value: data });
+  };
+}
+
 function fail(text: string): void {
   show(text);
+  document.querySelector("progress")?.remove();
   const button = document.querySelector("button");
   if (button === null) return;
   Object.assign(button, { hidden: false, textContent: t.again, onclick: () => reload(false) });
@@ -61,6 +72,7 @@ async function start(): Promise<void> {
   if (!window.isSecureContext) return show(t.insecure);
   if (!("serviceWorker" in navigator)) return show(t.unsupported);
   show(t.loading);
+  showProgress();
   try {
     // A forced reload passes an installed worker by, and ends here too.
     await installWorker();
@@ -74,5 +86,3 @@ async function start(): Promise<void> {
 
 // A `meta` tag cannot forbid frames.
 if (window.top === window) void start();
-
-export {};

@@ -1,4 +1,5 @@
 // The files of the worker's build. It keeps all of them, since the host drops them with its next upload.
+import { LOADING_CHANNEL } from "./messages";
 import { HEADERS, UNKNOWN_TYPE } from "./responses";
 
 const PREFIX = "kukuri-build-";
@@ -17,8 +18,13 @@ const TYPES: Record<string, string> = {
 
 /** Keeps all files, or none: the upload to the host may be half done. */
 export async function keepFiles(): Promise<void> {
-  const load = async (path: string) =>
-    [path, (await checked(path, await caches.match(path))) ?? (await fromHost(path))] as const;
+  const startPage = new BroadcastChannel(LOADING_CHANNEL);
+  let loaded = 0;
+  const count = (bytes: number) => startPage.postMessage((loaded += bytes) / BUILD.bytes);
+  const load = async (path: string) => {
+    const kept = await checked(path, await caches.match(path));
+    return [path, kept ?? (await fromHost(path, count))] as const;
+  };
   const files = await Promise.all(Object.keys(BUILD.files).map(load));
   const cache = await caches.open(CACHE);
   await Promise.all(files.map(([path, file]) => cache.put(path, file)));
@@ -46,8 +52,15 @@ export function page(node = ""): Response {
   });
 }
 
-async function fromHost(path: string): Promise<Response> {
-  const file = await checked(path, await fetch(path, { cache: "no-cache" }));
+async function fromHost(path: string, onBytes?: (bytes: number) => void): Promise<Response> {
+  const counter = new TransformStream<Uint8Array, Uint8Array>({
+    transform(chunk, controller) {
+      onBytes?.(chunk.length);
+      controller.enqueue(chunk);
+    },
+  });
+  const { body } = await fetch(path, { cache: "no-cache" });
+  const file = await checked(path, new Response(body?.pipeThrough(counter)));
   if (file === undefined) throw new Error(`the host's ${path} is not of this build`);
   return file;
 }

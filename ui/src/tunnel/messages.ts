@@ -7,6 +7,9 @@ export const NODE_HEADER = "Kukuri-Node";
 /** The header of an answer that the worker gives in place of the node's. */
 export const FAILURE_HEADER = "Kukuri-Failure";
 
+/** The `BroadcastChannel` on which the start page hears what share of the app has come, from 0 to 1. */
+export const LOADING_CHANNEL = "kukuri-loading";
+
 export type TunnelFailure =
   | "offline"
   | "no_relay"

@@ -18,6 +18,8 @@ declare const BUILD: {
   interface: number;
   /** The HTML of the app. It is no file of the host, which would serve it without our headers. */
   page: string;
+  /** The size of all files together. */
+  bytes: number;
   /** The SHA-256 of each file, by its path. */
   files: Record<string, string>;
 };

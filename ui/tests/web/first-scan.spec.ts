@@ -58,6 +58,18 @@ test("an iPhone carries its code into the installed app @long", async ({
   await Promise.all([safari.context().close(), app.context().close()]);
 });
 
+test("the first scan shows how much of the app has come", async ({ page, nodes, anywhere }) => {
+  const node = await nodes.start({ name: "Mika", topics: ["lobby"] });
+  const { url } = await node.offer();
+  // All other files come, and then the line stands still.
+  anywhere.host.withhold("tunnel.wasm");
+  await page.goto(url);
+  const bar = page.getByRole("progressbar", { name: "Loading…" });
+  const share = () => bar.evaluate((it: HTMLProgressElement) => it.value);
+  await expect.poll(share, OFTEN).toBeGreaterThan(0.4);
+  expect(await share()).toBeLessThan(0.8);
+});
+
 test("a half upload, an absent node and a used code are named @long", async ({
   page,
   browser,

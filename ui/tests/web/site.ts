@@ -85,6 +85,11 @@ export class Host {
     return `http://localhost:${this.port}`;
   }
 
+  /** From now on a request for this file gets no answer. */
+  withhold(path: string): void {
+    this.send = (file, response) => file === this.files.get(path) || response.end(file);
+  }
+
   /** From now on it compresses, as real hosts do, and its answers share a line. */
   slowDown(line: { bytesPerSecond: number; roundTripMs: number }): void {
     const packed = new Map([...this.files.values()].map((file) => [file, gzipSync(file)]));
