@@ -155,21 +155,25 @@ fn a_failing_run_shrinks_to_the_acts_that_matter() {
     );
 }
 
-/// Plays each seed, and hands the runs to `take` as they end.
-fn on_all_cores(seeds: Range<u64>, play: impl Fn(u64) -> Run + Sync, take: impl FnMut(Run)) {
+/// Does `work` for each job, and hands the results to `take` as they come.
+fn on_all_cores<J, R: Send>(
+    jobs: impl IntoIterator<Item = J, IntoIter: Send>,
+    work: impl Fn(J) -> R + Sync,
+    take: impl FnMut(R),
+) {
     let cores = thread::available_parallelism().map_or(1, NonZero::get);
-    let (ended, runs) = mpsc::channel();
-    // Seeds differ widely in their cost, so a core takes the next one when it is free.
-    let seeds = Mutex::new(seeds);
-    let next_seed = || seeds.lock().expect("counting does not panic").next();
+    let (done, results) = mpsc::channel();
+    // Runs differ widely in their cost, so a core takes the next job when it is free.
+    let jobs = Mutex::new(jobs.into_iter());
+    let next_job = || jobs.lock().expect("taking a job does not panic").next();
     thread::scope(|scope| {
         for _ in 0..cores {
-            let ended = ended.clone();
-            let mut runs = iter::from_fn(&next_seed).map(&play);
-            scope.spawn(move || runs.try_for_each(|run| ended.send(run).ok()));
+            let done = done.clone();
+            let mut results = iter::from_fn(&next_job).map(&work);
+            scope.spawn(move || results.try_for_each(|result| done.send(result).ok()));
         }
-        drop(ended);
-        runs.into_iter().for_each(take);
+        drop(done);
+        results.into_iter().for_each(take);
     });
 }
 

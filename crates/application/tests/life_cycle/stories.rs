@@ -37,7 +37,7 @@ macro_rules! stories {
         fn every_safeguard_has_a_story_or_a_generated_run() {
             let told = [$(Safeguard::$safeguard,)+];
             for safeguard in Safeguard::ALL {
-                let is_generated = FAULTS.iter().any(|(_, without)| without == safeguard);
+                let is_generated = FAULTS.iter().any(|(_, without, _)| without == safeguard);
                 assert!(told.contains(safeguard) || is_generated, "{safeguard:?}");
             }
         }
