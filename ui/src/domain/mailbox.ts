@@ -16,7 +16,7 @@ export const isOn = (mailbox: MailboxView | undefined): boolean =>
 export const pauseOf = (mailbox: MailboxView | undefined): MailboxPause | null =>
   isOn(mailbox) ? (mailbox?.pause ?? null) : null;
 
-/** Whether every server that this device uses finds its clock wrong. */
+/** Whether this device's clock differs from that of every server that it uses. */
 export function hasWrongClock(mailbox: MailboxView | undefined): boolean {
   const used = mailbox?.relays.filter(({ state }) => state !== "clearing") ?? [];
   return used.length > 0 && used.every(({ failure }) => failure?.error.kind === "clock_differs");
