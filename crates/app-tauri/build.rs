@@ -1,6 +1,15 @@
-//! Looks for the front end before Tauri does, and declares what the window may call.
+//! Embeds the front end, and declares what the window may call.
+//!
+//! Tauri compresses the page into a cache, and takes any file there for complete. A half-written one gives an empty
+//! window. So this script fills the cache anew, and no source uses `generate_context!`: the program and its tests
+//! would expand that at the same time.
 
-use std::path::Path;
+use std::{
+    env, fs, io,
+    path::{Path, PathBuf},
+};
+
+use tauri_build::{AppManifest, Attributes, CodegenContext};
 
 /// The commands of `src/commands.rs` and of its folder: a window may call those that its capability
 /// names.
@@ -64,10 +73,14 @@ fn main() {
         );
         std::process::exit(1);
     }
-    let manifest = tauri_build::AppManifest::new().commands(COMMANDS);
-    if let Err(error) =
-        tauri_build::try_build(tauri_build::Attributes::new().app_manifest(manifest))
-    {
+    if let Err(error) = clear_asset_cache() {
+        println!("cargo::error=failed to clear Tauri's cache of the page: {error}");
+        std::process::exit(1);
+    }
+    let attributes = Attributes::new()
+        .app_manifest(AppManifest::new().commands(COMMANDS))
+        .codegen(CodegenContext::new());
+    if let Err(error) = tauri_build::try_build(attributes) {
         println!("cargo::error={error:#}");
         std::process::exit(1);
     }
@@ -75,13 +88,22 @@ fn main() {
     let _ = backdate(Path::new("permissions"));
 }
 
+/// Removes what an interrupted build may have left.
+fn clear_asset_cache() -> io::Result<()> {
+    let out = PathBuf::from(env::var_os("OUT_DIR").expect("cargo sets it"));
+    match fs::remove_dir_all(out.join("tauri-codegen-assets")) {
+        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(()),
+        result => result,
+    }
+}
+
 /// Tauri writes these files and has cargo watch them, so cargo would build the app again the next time.
-fn backdate(path: &Path) -> std::io::Result<()> {
+fn backdate(path: &Path) -> io::Result<()> {
     if path.is_dir() {
         for entry in path.read_dir()? {
             backdate(&entry?.path())?;
         }
     }
-    let modified = std::fs::metadata("build.rs")?.modified()?;
-    std::fs::File::open(path)?.set_modified(modified)
+    let modified = fs::metadata("build.rs")?.modified()?;
+    fs::File::open(path)?.set_modified(modified)
 }

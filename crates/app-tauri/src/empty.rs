@@ -1,6 +1,8 @@
 //! A window of Tauri with nothing in it: what the start of the app is measured against
 //! (`cargo xtask bench window`).
 
+mod context;
+
 fn main() {
     let opened = tauri::Builder::default()
         .setup(|app| {
@@ -10,7 +12,7 @@ fn main() {
                 .build()?;
             Ok(())
         })
-        .run(tauri::generate_context!());
+        .run(context::embedded());
     if let Err(error) = opened {
         eprintln!("error: {error}");
         std::process::exit(1);

@@ -12,6 +12,7 @@ mod chooser;
 #[cfg_attr(not(target_os = "linux"), path = "clipboard/none.rs")]
 mod clipboard;
 mod commands;
+mod context;
 mod draft_files;
 mod dropping;
 mod focus;
@@ -207,7 +208,7 @@ fn run(app: App, launch: &Launch) -> ExitCode {
         app.activation.provide(token.clone());
     }
     #[cfg_attr(target_os = "linux", expect(unused_mut))]
-    let mut context = tauri::generate_context!();
+    let mut context = context::embedded();
     // Elsewhere a second start finds the first by this name.
     #[cfg(not(target_os = "linux"))]
     context.config_mut().identifier.clone_from(&instance);
