@@ -32,7 +32,7 @@ pub(crate) struct Fault {
     pub(crate) name: &'static str,
     /// What it says about itself.
     pub(crate) about: &'static str,
-    /// Whether it runs with the tests.
+    /// Whether it runs with the tests. If so, `tests/quick.rs` must name it.
     pub(crate) in_ci: bool,
     /// Who has to name which cause.
     named: &'static [(Teller, &'static str)],

@@ -38,12 +38,6 @@ const EVERY_FAULT: &str = "faults";
 /// The scenario that needs an older program.
 const VERSIONS: &str = "versions";
 
-/// What runs with the tests.
-const CI: &str = "ci";
-
-/// How often a healthy node is asked there.
-const CI_RUNS: usize = 3;
-
 const EXAMPLES: &str = "\
 Examples:
   cargo xtask lab --list
@@ -64,15 +58,15 @@ Ctrl-C ends it and removes everything.";
 #[derive(Parser)]
 #[command(bin_name = "cargo xtask lab", version = None, after_help = EXAMPLES)]
 struct Args {
-    /// What to run: names from the list, `faults`, `all`, or `ci` for what runs with the tests
+    /// What to run: names from the list, `faults`, or `all`
     #[arg(value_name = "SCENARIO", hide_possible_values = true, required_unless_present_any = ["list", "serve_dht", "serve_liars", "serve_stock", "serve_link", "serve_flood"], value_parser = names())]
     names: Vec<String>,
 
-    /// List the scenarios and the faults
+    /// List the scenarios and the faults; `cargo xtask test lab` runs those marked (ci)
     #[arg(long)]
     list: bool,
 
-    /// Judge times by the deadline of the tests instead of their targets, as `ci` does
+    /// Judge times by the deadline of the tests instead of their targets
     #[arg(long)]
     eventually: bool,
 
@@ -138,7 +132,7 @@ pub(crate) struct Options {
 fn names() -> clap::builder::PossibleValuesParser {
     let names = SCENARIOS.iter().map(|scenario| scenario.name);
     let faults = FAULTS.iter().map(|fault| fault.name);
-    let several = [ALL, EVERY_FAULT, CI];
+    let several = [ALL, EVERY_FAULT];
     names
         .chain(faults)
         .chain(several)
@@ -210,22 +204,17 @@ fn chosen(args: &Args) -> Vec<Chosen> {
     let is_named = |name: &str| args.names.iter().any(|named| named == name);
     let is_in_all =
         |name: &str| is_named(ALL) && (name != VERSIONS || args.options.older.is_some());
-    let is_chosen =
-        |name: &str, in_ci: bool| is_named(name) || is_in_all(name) || (is_named(CI) && in_ci);
-    let mut options = args.options.clone();
-    if is_named(CI) {
-        options.runs = CI_RUNS;
-    }
+    let is_chosen = |name: &str| is_named(name) || is_in_all(name);
     let scenarios = SCENARIOS.iter();
-    let scenarios = scenarios.filter(|scenario| is_chosen(scenario.name, scenario.in_ci));
+    let scenarios = scenarios.filter(|scenario| is_chosen(scenario.name));
     let scenarios = scenarios.map(|scenario| Chosen {
         name: scenario.name,
         about: scenario.about,
-        run: (scenario.run)(options.clone()),
+        run: (scenario.run)(args.options.clone()),
     });
-    let is_fault = |name: &str, in_ci: bool| is_chosen(name, in_ci) || is_named(EVERY_FAULT);
+    let is_fault = |name: &str| is_chosen(name) || is_named(EVERY_FAULT);
     let faults = FAULTS.iter();
-    let faults = faults.filter(|fault| is_fault(fault.name, fault.in_ci));
+    let faults = faults.filter(|fault| is_fault(fault.name));
     let faults = faults.map(|fault| Chosen {
         name: fault.name,
         about: fault.about,
@@ -238,10 +227,9 @@ fn chosen(args: &Args) -> Vec<Chosen> {
 async fn run(args: &Args) -> anyhow::Result<bool> {
     let mut passed = 0;
     let mut failed = Vec::new();
-    let is_test = args.eventually || args.names.iter().any(|name| name == CI);
     for chosen in chosen(args) {
         let name = chosen.name;
-        if one(chosen, is_test).await {
+        if one(chosen, args.eventually).await {
             passed += 1;
         } else {
             failed.push(name)

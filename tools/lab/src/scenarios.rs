@@ -54,7 +54,7 @@ pub(crate) struct Scenario {
     pub(crate) name: &'static str,
     /// What it says about itself.
     pub(crate) about: &'static str,
-    /// Whether it runs with the tests.
+    /// Whether it runs with the tests. If so, `tests/quick.rs` must name it.
     pub(crate) in_ci: bool,
     /// Runs it.
     pub(crate) run: fn(Options) -> LocalBoxFuture<'static, anyhow::Result<Report>>,
