@@ -19,7 +19,7 @@ use crate::{
 };
 
 /// How long the node may settle before it is measured.
-pub(crate) const SETTLE: Duration = Duration::from_secs(60);
+const SETTLE: Duration = Duration::from_secs(60);
 
 /// Share of a core, in percent.
 const CPU_PERCENT_MAX: f64 = 0.5;

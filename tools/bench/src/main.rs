@@ -6,7 +6,6 @@
 //! target met that was not measured.
 
 mod archive;
-mod beside_public;
 mod crowd;
 mod delivery;
 mod entries;
@@ -26,7 +25,7 @@ use std::{process::ExitCode, time::Duration};
 
 use clap::{Parser, Subcommand};
 use kukuri_harness::{
-    posts, rendezvous,
+    posts,
     script::{self, NodeArgs},
     stats::Report,
     stock, trace,
@@ -48,21 +47,6 @@ struct Args {
 
 #[derive(Subcommand)]
 enum Figure {
-    /// Finding each other on real libtorrent nodes: a dead member's record, clocks that are apart,
-    /// thirty at once (needs root, python3 with libtorrent, and faketime)
-    Rendezvous(rendezvous::RendezvousArgs),
-    /// A private topic beside a public one: posts, a newcomer, idling (needs root, for a namespace)
-    BesidePublic {
-        /// Posts in each
-        #[arg(long, default_value_t = 2_000)]
-        posts: usize,
-        /// Newcomers to each
-        #[arg(long, default_value_t = 10)]
-        trials: usize,
-        /// How long to idle, after a minute
-        #[arg(long, default_value_t = 300)]
-        seconds: u64,
-    },
     /// LAN by mDNS only: start to first neighbour (needs root, for namespaces)
     Mdns {
         #[arg(long, default_value_t = 30)]
@@ -199,13 +183,7 @@ async fn main() -> ExitCode {
 /// `Ok(false)` is a target that was missed and has been printed.
 async fn run(figure: Figure) -> anyhow::Result<bool> {
     let report = match figure {
-        Figure::Rendezvous(args) => return rendezvous::measure(&args).await,
         Figure::Mdns { trials } => lan::mdns(trials).await?,
-        Figure::BesidePublic {
-            posts,
-            trials,
-            seconds,
-        } => beside_public::measure(posts, trials, seconds).await?,
         Figure::Publish { trials } => delivery::publish(trials).await?,
         Figure::Propagation { posts } => crowd::propagation(posts).await?,
         Figure::Hub { trials } => crowd::hub(trials).await?,
@@ -267,17 +245,8 @@ fn shown(report: &Report) -> bool {
 async fn all(quick: bool) -> anyhow::Result<bool> {
     let few = |trials: usize, few: usize| if quick { few } else { trials };
     let figures = [
-        Figure::Rendezvous(rendezvous::RendezvousArgs {
-            trials: few(20, 2),
-            ..rendezvous::RendezvousArgs::default()
-        }),
         Figure::Mdns {
             trials: few(30, 10),
-        },
-        Figure::BesidePublic {
-            posts: few(2_000, 200),
-            trials: few(10, 2),
-            seconds: few(300, 60) as u64,
         },
         Figure::Publish {
             trials: few(1_000, 200),

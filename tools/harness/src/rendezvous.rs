@@ -96,18 +96,6 @@ pub struct RendezvousArgs {
     pub inside: bool,
 }
 
-impl Default for RendezvousArgs {
-    fn default() -> Self {
-        Self {
-            trials: 20,
-            case: Vec::new(),
-            nodes: vec![8, 30],
-            limit_s: None,
-            inside: false,
-        }
-    }
-}
-
 /// Prints a report for each case and number of nodes. Says whether all targets were met.
 ///
 /// The running program starts itself again, so it needs the subcommands `rendezvous` and `node`.
