@@ -6,6 +6,7 @@
 mod circles;
 mod entries;
 mod files;
+mod index;
 mod log;
 mod marks;
 mod preferences;
@@ -16,7 +17,7 @@ mod timeline;
 use std::{
     collections::{BTreeMap, BTreeSet, HashMap},
     sync::{
-        Arc, Mutex, MutexGuard, OnceLock,
+        Arc, Mutex, MutexGuard,
         atomic::{AtomicU64, Ordering},
     },
 };
@@ -112,8 +113,7 @@ struct Topic {
     now: UnixMs,
     rows: BTreeMap<EventOrder, Row>,
     places: HashMap<EventId, EventOrder>,
-    /// The rows as the sync set sees them, until the next write.
-    members: OnceLock<Vec<Member>>,
+    index: index::Index,
     marks: marks::Marks,
     bookmarks: BTreeMap<EventId, BookmarkRecord>,
     horizon: watch::Sender<UnixMs>,
@@ -132,8 +132,12 @@ struct Topic {
 #[derive(Clone)]
 struct Row {
     event: SignedEvent,
-    /// When it ends by itself (NIP-40).
-    until: Option<UnixMs>,
+    /// The event as the sync set sees it, before others end it.
+    alone: Member,
+    /// Its size, as the ceiling counts it.
+    bytes: u64,
+    /// The root that it names, if it is a reply.
+    named_root: Option<EventId>,
     /// Its place in the order of arrival.
     arrived: u64,
     /// The arrival number of a post; 0 for any other event.
@@ -175,7 +179,7 @@ impl Row {
     }
 
     fn has_expired(&self, now: UnixMs) -> bool {
-        self.until.is_some_and(|until| until <= now)
+        self.alone.until.is_some_and(|until| until <= now)
     }
 
     fn stored(&self) -> StoredEvent {
@@ -193,7 +197,7 @@ impl Topic {
             now: self.now,
             rows: self.rows.clone(),
             places: self.places.clone(),
-            members: self.members.clone(),
+            index: self.index.clone(),
             marks: self.marks.clone(),
             bookmarks: self.bookmarks.clone(),
             horizon: watch::Sender::new(self.horizon()),
@@ -251,10 +255,13 @@ impl Topic {
                 arrival: 0,
                 received_at,
                 own,
-                until: event.member().until,
+                alone: event.member(),
+                bytes: retention::bytes_of(&event),
+                named_root: timeline::named_root(&event),
                 event,
             };
             self.marks.arrived.push(row.event.order());
+            self.index.add(&row);
             self.rows.insert(row.event.order(), row);
         }
         Commit { id, is_new }
@@ -280,6 +287,9 @@ impl Topic {
             .extract_if(.., is_theirs)
             .map(|(_, row)| row)
             .collect();
+        if !gone.is_empty() {
+            self.reindex();
+        }
         let aside = self.shut_out.entry(author).or_default();
         for row in gone {
             self.places.remove(&row.event.id());
@@ -379,6 +389,7 @@ impl MemoryStore {
         for topic in state.topics.values_mut() {
             if std::mem::take(&mut topic.resets_horizon) {
                 topic.horizon.send_replace(UnixMs(0));
+                topic.reindex();
             }
         }
     }
@@ -461,11 +472,7 @@ impl MemoryStore {
         topic: TopicId,
         write: impl FnOnce(&mut Topic) -> T,
     ) -> Result<T, StoreError> {
-        self.write_all(|state| {
-            let topic = state.topics.entry(topic).or_default();
-            topic.members.take();
-            write(topic)
-        })
+        self.write_all(|state| write(state.topics.entry(topic).or_default()))
     }
 
     fn write_all<T>(&self, write: impl FnOnce(&mut State) -> T) -> Result<T, StoreError> {

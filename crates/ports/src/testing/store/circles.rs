@@ -58,7 +58,6 @@ impl State {
             source.resets_horizon = true;
         }
         let target = self.topics.entry(to).or_default();
-        target.members.take();
         for (event, earlier) in events.into_iter().zip(rows) {
             let order = event.order();
             // As an own event it is stored also behind the horizon.

@@ -152,6 +152,7 @@ impl Topic {
         let rank = |row: &Row| row.event.entry().map(|entry| entry.rank);
         let gone = self.rows.extract_if(.., |_, row| is_meant(row));
         let mut gone: Vec<Row> = gone.map(|(_, row)| row).collect();
+        self.reindex();
         gone.sort_by_key(|row| Reverse(rank(row)));
         let mut keys = BTreeSet::new();
         let withdrawn = gone.into_iter().map(|row| {

@@ -1,4 +1,4 @@
-//! The fake's event log. It computes the sync set from the rules after every write.
+//! The fake's event log.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -9,17 +9,12 @@ use std::{
 use async_trait::async_trait;
 use kukuri_domain::{
     AuthorId, EventId, EventOrder, PeerId, SignedEvent, TopicId, UnixMs, VerifiedEvent,
-    event::{
-        Meaning,
-        membership::{Member, deleted_at, is_deletable, replaces},
-    },
-    limits::POST_FILES_MAX,
-    mailbox::SMALL_COPY_KIND,
+    event::membership::is_deletable, limits::POST_FILES_MAX, mailbox::SMALL_COPY_KIND,
     wire::SetSummary,
 };
 use tokio::sync::watch;
 
-use super::{MemoryStore, Row, State, StoreFault, Topic};
+use super::{MemoryStore, Row, StoreFault, Topic};
 use crate::{
     COMPLETE_SHOWN_MAX, Commit, EventLog, Limits, Origin, OwnEvents, PostState,
     RECEIVED_SEARCHED_MAX, Receipt, ReconcileError, StoreError, StoredEvent,
@@ -120,8 +115,11 @@ impl EventLog for MemoryStore {
     }
 
     async fn missing(&self, topic: TopicId, ids: Vec<EventId>) -> Result<Vec<EventId>, StoreError> {
-        let held = self.read(topic, |t| t.places.keys().copied().collect::<BTreeSet<_>>())?;
-        Ok(ids.into_iter().filter(|id| !held.contains(id)).collect())
+        self.read_all(|state| {
+            let held = state.topics.get(&topic);
+            let is_missing = |id: &EventId| held.is_none_or(|t| !t.places.contains_key(id));
+            ids.into_iter().filter(is_missing).collect()
+        })
     }
 
     async fn count(&self, topic: TopicId) -> Result<u64, StoreError> {
@@ -336,7 +334,7 @@ impl EventLog for MemoryStore {
         cut: UnixMs,
         since: UnixMs,
     ) -> Result<SetSummary, StoreError> {
-        self.read_all(|state| state.sync_set(topic).summary(cut, since))
+        self.read_set(topic, |set| set.summary(cut, since))
     }
 
     async fn reconcile(
@@ -345,8 +343,8 @@ impl EventLog for MemoryStore {
         since: UnixMs,
         answer: Option<Vec<u8>>,
     ) -> Result<Step, ReconcileError> {
-        let set = self.read_all(|state| state.sync_set(topic))?;
-        Ok(set.step(since, answer.as_deref())?)
+        let step = self.read_set(topic, |set| set.step(since, answer.as_deref()))?;
+        Ok(step?)
     }
 
     async fn reconcile_answer(
@@ -355,78 +353,38 @@ impl EventLog for MemoryStore {
         since: UnixMs,
         message: Vec<u8>,
     ) -> Result<Vec<u8>, ReconcileError> {
-        let set = self.read_all(|state| state.sync_set(topic))?;
-        Ok(set.respond(since, &message)?)
+        let answer = self.read_set(topic, |set| set.respond(since, &message))?;
+        Ok(answer?)
     }
 }
 
-impl State {
-    pub(super) fn sync_set(&self, topic: TopicId) -> SyncSet {
-        let Some(topic) = self.topics.get(&topic) else {
-            return SyncSet::default();
-        };
-        let members = || topic.rows.values().map(|row| topic.member(row)).collect();
-        let members = topic.members.get_or_init(members).iter().copied();
-        let mut set = SyncSet::new(members, self.now);
-        set.forget_before(topic.horizon());
-        set
+impl MemoryStore {
+    fn read_set<T>(
+        &self,
+        topic: TopicId,
+        read: impl FnOnce(&SyncSet) -> T,
+    ) -> Result<T, StoreError> {
+        let mut state = self.state();
+        if state.is_closed {
+            return Err(StoreError::Closed);
+        }
+        match state.topics.get_mut(&topic) {
+            Some(topic) => Ok(read(topic.sync_set())),
+            None => Ok(read(&SyncSet::default())),
+        }
     }
 }
 
 impl Topic {
     /// See [`crate::EventLog::get_live`].
     pub(super) fn is_live(&self, row: &Row) -> bool {
-        let id = row.event.id();
-        let author = row.event.author();
-        let deletes = |other: &Row| {
-            other.event.author() == author
-                && other.event.order().at() >= row.event.order().at()
-                && matches!(other.event.meaning(), Meaning::Deletion { targets } if targets.contains(&id))
-        };
         let is_deleted = || {
-            is_deletable(row.event.kind(), row.event.member().is_keyed())
-                && self.rows.values().any(deletes)
+            let dates = self.index.deletions_of(row.event.id(), row.event.author());
+            is_deletable(row.event.kind(), row.alone.is_keyed())
+                && dates.iter().any(|at| *at >= row.event.order().at())
         };
         let until = self.member(row).until;
         until.is_none_or(|until| until > self.now && !(row.own.is_some() && is_deleted()))
-    }
-
-    /// A row as the set sees it, with what others did to it.
-    pub(super) fn member(&self, row: &Row) -> Member {
-        let event = &row.event;
-        let mut member = event.member();
-        let at = member.order.at();
-        let others = self.rows.values().map(|other| &other.event);
-        if let Some(this) = event.entry() {
-            let theirs = others.filter_map(|other| other.entry());
-            let same = theirs.filter(|other| other.key == this.key);
-            for greater in same.filter(|other| other.rank > this.rank) {
-                member.lose(this.rank, greater.rank);
-            }
-            return member;
-        }
-        for other in others.filter(|other| other.author() == event.author()) {
-            let other_at = other.order().at();
-            match other.meaning() {
-                Meaning::Deletion { targets }
-                    if is_deletable(event.kind(), member.is_keyed())
-                        && targets.contains(&event.id()) =>
-                {
-                    if let Some(until) = deleted_at(member.order, other_at) {
-                        member.end(until);
-                    }
-                }
-                _ if event.place().is_some()
-                    && other.place() == event.place()
-                    && replaces((other_at, other.id()), (at, event.id())) =>
-                {
-                    member.surpass(other_at);
-                    member.end(other_at);
-                }
-                _ => {}
-            }
-        }
-        member
     }
 
     pub(super) fn horizon(&self) -> UnixMs {

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kukuri_domain::{
-    AuthorId, EventOrder, TopicId, UnixMs,
+    AuthorId, EventOrder, SignedEvent, TopicId, UnixMs,
     event::{Meaning, is_post},
 };
 
@@ -13,10 +13,10 @@ use crate::{AuthorBehind, FileKey, TopicSummary, horizon_max, kept_bytes, spared
 /// What an event takes beside its texts, about.
 const ROW_BYTES: u64 = 512;
 
-fn bytes_of(row: &Row) -> u64 {
-    let tags = row.event.tags().flatten();
+pub(super) fn bytes_of(event: &SignedEvent) -> u64 {
+    let tags = event.tags().flatten();
     let tags: usize = tags.map(|text| text.len()).sum();
-    ROW_BYTES + (tags + row.event.content().len()) as u64
+    ROW_BYTES + (tags + event.content().len()) as u64
 }
 
 impl State {
@@ -81,8 +81,8 @@ impl State {
         }
         let mut sums: BTreeMap<AuthorId, u64> = BTreeMap::new();
         for row in topic.rows.values() {
-            if row.event.order().at() < horizon && !row.event.member().is_keyed() {
-                *sums.entry(row.event.author()).or_default() += bytes_of(row);
+            if row.event.order().at() < horizon && !row.alone.is_keyed() {
+                *sums.entry(row.event.author()).or_default() += row.bytes;
             }
         }
         sums.retain(|author, _| !self.muted.contains(author));
@@ -124,9 +124,9 @@ impl Topic {
         let mut sizes = TopicSummary::default();
         let horizon = self.horizon();
         for row in self.rows.values() {
-            let bytes = bytes_of(row);
+            let bytes = row.bytes;
             sizes.bytes += bytes;
-            if !row.event.member().is_keyed() {
+            if !row.alone.is_keyed() {
                 sizes.spared_bytes += bytes * u64::from(row.event.order().at() < horizon);
             } else if self.member(row).needed_until().is_none() {
                 sizes.current_bytes += bytes;
@@ -142,7 +142,7 @@ impl Topic {
         let recent = self.rows.values().filter_map(|row| {
             let member = self.member(row);
             let until = member.needed_until()?;
-            (member.is_keyed() || until >= horizon).then(|| (until, bytes_of(row)))
+            (member.is_keyed() || until >= horizon).then_some((until, row.bytes))
         });
         let mut recent = Vec::from_iter(recent);
         recent.sort();
@@ -157,12 +157,12 @@ impl Topic {
     }
 
     pub(super) fn remove(&mut self, gone: &[EventOrder]) {
-        self.members.take();
         let mut authors = BTreeSet::new();
         for order in gone {
             authors.extend(self.rows.remove(order).map(|row| row.event.author()));
             self.places.remove(&order.id);
         }
+        self.reindex();
         for Row { event, .. } in self.rows.values() {
             if is_post(event.kind()) || event.place().is_some() {
                 authors.remove(&event.author());

@@ -8,8 +8,8 @@ use std::{
 
 use async_trait::async_trait;
 use kukuri_domain::{
-    AuthorId, EventId, EventOrder, TopicId, UnixMs,
-    event::{Meaning, Profile, Reply, find_in_post, is_post, membership::is_deletion},
+    AuthorId, EventId, EventOrder, SignedEvent, TopicId, UnixMs,
+    event::{EDIT_KIND, Meaning, Profile, Reply, find_in_post, is_post},
     search::SearchQuery,
 };
 
@@ -272,8 +272,8 @@ impl Topic {
 
     /// The first post of the thread that a post answers in.
     fn root(&self, row: &Row) -> Option<EventId> {
-        let mut root = named_root(row)?;
-        while let Some(upper) = self.row(&root).and_then(named_root) {
+        let mut root = row.named_root?;
+        while let Some(upper) = self.row(&root).and_then(|upper| upper.named_root) {
             root = upper;
         }
         Some(root)
@@ -285,11 +285,7 @@ impl Topic {
     }
 
     pub(super) fn deleted_at(&self, id: EventId, author: AuthorId) -> Option<UnixMs> {
-        let deletions = self.rows.values().filter(|row| {
-            row.event.author() == author
-                && matches!(row.event.meaning(), Meaning::Deletion { targets } if targets.contains(&id))
-        });
-        deletions.map(|row| row.event.order().at()).min()
+        self.index.deletions_of(id, author).iter().copied().min()
     }
 
     fn is_deleted(&self, row: &Row) -> bool {
@@ -304,7 +300,10 @@ impl Topic {
         let author = post.event.author();
         let rows = self.rows.values().rev();
         let own = rows.filter(move |row| {
-            row.event.author() == author && !row.has_expired(self.now) && !self.is_deleted(row)
+            row.event.kind() == EDIT_KIND
+                && row.event.author() == author
+                && !row.has_expired(self.now)
+                && !self.is_deleted(row)
         });
         own.filter_map(move |row| match row.event.meaning() {
             Meaning::Edit { target, text } if target == id => Some(Edited {
@@ -336,12 +335,12 @@ impl Topic {
 
     fn answers(&self, root: EventId) -> impl Iterator<Item = &Row> {
         let posts = self.rows.values();
-        posts.filter(move |row| row.is_post_at(self.now) && self.root(row) == Some(root))
+        posts.filter(move |row| self.root(row) == Some(root) && row.is_post_at(self.now))
     }
 }
 
-fn named_root(row: &Row) -> Option<EventId> {
-    match row.event.meaning() {
+pub(super) fn named_root(event: &SignedEvent) -> Option<EventId> {
+    match event.meaning() {
         Meaning::Post {
             reply: Some(Reply { root, .. }),
         } => Some(root),
@@ -362,17 +361,11 @@ impl State {
         let Some(t) = self.topics.get(&topic) else {
             return Vec::new();
         };
-        let mut deleted = BTreeSet::new();
-        for Row { event, .. } in t.rows.values().filter(|row| is_deletion(row.event.kind())) {
-            if let Meaning::Deletion { targets } = event.meaning() {
-                deleted.extend(targets.into_iter().map(|id| (id, event.author())));
-            }
-        }
         let is_unread = |row: &&Row| {
             let event = &row.event;
             (Some(event.order()) > t.marks.up_to || t.is_late(row))
                 && event.author() != reader
-                && !deleted.contains(&(event.id(), event.author()))
+                && !t.is_deleted(row)
         };
         self.shown(topic).filter(is_unread).collect()
     }
@@ -618,7 +611,11 @@ impl State {
     fn count_reactions(&self, t: &Topic, id: EventId, reader: AuthorId) -> Vec<ReactionCount> {
         // Later ones of the same author take the place of earlier ones.
         let mut latest: BTreeMap<(&str, AuthorId), &Row> = BTreeMap::new();
-        let is_there = |row: &&Row| !self.is_muted(row) && !row.has_expired(t.now);
+        let is_there = |row: &&Row| {
+            row.event.as_nostr().kind == nostr::event::Kind::Reaction
+                && !self.is_muted(row)
+                && !row.has_expired(t.now)
+        };
         for row in t.rows.values().filter(is_there) {
             if let Meaning::Reaction { target, content } = row.event.meaning()
                 && target == id
