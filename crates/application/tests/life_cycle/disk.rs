@@ -1,6 +1,10 @@
 //! What a device has stored, read past its node. The invariants compare words with this.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::{
+    cell::RefCell,
+    collections::{BTreeMap, BTreeSet},
+    rc::Rc,
+};
 
 use kukuri_application::{
     ports::{
@@ -24,22 +28,28 @@ pub const USUAL_TEXT: &str = "a private post";
 const OFFER_KEY: &str = ".kukuri/replaces";
 const NOTICE_KEY: &str = ".kukuri/replaced";
 
-/// The statements that were verified, so that each is verified once, with their dates.
+/// The statements of a run, so that each is verified once and each log is judged once.
 #[derive(Default)]
-pub struct Statements(BTreeMap<EventId, (Statement, UnixMs)>);
+pub struct Statements {
+    /// Each with its date.
+    verified: BTreeMap<EventId, (Statement, UnixMs)>,
+    rosters: RefCell<BTreeMap<Vec<EventId>, Option<Rc<Roster>>>>,
+}
 
 impl Statements {
     pub fn get(&self, id: EventId) -> &Statement {
-        &self.0[&id].0
+        &self.verified[&id].0
     }
 
     pub fn date_of(&self, id: EventId) -> UnixMs {
-        self.0[&id].1
+        self.verified[&id].1
     }
 
     /// What these statements say. Parents come first.
-    pub fn roster_of(&self, ids: &[EventId]) -> Option<Roster> {
-        Roster::of(ids.iter().map(|id| self.get(*id).clone()))
+    pub fn roster_of(&self, ids: &[EventId]) -> Option<Rc<Roster>> {
+        let judge = || Roster::of(ids.iter().map(|id| self.get(*id).clone())).map(Rc::new);
+        let mut rosters = self.rosters.borrow_mut();
+        rosters.entry(ids.to_vec()).or_insert_with(judge).clone()
     }
 
     /// What the logs of a topic on these disks say together.
@@ -47,11 +57,11 @@ impl Statements {
         &self,
         topic: TopicId,
         disks: impl IntoIterator<Item = &'a Disk>,
-    ) -> Option<Roster> {
+    ) -> Option<Rc<Roster>> {
         let ids = disks.into_iter().filter_map(|disk| disk.logs.get(&topic));
         let mut seen = BTreeSet::new();
         let ids = ids.flatten().filter(|id| seen.insert(**id));
-        Roster::of(ids.map(|id| self.get(*id).clone()))
+        self.roster_of(&Vec::from_iter(ids.copied()))
     }
 }
 
@@ -130,7 +140,7 @@ impl Disk {
             }
             for event in stored.statements {
                 disk.logs.entry(topic).or_default().push(event.id());
-                statements.0.entry(event.id()).or_insert_with(|| {
+                statements.verified.entry(event.id()).or_insert_with(|| {
                     let at = event.order().at();
                     let event = event.verify().expect("a stored event is genuine");
                     (
@@ -231,7 +241,7 @@ impl Disk {
     }
 
     /// Who is in, by this device's log. `None` without a log.
-    pub fn roster(&self, topic: TopicId, statements: &Statements) -> Option<Roster> {
+    pub fn roster(&self, topic: TopicId, statements: &Statements) -> Option<Rc<Roster>> {
         statements.union(topic, [self])
     }
 

@@ -74,6 +74,8 @@ struct Ledger {
     groups: BTreeMap<Address, GroupId>,
     /// Whether each statement is a removal, so that each is verified once.
     removals: BTreeMap<EventId, bool>,
+    /// Whether a device key opens a parcel, so that each pair is tried once.
+    openings: BTreeMap<(AuthorId, EventId), bool>,
 }
 
 /// The way of one running node to the relays.
@@ -234,8 +236,10 @@ impl Relays {
 
     /// Whether a device's key opens a parcel.
     pub fn opens(&self, device: Device, sent: &Sent) -> bool {
-        let parcel = open(&self.keys[&device], sent.group, &sent.event);
-        parcel.contents.is_some()
+        let key = &self.keys[&device];
+        let mut ledger = lock(&self.ledger);
+        let known = ledger.openings.entry((key.author(), sent.event.id()));
+        *known.or_insert_with(|| open(key, sent.group, &sent.event).contents.is_some())
     }
 }
 

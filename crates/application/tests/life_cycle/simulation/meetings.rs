@@ -3,6 +3,8 @@
 //! Who is a member follows from the logs of all honest devices together, in talks as in topics. So this
 //! also covers what the model leaves open.
 
+use std::rc::Rc;
+
 use kukuri_application::views::MemberWarning;
 use kukuri_domain::{PeerId, UnixMs, roster::MemberKey};
 
@@ -47,7 +49,7 @@ struct Member {
     device: Device,
     peer: PeerId,
     topic: TopicId,
-    roster: Roster,
+    roster: Rc<Roster>,
 }
 
 impl Meetings {

@@ -94,7 +94,7 @@ impl Simulation {
             for sent in parcels.iter().filter(|it| self.world.relays.opens(out, it)) {
                 ensure!(
                     27,
-                    !knows(old.as_ref()),
+                    !knows(old.as_deref()),
                     "{out} opens a parcel in {title}, and {by} knew of its removal"
                 );
                 let secret = sent.contents.secret.as_ref();

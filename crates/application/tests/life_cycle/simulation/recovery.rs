@@ -341,7 +341,10 @@ impl Simulation {
             }
             (None, _, Cure::UseFullDevice) => {
                 let roster = self.disks[&device].roster(id, &self.statements);
-                let mut people = roster.into_iter().flat_map(|roster| roster.state.authors);
+                let mut people = roster
+                    .iter()
+                    .flat_map(|roster| &roster.state.authors)
+                    .copied();
                 match people.find(|one| *one != self.world.authors[person]) {
                     Some(with) => self.talk_anew(device, self.world.person_of(with)).await,
                     None => Ok(()),

@@ -3,7 +3,7 @@
 //! In a *visit* a device starts, runs until its mailboxes are quiet, and stops. What it must then have left at
 //! an honest relay is its *deposit*. That follows from its disk, and never from its parcels.
 
-use std::collections::btree_map::Entry;
+use std::{collections::btree_map::Entry, rc::Rc};
 
 use kukuri_application::views::{DeliveryView, MailboxPause, MailboxRelayState, MailboxView};
 use kukuri_domain::mailbox::HEAD;
@@ -52,7 +52,7 @@ struct Visit<'a> {
     device: Device,
     topic: TopicId,
     before: &'a Disk,
-    roster: Roster,
+    roster: Rc<Roster>,
     /// The honest relays that the device uses.
     relays: Vec<Relay>,
     pause: Option<MailboxPause>,
@@ -259,7 +259,7 @@ impl Simulation {
         reader: Device,
         topic: TopicId,
         relays: &[Relay],
-    ) -> Vec<(Device, &Deposit, Roster)> {
+    ) -> Vec<(Device, &Deposit, Rc<Roster>)> {
         let deposits = self.mailboxes.visits.deposits.iter();
         let deposits = deposits.filter(|((by, of, relay), deposit)| {
             *by != reader && *of == topic && relays.contains(relay) && self.is_recent(deposit.at)
@@ -286,7 +286,7 @@ impl Simulation {
             count += 1;
             let knew_both =
                 |old: &Roster| old.serves(peers[&by]) && old.serves(peers[&visit.device]);
-            if old.as_ref().is_some_and(knew_both) {
+            if old.as_deref().is_some_and(knew_both) {
                 let mut removed = self.list_removed(&roster);
                 removed.retain(|out| !visit.roster.state.has_place(peers[out]));
                 self.check_removals_came_first(visit, by, &removed)?;
@@ -591,7 +591,8 @@ impl Simulation {
             "{reader} never gets a post of {writer} in {title}"
         );
         let roster = written.roster(topic, &self.statements);
-        let epochs = roster.expect("it is in").state.epochs;
+        let roster = roster.expect("it is in");
+        let epochs = &roster.state.epochs;
         let best = epochs.iter().find(|it| written.epochs.contains(&it.id));
         ensure!(
             35,
