@@ -41,7 +41,7 @@ const SEEDS: u64 = 500;
 
 #[test]
 #[ignore = "needs an optimised build: `cargo xtask release-check life-cycle-faults`"]
-fn each_invariant_can_fail() {
+fn faults_each_invariant_can_fail() {
     let search = |(invariant, without, first)| {
         let breaks = |seed: &u64| {
             let violation = Run::generate(*seed, Some(without)).violation;

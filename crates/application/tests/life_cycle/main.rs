@@ -130,7 +130,8 @@ fn check_limits_are_rare(total: &Tally) {
 }
 
 #[test]
-fn equal_seeds_give_equal_runs() {
+#[ignore = "slow: cargo xtask test slow"]
+fn slow_equal_seeds_give_equal_runs() {
     let first = Run::generate(1, None);
     assert!(first.violation.is_none(), "{first}");
     assert_eq!(first, Run::generate(1, None));

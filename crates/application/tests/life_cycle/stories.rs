@@ -11,8 +11,7 @@ fn play(story: &str) {
 }
 
 /// Without the safeguard, `invariant` must break first, or any one if there is none.
-fn check(safeguard: Safeguard, invariant: Option<u8>, story: &str) {
-    play(story);
+fn play_without(safeguard: Safeguard, invariant: Option<u8>, story: &str) {
     let mut acts = lines(story);
     acts.retain(|line| !line.starts_with("expect "));
     let without = Run::play(0, Some(safeguard), &acts);
@@ -25,13 +24,28 @@ fn check(safeguard: Safeguard, invariant: Option<u8>, story: &str) {
 
 macro_rules! stories {
     ($($safeguard:ident $(for $invariant:literal)?: $name:ident,)+) => {
-        $(
-            #[test]
-            fn $name() {
-                let story = include_str!(concat!("stories/", stringify!($name), ".txt"));
-                check(Safeguard::$safeguard, None$(.or(Some($invariant)))?, story);
-            }
-        )+
+        mod slow_with_the_safeguard {
+            $(
+                #[test]
+                #[ignore = "slow: cargo xtask test slow"]
+                fn $name() {
+                    super::play(include_str!(concat!("stories/", stringify!($name), ".txt")));
+                }
+            )+
+        }
+
+        mod faults_without_the_safeguard {
+            use super::{Safeguard, play_without};
+
+            $(
+                #[test]
+                #[ignore = "tests the checker: `cargo xtask release-check life-cycle-faults`"]
+                fn $name() {
+                    let story = include_str!(concat!("stories/", stringify!($name), ".txt"));
+                    play_without(Safeguard::$safeguard, None$(.or(Some($invariant)))?, story);
+                }
+            )+
+        }
 
         #[test]
         fn every_safeguard_has_a_story_or_a_generated_run() {
@@ -108,26 +122,38 @@ stories! {
     HoldAfterLoss for 36: a_stolen_laptop_is_still_in_a_topic_with_a_mailbox,
 }
 
+/// The one story among the ordinary tests, which shows that the simulation still runs.
 #[test]
-fn an_admin_confirms_in_the_other_shift() {
+fn a_short_story_keeps_the_invariants() {
+    play(include_str!(
+        "stories/a_stopped_member_lacks_a_new_post.txt"
+    ));
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test slow"]
+fn slow_an_admin_confirms_in_the_other_shift() {
     play(include_str!(
         "stories/an_admin_confirms_in_the_other_shift.txt"
     ));
 }
 
 #[test]
-fn a_clock_is_a_year_ahead() {
+#[ignore = "slow: cargo xtask test slow"]
+fn slow_a_clock_is_a_year_ahead() {
     play(include_str!("stories/a_clock_is_a_year_ahead.txt"));
 }
 
 #[test]
-fn a_lost_phone_invites_and_leaves() {
+#[ignore = "slow: cargo xtask test slow"]
+fn slow_a_lost_phone_invites_and_leaves() {
     play(include_str!("stories/a_lost_phone_invites_and_leaves.txt"));
 }
 
 /// Stories of files, whose rules are no safeguards.
 #[rstest]
-fn files_stay_and_are_counted(
+#[ignore = "slow: cargo xtask test slow"]
+fn slow_files_stay_and_are_counted(
     #[files("tests/life_cycle/stories/files/*.txt")]
     #[mode = str]
     story: &str,
@@ -137,7 +163,8 @@ fn files_stay_and_are_counted(
 
 /// Stories of mailboxes that need no safeguard of their own.
 #[rstest]
-fn mailboxes_keep_their_promises(
+#[ignore = "slow: cargo xtask test slow"]
+fn slow_mailboxes_keep_their_promises(
     #[files("tests/life_cycle/stories/mailboxes/*.txt")]
     #[mode = str]
     story: &str,
@@ -164,7 +191,8 @@ fn generated_runs_with_a_crash_shut_the_removed_out(#[values("remove", "visit")]
 
 /// Shrunk runs that once failed.
 #[rstest]
-fn a_finding_stays_mended(
+#[ignore = "slow: cargo xtask test slow"]
+fn slow_a_finding_stays_mended(
     #[files("tests/life_cycle/findings/*.txt")]
     #[mode = str]
     story: &str,
