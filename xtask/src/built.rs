@@ -25,13 +25,21 @@ pub const INSTRUMENT: &str = "xtask/instrument.sh";
 /// Only Linux counts lines, and builds the harness with its namespaces and screens.
 pub const IS_LINUX: bool = cfg!(target_os = "linux");
 
+/// Leaves out the users of Tauri and WebDriver. Their libraries change the features of others, which the demo has
+/// just built. The benches have no test.
+const WITHOUT_DESKTOP: [&str; 3] = [
+    "--exclude=kukuri-desktop",
+    "--exclude=kukuri-window-harness",
+    "--exclude=kukuri-bench",
+];
+
 /// Packages that are built together. Cargo would give the dependencies of any other choice other features, and
 /// build them again.
 #[derive(Debug, Clone, Copy)]
 pub enum Packages {
     /// All but `xtask`, and without the desktop app where it cannot be built.
     Product,
-    /// All but `xtask` and the desktop app.
+    /// All but `xtask`, the desktop app and the packages that drive its window.
     WithoutDesktop,
     /// `xtask`, whose dependencies are built already.
     Xtask,
@@ -42,7 +50,7 @@ impl Packages {
     pub fn args(self, workspace: &Workspace) -> Vec<&'static str> {
         match self {
             Self::Product => select_workspace(desktop::unless_buildable(workspace)),
-            Self::WithoutDesktop => select_workspace(&["--exclude", desktop::PACKAGE]),
+            Self::WithoutDesktop => select_workspace(&WITHOUT_DESKTOP),
             Self::Xtask => vec!["--package", "xtask"],
         }
     }
@@ -172,8 +180,8 @@ mod tests {
     fn the_plain_build_has_no_counters_and_no_desktop_app() {
         let command = plain_cargo(&Workspace::here(), &["test"]);
         let args: Vec<&str> = command.get_args().filter_map(|arg| arg.to_str()).collect();
-        let is_excluded = |pair: &[&str]| pair == ["--exclude", desktop::PACKAGE];
-        assert!(args.windows(2).any(is_excluded), "{args:?}");
+        let exclusion = format!("--exclude={}", desktop::PACKAGE);
+        assert!(args.contains(&exclusion.as_str()), "{args:?}");
         let mut variables = command.get_envs();
         assert!(variables.all(|(key, _)| key != "RUSTC_WORKSPACE_WRAPPER"));
     }

@@ -28,7 +28,7 @@ const PARSER_CASES: &str = "100000";
 const LONG_TEST_PATIENCE: f64 = 12.0;
 
 /// The tests of the desktop app that take longest, as a filterset of nextest.
-const LONG_DESKTOP: &str = "test(/^desktop(::(devices|family|theft)|_burst|_private)::/)";
+const LONG_DESKTOP: &str = "test(/^(devices|family|theft|burst|private)::/)";
 
 const DESKTOP_NEEDS: &[Prerequisite] = &[
     C_COMPILER, NODE, WEBKITGTK, WEBDRIVER, XDOTOOL, XVFB, CJK_FONTS, DBUS,
@@ -791,7 +791,7 @@ mod tests {
     #[test]
     fn every_ignored_test_runs_in_a_group() {
         let mut names = Vec::new();
-        for folder in ["crates", "tests/tests", "tools/lab"] {
+        for folder in ["crates", "tests/tests", "tools/lab", "tools/window"] {
             ignored_in(&Workspace::here().root().join(folder), &mut names);
         }
         assert!(names.len() > 50, "{names:?}");

@@ -72,8 +72,9 @@ const TEST_EDGES: &[(&str, &str)] = &[
 ];
 
 /// The harness and the packages that are built on it. They test and measure, and run only on Linux.
-pub const HARNESSED: [&str; 4] = [
+pub const HARNESSED: [&str; 5] = [
     "kukuri-harness",
+    "kukuri-window-harness",
     "kukuri-lab",
     "kukuri-bench",
     "kukuri-tests",
@@ -276,6 +277,18 @@ pub const LAYERS: &[Layer] = &[
         must_not_use: &[],
     },
     Layer {
+        package: "kukuri-window-harness",
+        may_know: &[
+            "kukuri-domain",
+            "kukuri-application",
+            "kukuri-harness",
+            "kukuri-infra-iroh",
+            "kukuri-infra-db",
+            "kukuri-node",
+        ],
+        must_not_use: &[],
+    },
+    Layer {
         package: "kukuri-lab",
         may_know: &[
             "kukuri-domain",
@@ -298,6 +311,7 @@ pub const LAYERS: &[Layer] = &[
             "kukuri-infra-db",
             "kukuri-infra-keyring",
             "kukuri-node",
+            "kukuri-window-harness",
         ],
         must_not_use: &[],
     },

@@ -4,12 +4,6 @@
 
 mod conversation;
 mod deletion;
-mod desktop;
-mod desktop_burst;
-mod desktop_faults;
-mod desktop_links;
-mod desktop_notices;
-mod desktop_private;
 mod entries;
 mod full_disk;
 mod history;

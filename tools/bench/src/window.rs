@@ -16,13 +16,15 @@ use std::{
 use anyhow::{Context as _, bail};
 use kukuri_domain::TopicName;
 use kukuri_harness::{
-    burst,
     node::{NodeOptions, TestNode, fresh_topic},
     stats::{Check, Report, Trials},
     usage::{TICKS_PER_SECOND, cpu_seconds, family},
-    window::{AppProfile, Screen, UndrivenApp, Window, packaged_program},
 };
 use kukuri_infra_iroh::testnet::PrivateDht;
+use kukuri_window_harness::{
+    burst,
+    window::{AppProfile, Screen, UndrivenApp, Window, packaged_program},
+};
 use serde_json::json;
 use tokio::time::{Instant, sleep};
 

@@ -11,8 +11,8 @@ use kukuri_harness::{
     node::fresh_topic,
     stats::{Check, Report, Trials},
     usage::{family, share_mb},
-    window::{AppProfile, Screen, Window, packaged_program},
 };
+use kukuri_window_harness::window::{AppProfile, Screen, Window, packaged_program};
 use rand::{Rng as _, SeedableRng as _, rngs::StdRng};
 
 /// 500 MiB, for the app with its node and its web view.

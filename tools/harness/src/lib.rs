@@ -3,16 +3,12 @@
 //! Must never be known by a crate of the product, and never send a packet to the internet: nodes
 //! bind loopback, or live in network namespaces of their own.
 
-#[cfg(feature = "window")]
-pub mod burst;
 pub mod disk;
 pub mod large_dht;
 pub mod mailbox;
 pub mod netns;
 pub mod node;
 pub mod nostr_relay;
-#[cfg(feature = "window")]
-pub mod notices;
 pub mod posts;
 pub mod program;
 pub mod public_dht;
@@ -23,10 +19,4 @@ pub mod stats;
 pub mod stock;
 pub mod tickets;
 pub mod trace;
-#[cfg(feature = "window")]
-pub mod tray;
 pub mod usage;
-#[cfg(feature = "window")]
-pub mod window;
-#[cfg(target_os = "linux")]
-pub mod x11;

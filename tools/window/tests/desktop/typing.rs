@@ -3,11 +3,11 @@
 //! Run with `cargo xtask test desktop`.
 
 use anyhow::ensure;
-use kukuri_harness::{
+use kukuri_infra_iroh::testnet::PrivateDht;
+use kukuri_window_harness::{
     window::{AppProfile, Screen, Window},
     x11,
 };
-use kukuri_infra_iroh::testnet::PrivateDht;
 use serde_json::json;
 
 use super::keep;

@@ -4,7 +4,7 @@
 
 use std::net::{Ipv4Addr, UdpSocket};
 
-use kukuri_harness::window::{AppProfile, Screen, Window};
+use kukuri_window_harness::window::{AppProfile, Screen, Window};
 
 use super::{
     devices::says,

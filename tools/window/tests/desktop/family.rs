@@ -11,8 +11,8 @@ use fantoccini::{
     elements::Element,
 };
 use kukuri_application::testing::deadline;
-use kukuri_harness::{
-    node::eventually,
+use kukuri_harness::node::eventually;
+use kukuri_window_harness::{
     notices::{Desktop, Notice},
     tray::Tray,
     window::{AppProfile, Screen, Window},

@@ -4,7 +4,7 @@
 //! `cargo xtask test desktop`.
 
 use anyhow::ensure;
-use kukuri_harness::window::{AppProfile, Screen, Window};
+use kukuri_window_harness::window::{AppProfile, Screen, Window};
 
 use super::{
     RECORD,

@@ -1,7 +1,7 @@
 //! The search for secrets in what a page has received since `RECORD`.
 
 use anyhow::ensure;
-use kukuri_harness::window::{AppProfile, Window};
+use kukuri_window_harness::window::{AppProfile, Window};
 use nostr::{key::Keys, nips::nip19::ToBech32 as _};
 
 use super::devices::says;

@@ -5,15 +5,20 @@
 //! `KUKURI_TEST_PICTURES=FOLDER` pictures of what is seen are kept there.
 
 mod backup;
+mod burst;
 mod community;
 mod devices;
 mod family;
+mod faults;
 mod files;
 mod frame;
+mod links;
 mod login;
 mod media;
 mod names;
+mod notices;
 mod phone_app;
+mod private;
 mod secrets;
 mod theft;
 mod tray;
@@ -28,14 +33,14 @@ use kukuri_application::testing::deadline;
 use kukuri_domain::{
     AuthorId, SignedEvent, TopicKeys, TopicName, UnixMs, VerifiedEvent, event::Draft,
 };
-use kukuri_harness::{
-    node::eventually,
-    notices::Desktop,
-    window::{AppProfile, Screen, Window, terminate},
-};
+use kukuri_harness::node::eventually;
 use kukuri_infra_db::{Database, OpenOptions};
 use kukuri_infra_iroh::testnet::PrivateDht;
 use kukuri_node::platform::SystemClock;
+use kukuri_window_harness::{
+    notices::Desktop,
+    window::{AppProfile, Screen, Window, terminate},
+};
 use nostr::{event::SignEvent as _, key::Keys};
 use serde_json::{Value, json};
 use tokio::{
@@ -48,7 +53,7 @@ use tokio::{
 const PICTURES: &str = "KUKURI_TEST_PICTURES";
 
 /// Posts that mean harm; the tests of the front end use the same.
-const HOSTILE: &str = "../ui/src/testing/hostile.json";
+const HOSTILE: &str = "../../ui/src/testing/hostile.json";
 
 /// Looks without anything new, after which the end of a timeline is reached: older posts come by
 /// the page.
@@ -67,7 +72,7 @@ const F2: &str = "\u{e032}";
 const OWN_NAME: &str = "#first-name";
 
 /// Notes all that Rust gives to the page from now on: answers come by `fetch`, news by callbacks.
-pub(crate) const RECORD: &str = r#"
+const RECORD: &str = r#"
     window.__received = [];
     const fetched = window.fetch.bind(window);
     window.fetch = async (...asked) => {
@@ -109,7 +114,7 @@ const JAPANESE: Words = Words {
     open: "kukuri を開く",
 };
 
-pub(crate) async fn keep(window: &Window, name: &str) -> anyhow::Result<()> {
+async fn keep(window: &Window, name: &str) -> anyhow::Result<()> {
     match std::env::var_os(PICTURES) {
         Some(folder) => {
             // A message that passes by would cover the page.

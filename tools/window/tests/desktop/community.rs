@@ -6,8 +6,8 @@ use std::{fs::File, process::Stdio};
 
 use anyhow::{Context as _, ensure};
 use kukuri_application::testing::deadline;
-use kukuri_harness::{
-    node::eventually,
+use kukuri_harness::node::eventually;
+use kukuri_window_harness::{
     notices::Desktop,
     window::{AppProfile, Screen, Window},
 };

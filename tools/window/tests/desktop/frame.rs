@@ -4,7 +4,7 @@
 //! Run with `cargo xtask test desktop`.
 
 use anyhow::ensure;
-use kukuri_harness::{
+use kukuri_window_harness::{
     notices::Desktop,
     window::{AppProfile, Screen, Window},
     x11,

@@ -3,7 +3,7 @@
 //! Run with `cargo xtask test desktop`.
 
 use anyhow::ensure;
-use kukuri_harness::window::{AppProfile, Screen, Window};
+use kukuri_window_harness::window::{AppProfile, Screen, Window};
 
 use super::keep;
 

@@ -3,8 +3,8 @@
 //! Owns each step that the two take in their windows. Run with `cargo xtask test desktop`.
 
 use anyhow::{Context as _, ensure};
-use kukuri_harness::window::{AppProfile, Screen, Window};
 use kukuri_infra_iroh::testnet::PrivateDht;
+use kukuri_window_harness::window::{AppProfile, Screen, Window};
 
 use super::{
     devices::says,

@@ -5,14 +5,14 @@
 
 use anyhow::ensure;
 use kukuri_application::testing::deadline;
-use kukuri_harness::{
-    node::{NodeOptions, TestNode, eventually},
+use kukuri_harness::node::{NodeOptions, TestNode, eventually};
+use kukuri_infra_iroh::testnet::PrivateDht;
+use kukuri_window_harness::{
     notices::Desktop,
     tray::Tray,
     window::{AppProfile, Screen, Window},
     x11,
 };
-use kukuri_infra_iroh::testnet::PrivateDht;
 use tokio::time::timeout;
 
 use super::{devices::says, keep};

@@ -4,8 +4,8 @@
 
 use anyhow::{Context as _, ensure};
 use kukuri_application::testing::deadline;
-use kukuri_harness::{
-    node::eventually,
+use kukuri_harness::node::eventually;
+use kukuri_window_harness::{
     notices::Desktop,
     tray::Tray,
     window::{AppProfile, Screen, Window},

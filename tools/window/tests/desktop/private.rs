@@ -8,13 +8,11 @@ use std::os::unix::fs::PermissionsExt as _;
 use anyhow::{Context as _, ensure};
 use kukuri_application::testing::deadline;
 use kukuri_domain::roster::OwnerKey;
-use kukuri_harness::{
-    node::eventually,
-    window::{AppProfile, Screen, Window},
-};
+use kukuri_harness::node::eventually;
+use kukuri_window_harness::window::{AppProfile, Screen, Window};
 use serde_json::Value;
 
-use crate::desktop::{RECORD, keep};
+use super::{RECORD, keep};
 
 /// Ctrl and Enter, which post.
 const CTRL_ENTER: &str = "\u{e009}\u{e007}\u{e000}";

@@ -3,8 +3,8 @@
 use std::path::Path;
 
 use anyhow::ensure;
-use kukuri_harness::{
-    node::eventually,
+use kukuri_harness::node::eventually;
+use kukuri_window_harness::{
     window::Window,
     x11::{self, Drag},
 };
@@ -24,7 +24,7 @@ async fn has_images(window: &Window, css: &str, start: &str, count: usize) -> an
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "needs a screen: cargo xtask test desktop"]
 async fn desktop_pictures_are_pasted_chosen_dropped_and_shown() -> anyhow::Result<()> {
-    let repository = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
+    let repository = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
     let folder = tempfile::tempdir()?;
     let [chosen, dropped, copied, saved] = ["chosen.png", "dropped.png", "notes.txt", "saved.txt"]
         .map(|name| folder.path().join(name));

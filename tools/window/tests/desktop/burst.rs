@@ -1,7 +1,7 @@
 //! The desktop app while thousands of posts a second come in: no post and no letter is lost. How
 //! long its frames take then says `cargo xtask bench window`.
 
-use kukuri_harness::{burst, window::program};
+use kukuri_window_harness::{burst, window::program};
 
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "needs a screen: cargo xtask test desktop"]

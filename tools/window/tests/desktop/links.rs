@@ -10,14 +10,14 @@ use kukuri_domain::{
     roster::{InviteSecret, Ticket},
     topic::GroupId,
 };
-use kukuri_harness::{
+use kukuri_window_harness::{
     notices::Desktop,
     window::{AppProfile, Screen, Window},
 };
 use nostr::key::Keys;
 use tokio::time::timeout;
 
-use crate::desktop::keep;
+use super::keep;
 
 fn link_to(topic: &str) -> anyhow::Result<String> {
     let ticket = Ticket {

@@ -3,10 +3,10 @@
 //! Owns that the Connection view names it without the side panel. Run with `cargo xtask test desktop`.
 
 use anyhow::ensure;
-use kukuri_harness::window::{AppProfile, Screen, Window};
 use kukuri_infra_iroh::{probe, testnet::PrivateDht};
+use kukuri_window_harness::window::{AppProfile, Screen, Window};
 
-use crate::desktop::keep;
+use super::keep;
 
 /// The node listens on loopback only. Its topic sees no more than that nobody else is there.
 #[tokio::test(flavor = "multi_thread")]

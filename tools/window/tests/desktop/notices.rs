@@ -6,12 +6,12 @@ use std::time::{Duration, Instant};
 
 use anyhow::ensure;
 use kukuri_application::testing::deadline;
-use kukuri_harness::{
-    node::{NodeOptions, TestNode, eventually},
+use kukuri_harness::node::{NodeOptions, TestNode, eventually};
+use kukuri_infra_iroh::testnet::PrivateDht;
+use kukuri_window_harness::{
     notices::Desktop,
     window::{AppProfile, Screen, Window},
 };
-use kukuri_infra_iroh::testnet::PrivateDht;
 use tokio::time::sleep;
 
 /// Least time between two notifications, as the app promises.

@@ -10,6 +10,7 @@ use kukuri_application::testing::deadline;
 use kukuri_domain::{
     AuthorId, SignedEvent, TopicKeys, TopicName, UnixMs, VerifiedEvent, event::Draft,
 };
+use kukuri_harness::node::{NodeOptions, TestNode, eventually};
 use kukuri_infra_iroh::testnet::PrivateDht;
 use nostr::{event::SignEvent as _, key::Keys};
 use rustix::{
@@ -19,10 +20,7 @@ use rustix::{
 use serde_json::json;
 use tokio::time::Instant;
 
-use crate::{
-    node::{NodeOptions, TestNode, eventually},
-    window::{AppProfile, Screen, Window},
-};
+use crate::window::{AppProfile, Screen, Window};
 
 /// Posts that come at once.
 const POSTS: u64 = 20_000;

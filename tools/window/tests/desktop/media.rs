@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use anyhow::ensure;
-use kukuri_harness::window::{AppProfile, Screen, Window};
+use kukuri_window_harness::window::{AppProfile, Screen, Window};
 use serde_json::json;
 
 use super::{WATCH, devices::says, keep};
@@ -11,7 +11,7 @@ use super::{WATCH, devices::says, keep};
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "needs a screen: cargo xtask test desktop"]
 async fn desktop_a_video_gets_a_poster_and_plays_in_place() -> anyhow::Result<()> {
-    let clip = Path::new(env!("CARGO_MANIFEST_DIR")).join("../ui/tests/web/media/clip.webm");
+    let clip = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../ui/tests/web/media/clip.webm");
     let clip = clip.canonicalize()?.display().to_string();
     let screen = Screen::start().await?;
     let profile = AppProfile::on(&[])?.with_keys_and_topics(&[]).await?;

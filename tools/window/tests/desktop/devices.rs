@@ -6,7 +6,7 @@
 use std::process::Stdio;
 
 use anyhow::{Context as _, ensure};
-use kukuri_harness::window::{AppProfile, PHRASE_END, Screen, Window};
+use kukuri_window_harness::window::{AppProfile, PHRASE_END, Screen, Window};
 use tokio::io::AsyncWriteExt as _;
 
 use super::{
