@@ -71,13 +71,26 @@ const serviceWorker: Plugin = {
   },
 };
 
+/** Vite empties `dist`. Git must keep that folder, so that cargo can watch it before the page is built. */
+const keepFolder: Plugin = {
+  name: "keep-folder",
+  apply: "build",
+  generateBundle() {
+    this.emitFile({ type: "asset", fileName: ".gitkeep", source: "" });
+  },
+};
+
 /** The one file from outside this folder: the Japanese readings of the safety words. */
 const READINGS = "../crates/domain/src/roster";
 
 export default defineConfig(({ mode }) => {
   const isMock = mode === "mock";
   return {
-    plugins: [react(), stylesInPage, ...(isMock ? [] : [browserScripts, serviceWorker])],
+    plugins: [
+      react(),
+      stylesInPage,
+      ...(isMock ? [] : [browserScripts, serviceWorker, keepFolder]),
+    ],
     clearScreen: false,
     build: {
       target: "es2022",

@@ -43,8 +43,7 @@ const site: Plugin = {
 
     const app = filesIn(PAGE).set("tunnel.wasm", readFileSync(join(MODULE, "tunnel_bg.wasm")));
     const page = readFileSync(join(PAGE, "index.html"), "utf8");
-    app.delete("index.html");
-    app.delete("sw.js");
+    for (const path of ["index.html", "sw.js", ".gitkeep"]) app.delete(path);
     for (const [path, file] of app) emit(path, file);
 
     const bytes = [...app.values()].reduce((sum, file) => sum + file.length, 0);

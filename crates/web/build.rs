@@ -11,20 +11,19 @@ use std::{
 #[path = "src/page/folder.rs"]
 mod folder;
 
-const UI: &str = "../../ui";
+/// The built page. Git keeps the folder, because cargo would run this script at every build for a missing one.
+const DIST: &str = "../../ui/dist";
 
 fn main() -> io::Result<()> {
     let out = PathBuf::from(env::var_os("OUT_DIR").expect("cargo sets it"));
-    let dist = Path::new(UI).join("dist");
-    let is_built = dist.join("index.html").exists();
-    // Cargo would run this script at every build for a path that does not exist.
-    let watched = if is_built { &dist } else { Path::new(UI) };
-    println!("cargo::rerun-if-changed={}", watched.display());
-    let files = if is_built {
-        folder::read(&dist)?
+    println!("cargo::rerun-if-changed={DIST}");
+    let dist = Path::new(DIST);
+    let mut files = if dist.join("index.html").exists() {
+        folder::read(dist)?
     } else {
         Vec::new()
     };
+    files.retain(|(path, _)| path != "/.gitkeep");
     let mut table = String::new();
     for (index, (path, gzipped)) in files.iter().enumerate() {
         fs::write(out.join(format!("{index}.gz")), gzipped)?;
