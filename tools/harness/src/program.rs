@@ -6,8 +6,8 @@
 
 use std::{
     collections::BTreeMap,
-    fs::{self, File, Permissions},
-    os::unix::fs::PermissionsExt as _,
+    fs::{self, DirBuilder, File, Permissions},
+    os::unix::fs::{DirBuilderExt as _, PermissionsExt as _},
     path::{Path, PathBuf},
     process::Stdio,
     time::{Duration, Instant},
@@ -35,6 +35,12 @@ const FAKE_CLOCK: &str = "/usr/$LIB/faketime/libfaketime.so.1";
 
 const PASSPHRASE_FILE: &str = "passphrase";
 
+/// The files of a profile with a cheap key file; `cheap_keys/README.md` describes them.
+const CHEAP_KEYS: [(&str, &[u8]); 2] = [
+    ("vault", include_bytes!("../cheap_keys/vault.bin")),
+    ("identity", include_bytes!("../cheap_keys/identity.json")),
+];
+
 /// Pause between two looks for a node that starts.
 const POLL: Duration = Duration::from_millis(20);
 
@@ -50,6 +56,7 @@ pub struct Kukuri {
     variables: BTreeMap<String, String>,
     clock: Option<String>,
     program: Option<PathBuf>,
+    keeps_full_cost: bool,
     /// The address of the session bus; nothing is there unless a keyring is tried.
     bus: String,
 }
@@ -72,7 +79,7 @@ pub struct Said {
 
 impl Kukuri {
     /// An empty profile, whose keys a passphrase seals. Settings are keys of the configuration with
-    /// their values.
+    /// their values. Its first command finds a cheap key file, see [`write_cheap_keys`].
     ///
     /// # Errors
     /// When its folder cannot be made.
@@ -91,6 +98,7 @@ impl Kukuri {
             variables: BTreeMap::new(),
             clock: None,
             program: None,
+            keeps_full_cost: false,
             bus: format!("unix:path={}", no_bus.display()),
         };
         profile.set("keyring.store", "file");
@@ -127,6 +135,12 @@ impl Kukuri {
         self.program = program.map(Path::to_owned);
     }
 
+    /// Leaves the folder and the key file to the program, as a figure that times a start needs it. So does
+    /// a profile whose first command runs another `kukuri`. Call it before the first command.
+    pub fn keep_full_cost(&mut self) {
+        self.keeps_full_cost = true;
+    }
+
     /// The session bus on which the keyring is looked for.
     pub fn set_bus(&mut self, address: &str) {
         address.clone_into(&mut self.bus);
@@ -156,8 +170,13 @@ impl Kukuri {
     /// `kukuri` with these arguments on this machine.
     ///
     /// # Errors
-    /// When the program is not built.
+    /// When the program is not built, or the key file cannot be written.
     pub fn command(&self, args: &[&str]) -> anyhow::Result<Command> {
+        let store = self.settings.get("keyring.store");
+        let is_new_in_file = store.is_some_and(|store| store == "file") && !self.home.exists();
+        if is_new_in_file && !self.keeps_full_cost && self.program.is_none() {
+            write_cheap_keys(&self.home)?;
+        }
         let program = self
             .program
             .clone()
@@ -382,6 +401,25 @@ impl Kukuri {
             Err(error) => format!("on {}: explain failed: {error:#}", self.machine),
         }
     }
+}
+
+/// Gives a new profile a key file without keys, which `correct horse` opens at the least cost of Argon2.
+/// The program fills it and keeps that cost.
+///
+/// Does nothing in an optimised build: the benches are built so, and must measure what a user waits for.
+///
+/// # Errors
+/// When the files cannot be written.
+pub fn write_cheap_keys(home: &Path) -> anyhow::Result<()> {
+    if cfg!(debug_assertions) {
+        DirBuilder::new().recursive(true).mode(0o700).create(home)?;
+        for (name, content) in CHEAP_KEYS {
+            let path = home.join(name);
+            fs::write(&path, content)?;
+            fs::set_permissions(&path, Permissions::from_mode(0o600))?;
+        }
+    }
+    Ok(())
 }
 
 /// Runs a command to its end; `name` is for its failure.

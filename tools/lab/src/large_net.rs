@@ -168,6 +168,7 @@ pub(crate) fn profile(machine: &Machine, program: Option<&Path>) -> anyhow::Resu
     ];
     let mut node = Kukuri::new(&machine.namespace, &settings)?;
     node.set_program(program);
+    node.keep_full_cost();
     Ok(node)
 }
 

@@ -16,6 +16,7 @@ use std::{
 use anyhow::{Context as _, bail, ensure};
 use fantoccini::{Client, ClientBuilder, Locator, elements::Element};
 use kukuri_application::testing::deadline;
+use kukuri_harness::program::write_cheap_keys;
 use serde_json::{Value, json};
 use tempfile::TempDir;
 use tokio::{
@@ -179,7 +180,8 @@ impl AppProfile {
         Ok(profile)
     }
 
-    /// Keeps the keys in a file, whose passphrase is beside it, and joins these topics.
+    /// Keeps the keys in a file, whose passphrase is beside it, and joins these topics. The file is
+    /// cheap to open, except in the optimised build of a bench.
     ///
     /// # Errors
     /// When `kukuri` is not built, or refuses.
@@ -191,6 +193,7 @@ impl AppProfile {
         let text = std::fs::read_to_string(&config)?;
         let keyring = format!("\n[keyring]\nstore = \"file\"\npassphrase_file = {passphrase:?}\n");
         std::fs::write(&config, text + &keyring)?;
+        write_cheap_keys(&self.home())?;
         for topic in topics {
             let said = self.kukuri(&["topic", "join", topic])?.output().await?;
             ensure!(said.status.success(), "{said:?}");

@@ -162,6 +162,7 @@ test("a post of another node until its frame", async ({ page, nodes }) => {
 
 test("an idle node with its port open, beside one without", async ({ nodes }) => {
   test.slow();
+  nodes.keepsFullCost = true;
   const [open, closed] = await nodes.pair();
   delete closed.settings["web.listen"];
   for (const node of [open, closed]) await node.restart();

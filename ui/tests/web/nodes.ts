@@ -2,7 +2,7 @@
 // listens on loopback only, and dials only the nodes that its test names.
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { connect } from "node:net";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
@@ -16,6 +16,9 @@ import { Anywhere } from "./site";
 export { end, expect, freePort, hasEnded, isListening };
 
 const PROGRAM = process.env["KUKURI_PROGRAM"] ?? "";
+
+/** A key file without keys that is cheap to open; the README there describes it. */
+const CHEAP_KEYS = join(import.meta.dirname, "../../../tools/harness/cheap_keys");
 
 /** A phone, for `test.use(PHONE)` or `browser.newContext(PHONE)`. */
 export const PHONE = {
@@ -72,12 +75,14 @@ export class Nodes {
   readonly all: KukuriNode[] = [];
   /** The program of the next nodes. */
   program = PROGRAM;
+  /** Whether the next nodes make their key files themselves, at the cost that a user pays. */
+  keepsFullCost = false;
 
   constructor(readonly anywhere?: Anywhere) {}
 
   /** Starts a node with a new profile. */
   async start({ name, topics = [], peers = [], settings }: NodeOptions = {}): Promise<KukuriNode> {
-    const node = new KukuriNode(await freePort(), this.program);
+    const node = new KukuriNode(await freePort(), this.program, this.keepsFullCost);
     this.all.push(node);
     if (peers.length > 0) {
       const specs = await Promise.all(peers.map((peer) => peer.spec()));
@@ -116,6 +121,14 @@ export class Nodes {
   }
 }
 
+/** Makes the folder of a profile, with a cheap key file that the program fills. */
+function writeCheapKeys(home: string): void {
+  mkdirSync(home, { mode: 0o700 });
+  for (const [name, source] of Object.entries({ vault: "vault.bin", identity: "identity.json" })) {
+    writeFileSync(join(home, name), readFileSync(join(CHEAP_KEYS, source)), { mode: 0o600 });
+  }
+}
+
 /** A profile, and `kukuri up` on it. */
 export class KukuriNode {
   /** The folder around the profile. A test may put its own files here. */
@@ -133,9 +146,11 @@ export class KukuriNode {
   constructor(
     readonly port: number,
     private readonly program = PROGRAM,
+    keepsFullCost = false,
   ) {
     const passphrase = join(this.folder, "passphrase");
     writeFileSync(passphrase, "correct horse\n", { mode: 0o600 });
+    if (!keepsFullCost) writeCheapKeys(this.home);
     const page = process.env["KUKURI_PAGE"];
     this.settings = {
       "network.mode": "lan",

@@ -39,6 +39,7 @@ async function live(page: Page, node: KukuriNode, text: string): Promise<void> {
 
 test("the start", async ({ page, nodes, anywhere: { host, relay } }) => {
   report("the module", gzipSync(host.files.get("tunnel.wasm") ?? "").length / 1000, "kB", 1000);
+  nodes.keepsFullCost = true;
   const node = await nodes.start({ name: "Mika", topics: ["lobby"] });
   await node.request("post", { topic: "lobby", text: "First" });
   const { url } = await node.offer();

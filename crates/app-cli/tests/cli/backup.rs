@@ -251,7 +251,7 @@ fn a_backup_says_what_is_wrong_and_leaves_everything_as_it_is() {
     // No node runs.
     let file = back_up(&home, &[]);
 
-    let new = Home::new();
+    let new = Home::at_full_cost();
     let nobody = new.path();
     restore(&new, &new.beside("missing"), &[]).check(8, &["missing", "do: name a file"]);
     let folder = new.beside("folder");

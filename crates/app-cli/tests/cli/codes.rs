@@ -89,9 +89,11 @@ const PROVOKED: &[Provoked] = &[
         fs::write(home.path().join("identity"), "rubbish").expect("written");
         fails(&home, &["join", "a"])
     }),
-    ("no_identity", || fails(&Home::new(), &["identity", "show"])),
+    ("no_identity", || {
+        fails(&Home::at_full_cost(), &["identity", "show"])
+    }),
     ("database", || {
-        let home = Home::new();
+        let home = Home::at_full_cost();
         fs::write(home.path(), "x").expect("written");
         fails(&home, &["join", "a"])
     }),
@@ -137,7 +139,9 @@ const PROVOKED: &[Provoked] = &[
     ("too_long", || {
         fails(&joined(), &["kv", "get", "lobby", &"k".repeat(257)])
     }),
-    ("not_found", || fails(&Home::new(), &["topic", "list"])),
+    ("not_found", || {
+        fails(&Home::at_full_cost(), &["topic", "list"])
+    }),
     ("empty", || fails(&joined(), &["post", "lobby", " "])),
     ("too_long", || {
         let home = joined();

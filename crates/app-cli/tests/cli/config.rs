@@ -22,7 +22,7 @@ fn config(home: &Home, args: &[&str]) -> Said {
 }
 
 fn with_file(text: &str) -> (Home, PathBuf) {
-    let home = Home::new();
+    let home = Home::at_full_cost();
     fs::create_dir_all(home.path()).expect("made");
     let file = home.path().join("config.toml");
     fs::write(&file, text).expect("written");
@@ -101,7 +101,7 @@ fn a_wrong_file_is_repaired_key_by_key() {
 
 #[test]
 fn a_variable_that_overrides_the_file_is_named() {
-    let home = Home::new();
+    let home = Home::at_full_cost();
     let mut set = home.kukuri(&["config", "set", "files.fetch", "asked"]);
     let said = run(set.env("KUKURI_FILES__FETCH", "all"), "").out;
     assert!(said.contains("KUKURI_FILES__FETCH overrides"), "{said}");

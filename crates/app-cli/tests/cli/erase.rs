@@ -55,7 +55,7 @@ fn a_forgotten_passphrase_or_an_interruption_does_not_keep_a_profile() {
 
 #[test]
 fn a_folder_without_a_profile_is_left_alone() {
-    let home = Home::new();
+    let home = Home::at_full_cost();
     fs::create_dir(home.path()).expect("made");
     for name in ["lock", "vault"] {
         fs::write(home.path().join(name), "mine").expect("written");

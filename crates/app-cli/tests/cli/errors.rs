@@ -26,7 +26,7 @@ fn version_and_help_are_answered() {
 
 #[test]
 fn wrong_usage_is_2() {
-    let home = Home::new();
+    let home = Home::at_full_cost();
     run(&mut home.kukuri(&["join"]), "").check(2, &["TOPIC"]);
     run(&mut home.kukuri(&["dance"]), "").check(2, &["dance"]);
     run(&mut home.kukuri(&["join", " # "]), "").check(2, &["error: a topic name needs", "  do: "]);
@@ -45,7 +45,7 @@ fn wrong_usage_is_2() {
 
 #[test]
 fn a_wrong_configuration_is_3_and_touches_nothing() {
-    let home = Home::new();
+    let home = Home::at_full_cost();
     let said = run(
         home.kukuri(&["join", "a"])
             .env("KUKURI_NETWORK__COLOUR", "red"),
@@ -119,7 +119,7 @@ fn a_configured_port_that_is_taken_is_5() {
 #[test]
 #[cfg(target_os = "linux")]
 fn no_keyring_is_6_and_names_the_settings() {
-    let home = Home::new();
+    let home = Home::at_full_cost();
     let said = run(&mut home.bare(&["join", "a"]), "hello\n");
     said.check(
         6,
@@ -213,7 +213,7 @@ fn a_lost_vault_is_6_and_no_second_identity_is_made() {
 
 #[test]
 fn a_corrupt_database_is_7_and_left_as_it_is() {
-    let home = Home::new();
+    let home = Home::at_full_cost();
     fs::create_dir(home.path()).expect("made");
     let rubbish = "this is no database ".repeat(500);
     fs::write(home.path().join("kukuri.db"), &rubbish).expect("written");

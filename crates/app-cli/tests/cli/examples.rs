@@ -21,6 +21,7 @@ use kukuri_application::testing::deadline;
 use rustix::process::{Pid, Signal, kill_process_group};
 
 use crate::{
+    key_file,
     program::{Home, write_private},
     samples::{noise, picture},
 };
@@ -194,7 +195,9 @@ impl Drop for Group {
 
 impl Reader {
     fn new() -> Self {
-        let home = Home::new();
+        // A reader's profile is not in the folder that `Home` would prepare.
+        let home = Home::at_full_cost();
+        key_file::write_cheap(&home.beside(DEFAULT_PROFILE));
         for (name, text) in FILES {
             write_private(&home.beside(name), text);
         }
@@ -414,9 +417,6 @@ impl Reading {
                 if let Err(failure) = reader.run(&example) {
                     failures.push(format!("{name}: {failure}"));
                 }
-                reader
-                    .home
-                    .cheapen_keys(&reader.home.beside(DEFAULT_PROFILE));
             }
         }
         failures

@@ -62,7 +62,6 @@ pub fn pair_with(first: &Home, new: &Home, args: &[&str]) {
     let ticket = adding.wait_for("kukuridevice1");
     run(&mut new.kukuri(&["device", "accept", "-"]), &ticket).check(0, &[]);
     adding.end().check(0, &[]);
-    new.cheapen_keys(&new.path());
 }
 
 /// The joined topics as `name visibility`, sorted.

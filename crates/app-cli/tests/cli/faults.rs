@@ -113,7 +113,7 @@ fn arguments_that_are_no_text_are_wrong_usage() {
     let bad = OsStr::from_bytes(b"caf\xe9");
     for before in [&["join"][..], &["post", "lobby"], &["search"], &["--set"]] {
         for json in [&[][..], &["--json"]] {
-            let home = Home::new();
+            let home = Home::at_full_cost();
             let mut command = home.kukuri(json);
             let said = run(command.args(before).arg(bad), "");
             said.check(2, &["UTF-8"]);

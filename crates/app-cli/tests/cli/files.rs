@@ -178,7 +178,7 @@ fn blanks_around_a_passphrase_get_a_hint_and_still_count() {
     let home = owner();
     let file = home.beside("backup");
     back_up(&home, &file, &[]).check(0, &[]);
-    let new = Home::new();
+    let new = Home::at_full_cost();
     let restore = ["restore", text(&file), "--json"];
     for padded in [
         "correct horse \n",
@@ -268,7 +268,7 @@ fn netns_a_full_disk_is_named_and_keeps_no_empty_file() {
     .check(0, &[]);
 
     back_up(&home, &file, &[]).check(0, &[]);
-    let new = Home::new();
+    let new = Home::at_full_cost();
     let said = on_small_disk(
         &new.path(),
         0,

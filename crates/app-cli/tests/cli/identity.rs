@@ -32,7 +32,7 @@ fn mentions(said: &Said, part: &str) -> bool {
 
 #[test]
 fn an_empty_profile_is_nobody_and_is_not_made() {
-    let home = Home::new();
+    let home = Home::at_full_cost();
     for command in [
         &["identity", "show"][..],
         &["identity", "export"],
@@ -103,7 +103,7 @@ fn a_sealed_copy_goes_out_and_into_another_profile() {
     let copy = said.out;
     assert!(copy.starts_with("ncryptsec1"), "{copy}");
 
-    let other = Home::new();
+    let other = Home::at_full_cost();
     let import = [
         "identity",
         "import",
@@ -126,7 +126,7 @@ fn a_sealed_copy_goes_out_and_into_another_profile() {
 
     write_private(&other.passphrase(), "wrong\n");
     let wrong = other.passphrase().display().to_string();
-    let third = Home::new();
+    let third = Home::at_full_cost();
     let import = ["identity", "import", "-", "--passphrase-file", &wrong];
     run(&mut third.kukuri(&import), &copy).check(6, &["passphrase of the encrypted key is wrong"]);
     run(&mut third.kukuri(&["identity", "import", "-"]), &copy).check(6, &["--passphrase-file"]);
@@ -160,7 +160,7 @@ fn an_identity_is_replaced_only_on_purpose() {
 
 #[test]
 fn a_key_is_never_an_argument_and_never_repeated() {
-    let home = Home::new();
+    let home = Home::at_full_cost();
     let said = run(&mut home.kukuri(&["identity", "import", NSEC]), "");
     said.check(2, &["no secret key as an argument", "standard input"]);
     assert!(!mentions(&said, &NSEC[5..]), "{said:#?}");

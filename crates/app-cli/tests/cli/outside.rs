@@ -117,7 +117,7 @@ fn posts_from_a_pipe_are_the_same_from_every_system() {
 
 #[test]
 fn a_marked_passphrase_file_opens_what_the_plain_one_sealed() {
-    let home = Home::new();
+    let home = Home::at_full_cost();
     write_private(&home.passphrase(), "caf\u{e9}\n");
     run(&mut home.kukuri(&["join", "lobby"]), "").check(0, &[]);
     for form in ["\u{FEFF}caf\u{e9}\r\n", "cafe\u{301}", "caf\u{e9}\rmore\r"] {

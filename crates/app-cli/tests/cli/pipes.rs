@@ -53,7 +53,7 @@ fn lines_are_stored_and_shown_as_history_the_next_time() {
 #[cfg(unix)]
 fn everything_in_the_home_is_for_its_owner_only() {
     use std::os::unix::fs::PermissionsExt as _;
-    let home = Home::new();
+    let home = Home::at_full_cost();
     run(&mut home.kukuri(&["join", "lobby"]), "hello\n").check(0, &[]);
     let mode = |path: &Path| fs::metadata(path).expect("there").permissions().mode() & 0o777;
     assert_eq!(mode(&home.path()), 0o700);

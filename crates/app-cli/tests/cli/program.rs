@@ -6,7 +6,7 @@ use std::{
     io::{BufRead as _, BufReader, Read, Write as _},
     path::{Path, PathBuf},
     process::{Child, ChildStdin, Command, ExitStatus, Stdio},
-    sync::{Mutex, mpsc},
+    sync::{Once, mpsc},
     time::{Duration, Instant},
 };
 
@@ -19,20 +19,30 @@ use crate::key_file;
 /// A folder for one profile.
 pub struct Home {
     folder: TempDir,
-    has_cheap_keys: Mutex<bool>,
+    /// Writes the cheap key file; `None` if the program makes its own.
+    cheap_keys: Option<Once>,
     /// The program, after what starts it.
     program: Vec<OsString>,
 }
 
 impl Home {
-    /// An empty home whose passphrase is in a file beside it.
+    /// An empty home whose passphrase is in a file beside it. The first call of [`Home::kukuri`] gives it a
+    /// cheap key file without keys, unless it has keys or another passphrase by then.
     pub fn new() -> Self {
+        Self {
+            cheap_keys: Some(Once::new()),
+            ..Self::at_full_cost()
+        }
+    }
+
+    /// The same without the cheap key file: only the program makes the folder and what is in it.
+    pub fn at_full_cost() -> Self {
         let home = Self {
             folder: tempfile::tempdir().expect("a temporary folder"),
-            has_cheap_keys: Mutex::new(false),
+            cheap_keys: None,
             program: vec![env!("CARGO_BIN_EXE_kukuri").into()],
         };
-        write_private(&home.passphrase(), "correct horse\n");
+        write_private(&home.passphrase(), key_file::PASSPHRASE);
         home
     }
 
@@ -43,7 +53,7 @@ impl Home {
         let runner = std::env::var_os("KUKURI_TEST_RUNNER");
         Self {
             program: runner.into_iter().chain([program]).collect(),
-            ..Self::new()
+            ..Self::at_full_cost()
         }
     }
 
@@ -57,12 +67,6 @@ impl Home {
 
     pub fn beside(&self, name: &str) -> PathBuf {
         self.folder.path().join(name)
-    }
-
-    /// Makes the key file in this folder cheap to open, once it is there.
-    pub fn cheapen_keys(&self, profile: &Path) {
-        let mut is_done = self.has_cheap_keys.lock().expect("no test panicked here");
-        *is_done = *is_done || key_file::cheapen(&profile.join("vault"), &self.passphrase());
     }
 
     /// The address of a session bus that is not there.
@@ -101,6 +105,14 @@ impl Home {
 
     /// `kukuri` with these arguments in this home, whose keys a file holds.
     pub fn kukuri(&self, args: &[&str]) -> Command {
+        if let Some(cheap_keys) = &self.cheap_keys {
+            cheap_keys.call_once(|| {
+                let passphrase = fs::read_to_string(self.passphrase());
+                if passphrase.is_ok_and(|text| text == key_file::PASSPHRASE) {
+                    key_file::write_cheap(&self.path());
+                }
+            });
+        }
         let mut command = self.bare(args);
         command
             .env("KUKURI_KEYRING__STORE", "file")
@@ -313,11 +325,9 @@ impl Drop for Running {
     }
 }
 
-/// Runs `kukuri` with these arguments in a home. Then makes its key file cheap for later commands.
+/// Runs `kukuri` with these arguments in a home.
 pub fn says(home: &Home, args: &[&str]) -> Said {
-    let said = run(&mut home.kukuri(args), "");
-    home.cheapen_keys(&home.path());
-    said
+    run(&mut home.kukuri(args), "")
 }
 
 /// What a command prints as JSON.

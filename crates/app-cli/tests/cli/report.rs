@@ -168,7 +168,8 @@ fn write_report(home: &Home, path: &Path, more: &[&str]) -> String {
 #[test]
 fn a_report_names_nobody_and_nothing() {
     let home = Home::new();
-    run(&mut marked(&home, &["identity", "import", "-"]), NSEC).check(0, &[]);
+    let import = ["identity", "import", "-", "--yes"];
+    run(&mut marked(&home, &import), NSEC).check(0, &[]);
     for args in [
         &["identity", "name", NAME, "--about", ABOUT][..],
         &["topic", "join", TOPIC],

@@ -54,7 +54,7 @@ fn at_trace(home: &Home, args: &[&str]) -> Command {
 
 #[test]
 fn they_are_in_no_argument_no_variable_no_log_and_no_plain_file() {
-    let home = Home::new();
+    let home = Home::at_full_cost();
     let traced = |args: &[&str]| at_trace(&home, args);
     run(&mut traced(&["identity", "import", "-"]), NSEC).check(0, &[]);
     let mut running = Running::start(&mut traced(&["join", "a"]));
@@ -102,7 +102,7 @@ fn crash(folder: &Path, program: &Command, ready: &str) -> ExitStatus {
 #[test]
 #[ignore = "needs root and a system that writes core dumps: cargo xtask test netns"]
 fn netns_a_crash_leaves_no_core_dump() {
-    let home = Home::new();
+    let home = Home::at_full_cost();
     run(&mut home.kukuri(&["identity", "import", "-"]), NSEC).check(0, &[]);
     run(&mut home.kukuri(&["topic", "join", "a"]), "").check(0, &[]);
     let folder = tempfile::tempdir().expect("a temporary folder");
@@ -153,7 +153,7 @@ fn as_traced(bytes: &[u8]) -> String {
 #[test]
 #[ignore = "needs strace: cargo xtask test trace"]
 fn strace_they_are_on_no_socket() {
-    let home = Home::new();
+    let home = Home::at_full_cost();
     run(&mut home.kukuri(&["identity", "import", "-"]), NSEC).check(0, &[]);
     run(&mut home.kukuri(&["topic", "join", "a"]), "").check(0, &[]);
     let calls = "%network,read,write,readv,writev";

@@ -32,7 +32,7 @@ struct Disk {
 
 impl Disk {
     fn new() -> Self {
-        let home = Home::new();
+        let home = Home::at_full_cost();
         fs::create_dir(home.path()).expect("made");
         let script = format!(
             "mount -t tmpfs -o size={DISK_KIB}k,mode=0700 kukuri-test \"$1\" && echo ready && exec cat"

@@ -35,6 +35,10 @@ pub(super) async fn churn(seconds: u64, seed: u64) -> anyhow::Result<Report> {
         .iter()
         .map(|machine| net.profile(&machine.namespace));
     let mut nodes = profiles.collect::<anyhow::Result<Vec<_>>>()?;
+    // The report times a start.
+    for node in &mut nodes {
+        node.keep_full_cost();
+    }
     let topic = fresh_topic();
     let mut report = Report::begin(format!(
         "{MACHINES} machines come and go for {seconds} s, seed {seed}"

@@ -92,6 +92,7 @@ impl Stage {
             let mut node = make_profile(&machine.namespace, &urls)?;
             node.set("discovery.mdns.enabled", "false");
             node.set_program(program.as_deref());
+            node.keep_full_cost();
             nodes.push(node);
         }
         up(&mut nodes).await?;

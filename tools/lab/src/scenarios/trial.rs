@@ -26,6 +26,8 @@ async fn with_servers() -> anyhow::Result<Vec<Check>> {
     let relay = net.start_relay().await?;
     let home = net.home(1)?;
     let mut node = net.profile(&home.lan.machines[0])?;
+    // Only the program may make the folder that the last check looks for.
+    node.keep_full_cost();
     relay.help(&mut node);
     let unasked = node.run(&COMMAND[..2]).await?;
     let said = node.run(&COMMAND).await?;
