@@ -3,6 +3,7 @@ import { expect, test, type Page } from "@playwright/test";
 import { violationsOn } from "./axe";
 import { Fingers } from "./fingers";
 import { DEFERRED_MS, open } from "./scene";
+import { takePicture } from "./screenshot";
 
 const TARGET_PX = 44;
 
@@ -41,7 +42,7 @@ function smallTargets(page: Page): Promise<string[]> {
 
 async function check(page: Page, name: string): Promise<void> {
   await page.clock.runFor(DEFERRED_MS);
-  await expect(page).toHaveScreenshot(`phone-${name}.png`);
+  await takePicture(page, `phone-${name}`);
   expect(await violationsOn(page)).toEqual([]);
   expect(await smallTargets(page)).toEqual([]);
 }

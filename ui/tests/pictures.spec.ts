@@ -1,9 +1,10 @@
-// Every screen as a picture, beside the kept ones: both themes, both languages, wide and narrow.
+// Every screen as a picture, beside the kept one if any: both themes, both languages, wide and narrow.
 // Each is also looked through for what keeps people out, contrast included.
 import { execFileSync } from "node:child_process";
 import { expect, test, type Locator, type Page } from "@playwright/test";
 import { violationsOn } from "./axe";
 import { DEFERRED_MS, open } from "./scene";
+import { takePicture } from "./screenshot";
 
 const WIDE = { width: 1280, height: 800 };
 const LARGE = { width: 1920, height: 1080 };
@@ -781,8 +782,7 @@ for (const picture of PICTURES) {
     await picture.steps?.(page);
     // Fires their timers now, so that a fast machine takes the same picture as a slow one.
     await page.clock.runFor(DEFERRED_MS);
-    // Waits until two pictures in a row are equal, so that composer and rows have settled.
-    await expect(page).toHaveScreenshot(`${picture.name}.png`);
+    await takePicture(page, picture.name);
     expect(complaints).toEqual([]);
     expect(await violationsOn(page)).toEqual([]);
   });

@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync, statSync } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { packed, PICTURES, SHIFT_MAX } from "../pack";
 import { decoded, encoded } from "../png";
@@ -11,6 +11,19 @@ describe("a kept picture", () => {
     const names = readdirSync(PICTURES);
     expect(names.length).toBeGreaterThan(20);
     expect(names.filter((name) => statSync(join(PICTURES, name)).size > BYTES_MAX)).toEqual([]);
+  });
+
+  // The picture of a screen that was renamed would no longer be compared, and nothing would fail.
+  it("has the name of a screen", () => {
+    const read = (spec: string) => readFileSync(join(import.meta.dirname, "..", spec), "utf8");
+    const desktop = read("pictures.spec.ts");
+    const phone = read("phone.spec.ts");
+    const isTaken = (name: string) =>
+      name.startsWith("phone-")
+        ? phone.includes(`check(page, "${name.slice("phone-".length)}")`)
+        : desktop.includes(`name: "${name}"`);
+    const names = readdirSync(PICTURES).map((file) => basename(file, ".png"));
+    expect(names.filter((name) => !isTaken(name))).toEqual([]);
   });
 
   it("is packed already", () => {
