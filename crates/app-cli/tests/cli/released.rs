@@ -1,9 +1,9 @@
 //! Profiles, backups and owner keys that released programs stored: they open whole.
 //!
-//! Each `fixtures/profile-COMMIT` is as the program of that commit left it, and `expected` in it is
+//! Each `fixtures/profile-COMMIT.tar.gz` is as the program of that commit left it, and `expected` in it is
 //! what its commands printed. A change of the form on the disk must never change a fixture.
 
-pub mod version_0_2;
+pub mod since_0_2;
 
 use std::{
     fs,
@@ -12,6 +12,7 @@ use std::{
 };
 
 use chrono::{DateTime, Utc};
+use flate2::read::GzDecoder;
 use kukuri_application::ports::DELETED_SHOWN_MS;
 use kukuri_domain::entry::LOST_KEPT_MS;
 use serde_json::{Value, json};
@@ -19,11 +20,12 @@ use serde_json::{Value, json};
 use crate::program::{Home, run, up, write_private};
 
 /// What is counted anew, grows older or depends on who is connected now.
-const OF_THE_MOMENT: [&str; 8] = [
+const OF_THE_MOMENT: [&str; 9] = [
     "complete_with",
     "counters",
     "in_step",
     "neighbours",
+    "out_of_step",
     "state",
     "stored_bytes",
     "ceiling_bytes",
@@ -33,19 +35,27 @@ const OF_THE_MOMENT: [&str; 8] = [
 const FIRST: &str = "46bb2d7";
 const SECOND: &str = "d49ef97";
 
-fn fixture(release: &str, name: &str) -> PathBuf {
-    let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/fixtures");
-    folder.join(format!("profile-{release}")).join(name)
+/// A file or folder of a fixture. The first call unpacks the fixture beside the home.
+fn fixture(home: &Home, release: &str, name: &str) -> PathBuf {
+    let folder = home.beside(release);
+    if !folder.exists() {
+        let fixtures = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/fixtures");
+        let packed = fs::File::open(fixtures.join(format!("profile-{release}.tar.gz")));
+        let mut archive = tar::Archive::new(GzDecoder::new(packed.expect("a fixture")));
+        archive.set_preserve_mtime(false);
+        archive.unpack(&folder).expect("unpacked");
+    }
+    folder.join(name)
 }
 
-fn expected(release: &str, name: &str) -> String {
-    let file = fixture(release, "expected").join(name);
+fn expected(home: &Home, release: &str, name: &str) -> String {
+    let file = fixture(home, release, "expected").join(name);
     fs::read_to_string(file).expect("a file of the fixture")
 }
 
 /// Gives an empty home the passphrase of a fixture.
 fn empty(home: Home, release: &str) -> Home {
-    let passphrase = fs::read_to_string(fixture(release, "passphrase")).expect("a text");
+    let passphrase = fs::read_to_string(fixture(&home, release, "passphrase")).expect("a text");
     write_private(&home.passphrase(), &passphrase);
     home
 }
@@ -53,7 +63,7 @@ fn empty(home: Home, release: &str) -> Home {
 /// A copy of the profile, as private as its own program made it.
 fn copied(home: Home, release: &str) -> Home {
     let home = empty(home, release);
-    copy_folder(&fixture(release, "home"), &home.path());
+    copy_folder(&fixture(&home, release, "home"), &home.path());
     stop_rotation(&home);
     home
 }
@@ -76,7 +86,7 @@ fn copy_folder(from: &Path, to: &Path) {
 fn restored(home: Home, release: &str, backup: &str) -> Home {
     let home = empty(home, release);
     let mut restore = home.kukuri(&["restore"]);
-    restore.arg(fixture(release, backup));
+    restore.arg(fixture(&home, release, backup));
     restore.arg("--passphrase-file").arg(home.passphrase());
     run(&mut restore, "").check(0, &[]);
     stop_rotation(&home);
@@ -155,12 +165,12 @@ fn check_all(home: &Home) {
     ] {
         check_holds(
             &parsed(&said(home, args)),
-            &parsed(&expected(FIRST, file)),
+            &parsed(&expected(home, FIRST, file)),
             file,
         );
     }
     let lines = |text: &str| Value::Array(text.lines().map(parsed).collect());
-    let entries = lines(&expected(FIRST, "kv-shed.jsonl"));
+    let entries = lines(&expected(home, FIRST, "kv-shed.jsonl"));
     let exported = lines(&said(home, &["kv", "export", "shed"]));
     check_holds(&exported, &entries, "kv-shed.jsonl");
     assert_eq!(said(home, &["kv", "export", "読書会"]), "");
@@ -176,7 +186,7 @@ pub fn check_first_profile(home: Home) {
     check_all(&home);
 
     // Its secrets open too: a node of its own posts as the same author.
-    let identity = parsed(&fs::read_to_string(fixture(FIRST, "home/identity")).expect("a text"));
+    let identity = stored_identity(&home, FIRST);
     let args = ["post", "読書会", "still here", "--wait", "0", "--json"];
     let posted = parsed(&said(&home, &args));
     assert_eq!(posted["event"]["pubkey"], identity["author"], "{posted:#}");
@@ -186,13 +196,13 @@ pub fn check_first_profile(home: Home) {
     // What that node did took nothing away.
     let read = parsed(&said(&home, &["read", "読書会", "--json"]));
     assert_eq!(read["posts"][0]["event"]["content"], json!("still here"));
-    let earlier = parsed(&expected(FIRST, "read-reading.json"));
+    let earlier = parsed(&expected(&home, FIRST, "read-reading.json"));
     let rest = read["posts"].as_array().map(|posts| json!(posts[1..]));
     check_holds(&rest.expect("posts"), &earlier["posts"], "posts");
     let shed = parsed(&said(&home, &["read", "shed", "--json"]));
     check_holds(
         &shed,
-        &parsed(&expected(FIRST, "read-shed.json")),
+        &parsed(&expected(&home, FIRST, "read-shed.json")),
         "read-shed",
     );
 }
@@ -236,7 +246,7 @@ fn check_answers(home: &Home, release: &str, answers: &[(&[&str], &str)], change
     // These come from the connections of the node that gave the answers.
     let names = [changed, &["flow", "last_seen", "secret_since"]].concat();
     for (args, file) in answers {
-        let mut then = without(&expected(release, file), &names);
+        let mut then = without(&expected(home, release, file), &names);
         let listed = then[0]["topics"].as_array().map_or(0, Vec::len);
         let listed = (0..listed).map(|place| format!("/0/topics/{place}"));
         for path in listed.chain(["/0/topic".to_owned()]) {
@@ -256,13 +266,13 @@ fn check_answers(home: &Home, release: &str, answers: &[(&[&str], &str)], change
     }
 }
 
-fn stored_identity(release: &str) -> Value {
-    parsed(&fs::read_to_string(fixture(release, "home/identity")).expect("a text"))
+fn stored_identity(home: &Home, release: &str) -> Value {
+    parsed(&fs::read_to_string(fixture(home, release, "home/identity")).expect("a text"))
 }
 
 /// Checks that the secrets of a copied profile open: its node posts as the same author, from the same endpoint.
 fn check_secrets(home: &Home, release: &str) {
-    let identity = stored_identity(release);
+    let identity = stored_identity(home, release);
     let args = ["post", "family", "still here", "--wait", "0", "--json"];
     let posted = parsed(&said(home, &args));
     assert_eq!(posted["event"]["pubkey"], identity["author"]);
@@ -280,12 +290,12 @@ fn check_restored_people(home: &Home, release: &str) {
             items.iter().map(|item| item[id].clone()).collect()
         };
         let now = ids(&said(home, args));
-        for id in ids(&expected(release, file)) {
+        for id in ids(&expected(home, release, file)) {
             assert!(now.contains(&id), "{file} lacks {id}");
         }
     }
     let identity = parsed(&said(home, &["identity", "show", "--json"]));
-    assert_eq!(identity["pubkey"], stored_identity(release)["author"]);
+    assert_eq!(identity["pubkey"], stored_identity(home, release)["author"]);
 }
 
 #[test]
@@ -325,7 +335,7 @@ pub fn check_owner_key(home: Home) {
 
 fn check_owner_key_of(home: Home, release: &str) {
     let home = copied(home, release);
-    let key = fixture(release, "owner.key");
+    let key = fixture(&home, release, "owner.key");
     said(
         &home,
         &["topic", "owner", "family", "--from", &key.to_string_lossy()],

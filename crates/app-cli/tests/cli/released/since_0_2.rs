@@ -1,0 +1,151 @@
+//! What 0.2.0 and later releases stored. Their fixtures also have files, pins, a note, a forward, a community and
+//! automatic backups.
+
+use std::fs;
+
+use super::{
+    ANSWERS, check_answers, check_owner_key_of, check_restored_people, check_secrets, copied,
+    fixture, parsed, restored, said,
+};
+use crate::program::{Home, Running, run, up};
+
+/// What sets the fixture of one release apart.
+pub struct Release {
+    commit: &'static str,
+    automatic_backup: &'static str,
+    /// The files in `family`, named by post and number.
+    files: [&'static str; 3],
+    /// The commands whose output it holds beside [`ANSWERS`] and [`FURTHER_ANSWERS`].
+    answers: &'static [(&'static [&'static str], &'static str)],
+    /// Further fields that may differ.
+    of_the_moment: &'static [&'static str],
+}
+
+pub const VERSION_0_2: Release = Release {
+    commit: "4ab66e26",
+    automatic_backup: "automatic/kukuri-d49b5845/2026-12-31.backup",
+    files: ["0f8eb75ff20b-1", "8b5250f04a06-1", "8b5250f04a06-2"],
+    answers: &[],
+    of_the_moment: &[],
+};
+
+/// It adds a mailbox, a recreated topic, a direct message that has not opened, and a cursor.
+pub const VERSION_0_3: Release = Release {
+    commit: "a6fccada",
+    automatic_backup: "automatic/kukuri-3dad978a/2027-01-02.backup",
+    files: ["37a252ce642f-1", "5eef25f96e1f-1", "5eef25f96e1f-2"],
+    answers: &[
+        (&["read", "club", "--json"], "read-club.json"),
+        (&["kv", "export", "club"], "kv-club.jsonl"),
+        (&["read", "@oma", "--json"], "talk-Oma.json"),
+        (
+            &["topic", "mailbox", "family", "--json"],
+            "mailbox-family.json",
+        ),
+    ],
+    of_the_moment: &[
+        // The request for the direct message ends after 14 days.
+        "hold", "words",
+        // These come from the mailbox's relay. `mailbox.allow` does not list it here, so no node dials it.
+        "failure", "has_log", "missing", "waiting",
+    ],
+};
+
+/// The commands whose output each of them holds beside [`ANSWERS`].
+const FURTHER_ANSWERS: [(&[&str], &str); 4] = [
+    (&["file", "list", "family", "--json"], "files-family.json"),
+    (&["pin", "family", "--json"], "pins-family.json"),
+    (&["read", "@me", "--json"], "notes.json"),
+    (
+        &["read", "birds", "--circle", "--json"],
+        "circle-birds.json",
+    ),
+];
+
+/// The fields that depend on when members last confirmed a post or a file.
+const OF_DELIVERY: [&str; 3] = ["delivery", "held_by", "unconfirmed_since"];
+
+impl Release {
+    /// Checks these answers, the further ones, and the bytes of each file. `changed` are the fields that may differ.
+    #[track_caller]
+    fn check_contents(&self, home: &Home, answers: &[(&[&str], &str)], changed: &[&str]) {
+        let changed = [changed, &OF_DELIVERY, self.of_the_moment].concat();
+        check_answers(home, self.commit, answers, &changed);
+        check_answers(home, self.commit, &FURTHER_ANSWERS, &changed);
+        check_answers(home, self.commit, self.answers, &changed);
+        for name in self.files {
+            let saved = home.beside(name);
+            let file = name.replace('-', "/");
+            let mut get = home.kukuri(&["file", "get", "family", &file, "--overwrite", "--output"]);
+            run(get.arg(&saved), "").check(0, &[]);
+            let original = fixture(home, self.commit, "expected/files").join(name);
+            let original = fs::read(original).expect("a file of the fixture");
+            assert!(fs::read(saved).expect("it was saved") == original, "{name}");
+        }
+        let pins = parsed(&said(home, &["pin", "birds", "--json"]));
+        assert_eq!(pins["posts"][0]["event"]["content"], "A heron");
+    }
+
+    pub fn check_profile(&self, home: Home) {
+        let home = copied(home, self.commit);
+        // Only a running node reports these.
+        self.check_contents(&home, &ANSWERS, &["epoch", "standing", "has_come"]);
+        let _node = up(&home);
+        self.check_contents(&home, &ANSWERS, &[]);
+        check_secrets(&home, self.commit);
+    }
+
+    fn check_restoring(&self, backup: &str) {
+        let home = restored(Home::new(), self.commit, backup);
+        let _node = up(&home);
+        // The new device adds a statement to each private topic, and pauses its mailboxes until it meets a member.
+        self.check_contents(&home, &ANSWERS[..6], &["epoch", "current_bytes", "pause"]);
+        check_restored_people(&home, self.commit);
+    }
+}
+
+/// Declares the tests of one release, in a module of that name.
+macro_rules! tests_of {
+    ($module:ident, $release:ident) => {
+        mod $module {
+            use super::*;
+
+            #[test]
+            fn the_profile_opens_whole_with_and_without_a_node() {
+                $release.check_profile(Home::new());
+            }
+
+            #[test]
+            fn the_backup_is_restored_whole() {
+                $release.check_restoring("backup.bin");
+            }
+
+            #[test]
+            fn the_automatic_backup_is_restored_whole() {
+                $release.check_restoring($release.automatic_backup);
+            }
+
+            #[test]
+            fn the_owner_key_gives_its_powers_back() {
+                check_owner_key_of(Home::new(), $release.commit);
+            }
+        }
+    };
+}
+
+tests_of!(version_0_2, VERSION_0_2);
+tests_of!(version_0_3, VERSION_0_3);
+
+#[test]
+fn a_follower_goes_on_from_the_cursor_of_0_3() {
+    let home = copied(Home::new(), VERSION_0_3.commit);
+    let _node = up(&home);
+    let mut follow = home.kukuri(&["read", "shed", "--follow", "--json", "--cursor"]);
+    follow.arg(fixture(&home, VERSION_0_3.commit, "shed.cursor"));
+    let mut follower = Running::start(&mut follow);
+    let mut next_post = || parsed(&follower.wait_for("\"type\":\"post\""));
+    assert_eq!(next_post()["text"], "After the cursor");
+    // Nothing else came after the cursor.
+    said(&home, &["post", "shed", "still here", "--wait", "0"]);
+    assert_eq!(next_post()["text"], "still here");
+}
