@@ -1,16 +1,24 @@
 //! The checks that need a build of their own.
 
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use anyhow::Context as _;
+use anyhow::{Context as _, ensure};
+use serde_json::Value;
 
 use crate::suite::Run;
 use crate::workspace::{self, Workspace, emptied};
 use crate::{built, bundle, launch, relays, web};
 
 /// The released commits, whose programs must go on working with this one.
-const RELEASED: &[&str] = &["46bb2d7", "d49ef97", "6b2e89b", "4ab66e26"];
+const RELEASED: &[&str] = &["46bb2d7", "d49ef97", "6b2e89b", "4ab66e26", "a6fccada"];
+
+/// The Rust programs that show how to use `kukuri-wiring`. Releases have them since 0.3.0.
+const EXAMPLES: &str = "crates/wiring/examples/";
+
+/// The crates that those programs may use.
+const EXAMPLES_USE: [&str; 2] = ["kukuri_wiring", "tokio"];
 
 /// Shorter than the lab's defaults, which are for measuring.
 const LAB_LENGTH: [&str; 4] = ["--seconds", "120", "--runs", "20"];
@@ -97,6 +105,7 @@ pub fn long_lab(run: &Run<'_>) -> anyhow::Result<()> {
 }
 
 /// Lets the program of each released commit share a topic with this one, and its site sign a phone in to this one.
+/// Compiles its examples against today's library.
 ///
 /// # Errors
 ///
@@ -104,6 +113,7 @@ pub fn long_lab(run: &Run<'_>) -> anyhow::Result<()> {
 pub fn versions(run: &Run<'_>) -> anyhow::Result<()> {
     let workspace = run.workspace;
     let folder = built::programs(workspace, &["lab", "kukuri"])?;
+    compile_released_examples(workspace)?;
     for commit in RELEASED {
         let older = released_program(workspace, commit)?;
         run.with_retry(|_| {
@@ -118,6 +128,67 @@ pub fn versions(run: &Run<'_>) -> anyhow::Result<()> {
         }
     }
     Ok(())
+}
+
+/// Compiles the examples of each released commit against today's `kukuri-wiring`, without linking them.
+///
+/// It calls rustc with the libraries of the tests' build. For a package of their own, cargo would choose other
+/// features, and build the dependencies again.
+fn compile_released_examples(workspace: &Workspace) -> anyhow::Result<()> {
+    let mut build = built::cargo(workspace, &["test", "--no-run", "--quiet"]);
+    build.arg("--message-format=json-render-diagnostics");
+    let libraries = library_args(&workspace::output(build)?)?;
+    let mut compiled = 0;
+    for commit in RELEASED {
+        let git = |args: &[&str]| {
+            let mut git = workspace.program("git");
+            git.args(args);
+            workspace::output(git).with_context(|| format!("failed to read commit {commit}"))
+        };
+        let folder = workspace.target().join("released").join(commit);
+        let folder = emptied(folder.join("examples"))?;
+        for path in git(&["ls-tree", "--name-only", commit, EXAMPLES])?.lines() {
+            let source = folder.join(path.trim_start_matches(EXAMPLES));
+            std::fs::write(&source, git(&["show", &format!("{commit}:{path}")])?)?;
+            let mut rustc =
+                workspace.program(std::env::var_os("RUSTC").unwrap_or_else(|| "rustc".into()));
+            rustc.args(["--edition=2024", "--emit=metadata", "--out-dir"]);
+            rustc.arg(&folder).arg(&source).args(&libraries);
+            workspace::run(rustc)
+                .with_context(|| format!("failed to compile {path} of {commit}"))?;
+            compiled += 1;
+        }
+    }
+    ensure!(compiled > 0, "no released commit has a file in {EXAMPLES}");
+    Ok(())
+}
+
+/// The arguments that give rustc [`EXAMPLES_USE`] and their dependencies, from the JSON messages of a build.
+fn library_args(messages: &str) -> anyhow::Result<Vec<String>> {
+    // Macros may print lines of their own in between.
+    let messages = messages.lines().map(serde_json::from_str::<Value>);
+    let libraries: Vec<Value> = messages
+        .filter_map(Result::ok)
+        .filter(|it| it["reason"] == "compiler-artifact" && it["executable"].is_null())
+        .filter(|it| it["target"]["kind"][0] != "custom-build")
+        .collect();
+    let file_of = |library: &Value| library["filenames"][0].as_str().map(PathBuf::from);
+    let files = libraries.iter().filter_map(file_of);
+    let folders: BTreeSet<String> = files
+        .filter_map(|file| Some(format!("-Ldependency={}", file.parent()?.display())))
+        .collect();
+    let mut args = Vec::from_iter(folders);
+    for name in EXAMPLES_USE {
+        // A build script may have a copy of its own, with fewer features.
+        let file = libraries
+            .iter()
+            .filter(|it| it["target"]["name"] == name)
+            .max_by_key(|it| it["features"].as_array().map_or(0, Vec::len))
+            .and_then(file_of)
+            .with_context(|| format!("cargo did not build {name}"))?;
+        args.push(format!("--extern={name}={}", file.display()));
+    }
+    Ok(args)
 }
 
 /// Builds the site of a commit whose program is built, unless an earlier run has. The first releases had none.

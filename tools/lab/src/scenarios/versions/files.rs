@@ -1,4 +1,4 @@
-//! Files and photos pass through an older program, which knows neither.
+//! Files and photos pass through an older program, which may know neither.
 
 use std::{fs, path::Path};
 
