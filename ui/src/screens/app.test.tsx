@@ -122,6 +122,14 @@ describe("the timeline", () => {
     expect(post.getByRole("button", { name: /^同感, 2/ })).toBeVisible();
   });
 
+  it("shows a post's tools when the pointer enters it without leaving anything", async () => {
+    await openMeshLab();
+    const post = postWith(/出町柳/);
+    expect(within(post).queryByRole("button", { name: "More" })).toBeNull();
+    fireEvent.mouseOver(post, { relatedTarget: composer() });
+    expect(within(post).getByRole("button", { name: "More" })).toBeInTheDocument();
+  });
+
   it("mutes an author and gives them back", async () => {
     const { user } = await openMeshLab();
     await user.hover(postWith(/出町柳/));

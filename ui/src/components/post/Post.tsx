@@ -278,7 +278,8 @@ export const Post = memo(function Post(props: PostProps) {
       style={swipe.offset === 0 ? undefined : { translate: `${String(swipe.offset)}px` }}
       {...swipe.handlers}
       tabIndex={props.isActive === true ? 0 : -1}
-      onMouseEnter={() => {
+      // React makes `mouseenter` of a `mouseout`, which never comes from an element that was removed.
+      onMouseOver={() => {
         setReached(true);
       }}
       onFocus={() => {
