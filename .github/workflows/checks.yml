@@ -29,7 +29,7 @@ jobs:
         with:
           node-version: 22
       - run: rustup toolchain install ${{ env.RUSTUP_TOOLCHAIN }} --component clippy,rustfmt
-      - run: cargo xtask test --full lint ordinary
+      - run: cargo xtask test --full lint ordinary slow
 
   image:
     if: github.ref_type == 'tag'

@@ -164,7 +164,8 @@ fn check_own_files(node: Node) {
 }
 
 #[test]
-fn own_files_are_posted_saved_kept_and_forgotten_with_a_node() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_own_files_are_posted_saved_kept_and_forgotten_with_a_node() {
     check_own_files(Node::Running);
 }
 
@@ -174,7 +175,8 @@ fn own_files_are_posted_saved_kept_and_forgotten_without_a_node() {
 }
 
 #[test]
-fn wrong_input_is_refused_and_posts_nothing() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_wrong_input_is_refused_and_posts_nothing() {
     let mika = in_lobby("mika");
     let _node = Node::Running.start(&mika);
     give(&mika, "a", noise(10));
@@ -236,7 +238,8 @@ fn wrong_input_is_refused_and_posts_nothing() {
 }
 
 #[test]
-fn a_place_leaves_only_with_consent() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_place_leaves_only_with_consent() {
     let mika = in_lobby("mika");
     let _node = Node::Running.start(&mika);
     let original = give(&mika, "here.png", picture(true));
@@ -260,7 +263,8 @@ fn a_place_leaves_only_with_consent() {
 
 #[test]
 #[cfg(unix)]
-fn the_chat_attaches_and_saves() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_the_chat_attaches_and_saves() {
     let mika = in_lobby("mika");
     let notes = give(&mika, "my notes.bin", noise(1_000));
     give(&mika, "film.mkv", located("film.mkv"));
@@ -285,7 +289,8 @@ fn the_chat_attaches_and_saves() {
 }
 
 #[test]
-fn photos_are_set_and_removed() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_photos_are_set_and_removed() {
     let mika = in_lobby("mika");
     create(&mika, "family");
     let _node = Node::Running.start(&mika);

@@ -86,7 +86,8 @@ fn restore(folder: &Path) -> (Home, Value) {
 }
 
 #[test]
-fn a_second_backup_writes_no_file_twice_and_restores_every_photo() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_second_backup_writes_no_file_twice_and_restores_every_photo() {
     let (mika, _node) = owner();
     let ken = member(&mika, "ken");
     let _ken = up(&ken);
@@ -180,7 +181,8 @@ fn backed_up() -> (Home, PathBuf) {
 
 #[cfg(unix)]
 #[test]
-fn a_backup_harms_nothing_that_others_have_put_into_its_folder() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_backup_harms_nothing_that_others_have_put_into_its_folder() {
     let (home, folder) = backed_up();
     let today = archives_in(&folder).remove(0);
     let sealed_file = files_in(&folder).into_keys().next().expect("one file");
@@ -205,7 +207,8 @@ fn a_backup_harms_nothing_that_others_have_put_into_its_folder() {
 }
 
 #[test]
-fn switching_on_again_keeps_the_key_and_mends_a_file_that_was_cut() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_switching_on_again_keeps_the_key_and_mends_a_file_that_was_cut() {
     let (home, folder) = backed_up();
     let before = Vec::from_iter(files_in(&folder).into_keys());
     fs::write(&before[0], "").expect("cut");
@@ -218,7 +221,8 @@ fn switching_on_again_keeps_the_key_and_mends_a_file_that_was_cut() {
 }
 
 #[test]
-fn a_restore_takes_the_newest_backup_of_a_folder_that_opens() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_restore_takes_the_newest_backup_of_a_folder_that_opens() {
     let (home, folder) = backed_up();
     let disk = home.beside("disk");
     let older = folder.join("z.backup");
@@ -243,7 +247,8 @@ fn a_restore_takes_the_newest_backup_of_a_folder_that_opens() {
 }
 
 #[test]
-fn status_and_doctor_warn_of_a_missing_backup_until_the_user_wants_none() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_status_and_doctor_warn_of_a_missing_backup_until_the_user_wants_none() {
     let (_earlier, folder) = backed_up();
     let (home, _) = restore(&folder);
     let warnings = || {

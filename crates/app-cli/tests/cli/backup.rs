@@ -44,7 +44,8 @@ fn fingerprint(home: &Home) -> Value {
 }
 
 #[test]
-fn a_lost_machine_comes_back_and_its_keys_are_shut_out() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_lost_machine_comes_back_and_its_keys_are_shut_out() {
     let mika = Home::new();
     says(&mika, &["identity", "name", "mika"]).check(0, &[]);
     says(&mika, &["topic", "create", "family", "--private"]).check(0, &[]);
@@ -162,7 +163,8 @@ fn stored_files(home: &Home) -> Vec<PathBuf> {
 }
 
 #[test]
-fn own_and_kept_files_come_back_and_go_with_the_profile() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_own_and_kept_files_come_back_and_go_with_the_profile() {
     const DAMAGED: usize = 100;
     const KEPT: usize = 2_000;
     const OTHER: usize = 30_000;
@@ -240,7 +242,8 @@ fn own_and_kept_files_come_back_and_go_with_the_profile() {
 }
 
 #[test]
-fn a_backup_says_what_is_wrong_and_leaves_everything_as_it_is() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_backup_says_what_is_wrong_and_leaves_everything_as_it_is() {
     let home = Home::new();
     says(&home, &["backup", path(&home.beside("x"))]).check(8, &["has no identity"]);
     says(&home, &["topic", "join", "lobby"]).check(0, &[]);
@@ -287,7 +290,8 @@ fn a_backup_says_what_is_wrong_and_leaves_everything_as_it_is() {
 }
 
 #[test]
-fn a_device_can_be_shut_out_later() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_device_can_be_shut_out_later() {
     let old = Home::new();
     says(&old, &["topic", "create", "family", "--private"]).check(0, &[]);
     let file = back_up(&old, &[]);
@@ -315,7 +319,8 @@ fn a_device_can_be_shut_out_later() {
 }
 
 #[test]
-fn a_restore_assumes_a_thief_unless_the_lost_device_was_wiped() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_restore_assumes_a_thief_unless_the_lost_device_was_wiped() {
     let old = Home::new();
     says(&old, &["topic", "create", "family", "--private"]).check(0, &[]);
     let file = back_up(&old, &[]);
@@ -337,7 +342,8 @@ fn a_restore_assumes_a_thief_unless_the_lost_device_was_wiped() {
 }
 
 #[test]
-fn a_theft_is_explained_also_without_a_private_topic() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_theft_is_explained_also_without_a_private_topic() {
     let home = Home::new();
     says(&home, &["topic", "join", "lobby"]).check(0, &[]);
     let file = back_up(&home, &[]);
@@ -386,7 +392,8 @@ fn a_backup_of_the_first_version_opens_whole() {
 
 /// The guide's "Sell a device", with a file from each of two devices and one of another person.
 #[test]
-fn a_device_is_sold_and_its_backup_has_the_files_of_all_devices() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_device_is_sold_and_its_backup_has_the_files_of_all_devices() {
     let attach = |home: &Home, size: usize| {
         let file = home.beside(&format!("{size}.bin"));
         fs::write(&file, bytes(size)).expect("written");
@@ -453,7 +460,8 @@ fn a_device_is_sold_and_its_backup_has_the_files_of_all_devices() {
 }
 
 #[test]
-fn erasing_a_topic_counts_its_files_and_the_backup_that_has_them_stays() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_erasing_a_topic_counts_its_files_and_the_backup_that_has_them_stays() {
     let home = Home::new();
     says(&home, &["topic", "create", "family", "--private"]).check(0, &[]);
     let photo = home.beside("photo.bin");

@@ -205,7 +205,7 @@ const ELSEWHERE: &[(&str, &str, &str)] = &[
     (
         "file_not_here",
         "crates/app-cli/tests/cli/attachments/members.rs",
-        "a_removed_member_gets_no_byte",
+        "slow_a_removed_member_gets_no_byte",
     ),
     (
         "no_node",
@@ -523,7 +523,8 @@ fn every_code_of_the_page_is_provoked_by_a_test() {
 }
 
 #[test]
-fn what_is_provoked_is_answered_as_the_page_says() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_what_is_provoked_is_answered_as_the_page_says() {
     let page = page();
     let mut wrong = Vec::new();
     for (number, (code, provoke)) in PROVOKED.iter().enumerate() {

@@ -75,7 +75,8 @@ impl Scene {
 }
 
 #[test]
-fn topics_are_joined_listed_shown_and_left() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_topics_are_joined_listed_shown_and_left() {
     for scene in Scene::both() {
         assert_eq!(scene.json(&["topic", "join", "Lobby"])["name"], "lobby");
         scene.json(&["topic", "join", "#東京"]);
@@ -168,7 +169,8 @@ fn posts_are_stored_read_and_found() {
 }
 
 #[test]
-fn the_text_of_a_post_may_come_from_standard_input() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_the_text_of_a_post_may_come_from_standard_input() {
     for scene in Scene::both() {
         scene.json(&["topic", "join", "lobby"]);
         let post = |input: &str| {
@@ -188,7 +190,8 @@ fn the_text_of_a_post_may_come_from_standard_input() {
 }
 
 #[test]
-fn muted_authors_are_not_shown() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_muted_authors_are_not_shown() {
     for scene in Scene::both() {
         scene.json(&["topic", "join", "lobby"]);
         let posted = scene.json(&["post", "lobby", "hello", "--wait", "0"]);
@@ -211,7 +214,8 @@ fn muted_authors_are_not_shown() {
 }
 
 #[test]
-fn status_and_peers_tell_about_the_node() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_status_and_peers_tell_about_the_node() {
     for scene in Scene::both() {
         scene.json(&["topic", "join", "lobby"]);
         let status = scene.json(&["status"]);
@@ -229,7 +233,8 @@ fn status_and_peers_tell_about_the_node() {
 }
 
 #[test]
-fn wrong_names_and_ids_are_answered_the_same_way() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_wrong_names_and_ids_are_answered_the_same_way() {
     for scene in Scene::both() {
         scene.json(&["topic", "join", "lobby"]);
         for (args, exit, code) in [
@@ -260,7 +265,8 @@ fn wrong_names_and_ids_are_answered_the_same_way() {
 }
 
 #[test]
-fn follow_tells_what_comes_and_ends_with_the_topic() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_follow_tells_what_comes_and_ends_with_the_topic() {
     let scene = Scene::with_node();
     scene.json(&["topic", "join", "lobby"]);
     scene.json(&["post", "lobby", "before", "--wait", "0"]);
@@ -281,7 +287,8 @@ fn follow_tells_what_comes_and_ends_with_the_topic() {
 }
 
 #[test]
-fn follow_tells_each_post_once_also_while_many_come() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_follow_tells_each_post_once_also_while_many_come() {
     const POSTS: usize = 500;
     let scene = Scene::with_node();
     let mut writer = Running::start(&mut scene.home.kukuri(&["join", "lobby"]));
@@ -301,7 +308,8 @@ fn follow_tells_each_post_once_also_while_many_come() {
 }
 
 #[test]
-fn join_uses_the_node_that_runs() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_join_uses_the_node_that_runs() {
     let scene = Scene::with_node();
     let said = run(&mut scene.home.kukuri(&["join", "lobby"]), "from a chat\n");
     said.check(0, &[]);
@@ -315,7 +323,8 @@ fn join_uses_the_node_that_runs() {
 }
 
 #[test]
-fn what_was_read_is_no_longer_unread() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_what_was_read_is_no_longer_unread() {
     let aoi = Scene::with_node();
     let spec = aoi.json(&["status"]);
     let peer = format!(
@@ -343,7 +352,8 @@ fn what_was_read_is_no_longer_unread() {
 }
 
 #[test]
-fn what_a_chat_shows_at_its_end_is_read_too() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_what_a_chat_shows_at_its_end_is_read_too() {
     let aoi = Scene::with_node();
     aoi.json(&["topic", "join", "lobby"]);
     aoi.json(&["post", "lobby", "are you there"]);
@@ -356,7 +366,8 @@ fn what_a_chat_shows_at_its_end_is_read_too() {
 }
 
 #[test]
-fn a_second_node_of_a_profile_is_refused() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_second_node_of_a_profile_is_refused() {
     let scene = Scene::with_node();
     let error = scene.error(&["up"], 4);
     assert_eq!(error["code"], "in_use");
@@ -371,7 +382,8 @@ fn a_second_node_of_a_profile_is_refused() {
 
 #[test]
 #[cfg(unix)]
-fn a_node_waits_for_a_command_that_uses_the_profile_for_a_moment() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_node_waits_for_a_command_that_uses_the_profile_for_a_moment() {
     let scene = Scene::alone();
     scene.json(&["topic", "join", "lobby"]);
     let home = &scene.home;
@@ -394,7 +406,8 @@ fn a_node_waits_for_a_command_that_uses_the_profile_for_a_moment() {
 }
 
 #[test]
-fn the_configuration_is_shown_and_its_defaults_are_a_file() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_the_configuration_is_shown_and_its_defaults_are_a_file() {
     let home = Home::new();
     let run = |args: &[&str]| run(&mut home.bare(args), "");
     let path = run(&["config", "path"]);
@@ -429,7 +442,8 @@ fn the_configuration_is_shown_and_its_defaults_are_a_file() {
 }
 
 #[test]
-fn completions_name_the_commands() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_completions_name_the_commands() {
     let home = Home::new();
     for shell in ["bash", "zsh", "fish", "powershell", "elvish"] {
         let said = run(&mut home.bare(&["completions", shell]), "");
@@ -442,7 +456,8 @@ fn completions_name_the_commands() {
 }
 
 #[test]
-fn every_command_has_a_manual_page() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_every_command_has_a_manual_page() {
     let home = Home::new();
     let folder = home.path().join("man/man1");
     let path = folder.to_str().expect("a path");
@@ -456,7 +471,8 @@ fn every_command_has_a_manual_page() {
 }
 
 #[test]
-fn an_empty_profile_says_so() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_an_empty_profile_says_so() {
     let home = Home::new();
     let said = run(&mut home.bare(&["read", "lobby"]), "");
     said.check(
@@ -467,7 +483,8 @@ fn an_empty_profile_says_so() {
 }
 
 #[test]
-fn the_log_has_the_place_and_the_form_that_are_configured() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_the_log_has_the_place_and_the_form_that_are_configured() {
     let home = Home::new();
     let join = |settings: &[&str]| {
         let mut args: Vec<&str> = settings.iter().flat_map(|set| ["--set", set]).collect();

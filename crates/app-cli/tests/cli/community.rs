@@ -76,7 +76,8 @@ fn a_newcomer_waits_is_welcomed_and_is_hidden() {
 }
 
 #[test]
-fn a_founder_who_is_behind_catches_up_before_writing_the_page() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_founder_who_is_behind_catches_up_before_writing_the_page() {
     let aoi = named("Aoi");
     let restored = Home::new();
     ok(&aoi, &["topic", "join", "birds"]);
@@ -106,7 +107,8 @@ fn a_founder_who_is_behind_catches_up_before_writing_the_page() {
 }
 
 #[test]
-fn a_moderator_who_joined_by_name_learns_of_the_founder_and_tells_namesakes_apart() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_moderator_who_joined_by_name_learns_of_the_founder_and_tells_namesakes_apart() {
     let aoi = named("Aoi");
     let ben = named("Ben");
     let fake = named("Ben");

@@ -53,7 +53,8 @@ fn a_value_is_set_read_and_unset_and_the_comments_stay() {
 }
 
 #[test]
-fn what_is_refused_changes_nothing() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_what_is_refused_changes_nothing() {
     let text = "[network]\nmode = 'lan'\n";
     let (home, file) = with_file(text);
     for (line, code, part) in [
@@ -77,7 +78,8 @@ fn what_is_refused_changes_nothing() {
 }
 
 #[test]
-fn a_typing_error_is_not_blamed_on_the_file() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_typing_error_is_not_blamed_on_the_file() {
     let (home, _) = with_file("");
     for line in [
         "set colour red",
@@ -91,7 +93,8 @@ fn a_typing_error_is_not_blamed_on_the_file() {
 }
 
 #[test]
-fn a_wrong_file_is_repaired_key_by_key() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_wrong_file_is_repaired_key_by_key() {
     let (home, file) = with_file("[files]\nfetch = 'x'\ncary = true\n");
     config(&home, &["set", "log.format", "x"]).check(3, &["`log.format`"]);
     config(&home, &["unset", "files.cary"]).check(3, &["`files.fetch`", "change is saved"]);
@@ -100,7 +103,8 @@ fn a_wrong_file_is_repaired_key_by_key() {
 }
 
 #[test]
-fn a_variable_that_overrides_the_file_is_named() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_variable_that_overrides_the_file_is_named() {
     let home = Home::at_full_cost();
     let mut set = home.kukuri(&["config", "set", "files.fetch", "asked"]);
     let said = run(set.env("KUKURI_FILES__FETCH", "all"), "").out;
@@ -110,7 +114,8 @@ fn a_variable_that_overrides_the_file_is_named() {
 
 #[test]
 #[cfg(unix)]
-fn a_linked_file_keeps_its_link_and_its_mode_and_all_changes_at_once() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_linked_file_keeps_its_link_and_its_mode_and_all_changes_at_once() {
     use std::os::unix::fs::{PermissionsExt as _, symlink};
 
     let (home, file) = with_file("");

@@ -166,7 +166,8 @@ fn posts_are_answered_by_the_ids_that_read_shows() {
 }
 
 #[test]
-fn reactions_are_given_once_and_taken_back() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_reactions_are_given_once_and_taken_back() {
     for scene in Scene::both() {
         let root = with_post(&scene, "the kettle is on");
         let short = &root[..8];
@@ -218,7 +219,8 @@ fn reactions_are_given_once_and_taken_back() {
 }
 
 #[test]
-fn own_posts_get_another_text_and_the_first_stays_to_be_seen() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_own_posts_get_another_text_and_the_first_stays_to_be_seen() {
     let mut strangers = Strangers::new();
     let theirs = strangers.post(2, "mine");
     for scene in strangers.scenes() {
@@ -262,7 +264,8 @@ fn own_posts_get_another_text_and_the_first_stays_to_be_seen() {
 }
 
 #[test]
-fn own_posts_are_taken_back_and_those_of_others_not() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_own_posts_are_taken_back_and_those_of_others_not() {
     let mut strangers = Strangers::new();
     let theirs = strangers.post(2, "mine");
     for scene in strangers.scenes() {
@@ -294,7 +297,8 @@ fn own_posts_are_taken_back_and_those_of_others_not() {
 const ALIKE: [&str; 2] = ["post 107965", "post 135469"];
 
 #[test]
-fn ids_that_name_no_post_or_several_are_refused_with_what_to_do() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_ids_that_name_no_post_or_several_are_refused_with_what_to_do() {
     let mut strangers = Strangers::new();
     let alike = ALIKE.map(|text| strangers.say(0, Draft::post(&lobby(), text, BASE)));
     let ids = alike.map(|post| post.id().to_string());
@@ -329,7 +333,8 @@ fn ids_that_name_no_post_or_several_are_refused_with_what_to_do() {
 }
 
 #[test]
-fn authors_have_the_names_that_they_give_themselves() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_authors_have_the_names_that_they_give_themselves() {
     for scene in Scene::both() {
         scene.json(&["topic", "join", "lobby"]);
         let name = |more: &[&str]| scene.json(&[&["identity", "name"], more].concat());
@@ -372,7 +377,8 @@ fn authors_have_the_names_that_they_give_themselves() {
 }
 
 #[test]
-fn whom_an_answer_answers_and_who_shares_a_name_is_said() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_whom_an_answer_answers_and_who_shares_a_name_is_said() {
     let mut strangers = Strangers::new();
     strangers.name(2, "Aya");
     strangers.name(3, "aya");
@@ -416,7 +422,8 @@ fn whom_an_answer_answers_and_who_shares_a_name_is_said() {
 }
 
 #[test]
-fn bookmarks_keep_posts_of_all_topics() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_bookmarks_keep_posts_of_all_topics() {
     let mut strangers = Strangers::new();
     strangers.name(1, "Aya");
     let foreign = strangers.post(1, "the kettle is in the shed");
@@ -490,7 +497,8 @@ fn bookmarks_keep_posts_of_all_topics() {
 }
 
 #[test]
-fn a_profile_says_who_somebody_is() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_profile_says_who_somebody_is() {
     let mut strangers = Strangers::new();
     strangers.post(1, "hello");
     let about = "weaves, mostly\nKyoto";
@@ -525,7 +533,8 @@ fn a_profile_says_who_somebody_is() {
 }
 
 #[test]
-fn a_post_is_quoted_and_shown_again() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_post_is_quoted_and_shown_again() {
     let mut strangers = Strangers::new();
     strangers.name(1, "Aya");
     let foreign = strangers.post(1, "the kettle is in the shed");

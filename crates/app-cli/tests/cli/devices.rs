@@ -148,7 +148,8 @@ fn a_second_device_is_the_same_person_from_then_on() {
 }
 
 #[test]
-fn a_device_is_not_added_by_wrong_input() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_device_is_not_added_by_wrong_input() {
     let laptop = Home::new();
     let phone = Home::new();
     says(&laptop, &["topic", "join", "lobby"]).check(0, &[]);
@@ -185,7 +186,8 @@ fn a_device_is_not_added_by_wrong_input() {
 }
 
 #[test]
-fn a_limited_device_becomes_full_and_its_loss_needs_the_checklist() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_limited_device_becomes_full_and_its_loss_needs_the_checklist() {
     let laptop = Home::new();
     let phone = Home::new();
     says(&laptop, &["topic", "create", "family", "--private"]).check(0, &[]);
@@ -235,7 +237,8 @@ fn a_limited_device_becomes_full_and_its_loss_needs_the_checklist() {
 
 #[cfg(unix)]
 #[test]
-fn a_terminal_proposes_a_full_device_and_asks_about_its_loss() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_terminal_proposes_a_full_device_and_asks_about_its_loss() {
     use crate::terminal::Terminal;
 
     let laptop = Home::new();

@@ -112,7 +112,8 @@ fn a_value_comes_back_byte_for_byte_from_an_argument_a_file_and_standard_input()
 }
 
 #[test]
-fn keys_and_values_have_their_limits() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_keys_and_values_have_their_limits() {
     for scene in joined() {
         let longest = "猫".repeat(85) + "!";
         assert_eq!(longest.len(), 256);
@@ -163,7 +164,8 @@ fn keys_and_values_have_their_limits() {
 }
 
 #[test]
-fn odd_keys_and_values_are_shown_as_what_they_are() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_odd_keys_and_values_are_shown_as_what_they_are() {
     let odd = [
         "a b",
         "-x",
@@ -209,7 +211,8 @@ fn odd_keys_and_values_are_shown_as_what_they_are() {
 }
 
 #[test]
-fn a_write_may_depend_on_what_counts_here() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_write_may_depend_on_what_counts_here() {
     for scene in joined() {
         let write = |value: &str, revision: &str| {
             let args = [
@@ -260,7 +263,8 @@ fn a_write_may_depend_on_what_counts_here() {
 }
 
 #[test]
-fn what_is_deleted_or_over_is_not_there() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_what_is_deleted_or_over_is_not_there() {
     for scene in joined() {
         put(&scene, "a", "1");
         let deleted = scene.run(&["kv", "delete", "lobby", "a", "--wait", "0"]);
@@ -313,7 +317,8 @@ fn wait_until(is_so: impl Fn() -> bool) {
 }
 
 #[test]
-fn a_list_is_read_page_by_page_and_by_its_beginning() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_list_is_read_page_by_page_and_by_its_beginning() {
     for scene in joined() {
         for key in ["a/1", "a/2", "a/3", "b/1", "猫"] {
             put(&scene, key, "x");
@@ -359,7 +364,8 @@ fn contested() -> Strangers {
 }
 
 #[test]
-fn history_and_why_tell_who_won_and_what_lost_by_what() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_history_and_why_tell_who_won_and_what_lost_by_what() {
     for scene in contested().scenes() {
         let why = scene.json(&["kv", "why", "lobby", "config/colour"]);
         assert_eq!(
@@ -426,7 +432,8 @@ fn history_and_why_tell_who_won_and_what_lost_by_what() {
 }
 
 #[test]
-fn what_is_put_without_a_node_reaches_who_knows_this_one() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_what_is_put_without_a_node_reaches_who_knows_this_one() {
     let first = Scene::with_node();
     let second = Home::new();
     first.json(&["topic", "join", "lobby"]);
@@ -445,7 +452,8 @@ fn what_is_put_without_a_node_reaches_who_knows_this_one() {
 }
 
 #[test]
-fn a_machine_that_runs_from_cron_deletes_its_expired_value() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_machine_that_runs_from_cron_deletes_its_expired_value() {
     let server = Scene::with_node();
     let cron = Home::new();
     server.json(&["topic", "join", "lobby"]);

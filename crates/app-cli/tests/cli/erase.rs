@@ -39,7 +39,8 @@ fn a_profile_goes_after_a_yes_and_the_files_of_the_user_stay() {
 }
 
 #[test]
-fn a_forgotten_passphrase_or_an_interruption_does_not_keep_a_profile() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_forgotten_passphrase_or_an_interruption_does_not_keep_a_profile() {
     for is_interrupted in [false, true] {
         let home = Home::new();
         says(&home, &["topic", "create", "family", "--private"]).check(0, &[]);
@@ -54,7 +55,8 @@ fn a_forgotten_passphrase_or_an_interruption_does_not_keep_a_profile() {
 }
 
 #[test]
-fn a_folder_without_a_profile_is_left_alone() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_folder_without_a_profile_is_left_alone() {
     let home = Home::at_full_cost();
     fs::create_dir(home.path()).expect("made");
     for name in ["lock", "vault"] {

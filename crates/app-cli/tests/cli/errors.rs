@@ -7,7 +7,8 @@ use kukuri_node::{Home as Profile, ProfileLock};
 use crate::program::{Home, run, write_private};
 
 #[test]
-fn version_and_help_are_answered() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_version_and_help_are_answered() {
     let home = Home::new();
     let said = run(&mut home.bare(&["--version"]), "");
     said.check(0, &[]);
@@ -44,7 +45,8 @@ fn wrong_usage_is_2() {
 }
 
 #[test]
-fn a_wrong_configuration_is_3_and_touches_nothing() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_wrong_configuration_is_3_and_touches_nothing() {
     let home = Home::at_full_cost();
     let said = run(
         home.kukuri(&["join", "a"])
@@ -80,7 +82,8 @@ fn a_wrong_configuration_is_3_and_touches_nothing() {
 }
 
 #[test]
-fn a_profile_in_use_is_4_after_some_patience() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_profile_in_use_is_4_after_some_patience() {
     let home = Home::new();
     let profile = Profile::locate(Some(&home.path()), "default").expect("a profile");
     profile.create().expect("made");
@@ -94,7 +97,8 @@ fn a_profile_in_use_is_4_after_some_patience() {
 }
 
 #[test]
-fn a_configured_port_that_is_taken_is_5() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_configured_port_that_is_taken_is_5() {
     let home = Home::new();
     let taken = UdpSocket::bind("127.0.0.1:0").expect("a port");
     let address = taken.local_addr().expect("bound").to_string();
@@ -118,7 +122,8 @@ fn a_configured_port_that_is_taken_is_5() {
 /// Other systems always have a keyring.
 #[test]
 #[cfg(target_os = "linux")]
-fn no_keyring_is_6_and_names_the_settings() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_no_keyring_is_6_and_names_the_settings() {
     let home = Home::at_full_cost();
     let said = run(&mut home.bare(&["join", "a"]), "hello\n");
     said.check(
@@ -139,7 +144,8 @@ fn no_keyring_is_6_and_names_the_settings() {
 }
 
 #[test]
-fn no_passphrase_is_6_and_names_the_settings() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_no_passphrase_is_6_and_names_the_settings() {
     let home = Home::new();
     let mut command = home.bare(&["join", "a"]);
     let said = run(command.env("KUKURI_KEYRING__STORE", "file"), "hello\n");
@@ -155,7 +161,8 @@ fn no_passphrase_is_6_and_names_the_settings() {
 }
 
 #[test]
-fn a_store_that_does_not_hold_the_keys_is_3() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_store_that_does_not_hold_the_keys_is_3() {
     let home = Home::new();
     run(&mut home.kukuri(&["join", "a"]), "").check(0, &[]);
     let mut command = home.kukuri(&["join", "a"]);
@@ -178,7 +185,8 @@ fn a_store_that_does_not_hold_the_keys_is_3() {
 }
 
 #[test]
-fn a_damaged_identity_file_is_6_and_left_as_it_is() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_damaged_identity_file_is_6_and_left_as_it_is() {
     let home = Home::new();
     run(&mut home.kukuri(&["join", "a"]), "").check(0, &[]);
     let file = home.path().join("identity");
@@ -190,7 +198,8 @@ fn a_damaged_identity_file_is_6_and_left_as_it_is() {
 }
 
 #[test]
-fn a_wrong_passphrase_is_6_and_leaves_the_vault() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_wrong_passphrase_is_6_and_leaves_the_vault() {
     let home = Home::new();
     run(&mut home.kukuri(&["join", "a"]), "").check(0, &[]);
     let vault = fs::read(home.path().join("vault")).expect("made");
@@ -203,7 +212,8 @@ fn a_wrong_passphrase_is_6_and_leaves_the_vault() {
 }
 
 #[test]
-fn a_lost_vault_is_6_and_no_second_identity_is_made() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_lost_vault_is_6_and_no_second_identity_is_made() {
     let home = Home::new();
     run(&mut home.kukuri(&["join", "a"]), "").check(0, &[]);
     fs::remove_file(home.path().join("vault")).expect("removed");
@@ -212,7 +222,8 @@ fn a_lost_vault_is_6_and_no_second_identity_is_made() {
 }
 
 #[test]
-fn a_corrupt_database_is_7_and_left_as_it_is() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_corrupt_database_is_7_and_left_as_it_is() {
     let home = Home::at_full_cost();
     fs::create_dir(home.path()).expect("made");
     let rubbish = "this is no database ".repeat(500);
@@ -223,7 +234,8 @@ fn a_corrupt_database_is_7_and_left_as_it_is() {
 }
 
 #[test]
-fn a_file_where_the_home_should_be_is_7() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_file_where_the_home_should_be_is_7() {
     let home = Home::new();
     fs::write(home.beside("file"), "x").expect("written");
     let below = home.beside("file").join("home");
@@ -233,7 +245,8 @@ fn a_file_where_the_home_should_be_is_7() {
 
 #[test]
 #[cfg(target_os = "linux")]
-fn a_home_that_cannot_be_written_is_7() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_home_that_cannot_be_written_is_7() {
     let home = Home::new();
     // Nobody, not even root, makes files in /proc.
     let said = run(

@@ -90,7 +90,8 @@ fn a_node_that_is_killed_loses_nothing_that_it_acknowledged() {
 }
 
 #[test]
-fn what_a_killed_node_leaves_behind_holds_up_nobody() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_what_a_killed_node_leaves_behind_holds_up_nobody() {
     let home = Home::new();
     run(&mut home.kukuri(&["topic", "join", "lobby"]), "").check(0, &[]);
     let node = up(&home);
@@ -109,7 +110,8 @@ fn what_a_killed_node_leaves_behind_holds_up_nobody() {
 }
 
 #[test]
-fn arguments_that_are_no_text_are_wrong_usage() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_arguments_that_are_no_text_are_wrong_usage() {
     let bad = OsStr::from_bytes(b"caf\xe9");
     for before in [&["join"][..], &["post", "lobby"], &["search"], &["--set"]] {
         for json in [&[][..], &["--json"]] {
@@ -137,7 +139,8 @@ fn run_with_bytes(command: &mut Command, input: &[u8]) -> Said {
 }
 
 #[test]
-fn input_that_is_no_text_is_refused_with_its_place() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_input_that_is_no_text_is_refused_with_its_place() {
     let home = Home::new();
     run(&mut home.kukuri(&["topic", "join", "lobby"]), "").check(0, &[]);
     let mut post = home.kukuri(&["post", "lobby", "-", "--wait", "0"]);
@@ -158,7 +161,8 @@ fn input_that_is_no_text_is_refused_with_its_place() {
 }
 
 #[test]
-fn a_line_of_ten_megabytes_is_refused_and_the_next_one_posted() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_line_of_ten_megabytes_is_refused_and_the_next_one_posted() {
     let home = Home::new();
     let mut input = vec![b'x'; 10_000_000];
     input.extend_from_slice(b"\nafter\n");

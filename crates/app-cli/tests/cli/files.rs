@@ -79,7 +79,8 @@ fn a_backup_goes_through_links_and_leaves_them() {
 }
 
 #[test]
-fn a_backup_is_restored_through_a_named_pipe() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_backup_is_restored_through_a_named_pipe() {
     let home = owner();
     let pipe = named_pipe(&home);
     let reader = thread::spawn({
@@ -92,7 +93,8 @@ fn a_backup_is_restored_through_a_named_pipe() {
 }
 
 #[test]
-fn a_dash_is_a_standard_stream_that_holds_the_backup_alone() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_dash_is_a_standard_stream_that_holds_the_backup_alone() {
     let home = owner();
     let _node = up(&home);
     let backup = sealed(&home, &["backup", "-", "--json"])
@@ -123,7 +125,8 @@ fn a_dash_is_a_standard_stream_that_holds_the_backup_alone() {
 }
 
 #[test]
-fn tickets_keys_and_reports_go_through_links_and_pipes() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_tickets_keys_and_reports_go_through_links_and_pipes() {
     let home = owner();
     let pipe = named_pipe(&home);
     let commands: [(&[&str], &str); 3] = [
@@ -174,7 +177,8 @@ fn tickets_keys_and_reports_go_through_links_and_pipes() {
 }
 
 #[test]
-fn blanks_around_a_passphrase_get_a_hint_and_still_count() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_blanks_around_a_passphrase_get_a_hint_and_still_count() {
     let home = owner();
     let file = home.beside("backup");
     back_up(&home, &file, &[]).check(0, &[]);
@@ -326,7 +330,8 @@ mod locks {
     }
 
     #[tokio::test(flavor = "multi_thread")]
-    async fn the_open_database_stays_locked_whatever_else_its_process_does() {
+    #[ignore = "starts the program: cargo xtask test slow"]
+    async fn slow_the_open_database_stays_locked_whatever_else_its_process_does() {
         let home = tokio::task::block_in_place(owner);
         let place = place_of(&home);
         let files = [place.home.database(), home.path().join("kukuri.db-shm")];

@@ -91,7 +91,8 @@ fn a_program_gets_each_new_post_as_it_is_now_until_it_has_handled_it() {
 }
 
 #[test]
-fn a_watcher_goes_on_with_what_changed_meanwhile_in_the_order_of_arrival() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_watcher_goes_on_with_what_changed_meanwhile_in_the_order_of_arrival() {
     let home = in_lobby();
     let _node = up(&home);
     let words = "--json kv watch lobby --current --cursor cursor";
@@ -127,7 +128,8 @@ fn a_watcher_goes_on_with_what_changed_meanwhile_in_the_order_of_arrival() {
 }
 
 #[test]
-fn up_takes_over_from_a_follower_which_then_waits_for_it() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_up_takes_over_from_a_follower_which_then_waits_for_it() {
     let home = in_lobby();
     let mut watch = start(&home, "kv watch lobby");
     let mut follow = start(&home, "read lobby --follow --limit 0");
@@ -164,7 +166,8 @@ fn up_takes_over_from_a_follower_which_then_waits_for_it() {
 }
 
 #[test]
-fn a_program_outlasts_the_hand_over_and_a_follower_replaces_another() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_program_outlasts_the_hand_over_and_a_follower_replaces_another() {
     let home = in_lobby();
     // It is busy until the test opens the pipe.
     write_script(&home, "bot", "#!/bin/sh\ncat\n[ ! -p gate ] || cat gate\n");
@@ -193,7 +196,8 @@ fn a_program_outlasts_the_hand_over_and_a_follower_replaces_another() {
 }
 
 #[test]
-fn followers_go_on_in_a_recreated_topic() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_followers_go_on_in_a_recreated_topic() {
     let (mika, _node) = owner();
     // The old topic runs on while Ken has not come.
     let _ken = member(&mika, "ken");
@@ -215,7 +219,8 @@ fn followers_go_on_in_a_recreated_topic() {
 }
 
 #[test]
-fn wrong_cursors_and_programs_are_refused() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_wrong_cursors_and_programs_are_refused() {
     let home = in_lobby();
     ok(&home, &["topic", "join", "other"]);
     let _node = up(&home);
@@ -239,7 +244,8 @@ fn wrong_cursors_and_programs_are_refused() {
 }
 
 #[test]
-fn a_receipt_can_be_required_and_a_post_be_read_without_marking_it() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_receipt_can_be_required_and_a_post_be_read_without_marking_it() {
     let (mika, mikas_node) = owner();
     let ken = member(&mika, "ken");
     let _kens_node = up_near(&ken, &mika);

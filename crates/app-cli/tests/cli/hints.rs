@@ -178,7 +178,8 @@ fn powershell_runs_hints_as_they_are_meant() {
 }
 
 #[test]
-fn hints_repeat_the_profile_of_the_command_line_in_both_languages() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_hints_repeat_the_profile_of_the_command_line_in_both_languages() {
     let home = Home::new();
     says(&home, &["topic", "join", "lobby"]).check(0, &[]);
     for language in ["C.UTF-8", "ja_JP.UTF-8"] {
@@ -218,7 +219,8 @@ fn hints_name_the_topic_and_the_key_of_the_command() {
 }
 
 #[test]
-fn a_guessed_command_leads_to_the_real_one() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_guessed_command_leads_to_the_real_one() {
     let home = Home::new();
     for (line, hint) in [
         ("invite family", "kukuri topic invite TOPIC"),
@@ -237,7 +239,8 @@ fn a_guessed_command_leads_to_the_real_one() {
 }
 
 #[test]
-fn the_first_start_names_the_suggested_topics_as_open_to_all() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_the_first_start_names_the_suggested_topics_as_open_to_all() {
     let home = Home::new();
     let mut first = Terminal::start(&mut home.kukuri(&["topic", "join", "lobby"]));
     first.wait_for("#global, #announcements. They are open to all");

@@ -31,7 +31,8 @@ fn mentions(said: &Said, part: &str) -> bool {
 }
 
 #[test]
-fn an_empty_profile_is_nobody_and_is_not_made() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_an_empty_profile_is_nobody_and_is_not_made() {
     let home = Home::at_full_cost();
     for command in [
         &["identity", "show"][..],
@@ -74,7 +75,8 @@ fn show_needs_no_passphrase_and_no_lock() {
 }
 
 #[test]
-fn a_profile_of_an_earlier_version_keeps_its_file() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_profile_of_an_earlier_version_keeps_its_file() {
     let home = used();
     let before = shown(&home);
     fs::remove_file(home.path().join("identity")).expect("removed");
@@ -92,7 +94,8 @@ fn a_profile_of_an_earlier_version_keeps_its_file() {
 }
 
 #[test]
-fn a_sealed_copy_goes_out_and_into_another_profile() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_sealed_copy_goes_out_and_into_another_profile() {
     let home = used();
     let copy_passphrase = home.beside("copy-passphrase");
     write_private(&copy_passphrase, "tuna salad\n");
@@ -134,7 +137,8 @@ fn a_sealed_copy_goes_out_and_into_another_profile() {
 }
 
 #[test]
-fn an_identity_is_replaced_only_on_purpose() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_an_identity_is_replaced_only_on_purpose() {
     let home = used();
     let before = shown(&home);
     let vault = fs::read(home.path().join("vault")).expect("made");
@@ -159,7 +163,8 @@ fn an_identity_is_replaced_only_on_purpose() {
 }
 
 #[test]
-fn a_key_is_never_an_argument_and_never_repeated() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_key_is_never_an_argument_and_never_repeated() {
     let home = Home::at_full_cost();
     let said = run(&mut home.kukuri(&["identity", "import", NSEC]), "");
     said.check(2, &["no secret key as an argument", "standard input"]);
@@ -185,7 +190,8 @@ fn a_key_is_never_an_argument_and_never_repeated() {
 }
 
 #[test]
-fn the_key_in_the_clear_takes_a_yes() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_the_key_in_the_clear_takes_a_yes() {
     let home = used();
     let said = run(&mut home.kukuri(&["identity", "export", "--nsec"]), "");
     said.check(9, &["not confirmed", "--yes"]);
@@ -202,7 +208,8 @@ fn the_key_in_the_clear_takes_a_yes() {
 /// Other systems always have a keyring.
 #[test]
 #[cfg(target_os = "linux")]
-fn without_a_keyring_the_keys_stay_where_they_are() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_without_a_keyring_the_keys_stay_where_they_are() {
     let home = used();
     let before = fs::read(home.path().join("vault")).expect("made");
     let said = run(&mut home.kukuri(&["identity", "move", "--to", "os"]), "");

@@ -13,7 +13,8 @@ fn in_english(home: &Home, args: &[&str]) -> Said {
 }
 
 #[test]
-fn help_is_japanese() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_help_is_japanese() {
     let home = Home::new();
     let said = in_japanese(&home, &["--help"]);
     said.check(0, &[]);
@@ -59,7 +60,8 @@ fn what_commands_say_is_japanese() {
 }
 
 #[test]
-fn errors_begin_with_their_meaning() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_errors_begin_with_their_meaning() {
     let home = Home::new();
     in_japanese(&home, &["topic", "join", "lobby"]).check(0, &[]);
     in_japanese(&home, &["read", "nowhere"]).check(
@@ -91,7 +93,8 @@ fn errors_begin_with_their_meaning() {
 }
 
 #[test]
-fn an_error_of_a_command_is_headed_by_its_own_words() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_an_error_of_a_command_is_headed_by_its_own_words() {
     let home = Home::new();
     in_english(&home, &["topic", "join", "lobby"]).check(0, &[]);
     let args = ["bookmark", "remove", "last"];
@@ -110,7 +113,8 @@ fn an_error_of_a_command_is_headed_by_its_own_words() {
 }
 
 #[test]
-fn json_is_the_same_in_every_language() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_json_is_the_same_in_every_language() {
     let home = Home::new();
     in_english(&home, &["topic", "join", "lobby"]).check(0, &[]);
     in_english(&home, &["post", "lobby", "hello", "--wait", "0"]).check(0, &[]);

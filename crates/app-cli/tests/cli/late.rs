@@ -53,7 +53,8 @@ fn read_and_the_chat_show_a_late_post_and_clear_it() {
 }
 
 #[test]
-fn a_member_who_has_stopped_is_in_step_until_the_next_post() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_member_who_has_stopped_is_in_step_until_the_next_post() {
     let (mika, _node) = owner();
     let oma = member(&mika, "oma");
     let omas = up_near(&oma, &mika);

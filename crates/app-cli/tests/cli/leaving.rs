@@ -18,7 +18,8 @@ fn move_key(home: &Home, topic: &str, file: &str) -> String {
 }
 
 #[test]
-fn the_owner_key_outlasts_leaving_and_brings_its_holder_back() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_the_owner_key_outlasts_leaving_and_brings_its_holder_back() {
     for node in [Node::PerCommand, Node::Running] {
         let mika = named("mika");
         let ken = named("ken");
@@ -47,7 +48,8 @@ fn the_owner_key_outlasts_leaving_and_brings_its_holder_back() {
 }
 
 #[test]
-fn leaving_on_a_second_device_leaves_the_owner_key_on_the_first() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_leaving_on_a_second_device_leaves_the_owner_key_on_the_first() {
     let laptop = named("mika");
     let desktop = Home::new();
     create(&laptop, "family");
@@ -94,7 +96,8 @@ fn a_topic_that_was_left_can_be_read_until_it_is_erased() {
 
 #[test]
 #[cfg(unix)]
-fn a_terminal_erases_only_after_a_yes() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_terminal_erases_only_after_a_yes() {
     let home = named("mika");
     ok(&home, &["topic", "join", "lobby"]);
     ok(&home, &["post", "lobby", "hello", "--wait", "0"]);
@@ -113,7 +116,8 @@ fn a_terminal_erases_only_after_a_yes() {
 }
 
 #[test]
-fn a_backup_has_the_owner_key_of_a_topic_that_was_left() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_backup_has_the_owner_key_of_a_topic_that_was_left() {
     let old = named("mika");
     let new = Home::new();
     create(&old, "family");
@@ -129,7 +133,8 @@ fn a_backup_has_the_owner_key_of_a_topic_that_was_left() {
 
 #[test]
 #[cfg(unix)]
-fn a_terminal_asks_first_and_warns_the_owner_and_the_last_admin() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_terminal_asks_first_and_warns_the_owner_and_the_last_admin() {
     let mika = named("mika");
     let ken = named("ken");
     let aoi = named("aoi");
@@ -175,7 +180,8 @@ fn a_terminal_asks_first_and_warns_the_owner_and_the_last_admin() {
 }
 
 #[test]
-fn a_refused_ticket_takes_nothing_from_somebody_who_was_removed() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_refused_ticket_takes_nothing_from_somebody_who_was_removed() {
     let mika = named("mika");
     let ken = named("ken");
     create(&mika, "family");

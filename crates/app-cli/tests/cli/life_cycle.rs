@@ -31,7 +31,8 @@ fn accepting_a_ticket_twice_without_a_node_loses_nothing() {
 }
 
 #[test]
-fn a_removal_is_heard_only_when_another_member_has_it() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_removal_is_heard_only_when_another_member_has_it() {
     let (mika, _mika) = owner();
     let _ken = member(&mika, "ken");
     let aoi = member(&mika, "aoi");
@@ -53,7 +54,8 @@ fn a_removal_is_heard_only_when_another_member_has_it() {
 }
 
 #[test]
-fn a_leave_with_nobody_online_is_told_later() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_leave_with_nobody_online_is_told_later() {
     let (mika, node) = owner();
     let ken = member(&mika, "ken");
     let address = json_of(&mika, &["status"])["listen"][0].take();
@@ -74,7 +76,8 @@ fn a_leave_with_nobody_online_is_told_later() {
 }
 
 #[test]
-fn somebody_who_left_is_listed_and_a_backup_does_not_outlast_their_removal() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_somebody_who_left_is_listed_and_a_backup_does_not_outlast_their_removal() {
     let (mika, _mika) = owner();
     let bob = member(&mika, "bob");
     with_backup(&bob, &["backup"], &bob);
@@ -98,7 +101,8 @@ fn somebody_who_left_is_listed_and_a_backup_does_not_outlast_their_removal() {
 
 /// These nodes have neither DHT nor LAN, so nobody reads the call.
 #[test]
-fn a_return_after_an_early_backup_waits_and_a_new_ticket_brings_the_family_back() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_return_after_an_early_backup_waits_and_a_new_ticket_brings_the_family_back() {
     let (mika, node) = owner();
     with_backup(&mika, &["backup"], &mika);
     let ken = member(&mika, "ken");
@@ -123,7 +127,8 @@ fn a_return_after_an_early_backup_waits_and_a_new_ticket_brings_the_family_back(
 }
 
 #[test]
-fn an_owner_who_was_alone_ends_the_wait_of_her_return() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_an_owner_who_was_alone_ends_the_wait_of_her_return() {
     let (mika, _) = owner();
     with_backup(&mika, &["backup"], &mika);
     let restored = Home::new();
@@ -138,7 +143,8 @@ fn an_owner_who_was_alone_ends_the_wait_of_her_return() {
 }
 
 #[test]
-fn a_restored_device_says_that_nobody_has_answered() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_restored_device_says_that_nobody_has_answered() {
     let (mika, mikas_node) = owner();
     let ken = member(&mika, "ken");
     let node = up(&ken);
@@ -169,7 +175,8 @@ fn a_restored_device_says_that_nobody_has_answered() {
 }
 
 #[test]
-fn a_refused_ticket_counts_for_nothing_after_a_restart() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_refused_ticket_counts_for_nothing_after_a_restart() {
     let (mika, _mika) = owner();
     ok(&mika, &["post", "family", "hello"]);
     let used = ticket(&mika, &["--once", "--label", "for Oma"]);
@@ -196,7 +203,8 @@ fn a_refused_ticket_counts_for_nothing_after_a_restart() {
 }
 
 #[test]
-fn somebody_who_was_removed_while_offline_is_told_and_can_come_back() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_somebody_who_was_removed_while_offline_is_told_and_can_come_back() {
     let (mika, _mika) = owner();
     let [ken, aoi] = ["ken", "aoi"].map(|name| member(&mika, name));
     let _ken = up(&ken);
@@ -215,7 +223,8 @@ fn somebody_who_was_removed_while_offline_is_told_and_can_come_back() {
 }
 
 #[test]
-fn a_new_ticket_works_before_its_holder_has_heard_of_their_removal() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_new_ticket_works_before_its_holder_has_heard_of_their_removal() {
     let (mika, _mika) = owner();
     let ken = member(&mika, "ken");
     ok(&mika, &["topic", "remove", "family", "ken", "--yes"]);
@@ -224,7 +233,8 @@ fn a_new_ticket_works_before_its_holder_has_heard_of_their_removal() {
 }
 
 #[test]
-fn all_devices_come_back_with_a_new_ticket() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_all_devices_come_back_with_a_new_ticket() {
     let (mika, _mika) = owner();
     let laptop = member(&mika, "ken");
     let phone = Home::new();
@@ -246,7 +256,8 @@ fn all_devices_come_back_with_a_new_ticket() {
 }
 
 #[test]
-fn the_owner_returns_with_a_new_member_key_and_closes_the_invites() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_the_owner_returns_with_a_new_member_key_and_closes_the_invites() {
     let (mika, _mika) = owner();
     let ken = member(&mika, "ken");
     let _ken = up(&ken);
@@ -265,7 +276,8 @@ fn the_owner_returns_with_a_new_member_key_and_closes_the_invites() {
 }
 
 #[test]
-fn a_ticket_without_an_end_says_who_can_answer_it() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_ticket_without_an_end_says_who_can_answer_it() {
     let (mika, _mika) = owner();
     let limit = "Only the devices that the invite names";
     let invite = ["topic", "invite", "family", "--expires", "never"];

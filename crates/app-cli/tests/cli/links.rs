@@ -42,7 +42,8 @@ fn a_link_joins_its_topic_and_a_damaged_one_joins_nothing() {
 }
 
 #[test]
-fn a_private_topic_has_no_link_and_its_name_is_protected() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_private_topic_has_no_link_and_its_name_is_protected() {
     let link = link_to("family", &[]);
     let home = named("mika");
     create(&home, "family");
@@ -57,7 +58,8 @@ fn a_private_topic_has_no_link_and_its_name_is_protected() {
 }
 
 #[test]
-fn a_link_chooses_its_founder_only_when_told_to() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_link_chooses_its_founder_only_when_told_to() {
     let aoi = named("aoi");
     let ben = named("ben");
     ok(&aoi, &["topic", "join", "birds"]);

@@ -58,7 +58,8 @@ fn the_backup_of_a_second_device_reads_and_invites() {
 }
 
 #[test]
-fn a_thief_does_not_come_back_with_the_person_who_was_robbed() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_thief_does_not_come_back_with_the_person_who_was_robbed() {
     let (mika, _mika) = owner();
     let ken = member(&mika, "ken");
     let _ken = up(&ken);
@@ -88,7 +89,8 @@ fn a_thief_does_not_come_back_with_the_person_who_was_robbed() {
 }
 
 #[test]
-fn five_words_replace_a_stolen_key() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_five_words_replace_a_stolen_key() {
     let (mika, _mika) = owner();
     let ken = member(&mika, "ken");
     let node = up(&ken);
@@ -121,7 +123,8 @@ fn five_words_replace_a_stolen_key() {
 }
 
 #[test]
-fn a_phone_that_is_newer_than_the_backup_stops_serving_the_lost_laptop() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_phone_that_is_newer_than_the_backup_stops_serving_the_lost_laptop() {
     let (mika, _mika) = owner();
     let laptop = member(&mika, "ken");
     let _laptop = up(&laptop);
@@ -148,7 +151,8 @@ fn a_phone_that_is_newer_than_the_backup_stops_serving_the_lost_laptop() {
 }
 
 #[test]
-fn a_removed_device_gets_no_request_through_a_public_topic() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_removed_device_gets_no_request_through_a_public_topic() {
     let (mika, _mika) = owner();
     let eri = member(&mika, "eri");
     for home in [&mika, &eri] {
@@ -175,7 +179,8 @@ fn a_removed_device_gets_no_request_through_a_public_topic() {
 }
 
 #[test]
-fn a_script_removes_a_server_without_giving_up_the_topic() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_script_removes_a_server_without_giving_up_the_topic() {
     let (mika, _mika) = owner();
     let ken = member(&mika, "ken");
     let _ken = up(&ken);
@@ -202,7 +207,8 @@ fn a_script_removes_a_server_without_giving_up_the_topic() {
 }
 
 #[test]
-fn leaving_warns_of_an_invite_that_waits_there() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_leaving_warns_of_an_invite_that_waits_there() {
     let (mika, _mika) = owner();
     let _baba = member(&mika, "baba");
     let from = [
@@ -222,7 +228,8 @@ fn leaving_warns_of_an_invite_that_waits_there() {
 }
 
 #[test]
-fn the_family_moves_after_the_theft_of_the_owners_laptop() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_the_family_moves_after_the_theft_of_the_owners_laptop() {
     let (laptop, _thief) = owner();
     let ken = member(&laptop, "ken");
     let _ken = up(&ken);
@@ -265,7 +272,8 @@ fn the_family_moves_after_the_theft_of_the_owners_laptop() {
 }
 
 #[test]
-fn one_command_begins_a_talk_anew_that_is_newer_than_the_backup() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_one_command_begins_a_talk_anew_that_is_newer_than_the_backup() {
     let (oma, _oma) = owner();
     let laptop = member(&oma, "ken");
     let node = up(&laptop);

@@ -99,7 +99,8 @@ fn a_mailbox_is_off_at_first_and_wrong_input_leaves_it_so() {
 }
 
 #[test]
-fn a_mailbox_server_that_is_not_allowed_or_not_reached_changes_nothing() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_mailbox_server_that_is_not_allowed_or_not_reached_changes_nothing() {
     let home = named("mika");
     create(&home, "family");
     let server = Listener::new();
@@ -117,7 +118,8 @@ fn a_mailbox_server_that_is_not_allowed_or_not_reached_changes_nothing() {
 
 #[cfg(unix)]
 #[test]
-fn switching_a_mailbox_on_asks_before_it_contacts_a_server_and_can_be_stopped() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_switching_a_mailbox_on_asks_before_it_contacts_a_server_and_can_be_stopped() {
     let home = named("mika");
     create(&home, "family");
     let server = Listener::new();
@@ -144,7 +146,8 @@ fn switching_a_mailbox_on_asks_before_it_contacts_a_server_and_can_be_stopped() 
 }
 
 #[test]
-fn whoever_declines_a_mailbox_contacts_no_server_and_is_not_asked_again() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_whoever_declines_a_mailbox_contacts_no_server_and_is_not_asked_again() {
     let server = Listener::new();
     let ken = ken_with_proposal(&server.url());
     let allow = server.allow();

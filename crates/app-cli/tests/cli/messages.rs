@@ -42,7 +42,8 @@ fn a_post_is_pinned_and_forwarded() {
 }
 
 #[test]
-fn notes_come_back_from_a_backup() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_notes_come_back_from_a_backup() {
     let mika = named("mika");
     says(&mika, &["note"]).check(0, &["no notes"]);
     prints(&mika, &["note", "milk"], "saved in @me");
@@ -59,7 +60,8 @@ fn notes_come_back_from_a_backup() {
 }
 
 #[test]
-fn no_command_looks_for_a_member_of_the_notes() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_no_command_looks_for_a_member_of_the_notes() {
     let mika = named("mika");
     ok(&mika, &["topic", "join", "lobby"]);
     ok(&mika, &["post", "lobby", "milk", "--wait", "0"]);

@@ -66,7 +66,8 @@ fn sum(figures: &str, series: &str) -> f64 {
 }
 
 #[test]
-fn the_figures_follow_two_nodes_that_meet_on_the_dht_and_sync() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_the_figures_follow_two_nodes_that_meet_on_the_dht_and_sync() {
     let runtime = tokio::runtime::Runtime::new().expect("a runtime");
     let dht = runtime.block_on(PrivateDht::start(5, None)).expect("a DHT");
     let on_dht = || {
@@ -187,7 +188,8 @@ fn a_node_tells_a_monitoring_system_what_it_does() {
 }
 
 #[test]
-fn an_address_that_is_taken_or_none_is_refused() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_an_address_that_is_taken_or_none_is_refused() {
     let taken = TcpListener::bind("127.0.0.1:0").expect("a port");
     let addr = taken.local_addr().expect("bound").to_string();
     let scene = Scene::alone();

@@ -53,12 +53,14 @@ fn check_reserved_names_join_nothing(node: Node) {
 }
 
 #[test]
-fn a_reserved_name_joins_no_public_topic_with_a_node() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_reserved_name_joins_no_public_topic_with_a_node() {
     check_reserved_names_join_nothing(Node::Running);
 }
 
 #[test]
-fn a_reserved_name_joins_no_public_topic_without_a_node() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_reserved_name_joins_no_public_topic_without_a_node() {
     check_reserved_names_join_nothing(Node::PerCommand);
 }
 
@@ -86,7 +88,8 @@ fn a_public_and_a_private_topic_of_one_name_never_mix() {
 }
 
 #[test]
-fn a_second_topic_of_one_name_gets_a_name_of_its_own() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_second_topic_of_one_name_gets_a_name_of_its_own() {
     let in_laws = named("oma");
     let _in_laws = up(&in_laws);
     create(&in_laws, "family");
@@ -115,7 +118,8 @@ fn a_second_topic_of_one_name_gets_a_name_of_its_own() {
 }
 
 #[test]
-fn twins_of_an_earlier_version_heal() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_twins_of_an_earlier_version_heal() {
     let home = named("mika");
     create(&home, "family");
     let second = create(&home, "second");
@@ -143,7 +147,8 @@ fn twins_of_an_earlier_version_heal() {
 }
 
 #[test]
-fn a_new_name_follows_to_the_other_devices() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_new_name_follows_to_the_other_devices() {
     let laptop = named("mika");
     let desktop = Home::new();
     create(&laptop, "family");
@@ -159,7 +164,8 @@ fn a_new_name_follows_to_the_other_devices() {
 
 #[cfg(unix)]
 #[test]
-fn the_chat_posts_a_ticket_only_when_it_is_sent_twice() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_the_chat_posts_a_ticket_only_when_it_is_sent_twice() {
     let home = named("mika");
     create(&home, "family");
     let line = format!("here: {}", ok(&home, &["topic", "invite", "family"]).out);

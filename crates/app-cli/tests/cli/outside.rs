@@ -30,7 +30,8 @@ fn utf16(text: &str) -> Vec<u8> {
 }
 
 #[test]
-fn an_empty_input_is_no_value_unless_it_was_asked_for() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_an_empty_input_is_no_value_unless_it_was_asked_for() {
     let [scene, _] = joined();
     put(&scene, "a", "before");
     let missing = scene.run(&["kv", "put", "lobby", "a", "--wait", "0"]);
@@ -47,7 +48,8 @@ fn an_empty_input_is_no_value_unless_it_was_asked_for() {
 }
 
 #[test]
-fn what_is_read_without_being_asked_for_is_told() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_what_is_read_without_being_asked_for_is_told() {
     let [scene, _] = joined();
     let told = "read 6 bytes from standard input";
     for args in [
@@ -71,7 +73,8 @@ fn what_is_read_without_being_asked_for_is_told() {
 }
 
 #[test]
-fn a_pipe_in_another_encoding_is_refused_as_a_whole() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_pipe_in_another_encoding_is_refused_as_a_whole() {
     let home = Home::new();
     let input = utf16("\u{FEFF}one\r\ntwo\r\n");
     for (args, input) in [
@@ -116,7 +119,8 @@ fn posts_from_a_pipe_are_the_same_from_every_system() {
 }
 
 #[test]
-fn a_marked_passphrase_file_opens_what_the_plain_one_sealed() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_marked_passphrase_file_opens_what_the_plain_one_sealed() {
     let home = Home::at_full_cost();
     write_private(&home.passphrase(), "caf\u{e9}\n");
     run(&mut home.kukuri(&["join", "lobby"]), "").check(0, &[]);
@@ -130,7 +134,8 @@ fn a_marked_passphrase_file_opens_what_the_plain_one_sealed() {
 }
 
 #[test]
-fn names_that_look_the_same_are_one_topic_and_one_may_begin_like_an_id() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_names_that_look_the_same_are_one_topic_and_one_may_begin_like_an_id() {
     for scene in Scene::both() {
         for (typed, name, other) in [
             ("＃Tea", "tea", "#tea"),
@@ -148,7 +153,8 @@ fn names_that_look_the_same_are_one_topic_and_one_may_begin_like_an_id() {
 }
 
 #[test]
-fn a_pipe_gets_all_keys_and_a_limit_holds() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_pipe_gets_all_keys_and_a_limit_holds() {
     let [scene, _] = joined();
     let lines: String = (0..1_203)
         .map(|n| format!("{{\"key\":\"k/{n:04}\",\"value\":\"x\"}}\n"))
@@ -170,7 +176,8 @@ fn a_pipe_gets_all_keys_and_a_limit_holds() {
 }
 
 #[test]
-fn keys_that_look_the_same_are_told_apart() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_keys_that_look_the_same_are_told_apart() {
     let [scene, _] = joined();
     put(&scene, "menu/caf\u{e9}", "1");
     let args = ["kv", "put", "lobby", "menu/cafe\u{301}", "2", "--wait", "0"];
@@ -193,7 +200,8 @@ fn keys_that_look_the_same_are_told_apart() {
 
 #[test]
 #[cfg(unix)]
-fn who_follows_ends_when_nobody_reads_it_any_more() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_who_follows_ends_when_nobody_reads_it_any_more() {
     let scene = Scene::with_node();
     scene.json(&["topic", "join", "lobby"]);
     scene.json(&["post", "lobby", "hello", "--wait", "0"]);
@@ -211,7 +219,8 @@ fn who_follows_ends_when_nobody_reads_it_any_more() {
 
 #[test]
 #[cfg(unix)]
-fn a_reader_that_leaves_early_is_no_panic() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_reader_that_leaves_early_is_no_panic() {
     let home = Home::new();
     for args in [
         &["completions", "bash"][..],

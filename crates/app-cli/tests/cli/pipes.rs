@@ -51,7 +51,8 @@ fn lines_are_stored_and_shown_as_history_the_next_time() {
 
 #[test]
 #[cfg(unix)]
-fn everything_in_the_home_is_for_its_owner_only() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_everything_in_the_home_is_for_its_owner_only() {
     use std::os::unix::fs::PermissionsExt as _;
     let home = Home::at_full_cost();
     run(&mut home.kukuri(&["join", "lobby"]), "hello\n").check(0, &[]);
@@ -64,7 +65,8 @@ fn everything_in_the_home_is_for_its_owner_only() {
 }
 
 #[test]
-fn a_line_that_is_too_long_is_refused_and_the_others_are_posted() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_line_that_is_too_long_is_refused_and_the_others_are_posted() {
     let home = Home::new();
     let input = format!("before\n{}\nafter\n", "x".repeat(200_000));
     let said = run(&mut home.kukuri(&["join", "lobby"]), &input);
@@ -83,7 +85,8 @@ fn a_line_that_is_too_long_is_refused_and_the_others_are_posted() {
 }
 
 #[test]
-fn escape_sequences_of_others_are_shown_and_not_sent_to_the_terminal() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_escape_sequences_of_others_are_shown_and_not_sent_to_the_terminal() {
     let home = Home::new();
     let said = run(
         &mut home.kukuri(&["join", "lobby"]),
@@ -99,7 +102,8 @@ fn escape_sequences_of_others_are_shown_and_not_sent_to_the_terminal() {
 
 #[test]
 #[cfg(unix)]
-fn a_signal_stops_it_cleanly_with_130() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_signal_stops_it_cleanly_with_130() {
     use rustix::process::Signal;
     for signal in [Signal::INT, Signal::TERM] {
         let home = Home::new();
@@ -138,7 +142,8 @@ async fn beside_a_dht(test: fn(&str)) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn strangers_find_each_other_by_the_name_alone_and_what_is_posted_arrives() {
+#[ignore = "starts the program: cargo xtask test slow"]
+async fn slow_strangers_find_each_other_by_the_name_alone_and_what_is_posted_arrives() {
     beside_a_dht(|dht| {
         let first = Home::new();
         let second = Home::new();
@@ -218,7 +223,8 @@ impl Drop for Hanging {
 /// The tests of `kukuri_terminal::stopping` show that a second signal cuts the grace period short.
 #[test]
 #[cfg(unix)]
-fn what_hangs_exits_with_130_under_repeated_signals() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_what_hangs_exits_with_130_under_repeated_signals() {
     let home = Home::new();
     let mut hanging = Hanging::start(&home);
     // Pending signals of one kind merge, so the second is repeated until it is taken.
@@ -231,7 +237,8 @@ fn what_hangs_exits_with_130_under_repeated_signals() {
 
 #[test]
 #[cfg(unix)]
-fn what_hangs_is_ended_by_one_signal_after_the_time_for_an_orderly_end() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_what_hangs_is_ended_by_one_signal_after_the_time_for_an_orderly_end() {
     let home = Home::new();
     let mut hanging = Hanging::start(&home);
     hanging.interrupt();

@@ -171,7 +171,8 @@ fn three_people_share_a_private_topic_until_one_is_removed() {
 }
 
 #[test]
-fn the_owners_file_alone_brings_a_topic_to_a_clean_machine() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_the_owners_file_alone_brings_a_topic_to_a_clean_machine() {
     let mika = Person::up(named("mika"));
     mika.says(&["topic", "create", "family", "--private"])
         .check(0, &[]);
@@ -215,7 +216,8 @@ fn the_owners_file_alone_brings_a_topic_to_a_clean_machine() {
 }
 
 #[test]
-fn a_revoked_ticket_lets_nobody_in() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_revoked_ticket_lets_nobody_in() {
     let mika = Person::up(named("mika"));
     mika.says(&["topic", "create", "family", "--private"])
         .check(0, &[]);
@@ -240,7 +242,8 @@ fn a_revoked_ticket_lets_nobody_in() {
 }
 
 #[test]
-fn a_ticket_for_one_lets_no_second_person_in() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_ticket_for_one_lets_no_second_person_in() {
     let mika = Person::up(named("mika"));
     mika.says(&["topic", "create", "family", "--private"])
         .check(0, &[]);
@@ -256,7 +259,8 @@ fn a_ticket_for_one_lets_no_second_person_in() {
 }
 
 #[test]
-fn the_others_hear_of_somebody_who_leaves_without_a_node() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_the_others_hear_of_somebody_who_leaves_without_a_node() {
     let mika = named("mika");
     let create = ["topic", "create", "family", "--private"];
     run(&mut mika.kukuri(&create), "").check(0, &[]);
@@ -281,7 +285,8 @@ fn the_others_hear_of_somebody_who_leaves_without_a_node() {
 }
 
 #[test]
-fn a_ticket_is_never_an_argument_and_says_what_is_wrong_with_it() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_ticket_is_never_an_argument_and_says_what_is_wrong_with_it() {
     let home = Home::new();
     let accept = |args: &[&str], input: &str| {
         let args = [&["topic", "accept"], args].concat();
@@ -297,7 +302,8 @@ fn a_ticket_is_never_an_argument_and_says_what_is_wrong_with_it() {
 }
 
 #[test]
-fn a_post_that_arrives_after_the_removal_of_its_author_is_marked() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_post_that_arrives_after_the_removal_of_its_author_is_marked() {
     let mika = Person::up(named("mika"));
     mika.says(&["topic", "create", "family", "--private"])
         .check(0, &[]);

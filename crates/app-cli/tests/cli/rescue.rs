@@ -94,7 +94,8 @@ fn keys_posts_and_files_outlive_the_first_page() {
 }
 
 #[test]
-fn an_owner_key_outlives_its_log_and_works_on_the_device_of_a_member() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_an_owner_key_outlives_its_log_and_works_on_the_device_of_a_member() {
     let (mika, node) = owner();
     let ken = member(&mika, "ken");
     drop(node);
@@ -113,7 +114,8 @@ fn an_owner_key_outlives_its_log_and_works_on_the_device_of_a_member() {
 }
 
 #[test]
-fn nothing_readable_leads_to_the_backup_and_keeps_the_files() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_nothing_readable_leads_to_the_backup_and_keeps_the_files() {
     let home = owner_with_a_photo();
     with_backup(&home, &["backup"], &home);
     damage(&home, |_, _| true);
@@ -127,7 +129,8 @@ fn nothing_readable_leads_to_the_backup_and_keeps_the_files() {
 }
 
 #[test]
-fn names_and_files_outlive_a_database_that_was_moved_away() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_names_and_files_outlive_a_database_that_was_moved_away() {
     let home = owner_with_a_photo();
     ok(&home, &["topic", "rename", "family", "home"]);
     damage(&home, |index, _| index == 0);
@@ -145,7 +148,8 @@ fn names_and_files_outlive_a_database_that_was_moved_away() {
 }
 
 #[test]
-fn a_restored_profile_remembers_its_names_before_its_first_start() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_restored_profile_remembers_its_names_before_its_first_start() {
     let old = owner_with_a_photo();
     let new = Home::new();
     with_backup(&old, &["backup"], &old);
@@ -156,7 +160,8 @@ fn a_restored_profile_remembers_its_names_before_its_first_start() {
 
 /// As with a profile that only earlier versions have used.
 #[test]
-fn without_remembered_names_every_name_needs_the_flag() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_without_remembered_names_every_name_needs_the_flag() {
     let home = owner_with_a_photo();
     for file in [database(&home), home.path().join("kukuri.names")] {
         fs::remove_file(file).expect("removed");
@@ -169,7 +174,8 @@ fn without_remembered_names_every_name_needs_the_flag() {
 }
 
 #[test]
-fn a_restore_in_the_place_of_a_lost_database_does_not_take_this_device_for_lost() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_restore_in_the_place_of_a_lost_database_does_not_take_this_device_for_lost() {
     let home = owner_with_a_photo();
     with_backup(&home, &["backup"], &home);
     fs::remove_file(database(&home)).expect("removed");

@@ -51,7 +51,8 @@ fn lines_of_a_pipe_are_commands() {
 }
 
 #[test]
-fn the_first_line_that_fails_ends_a_pipe_with_its_exit_code() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_the_first_line_that_fails_ends_a_pipe_with_its_exit_code() {
     for scene in joined() {
         let said = shell(&scene, &[], "add a 1\nget never\nadd b 2\n");
         said.check(8, &["there is no entry 'never' here", "line 2: get never"]);
@@ -89,7 +90,8 @@ fn the_first_line_that_fails_ends_a_pipe_with_its_exit_code() {
 }
 
 #[test]
-fn a_shell_without_a_topic_takes_the_only_one_or_asks_for_it() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_shell_without_a_topic_takes_the_only_one_or_asks_for_it() {
     let home = Home::new();
     let shell = |input: &str| run(&mut home.kukuri(&["shell", "--wait", "0"]), input);
     shell("list\n").check(2, &["no topic is chosen"]);
@@ -103,7 +105,8 @@ fn a_shell_without_a_topic_takes_the_only_one_or_asks_for_it() {
 }
 
 #[test]
-fn a_shell_on_a_terminal_completes_remembers_and_goes_on_after_an_error() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_shell_on_a_terminal_completes_remembers_and_goes_on_after_an_error() {
     let scene = Scene::with_node();
     scene.json(&["topic", "join", "lobby"]);
     put(&scene, "config/colour", "indigo");
@@ -171,7 +174,8 @@ fn a_shell_on_a_terminal_completes_remembers_and_goes_on_after_an_error() {
 }
 
 #[test]
-fn what_others_post_appears_above_the_line() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_what_others_post_appears_above_the_line() {
     let scene = Scene::with_node();
     let other = Home::new();
     scene.json(&["topic", "join", "lobby"]);
@@ -192,7 +196,8 @@ fn what_others_post_appears_above_the_line() {
 }
 
 #[test]
-fn a_signal_ends_a_shell_and_leaves_the_terminal_as_it_was() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_signal_ends_a_shell_and_leaves_the_terminal_as_it_was() {
     use rustix::process::Signal;
     let scene = Scene::with_node();
     scene.json(&["topic", "join", "lobby"]);
@@ -216,7 +221,8 @@ fn a_signal_ends_a_shell_and_leaves_the_terminal_as_it_was() {
 }
 
 #[test]
-fn what_others_wrote_is_safe_on_a_terminal_and_bytes_are_described() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_what_others_wrote_is_safe_on_a_terminal_and_bytes_are_described() {
     let [scene, _] = joined();
     put(&scene, "text", "red \u{1b}[31m\nbell \u{7}\n");
     let file = scene.home.beside("bytes");

@@ -103,7 +103,8 @@ fn a_script_makes_a_backup_that_restores() {
 }
 
 #[test]
-fn a_script_adds_a_device_or_cancels_that() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_script_adds_a_device_or_cancels_that() {
     let laptop = Home::new();
     let phone = Home::new();
     says(&laptop, &["topic", "create", "family", "--private"]).check(0, &[]);

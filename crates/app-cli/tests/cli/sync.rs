@@ -45,7 +45,8 @@ fn sync_exchanges_in_both_directions_and_ends() {
 }
 
 #[test]
-fn without_a_member_sync_and_a_fresh_read_fail_and_a_write_goes_on() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_without_a_member_sync_and_a_fresh_read_fail_and_a_write_goes_on() {
     for node in [Node::PerCommand, Node::Running] {
         let home = named("machine");
         ok(&home, &["topic", "join", "lobby"]);
@@ -78,7 +79,8 @@ fn without_a_member_sync_and_a_fresh_read_fail_and_a_write_goes_on() {
 }
 
 #[test]
-fn a_fresh_read_has_what_was_written_meanwhile() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_fresh_read_has_what_was_written_meanwhile() {
     let (server, _server, machine) = server_and_machine();
     let get = ["kv", "get", "shed", "motd", "--fresh"];
     ok(&server, &["kv", "put", "shed", "motd", "one"]);
@@ -95,7 +97,8 @@ fn a_fresh_read_has_what_was_written_meanwhile() {
 }
 
 #[test]
-fn a_conditional_write_does_not_take_a_lock_that_a_member_holds() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_conditional_write_does_not_take_a_lock_that_a_member_holds() {
     let (server, _server, machine) = server_and_machine();
     ok(&server, &["kv", "put", "shed", "lock", "server"]);
     let take = [

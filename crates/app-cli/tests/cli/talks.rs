@@ -154,7 +154,8 @@ fn two_people_talk_and_a_third_sees_nothing_of_it() {
 }
 
 #[test]
-fn a_stranger_with_a_taken_name_has_a_key_also_alone_on_the_page_and_without_a_node() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_stranger_with_a_taken_name_has_a_key_also_alone_on_the_page_and_without_a_node() {
     let (mika, node) = person("mika", &[]);
     let known = [peer_of(&mika)];
     let others = ["Aoi", "Aoi", "Taro", "Aya Kitamura"].map(|name| person(name, &known));
@@ -181,7 +182,8 @@ fn a_stranger_with_a_taken_name_has_a_key_also_alone_on_the_page_and_without_a_n
 }
 
 #[test]
-fn who_cannot_be_asked_is_named() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_who_cannot_be_asked_is_named() {
     let home = Home::new();
     says(&home, &["topic", "join", "lobby"]).check(0, &[]);
     let _node = up(&home);
@@ -195,7 +197,8 @@ fn who_cannot_be_asked_is_named() {
 
 #[cfg(unix)]
 #[test]
-fn a_command_says_that_it_waits_for_a_member() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_command_says_that_it_waits_for_a_member() {
     let home = Home::new();
     // Without a topic, nobody can come.
     let refused = says(&home, &["talk", "nobody"]);
@@ -218,7 +221,8 @@ fn a_command_says_that_it_waits_for_a_member() {
 }
 
 #[test]
-fn a_topic_that_is_founded_anew_invites_everybody_who_was_there() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_topic_that_is_founded_anew_invites_everybody_who_was_there() {
     let (mika, _mika) = person("mika", &[]);
     let known = [peer_of(&mika)];
     let (ken, _ken) = person("ken", &known);
@@ -266,7 +270,8 @@ fn a_topic_that_is_founded_anew_invites_everybody_who_was_there() {
 }
 
 #[test]
-fn after_one_has_left_the_other_accepts_a_new_talk_and_keeps_the_old_one() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_after_one_has_left_the_other_accepts_a_new_talk_and_keeps_the_old_one() {
     let (aoi, _aoi) = person("aoi", &[]);
     let (ken, _ken) = person("ken", &[peer_of(&aoi)]);
     says(&ken, &["post", "lobby", "hello"]).check(0, &[]);
@@ -299,7 +304,8 @@ fn after_one_has_left_the_other_accepts_a_new_talk_and_keeps_the_old_one() {
 }
 
 #[test]
-fn a_topic_keeps_its_spelling_and_a_post_says_which_people_have_it() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_topic_keeps_its_spelling_and_a_post_says_which_people_have_it() {
     let (aoi, _aoi) = person("aoi", &[]);
     let (ken, _ken) = person("ken", &[peer_of(&aoi)]);
     let family = "Kitamura Family";
@@ -326,7 +332,8 @@ fn a_topic_keeps_its_spelling_and_a_post_says_which_people_have_it() {
 }
 
 #[test]
-fn first_messages_are_answered_while_their_sender_is_away() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_first_messages_are_answered_while_their_sender_is_away() {
     // Only Mika's node stays up. Each command of the two others runs a node of its own.
     let (mika, _mika) = owner();
     let aya = member(&mika, "aya");

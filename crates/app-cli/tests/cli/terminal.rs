@@ -154,7 +154,8 @@ impl Drop for Terminal {
 }
 
 #[test]
-fn the_first_start_without_a_keyring_asks_for_a_file_and_its_passphrase_and_later_for_that() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_the_first_start_without_a_keyring_asks_for_a_file_and_its_passphrase_and_later_for_that() {
     let home = Home::new();
     let mut terminal = Terminal::start(&mut home.bare(&["join", "lobby"]));
     terminal.wait_for("No keyring is available here");
@@ -187,7 +188,8 @@ fn the_first_start_without_a_keyring_asks_for_a_file_and_its_passphrase_and_late
 }
 
 #[test]
-fn a_no_to_the_file_ends_with_the_settings() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_no_to_the_file_ends_with_the_settings() {
     let home = Home::new();
     for answer in ["\r", "n\r"] {
         let mut terminal = Terminal::start(&mut home.bare(&["join", "lobby"]));
@@ -200,7 +202,8 @@ fn a_no_to_the_file_ends_with_the_settings() {
 }
 
 #[test]
-fn a_yes_to_the_file_is_asked_for_once() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_yes_to_the_file_is_asked_for_once() {
     let home = Home::new();
     let mut terminal = Terminal::start(&mut home.bare(&["join", "lobby"]));
     terminal.wait_for("Keep the keys in that file? [y/N] ");
@@ -217,7 +220,8 @@ fn a_yes_to_the_file_is_asked_for_once() {
 }
 
 #[test]
-fn ctrl_c_at_the_passphrase_leaves_nothing_behind() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_ctrl_c_at_the_passphrase_leaves_nothing_behind() {
     let home = Home::new();
     let mut command = home.bare(&["join", "lobby"]);
     let mut terminal = Terminal::start(command.env("KUKURI_KEYRING__STORE", "file"));
@@ -263,7 +267,8 @@ fn label_before(terminal: &mut Terminal, text: &str) -> String {
 }
 
 #[test]
-fn posts_are_answered_reacted_to_searched_and_taken_back_in_the_chat() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_posts_are_answered_reacted_to_searched_and_taken_back_in_the_chat() {
     let home = Home::new();
     let mut command = home.kukuri(&["join", "lobby"]);
     let mut terminal = Terminal::start(command.env("NO_COLOR", "1"));
@@ -318,7 +323,8 @@ fn posts_are_answered_reacted_to_searched_and_taken_back_in_the_chat() {
 }
 
 #[test]
-fn the_prompt_of_the_shell_says_that_a_topic_is_private() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_the_prompt_of_the_shell_says_that_a_topic_is_private() {
     let home = Home::new();
     run(
         &mut home.kukuri(&["topic", "create", "family", "--private"]),
@@ -332,7 +338,8 @@ fn the_prompt_of_the_shell_says_that_a_topic_is_private() {
 }
 
 #[test]
-fn a_private_topic_can_be_left_in_the_chat() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_private_topic_can_be_left_in_the_chat() {
     let home = Home::new();
     let create = ["topic", "create", "family", "--private"];
     run(&mut home.kukuri(&create), "").check(0, &[]);
@@ -347,7 +354,8 @@ fn a_private_topic_can_be_left_in_the_chat() {
 }
 
 #[test]
-fn a_long_post_shows_its_begin_and_as_a_whole_on_demand() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_long_post_shows_its_begin_and_as_a_whole_on_demand() {
     let home = Home::new();
     run(&mut home.kukuri(&["topic", "join", "lobby"]), "").check(0, &[]);
     let text: Vec<String> = (1..=700).map(|n| format!("line {n}.")).collect();
@@ -374,7 +382,8 @@ fn a_long_post_shows_its_begin_and_as_a_whole_on_demand() {
 }
 
 #[test]
-fn a_terminal_that_can_only_print_gets_lines() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_terminal_that_can_only_print_gets_lines() {
     let home = Home::new();
     let mut terminal = Terminal::start_as("dumb", &mut home.kukuri(&["join", "lobby"]));
     terminal.wait_for("looking for members");
@@ -396,7 +405,8 @@ fn a_terminal_that_can_only_print_gets_lines() {
 }
 
 #[test]
-fn the_typed_line_stays_whole_while_a_message_comes_in() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_the_typed_line_stays_whole_while_a_message_comes_in() {
     let home = Home::new();
     let other = Home::new();
     let mut terminal = Terminal::start(&mut home.kukuri(&["join", "lobby"]));
@@ -434,7 +444,8 @@ fn the_typed_line_stays_whole_while_a_message_comes_in() {
 }
 
 #[test]
-fn colours_are_for_terminals_and_no_color_switches_them_off() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_colours_are_for_terminals_and_no_color_switches_them_off() {
     let home = Home::new();
     run(&mut home.kukuri(&["topic", "join", "lobby"]), "").check(0, &[]);
     let post = ["post", "lobby", "hello", "--wait", "0"];
@@ -456,7 +467,8 @@ fn colours_are_for_terminals_and_no_color_switches_them_off() {
 }
 
 #[test]
-fn a_terminal_of_twenty_columns_shows_everything() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_terminal_of_twenty_columns_shows_everything() {
     let home = Home::new();
     let text = "明日もう一度試します 👩‍👩‍👧 the weave pattern";
     for args in [

@@ -54,7 +54,8 @@ fn a_ticket_lets_people_in_from_a_mail_or_from_the_whole_output() {
 }
 
 #[test]
-fn a_secret_in_the_wrong_place_is_named_and_never_repeated() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_secret_in_the_wrong_place_is_named_and_never_repeated() {
     let (aoi, invite) = inviter();
     let ticket = invite.out.trim();
     let file = aoi.beside("key");
@@ -121,7 +122,8 @@ fn a_secret_in_the_wrong_place_is_named_and_never_repeated() {
 }
 
 #[test]
-fn an_owner_key_comes_back_from_a_mail() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_an_owner_key_comes_back_from_a_mail() {
     let (aoi, _) = inviter();
     let file = aoi.beside("key");
     let to = ["topic", "owner", "family", "--to", &file.to_string_lossy()];
@@ -136,7 +138,8 @@ fn an_owner_key_comes_back_from_a_mail() {
 
 #[cfg(unix)]
 #[test]
-fn a_pasted_mail_is_hidden_and_leaves_no_line_for_the_next_question() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_pasted_mail_is_hidden_and_leaves_no_line_for_the_next_question() {
     use crate::terminal::Terminal;
 
     let (aoi, _) = inviter();

@@ -94,7 +94,8 @@ fn what_is_exported_is_imported_the_same() {
 }
 
 #[test]
-fn a_file_with_a_wrong_line_is_not_imported_at_all() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_file_with_a_wrong_line_is_not_imported_at_all() {
     for scene in joined() {
         let input = "{\"key\":\"a\",\"value\":\"1\"}\n{\"key\":\"b\"}\nrubbish\n";
         let said = import_of(&scene, input);
@@ -122,7 +123,8 @@ fn a_file_with_a_wrong_line_is_not_imported_at_all() {
 }
 
 #[test]
-fn an_import_of_many_entries_goes_in_batches() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_an_import_of_many_entries_goes_in_batches() {
     for scene in joined() {
         // Each takes 30 kB in JSON: more than one request may have, and more than one may carry.
         let value = "\u{1}".repeat(5_000);
@@ -156,7 +158,8 @@ fn an_import_of_many_entries_goes_in_batches() {
 
 #[test]
 #[cfg(unix)]
-fn an_import_that_is_interrupted_says_how_far_it_came_and_goes_on_later() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_an_import_that_is_interrupted_says_how_far_it_came_and_goes_on_later() {
     use crate::program::{Running, until};
 
     let [_, scene] = joined();
@@ -204,7 +207,8 @@ fn an_import_that_is_interrupted_says_how_far_it_came_and_goes_on_later() {
 }
 
 #[test]
-fn a_plain_object_is_imported_with_its_values_as_they_are_written() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_plain_object_is_imported_with_its_values_as_they_are_written() {
     for scene in joined() {
         let object = "\u{FEFF}{\r\n \"host\": \"nas\\n\\u732b\",\r\n \"version\": 1.10,\r\n \"db\": {\"on\": true}\r\n}\r\n";
         assert_eq!(counts(&import_of(&scene, object)).0, 3);
@@ -237,7 +241,8 @@ fn a_plain_object_is_imported_with_its_values_as_they_are_written() {
 }
 
 #[test]
-fn a_prefix_deletes_its_keys_and_no_others() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_prefix_deletes_its_keys_and_no_others() {
     for scene in joined() {
         let keys = (0..300)
             .map(|n| format!("tmp/{n}"))
@@ -266,7 +271,8 @@ fn a_prefix_deletes_its_keys_and_no_others() {
 }
 
 #[test]
-fn a_revision_is_printed_and_names_its_value() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_revision_is_printed_and_names_its_value() {
     for scene in joined() {
         let get = ["kv", "get", "lobby", "a", "--revision"];
         scene.error(&get, 8);

@@ -88,7 +88,8 @@ fn what_is_watched_is_told_line_by_line() {
 
 #[test]
 #[cfg(unix)]
-fn without_current_only_what_changes_is_told() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_without_current_only_what_changes_is_told() {
     let scene = Scene::with_node();
     scene.json(&["topic", "join", "lobby"]);
     put(&scene, "old", "1");
@@ -102,7 +103,8 @@ fn without_current_only_what_changes_is_told() {
 }
 
 #[test]
-fn a_slow_reader_still_learns_what_every_key_holds() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_slow_reader_still_learns_what_every_key_holds() {
     let scene = Scene::with_node();
     scene.json(&["topic", "join", "lobby"]);
     put(&scene, "first", "0");

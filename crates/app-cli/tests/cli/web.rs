@@ -144,7 +144,8 @@ fn the_user_compares_three_words_and_allows_or_refuses() {
 }
 
 #[test]
-fn a_session_and_its_posts_outlive_a_crash_until_it_is_removed() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_session_and_its_posts_outlive_a_crash_until_it_is_removed() {
     let home = named("mika");
     create(&home, "family");
     says(&home, &["web", "add", "--yes"]).check(5, &["kukuri up"]);
@@ -177,7 +178,8 @@ fn a_session_and_its_posts_outlive_a_crash_until_it_is_removed() {
 }
 
 #[test]
-fn whoever_signs_a_lost_phone_out_hides_neither_its_invites_nor_who_came() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_whoever_signs_a_lost_phone_out_hides_neither_its_invites_nor_who_came() {
     let home = named("mika");
     create(&home, "family");
     let node = serve(&home);
@@ -214,7 +216,8 @@ fn whoever_signs_a_lost_phone_out_hides_neither_its_invites_nor_who_came() {
 }
 
 #[test]
-fn a_profile_draws_its_own_port_and_leaves_the_one_that_all_had() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_profile_draws_its_own_port_and_leaves_the_one_that_all_had() {
     let home = named("mika");
     let file = home.path().join("web/port");
     fs::create_dir_all(home.path().join("web")).expect("made");
@@ -229,7 +232,8 @@ fn a_profile_draws_its_own_port_and_leaves_the_one_that_all_had() {
 
 #[test]
 #[cfg(unix)]
-fn without_a_setting_the_port_opens_for_this_machine_and_keeps_its_number() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_without_a_setting_the_port_opens_for_this_machine_and_keeps_its_number() {
     let home = named("mika");
     assert!(!home.path().join("web").exists());
     // Other tests draw no port of this range while this node restarts.
@@ -272,7 +276,8 @@ fn take_port(home: &Home) -> TcpListener {
 }
 
 #[test]
-fn without_a_session_a_taken_port_is_given_up() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_without_a_session_a_taken_port_is_given_up() {
     let home = named("mika");
     let taken = take_port(&home);
     let mut web = Running::start(&mut with_page(&home, &["web"]));
@@ -285,7 +290,8 @@ fn without_a_session_a_taken_port_is_given_up() {
 }
 
 #[test]
-fn wrong_settings_are_refused_and_doctor_names_what_keeps_a_phone_out() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_wrong_settings_are_refused_and_doctor_names_what_keeps_a_phone_out() {
     let home = named("mika");
     let up = |settings: &[&str]| {
         let mut command = with_page(&home, &["up", "--web", "127.0.0.1:0"]);
@@ -340,7 +346,8 @@ fn subscription(endpoint: &str) -> Value {
 }
 
 #[test]
-fn a_failed_notification_and_a_missing_contact_are_shown() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_failed_notification_and_a_missing_contact_are_shown() {
     let home = named("mika");
     let wrong = ["--set", "web.push_contact=mika@example.org", "doctor"];
     says(&home, &wrong).check(3, &["mailto:"]);
@@ -376,7 +383,8 @@ fn a_failed_notification_and_a_missing_contact_are_shown() {
 }
 
 #[test]
-fn without_relays_a_host_is_not_used_and_both_commands_say_so() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_without_relays_a_host_is_not_used_and_both_commands_say_so() {
     let home = named("mika");
     let setting = "web.app_url=http://localhost:1";
     let args = ["--set", setting, "up", "--web", "127.0.0.1:0"];
@@ -389,7 +397,8 @@ fn without_relays_a_host_is_not_used_and_both_commands_say_so() {
 }
 
 #[test]
-fn a_push_service_on_this_machine_needs_a_setting() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_push_service_on_this_machine_needs_a_setting() {
     let home = named("mika");
     let subscription = subscription("http://127.0.0.1:1/push");
     for is_set in [false, true] {

@@ -191,42 +191,42 @@ const ELSEWHERE: &[(&str, &str, &str)] = &[
     (
         "web.listen",
         "../app-cli/tests/cli/web.rs",
-        "wrong_settings_are_refused_and_doctor_names_what_keeps_a_phone_out",
+        "slow_wrong_settings_are_refused_and_doctor_names_what_keeps_a_phone_out",
     ),
     (
         "web.public_url",
         "../app-cli/tests/cli/web.rs",
-        "wrong_settings_are_refused_and_doctor_names_what_keeps_a_phone_out",
+        "slow_wrong_settings_are_refused_and_doctor_names_what_keeps_a_phone_out",
     ),
     (
         "web.app_url",
         "../app-cli/tests/cli/web.rs",
-        "without_relays_a_host_is_not_used_and_both_commands_say_so",
+        "slow_without_relays_a_host_is_not_used_and_both_commands_say_so",
     ),
     (
         "web.certificate",
         "../app-cli/tests/cli/web.rs",
-        "wrong_settings_are_refused_and_doctor_names_what_keeps_a_phone_out",
+        "slow_wrong_settings_are_refused_and_doctor_names_what_keeps_a_phone_out",
     ),
     (
         "web.key",
         "../app-cli/tests/cli/web.rs",
-        "wrong_settings_are_refused_and_doctor_names_what_keeps_a_phone_out",
+        "slow_wrong_settings_are_refused_and_doctor_names_what_keeps_a_phone_out",
     ),
     (
         "web.page",
         "../app-cli/tests/cli/web.rs",
-        "wrong_settings_are_refused_and_doctor_names_what_keeps_a_phone_out",
+        "slow_wrong_settings_are_refused_and_doctor_names_what_keeps_a_phone_out",
     ),
     (
         "web.push_contact",
         "../app-cli/tests/cli/web.rs",
-        "a_failed_notification_and_a_missing_contact_are_shown",
+        "slow_a_failed_notification_and_a_missing_contact_are_shown",
     ),
     (
         "web.push_to_loopback",
         "../app-cli/tests/cli/web.rs",
-        "a_push_service_on_this_machine_needs_a_setting",
+        "slow_a_push_service_on_this_machine_needs_a_setting",
     ),
     (
         "network.ca_file",
@@ -241,12 +241,12 @@ const ELSEWHERE: &[(&str, &str, &str)] = &[
     (
         "keyring.store",
         "../app-cli/tests/cli/errors.rs",
-        "a_store_that_does_not_hold_the_keys_is_3",
+        "slow_a_store_that_does_not_hold_the_keys_is_3",
     ),
     (
         "keyring.passphrase_file",
         "../app-cli/tests/cli/errors.rs",
-        "no_keyring_is_6_and_names_the_settings",
+        "slow_no_keyring_is_6_and_names_the_settings",
     ),
     (
         "metrics.addr",
@@ -256,12 +256,12 @@ const ELSEWHERE: &[(&str, &str, &str)] = &[
     (
         "log.file",
         "../app-cli/tests/cli/commands.rs",
-        "the_log_has_the_place_and_the_form_that_are_configured",
+        "slow_the_log_has_the_place_and_the_form_that_are_configured",
     ),
     (
         "log.format",
         "../app-cli/tests/cli/commands.rs",
-        "the_log_has_the_place_and_the_form_that_are_configured",
+        "slow_the_log_has_the_place_and_the_form_that_are_configured",
     ),
 ];
 

@@ -55,12 +55,14 @@ fn check_reading(mika: &Home, topic: &str) {
 }
 
 #[test]
-fn a_public_topic_is_read_without_a_node() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_public_topic_is_read_without_a_node() {
     check_reading(&in_lobby("mika"), "lobby");
 }
 
 #[test]
-fn a_private_topic_is_read_through_the_node() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_private_topic_is_read_through_the_node() {
     let mika = named("mika");
     let _node = up(&mika);
     ok(&mika, &["topic", "create", "family", "--private"]);

@@ -3,7 +3,8 @@
 use super::*;
 
 #[test]
-fn video_sound_and_undecoded_pictures_lose_their_location() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_video_sound_and_undecoded_pictures_lose_their_location() {
     let mika = in_lobby("mika");
     let _node = Node::Running.start(&mika);
     let mut huge = located("located.jpg");
@@ -32,7 +33,8 @@ fn video_sound_and_undecoded_pictures_lose_their_location() {
 }
 
 #[test]
-fn a_location_that_would_stay_needs_consent() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_location_that_would_stay_needs_consent() {
     let mika = in_lobby("mika");
     let _node = Node::Running.start(&mika);
     for (name, option, hint) in [
@@ -55,7 +57,8 @@ fn a_location_that_would_stay_needs_consent() {
 }
 
 #[test]
-fn the_name_of_a_picture_loses_its_time_unless_it_is_the_original() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_the_name_of_a_picture_loses_its_time_unless_it_is_the_original() {
     let mika = in_lobby("mika");
     let _node = Node::Running.start(&mika);
     let name = "PXL_20260704_101530123.png";
@@ -70,7 +73,8 @@ fn the_name_of_a_picture_loses_its_time_unless_it_is_the_original() {
 }
 
 #[test]
-fn an_entry_keeps_its_location_after_a_question_or_a_warning() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_an_entry_keeps_its_location_after_a_question_or_a_warning() {
     let mika = in_lobby("mika");
     let _node = Node::Running.start(&mika);
     let small = give(&mika, "small.mp4", located("xavc.mp4"));

@@ -14,7 +14,8 @@ use crate::{
 };
 
 #[test]
-fn who_comes_after_the_author_has_gone_gets_the_files_from_another_member() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_who_comes_after_the_author_has_gone_gets_the_files_from_another_member() {
     let mika = in_lobby("mika");
     let ken = in_lobby("ken");
     let aoi = in_lobby("aoi");
@@ -66,7 +67,8 @@ fn who_comes_after_the_author_has_gone_gets_the_files_from_another_member() {
 }
 
 #[test]
-fn a_post_without_a_node_waits_until_a_member_has_its_file() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_post_without_a_node_waits_until_a_member_has_its_file() {
     let (mika, _node) = owner();
     let ken = member(&mika, "ken");
     let data = give(&ken, "data.bin", noise(600_000));
@@ -83,7 +85,8 @@ fn a_post_without_a_node_waits_until_a_member_has_its_file() {
 }
 
 #[test]
-fn a_removed_member_gets_no_byte() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_removed_member_gets_no_byte() {
     let (mika, _node) = owner();
     let ken = member(&mika, "ken");
     configure(&ken, ONLY_ASKED);
@@ -113,7 +116,8 @@ fn a_removed_member_gets_no_byte() {
 }
 
 #[test]
-fn a_file_without_room_is_refused_and_comes_once_there_is_room() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_file_without_room_is_refused_and_comes_once_there_is_room() {
     let (mika, _node) = owner();
     let ken = member(&mika, "ken");
     configure(&ken, ONLY_ASKED);
@@ -130,7 +134,8 @@ fn a_file_without_room_is_refused_and_comes_once_there_is_room() {
 }
 
 #[test]
-fn at_a_common_ceiling_the_author_keeps_each_file_and_learns_who_has_dropped_it() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_at_a_common_ceiling_the_author_keeps_each_file_and_learns_who_has_dropped_it() {
     let ceiling = "[storage]\nfiles_bytes_max = 3145728\n";
     let mika = named("mika");
     create(&mika, "family");

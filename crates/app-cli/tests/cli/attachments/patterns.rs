@@ -5,7 +5,8 @@ use std::fs;
 use crate::program::{Home, json_of, run, says};
 
 #[test]
-fn further_files_after_one_attach_are_refused_and_never_the_text() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_further_files_after_one_attach_are_refused_and_never_the_text() {
     let home = Home::new();
     says(&home, &["topic", "join", "lobby"]).check(0, &[]);
     for name in ["a.txt", "b.txt", "c.txt"] {

@@ -57,7 +57,8 @@ fn check_nothing_is_written(home: &Home) {
 }
 
 #[test]
-fn a_transfer_goes_on_after_ctrl_c_and_after_a_crash_of_either_side() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_transfer_goes_on_after_ctrl_c_and_after_a_crash_of_either_side() {
     let mika = named("mika");
     create(&mika, "family");
     let provider = up_with(&mika, SLOW);

@@ -10,7 +10,8 @@ use crate::{
 };
 
 #[test]
-fn a_large_value_comes_to_another_member_byte_for_byte() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_large_value_comes_to_another_member_byte_for_byte() {
     let (mika, _node) = owner();
     let ken = member(&mika, "ken");
     configure(&ken, ONLY_ASKED);
@@ -59,7 +60,8 @@ fn a_large_value_comes_to_another_member_byte_for_byte() {
 }
 
 #[test]
-fn an_export_takes_its_files_along_or_says_that_it_does_not() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_an_export_takes_its_files_along_or_says_that_it_does_not() {
     let mika = in_lobby("mika");
     ok(&mika, &["topic", "join", "shed"]);
     let manual = give(&mika, "manual.pdf", noise(100_000));

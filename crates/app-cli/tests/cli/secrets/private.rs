@@ -185,7 +185,8 @@ fn started(mut command: Command) -> Running {
 }
 
 #[test]
-fn its_keys_are_in_no_argument_no_log_no_database_and_no_backup() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_its_keys_are_in_no_argument_no_log_no_database_and_no_backup() {
     let homes = [Home::new(), Home::new()];
     let nodes = homes
         .each_ref()
@@ -237,7 +238,8 @@ fn its_keys_are_in_no_argument_no_log_no_database_and_no_backup() {
 }
 
 #[test]
-fn its_log_lines_say_where_by_a_short_id_and_never_by_its_name() {
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_its_log_lines_say_where_by_a_short_id_and_never_by_its_name() {
     let homes = [Home::new(), Home::new()];
     // `info` is the default of a release build.
     let nodes = [(&homes[0], "info"), (&homes[1], "trace")].map(|(home, level)| {
