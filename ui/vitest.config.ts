@@ -16,7 +16,6 @@ export default defineConfig({
     pool: "vmForks",
     vmMemoryLimit: "1GB",
     maxWorkers: 2,
-    reporters: ["dot"],
     silent: "passed-only",
     expect: { poll: { timeout: DEADLINE_MS } },
     testTimeout: TEST_TIMEOUT_MS,

@@ -43,30 +43,8 @@ const MEASURED: &[(&str, &str)] = &[
     ("kukuri-infra-push", "crates/infra-push/src"),
 ];
 
-/// A system group whose tests count for the coverage of each crate.
-#[derive(Debug)]
-pub struct Counted {
-    /// The name of the group.
-    pub name: &'static str,
-    /// How the names of its tests begin.
-    mark: &'static str,
-    /// A filterset of nextest that narrows them.
-    pub within: &'static str,
-}
-
-/// The tests that are too slow for the ordinary stage.
-pub const SLOW: Counted = Counted {
-    name: "slow",
-    mark: "slow",
-    within: "all()",
-};
-
-/// The tests of multicast DNS.
-pub const MDNS: Counted = Counted {
-    name: "mdns",
-    mark: "netns",
-    within: "package(kukuri-infra-iroh)",
-};
+/// The marks of the system tests that count for the coverage of each crate.
+pub const COUNTED: [&str; 2] = ["slow", "mdns"];
 
 /// The lines of each crate or layer.
 type Table = BTreeMap<&'static str, Lines>;
@@ -122,13 +100,13 @@ pub fn test(workspace: &Workspace, only: &[String]) -> anyhow::Result<()> {
     }
 }
 
-/// Runs a system group, and keeps its counters for [`test_each_crate`].
+/// Runs the system tests with these marks, and keeps their counters for [`test_each_crate`].
 ///
 /// # Errors
 ///
 /// When a test fails.
-pub fn test_counted(run: &Run<'_>, group: &Counted) -> anyhow::Result<()> {
-    count_group(run, group, run.only)
+pub fn test_counted(run: &Run<'_>, marks: &[&str]) -> anyhow::Result<()> {
+    count_marked(run, marks, run.only)
 }
 
 /// Judges each crate by the counters of the ordinary tests and of the counted groups. It runs only those
@@ -147,29 +125,26 @@ pub fn test_each_crate(run: &Run<'_>) -> anyhow::Result<()> {
     if is_stale(COMPLETE) {
         count_ordinary_tests(workspace)?;
     }
-    for group in [SLOW, MDNS] {
-        if is_stale(group.name) {
-            count_group(run, &group, &[])?;
-        }
+    let stale: Vec<&str> = COUNTED.into_iter().filter(|mark| is_stale(mark)).collect();
+    if !stale.is_empty() {
+        count_marked(run, &stale, &[])?;
     }
     require(&measure(workspace, &objects)?, REQUIRED_PERCENT)
 }
 
-/// Counts the tests that `only` names, or all of the group. Then a file with its name marks the counters.
-fn count_group(run: &Run<'_>, group: &Counted, only: &[String]) -> anyhow::Result<()> {
+/// Counts the tests that `only` names, or all with these marks. Then a file for each mark says that all have run.
+fn count_marked(run: &Run<'_>, marks: &[&str], only: &[String]) -> anyhow::Result<()> {
     let folder = counters(run.workspace);
     let failed = || format!("failed to write {}", folder.display());
     std::fs::create_dir_all(&folder).with_context(failed)?;
     run.with_retry(|names| {
         let names = if names == run.only { only } else { names };
-        let tests = Tests {
-            within: group.within,
-            ..Tests::new(Selection::Marked(group.mark), names)
-        };
-        count(run.workspace, &tests)
+        count(run.workspace, &Tests::new(Selection::Marked(marks), names))
     })?;
     if only.is_empty() {
-        std::fs::write(folder.join(group.name), "").with_context(failed)?;
+        for mark in marks {
+            std::fs::write(folder.join(mark), "").with_context(failed)?;
+        }
     }
     Ok(())
 }

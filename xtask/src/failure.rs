@@ -145,7 +145,7 @@ fn of_lab(lines: &[String]) -> Vec<Failure> {
 }
 
 /// Vitest and Playwright.
-fn of_front_end(lines: &[String]) -> Vec<Failure> {
+pub(crate) fn of_front_end(lines: &[String]) -> Vec<Failure> {
     let starts = |line: &str| {
         let numbered = line.trim_start().split_once(") [");
         line.starts_with(" FAIL ") || numbered.is_some_and(|(n, _)| n.parse::<u32>().is_ok())

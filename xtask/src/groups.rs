@@ -8,6 +8,7 @@ use clap::builder::PossibleValuesParser;
 
 use crate::built::{self, Packages};
 use crate::bundle::Platform;
+use crate::failure::Failure;
 use crate::prerequisite::{
     ARM_COMPILER, ARM_STD, BINFMT, C_COMPILER, CADDY, CARGO_DENY, CHROMIUM, CJK_FONTS, CLANG,
     CLIPPY, COMPOSE, CXX_COMPILER, DBUS, DEBOOTSTRAP, DOCKER, DPKG_DEV, FAKETIME, FFMPEG, FIREFOX,
@@ -16,10 +17,12 @@ use crate::prerequisite::{
     RUSTFMT, SHELLS, STRACE, TINYPROXY, VENV, WASM_STD, WEBDRIVER, WEBKITGTK, WINDOWS_STD, XDOTOOL,
     XVFB,
 };
-use crate::runner::{Selection, Tests};
+use crate::runner::{Selection, Tests, has_mark};
 use crate::suite::Run;
 use crate::workspace::{self, Workspace};
-use crate::{bundle, compose, coverage, cross, front_end, layers, relays, release, site, web};
+use crate::{
+    bundle, compose, coverage, cross, front_end, layers, playwright, relays, release, site, web,
+};
 
 /// How many cases each property test of a parser must survive.
 const PARSER_CASES: &str = "100000";
@@ -44,8 +47,62 @@ pub struct Group {
     pub needs: &'static [Prerequisite],
     /// When it runs.
     pub stage: Stage,
-    /// Runs it with its output visible; an error is a failure.
-    pub run: fn(&Run<'_>) -> anyhow::Result<()>,
+    /// What it runs.
+    pub check: Check,
+}
+
+/// What a group runs.
+///
+/// Neighbours in the table that are both `Marked`, or both `Counted`, share one run of nextest, so that their tests
+/// wait side by side. Compilers and browsers run alone: beside them, tests with real timers miss their deadlines.
+#[derive(Clone, Copy)]
+pub enum Check {
+    /// A function, whose error is a failure.
+    Alone(fn(&Run<'_>) -> anyhow::Result<()>),
+    /// The ignored Rust tests that have this mark.
+    Marked(&'static str),
+    /// The same, and they count for coverage.
+    Counted(&'static str),
+}
+
+impl Group {
+    /// Whether this group and the next one run together.
+    pub fn shares_run_with(&self, next: &Group) -> bool {
+        matches!(
+            (self.check, next.check),
+            (Check::Marked(_), Check::Marked(_)) | (Check::Counted(_), Check::Counted(_))
+        )
+    }
+
+    /// Whether a failure of a shared run is this group's. A failed build is that of all.
+    pub fn owns(&self, failure: &Failure) -> bool {
+        match (self.mark(), &failure.test) {
+            (Some(mark), Some(test)) => has_mark(test, mark),
+            _ => true,
+        }
+    }
+
+    fn mark(&self) -> Option<&'static str> {
+        match self.check {
+            Check::Alone(_) => None,
+            Check::Marked(mark) | Check::Counted(mark) => Some(mark),
+        }
+    }
+}
+
+/// Runs one group, or several that share a run.
+///
+/// # Errors
+///
+/// When a check fails.
+pub fn check(groups: &[&Group], run: &Run<'_>) -> anyhow::Result<()> {
+    let marks: Vec<&str> = groups.iter().filter_map(|group| group.mark()).collect();
+    match groups.first().map(|group| group.check) {
+        None => Ok(()),
+        Some(Check::Alone(check)) => check(run),
+        Some(Check::Marked(_)) => system_tests(run, &marks, "all()"),
+        Some(Check::Counted(_)) => coverage::test_counted(run, &marks),
+    }
 }
 
 /// When a group runs.
@@ -82,100 +139,109 @@ pub const GROUPS: &[Group] = &[
         about: "the code is formatted",
         needs: &[RUSTFMT],
         stage: Stage::Lint,
-        run: |run| workspace::run(run.workspace.cargo_with(&["fmt", "--all", "--check"])),
+        check: Check::Alone(|run| {
+            workspace::run(run.workspace.cargo_with(&["fmt", "--all", "--check"]))
+        }),
     },
     Group {
         name: "layers",
         about: "no crate knows a crate that it must not know",
         needs: &[],
         stage: Stage::Lint,
-        run: |run| layers::check(&run.workspace.metadata()?),
+        check: Check::Alone(|run| layers::check(&run.workspace.metadata()?)),
     },
     Group {
         name: "ui-build",
         about: "the front end has no type error, and builds",
         needs: &[NODE],
         stage: Stage::Lint,
-        run: |run| front_end::build(run.workspace),
+        check: Check::Alone(|run| front_end::build(run.workspace)),
     },
     Group {
         name: "ui-lint",
         about: "the front end is formatted and has no warning of ESLint",
         needs: &[NODE],
         stage: Stage::Lint,
-        run: |run| npm_script(run, "lint"),
+        check: Check::Alone(|run| npm_script(run, "lint")),
     },
     Group {
         name: "clippy",
         about: "no compiler or clippy warning anywhere",
         needs: &[CLIPPY, C_COMPILER],
         stage: Stage::Lint,
-        run: clippy,
+        check: Check::Alone(clippy),
     },
     Group {
         name: "unit+integration",
         about: "the ordinary tests pass; in the full build, they cover 80 % of each layer",
         needs: &[C_COMPILER],
         stage: Stage::Ordinary,
-        run: ordinary_tests,
+        check: Check::Alone(ordinary_tests),
     },
     Group {
         name: "bindings",
         about: "the JSON that the Rust tests have just written fits the page's types",
         needs: &[NODE],
         stage: Stage::Ordinary,
-        run: |run| npm_script(run, "bindings"),
+        check: Check::Alone(|run| npm_script(run, "bindings")),
     },
     Group {
         name: "doctests",
         about: "the examples in the documentation run",
         needs: &[C_COMPILER],
         stage: Stage::Ordinary,
-        run: doctests,
+        check: Check::Alone(doctests),
     },
     Group {
         name: "xtask",
         about: "these commands pass their own tests",
         needs: &[C_COMPILER],
         stage: Stage::Ordinary,
-        run: |run| {
+        check: Check::Alone(|run| {
             Tests::new(Selection::Ordinary, run.only).run(run.workspace, |verb| {
                 run.workspace
                     .cargo_with(&[verb, &["--package=xtask"]].concat())
             })
-        },
+        }),
     },
     Group {
         name: "ui",
         about: "the front end passes its tests",
         needs: &[NODE],
         stage: Stage::Ordinary,
-        run: |run| npm_script(run, "test"),
+        check: Check::Alone(|run| npm_script(run, "test")),
     },
     Group {
         name: "rules",
         about: "no small history breaks the rules of private topics",
         needs: &[PYTHON],
         stage: Stage::Ordinary,
-        run: |run| {
+        check: Check::Alone(|run| {
             let mut command = run.workspace.program("python3");
             command.args(["crates/domain/tests/roster/roster_check.py", "quick"]);
             workspace::run(command)
-        },
+        }),
     },
     Group {
-        name: coverage::SLOW.name,
-        about: "the tests that wait on real timers, start many processes or simulate a crowd",
+        name: "slow",
+        about: "the tests that start the program, simulate many members, or take long",
         needs: &[C_COMPILER, JQ, PYTHON],
         stage: Stage::System,
-        run: |run| coverage::test_counted(run, &coverage::SLOW),
+        check: Check::Counted("slow"),
     },
     Group {
-        name: coverage::MDNS.name,
+        name: "mdns",
         about: "nodes find each other by multicast DNS, in network namespaces",
         needs: &[C_COMPILER, IPROUTE2, IPTABLES, NETNS],
         stage: Stage::System,
-        run: |run| coverage::test_counted(run, &coverage::MDNS),
+        check: Check::Counted("mdns"),
+    },
+    Group {
+        name: "crate-coverage",
+        about: "with the groups slow and mdns, each measured crate has 80 %",
+        needs: &[C_COMPILER, IPROUTE2, IPTABLES, NETNS],
+        stage: Stage::System,
+        check: Check::Alone(coverage::test_each_crate),
     },
     Group {
         name: "netns",
@@ -184,14 +250,7 @@ pub const GROUPS: &[Group] = &[
             C_COMPILER, IPROUTE2, IPTABLES, NETNS, PIP, LIBTORRENT, FAKETIME, STRACE,
         ],
         stage: Stage::System,
-        run: |run| system_tests_within(run, "netns", &format!("not {}", coverage::MDNS.within)),
-    },
-    Group {
-        name: "crate-coverage",
-        about: "with the groups slow and mdns, each measured crate has 80 %",
-        needs: &[C_COMPILER, IPROUTE2, IPTABLES, NETNS],
-        stage: Stage::System,
-        run: coverage::test_each_crate,
+        check: Check::Marked("netns"),
     },
     Group {
         name: "lab",
@@ -201,7 +260,7 @@ pub const GROUPS: &[Group] = &[
             TINYPROXY,
         ],
         stage: Stage::System,
-        run: |run| system_tests(run, "lab"),
+        check: Check::Marked("lab"),
     },
     Group {
         name: "mailbox",
@@ -216,58 +275,55 @@ pub const GROUPS: &[Group] = &[
             CADDY,
         ],
         stage: Stage::System,
-        run: |run| system_tests(run, "nostr"),
+        check: Check::Marked("nostr"),
     },
     Group {
         name: "trace",
         about: "what reaches the disk and the sockets, as seen by strace",
         needs: &[C_COMPILER, STRACE],
         stage: Stage::System,
-        run: |run| system_tests(run, "strace"),
+        check: Check::Marked("strace"),
     },
     Group {
         name: "keyring",
         about: "the keys in a real gnome-keyring",
         needs: &[C_COMPILER, DBUS, GNOME_KEYRING],
         stage: Stage::System,
-        run: |run| system_tests(run, "keyring"),
+        check: Check::Marked("keyring"),
     },
     Group {
         name: "dbus",
         about: "NetworkManager's answer on a bus of the test's own",
         needs: &[C_COMPILER, DBUS],
         stage: Stage::System,
-        run: |run| system_tests(run, "dbus"),
+        check: Check::Marked("dbus"),
     },
     Group {
         name: "shells",
         about: "hints that are pasted into bash and fish run nothing that others wrote",
         needs: &[C_COMPILER, SHELLS],
         stage: Stage::System,
-        run: |run| system_tests(run, "shells"),
+        check: Check::Marked("shells"),
     },
     Group {
         name: "monitoring",
         about: "Prometheus reads real nodes, and answers each query of the dashboard",
         needs: &[C_COMPILER, PROMETHEUS],
         stage: Stage::System,
-        run: |run| system_tests(run, "prometheus"),
+        check: Check::Marked("prometheus"),
     },
     Group {
         name: "desktop",
         about: "the desktop app in real windows",
         needs: DESKTOP_NEEDS,
         stage: Stage::System,
-        run: |run| desktop(run, &format!("not {LONG_DESKTOP}")),
+        check: Check::Alone(|run| desktop(run, &format!("not {LONG_DESKTOP}"))),
     },
     Group {
         name: "web",
-        about: "the page in Chromium against real nodes, also behind Caddy and nginx, and through a relay",
+        about: "the page in Chromium against real nodes, also behind Caddy and nginx",
         needs: &[
             C_COMPILER,
-            CLANG,
-            WASM_STD,
-            IROH_RELAY,
             NODE,
             CHROMIUM,
             CJK_FONTS,
@@ -279,120 +335,127 @@ pub const GROUPS: &[Group] = &[
             NOSTR_RELAYS,
         ],
         stage: Stage::System,
-        run: |run| web::test(run, "web"),
+        check: Check::Alone(web::test),
+    },
+    Group {
+        name: "tunnel",
+        about: "a phone gets the app from a static host, and signs in through a relay",
+        needs: &[C_COMPILER, CLANG, WASM_STD, IROH_RELAY, NODE, CHROMIUM],
+        stage: Stage::System,
+        check: Check::Alone(|run| web::test_with_site(run, &["web:site"])),
     },
     Group {
         name: "sim-fidelity",
         about: "the simulator behaves like real nodes",
         needs: &[C_COMPILER],
         stage: Stage::Release,
-        run: |run| system_tests(run, "alone"),
+        check: Check::Alone(|run| system_tests(run, &["alone"], "all()")),
     },
     Group {
         name: "pictures",
-        about: "each screen looks like its picture, and the timeline keeps its place",
+        about: "each screen renders, those with a picture look like it, and the timeline keeps its place",
         needs: &[NODE, CHROMIUM, CJK_FONTS],
         stage: Stage::Release,
-        run: |run| run.with_retry(|_| npm_script(run, "pictures")),
+        check: Check::Alone(pictures),
     },
     Group {
         name: "powershell",
         about: "hints that are pasted into PowerShell run nothing that others wrote",
         needs: &[C_COMPILER, POWERSHELL],
         stage: Stage::Release,
-        run: |run| system_tests(run, "powershell"),
+        check: Check::Alone(|run| system_tests(run, &["powershell"], "all()")),
     },
     Group {
         name: "doc",
         about: "the documentation builds without a warning",
         needs: &[C_COMPILER],
         stage: Stage::Release,
-        run: doc,
+        check: Check::Alone(doc),
     },
     Group {
         name: "deny",
         about: "no dependency has an advisory, a wrong licence or an unknown source",
         needs: &[CARGO_DENY],
         stage: Stage::Release,
-        run: deny,
+        check: Check::Alone(deny),
     },
     Group {
         name: "tunnel-lint",
         about: "no compiler or clippy warning in the code for WebAssembly",
         needs: &[CLIPPY, C_COMPILER, CLANG, WASM_STD],
         stage: Stage::Release,
-        run: |run| {
+        check: Check::Alone(|run| {
             let mut command = run
                 .workspace
                 .cargo_with(&["clippy", "--package=kukuri-tunnel"]);
             command.args(["--target", site::TARGET, "--", "-D", "warnings"]);
             workspace::run(command)
-        },
+        }),
     },
     Group {
         name: "fuzz",
         about: "the fuzz targets build",
         needs: &[C_COMPILER, CXX_COMPILER],
         stage: Stage::Release,
-        run: |run| release::cargo_in(run.workspace, "fuzz", &["build", "--locked"]),
+        check: Check::Alone(|run| release::cargo_in(run.workspace, "fuzz", &["build", "--locked"])),
     },
     Group {
         name: "pkarr",
         about: "the Pkarr relay answers as the reference does, and to pkarr's client",
         needs: &[C_COMPILER],
         stage: Stage::Release,
-        run: |run| {
+        check: Check::Alone(|run| {
             let args = ["test", "--locked"];
             run.with_retry(|_| {
                 release::cargo_in(run.workspace, "crates/pkarr-relay/reference", &args)
             })
-        },
+        }),
     },
     Group {
         name: "sim",
         about: "1,000 simulated swarms with loss, cuts and kills keep every rule",
         needs: &[C_COMPILER],
         stage: Stage::Release,
-        run: sim,
+        check: Check::Alone(sim),
     },
     Group {
         name: "life-cycle",
         about: "200 simulated histories of invites, removals and losses keep every invariant",
         needs: &[C_COMPILER],
         stage: Stage::Release,
-        run: |run| workspace::run(release::life_cycle(run.workspace, "0..200")),
+        check: Check::Alone(|run| workspace::run(release::life_cycle(run.workspace, "0..200"))),
     },
     Group {
         name: "long-life-cycle",
         about: "2,800 further histories keep them too",
         needs: &[C_COMPILER],
         stage: Stage::Release,
-        run: |run| workspace::run(release::life_cycle(run.workspace, "200..3000")),
+        check: Check::Alone(|run| workspace::run(release::life_cycle(run.workspace, "200..3000"))),
     },
     Group {
         name: "life-cycle-faults",
-        about: "without a safeguard, some generated history breaks each invariant",
+        about: "without its safeguard each story fails, and some generated history breaks each invariant",
         needs: &[C_COMPILER],
         stage: Stage::Release,
-        run: |run| workspace::run(release::life_cycle_faults(run.workspace)),
+        check: Check::Alone(|run| workspace::run(release::life_cycle_faults(run.workspace))),
     },
     Group {
         name: "parsers",
         about: "each parser of the domain survives 100,000 arbitrary inputs",
         needs: &[C_COMPILER],
         stage: Stage::Release,
-        run: |run| parsers(run, "package(kukuri-domain)", release::optimised),
+        check: Check::Alone(|run| parsers(run, "package(kukuri-domain)", release::optimised)),
     },
     Group {
         name: "other-parsers",
         about: "each parser of the other crates survives 100,000 arbitrary inputs",
         needs: &[C_COMPILER],
         stage: Stage::Release,
-        run: |run| parsers(run, "not package(kukuri-domain)", built::cargo),
+        check: Check::Alone(|run| parsers(run, "not package(kukuri-domain)", built::cargo)),
     },
     Group {
         name: "versions",
-        about: "the program of each released commit shares a topic with this one",
+        about: "the program of each released commit shares a topic with this one, and its examples compile",
         needs: &[
             C_COMPILER,
             CLANG,
@@ -409,7 +472,7 @@ pub const GROUPS: &[Group] = &[
             NOSTR_RELAYS,
         ],
         stage: Stage::Release,
-        run: release::versions,
+        check: Check::Alone(release::versions),
     },
     Group {
         name: "bundle",
@@ -427,17 +490,17 @@ pub const GROUPS: &[Group] = &[
             NETNS,
         ],
         stage: Stage::Release,
-        run: |run| {
+        check: Check::Alone(|run| {
             bundle::trial::run(run, Platform::Desktop)?;
             bundle::trial::run(run, Platform::Server)
-        },
+        }),
     },
     Group {
         name: "windows-lint",
         about: "no compiler or clippy warning in the code for Windows",
         needs: &[CLIPPY, C_COMPILER, NODE, MINGW, WINDOWS_STD],
         stage: Stage::Release,
-        run: cross::checks::lint_windows,
+        check: Check::Alone(cross::checks::lint_windows),
     },
     Group {
         name: "windows-tests",
@@ -452,7 +515,7 @@ pub const GROUPS: &[Group] = &[
             NETNS,
         ],
         stage: Stage::Release,
-        run: |run| cross::checks::windows_tests(run, Selection::Ordinary),
+        check: Check::Alone(|run| cross::checks::windows_tests(run, Selection::Ordinary)),
     },
     Group {
         name: "windows-slow",
@@ -467,7 +530,7 @@ pub const GROUPS: &[Group] = &[
             NETNS,
         ],
         stage: Stage::Release,
-        run: |run| cross::checks::windows_tests(run, Selection::Marked("slow")),
+        check: Check::Alone(|run| cross::checks::windows_tests(run, Selection::Marked(&["slow"]))),
     },
     Group {
         name: "windows-scenario",
@@ -483,7 +546,7 @@ pub const GROUPS: &[Group] = &[
             NETNS,
         ],
         stage: Stage::Release,
-        run: cross::checks::windows_scenario,
+        check: Check::Alone(cross::checks::windows_scenario),
     },
     Group {
         name: "windows-bundle",
@@ -501,7 +564,7 @@ pub const GROUPS: &[Group] = &[
             NETNS,
         ],
         stage: Stage::Release,
-        run: |run| bundle::trial::run(run, Platform::Windows),
+        check: Check::Alone(|run| bundle::trial::run(run, Platform::Windows)),
     },
     Group {
         name: "arm",
@@ -521,7 +584,7 @@ pub const GROUPS: &[Group] = &[
             NETNS,
         ],
         stage: Stage::Release,
-        run: cross::checks::arm,
+        check: Check::Alone(cross::checks::arm),
     },
     Group {
         name: "arm-bundle",
@@ -541,7 +604,7 @@ pub const GROUPS: &[Group] = &[
             NETNS,
         ],
         stage: Stage::Release,
-        run: |run| bundle::trial::run(run, Platform::ArmServer),
+        check: Check::Alone(|run| bundle::trial::run(run, Platform::ArmServer)),
     },
     Group {
         name: "compose",
@@ -556,14 +619,14 @@ pub const GROUPS: &[Group] = &[
             NETNS,
         ],
         stage: Stage::Release,
-        run: |run| run.with_retry(|_| compose::run(run.workspace)),
+        check: Check::Alone(|run| run.with_retry(|_| compose::run(run.workspace))),
     },
     Group {
         name: "long-desktop",
         about: "the desktop app in real windows: long stories with several devices",
         needs: DESKTOP_NEEDS,
         stage: Stage::Release,
-        run: |run| desktop(run, LONG_DESKTOP),
+        check: Check::Alone(|run| desktop(run, LONG_DESKTOP)),
     },
     Group {
         name: "long-web",
@@ -588,7 +651,7 @@ pub const GROUPS: &[Group] = &[
             NOSTR_RELAYS,
         ],
         stage: Stage::Release,
-        run: |run| web::test(run, "web:long"),
+        check: Check::Alone(|run| web::test_with_site(run, &["web:long", "web:tunnel", "web:nat"])),
     },
     Group {
         name: "long-lab",
@@ -612,7 +675,7 @@ pub const GROUPS: &[Group] = &[
             NOSTR_RELAYS,
         ],
         stage: Stage::Release,
-        run: release::long_lab,
+        check: Check::Alone(release::long_lab),
     },
 ];
 
@@ -625,6 +688,11 @@ pub fn names() -> PossibleValuesParser {
 fn npm_script(run: &Run<'_>, script: &str) -> anyhow::Result<()> {
     front_end::install_libraries(run.workspace)?;
     workspace::run(front_end::npm(run.workspace, &["run", script]))
+}
+
+fn pictures(run: &Run<'_>) -> anyhow::Result<()> {
+    front_end::install_libraries(run.workspace)?;
+    playwright::test(run, front_end::npm(run.workspace, &["run", "pictures"]))
 }
 
 fn clippy(run: &Run<'_>) -> anyhow::Result<()> {
@@ -688,15 +756,11 @@ fn linter(run: &Run<'_>, args: &[&str], packages: Packages) -> Command {
     command
 }
 
-fn system_tests(run: &Run<'_>, mark: &str) -> anyhow::Result<()> {
-    system_tests_within(run, mark, "all()")
-}
-
-fn system_tests_within(run: &Run<'_>, mark: &str, within: &str) -> anyhow::Result<()> {
+fn system_tests(run: &Run<'_>, marks: &[&str], within: &str) -> anyhow::Result<()> {
     run.with_retry(|only| {
         let tests = Tests {
             within,
-            ..Tests::new(Selection::Marked(mark), only)
+            ..Tests::new(Selection::Marked(marks), only)
         };
         tests.run(run.workspace, |verb| {
             let mut command = built::cargo(run.workspace, verb);
@@ -708,7 +772,7 @@ fn system_tests_within(run: &Run<'_>, mark: &str, within: &str) -> anyhow::Resul
 
 fn desktop(run: &Run<'_>, within: &str) -> anyhow::Result<()> {
     front_end::build(run.workspace)?;
-    system_tests_within(run, "desktop", within)
+    system_tests(run, &["desktop"], within)
 }
 
 fn deny(run: &Run<'_>) -> anyhow::Result<()> {
@@ -723,7 +787,7 @@ fn deny(run: &Run<'_>) -> anyhow::Result<()> {
 fn sim(run: &Run<'_>) -> anyhow::Result<()> {
     let tests = Tests {
         patience: LONG_TEST_PATIENCE,
-        ..Tests::new(Selection::Marked("a_thousand"), run.only)
+        ..Tests::new(Selection::Marked(&["a_thousand"]), run.only)
     };
     tests.run(run.workspace, |verb| {
         release::optimised(run.workspace, verb)
@@ -797,6 +861,7 @@ mod tests {
         assert!(names.len() > 50, "{names:?}");
         let marks = [
             "slow_",
+            "mdns_",
             "netns_",
             "strace_",
             "keyring_",
@@ -809,11 +874,27 @@ mod tests {
             "nostr_",
             "foreign_",
             "generated_runs_",
+            "faults_",
         ];
         let has_group = |name: &String| marks.iter().any(|mark| name.starts_with(mark));
-        names.retain(|name| !has_group(name) && name != release::FAULTS_TEST);
+        names.retain(|name| !has_group(name));
         // What other tests start in a process of its own.
         assert_eq!(names, ["node_child"]);
+    }
+
+    #[test]
+    fn the_system_tests_without_a_browser_take_two_runs() {
+        let runs = GROUPS.chunk_by(Group::shares_run_with);
+        let mut marks = runs
+            .map(|run| Vec::from_iter(run.iter().filter_map(Group::mark)))
+            .filter(|marks| !marks.is_empty());
+        assert_eq!(marks.next(), Some(coverage::COUNTED.to_vec()));
+        assert!(
+            marks
+                .next()
+                .is_some_and(|marks| marks.contains(&"netns") && marks.contains(&"lab"))
+        );
+        assert_eq!(marks.next(), None);
     }
 
     #[test]

@@ -181,7 +181,7 @@ pub const IROH_RELAY: Prerequisite = Prerequisite {
     name: "iroh-relay",
     check: |workspace| version(workspace, "iroh-relay", &["--version"]),
     install: Install::Command(
-        "cargo install iroh-relay --version 1.4.1 --features server --locked --debug",
+        "cargo install iroh-relay --version 1.4.1 --features server --locked --debug --config profile.dev.debug=false",
     ),
 };
 

@@ -38,12 +38,9 @@ pub fn life_cycle(workspace: &Workspace, seeds: &str) -> Command {
     command
 }
 
-/// The test that plays such runs without one safeguard after another, until each invariant has failed.
-pub const FAULTS_TEST: &str = "each_invariant_can_fail";
-
-/// The command that runs [`FAULTS_TEST`].
+/// The command that plays stories and generated runs without one safeguard after another, to see the checker fail.
 pub fn life_cycle_faults(workspace: &Workspace) -> Command {
-    life_cycle_test(workspace, FAULTS_TEST)
+    life_cycle_test(workspace, "faults_")
 }
 
 fn life_cycle_test(workspace: &Workspace, name: &str) -> Command {

@@ -23,8 +23,14 @@ pub enum Selection<'a> {
     Ordinary,
     /// Those whose name contains this.
     Containing(&'a str),
-    /// Ignored ones whose name, or that of a module around them, begins so.
-    Marked(&'a str),
+    /// Ignored ones that have one of these marks (see [`has_mark`]).
+    Marked(&'a [&'a str]),
+}
+
+/// Whether the name of a test, or that of a module around it, begins with the mark and `_`.
+pub fn has_mark(test: &str, mark: &str) -> bool {
+    let mut rests = test.split("::").filter_map(|name| name.strip_prefix(mark));
+    rests.any(|rest| rest.starts_with('_'))
 }
 
 /// One run of tests.
@@ -100,7 +106,23 @@ impl<'a> Tests<'a> {
         ended.map_err(|error| match failures_in(&cases) {
             found if found.is_empty() => error,
             found => Failures(found).into(),
-        })
+        })?;
+        self.require_each_mark(&cases)
+    }
+
+    /// Nextest only fails if the whole run has no test.
+    fn require_each_mark(&self, cases: &[Element]) -> anyhow::Result<()> {
+        let (Selection::Marked(marks), []) = (self.selection, self.only) else {
+            return Ok(());
+        };
+        for mark in marks {
+            let mut names = cases.iter().filter_map(|case| case.attributes.get("name"));
+            ensure!(
+                names.any(|name| has_mark(name, mark)),
+                "no test begins with {mark}_"
+            );
+        }
+        Ok(())
     }
 
     fn filterset(&self) -> String {
@@ -114,7 +136,7 @@ impl<'a> Tests<'a> {
                     .replace(',', r"\,");
                 parts.push(format!("test(~{part})"));
             }
-            Selection::Marked(mark) => parts.push(format!("test(/(^|::){mark}_/)")),
+            Selection::Marked(marks) => parts.push(format!("test(/(^|::)({})_/)", marks.join("|"))),
         }
         if !self.only.is_empty() {
             let names: Vec<String> = self
@@ -132,7 +154,7 @@ impl<'a> Tests<'a> {
             _ if !self.only.is_empty() => [self.only, &["--exact".to_owned()]].concat(),
             Selection::Ordinary => Vec::new(),
             Selection::Containing(part) => vec![part.to_owned()],
-            Selection::Marked(mark) => vec![format!("{mark}_")],
+            Selection::Marked(marks) => marks.iter().map(|mark| format!("{mark}_")).collect(),
         };
         if matches!(self.selection, Selection::Marked(_)) {
             args.extend(["--ignored", "--test-threads=1"].map(str::to_owned));
@@ -210,10 +232,10 @@ mod tests {
     #[test]
     fn a_repeated_test_stays_in_its_selection() {
         let only = ["a::netns_b".to_owned(), "netns_c".to_owned()];
-        let tests = Tests::new(Selection::Marked("netns"), &only);
+        let tests = Tests::new(Selection::Marked(&["netns", "lab"]), &only);
         assert_eq!(
             tests.filterset(),
-            "(all()) & test(/(^|::)netns_/) & (test(=a::netns_b) | test(=netns_c))"
+            "(all()) & test(/(^|::)(netns|lab)_/) & (test(=a::netns_b) | test(=netns_c))"
         );
         assert_eq!(
             tests.harness_args(),
@@ -225,6 +247,18 @@ mod tests {
                 "--test-threads=1"
             ]
         );
+    }
+
+    #[test]
+    fn a_mark_without_a_test_fails_the_run() {
+        let cases = cases_in(
+            r#"<testsuites><testsuite><testcase name="lan::netns_meet"/>
+            <testcase name="labels::a_lab_is_no_mark"/></testsuite></testsuites>"#,
+        );
+        let check = |marks| Tests::new(Selection::Marked(marks), &[]).require_each_mark(&cases);
+        assert!(check(&["netns"]).is_ok());
+        let error = check(&["netns", "lab"]).expect_err("the lab has none");
+        assert_eq!(error.to_string(), "no test begins with lab_");
     }
 
     #[test]

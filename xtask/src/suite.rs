@@ -1,4 +1,4 @@
-//! Runs test groups one after another, stage by stage.
+//! Runs test groups in the order of their table, stage by stage.
 //!
 //! A failed group does not stop its stage, so one run tells all that is wrong there. A failed stage
 //! stops the run.
@@ -7,12 +7,12 @@ mod pending;
 mod report;
 
 use std::cell::RefCell;
-use std::time::Instant;
+use std::time::{Duration, Instant};
 
 use anyhow::Context as _;
 
 use crate::failure::{self, Failure};
-use crate::groups::{GROUPS, Group, Stage};
+use crate::groups::{self, GROUPS, Group, Stage};
 use crate::install;
 use crate::workspace::{self, Workspace};
 use pending::Pending;
@@ -59,7 +59,7 @@ pub const RELEASE_CHECK: Suite = Suite {
 #[derive(Debug, Default, clap::Args)]
 pub struct Args {
     /// Only these groups or stages, in the order of the table
-    #[arg(value_name = "GROUP", value_parser = crate::groups::names())]
+    #[arg(value_name = "GROUP", value_parser = groups::names())]
     pub groups: Vec<String>,
     /// Repeat what failed in the last run, and go on with what it did not reach
     #[arg(long, conflicts_with = "groups")]
@@ -72,11 +72,11 @@ pub struct Args {
     pub no_fetch: bool,
 }
 
-/// One run of one group.
+/// One run of a group, or of several that share it.
 pub struct Run<'a> {
     /// The checkout.
     pub workspace: &'a Workspace,
-    /// The tests that `--failed` repeats. Empty for all tests of the group.
+    /// The tests that `--failed` repeats. Empty for all tests.
     pub only: &'a [String],
     /// Whether the ordinary tests use the full build, as the system groups always do.
     pub is_full: bool,
@@ -108,11 +108,16 @@ impl Run<'_> {
             let has_passed = |test: &String| !again.is_empty() && !again.contains(test);
             first.retain(|failure| failure.test.as_ref().is_some_and(has_passed));
         }
-        for failure in &first {
+        self.report_flaky(first);
+        second
+    }
+
+    /// Prints the first failures of tests that passed their retry, and keeps them for the summary.
+    pub fn report_flaky(&self, failures: Vec<Failure>) {
+        for failure in &failures {
             println!("FLAKY   {}", failure.headline());
         }
-        self.flaky.borrow_mut().extend(first);
-        second
+        self.flaky.borrow_mut().extend(failures);
     }
 }
 
@@ -192,9 +197,8 @@ impl Suite {
         let mut outcomes = Vec::new();
         let mut failed_stage = None;
         save(&pending)?;
-        for group in groups {
-            let started = Instant::now();
-            let only = pending.get(group.name).cloned().unwrap_or_default();
+        for together in groups.chunk_by(|group, next| group.shares_run_with(next)) {
+            let only = pending::tests_of(&pending, together);
             let run = Run {
                 workspace,
                 only: &only,
@@ -202,25 +206,26 @@ impl Suite {
                 no_fetch: args.no_fetch,
                 flaky: RefCell::default(),
             };
-            let verdict = match failed_stage {
-                Some(stage) if stage != group.stage => Verdict::NotReached,
-                _ => run_group(group, &run),
+            let stage = together[0].stage;
+            let ended: Vec<Outcome> = if failed_stage.is_some_and(|failed| failed != stage) {
+                together
+                    .iter()
+                    .map(|group| Outcome::new(group.name, Verdict::NotReached))
+                    .collect()
+            } else {
+                run_together(together, &run)
             };
-            if let Verdict::Failed(failures) = &verdict {
-                pending.insert(group.name.to_owned(), failure::tests(failures));
-                failed_stage = Some(group.stage);
-            } else if !self.fails(&verdict) {
-                pending.remove(group.name);
+            for outcome in ended {
+                if let Verdict::Failed(failures) = &outcome.verdict {
+                    pending.insert(outcome.group.to_owned(), failure::tests(failures));
+                    failed_stage = Some(stage);
+                } else if !self.fails(&outcome.verdict) {
+                    pending.remove(outcome.group);
+                }
+                println!("{outcome}");
+                outcomes.push(outcome);
             }
             save(&pending)?;
-            let outcome = Outcome {
-                group: group.name,
-                took: started.elapsed(),
-                verdict,
-                flaky: run.flaky.take(),
-            };
-            println!("{outcome}");
-            outcomes.push(outcome);
         }
         Ok(Report { outcomes })
     }
@@ -234,23 +239,67 @@ impl Suite {
     }
 }
 
-fn run_group(group: &Group, run: &Run<'_>) -> Verdict {
-    println!("\n== {}: {}", group.name, group.about);
+/// Runs those of the groups that lack nothing.
+fn run_together(groups: &[&Group], run: &Run<'_>) -> Vec<Outcome> {
+    let started = Instant::now();
+    let mut outcomes = Vec::new();
+    let mut ready = Vec::new();
+    println!();
+    for group in groups {
+        println!("== {}: {}", group.name, group.about);
+        let missing = missing_for(group, run.workspace);
+        if missing.is_empty() {
+            ready.push(*group);
+        } else {
+            outcomes.push(Outcome::new(group.name, Verdict::Skipped(missing)));
+        }
+    }
+    let ended = groups::check(&ready, run);
+    let failures = ended.map_or_else(|error| failure::of(&error), |()| Vec::new());
+    let took = started.elapsed();
+    outcomes.extend(outcomes_of(&ready, took, &failures, &run.flaky.take()));
+    outcomes
+}
+
+fn missing_for(group: &Group, workspace: &Workspace) -> Vec<Missing> {
     let missing = group.needs.iter().filter_map(|needed| {
         Some(Missing {
             name: needed.name,
-            why: (needed.check)(run.workspace).err()?,
+            why: (needed.check)(workspace).err()?,
             install: needed.install,
         })
     });
-    let missing: Vec<Missing> = missing.collect();
-    if !missing.is_empty() {
-        return Verdict::Skipped(missing);
-    }
-    match (group.run)(run) {
-        Ok(()) => Verdict::Passed,
-        Err(error) => Verdict::Failed(failure::of(&error)),
-    }
+    missing.collect()
+}
+
+/// Gives each group of one run its own failures and flakes.
+fn outcomes_of(
+    groups: &[&Group],
+    took: Duration,
+    failures: &[Failure],
+    flaky: &[Failure],
+) -> Vec<Outcome> {
+    // A failure that no group owns must not pass, so all get it.
+    let has_no_owner = |failure: &Failure| !groups.iter().any(|group| group.owns(failure));
+    let outcome = |group: &&Group| {
+        let own = |all: &[Failure]| -> Vec<Failure> {
+            all.iter()
+                .filter(|it| group.owns(it) || has_no_owner(it))
+                .cloned()
+                .collect()
+        };
+        let verdict = match own(failures) {
+            none if none.is_empty() => Verdict::Passed,
+            failures => Verdict::Failed(failures),
+        };
+        Outcome {
+            took,
+            is_shared: groups.len() > 1,
+            flaky: own(flaky),
+            ..Outcome::new(group.name, verdict)
+        }
+    };
+    groups.iter().map(outcome).collect()
 }
 
 fn provide(workspace: &Workspace, groups: &[&Group]) {
@@ -274,6 +323,7 @@ fn tell_room(workspace: &Workspace) {
 mod tests {
     use super::*;
     use crate::failure::Failures;
+    use crate::groups::Check;
     use crate::prerequisite::{Install, Prerequisite};
 
     const ABSENT: Prerequisite = Prerequisite {
@@ -288,7 +338,7 @@ mod tests {
             about: "",
             needs: &[],
             stage,
-            run,
+            check: Check::Alone(run),
         }
     }
 
@@ -387,6 +437,34 @@ mod tests {
         })];
         assert!(check(&CI, &table, None).1.is_empty());
         assert!(check(&TEST, &table, None).1.contains_key("unit"));
+    }
+
+    #[test]
+    fn groups_that_share_a_run_get_their_own_failures() {
+        let marked = |name| Group {
+            check: Check::Marked(name),
+            ..group(name, Stage::System, |_| Ok(()))
+        };
+        let groups = [&marked("netns"), &marked("lab")];
+        let flaky = [Failure::of_test("lan::netns_meet", "")];
+        let check = |error: anyhow::Result<()>| -> Vec<(String, usize)> {
+            let failures = failure::of(&error.expect_err("it fails"));
+            let outcomes = outcomes_of(&groups, Duration::from_secs(9), &failures, &flaky);
+            let words = |it: &Outcome| Vec::from_iter(it.to_string().split_whitespace()).join(" ");
+            outcomes
+                .iter()
+                .map(|it| (words(it), it.flaky.len()))
+                .collect()
+        };
+        let expected = |netns: &str| {
+            [
+                (format!("{netns} netns 9.0 s, side by side"), 1),
+                ("failed lab 9.0 s, side by side".to_owned(), 0),
+            ]
+        };
+        assert_eq!(check(failing(&["lab_lan"])), expected("passed"));
+        assert_eq!(check(failing(&["unmarked"])), expected("failed"));
+        assert_eq!(check(Err(anyhow::anyhow!("no build"))), expected("failed"));
     }
 
     #[test]

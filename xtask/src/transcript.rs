@@ -9,9 +9,11 @@ use std::process::{Command, ExitStatus};
 use std::sync::mpsc::{self, Sender};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::thread;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use anyhow::Context as _;
+
+use crate::progress::Progress;
 
 /// How many lines are kept: enough for all failures of a run of tests.
 const KEPT_LINES: usize = 20_000;
@@ -47,7 +49,7 @@ impl fmt::Display for Unsuccessful {
 
 impl std::error::Error for Unsuccessful {}
 
-/// Runs a program, writes what it prints to `out`, and returns the last lines of that.
+/// Runs a program, writes what it prints to `out` with less of its progress, and returns its last lines.
 ///
 /// # Errors
 ///
@@ -96,7 +98,7 @@ fn plain(line: &str) -> String {
     std::iter::once(first).chain(rest).collect()
 }
 
-/// Prints each line, and keeps the last ones.
+/// Prints the lines that [`Progress`] lets through, and keeps the last ones of all.
 fn pass_on(
     reader: PipeReader,
     mut out: impl Write,
@@ -105,10 +107,13 @@ fn pass_on(
 ) {
     let mut reader = BufReader::new(reader);
     let mut line = Vec::new();
+    let mut progress = Progress::default();
     while matches!(reader.read_until(b'\n', &mut line), Ok(1..)) {
-        // An output that is gone has nobody to read this.
-        let _ = out.write_all(&line);
         let text = plain(String::from_utf8_lossy(&line).trim_end());
+        if progress.should_print(&text, Instant::now()) {
+            // An output that is gone has nobody to read this.
+            let _ = out.write_all(&line);
+        }
         let mut kept = kept.lock().unwrap_or_else(PoisonError::into_inner);
         if kept.len() == KEPT_LINES {
             kept.pop_front();

@@ -1,5 +1,4 @@
-//! Members find each other on real libtorrent nodes. `cargo xtask bench rendezvous`
-//! measures the same cases; here each only has to succeed, on a busy machine too.
+//! Members find each other on real libtorrent nodes. Each case only has to succeed, on a busy machine too.
 
 use std::time::Duration;
 

@@ -58,7 +58,11 @@ test("an iPhone carries its code into the installed app @long", async ({
   await Promise.all([safari.context().close(), app.context().close()]);
 });
 
-test("the first scan shows how much of the app has come", async ({ page, nodes, anywhere }) => {
+test("the first scan shows how much of the app has come @site", async ({
+  page,
+  nodes,
+  anywhere,
+}) => {
   const node = await nodes.start({ name: "Mika", topics: ["lobby"] });
   const { url } = await node.offer();
   // All other files come, and then the line stands still.

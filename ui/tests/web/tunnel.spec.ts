@@ -25,7 +25,7 @@ const update = (page: Page) =>
     return worker?.state;
   });
 
-test("a phone signs in and posts, unread by host and relay @released", async ({
+test("a phone signs in and posts, unread by host and relay @site @released", async ({
   page,
   nodes,
   anywhere: { host, relay },

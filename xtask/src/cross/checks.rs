@@ -97,7 +97,7 @@ fn beside_this_machine(
     run.with_retry(|only| {
         let tests = Tests {
             within,
-            ..Tests::new(Selection::Marked("foreign"), only)
+            ..Tests::new(Selection::Marked(&["foreign"]), only)
         };
         tests.run(run.workspace, |verb| {
             let mut command = built::cargo(run.workspace, verb);

@@ -5,8 +5,22 @@ use std::path::Path;
 
 use anyhow::Context as _;
 
+use crate::groups::Group;
+
 /// The names of the groups, each with its failed tests. Without tests the whole group runs.
 pub(super) type Pending = BTreeMap<String, Vec<String>>;
+
+/// The tests to repeat in a run of these groups. Empty if one of them must run whole.
+pub(super) fn tests_of(pending: &Pending, groups: &[&Group]) -> Vec<String> {
+    let failed = |group: &&Group| {
+        pending
+            .get(group.name)
+            .filter(|tests| !tests.is_empty())
+            .cloned()
+    };
+    let lists: Option<Vec<_>> = groups.iter().map(failed).collect();
+    lists.unwrap_or_default().concat()
+}
 
 /// Returns `None` if no run has written the file.
 pub(super) fn load(path: &Path) -> anyhow::Result<Option<Pending>> {

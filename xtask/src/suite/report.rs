@@ -33,12 +33,24 @@ pub(super) struct Missing {
 pub(super) struct Outcome {
     pub group: &'static str,
     pub took: Duration,
+    /// Whether other groups ran in the same time.
+    pub is_shared: bool,
     pub verdict: Verdict,
     /// The first failures of tests that passed their retry.
     pub flaky: Vec<Failure>,
 }
 
 impl Outcome {
+    pub fn new(group: &'static str, verdict: Verdict) -> Self {
+        Self {
+            group,
+            took: Duration::ZERO,
+            is_shared: false,
+            verdict,
+            flaky: Vec::new(),
+        }
+    }
+
     fn failures(&self) -> &[Failure] {
         match &self.verdict {
             Verdict::Failed(failures) => failures,
@@ -51,9 +63,10 @@ impl fmt::Display for Outcome {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let group = self.group;
         let took = self.took.as_secs_f64();
+        let shared = if self.is_shared { ", side by side" } else { "" };
         match &self.verdict {
-            Verdict::Passed => write!(f, "passed  {group:<18}{took:>7.1} s"),
-            Verdict::Failed(_) => write!(f, "failed  {group:<18}{took:>7.1} s"),
+            Verdict::Passed => write!(f, "passed  {group:<18}{took:>7.1} s{shared}"),
+            Verdict::Failed(_) => write!(f, "failed  {group:<18}{took:>7.1} s{shared}"),
             Verdict::NotReached => write!(f, "not run {group}"),
             Verdict::Skipped(missing) => {
                 let reasons = missing.iter().map(|it| format!("{} ({})", it.name, it.why));

@@ -241,7 +241,7 @@ fn report(what: &str, mut times_ms: Vec<u64>) {
 
 #[test]
 #[ignore = "needs root and network namespaces: cargo xtask test mdns"]
-fn netns_two_nodes_on_a_lan_find_each_other_by_mdns_alone() {
+fn mdns_two_nodes_on_a_lan_find_each_other_by_mdns_alone() {
     let lan = Lan::new();
     let mut a = lan.node(0);
     let mut b = lan.node(1);
@@ -272,7 +272,7 @@ fn netns_two_nodes_on_a_lan_find_each_other_by_mdns_alone() {
 
 #[test]
 #[ignore = "needs root and network namespaces: cargo xtask test mdns"]
-fn netns_a_topic_that_is_joined_later_is_found_and_another_is_not() {
+fn mdns_a_topic_that_is_joined_later_is_found_and_another_is_not() {
     let lan = Lan::new();
     let mut a = lan.node(0);
     let mut b = lan.node(1);
@@ -299,7 +299,7 @@ fn netns_a_topic_that_is_joined_later_is_found_and_another_is_not() {
 /// Neither has joined a topic with the keys of the meeting place, and the newcomer shows no tag of it.
 #[test]
 #[ignore = "needs root and network namespaces: cargo xtask test mdns"]
-fn netns_a_newcomer_finds_the_member_who_advertises_an_invite() {
+fn mdns_a_newcomer_finds_the_member_who_advertises_an_invite() {
     let lan = Lan::new();
     let mut member = lan.node(0);
     let mut newcomer = lan.node(1);
@@ -318,7 +318,7 @@ fn netns_a_newcomer_finds_the_member_who_advertises_an_invite() {
 /// The folder of a profile was copied: both have one key, and each learns of the other one.
 #[test]
 #[ignore = "needs root and network namespaces: cargo xtask test mdns"]
-fn netns_a_profile_that_runs_twice_is_noticed_on_both_machines() {
+fn mdns_a_profile_that_runs_twice_is_noticed_on_both_machines() {
     let lan = Lan::new();
     let mut a = lan.node(0);
     let mut b = lan.node(1);
@@ -341,7 +341,7 @@ fn netns_a_profile_that_runs_twice_is_noticed_on_both_machines() {
 
 #[test]
 #[ignore = "needs root and network namespaces: cargo xtask test mdns"]
-fn netns_two_nodes_on_one_machine_find_each_other_by_mdns_alone() {
+fn mdns_two_nodes_on_one_machine_find_each_other_by_mdns_alone() {
     let lan = Lan::new();
     let mut a = lan.node(0);
     let mut b = lan.node(0);
@@ -356,7 +356,7 @@ fn netns_two_nodes_on_one_machine_find_each_other_by_mdns_alone() {
 
 #[test]
 #[ignore = "needs root and network namespaces: cargo xtask test mdns"]
-fn netns_calls_keep_the_contract() {
+fn mdns_calls_keep_the_contract() {
     let lan = Lan::new();
     let mut node = lan.node(0);
     node.tell("contract");
@@ -365,7 +365,7 @@ fn netns_calls_keep_the_contract() {
 
 #[test]
 #[ignore = "needs root and network namespaces: cargo xtask test mdns"]
-fn netns_members_find_each_other_where_there_is_only_ipv6() {
+fn mdns_members_find_each_other_where_there_is_only_ipv6() {
     let lan = Lan::of(2, 1);
     for machine in 0..2 {
         let address = format!("fd00:77::{}/64", machine + 1);
@@ -382,7 +382,7 @@ fn netns_members_find_each_other_where_there_is_only_ipv6() {
 /// The system checks a new address for some seconds. Meanwhile only the link-local one can be used.
 #[test]
 #[ignore = "needs root and network namespaces: cargo xtask test mdns"]
-fn netns_members_whose_ipv6_addresses_are_tentative_meet_when_they_are_usable() {
+fn mdns_members_whose_ipv6_addresses_are_tentative_meet_when_they_are_usable() {
     let lan = Lan::of(2, 1);
     let mut nodes = [lan.node(0), lan.node(1)];
     for (machine, name) in lan.names.iter().enumerate() {
@@ -411,7 +411,7 @@ fn netns_members_whose_ipv6_addresses_are_tentative_meet_when_they_are_usable() 
 
 #[test]
 #[ignore = "needs root and network namespaces: cargo xtask test mdns"]
-fn netns_a_machine_with_two_interfaces_finds_members_on_both() {
+fn mdns_a_machine_with_two_interfaces_finds_members_on_both() {
     let lan = Lan::of(3, 2);
     lan.cable(0, 0, Some("10.77.0.1/24"));
     lan.cable(1, 0, Some("10.77.0.2/24"));
@@ -435,7 +435,7 @@ fn netns_a_machine_with_two_interfaces_finds_members_on_both() {
 
 #[test]
 #[ignore = "needs root and network namespaces: cargo xtask test mdns"]
-fn netns_an_interface_that_comes_later_is_followed() {
+fn mdns_an_interface_that_comes_later_is_followed() {
     let lan = Lan::of(2, 2);
     lan.cable(0, 1, Some("10.78.0.1/24"));
     lan.cable(1, 0, Some("10.77.0.2/24"));
@@ -455,7 +455,7 @@ fn netns_an_interface_that_comes_later_is_followed() {
 
 #[test]
 #[ignore = "needs root and network namespaces: cargo xtask test mdns"]
-fn netns_where_multicast_cannot_be_sent_that_is_said_until_it_can() {
+fn mdns_where_multicast_cannot_be_sent_that_is_said_until_it_can() {
     let lan = Lan::new();
     let rules = [("iptables", "224.0.0.251"), ("ip6tables", "ff02::fb")];
     for (program, group) in rules {
@@ -514,7 +514,7 @@ impl Node {
 
 #[test]
 #[ignore = "needs root and network namespaces: cargo xtask test mdns"]
-fn netns_nobody_asks_in_bursts_at_the_start_or_at_the_full_hour() {
+fn mdns_nobody_asks_in_bursts_at_the_start_or_at_the_full_hour() {
     const HOUR_MS: u64 = 3_600_000;
     const HOUR_AFTER_MS: u64 = 9_000;
     let lan = Lan::of(4, 1);
@@ -565,7 +565,7 @@ fn netns_nobody_asks_in_bursts_at_the_start_or_at_the_full_hour() {
 
 #[test]
 #[ignore = "needs root and network namespaces: cargo xtask test mdns"]
-fn netns_earlier_nodes_and_new_ones_find_each_other() {
+fn mdns_earlier_nodes_and_new_ones_find_each_other() {
     let lan = Lan::new();
     // Earlier nodes need a route to say where multicast goes.
     for name in &lan.names {
