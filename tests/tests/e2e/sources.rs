@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use async_trait::async_trait;
-use futures_util::{StreamExt as _, stream};
+use futures_util::{StreamExt as _, future::try_join_all, stream};
 use kukuri_application::{
     ports::{
         Announced, Announcement, CandidateStream, Clock as _, PeerContact, PeerSource, Query,
@@ -185,18 +185,23 @@ async fn check(place: &Setup, broken: &[SourceKind], fault: Fault) -> anyhow::Re
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_node_joins_although_one_source_is_broken() -> anyhow::Result<()> {
-    let place = Setup::new().await?;
-    for fault in FAULTS {
+#[ignore = "slow: cargo xtask test slow"]
+async fn slow_a_node_joins_although_one_source_is_broken() -> anyhow::Result<()> {
+    // Each fault has a net of its own, so that their timeouts pass side by side.
+    let runs = FAULTS.map(|fault| async move {
+        let place = Setup::new().await?;
         for kind in SOURCES {
             check(&place, &[kind], fault).await?;
         }
-    }
-    place.member.shutdown().await
+        place.member.shutdown().await
+    });
+    try_join_all(runs).await?;
+    Ok(())
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn a_node_joins_by_the_only_source_that_works() -> anyhow::Result<()> {
+#[ignore = "slow: cargo xtask test slow"]
+async fn slow_a_node_joins_by_the_only_source_that_works() -> anyhow::Result<()> {
     let place = Setup::new().await?;
     for fault in FAULTS {
         // mDNS as the only one needs a LAN: `netns_a_member_is_found_by_mdns_alone`.
