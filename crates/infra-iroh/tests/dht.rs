@@ -516,7 +516,8 @@ async fn a_member_that_publishes_finds_those_who_are_listed() {
 }
 
 #[tokio::test]
-async fn a_member_with_very_many_topics_is_found_in_each() {
+#[ignore = "slow: cargo xtask test slow"]
+async fn slow_a_member_with_very_many_topics_is_found_in_each() {
     let dht = like_the_public_one().await;
     let source = DhtSource::new(tracker(&dht, 1));
     // More than the budget allows at once.

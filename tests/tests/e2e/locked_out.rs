@@ -238,7 +238,8 @@ async fn found(source: &DhtSource, keys: &EpochKeys) -> BTreeSet<PeerId> {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn who_was_removed_learns_nothing_more() -> anyhow::Result<()> {
+#[ignore = "slow: cargo xtask test slow"]
+async fn slow_who_was_removed_learns_nothing_more() -> anyhow::Result<()> {
     let dht = PrivateDht::start(8, None).await?;
     let topic: TopicName = TOPIC.parse()?;
     let owner = TestNode::start(NodeOptions::on(&dht)).await?;

@@ -92,7 +92,8 @@ pub(crate) async fn member_at(options: NodeOptions, ticket: &str) -> anyhow::Res
 const EPOCHS: usize = 50;
 
 #[tokio::test(flavor = "multi_thread")]
-async fn who_comes_back_after_many_epochs_goes_on() -> anyhow::Result<()> {
+#[ignore = "slow: cargo xtask test slow"]
+async fn slow_who_comes_back_after_many_epochs_goes_on() -> anyhow::Result<()> {
     let dht = PrivateDht::start(8, None).await?;
     let topic: TopicName = TOPIC.parse()?;
     let owners = Profile::new()?;
@@ -167,7 +168,8 @@ async fn half(
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn halves_that_each_removed_somebody_become_one_topic() -> anyhow::Result<()> {
+#[ignore = "slow: cargo xtask test slow"]
+async fn slow_halves_that_each_removed_somebody_become_one_topic() -> anyhow::Result<()> {
     let topic: TopicName = TOPIC.parse()?;
     let first_dht = PrivateDht::start(8, None).await?;
     let owner = TestNode::start(NodeOptions::on(&first_dht)).await?;

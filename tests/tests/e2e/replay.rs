@@ -90,7 +90,9 @@ async fn repeat(
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn ten_thousand_old_events_are_no_news_whichever_way_they_come_again() -> anyhow::Result<()> {
+#[ignore = "slow: cargo xtask test slow"]
+async fn slow_ten_thousand_old_events_are_no_news_whichever_way_they_come_again()
+-> anyhow::Result<()> {
     let topic = fresh_topic();
     let keys = TopicKeys::public(topic.clone());
     let events = history(&topic, HISTORY).await?;
@@ -150,7 +152,8 @@ async fn ten_thousand_old_events_are_no_news_whichever_way_they_come_again() -> 
 ///
 /// On one thread, node and listener take turns. On two, the system could pause the listener's until it lags.
 #[tokio::test]
-async fn what_comes_both_ways_at_once_is_told_and_counted_once() -> anyhow::Result<()> {
+#[ignore = "slow: cargo xtask test slow"]
+async fn slow_what_comes_both_ways_at_once_is_told_and_counted_once() -> anyhow::Result<()> {
     let topic = fresh_topic();
     let keys = TopicKeys::public(topic.clone());
     let events = history(&topic, HISTORY).await?;

@@ -40,7 +40,8 @@ fn two_groups_that_never_met_become_one() {
 }
 
 #[test]
-fn what_is_left_out_is_noticed() {
+#[ignore = "slow: cargo xtask test slow"]
+fn slow_what_is_left_out_is_noticed() {
     for (name, sabotage, seed, rule) in [
         ("never-reconcile", Sabotage::NeverReconcile, 1, "lacks"),
         ("never-rendezvous", Sabotage::NeverRendezvous, 24, "lacks"),

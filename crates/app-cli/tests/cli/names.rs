@@ -65,7 +65,8 @@ fn slow_a_reserved_name_joins_no_public_topic_without_a_node() {
 }
 
 #[test]
-fn a_public_and_a_private_topic_of_one_name_never_mix() {
+#[ignore = "slow: cargo xtask test slow"]
+fn slow_a_public_and_a_private_topic_of_one_name_never_mix() {
     for node in [Node::PerCommand, Node::Running] {
         let home = named("mika");
         let _node = node.start(&home);
@@ -88,8 +89,7 @@ fn a_public_and_a_private_topic_of_one_name_never_mix() {
 }
 
 #[test]
-#[ignore = "starts the program: cargo xtask test slow"]
-fn slow_a_second_topic_of_one_name_gets_a_name_of_its_own() {
+fn a_second_topic_of_one_name_gets_a_name_of_its_own() {
     let in_laws = named("oma");
     let _in_laws = up(&in_laws);
     create(&in_laws, "family");

@@ -30,8 +30,7 @@ fn utf16(text: &str) -> Vec<u8> {
 }
 
 #[test]
-#[ignore = "starts the program: cargo xtask test slow"]
-fn slow_an_empty_input_is_no_value_unless_it_was_asked_for() {
+fn an_empty_input_is_no_value_unless_it_was_asked_for() {
     let [scene, _] = joined();
     put(&scene, "a", "before");
     let missing = scene.run(&["kv", "put", "lobby", "a", "--wait", "0"]);
@@ -101,7 +100,8 @@ fn slow_a_pipe_in_another_encoding_is_refused_as_a_whole() {
 }
 
 #[test]
-fn posts_from_a_pipe_are_the_same_from_every_system() {
+#[ignore = "slow: cargo xtask test slow"]
+fn slow_posts_from_a_pipe_are_the_same_from_every_system() {
     let home = Home::new();
     for text in ["\u{FEFF}a1\r\na2\r\n", "b1\rb2\r", "c1\nc2"] {
         run(&mut home.kukuri(&["join", "lobby"]), text).check(0, &[]);

@@ -325,7 +325,8 @@ pub fn check_backup(home: Home) {
 }
 
 #[test]
-fn the_owner_key_of_d49ef97_gives_its_powers_back() {
+#[ignore = "slow: cargo xtask test slow"]
+fn slow_the_owner_key_of_d49ef97_gives_its_powers_back() {
     check_owner_key(Home::new());
 }
 

@@ -42,7 +42,8 @@ async fn swarm(world: &World, providers: usize, content: &[u8]) -> (Vec<Device>,
 #[case::three(3, 2.7)]
 #[case::twenty(20, 12.0)]
 #[tokio::test(start_paused = true)]
-async fn providers_add_up(#[case] providers: usize, #[case] mib_per_second: f64) {
+#[ignore = "slow: cargo xtask test slow"]
+async fn slow_providers_add_up(#[case] providers: usize, #[case] mib_per_second: f64) {
     let world = World::default();
     let content = bytes(1, 32 * MIB);
     let (_all, fetcher) = swarm(&world, providers, &content).await;
@@ -87,7 +88,8 @@ async fn fetch_at_once() -> (Duration, f64) {
 }
 
 #[tokio::test(start_paused = true)]
-async fn those_who_fetch_at_once_help_each_other() {
+#[ignore = "slow: cargo xtask test slow"]
+async fn slow_those_who_fetch_at_once_help_each_other() {
     // Random keys decide where each begins, and one swarm takes from 8 s to 24 s by that alone.
     let mut runs = Vec::new();
     for _ in 0..3 {

@@ -202,7 +202,8 @@ mod tests {
     }
 
     #[test]
-    fn every_length_has_the_hash_of_blake3() {
+    #[ignore = "slow: cargo xtask test slow"]
+    fn slow_every_length_has_the_hash_of_blake3() {
         let all = bytes(33 * PIECE_BYTES + 1);
         let small = (1..3 * PIECE_BYTES + 2_048).step_by(1_023);
         let edges = (1..=33).flat_map(|n| n * PIECE_BYTES - 1..=n * PIECE_BYTES + 1);

@@ -172,7 +172,8 @@ fn texts() -> impl Strategy<Value = String> {
 
 /// The commonest characters take a shorter way.
 #[test]
-fn every_character_is_folded_as_unicode_says() {
+#[ignore = "slow: cargo xtask test slow"]
+fn slow_every_character_is_folded_as_unicode_says() {
     use unicode_normalization::UnicodeNormalization as _;
     for c in ('\0'..='\u{3FFFF}').filter(|c| c.is_alphanumeric()) {
         let text = format!("{c}");

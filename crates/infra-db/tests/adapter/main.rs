@@ -158,7 +158,8 @@ async fn the_store_keeps_the_contract_of_the_file_index() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn the_store_keeps_the_contract_on_several_threads() {
+#[ignore = "slow: cargo xtask test slow"]
+async fn slow_the_store_keeps_the_contract_on_several_threads() {
     contract::event_log(fixture).await;
     contract::timeline(fixture).await;
     contract::entry_store(fixture).await;

@@ -173,7 +173,8 @@ async fn seen(
 }
 
 #[tokio::test]
-async fn a_refused_device_sees_what_a_stranger_sees() {
+#[ignore = "slow: cargo xtask test slow"]
+async fn slow_a_refused_device_sees_what_a_stranger_sees() {
     let node = node().await;
     let peer = raw_peer(&[]).await;
     let at = raw_addr(&node, &addresses(&node).await);

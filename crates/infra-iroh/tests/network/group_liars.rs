@@ -164,7 +164,8 @@ async fn misbehave(stream: &mut RawStream, ends: (PeerId, PeerId), bad: Bad) {
 }
 
 #[tokio::test]
-async fn who_asks_badly_loses_its_exchange_and_others_are_served() {
+#[ignore = "slow: cargo xtask test slow"]
+async fn slow_who_asks_badly_loses_its_exchange_and_others_are_served() {
     let a = node().await;
     let b = node().await;
     let log = GroupLog::new(vec![statement(3)]);
@@ -221,7 +222,8 @@ async fn accepted(liar: &Endpoint, asker: PeerId, is_proved: bool) -> (Connectio
 }
 
 #[tokio::test]
-async fn a_liar_that_is_asked_is_found_out() {
+#[ignore = "slow: cargo xtask test slow"]
+async fn slow_a_liar_that_is_asked_is_found_out() {
     let a = node().await;
     let question = || GroupQuestion::Log(GroupLog::new(vec![statement(1)]));
     // Each has its own endpoint, so that no connection is left from the one before.
@@ -268,7 +270,8 @@ async fn a_liar_that_is_asked_is_found_out() {
 }
 
 #[tokio::test]
-async fn a_peer_that_says_nothing_is_given_up() {
+#[ignore = "slow: cargo xtask test slow"]
+async fn slow_a_peer_that_says_nothing_is_given_up() {
     let a = node().await;
     let liar = raw_peer(&[GROUP_ALPN]).await;
     let (peer, at) = raw_id(&liar);

@@ -168,7 +168,8 @@ async fn two_that_dial_at_the_same_time_become_neighbours() {
 }
 
 #[tokio::test]
-async fn the_unreachable_fail_in_bounded_time_and_say_why() {
+#[ignore = "slow: cargo xtask test slow"]
+async fn slow_the_unreachable_fail_in_bounded_time_and_say_why() {
     let keys = topic("lobby");
     let a = node().await;
     let _at_a = a.join(keys.clone()).await.expect("open");

@@ -140,7 +140,8 @@ async fn a_member_is_reached_by_its_id_through_a_pkarr_relay() {
 }
 
 #[tokio::test]
-async fn what_a_relay_makes_up_is_not_believed_and_its_silence_holds_nothing_up() {
+#[ignore = "slow: cargo xtask test slow"]
+async fn slow_what_a_relay_makes_up_is_not_believed_and_its_silence_holds_nothing_up() {
     let keys = topic("lobby");
     let mut relay = Relay::start().await;
     let alice = relay.node(PublishedAddresses::Direct).await;

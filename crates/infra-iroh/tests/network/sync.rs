@@ -197,7 +197,8 @@ async fn a_peer_has_four_exchanges_at_once_and_the_fifth_is_told_to_wait() {
 }
 
 #[tokio::test]
-async fn a_member_that_restarted_is_asked_over_a_new_connection() {
+#[ignore = "slow: cargo xtask test slow"]
+async fn slow_a_member_that_restarted_is_asked_over_a_new_connection() {
     let ((a, mut at_a), (b, _at_b), keys) = pair("lobby").await;
     let request = || SyncRequest::Newest { n: 1, before: None };
     let ask = b.request_sync(keys.swarm, a.local_peer(), request(), now());
@@ -468,7 +469,8 @@ async fn a_member_that_came_back_on_another_port_is_asked_there() {
 /// Two members in different epochs of a private topic do not become neighbours, so nothing else shows that
 /// the kept connection is dead.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn a_connection_on_which_nothing_arrived_is_not_used_again() {
+#[ignore = "slow: cargo xtask test slow"]
+async fn slow_a_connection_on_which_nothing_arrived_is_not_used_again() {
     let secret = fresh_secret();
     let b = node().await;
     let (runtime, a) = mortal(secret, NetworkConfig::loopback().bind).await;
@@ -555,7 +557,8 @@ async fn answer_all(link: &mut kukuri_ports::TopicLink, answered: &mut usize) {
 }
 
 #[tokio::test]
-async fn who_reads_nothing_of_its_answers_loses_them_and_not_a_place() {
+#[ignore = "slow: cargo xtask test slow"]
+async fn slow_who_reads_nothing_of_its_answers_loses_them_and_not_a_place() {
     let ((a, mut at_a), (b, _at_b), keys) = pair("lobby").await;
     let peer = raw_peer_with_window(&[], 64 * 1024).await;
     let (asker, _) = raw_id(&peer);

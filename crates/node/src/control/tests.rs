@@ -338,7 +338,8 @@ async fn a_line_without_end_and_bytes_that_are_no_text_end_the_connection_only()
 }
 
 #[tokio::test]
-async fn a_client_that_does_not_read_is_told_to_read_again_and_holds_up_nobody() {
+#[ignore = "slow: cargo xtask test slow"]
+async fn slow_a_client_that_does_not_read_is_told_to_read_again_and_holds_up_nobody() {
     const POSTS: usize = 6_000;
     let served = served();
     let here = served.node.client();

@@ -66,7 +66,8 @@ async fn asked(question: impl FnOnce() -> Answer + Send + 'static) -> Answer {
 }
 
 #[tokio::test]
-async fn what_one_relay_takes_another_finds_in_the_dht() {
+#[ignore = "slow: cargo xtask test slow"]
+async fn slow_what_one_relay_takes_another_finds_in_the_dht() {
     let dht = TestDht::start().await;
     let (_one, first) = dht.relay().await;
     let (_two, second) = dht.relay().await;

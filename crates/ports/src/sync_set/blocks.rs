@@ -222,7 +222,8 @@ mod tests {
 
     proptest! {
         #[test]
-        fn it_is_a_sorted_list(
+        #[ignore = "slow: cargo xtask test slow"]
+        fn slow_it_is_a_sorted_list(
             first in prop::collection::vec(any::<u16>(), 0..2_000),
             changes in prop::collection::vec((any::<u16>(), any::<bool>()), 0..3_000),
         ) {

@@ -500,7 +500,8 @@ fn check(seed: u64, size: usize, loss: f64) {
 }
 
 #[test]
-fn a_swarm_stores_and_shows_each_event_once_and_becomes_equal() {
+#[ignore = "slow: cargo xtask test slow"]
+fn slow_a_swarm_stores_and_shows_each_event_once_and_becomes_equal() {
     for (seed, size, loss) in [
         (1, 5, 0.0),
         (2, 5, 0.3),

@@ -126,7 +126,8 @@ macro_rules! tests_of {
             }
 
             #[test]
-            fn the_owner_key_gives_its_powers_back() {
+            #[ignore = "slow: cargo xtask test slow"]
+            fn slow_the_owner_key_gives_its_powers_back() {
                 check_owner_key_of(Home::new(), $release.commit);
             }
         }

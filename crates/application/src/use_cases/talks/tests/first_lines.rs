@@ -372,7 +372,8 @@ async fn leaving_a_talk_that_has_not_opened_deletes_its_lines() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_restart_does_not_send_the_same_lines_again() {
+#[ignore = "slow: cargo xtask test slow"]
+async fn slow_a_restart_does_not_send_the_same_lines_again() {
     let hub = Hub::new();
     let (ann, bob, _cleo) = three(&hub).await;
     let family = ann.client.topic(name("family")).await.expect("joined").id;
