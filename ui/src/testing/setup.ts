@@ -33,6 +33,9 @@ window.getComputedStyle = (element: Element): CSSStyleDeclaration => {
   return style;
 };
 
+// jsdom has no canvas either, and would print that for each call.
+HTMLCanvasElement.prototype.getContext = () => null;
+
 /** What scrolls and holds only the rows that are near the screen. */
 const isScroller = (element: Element) =>
   element.classList.contains("feed-scroll") || element.classList.contains("entries-scroll");
