@@ -56,19 +56,12 @@ impl Membership {
         }
         let entered = log.add_all(statements);
         let withheld = after_removal(log, &entered);
-        for id in &entered {
-            let Some(event) = self.early.remove(id) else {
-                continue;
-            };
-            self.ledger.add(&event);
-            self.seeking.brought(*id, from);
-            if way == Way::Stream && !withheld.contains(id) {
-                self.fresh.push(event.clone());
+        for event in self.store_entered(&entered) {
+            self.seeking.brought(event.id(), from);
+            if way == Way::Stream && !withheld.contains(&event.id()) {
+                self.fresh.push(event);
             }
-            self.events.insert(*id, event);
         }
-        let log = &*log;
-        self.early.retain(|id, _| log.waits(*id));
         if entered.is_empty() {
             return;
         }
@@ -79,6 +72,21 @@ impl Membership {
             self.await_hearing_of_own_device(from, &device_removals);
         }
         self.look_anew();
+    }
+
+    /// Stores the statements of others among those that have just entered the log, and returns them. An own
+    /// statement, too, may let in others that waited for it.
+    pub(super) fn store_entered(&mut self, entered: &[EventId]) -> Vec<VerifiedEvent> {
+        let events = entered.iter().filter_map(|id| self.early.remove(id));
+        let events: Vec<VerifiedEvent> = events.collect();
+        for event in &events {
+            self.ledger.add(event);
+            self.events.insert(event.id(), event.clone());
+        }
+        if let Some(log) = &self.log {
+            self.early.retain(|id, _| log.waits(*id));
+        }
+        events
     }
 
     fn is_own_put_out(&self, id: EventId) -> bool {

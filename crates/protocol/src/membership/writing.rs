@@ -74,7 +74,7 @@ impl Membership {
         let id = event.id();
         let statement = Statement::read(&event, self.group).map_err(|_| Refused::Full)?;
         let log = self.log.as_mut().ok_or(Refused::NotAMember)?;
-        log.add(statement);
+        let entered = log.add_all([statement]);
         if !log.contains(id) {
             // It wrote as much as one key may, or does not know what it builds on.
             return Err(Refused::Full);
@@ -82,6 +82,8 @@ impl Membership {
         self.ledger.add(&event);
         self.fresh.push(event.clone());
         self.events.insert(id, event);
+        // Another device with the same key may have written the same statement, and built on it.
+        self.store_entered(&entered);
         Ok(id)
     }
 }

@@ -54,3 +54,36 @@ fn the_new_device_comes_before_the_old_one_goes() {
     assert_eq!(new[..2], [&expected[0], &expected[1]]);
     assert!(world.is_in(1));
 }
+
+/// Two devices with one member key write the same statement if they do the same at the same time.
+#[test]
+fn an_own_statement_stores_those_that_waited_for_it() {
+    let mut world = World::with_members(1, 2);
+    let phone = world.device_of(1);
+    world.bring(1, phone);
+    let copy = world.device_of(1);
+    world.restore_own(world.backup(1), copy, &BTreeSet::new());
+    world.run_until("all are in", 60_000, |world| world.is_one(0..4));
+    world.run_for(10_000);
+    world.cut([1], 1);
+    world.cut([copy], 2);
+    let lost = world.nodes[phone].me.device;
+    let before = world.log(1).len();
+
+    world.slept_ms = 60_000;
+    let removed_at = world.now().unix;
+    assert!(world.command(1, Command::RemoveDevice(lost)).is_ok());
+    world.run_until("it begins an epoch", 30_000, |world| {
+        world.log(1).len() == before + 2
+    });
+    let written = world.log(1).split_off(before);
+    // The epoch overtakes the removal, and the copy's clock is behind.
+    world.hear(1, copy, written[1..].to_vec());
+    world.slept_ms -= world.now().unix.0 - removed_at.0;
+    let removed = world.command(copy, Command::RemoveDevice(lost));
+    assert!(removed.is_ok(), "{removed:?}");
+
+    // Its own epoch follows them.
+    let stored = world.log(copy).split_off(before);
+    assert_eq!(stored[..2], written);
+}
