@@ -2,13 +2,14 @@
 //!
 //! Which tests belong to a group follows from their names alone (see CONTRIBUTING.md).
 
+mod check;
+
 use std::process::Command;
 
 use clap::builder::PossibleValuesParser;
 
 use crate::built::{self, Packages};
 use crate::bundle::Platform;
-use crate::failure::Failure;
 use crate::prerequisite::{
     ARM_COMPILER, ARM_STD, BINFMT, C_COMPILER, CADDY, CARGO_DENY, CHROMIUM, CJK_FONTS, CLANG,
     CLIPPY, COMPOSE, CXX_COMPILER, DBUS, DEBOOTSTRAP, DOCKER, DPKG_DEV, FAKETIME, FFMPEG, FIREFOX,
@@ -17,12 +18,13 @@ use crate::prerequisite::{
     RUSTFMT, SHELLS, STRACE, TINYPROXY, VENV, WASM_STD, WEBDRIVER, WEBKITGTK, WINDOWS_STD, XDOTOOL,
     XVFB,
 };
-use crate::runner::{Selection, Tests, has_mark};
+use crate::runner::{Selection, Tests};
 use crate::suite::Run;
 use crate::workspace::{self, Workspace};
-use crate::{
-    bundle, compose, coverage, cross, front_end, layers, playwright, relays, release, site, web,
-};
+use crate::{bundle, compose, coverage, cross, front_end, layers, playwright, release, site, web};
+
+use check::system_tests;
+pub use check::{Check, run_checks};
 
 /// How many cases each property test of a parser must survive.
 const PARSER_CASES: &str = "100000";
@@ -49,60 +51,6 @@ pub struct Group {
     pub stage: Stage,
     /// What it runs.
     pub check: Check,
-}
-
-/// What a group runs.
-///
-/// Neighbours in the table that are both `Marked`, or both `Counted`, share one run of nextest, so that their tests
-/// wait side by side. Compilers and browsers run alone: beside them, tests with real timers miss their deadlines.
-#[derive(Clone, Copy)]
-pub enum Check {
-    /// A function, whose error is a failure.
-    Alone(fn(&Run<'_>) -> anyhow::Result<()>),
-    /// The ignored Rust tests that have this mark.
-    Marked(&'static str),
-    /// The same, and they count for coverage.
-    Counted(&'static str),
-}
-
-impl Group {
-    /// Whether this group and the next one run together.
-    pub fn shares_run_with(&self, next: &Group) -> bool {
-        matches!(
-            (self.check, next.check),
-            (Check::Marked(_), Check::Marked(_)) | (Check::Counted(_), Check::Counted(_))
-        )
-    }
-
-    /// Whether a failure of a shared run is this group's. A failed build is that of all.
-    pub fn owns(&self, failure: &Failure) -> bool {
-        match (self.mark(), &failure.test) {
-            (Some(mark), Some(test)) => has_mark(test, mark),
-            _ => true,
-        }
-    }
-
-    fn mark(&self) -> Option<&'static str> {
-        match self.check {
-            Check::Alone(_) => None,
-            Check::Marked(mark) | Check::Counted(mark) => Some(mark),
-        }
-    }
-}
-
-/// Runs one group, or several that share a run.
-///
-/// # Errors
-///
-/// When a check fails.
-pub fn check(groups: &[&Group], run: &Run<'_>) -> anyhow::Result<()> {
-    let marks: Vec<&str> = groups.iter().filter_map(|group| group.mark()).collect();
-    match groups.first().map(|group| group.check) {
-        None => Ok(()),
-        Some(Check::Alone(check)) => check(run),
-        Some(Check::Marked(_)) => system_tests(run, &marks, "all()"),
-        Some(Check::Counted(_)) => coverage::test_counted(run, &marks),
-    }
 }
 
 /// When a group runs.
@@ -754,20 +702,6 @@ fn linter(run: &Run<'_>, args: &[&str], packages: Packages) -> Command {
         .args(packages.args(run.workspace));
     built::for_one_use(&mut command);
     command
-}
-
-fn system_tests(run: &Run<'_>, marks: &[&str], within: &str) -> anyhow::Result<()> {
-    run.with_retry(|only| {
-        let tests = Tests {
-            within,
-            ..Tests::new(Selection::Marked(marks), only)
-        };
-        tests.run(run.workspace, |verb| {
-            let mut command = built::cargo(run.workspace, verb);
-            relays::name_python(run.workspace, &mut command);
-            command
-        })
-    })
 }
 
 fn desktop(run: &Run<'_>, within: &str) -> anyhow::Result<()> {

@@ -254,7 +254,7 @@ fn run_together(groups: &[&Group], run: &Run<'_>) -> Vec<Outcome> {
             outcomes.push(Outcome::new(group.name, Verdict::Skipped(missing)));
         }
     }
-    let ended = groups::check(&ready, run);
+    let ended = groups::run_checks(&ready, run);
     let failures = ended.map_or_else(|error| failure::of(&error), |()| Vec::new());
     let took = started.elapsed();
     outcomes.extend(outcomes_of(&ready, took, &failures, &run.flaky.take()));
