@@ -36,7 +36,6 @@ pub(crate) mod reserved_keys;
 mod roster;
 mod sources;
 mod stopped;
-pub(crate) mod successions;
 mod task_set;
 mod tasks;
 #[cfg(test)]

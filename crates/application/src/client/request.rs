@@ -408,7 +408,7 @@ requests! {
         #[serde(default)] name: Option<TopicName>,
         #[serde(default)] language: Option<Language>,
     } -> RemadeView,
-    pub fn remake = local.node()?.remake_topic(&topic, name, language);
+    pub fn remake = local.node()?.recreate_topic(&topic, name, language);
 
     /// The question before a move. `topic` is the old or the new one.
     ///

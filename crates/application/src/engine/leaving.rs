@@ -88,7 +88,7 @@ impl Engine {
         if book.joined_topic(id).await?.is_some()
             && let Some(stored) = book.group(id).await?
         {
-            let change = stopped::stop(stored.group, Some(Stopped::Replaced));
+            let change = stopped::stop(stored.group, Some(Stopped::Moved));
             book.change_group(change).await?;
             self.end_topic(id).await;
         }

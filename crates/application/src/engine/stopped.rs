@@ -22,15 +22,15 @@ pub enum Stopped {
     Left,
     /// It stopped on this device only.
     Out,
-    /// The user has moved to a topic that replaces it. This device keeps its place, so that they can move back.
-    Replaced,
+    /// The user has moved to the recreated topic. This device keeps its place, so that they can move back.
+    Moved,
 }
 
 impl Stopped {
     /// What the records of a topic that is not joined say. `None` if an earlier release left it.
     pub fn of(records: &Records) -> Option<Self> {
         let value = records.get(STOPPED)?;
-        let mut known = [Self::Left, Self::Replaced].into_iter();
+        let mut known = [Self::Left, Self::Moved].into_iter();
         Some(known.find(|why| why.value() == value).unwrap_or(Self::Out))
     }
 
@@ -38,7 +38,7 @@ impl Stopped {
         match self {
             Self::Left => b"left",
             Self::Out => b"out",
-            Self::Replaced => b"replaced",
+            Self::Moved => b"replaced",
         }
     }
 }

@@ -10,7 +10,7 @@ mod tests;
 use std::collections::HashSet;
 
 use kukuri_domain::{
-    TopicId, TopicName, TopicRef, limits::TOPIC_NAME_CHARS_MAX, topic::Visibility,
+    AuthorId, TopicId, TopicName, TopicRef, limits::TOPIC_NAME_CHARS_MAX, topic::Visibility,
 };
 use thiserror::Error;
 
@@ -58,6 +58,11 @@ impl Naming {
         };
         Ok(Self::chosen_or(chosen, &default))
     }
+}
+
+/// What the notes are called on a profile: `@me`. No other talk gets this name.
+pub(crate) fn notes_name(me: AuthorId) -> TopicName {
+    TopicName::of_talk_with(me, Some("me"), |_| true)
 }
 
 /// Whether a name has the form that talks have on a profile.
@@ -209,7 +214,7 @@ pub async fn list_left(book: &dyn TopicBook) -> Result<Vec<LeftTopicView>, Store
                 name,
                 has_owner_key,
                 is_talk,
-                is_replaced: Stopped::of(&records) == Some(Stopped::Replaced),
+                is_replaced: Stopped::of(&records) == Some(Stopped::Moved),
             });
         }
     }

@@ -30,9 +30,9 @@ use crate::{
         doctor::Doctor,
         files::{FileServices, Files, Library},
         mailbox::{MailboxServices, Mailboxes},
-        moves::Moves,
         operations::Operations,
         profile::ProfileFiles,
+        recovery::Recovery,
         talks::Talks,
     },
     views::ProcessView,
@@ -105,7 +105,7 @@ pub(crate) struct Running {
     pub(crate) started_mono_ms: u64,
     pub(crate) devices: Devices,
     pub(crate) talks: Talks,
-    pub(crate) moves: Moves,
+    pub(crate) recovery: Recovery,
     pub(crate) confirmations: Confirmations,
     pub(crate) operations: Operations,
     pub(crate) backups: Option<Schedule>,
@@ -163,7 +163,6 @@ impl Running {
             engine.keep_reserve(files.reserve());
         }
         let devices = Devices::new(engine.clone(), ports.clone(), services.host_name.as_deref());
-        tasks.spawn(devices.clone().run().instrument(error_span!("devices")));
         let confirmations = Confirmations::new(engine.clone(), ports.clone());
         tasks.spawn(
             confirmations
@@ -186,12 +185,6 @@ impl Running {
             )
         });
         let library = library.map(Arc::new);
-        let talks = Talks::new(engine.clone(), ports.clone(), library.clone());
-        let resolving = talks.clone().run(devices.clone());
-        tasks.spawn(resolving.instrument(error_span!("talks")));
-        tasks.spawn(talks.clone().follow_sent().instrument(error_span!("talks")));
-        let first_messages = talks.clone().follow_first_messages(devices.clone());
-        tasks.spawn(first_messages.instrument(error_span!("talks")));
         let files = library
             .clone()
             .zip(services.file_network.clone())
@@ -206,18 +199,35 @@ impl Running {
                 tasks.spawn(files.clone().run().instrument(error_span!("files")));
                 files
             });
-        let moves = Moves::new(
+        let recovery = Recovery::new(
             engine.clone(),
             ports.clone(),
             devices.clone(),
             files.clone(),
         );
-        tasks.spawn(moves.clone().run().instrument(error_span!("moves")));
+        let device_sync = recovery.clone().run_device_sync();
+        tasks.spawn(device_sync.instrument(error_span!("devices")));
+        tasks.spawn(
+            recovery
+                .clone()
+                .follow_moves()
+                .instrument(error_span!("moves")),
+        );
+        let talks = Talks::new(
+            engine.clone(),
+            ports.clone(),
+            recovery.clone(),
+            library.clone(),
+        );
+        tasks.spawn(talks.clone().run().instrument(error_span!("talks")));
+        tasks.spawn(talks.clone().follow_sent().instrument(error_span!("talks")));
+        let first_messages = talks.clone().follow_first_messages();
+        tasks.spawn(first_messages.instrument(error_span!("talks")));
         let mailboxes = services.mailbox.clone().map(|services| {
             let (mailboxes, running) = Mailboxes::start(
                 engine.clone(),
                 ports.clone(),
-                devices.clone(),
+                recovery.clone(),
                 talks.clone(),
                 services,
             );
@@ -248,7 +258,7 @@ impl Running {
             started_mono_ms: ports.clock.now().mono_ms,
             devices,
             talks,
-            moves,
+            recovery,
             confirmations,
             services,
         }

@@ -40,8 +40,9 @@ pub(crate) struct Record {
     pub(crate) reported: BTreeSet<DeviceId>,
     /// The last request for a new member key that this device sent in each topic.
     pub(crate) key_requests: BTreeMap<TopicId, SentRequest>,
-    /// The topics that were made anew here, by the id of the old one.
-    pub(crate) remakes: BTreeMap<TopicId, Remake>,
+    /// The topics that were recreated here, by the id of the old one.
+    #[serde(rename = "remakes")]
+    pub(crate) recreations: BTreeMap<TopicId, Recreation>,
 }
 
 /// A request for a new member key.
@@ -51,9 +52,9 @@ pub(crate) struct SentRequest {
     pub(crate) event: EventId,
 }
 
-/// A topic that was made anew.
+/// A topic that was recreated.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct Remake {
+pub(crate) struct Recreation {
     pub(crate) old_name: TopicName,
     pub(crate) new: TopicId,
     /// The other members of the old topic at that time.

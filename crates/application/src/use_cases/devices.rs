@@ -6,31 +6,24 @@
 
 mod admission;
 mod bookmarks;
-mod checklist;
 mod closing;
 mod descriptions;
 mod entries;
-mod evidence;
 mod keys;
+pub(crate) mod lost_keys;
 mod merge;
 mod names;
-mod new_keys;
 mod old_keys;
-mod open_doors;
 mod overview;
-mod own_keys;
+pub(crate) mod own_keys;
 mod places;
 mod reading;
 mod records;
-mod remaking;
 mod removal;
 pub(crate) mod requests;
-mod shared_lines;
-mod still_in;
 mod stored;
 #[cfg(test)]
-mod tests;
-mod thefts;
+pub(crate) mod tests;
 mod topics;
 
 use std::{collections::BTreeSet, sync::Arc, time::Duration};
@@ -53,17 +46,16 @@ use crate::{
     },
     views::{Standing, TopicEvent},
 };
-use entries::{Entries, LAST};
+pub(crate) use entries::Entries;
+use entries::LAST;
 use merge::{Item, Items, Step, TopicEntry, steps, with_applied};
 use names::NAME;
-pub(crate) use new_keys::{Case, Exposed};
 use own_keys::{OwnKey, OwnKeys};
-pub(crate) use remaking::Remade;
+pub(crate) use places::try_command;
 pub(crate) use stored::{
     change_devices_topic, check_devices_topic, device_names, missing_keys, record_lost,
     removed_endpoints,
 };
-pub(crate) use thefts::Thefts;
 
 const WRITES_PER_BATCH: usize = 256;
 
@@ -87,29 +79,27 @@ pub(crate) struct Devices {
     /// Held from a review of the logs until its places and keys are given, so that no removal falls in
     /// between. Never held while the network is asked.
     placing: Arc<Mutex<()>>,
-    /// Held while keys are replaced or a topic is made anew, so that neither happens twice.
-    replacing: Arc<Mutex<()>>,
     host_name: Option<String>,
 }
 
 /// A private topic that runs, as it was at one moment.
 pub(crate) struct PrivateTopic {
     pub(crate) topic: TopicHandle,
-    group: GroupHandle,
-    roster: Roster,
-    own: OwnKeys,
+    pub(crate) group: GroupHandle,
+    pub(crate) roster: Roster,
+    pub(crate) own: OwnKeys,
 }
 
 impl PrivateTopic {
-    fn id(&self) -> TopicId {
+    pub(crate) fn id(&self) -> TopicId {
         self.topic.keys().id
     }
 
-    fn is_of_devices(&self) -> bool {
+    pub(crate) fn is_of_devices(&self) -> bool {
         self.topic.keys().is_of_devices()
     }
 
-    fn is_in(&self) -> bool {
+    pub(crate) fn is_in(&self) -> bool {
         self.roster.standing == Standing::In
     }
 
@@ -140,7 +130,6 @@ impl Devices {
             changed: Arc::default(),
             syncing: Arc::default(),
             placing: Arc::default(),
-            replacing: Arc::default(),
             // A host name that is no valid name leaves the device unnamed.
             host_name: host_name.and_then(|name| descriptions::checked_name(name).ok()),
         }
@@ -151,8 +140,9 @@ impl Devices {
         self.changed.notify_one();
     }
 
-    /// Syncs after each change and retries with backoff, until the future is dropped.
-    pub(crate) async fn run(self) {
+    /// Syncs after each change and retries with backoff, until the future is dropped. `after_sync` returns `false` if
+    /// it needs a retry too.
+    pub(crate) async fn run<F: Future<Output = bool>>(&self, after_sync: impl Fn() -> F) {
         self.engine.notify_on(triggers_sync, &self.changed);
         self.engine.notify_on_log_change(&self.changed);
         let mut delay = RETRY_DELAY;
@@ -161,7 +151,7 @@ impl Devices {
                 tracing::info!(why = %failure.in_one_line(), "failed to sync with the other devices");
                 false
             });
-            let is_synced = self.try_to_replace_keys().await && is_synced;
+            let is_synced = after_sync().await && is_synced;
             delay = if is_synced {
                 RETRY_DELAY
             } else {
@@ -191,15 +181,15 @@ impl Devices {
         Ok(current.filter(|topic| topic.is_in() && record.status(topic.id()) == Status::Open))
     }
 
-    fn me(&self) -> DeviceId {
+    pub(crate) fn me(&self) -> DeviceId {
         DeviceId(self.ports.device.author().0)
     }
 
-    async fn record(&self) -> Result<Record, Failure> {
+    pub(crate) async fn record(&self) -> Result<Record, Failure> {
         Record::load(self.ports.book.as_ref()).await
     }
 
-    async fn update<T>(
+    pub(crate) async fn update<T>(
         &self,
         change: impl FnOnce(&mut Record) -> T,
     ) -> Result<(Record, T), Failure> {
@@ -207,7 +197,7 @@ impl Devices {
     }
 
     /// The joined private topics, by name.
-    async fn private_topics(&self) -> Vec<PrivateTopic> {
+    pub(crate) async fn private_topics(&self) -> Vec<PrivateTopic> {
         self.load(self.engine.all_topics().await).await
     }
 

@@ -1,12 +1,11 @@
 //! The mailboxes of private topics: posts wait, sealed, at Nostr relays (ADR 0093).
 //!
 //! This file follows the user's choices and the topics. `driver` carries out what `protocol::mailbox` decides,
-//! with `jobs` for the store and the log and `parcels` for the keys. `losses` knows where a lost device could read,
-//! and `trial` tries a new relay. Must never contact a relay that the user has not chosen or accepted.
+//! with `jobs` for the store and the log and `parcels` for the keys. `trial` tries a new relay.
+//! Must never contact a relay that the user has not chosen or accepted.
 
 mod driver;
 mod jobs;
-mod losses;
 mod parcels;
 mod requests;
 mod trial;
@@ -28,15 +27,14 @@ use crate::{
     },
     ports::NostrRelays,
     use_cases::{
-        devices::Devices,
         mailbox_record::{CHOICES, Choices, TopicChoice},
+        recovery::{MailboxHolds, Recovery},
         talks::Talks,
     },
     views::TopicEvent,
 };
 use driver::{Driver, Request};
 use jobs::Jobs;
-use losses::Losses;
 
 pub use parcels::open_parcel;
 
@@ -61,7 +59,7 @@ pub(crate) struct Mailboxes {
     engine: Engine,
     ports: Ports,
     services: MailboxServices,
-    losses: Arc<Losses>,
+    holds: Arc<MailboxHolds>,
     talks: Talks,
     requests: mpsc::Sender<Request>,
     /// Held during a review, so that the driver gets the latest one last.
@@ -73,16 +71,16 @@ impl Mailboxes {
     pub(crate) fn start(
         engine: Engine,
         ports: Ports,
-        devices: Devices,
+        recovery: Recovery,
         talks: Talks,
         services: MailboxServices,
     ) -> (Self, impl Future<Output = ()> + Send + use<>) {
         let (requests, inbox) = mpsc::channel(REQUESTS_CAPACITY);
-        let losses = Arc::new(Losses::new(engine.clone(), ports.clone(), devices));
+        let holds = Arc::new(MailboxHolds::new(recovery));
         let jobs = Jobs {
             engine: engine.clone(),
             ports: ports.clone(),
-            losses: losses.clone(),
+            holds: holds.clone(),
             talks: talks.clone(),
         };
         let driver = Driver::new(jobs, services.relays.clone(), inbox);
@@ -93,7 +91,7 @@ impl Mailboxes {
             engine,
             ports,
             services,
-            losses,
+            holds,
             talks,
             requests,
             reviewing: Arc::default(),
@@ -190,7 +188,7 @@ impl Mailboxes {
             }
         }
         if !choices.is_empty() {
-            let lost = Box::pin(self.losses.find()).await?;
+            let lost = Box::pin(self.holds.find()).await?;
             self.send(Request::Lost(lost)).await;
         }
         self.send(Request::Choose(choices)).await;
@@ -243,7 +241,7 @@ impl Mailboxes {
         } else {
             match self.engine.stopped(id).await? {
                 // The user may move back.
-                Some(Stopped::Replaced) => None,
+                Some(Stopped::Moved) => None,
                 _ if !choice.has_relays() => {
                     book.update_record(CHOICES, |choices| choices.forget(id))
                         .await?;

@@ -35,14 +35,13 @@ use crate::{
             Answer, Notes, ReceivedRequest, Talk, all_received, all_talks, newest_request,
         },
         is_on_loopback,
-        topic_names::Naming,
+        topic_names::{Naming, notes_name},
     },
-    use_cases::{devices::Devices, files::Library},
+    use_cases::{files::Library, recovery::Recovery},
     views::Standing,
 };
 use carriers::Carriers;
 use joined::{JoinedTalk, Phase, Reaction};
-pub(crate) use to_self::notes_name;
 
 const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
 
@@ -51,6 +50,7 @@ const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
 pub(crate) struct Talks {
     engine: Engine,
     ports: Ports,
+    recovery: Recovery,
     library: Option<Arc<Library>>,
     /// Held while a talk is opened or a request answered, so that no person gets two talks.
     opening: Arc<Mutex<()>>,
@@ -59,10 +59,16 @@ pub(crate) struct Talks {
 }
 
 impl Talks {
-    pub(crate) fn new(engine: Engine, ports: Ports, library: Option<Arc<Library>>) -> Self {
+    pub(crate) fn new(
+        engine: Engine,
+        ports: Ports,
+        recovery: Recovery,
+        library: Option<Arc<Library>>,
+    ) -> Self {
         Self {
             engine,
             ports,
+            recovery,
             library,
             opening: Arc::default(),
             sent_lines: Arc::default(),
@@ -72,22 +78,18 @@ impl Talks {
     /// Returns the talk with a person. Accepts their request if they have none, or if they want to begin
     /// anew. Otherwise founds a talk and sends them a request, unless there is one that is not over.
     /// The talk with oneself is the notes.
-    pub(crate) async fn open(
-        &self,
-        person: AuthorId,
-        devices: &Devices,
-    ) -> Result<TopicHandle, Failure> {
+    pub(crate) async fn open(&self, person: AuthorId) -> Result<TopicHandle, Failure> {
         let _one_at_a_time = self.opening.lock().await;
         self.engine.all_topics().await;
         Box::pin(self.resume_talks_with(person)).await?;
         if person == self.me() {
-            let thefts = Box::pin(devices.find_thefts()).await?;
+            let thefts = Box::pin(self.recovery.find_thefts()).await?;
             let notes = Box::pin(self.open_notes(&thefts)).await?;
             // A command's own node may stop before it has come to that by itself.
             Box::pin(self.merge_notes(&thefts)).await?;
             return Ok(notes);
         }
-        Box::pin(self.note_lost_devices(devices)).await?;
+        Box::pin(self.note_lost_devices()).await?;
         let joined = self.joined_with(person).await?;
         let store = self.ports.store.as_ref();
         let received = all_received(store).await?;
@@ -105,10 +107,10 @@ impl Talks {
         }
         match joined.split_first() {
             Some((current, others)) if current.phase != Phase::Over => {
-                Box::pin(self.go_on(current, others, devices)).await?;
+                Box::pin(self.go_on(current, others)).await?;
                 Ok(current.topic.clone())
             }
-            _ => Box::pin(self.found_talk(person, &joined, devices)).await,
+            _ => Box::pin(self.found_talk(person, &joined)).await,
         }
     }
 
@@ -178,12 +180,7 @@ impl Talks {
 
     /// Repeats the request of a talk that the other has not joined, or else leaves the talks that it has
     /// replaced. Two devices of one person may each have founded one.
-    async fn go_on(
-        &self,
-        current: &JoinedTalk,
-        others: &[JoinedTalk],
-        devices: &Devices,
-    ) -> Result<(), Failure> {
+    async fn go_on(&self, current: &JoinedTalk, others: &[JoinedTalk]) -> Result<(), Failure> {
         let me = self.ports.network.local_peer();
         match current.phase {
             Phase::Unanswered if current.is_request_due(me) => {
@@ -193,8 +190,7 @@ impl Talks {
                     tracing::info!(topic = %current.topic.keys().id.short(), "no shared topic is left for a request");
                     return Ok(());
                 }
-                self.send_request(person, &current.topic, &through, devices)
-                    .await?;
+                self.send_request(person, &current.topic, &through).await?;
                 self.record_request(&current.talk).await
             }
             Phase::Live => {
@@ -217,7 +213,6 @@ impl Talks {
         &self,
         person: AuthorId,
         over: &[JoinedTalk],
-        devices: &Devices,
     ) -> Result<TopicHandle, Failure> {
         let through = self.carriers().await?.for_talk(person).await?;
         if through.is_empty() {
@@ -245,7 +240,7 @@ impl Talks {
         };
         let sending = async {
             self.notes().note_talk(&talk).await?;
-            self.send_request(person, &topic, &through, devices).await
+            self.send_request(person, &topic, &through).await
         };
         if let Err(failure) = Box::pin(sending).await {
             // Show no talk that the other person will never hear of. If it stays, the next call asks.
@@ -342,7 +337,7 @@ impl Talks {
     }
 
     async fn carriers(&self) -> Result<Carriers, Failure> {
-        Carriers::read(&self.engine, &self.ports).await
+        Carriers::read(&self.engine, &self.ports, &self.recovery).await
     }
 
     fn notes(&self) -> &Notes {

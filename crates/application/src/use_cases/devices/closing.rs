@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kukuri_domain::{DeviceId, EventId, TopicId, UnixMs};
 
-use super::{checklist::is_exposed, own_keys::OwnKeys};
+use super::{lost_keys::is_exposed, own_keys::OwnKeys};
 use crate::{
     use_cases::device_record::{Record, Removal, Status},
     views::DeviceKind,

@@ -7,13 +7,13 @@ use std::collections::BTreeMap;
 use kukuri_domain::{DeviceId, PeerId, event::Profile};
 use serde::{Deserialize, Serialize};
 
-use super::{Devices, PrivateTopic, entries::Entries, json, shared_lines, write};
+use super::{Devices, PrivateTopic, entries::Entries, json, write};
 use crate::{
     Failure,
     catalogue::problems::DeviceProblem,
     engine::{EntryWrite, invitations::all_talks},
     use_cases::device_record::{Record, Removal},
-    views::{ChecklistLine, DeviceKind},
+    views::DeviceKind,
 };
 
 /// Key prefix of a device's description. The device's key follows.
@@ -21,7 +21,7 @@ pub(super) const DEVICE: &str = "device/";
 
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
-pub(super) struct Description {
+pub(crate) struct Description {
     pub(super) name: Option<String>,
     pub(super) kind: Option<DeviceKind>,
     /// Whether it ever had the owner key of a topic that is no talk. Earlier releases do not say.
@@ -29,10 +29,10 @@ pub(super) struct Description {
     pub(super) had_owner_keys: Option<bool>,
     /// The devices that it knows to be removed.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
-    pub(super) removed: BTreeMap<DeviceId, Removal>,
+    pub(crate) removed: BTreeMap<DeviceId, Removal>,
     /// Its open lines. They are parsed one by one, so that an unknown step hides nothing else.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub(super) open: Vec<serde_json::Value>,
+    pub(crate) open: Vec<serde_json::Value>,
 }
 
 impl Description {
@@ -82,9 +82,28 @@ impl Devices {
     }
 
     /// The name of a device. This one has its host's name until the user chooses another.
-    pub(super) fn name_of(&self, record: &Record, device: DeviceId) -> Option<String> {
+    pub(crate) fn name_of(&self, record: &Record, device: DeviceId) -> Option<String> {
         let default = || self.host_name.clone().filter(|_| device == self.me());
         record.names.get(&device).cloned().or_else(default)
+    }
+
+    /// Tells the paired devices this one's open lines of the checklist.
+    pub(crate) async fn share_open_lines(
+        &self,
+        open: Vec<serde_json::Value>,
+    ) -> Result<(), Failure> {
+        let _one_at_a_time = self.placing.lock().await;
+        let Some(shared) = self.shared().await? else {
+            return Ok(());
+        };
+        let written = self.entries(&shared).await?.description(self.me());
+        if written.open == open {
+            return Ok(());
+        }
+        let description = Description { open, ..written };
+        shared
+            .write_entries(vec![description.write(self.me())?])
+            .await
     }
 
     /// Writes this device's description, if the entry differs. The caller holds `placing`.
@@ -94,7 +113,6 @@ impl Devices {
         shared: &PrivateTopic,
         entries: &Entries,
         topics: &[&PrivateTopic],
-        lines: Vec<ChecklistLine>,
     ) -> Result<(), Failure> {
         let me = self.me();
         let written = entries.description(self.me());
@@ -116,7 +134,7 @@ impl Devices {
             kind: Some(kind),
             had_owner_keys: Some(has_owner_key || written.had_owner_keys == Some(true)),
             removed,
-            open: shared_lines::to_share(lines)?,
+            open: written.open.clone(),
         };
         if description != written {
             shared.write_entries(vec![description.write(me)?]).await?;

@@ -45,7 +45,7 @@ const ENTRIES_PER_PAGE: u32 = 500;
 
 /// The parsed entries of the devices' topic.
 #[derive(Default)]
-pub(super) struct Entries {
+pub(crate) struct Entries {
     pub(super) items: Items,
     /// The names that the user gave private topics by renaming them.
     pub(super) names: BTreeMap<TopicId, TopicName>,
@@ -67,7 +67,7 @@ pub(super) struct Entries {
 }
 
 impl Entries {
-    pub(super) fn description(&self, device: DeviceId) -> Description {
+    pub(crate) fn description(&self, device: DeviceId) -> Description {
         self.descriptions.get(&device).cloned().unwrap_or_default()
     }
 
@@ -101,7 +101,7 @@ impl Entries {
 }
 
 impl Devices {
-    pub(super) async fn entries(&self, shared: &PrivateTopic) -> Result<Entries, Failure> {
+    pub(crate) async fn entries(&self, shared: &PrivateTopic) -> Result<Entries, Failure> {
         let mut all = Entries::default();
         let mut after = None;
         loop {

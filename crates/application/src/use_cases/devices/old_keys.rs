@@ -15,7 +15,7 @@ use crate::{
 
 impl Devices {
     /// Lists the keys for each removal that is new or lies ahead. Returns the record.
-    pub(super) async fn list_old_keys(&self) -> Result<Record, Failure> {
+    pub(crate) async fn list_old_keys(&self) -> Result<Record, Failure> {
         let me = self.me();
         let now = self.ports.clock.now().unix;
         let is_due = |record: &Record, device: DeviceId, removal: &Removal| {

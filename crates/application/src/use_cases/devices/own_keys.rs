@@ -12,44 +12,44 @@ use kukuri_domain::{
 use crate::engine::Roster;
 
 #[derive(Debug, Clone, Default)]
-pub(super) struct OwnKeys {
-    pub(super) keys: BTreeMap<MemberKey, OwnKey>,
+pub(crate) struct OwnKeys {
+    pub(crate) keys: BTreeMap<MemberKey, OwnKey>,
 }
 
 #[derive(Debug, Clone)]
-pub(super) struct OwnKey {
-    pub(super) id: MemberKey,
+pub(crate) struct OwnKey {
+    pub(crate) id: MemberKey,
     /// The device that joined with it.
-    pub(super) made_by: DeviceId,
-    pub(super) made_at: UnixMs,
+    pub(crate) made_by: DeviceId,
+    pub(crate) made_at: UnixMs,
     /// Whether it founded the topic.
-    pub(super) is_founder: bool,
+    pub(crate) is_founder: bool,
     /// Whether it is a member. A key that has left still is, until an admin removes it.
-    pub(super) is_in: bool,
-    pub(super) is_admin: bool,
-    pub(super) has_left: bool,
+    pub(crate) is_in: bool,
+    pub(crate) is_admin: bool,
+    pub(crate) has_left: bool,
     /// Every device that it ever added, and the one that made it.
-    pub(super) added: BTreeMap<DeviceId, Added>,
+    pub(crate) added: BTreeMap<DeviceId, Added>,
     /// Those that have a place by it now.
-    pub(super) places: BTreeSet<DeviceId>,
-    pub(super) device_removals: Vec<DeviceRemoval>,
+    pub(crate) places: BTreeSet<DeviceId>,
+    pub(crate) device_removals: Vec<DeviceRemoval>,
 }
 
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Added {
-    pub(super) endpoint: PeerId,
-    pub(super) at: UnixMs,
+pub(crate) struct Added {
+    pub(crate) endpoint: PeerId,
+    pub(crate) at: UnixMs,
 }
 
 #[derive(Debug, Clone, Copy)]
-pub(super) struct DeviceRemoval {
-    pub(super) id: EventId,
-    pub(super) device: DeviceId,
-    pub(super) at: UnixMs,
+pub(crate) struct DeviceRemoval {
+    pub(crate) id: EventId,
+    pub(crate) device: DeviceId,
+    pub(crate) at: UnixMs,
 }
 
 impl OwnKeys {
-    pub(super) fn of(roster: &Roster, person: AuthorId) -> Self {
+    pub(crate) fn of(roster: &Roster, person: AuthorId) -> Self {
         let mut keys: BTreeMap<MemberKey, OwnKey> = BTreeMap::new();
         let Some(log) = &roster.log else {
             return Self { keys };
@@ -107,17 +107,17 @@ impl OwnKeys {
     }
 
     /// When a key first added the device.
-    pub(super) fn added(&self, device: DeviceId) -> Option<Added> {
+    pub(crate) fn added(&self, device: DeviceId) -> Option<Added> {
         let all = self.keys.values().filter_map(|key| key.added.get(&device));
         all.min_by_key(|added| added.at).copied()
     }
 
-    pub(super) fn has_place(&self, device: DeviceId) -> bool {
+    pub(crate) fn has_place(&self, device: DeviceId) -> bool {
         self.keys.values().any(|key| key.places.contains(&device))
     }
 
     /// The devices that have a place, with their endpoints.
-    pub(super) fn places(&self) -> BTreeMap<DeviceId, PeerId> {
+    pub(crate) fn places(&self) -> BTreeMap<DeviceId, PeerId> {
         let added = self.keys.values().flat_map(|key| {
             let added = key.added.iter();
             added.filter(|(device, _)| key.places.contains(device))
@@ -128,7 +128,7 @@ impl OwnKeys {
     }
 
     /// The `RemoveDevice`s that remove a device, with their keys. Those of a key that has left are its leave.
-    pub(super) fn removals(&self) -> impl Iterator<Item = (&OwnKey, DeviceRemoval)> {
+    pub(crate) fn removals(&self) -> impl Iterator<Item = (&OwnKey, DeviceRemoval)> {
         let keys = self.keys.values().filter(|key| !key.has_left);
         keys.flat_map(|key| {
             key.device_removals
@@ -138,14 +138,14 @@ impl OwnKeys {
     }
 
     /// The key that founded the topic, if it is this person's.
-    pub(super) fn founder(&self) -> Option<&OwnKey> {
+    pub(crate) fn founder(&self) -> Option<&OwnKey> {
         self.keys.values().find(|key| key.is_founder)
     }
 }
 
 impl OwnKey {
     /// A plain member's key right after its `Join`.
-    pub(super) fn new(id: MemberKey, device: DeviceId, added: Added) -> Self {
+    pub(crate) fn new(id: MemberKey, device: DeviceId, added: Added) -> Self {
         Self {
             id,
             made_by: device,
@@ -161,17 +161,17 @@ impl OwnKey {
     }
 
     /// Whether it can still add devices.
-    pub(super) fn is_usable(&self) -> bool {
+    pub(crate) fn is_usable(&self) -> bool {
         self.is_in && !self.has_left
     }
 }
 
 /// Builders for the tables of the rules. A device, its endpoint and a key are named by one byte.
 #[cfg(test)]
-pub(super) mod examples {
+pub(crate) mod examples {
     use super::*;
 
-    pub(in crate::use_cases::devices) fn device(n: u8) -> DeviceId {
+    pub(crate) fn device(n: u8) -> DeviceId {
         DeviceId([n; 32])
     }
 
@@ -183,11 +183,11 @@ pub(super) mod examples {
     }
 
     /// A key that the device `n` made.
-    pub(in crate::use_cases::devices) fn key(n: u8, at: u64) -> OwnKey {
+    pub(crate) fn key(n: u8, at: u64) -> OwnKey {
         OwnKey::new(MemberKey([n; 32]), device(n), added(n, at))
     }
 
-    pub(in crate::use_cases::devices) fn keys(keys: impl IntoIterator<Item = OwnKey>) -> OwnKeys {
+    pub(crate) fn keys(keys: impl IntoIterator<Item = OwnKey>) -> OwnKeys {
         let ids = (0..=u8::MAX).map(|n| MemberKey([n; 32]));
         OwnKeys {
             keys: ids.zip(keys).collect(),
@@ -195,14 +195,14 @@ pub(super) mod examples {
     }
 
     impl OwnKey {
-        pub(in crate::use_cases::devices) fn adding(mut self, n: u8, at: u64) -> Self {
+        pub(crate) fn adding(mut self, n: u8, at: u64) -> Self {
             self.added.insert(device(n), added(n, at));
             self.places.insert(device(n));
             self
         }
 
         /// The statement's id is named by the same byte as the device.
-        pub(in crate::use_cases::devices) fn putting_out(mut self, n: u8, at: u64) -> Self {
+        pub(crate) fn putting_out(mut self, n: u8, at: u64) -> Self {
             self.places.remove(&device(n));
             self.device_removals.push(DeviceRemoval {
                 id: EventId([n; 32]),
@@ -212,7 +212,7 @@ pub(super) mod examples {
             self
         }
 
-        pub(in crate::use_cases::devices) fn with(mut self, change: fn(&mut Self)) -> Self {
+        pub(crate) fn with(mut self, change: fn(&mut Self)) -> Self {
             change(&mut self);
             self
         }

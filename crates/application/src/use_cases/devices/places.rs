@@ -12,7 +12,6 @@ use super::{
     Devices, PrivateTopic,
     closing::{Doubts, Evidence, review},
     entries::Entries,
-    evidence::await_witnesses,
     own_keys::OwnKey,
 };
 use crate::{
@@ -56,10 +55,7 @@ impl Devices {
                 self.add_devices(topic, &paired).await?;
             }
             self.exchange_keys(shared, entries, &topics).await?;
-            let known = self.with_reported(&reviewed.record, shared, entries, &reviewed.others);
-            await_witnesses(&known, &reviewed.others, self.me()).await?;
-            let lines = self.lines(&known, &reviewed.others).await?;
-            self.describe_self(&reviewed.record, shared, entries, &topics, lines)
+            self.describe_self(&reviewed.record, shared, entries, &topics)
                 .await?;
         }
         Ok(reviewed)
@@ -190,7 +186,7 @@ impl Devices {
                 }
             }
         }
-        outcome.and(await_witnesses(&reviewed.record, &reviewed.others, self.me()).await)
+        outcome
     }
 
     /// Adds each paired device that the key in use has never added. So the devices return with their
@@ -228,7 +224,7 @@ impl Reviewed {
 }
 
 /// Runs a command that may be refused: a quota is full, or the topic was left meanwhile.
-pub(super) async fn try_command(topic: &PrivateTopic, command: Command) -> Result<(), Failure> {
+pub(crate) async fn try_command(topic: &PrivateTopic, command: Command) -> Result<(), Failure> {
     match topic.group.command(command).await {
         Ok(_) | Err(GroupError::Closed(_)) => Ok(()),
         Err(GroupError::Refused(refused)) => {

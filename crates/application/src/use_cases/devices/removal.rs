@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 
 use kukuri_domain::{DeviceId, PeerId};
 
-use super::{Devices, PrivateTopic, checklist::had_key, places::Reviewed};
+use super::{Devices, PrivateTopic, lost_keys::had_key, places::Reviewed};
 use crate::{
     Failure,
     catalogue::problems::DeviceProblem,

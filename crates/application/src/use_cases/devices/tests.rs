@@ -1,13 +1,7 @@
 //! Device sync on fake ports: changes reach the other device, also after an outage.
 
-mod evidence;
 mod kinds;
-mod losses;
-mod moves;
-mod new_keys;
-mod open_doors;
 mod returning;
-mod talks;
 
 use std::{collections::BTreeSet, time::Duration};
 
@@ -35,31 +29,31 @@ use crate::{
 };
 
 /// Covers the longest backoff of the node. The clock is paused.
-const CATCH_UP_WITHIN: Duration = Duration::from_secs(20 * 60);
+pub(crate) const CATCH_UP_WITHIN: Duration = Duration::from_secs(20 * 60);
 
 /// Long enough for several failed syncs.
-const OUTAGE: Duration = Duration::from_secs(30);
+pub(crate) const OUTAGE: Duration = Duration::from_secs(30);
 
-const FULL: Option<StoreFault> = Some(StoreFault::DiskFull);
+pub(crate) const FULL: Option<StoreFault> = Some(StoreFault::DiskFull);
 
-struct Device {
-    hub: Hub,
-    link: FakeLink,
-    profile: FakeProfile,
-    client: Client,
+pub(crate) struct Device {
+    pub(crate) hub: Hub,
+    pub(crate) link: FakeLink,
+    pub(crate) profile: FakeProfile,
+    pub(crate) client: Client,
     _node: FakeNode,
 }
 
 /// What the devices of a person keep in sync.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-struct State {
-    topics: BTreeSet<TopicName>,
-    muted: BTreeSet<AuthorId>,
-    read_up_to: BTreeSet<EventId>,
+pub(crate) struct State {
+    pub(crate) topics: BTreeSet<TopicName>,
+    pub(crate) muted: BTreeSet<AuthorId>,
+    pub(crate) read_up_to: BTreeSet<EventId>,
 }
 
 impl Device {
-    async fn start(profile: FakeProfile, hub: &Hub, link: &FakeLink) -> Self {
+    pub(crate) async fn start(profile: FakeProfile, hub: &Hub, link: &FakeLink) -> Self {
         let node = profile.start(hub, link).await;
         Self {
             hub: hub.clone(),
@@ -71,7 +65,7 @@ impl Device {
     }
 
     /// A first device in the private topics `family` and `club` and the public `lobby` and `news`.
-    async fn first() -> Self {
+    pub(crate) async fn first() -> Self {
         let device = Self::start(FakeProfile::default(), &Hub::new(), &FakeLink::default()).await;
         for (private, public) in [("family", "lobby"), ("club", "news")] {
             let founded = device.client.create_private(name(private)).await;
@@ -82,24 +76,28 @@ impl Device {
     }
 
     /// An empty profile on this device's clock.
-    fn new_profile(&self) -> FakeProfile {
+    pub(crate) fn new_profile(&self) -> FakeProfile {
         let mut profile = FakeProfile::default();
         profile.clock = self.profile.clock.clone();
         profile
     }
 
     /// A device of another person on the same network.
-    async fn neighbour(&self) -> Self {
+    pub(crate) async fn neighbour(&self) -> Self {
         Self::start(self.new_profile(), &self.hub, &self.link).await
     }
 
     /// Pairs a new limited device and starts it. An error is the one that this device reports.
-    async fn pair(&self) -> Result<Self, Code> {
+    pub(crate) async fn pair(&self) -> Result<Self, Code> {
         self.pair_profile(FakeProfile::default(), DeviceKind::Limited)
             .await
     }
 
-    async fn pair_profile(&self, profile: FakeProfile, kind: DeviceKind) -> Result<Self, Code> {
+    pub(crate) async fn pair_profile(
+        &self,
+        profile: FakeProfile,
+        kind: DeviceKind,
+    ) -> Result<Self, Code> {
         let client = &self.client;
         let link = &self.link;
         let offer = client.start_pairing(Some(kind)).await.expect("a ticket");
@@ -115,7 +113,7 @@ impl Device {
     }
 
     /// Pairs a new device, and waits until it has the topics and has stated its kind.
-    async fn paired(&self, kind: DeviceKind) -> Self {
+    pub(crate) async fn paired(&self, kind: DeviceKind) -> Self {
         let profile = self.new_profile();
         let guest = self.pair_profile(profile, kind).await.expect("paired");
         guest.wait_for(&self.state().await).await;
@@ -129,15 +127,15 @@ impl Device {
         guest
     }
 
-    fn peer(&self) -> PeerId {
+    pub(crate) fn peer(&self) -> PeerId {
         self.client.peer_id()
     }
 
-    async fn list(&self) -> OwnDevicesView {
+    pub(crate) async fn list(&self) -> OwnDevicesView {
         self.client.own_devices().await.expect("listed")
     }
 
-    async fn wait_for_list(
+    pub(crate) async fn wait_for_list(
         &self,
         what: &str,
         holds: impl Fn(&OwnDevicesView) -> bool,
@@ -146,16 +144,16 @@ impl Device {
     }
 
     /// How this device lists another one.
-    async fn view_of(&self, other: &Self) -> Option<OwnDeviceView> {
+    pub(crate) async fn view_of(&self, other: &Self) -> Option<OwnDeviceView> {
         let mut devices = self.list().await.devices.into_iter();
         devices.find(|device| device.peer_id == other.peer())
     }
 
-    async fn standing(&self, topic: &str) -> Option<Standing> {
+    pub(crate) async fn standing(&self, topic: &str) -> Option<Standing> {
         self.client.topic(name(topic)).await.ok()?.standing
     }
 
-    async fn wait_for_standing(&self, topic: &str, standing: Standing) {
+    pub(crate) async fn wait_for_standing(&self, topic: &str, standing: Standing) {
         let what = format!("the standing in {topic} is {standing:?}");
         eventually(&what, async || {
             (self.standing(topic).await == Some(standing)).then_some(())
@@ -164,31 +162,31 @@ impl Device {
     }
 
     /// Lets the person of `guest` into a topic by a ticket.
-    async fn invite(&self, guest: &Self, topic: &str) {
+    pub(crate) async fn invite(&self, guest: &Self, topic: &str) {
         let invited = self.client.invite(name(topic), true, None).await;
         let accepted = guest.client.accept(&invited.expect("invited").ticket).await;
         accepted.expect("accepted");
         guest.wait_for_standing(topic, Standing::In).await;
     }
 
-    async fn remove(&self, other: &Self, loss: Loss) {
+    pub(crate) async fn remove(&self, other: &Self, loss: Loss) {
         self.client
             .remove_device(other.peer(), loss)
             .await
             .expect("removed");
     }
 
-    fn set_connected(&self, other: &Self, is_connected: bool) {
+    pub(crate) fn set_connected(&self, other: &Self, is_connected: bool) {
         self.hub
             .set_connected(self.peer(), other.peer(), is_connected);
     }
 
-    async fn post(&self, topic: &str, text: &str) -> PostView {
+    pub(crate) async fn post(&self, topic: &str, text: &str) -> PostView {
         self.client.post(name(topic), text).await.expect("posted")
     }
 
     /// The texts of a topic's posts, oldest first.
-    async fn texts(&self, topic: &str) -> Vec<String> {
+    pub(crate) async fn texts(&self, topic: &str) -> Vec<String> {
         let page = self.client.read(ReadQuery::newest(name(topic), 100)).await;
         let posts = page.expect("read").posts;
         posts
@@ -198,7 +196,7 @@ impl Device {
             .collect()
     }
 
-    async fn state(&self) -> State {
+    pub(crate) async fn state(&self) -> State {
         let joined = self.profile.book().list_joined().await.expect("read");
         let joined = joined.into_iter().map(|topic| topic.name);
         let store = self.profile.store();
@@ -210,7 +208,7 @@ impl Device {
         }
     }
 
-    async fn wait_for(&self, expected: &State) {
+    pub(crate) async fn wait_for(&self, expected: &State) {
         let end = Instant::now() + CATCH_UP_WITHIN;
         while self.state().await != *expected && Instant::now() < end {
             sleep(Duration::from_secs(1)).await;
@@ -219,14 +217,14 @@ impl Device {
     }
 
     /// The other devices that are in any private topic, with the names of these topics.
-    async fn others(&self) -> Vec<(PeerId, Vec<TopicName>)> {
+    pub(crate) async fn others(&self) -> Vec<(PeerId, Vec<TopicName>)> {
         let own = self.client.own_devices().await.expect("listed").devices;
         let others = own.into_iter().filter(|device| !device.is_this);
         others.map(|other| (other.peer_id, other.topics)).collect()
     }
 }
 
-fn name(text: &str) -> TopicName {
+pub(crate) fn name(text: &str) -> TopicName {
     text.parse().expect("a name")
 }
 

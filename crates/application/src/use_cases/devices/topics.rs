@@ -55,7 +55,7 @@ impl Devices {
         };
         let group = GroupId(found.0);
         let moves = self.preferences.reader().await?.moves().await?;
-        if moves.successor_of(group.local_id()).is_some() {
+        if moves.moved_to(group.local_id()).is_some() {
             return Ok(());
         }
         // Reserve the name, so that nobody joins a public topic by it while this device waits for the log.

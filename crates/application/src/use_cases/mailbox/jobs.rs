@@ -16,16 +16,14 @@ use kukuri_domain::{
 };
 use kukuri_protocol::mailbox::{Job, Mail, Outcome, Snapshot, TopicInput, wanted_times};
 
-use super::{
-    losses::{Losses, is_warning},
-    open_parcel,
-};
+use super::open_parcel;
 use crate::{
     Failure,
     engine::{Engine, Ports, Stopped},
     ports::{Identity, OwnEvents, StoreError},
     use_cases::{
         mailbox_record::{CHOICES, OUTCOMES, TopicChoice},
+        recovery::{MailboxHolds, is_warning},
         talks::Talks,
     },
     views::{Changed, NodeEvent, TopicEvent},
@@ -35,7 +33,7 @@ use crate::{
 pub(super) struct Jobs {
     pub(super) engine: Engine,
     pub(super) ports: Ports,
-    pub(super) losses: Arc<Losses>,
+    pub(super) holds: Arc<MailboxHolds>,
     pub(super) talks: Talks,
 }
 
@@ -134,9 +132,9 @@ impl Jobs {
             .engine
             .take_statements(topic, BTreeMap::new(), Vec::new())
             .await?;
-        let lost = Box::pin(self.losses.find()).await?;
+        let lost = Box::pin(self.holds.find()).await?;
         let has_lost_device =
-            lost.contains(&topic) || Box::pin(self.losses.is_replaced(topic)).await?;
+            lost.contains(&topic) || Box::pin(self.holds.is_recreated(topic)).await?;
         if has_lost_device {
             events.retain(is_warning);
             small_copies.clear();
@@ -214,7 +212,7 @@ impl Jobs {
         let book = &self.ports.book;
         let forgetting = async {
             let is_kept = book.joined_topic(topic).await?.is_some()
-                || self.engine.stopped(topic).await? == Some(Stopped::Replaced);
+                || self.engine.stopped(topic).await? == Some(Stopped::Moved);
             let forgotten =
                 book.update_record(CHOICES, |it| it.forget_cleared(topic, &relay, is_kept));
             forgotten.await

@@ -5,13 +5,12 @@ use kukuri_domain::{EventId, TopicRef};
 use super::delivery::Deliveries;
 use crate::{
     Failure,
-    engine::{Posted, TopicHandle},
+    engine::{Posted, TopicHandle, topic_names::notes_name},
     use_cases::{
         browsers::RequestKey,
         context::{Running, apart},
         files::FileForm,
         scope::Scope,
-        talks::notes_name,
     },
     views::{PostView, SentView},
 };
@@ -28,8 +27,7 @@ impl Running {
     ) -> Result<PostView, Failure> {
         if *topic == TopicRef::Name(notes_name(self.stored.profile.author)) {
             let talks = self.talks.clone();
-            let devices = self.devices.clone();
-            apart(async move { talks.secure_notes(&devices).await }).await?;
+            apart(async move { talks.secure_notes().await }).await?;
         }
         let handle = &self.resolve_writable(topic).await?;
         if let Some(id) = reply_to {

@@ -41,7 +41,7 @@ impl MoveList {
     }
 
     /// The topic to which the user has moved from `old`.
-    pub(crate) fn successor_of(&self, old: TopicId) -> Option<TopicId> {
+    pub(crate) fn moved_to(&self, old: TopicId) -> Option<TopicId> {
         let mut moves = self.0.iter();
         let found = moves.find(|(_, moved)| moved.old == old && !moved.is_undone);
         found.map(|(new, _)| *new)

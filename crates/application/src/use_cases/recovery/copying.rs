@@ -7,12 +7,14 @@ use std::collections::BTreeMap;
 
 use kukuri_domain::{AuthorId, EntryKey, SignedEvent, UnixMs};
 
-use super::Moves;
+use super::{Recovery, recreating::Recreated};
 use crate::{
     Failure,
-    engine::{members, successions::is_succession_key},
+    engine::{
+        members,
+        reserved_keys::{NOTICE_KEY, OFFER_KEY},
+    },
     ports::{FileKey, StoredEntry},
-    use_cases::devices::Remade,
     views::Role,
 };
 
@@ -22,66 +24,69 @@ const KEYS_PER_BATCH: usize = 256;
 /// The writes to one key that are searched for one that the thief cannot have made.
 const WRITES_MAX: u32 = 1_000;
 
-impl Moves {
+impl Recovery {
     /// Copies what the new topic lacks. Returns the keys whose last write may be the thief's.
-    pub(super) async fn carry_over(&self, remade: &Remade) -> Result<Vec<EntryKey>, Failure> {
-        let mut keys = self.ports.store.entry_keys(remade.old_id).await?;
-        keys.retain(|key| !is_succession_key(key));
+    pub(super) async fn copy_values(
+        &self,
+        recreated: &Recreated,
+    ) -> Result<Vec<EntryKey>, Failure> {
+        let mut keys = self.ports.store.entry_keys(recreated.old_id).await?;
+        keys.retain(|key| ![OFFER_KEY, NOTICE_KEY].contains(&key.as_str()));
         let mut doubtful = Vec::new();
         for batch in keys.chunks(KEYS_PER_BATCH) {
             let mut writes = Vec::new();
             for last in self
                 .ports
                 .store
-                .entries_of(remade.old_id, batch.to_vec())
+                .entries_of(recreated.old_id, batch.to_vec())
                 .await?
             {
-                if self.is_trusted(remade, last.event.author(), last.received_at) {
+                if self.is_trusted(recreated, last.event.author(), last.received_at) {
                     writes.push(last.event);
                 } else if let Some(key) = last.event.entry().map(|entry| entry.key) {
-                    writes.extend(self.find_trusted_write(remade, key.clone()).await?);
+                    writes.extend(self.find_trusted_write(recreated, key.clone()).await?);
                     doubtful.push(key);
                 }
             }
-            self.copy_writes(remade, batch, writes).await?;
+            self.copy_writes(recreated, batch, writes).await?;
         }
-        self.copy_photo(remade).await?;
+        self.copy_photo(recreated).await?;
         doubtful.sort();
         Ok(doubtful)
     }
 
-    fn is_trusted(&self, remade: &Remade, author: AuthorId, received_at: UnixMs) -> bool {
+    fn is_trusted(&self, recreated: &Recreated, author: AuthorId, received_at: UnixMs) -> bool {
         if author == self.ports.identity.author() {
-            return remade
+            return recreated
                 .stolen_at
                 .is_none_or(|stolen_at| received_at <= stolen_at);
         }
-        !remade.newcomers.contains(&author)
+        !recreated.newcomers.contains(&author)
     }
 
     async fn find_trusted_write(
         &self,
-        remade: &Remade,
+        recreated: &Recreated,
         key: EntryKey,
     ) -> Result<Option<SignedEvent>, Failure> {
         let writes = self
             .ports
             .store
-            .entry_writes(remade.old_id, key, WRITES_MAX)
+            .entry_writes(recreated.old_id, key, WRITES_MAX)
             .await?;
         let is_trusted =
-            |it: &StoredEntry| self.is_trusted(remade, it.event.author(), it.received_at);
+            |it: &StoredEntry| self.is_trusted(recreated, it.event.author(), it.received_at);
         Ok(writes.into_iter().find(is_trusted).map(|write| write.event))
     }
 
     /// Copies those of the `writes` to these `keys` that change something in the new topic.
     async fn copy_writes(
         &self,
-        remade: &Remade,
+        recreated: &Recreated,
         keys: &[EntryKey],
         mut writes: Vec<SignedEvent>,
     ) -> Result<(), Failure> {
-        let new = remade.new.keys().id;
+        let new = recreated.new.keys().id;
         let there = self.ports.store.entries_of(new, keys.to_vec()).await?;
         let there = there.iter().filter_map(|stored| stored.event.entry());
         let clocks = BTreeMap::from_iter(there.map(|entry| (entry.key, entry.rank.clock)));
@@ -97,17 +102,18 @@ impl Moves {
         if let Some(files) = &self.files {
             for file in writes.iter().flat_map(SignedEvent::files) {
                 let from = FileKey {
-                    topic: remade.old_id,
+                    topic: recreated.old_id,
                     file: file.id,
                 };
                 files.library().share(from, new).await?;
             }
         }
-        Ok(remade.new.copy_entries(&writes).await?)
+        Ok(recreated.new.copy_entries(&writes).await?)
     }
 
-    async fn copy_photo(&self, remade: &Remade) -> Result<(), Failure> {
-        let (Some(files), Some(roster)) = (&self.files, self.engine.roster(remade.old_id).await?)
+    async fn copy_photo(&self, recreated: &Recreated) -> Result<(), Failure> {
+        let (Some(files), Some(roster)) =
+            (&self.files, self.engine.roster(recreated.old_id).await?)
         else {
             return Ok(());
         };
@@ -116,8 +122,9 @@ impl Moves {
             let mut admins = members.iter().filter(|member| member.role != Role::Member);
             author == self.ports.identity.author() || admins.any(|it| it.author.pubkey == author)
         };
-        let counts =
-            |author, received_at| is_admin(author) && self.is_trusted(remade, author, received_at);
-        Box::pin(files.copy_topic_photo(remade.old_id, &remade.new, &counts)).await
+        let counts = |author, received_at| {
+            is_admin(author) && self.is_trusted(recreated, author, received_at)
+        };
+        Box::pin(files.copy_topic_photo(recreated.old_id, &recreated.new, &counts)).await
     }
 }

@@ -13,53 +13,46 @@ use tokio::{
     time::Instant,
 };
 
+use super::Recovery;
 use crate::{
     Failure,
-    engine::{
-        Engine, Ports,
-        invitations::all_talks,
-        successions::{NOTICE_KEY, Successions},
-    },
-    use_cases::devices::Devices,
+    engine::{invitations::all_talks, reserved_keys::NOTICE_KEY},
     views::TopicEvent,
 };
 
 /// How long an answer is used again while no log changes. All topics ask together after a start.
 const REUSE: Duration = Duration::from_secs(1);
 
-pub(super) struct Losses {
-    engine: Engine,
-    ports: Ports,
-    devices: Devices,
+pub(crate) struct MailboxHolds {
+    recovery: Recovery,
     changed: Arc<Notify>,
     last: Mutex<Option<(Instant, BTreeSet<TopicId>)>>,
 }
 
 /// Whether an event goes into the mailbox in spite of a lost device, because it helps to shut that out: the
 /// request for a new key, and the notice that the topic was recreated.
-pub(super) fn is_warning(event: &SignedEvent) -> bool {
+pub(crate) fn is_warning(event: &SignedEvent) -> bool {
     event.kind() == KEY_REQUEST_KIND
         || event
             .entry()
             .is_some_and(|entry| entry.key.as_str() == NOTICE_KEY)
 }
 
-impl Losses {
-    pub(super) fn new(engine: Engine, ports: Ports, devices: Devices) -> Self {
+impl MailboxHolds {
+    pub(crate) fn new(recovery: Recovery) -> Self {
+        let engine = &recovery.engine;
         let changed = Arc::new(Notify::new());
         engine.notify_on_log_change(&changed);
         engine.notify_on(|_, event| *event == TopicEvent::TopicJoined, &changed);
         Self {
-            engine,
-            ports,
-            devices,
+            recovery,
             changed,
             last: Mutex::default(),
         }
     }
 
     /// The running topics that a lost device of this person or of another may still read.
-    pub(super) async fn find(&self) -> Result<BTreeSet<TopicId>, Failure> {
+    pub(crate) async fn find(&self) -> Result<BTreeSet<TopicId>, Failure> {
         if !Safeguard::HoldAfterLoss.is_on() {
             return Ok(BTreeSet::new());
         }
@@ -70,9 +63,9 @@ impl Losses {
             return Ok(lost.clone());
         }
         let at = Instant::now();
-        let mut lost = Box::pin(self.devices.find_thefts()).await?.readable;
+        let mut lost = Box::pin(self.recovery.find_thefts()).await?.readable;
         lost.extend(
-            self.devices
+            self.recovery
                 .list_still_in()
                 .await
                 .iter()
@@ -85,9 +78,10 @@ impl Losses {
 
     /// The talks in which a device has a place that the other person removed in a topic that is gone.
     async fn find_talks(&self) -> Result<Vec<TopicId>, Failure> {
-        let mut talks = all_talks(self.ports.store.as_ref()).await?;
+        let mut talks = all_talks(self.recovery.ports.store.as_ref()).await?;
         talks.retain(|talk| {
             let places = self
+                .recovery
                 .engine
                 .topic(&talk.topic)
                 .and_then(|it| Some(it.group()?.endpoints()));
@@ -97,18 +91,22 @@ impl Losses {
     }
 
     /// Whether the owner has recreated a topic after a theft, and the user has not chosen to stay.
-    pub(super) async fn is_replaced(&self, topic: TopicId) -> Result<bool, Failure> {
-        let successions = Successions {
-            store: self.ports.store.as_ref(),
-            book: self.ports.book.as_ref(),
-        };
-        let claims = successions
-            .claims_on(topic, &successions.list_offers().await?)
+    pub(crate) async fn is_recreated(&self, topic: TopicId) -> Result<bool, Failure> {
+        let notices = self.recovery.notices();
+        let claims = notices
+            .claims_on(topic, &notices.list_offers().await?)
             .await?;
         if claims.is_empty() || !Safeguard::HoldAfterLoss.is_on() {
             return Ok(false);
         }
-        let dismissed = self.devices.preferences.reader().await?.dismissed().await?;
+        let dismissed = self
+            .recovery
+            .devices
+            .preferences
+            .reader()
+            .await?
+            .dismissed()
+            .await?;
         Ok(claims.iter().any(|claim| !dismissed.contains(&claim.event)))
     }
 }

@@ -1,32 +1,23 @@
-//! Moves a person from a private topic to the one that replaces it, on all their devices (ADR 0076).
+//! Moves a person from a private topic to the recreated one, on all their devices (ADR 0076).
 //!
 //! The new topic gets the name, the nickname and the settings, and the old one is renamed and stopped. Must never
 //! move anybody but the founder unasked, and never leave the old topic: a thief can offer a move too, and it has to
 //! be undone without an invite.
 
-mod carrying;
-mod founding;
-mod requests;
-
 use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
 use kukuri_domain::{TopicId, TopicName, limits::TOPIC_NAME_CHARS_MAX, topic::Visibility};
-use tokio::{
-    sync::{Mutex, Notify},
-    time::sleep,
-};
+use tokio::{sync::Notify, time::sleep};
 
+use super::{Recovery, notices::Offer};
 use crate::{
     Failure,
     catalogue::problems::MoveProblem,
     engine::{
-        Engine, Ports, PrivateError, Stopped, TopicHandle,
-        successions::{Offer, Successions},
+        PrivateError, Stopped, TopicHandle,
         topic_names::{self, Naming},
     },
     use_cases::{
-        devices::Devices,
-        files::Files,
         mailbox_record::{CHOICES, Choices},
         preferences::{Move, MoveList, Named, Nickname, TopicNames},
     },
@@ -39,40 +30,14 @@ const OLD_SUFFIX: &str = "-old";
 /// The least time between two passes. Each write to an entry of any topic asks for one.
 const PAUSE: Duration = Duration::from_millis(500);
 
-/// Carries out the moves of this profile. Cheap to clone.
-#[derive(Clone)]
-pub(crate) struct Moves {
-    engine: Engine,
-    ports: Ports,
-    devices: Devices,
-    files: Option<Arc<Files>>,
-    /// Held while topics are renamed, stopped or started again.
-    moving: Arc<Mutex<()>>,
-}
-
-impl Moves {
-    pub(crate) fn new(
-        engine: Engine,
-        ports: Ports,
-        devices: Devices,
-        files: Option<Arc<Files>>,
-    ) -> Self {
-        Self {
-            engine,
-            ports,
-            devices,
-            files,
-            moving: Arc::default(),
-        }
-    }
-
+impl Recovery {
     /// Follows the moves that the user makes on any device, until the future is dropped.
-    pub(crate) async fn run(self) {
+    pub(crate) async fn follow_moves(self) {
         let changed = Arc::new(Notify::new());
         self.engine.notify_on(may_change_moves, &changed);
         let mut carried = BTreeMap::new();
         loop {
-            if let Err(failure) = Box::pin(self.follow_moves(&mut carried)).await {
+            if let Err(failure) = Box::pin(self.carry_out_moves(&mut carried)).await {
                 tracing::info!(why = %failure.in_one_line(), "failed to move to a new topic");
             }
             sleep(PAUSE).await;
@@ -81,14 +46,18 @@ impl Moves {
     }
 
     /// Moves to the new topic of an offer.
-    pub(crate) async fn accept(&self, offer: &Offer) -> Result<(), Failure> {
+    pub(crate) async fn accept_move(&self, offer: &Offer) -> Result<(), Failure> {
         let _one_at_a_time = self.moving.lock().await;
         self.begin_move(offer.old.id, offer.new.id, false).await?;
         Ok(self.engine.stop(offer.old.id).await?)
     }
 
     /// Undoes the move into `new`, and dismisses its offer. Returns the old topic.
-    pub(crate) async fn undo(&self, new: TopicId, moved: &Move) -> Result<TopicHandle, Failure> {
+    pub(crate) async fn undo_move(
+        &self,
+        new: TopicId,
+        moved: &Move,
+    ) -> Result<TopicHandle, Failure> {
         let _one_at_a_time = self.moving.lock().await;
         let old = self.restart_old(new, moved).await?;
         let undone = Move {
@@ -100,7 +69,7 @@ impl Moves {
         preferences.set_move(shared.as_ref(), new, &undone).await?;
         self.share_names(moved.old, new).await?;
         self.hand_over_settings(new, moved.old).await?;
-        for offer in self.successions().list_offers().await? {
+        for offer in self.notices().list_offers().await? {
             if offer.new.id == new {
                 preferences
                     .dismiss(shared.as_ref(), offer.claim.event)
@@ -112,23 +81,23 @@ impl Moves {
 
     /// Dismisses the notice in a topic and the offers to replace it, so that the user can write there again.
     pub(crate) async fn stay(&self, topic: TopicId) -> Result<(), Failure> {
-        let successions = self.successions();
-        let offers = successions.list_offers().await?;
+        let notices = self.notices();
+        let offers = notices.list_offers().await?;
         let shared = self.shared().await?;
-        for claim in successions.claims_on(topic, &offers).await? {
+        for claim in notices.claims_on(topic, &offers).await? {
             let preferences = &self.devices.preferences;
             preferences.dismiss(shared.as_ref(), claim.event).await?;
         }
         Ok(())
     }
 
-    pub(crate) async fn list(&self) -> Result<MoveList, Failure> {
+    pub(crate) async fn list_moves(&self) -> Result<MoveList, Failure> {
         self.devices.preferences.reader().await?.moves().await
     }
 
     /// Records a move for all devices, and gives the new topic the settings. Unless it `keeps_names`, it gets the
     /// name too. The caller holds `moving`.
-    async fn begin_move(
+    pub(super) async fn begin_move(
         &self,
         old: TopicId,
         new: TopicId,
@@ -167,9 +136,9 @@ impl Moves {
 
     /// Carries out what the user has chosen on another device. `carried` is the state of
     /// [`serve_old_topic`](Self::serve_old_topic).
-    async fn follow_moves(&self, carried: &mut BTreeMap<TopicId, u64>) -> Result<(), Failure> {
+    async fn carry_out_moves(&self, carried: &mut BTreeMap<TopicId, u64>) -> Result<(), Failure> {
         let _one_at_a_time = self.moving.lock().await;
-        let moves = self.list().await?;
+        let moves = self.list_moves().await?;
         if moves.0.is_empty() {
             return Ok(());
         }
@@ -177,13 +146,13 @@ impl Moves {
         for (new, moved) in &moves.0 {
             let old = moved.old;
             if moved.is_undone {
-                let is_stopped = self.engine.stopped(old).await? == Some(Stopped::Replaced);
-                if is_stopped && moves.successor_of(old).is_none() {
+                let is_stopped = self.engine.stopped(old).await? == Some(Stopped::Moved);
+                if is_stopped && moves.moved_to(old).is_none() {
                     self.restart_old(*new, moved).await?;
                 }
             } else if self.engine.topic(&old).is_some() {
-                match self.devices.remade(old).await? {
-                    Some(remade) => Box::pin(self.serve_old_topic(&remade, carried)).await?,
+                match self.find_recreated(old).await? {
+                    Some(recreated) => Box::pin(self.serve_old_topic(&recreated, carried)).await?,
                     None => {
                         self.copy_mailbox(old, *new).await?;
                         self.give_names(*new, moved).await?;
@@ -302,13 +271,6 @@ impl Moves {
             book.update_record(CHOICES, carry_over).await?;
         }
         Ok(())
-    }
-
-    fn successions(&self) -> Successions<'_> {
-        Successions {
-            store: self.ports.store.as_ref(),
-            book: self.ports.book.as_ref(),
-        }
     }
 
     async fn shared(&self) -> Result<Option<TopicHandle>, Failure> {

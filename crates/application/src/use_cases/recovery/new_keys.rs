@@ -6,15 +6,18 @@
 use kukuri_domain::{AuthorId, DeviceId, UnixMs, roster::KeyRequest};
 use kukuri_protocol::membership::Command;
 
-use super::{
-    Devices, PrivateTopic,
-    checklist::{had_key, had_owner_key, is_exposed},
-    places::try_command,
-};
+use super::Recovery;
 use crate::{
     Failure,
     engine::{invitations::all_talks, members::members},
-    use_cases::device_record::{Record, SentRequest},
+    use_cases::{
+        device_record::{Record, SentRequest},
+        devices::{
+            PrivateTopic,
+            lost_keys::{had_key, had_owner_key, is_exposed},
+            try_command,
+        },
+    },
     views::Role,
 };
 
@@ -22,7 +25,7 @@ use crate::{
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum Case {
     /// The thief has the owner key.
-    Remake,
+    Recreate,
     /// The owner key is here.
     Return,
     /// This person owns the topic, and the owner key is elsewhere.
@@ -54,7 +57,7 @@ impl Exposed {
     }
 }
 
-impl Devices {
+impl Recovery {
     /// Begins the returns and sends the requests that are due. Returns `false` if it needs a retry.
     pub(crate) async fn try_to_replace_keys(&self) -> bool {
         let replaced = Box::pin(self.replace_keys()).await;
@@ -67,8 +70,8 @@ impl Devices {
     /// One topic's failure does not stop the others.
     async fn replace_keys(&self) -> Result<bool, Failure> {
         let _one_at_a_time = self.replacing.lock().await;
-        let record = self.list_old_keys().await?;
-        let Some(since) = last_theft(&record, self.me()) else {
+        let record = self.devices.list_old_keys().await?;
+        let Some(since) = last_theft(&record, self.devices.me()) else {
             return Ok(true);
         };
         // The clock went back a little. A key that is made now would count as stolen too.
@@ -85,7 +88,7 @@ impl Devices {
                     try_command(&exposed.topic, Command::Return).await
                 }
                 Case::Request(_) => self.send_request(&record, &exposed.topic, since).await,
-                Case::Return | Case::Remake | Case::FetchOwnerKey => Ok(()),
+                Case::Return | Case::Recreate | Case::FetchOwnerKey => Ok(()),
             });
         }
         outcome.map(|()| true)
@@ -93,13 +96,13 @@ impl Devices {
 
     /// The running topics in which a stolen key can be replaced without a removal and a ticket.
     pub(crate) async fn exposed_topics(&self) -> Result<Vec<Exposed>, Failure> {
-        let record = self.record().await?;
+        let record = self.devices.record().await?;
         if record.removed.values().all(|removal| removal.is_wiped()) {
             return Ok(Vec::new());
         }
         let talks = all_talks(self.ports.store.as_ref()).await?;
         let me = self.ports.identity.author();
-        let topics = self.private_topics().await.into_iter();
+        let topics = self.devices.private_topics().await.into_iter();
         let exposed = topics.filter_map(|topic| {
             let is_talk = talks.iter().any(|talk| talk.topic == topic.id());
             let case = case(&record, &topic, is_talk, me)?;
@@ -146,7 +149,8 @@ impl Devices {
         }
         let event = topic.topic.send_key_request(&request).await?.id;
         let sent = SentRequest { key, event };
-        self.update(|record| record.key_requests.insert(id, sent))
+        self.devices
+            .update(|record| record.key_requests.insert(id, sent))
             .await
             .map(drop)
     }
@@ -187,7 +191,7 @@ fn case(record: &Record, topic: &PrivateTopic, is_talk: bool, me: AuthorId) -> O
     let mut stolen = removed.filter(|(_, removal)| !removal.is_wiped());
     let has_owner_key = roster.has_owner_key;
     if stolen.any(|(device, removal)| had_owner_key(record, *device, removal, own, has_owner_key)) {
-        return Some(Case::Remake);
+        return Some(Case::Recreate);
     }
     let keys = || own.keys.values().filter(|key| key.is_in);
     if !keys().any(|key| is_exposed(record, key)) {

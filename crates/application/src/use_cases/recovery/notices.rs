@@ -1,4 +1,4 @@
-//! The two entries by which a private topic takes the place of another (ADR 0076).
+//! The two entries by which members learn that a private topic was recreated (ADR 0076).
 //!
 //! The new topic has the *offer*, which names the old one, and the old topic has the *notice*. Both count only from
 //! the old topic's founder. Her thief has her identity, so neither proves that the new topic is hers: only its safety
@@ -6,14 +6,14 @@
 
 use kukuri_domain::{AuthorId, EntryKey, EventId, SignedEvent, TopicId, UnixMs, topic::Visibility};
 
-use super::{Roster, members, topic_names::is_talk_name};
-use crate::ports::{EntryStore, JoinedTopic, StoreError, TopicBook};
-
-/// The key of the offer. Its value is the id of the old topic.
-pub(crate) const OFFER_KEY: &str = ".kukuri/replaces";
-
-/// The key of the notice. Any write to it counts, also a deletion.
-pub(crate) const NOTICE_KEY: &str = ".kukuri/replaced";
+use crate::{
+    engine::{
+        Roster, members,
+        reserved_keys::{NOTICE_KEY, OFFER_KEY},
+        topic_names::is_talk_name,
+    },
+    ports::{EntryStore, JoinedTopic, StoreError, TopicBook},
+};
 
 /// The value of the notice. Only earlier releases show it, among the entries.
 pub(crate) const NOTICE_VALUE: &str = "this topic was recreated";
@@ -39,17 +39,12 @@ pub(crate) struct Offer {
 
 /// Reads offers and notices. It needs no node.
 #[derive(Clone, Copy)]
-pub(crate) struct Successions<'a> {
+pub(crate) struct Notices<'a> {
     pub(crate) store: &'a dyn EntryStore,
     pub(crate) book: &'a dyn TopicBook,
 }
 
-/// Whether a key is one of the two. Lists of entries and their events leave those out.
-pub(crate) fn is_succession_key(key: &EntryKey) -> bool {
-    [OFFER_KEY, NOTICE_KEY].contains(&key.as_str())
-}
-
-impl Successions<'_> {
+impl Notices<'_> {
     /// The offers among the joined topics.
     pub(crate) async fn list_offers(&self) -> Result<Vec<Offer>, StoreError> {
         let mut joined = self.book.list_joined().await?;
@@ -102,7 +97,7 @@ impl Successions<'_> {
     }
 
     /// Whether anybody has written an offer into a topic. Few have one, and this is quick.
-    pub(crate) async fn may_replace_another(&self, topic: TopicId) -> Result<bool, StoreError> {
+    pub(crate) async fn has_offer(&self, topic: TopicId) -> Result<bool, StoreError> {
         Ok(!self.writes(topic, OFFER_KEY).await?.is_empty())
     }
 

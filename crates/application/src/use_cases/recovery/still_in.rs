@@ -11,8 +11,10 @@ use kukuri_domain::{
 };
 use kukuri_protocol::safeguard::Safeguard;
 
-use super::{PrivateTopic, own_keys::OwnKeys};
-use crate::views::StillInView;
+use crate::{
+    use_cases::devices::{PrivateTopic, own_keys::OwnKeys},
+    views::StillInView,
+};
 
 /// One warning for each such device and topic.
 pub(super) fn still_in(topics: &[PrivateTopic], me: AuthorId) -> Vec<StillInView> {

@@ -5,13 +5,16 @@ use std::collections::BTreeSet;
 use kukuri_domain::{TopicId, UnixMs};
 use kukuri_protocol::safeguard::Safeguard;
 
-use super::{
-    Devices,
-    checklist::{had_key, had_owner_key, is_exposed},
-    own_keys::OwnKeys,
-    still_in::still_in,
+use super::{Recovery, still_in::still_in};
+use crate::{
+    Failure,
+    engine::Roster,
+    use_cases::devices::{
+        lost_keys::{had_key, had_owner_key, is_exposed},
+        own_keys::OwnKeys,
+    },
+    views::StillInView,
 };
-use crate::{Failure, engine::Roster, views::StillInView};
 
 /// The running private topics that a thief of one of this person's devices can read.
 #[derive(Debug, Default)]
@@ -28,24 +31,31 @@ pub(crate) struct Thefts {
     pub(crate) is_clock_behind: bool,
 }
 
-impl Devices {
+impl Recovery {
     /// Finds where thieves can read, also by the thefts that only a paired device has reported.
     pub(crate) async fn find_thefts(&self) -> Result<Thefts, Failure> {
-        let mut record = self.list_old_keys().await?;
-        let shared = self.shared().await?;
+        let mut record = self.devices.list_old_keys().await?;
+        let shared = self.devices.shared().await?;
         if record.removed.is_empty() && shared.is_none() || !Safeguard::AvoidStolenTopics.is_on() {
             return Ok(Thefts::default());
         }
-        let topics = self.private_topics().await;
+        let topics = self.devices.private_topics().await;
         if let Some(shared) = &shared {
-            record = self.with_reported(&record, shared, &self.entries(shared).await?, &topics);
+            record = self.with_reported(
+                &record,
+                shared,
+                &self.devices.entries(shared).await?,
+                &topics,
+            );
         }
         let now = self.ports.clock.now().unix;
         let mut thefts = Thefts::default();
         for (device, removal) in record.removed.iter().filter(|(_, it)| !it.is_wiped()) {
             thefts.is_reported_here |= record.reported.contains(device);
-            thefts.is_clock_behind |=
-                now.secs() < record.new_keys_since(self.me(), *device, removal).secs();
+            thefts.is_clock_behind |= now.secs()
+                < record
+                    .new_keys_since(self.devices.me(), *device, removal)
+                    .secs();
             let with_place = topics.iter().filter(|topic| topic.own.has_place(*device));
             thefts.with_place.extend(with_place.map(|topic| topic.id()));
         }
@@ -65,7 +75,7 @@ impl Devices {
 
     /// When the user last reported a theft that gave away a key of this topic, if it has not been replaced.
     pub(super) async fn last_theft_in(&self, roster: &Roster) -> Result<Option<UnixMs>, Failure> {
-        let record = self.record().await?;
+        let record = self.devices.record().await?;
         let own = OwnKeys::of(roster, self.ports.identity.author());
         let thefts = record.removed.iter().filter(|(device, removal)| {
             let mut keys = own.keys.values();
@@ -78,6 +88,9 @@ impl Devices {
 
     /// The devices that other people have removed in one topic, and that still have a place in another.
     pub(crate) async fn list_still_in(&self) -> Vec<StillInView> {
-        still_in(&self.private_topics().await, self.ports.identity.author())
+        still_in(
+            &self.devices.private_topics().await,
+            self.ports.identity.author(),
+        )
     }
 }

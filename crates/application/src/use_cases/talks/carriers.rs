@@ -10,10 +10,9 @@ use kukuri_protocol::safeguard::Safeguard;
 
 use crate::{
     Failure,
-    engine::{
-        Engine, Ports, TopicHandle, invitations::all_talks, members, successions::Successions,
-    },
+    engine::{Engine, Ports, TopicHandle, invitations::all_talks, members},
     ports::EventStore,
+    use_cases::recovery::Recovery,
     views::Standing,
 };
 
@@ -35,7 +34,7 @@ pub(super) struct Carrier {
     /// The authors of the connected peers.
     pub(super) connected: BTreeSet<AuthorId>,
     /// Whether its owner says that another topic replaces it. A thief may then read it.
-    pub(super) is_replaced: bool,
+    pub(super) is_recreated: bool,
     /// The endpoints that have a place or are connected, each with its person.
     devices: Vec<(AuthorId, PeerId)>,
 }
@@ -58,7 +57,7 @@ impl Carrier {
             topic,
             members: members.map(|all| all.iter().map(|member| member.author.pubkey).collect()),
             connected,
-            is_replaced: false,
+            is_recreated: false,
             devices,
         })
     }
@@ -79,13 +78,14 @@ impl Carrier {
 
 impl Carriers {
     /// Reads all topics that this device is in, except talks and the devices' topic.
-    pub(super) async fn read(engine: &Engine, ports: &Ports) -> Result<Self, Failure> {
+    pub(super) async fn read(
+        engine: &Engine,
+        ports: &Ports,
+        recovery: &Recovery,
+    ) -> Result<Self, Failure> {
         let store = ports.store.clone();
-        let successions = Successions {
-            store: store.as_ref(),
-            book: ports.book.as_ref(),
-        };
-        let offers = successions.list_offers().await?;
+        let notices = recovery.notices();
+        let offers = notices.list_offers().await?;
         let talks = all_talks(store.as_ref()).await?;
         let mut topics = Vec::new();
         for topic in engine.all_topics().await {
@@ -93,13 +93,13 @@ impl Carriers {
             let group = topic.group();
             let is_in = group.is_none_or(|group| group.standing() == Standing::In);
             if is_in && !is_talk && !topic.keys().is_of_devices() {
-                let is_replaced = group.is_some()
-                    && !successions
+                let is_recreated = group.is_some()
+                    && !notices
                         .claims_on(topic.keys().id, &offers)
                         .await?
                         .is_empty();
                 topics.push(Carrier {
-                    is_replaced,
+                    is_recreated,
                     ..Carrier::read(topic).await?
                 });
             }
@@ -146,7 +146,7 @@ impl Carriers {
     pub(super) fn private(&self, person: AuthorId) -> Vec<&Carrier> {
         let shared = self.topics.iter().filter(|one| one.has_member(person));
         let shared = shared.filter(|_| Safeguard::PrivateRequests.is_on());
-        let (replaced, current): (Vec<_>, Vec<_>) = shared.partition(|one| one.is_replaced);
+        let (replaced, current): (Vec<_>, Vec<_>) = shared.partition(|one| one.is_recreated);
         if current.is_empty() {
             replaced
         } else {

@@ -18,7 +18,7 @@ use crate::{
         waiting_lines::waiting_in,
     },
     ports::{Page, RecordKey},
-    use_cases::{devices::Devices, preferences::json},
+    use_cases::preferences::json,
     views::{Hold, TopicEvent},
 };
 
@@ -66,13 +66,13 @@ type Announced = BTreeMap<TopicId, EventId>;
 
 impl Talks {
     /// Follows the lines of the talks that have not opened, until the future is dropped.
-    pub(crate) async fn follow_first_messages(self, devices: Devices) {
+    pub(crate) async fn follow_first_messages(self) {
         let changed = Arc::new(Notify::new());
         let mut announced = Announced::new();
         self.engine.notify_on(triggers_review, &changed);
         self.engine.notify_on_log_change(&changed);
         loop {
-            let reviewed = Box::pin(self.review_lines(&devices, &mut announced)).await;
+            let reviewed = Box::pin(self.review_lines(&mut announced)).await;
             let must_recheck = reviewed.unwrap_or_else(|failure| {
                 tracing::info!(why = %failure.in_one_line(), "failed to send the first lines of a talk");
                 true
@@ -88,10 +88,10 @@ impl Talks {
 
     /// Sends the lines of a topic at once, if it is a talk that has not opened: the node may end with the
     /// command that wrote one. After a failure the next review tries again.
-    pub(crate) async fn send_lines_of(&self, topic: TopicId, devices: &Devices) {
+    pub(crate) async fn send_lines_of(&self, topic: TopicId) {
         let sending = async {
             for joined in self.list_joined(|talk| talk.topic == topic).await? {
-                self.send_lines(&joined, devices).await?;
+                self.send_lines(&joined).await?;
             }
             Ok::<_, Failure>(())
         };
@@ -101,11 +101,7 @@ impl Talks {
     }
 
     /// Why some of what this person wrote in a talk waits until it opens.
-    pub(crate) async fn hold_of(
-        &self,
-        joined: &JoinedTalk,
-        devices: &Devices,
-    ) -> Result<Option<Hold>, Failure> {
+    pub(crate) async fn hold_of(&self, joined: &JoinedTalk) -> Result<Option<Hold>, Failure> {
         if !joined.is_unopened() || joined.talk.person == self.me() {
             return Ok(None);
         }
@@ -117,7 +113,7 @@ impl Talks {
             return Ok(Some(Hold::RequestEnded));
         }
         let is_over_limit = lines.len() > LINES_MAX || !lines.iter().all(Line::is_whole);
-        let hold = self.hold_for(joined.talk.person, devices).await?;
+        let hold = self.hold_for(joined.talk.person).await?;
         Ok(hold.or(is_over_limit.then_some(Hold::OverLimit)))
     }
 
@@ -147,11 +143,7 @@ impl Talks {
     }
 
     /// Returns whether a lost device holds any lines back.
-    async fn review_lines(
-        &self,
-        devices: &Devices,
-        announced: &mut Announced,
-    ) -> Result<bool, Failure> {
+    async fn review_lines(&self, announced: &mut Announced) -> Result<bool, Failure> {
         self.engine.all_topics().await;
         let talks = self.list_joined(|_| true).await?;
         for note in noted(self.ports.store.as_ref()).await? {
@@ -167,7 +159,7 @@ impl Talks {
         }
         let mut is_held = false;
         for joined in &talks {
-            is_held |= self.send_lines(joined, devices).await? == Some(Hold::LostDevice);
+            is_held |= self.send_lines(joined).await? == Some(Hold::LostDevice);
         }
         Ok(is_held)
     }
@@ -206,11 +198,7 @@ impl Talks {
     }
 
     /// Sends the lines of a talk, unless they went as they are. Returns why it held them back.
-    async fn send_lines(
-        &self,
-        joined: &JoinedTalk,
-        devices: &Devices,
-    ) -> Result<Option<Hold>, Failure> {
+    async fn send_lines(&self, joined: &JoinedTalk) -> Result<Option<Hold>, Failure> {
         let talk = &joined.talk;
         let Some(until) = joined.request_ends_at.filter(|_| talk.person != self.me()) else {
             return Ok(None);
@@ -223,7 +211,7 @@ impl Talks {
         if message.1 == nothing || last == Some(&message) {
             return Ok(None);
         }
-        let hold = self.hold_for(talk.person, devices).await?;
+        let hold = self.hold_for(talk.person).await?;
         if hold.is_some() {
             // A deletion has no text, so it still goes.
             message.1 = Sealed::new(talk.topic, Vec::new(), gone);

@@ -9,17 +9,12 @@ use super::Talks;
 use crate::{
     Failure,
     engine::{Roster, members},
-    use_cases::devices::Devices,
     views::{Hold, Standing},
 };
 
 impl Talks {
     /// The reason for which no line may be sealed for a person now.
-    pub(super) async fn hold_for(
-        &self,
-        person: AuthorId,
-        devices: &Devices,
-    ) -> Result<Option<Hold>, Failure> {
+    pub(super) async fn hold_for(&self, person: AuthorId) -> Result<Option<Hold>, Failure> {
         let mut shared = Vec::new();
         for topic in self.engine.all_topics().await {
             // A topic that has just been left has no roster.
@@ -37,9 +32,9 @@ impl Talks {
         if carriers.is_empty() {
             return Ok(Some(Hold::NoPrivateTopic));
         }
-        let checklist = Box::pin(devices.list()).await?.checklist;
+        let checklist = Box::pin(self.recovery.checklist()).await?;
         let is_lost = checklist.warns()
-            || carriers.iter().any(|carrier| carrier.is_replaced)
+            || carriers.iter().any(|carrier| carrier.is_recreated)
             || checklist
                 .still_in
                 .iter()

@@ -35,7 +35,6 @@ impl Talks {
         naming: Naming,
         from: TopicHandle,
         without: &[AuthorId],
-        devices: &Devices,
     ) -> Result<(TopicHandle, Vec<(AuthorId, bool)>), Failure> {
         let from = Carrier::read(from).await?;
         let mut people = self.people_of(&from).await?;
@@ -47,7 +46,7 @@ impl Talks {
         }
         let carriers = self.carriers().await?;
         let topic = Box::pin(self.engine.found_as(name, naming)).await?;
-        share_places(devices).await;
+        share_places(&self.recovery.devices).await;
         let mut invited = Vec::new();
         for person in people {
             let through = carriers.for_invite(person, &from);
@@ -65,7 +64,6 @@ impl Talks {
         &self,
         person: AuthorId,
         topic: &TopicHandle,
-        devices: &Devices,
     ) -> Result<bool, Failure> {
         if topic.group().is_none() {
             return Err(Failure::not_private(&topic.name()));
@@ -81,7 +79,7 @@ impl Talks {
             .into());
         }
         let through = self.carriers_of_invite(person).await?;
-        self.send_request(person, topic, &through, devices).await?;
+        self.send_request(person, topic, &through).await?;
         Ok(through.iter().any(|one| one.connected.contains(&person)))
     }
 
@@ -103,9 +101,8 @@ impl Talks {
         person: AuthorId,
         topic: &TopicHandle,
         through: &[Carrier],
-        devices: &Devices,
     ) -> Result<(), Failure> {
-        share_places(devices).await;
+        share_places(&self.recovery.devices).await;
         self.send_ticket(person, topic, through, self.now()).await
     }
 

@@ -10,18 +10,18 @@ use super::{Talks, joined::Phase};
 use crate::{
     Failure,
     engine::invitations::{Talk, all_talks},
-    use_cases::devices::{Devices, Thefts},
+    use_cases::recovery::Thefts,
     views::{Changed, ChecklistView, Cure, LineState, NodeEvent},
 };
 
 impl Talks {
     /// Notes in each talk the devices that the other person has removed elsewhere. The note outlasts that topic.
-    pub(super) async fn note_lost_devices(&self, devices: &Devices) -> Result<(), Failure> {
+    pub(super) async fn note_lost_devices(&self) -> Result<(), Failure> {
         let talks = all_talks(self.ports.store.as_ref()).await?;
         if talks.iter().all(|talk| talk.person == self.me()) {
             return Ok(());
         }
-        let still_in = devices.list_still_in().await;
+        let still_in = self.recovery.list_still_in().await;
         for talk in talks {
             let theirs = still_in.iter().filter(|it| it.topic_id == talk.topic);
             let lost = &BTreeSet::from_iter(theirs.map(|it| it.peer_id)) | &talk.lost;
@@ -35,16 +35,12 @@ impl Talks {
 
     /// Begins those talks anew whose keys a thief has, and that no new key can save. Returns whether one of them
     /// still waits for a safe way to the other person.
-    pub(super) async fn restart_stolen_talks(
-        &self,
-        devices: &Devices,
-        thefts: &Thefts,
-    ) -> Result<bool, Failure> {
+    pub(super) async fn restart_stolen_talks(&self, thefts: &Thefts) -> Result<bool, Failure> {
         if !thefts.is_reported_here || thefts.with_keys.is_empty() {
             return Ok(false);
         }
-        let checklist = Box::pin(devices.list()).await?.checklist;
-        let replaceable = devices.exposed_topics().await?;
+        let checklist = Box::pin(self.recovery.checklist()).await?;
+        let replaceable = self.recovery.exposed_topics().await?;
         let mut is_waiting = false;
         for line in &checklist.lines {
             let Cure::TalkAnew { with } = line.cure else {
@@ -62,7 +58,7 @@ impl Talks {
                 continue;
             }
             if !thefts.is_clock_behind && self.has_safe_way_to(with, &checklist).await? {
-                Box::pin(self.found_talk(with, &joined, devices)).await?;
+                Box::pin(self.found_talk(with, &joined)).await?;
             } else {
                 is_waiting = true;
             }
@@ -83,7 +79,7 @@ impl Talks {
             line.state() != LineState::Done
                 && shared.iter().any(|it| it.topic.keys().id == line.topic_id)
         });
-        let is_current = shared.first().is_some_and(|carrier| !carrier.is_replaced);
+        let is_current = shared.first().is_some_and(|carrier| !carrier.is_recreated);
         Ok(checklist.unpaired.is_empty() && is_current && !is_unsafe)
     }
 }

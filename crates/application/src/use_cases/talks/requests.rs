@@ -24,8 +24,7 @@ use crate::{
 impl Running {
     pub(crate) async fn open_talk(&self, person: AuthorId) -> Result<TopicView, Failure> {
         let talks = self.talks.clone();
-        let devices = self.devices.clone();
-        let topic = apart(async move { talks.open(person, &devices).await }).await?;
+        let topic = apart(async move { talks.open(person).await }).await?;
         self.build_topic_view(&topic).await
     }
 
@@ -59,10 +58,9 @@ impl Running {
         let from = self.resolve_writable(from).await?;
         let talks = self.talks.clone();
         let without = without.to_vec();
-        let devices = self.devices.clone();
         let founded_as = name.clone();
         let founded = apart(async move {
-            let founded = talks.found_from(&founded_as, naming, from, &without, &devices);
+            let founded = talks.found_from(&founded_as, naming, from, &without);
             founded.await
         });
         let (topic, people) = founded.await?;
@@ -87,8 +85,7 @@ impl Running {
     ) -> Result<InvitedView, Failure> {
         let topic = self.resolve_handle(topic).await?;
         let talks = self.talks.clone();
-        let devices = self.devices.clone();
-        let is_here = apart(async move { talks.invite(person, &topic, &devices).await }).await?;
+        let is_here = apart(async move { talks.invite(person, &topic).await }).await?;
         Ok(InvitedView {
             author: self.stored.get_profile(person).await?.author,
             is_here,
@@ -112,7 +109,7 @@ impl Running {
                 talk.has_come = Some(joined.has_other());
                 talk.is_over = joined.is_over();
                 talk.has_lost_device = joined.has_lost_device();
-                talk.hold = Box::pin(self.talks.hold_of(joined, &self.devices)).await?;
+                talk.hold = Box::pin(self.talks.hold_of(joined)).await?;
                 if let Some(mailboxes) = &self.stored.mailboxes {
                     let sent = mailboxes.list_deposited_lines(topic.id).await;
                     for line in &mut talk.lines {
@@ -153,7 +150,7 @@ impl Stored {
             }
         }
         Box::pin(self.add_founders(topics)).await?;
-        Box::pin(self.add_successions(topics)).await?;
+        Box::pin(self.add_moves(topics)).await?;
         Box::pin(self.add_mailboxes(topics)).await?;
         Box::pin(self.add_titles(topics)).await
     }

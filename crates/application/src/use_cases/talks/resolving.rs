@@ -18,7 +18,7 @@ use crate::{
         invitations::{Answer, ReceivedRequest, Talk, all_received, all_talks, newest_request},
     },
     ports::{FileKey, Page},
-    use_cases::devices::{Devices, Thefts},
+    use_cases::recovery::Thefts,
     views::{Standing, TopicEvent},
 };
 
@@ -33,12 +33,12 @@ const PAUSE: Duration = Duration::from_millis(100);
 
 impl Talks {
     /// Resolves incoming requests as they arrive, until the future is dropped.
-    pub(crate) async fn run(self, devices: Devices) {
+    pub(crate) async fn run(self) {
         let changed = Arc::new(Notify::new());
         self.engine.notify_on(triggers_resolving, &changed);
         self.engine.notify_on_log_change(&changed);
         loop {
-            let is_waiting = self.resolve_requests(&devices).await.unwrap_or_else(|failure| {
+            let is_waiting = self.resolve_requests().await.unwrap_or_else(|failure| {
                 tracing::info!(why = %failure.in_one_line(), "failed to resolve the requests for talks");
                 false
             });
@@ -53,19 +53,19 @@ impl Talks {
 
     /// Makes sure that `@me` means the notes, and that no thief reads them. A node that has just started may not
     /// have come to that.
-    pub(crate) async fn secure_notes(&self, devices: &Devices) -> Result<(), Failure> {
+    pub(crate) async fn secure_notes(&self) -> Result<(), Failure> {
         let _one_at_a_time = self.opening.lock().await;
         Box::pin(self.free_talk_names()).await?;
-        let thefts = Box::pin(devices.find_thefts()).await?;
+        let thefts = Box::pin(self.recovery.find_thefts()).await?;
         Box::pin(self.merge_notes(&thefts)).await
     }
 
     /// Returns whether a stolen talk, or the notes, wait to be begun anew.
-    async fn resolve_requests(&self, devices: &Devices) -> Result<bool, Failure> {
+    async fn resolve_requests(&self) -> Result<bool, Failure> {
         let _one_at_a_time = self.opening.lock().await;
         self.engine.all_topics().await;
         Box::pin(self.free_talk_names()).await?;
-        Box::pin(self.note_lost_devices(devices)).await?;
+        Box::pin(self.note_lost_devices()).await?;
         let store = self.ports.store.as_ref();
         let now = self.now();
         let received = all_received(store).await?;
@@ -80,11 +80,11 @@ impl Talks {
         if all_talks(store).await?.is_empty() {
             return Ok(false);
         }
-        let thefts = Box::pin(devices.find_thefts()).await?;
+        let thefts = Box::pin(self.recovery.find_thefts()).await?;
         Box::pin(self.move_posts(&thefts)).await?;
         Box::pin(self.merge_notes(&thefts)).await?;
         Box::pin(self.post_waiting_lines()).await?;
-        let is_waiting = Box::pin(self.restart_stolen_talks(devices, &thefts)).await?;
+        let is_waiting = Box::pin(self.restart_stolen_talks(&thefts)).await?;
         Ok(is_waiting || (thefts.is_clock_behind && !thefts.with_keys.is_empty()))
     }
 

@@ -5,7 +5,7 @@
 
 use std::cmp::Reverse;
 
-use kukuri_domain::{AuthorId, TopicName};
+use kukuri_domain::TopicName;
 
 use super::{
     Talks,
@@ -17,15 +17,10 @@ use crate::{
     engine::{
         PrivateError, TopicHandle,
         invitations::{Talk, all_talks},
-        topic_names::Naming,
+        topic_names::{Naming, notes_name},
     },
-    use_cases::devices::Thefts,
+    use_cases::recovery::Thefts,
 };
-
-/// What the notes are called on a profile: `@me`. No other talk gets this name.
-pub(crate) fn notes_name(me: AuthorId) -> TopicName {
-    TopicName::of_talk_with(me, Some("me"), |_| true)
-}
 
 /// The notes in use. The oldest stay, so that a new device replaces nothing.
 fn current(joined: &[JoinedTalk]) -> Option<&JoinedTalk> {

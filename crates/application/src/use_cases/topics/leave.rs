@@ -118,7 +118,7 @@ impl Local {
         for (id, name) in topics {
             // All that is not heard has a record, and reading a log is slow.
             let records = stored.book.group_records(id).await?;
-            let is_replaced = Stopped::of(&records) == Some(Stopped::Replaced);
+            let is_replaced = Stopped::of(&records) == Some(Stopped::Moved);
             if name.is_of_devices() || records.is_empty() || is_replaced {
                 continue;
             }

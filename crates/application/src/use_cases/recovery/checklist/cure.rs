@@ -1,13 +1,17 @@
-//! The checklist after the loss of a device: what each private topic needs until no removed device can
-//! read it or return.
+//! The step that a private topic needs until no removed device can read it or return.
 //!
 //! Pure. Must never say "shut out" while a removed device has a place, or a key that is in.
 
 use kukuri_domain::{AuthorId, DeviceId};
 
-use super::own_keys::{OwnKey, OwnKeys};
 use crate::{
-    use_cases::device_record::{Record, Removal},
+    use_cases::{
+        device_record::{Record, Removal},
+        devices::{
+            lost_keys::{had_key, had_owner_key},
+            own_keys::{OwnKey, OwnKeys},
+        },
+    },
     views::Cure,
 };
 
@@ -24,56 +28,6 @@ pub(super) fn cure(record: &Record, topic: &TopicFacts<'_>) -> Cure {
     let removed = record.removed.iter();
     let cures = removed.map(|(device, removal)| cure_for(record, *device, removal, topic));
     cures.min().unwrap_or(Cure::ShutOut)
-}
-
-/// Whether a thief may have the member key.
-pub(super) fn is_exposed(record: &Record, key: &OwnKey) -> bool {
-    let mut removed = record.removed.iter();
-    removed.any(|(device, removal)| !removal.is_wiped() && had_key(record, *device, removal, key))
-}
-
-/// Whether a removed device had a member key. A limited one had those that it made. A full one had all
-/// from before its removal, and those of devices that went on serving it.
-pub(super) fn had_key(record: &Record, device: DeviceId, removal: &Removal, key: &OwnKey) -> bool {
-    key.made_by == device
-        || (!record.is_limited(device) && is_from_before(record, key, device, removal))
-}
-
-/// Whether a key may be older than the removal of a device.
-pub(super) fn is_from_before(
-    record: &Record,
-    key: &OwnKey,
-    device: DeviceId,
-    removal: &Removal,
-) -> bool {
-    // The list lacks the keys of topics that were left at that time.
-    let since = if key.has_left {
-        removal.at
-    } else {
-        record.new_keys_since(key.made_by, device, removal)
-    };
-    // Statements count in whole seconds.
-    key.made_at.secs() < since.secs()
-        || key.added.contains_key(&device)
-        || record.is_old_key(device, key.id)
-}
-
-/// Whether a removed device had the owner key. `is_here` says whether this device has it.
-pub(super) fn had_owner_key(
-    record: &Record,
-    device: DeviceId,
-    removal: &Removal,
-    own: &OwnKeys,
-    is_here: bool,
-) -> bool {
-    let founder = own.founder();
-    let Some(loss) = removal.loss else {
-        return founder.is_some_and(|key| key.made_by == device);
-    };
-    let mut keys = own.keys.values();
-    loss.had_owner_keys
-        && (founder.is_some() || is_here)
-        && keys.any(|key| is_from_before(record, key, device, removal))
 }
 
 fn cure_for(record: &Record, device: DeviceId, removal: &Removal, topic: &TopicFacts<'_>) -> Cure {

@@ -14,11 +14,14 @@ use kukuri_protocol::{
     safeguard::Safeguard,
 };
 
-use super::{PrivateTopic, checklist::is_from_before, open_doors::OpenDoors, places::try_command};
+use super::exposed_invites::ExposedInvites;
 use crate::{
     Failure,
     engine::{Roster, members},
-    use_cases::device_record::{Record, Removal},
+    use_cases::{
+        device_record::{Record, Removal},
+        devices::{PrivateTopic, lost_keys::is_from_before, try_command},
+    },
     views::{AuthorView, ChecklistLine, Cure, LogWhat, OpenInvites, Role},
 };
 
@@ -69,8 +72,8 @@ pub(super) fn add_evidence(
     me: AuthorId,
 ) {
     let roster = &topic.roster;
-    let doors = OpenDoors::find(record, roster, &topic.own, me);
-    line.newcomers = doors
+    let exposed = ExposedInvites::find(record, roster, &topic.own, me);
+    line.newcomers = exposed
         .newcomers
         .iter()
         .copied()
@@ -81,7 +84,7 @@ pub(super) fn add_evidence(
     }
     let removed_at = last_removal(record.removed.values());
     let witnessed = &roster.witnessed;
-    let others = &roster.others(me) - &doors.newcomers;
+    let others = &roster.others(me) - &exposed.newcomers;
     let mut heard: BTreeSet<AuthorId> = BTreeSet::new();
     if record
         .removed
@@ -103,11 +106,11 @@ pub(super) fn add_evidence(
     }
     // A revocation puts out each newcomer whom it does not know, so it waits for the log of another member.
     let has_compared = !heard.is_empty() || others.is_empty() && !roster.is_unanswered;
-    if roster.is_in && has_compared && !doors.invites.is_empty() {
+    if roster.is_in && has_compared && !exposed.invites.is_empty() {
         line.cure = Cure::KeepRunning;
         line.is_quiet = false;
-        line.open_invites = Some(open_invites(roster, doors.invites.len(), me));
-    } else if doors.has_unheard_revocation {
+        line.open_invites = Some(open_invites(roster, exposed.invites.len(), me));
+    } else if exposed.has_unheard_revocation {
         line.cure = Cure::KeepRunning;
         heard.clear();
     }

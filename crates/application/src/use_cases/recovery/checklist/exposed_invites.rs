@@ -14,15 +14,14 @@ use kukuri_protocol::{
     safeguard::Safeguard,
 };
 
-use super::own_keys::OwnKeys;
 use crate::{
     engine::{Roster, members},
-    use_cases::device_record::Record,
+    use_cases::{device_record::Record, devices::own_keys::OwnKeys},
 };
 
 /// The ways back into one topic.
 #[derive(Debug, Default)]
-pub(super) struct OpenDoors {
+pub(super) struct ExposedInvites {
     /// The open invites from before a theft.
     pub(super) invites: BTreeSet<EventId>,
     /// Whether this device has revoked such an invite, and nobody has heard of that.
@@ -40,12 +39,12 @@ struct Theft<'a> {
     removals: Vec<EventId>,
 }
 
-impl OpenDoors {
+impl ExposedInvites {
     pub(super) fn find(record: &Record, roster: &Roster, own: &OwnKeys, me: AuthorId) -> Self {
-        let mut doors = Self::default();
+        let mut exposed = Self::default();
         let log = roster.log.as_ref();
         let Some(log) = log.filter(|_| Safeguard::CountOpenInvites.is_on()) else {
-            return doors;
+            return exposed;
         };
         for (device, removal) in record.removed.iter().filter(|(_, it)| !it.is_wiped()) {
             let theft = Theft {
@@ -54,10 +53,10 @@ impl OpenDoors {
                 at: removal.at,
                 removals: removals_of(own, *device),
             };
-            doors.add_invites(&theft);
-            doors.newcomers.extend(theft.newcomers(me));
+            exposed.add_invites(&theft);
+            exposed.newcomers.extend(theft.newcomers(me));
         }
-        doors
+        exposed
     }
 
     fn add_invites(&mut self, theft: &Theft<'_>) {

@@ -5,18 +5,17 @@
 
 use std::collections::BTreeSet;
 
-use kukuri_domain::{DeviceId, TopicId};
-use kukuri_protocol::safeguard::Safeguard;
+use kukuri_domain::TopicId;
 use serde_json::Value;
 
-use super::{
-    Devices, PrivateTopic,
-    entries::Entries,
-    evidence::{is_long_ago, last_removal},
-};
+use super::evidence::{is_long_ago, last_removal};
 use crate::{
     Failure,
-    use_cases::device_record::Record,
+    use_cases::{
+        device_record::Record,
+        devices::{Entries, PrivateTopic},
+        recovery::Recovery,
+    },
     views::{ChecklistLine, Cure, PairedLinesView},
 };
 
@@ -37,10 +36,10 @@ pub(super) fn to_share(lines: Vec<ChecklistLine>) -> Result<Vec<Value>, Failure>
     shared.collect()
 }
 
-impl Devices {
+impl Recovery {
     /// The record that the lines rest on: with the devices that a paired one has removed, and that still have
     /// a place in one of `topics`. This device may have been paired after that removal.
-    pub(super) fn with_reported(
+    pub(in crate::use_cases::recovery) fn with_reported(
         &self,
         record: &Record,
         shared: &PrivateTopic,
@@ -48,7 +47,7 @@ impl Devices {
         topics: &[PrivateTopic],
     ) -> Record {
         let mut known = record.clone();
-        for paired in self.paired_with(record, shared) {
+        for paired in self.devices.paired_with(record, shared) {
             for (device, removal) in entries.description(paired).removed {
                 let mut topics = topics.iter().filter(|topic| !topic.is_of_devices());
                 if !shared.own.has_place(device) && topics.any(|it| it.own.has_place(device)) {
@@ -71,7 +70,7 @@ impl Devices {
         let mut shown: BTreeSet<TopicId> = known.map(PrivateTopic::id).collect();
         let places = shared.own.places();
         let mut views = Vec::new();
-        for device in self.paired_with(record, shared) {
+        for device in self.devices.paired_with(record, shared) {
             let description = entries.description(device);
             let removals = description.removed.values().chain(record.removed.values());
             let is_old = is_long_ago(last_removal(removals), shared.roster.at);
@@ -91,16 +90,5 @@ impl Devices {
             }
         }
         views
-    }
-
-    /// The other devices in the devices' topic.
-    pub(super) fn paired_with(&self, record: &Record, shared: &PrivateTopic) -> Vec<DeviceId> {
-        let mut paired: Vec<DeviceId> = shared.own.places().into_keys().collect();
-        paired.retain(|device| {
-            Safeguard::ShareOpenLines.is_on()
-                && *device != self.me()
-                && !record.removed.contains_key(device)
-        });
-        paired
     }
 }

@@ -1,107 +1,29 @@
-//! The requests that make a private topic anew and move to it, and what views and writes make of a move.
+//! A member's requests about a recreated topic, and what views and writes make of a move.
 //!
 //! Must never let anything be written into a topic whose owner has recreated it, until the user has chosen to stay.
 
-mod unconfirmed;
-
-use kukuri_domain::{AuthorId, EventId, TopicId, TopicName, TopicRef, topic::Visibility};
+use kukuri_domain::{EventId, TopicId, TopicRef, topic::Visibility};
 use kukuri_protocol::safeguard::Safeguard;
 
 use crate::{
     Failure,
-    catalogue::{
-        Language,
-        problems::{MemberProblem, MoveProblem, TalkProblem},
-    },
+    catalogue::problems::{MoveProblem, TalkProblem},
     engine::{
         TopicHandle,
-        invitations::all_talks,
         members::first_joins,
-        successions::{Offer, Successions},
-        topic_names::{check_group_name, is_talk_name},
+        topic_names::{is_talk_name, notes_name},
     },
     ports::JoinedTopic,
     use_cases::{
         context::{Running, Stored, apart},
-        devices::{Case, Remade},
+        recovery::notices::{Notices, Offer},
         scope::Scope,
-        talks::notes_name,
-        topics::{rename::check_name, resolve::by_id},
+        topics::resolve::by_id,
     },
-    views::{
-        JoinedView, MoveOfferView, MoveState, RemadeView, ReplacedView, ReplacesView, TopicView,
-    },
+    views::{MoveOfferView, MoveState, ReplacedView, ReplacesView, TopicView},
 };
 
-/// The most entries that the answer of `topic.remake` names.
-const DOUBTFUL_ENTRIES_MAX: usize = 100;
-
 impl Running {
-    pub(crate) async fn remake_topic(
-        &self,
-        topic: &TopicRef,
-        name: Option<TopicName>,
-        language: Option<Language>,
-    ) -> Result<RemadeView, Failure> {
-        let old = self.find_remade(topic, name.as_ref()).await?;
-        if old.visibility == Visibility::Public {
-            return Err(Failure::not_private(&old.name));
-        }
-        let talks = all_talks(self.stored.store.as_ref()).await?;
-        if talks.iter().any(|talk| talk.topic == old.id) {
-            return Err(TalkProblem::InviteToTalk { talk: old.name }.into());
-        }
-        name.iter().try_for_each(check_group_name)?;
-        let keeps_names = name.as_ref().is_some_and(|name| *name != old.name);
-        let name = name.unwrap_or_else(|| old.name.clone());
-        [&old.name, &name].into_iter().try_for_each(check_name)?;
-        let devices = self.devices.clone();
-        let moves = self.moves.clone();
-        let (remade, mut doubtful_entries) = apart(async move {
-            let remade = devices.remake(old.id, old.name, name).await?;
-            let language = language.unwrap_or(Language::English);
-            let doubtful = moves.announce(&remade, keeps_names, language).await?;
-            Ok((remade, doubtful))
-        })
-        .await?;
-        doubtful_entries.truncate(DOUBTFUL_ENTRIES_MAX);
-        Ok(RemadeView {
-            joined: self.list_joined_members(&remade.new).await?,
-            doubtful_entries,
-            ..self.build_remade_view(&remade).await?
-        })
-    }
-
-    pub(crate) async fn skip_member(
-        &self,
-        topic: &TopicRef,
-        person: AuthorId,
-    ) -> Result<RemadeView, Failure> {
-        let old = self.find_remade(topic, None).await?;
-        self.devices.skip(old.id, person).await?;
-        let remade = self.devices.remade(old.id).await?;
-        let remade = remade.ok_or(MemberProblem::NotRemade { topic: old.name })?;
-        Box::pin(self.moves.finish(&remade)).await?;
-        self.build_remade_view(&remade).await
-    }
-
-    pub(crate) async fn build_remade_view(&self, remade: &Remade) -> Result<RemadeView, Failure> {
-        let missing = self.stored.name_authors(&remade.missing).await?;
-        let newcomers = missing
-            .iter()
-            .filter(|one| remade.newcomers.contains(&one.pubkey));
-        Ok(RemadeView {
-            topic: remade.new.name(),
-            topic_id: remade.new.keys().id,
-            newcomers: newcomers.cloned().collect(),
-            missing,
-            old_topic_id: Some(remade.old_id),
-            is_finished: remade.missing.is_empty() && self.engine.topic(&remade.old_id).is_none(),
-            joined: Vec::new(),
-            doubtful_entries: Vec::new(),
-        })
-    }
-
     pub(crate) async fn show_move_offer(&self, topic: &TopicRef) -> Result<MoveOfferView, Failure> {
         let Offer { old, new, claim } = self.stored.find_offer(topic).await?;
         let me = self.stored.profile.author;
@@ -129,13 +51,14 @@ impl Running {
 
     pub(crate) async fn move_topic(&self, topic: &TopicRef) -> Result<TopicView, Failure> {
         let found = self.stored.find_topic(topic).await?.id;
-        let moves = self.moves.list().await?;
+        let moves = self.recovery.list_moves().await?;
         let new = match self.stored.find_offer(topic).await {
             Ok(offer) if moves.move_into(offer.new.id).is_some() => offer.new.id,
             Ok(offer) => {
-                let moves = self.moves.clone();
+                let recovery = self.recovery.clone();
                 self.engine.all_topics().await;
-                apart(async move { moves.accept(&offer).await.map(|()| offer.new.id) }).await?
+                apart(async move { recovery.accept_move(&offer).await.map(|()| offer.new.id) })
+                    .await?
             }
             Err(_) if moves.move_into(found).is_some() => found,
             Err(failure) => return Err(failure),
@@ -145,22 +68,22 @@ impl Running {
 
     pub(crate) async fn undo_move(&self, topic: &TopicRef) -> Result<TopicView, Failure> {
         let found = self.stored.find_readable(topic).await?;
-        let list = self.moves.list().await?;
-        let new = list.successor_of(found.id).unwrap_or(found.id);
+        let list = self.recovery.list_moves().await?;
+        let new = list.moved_to(found.id).unwrap_or(found.id);
         let moved = list.move_into(new).cloned();
         let moved = moved.ok_or(MoveProblem::NoMoveToUndo { topic: found.name })?;
         self.engine.all_topics().await;
-        let moves = self.moves.clone();
-        let old = apart(async move { moves.undo(new, &moved).await }).await?;
+        let recovery = self.recovery.clone();
+        let old = apart(async move { recovery.undo_move(new, &moved).await }).await?;
         self.build_topic_view(&old).await
     }
 
     pub(crate) async fn stay_in_topic(&self, topic: &TopicRef) -> Result<TopicView, Failure> {
         let found = self.stored.find_topic(topic).await?.id;
-        let offers = self.stored.successions().list_offers().await?;
+        let offers = self.stored.notices().list_offers().await?;
         let offer = offers.iter().find(|offer| offer.new.id == found);
         let old = offer.map_or(found, |offer| offer.old.id);
-        Box::pin(self.moves.stay(old)).await?;
+        Box::pin(self.recovery.stay(old)).await?;
         self.load_topic_view(&by_id(old)).await
     }
 
@@ -170,7 +93,7 @@ impl Running {
         let topic = handle.name();
         // A limited device can report a theft, but cannot take the thief out of the notes.
         if topic == notes_name(self.stored.profile.author) {
-            let thefts = Box::pin(self.devices.find_thefts()).await?;
+            let thefts = Box::pin(self.recovery.find_thefts()).await?;
             let id = handle.keys().id;
             if thefts.readable.contains(&id) {
                 let problem = if thefts.is_clock_behind && !thefts.with_place.contains(&id) {
@@ -181,12 +104,12 @@ impl Running {
                 return Err(problem.into());
             }
         }
-        let can_be_replaced =
+        let can_be_recreated =
             handle.group().is_some() && !is_talk_name(&topic) && !topic.is_of_devices();
-        if !can_be_replaced || !Safeguard::WarnInReplacedTopics.is_on() {
+        if !can_be_recreated || !Safeguard::WarnInReplacedTopics.is_on() {
             return Ok(handle);
         }
-        let offers = self.stored.successions().list_offers().await?;
+        let offers = self.stored.notices().list_offers().await?;
         let warning = Box::pin(self.stored.find_warning(handle.keys().id, &offers)).await?;
         match warning.map(|warning| warning.new_topic) {
             None => Ok(handle),
@@ -197,76 +120,30 @@ impl Running {
 
     /// Refuses a ticket for a topic from which the user has moved. The node would stop it again.
     pub(crate) async fn refuse_moved_from(&self, topic: TopicId) -> Result<(), Failure> {
-        let moves = self.moves.list().await?;
+        let moves = self.recovery.list_moves().await?;
         match moves
-            .successor_of(topic)
+            .moved_to(topic)
             .and_then(|new| self.engine.topic(&new))
         {
             Some(new) => Err(MoveProblem::MovedFromTopic { topic: new.name() }.into()),
             None => Ok(()),
         }
     }
-
-    /// The topic to make anew. Once the new one has the name, that name means the same remake, unless the user names a
-    /// further topic or a thief has the new one too.
-    async fn find_remade(
-        &self,
-        topic: &TopicRef,
-        name: Option<&TopicName>,
-    ) -> Result<JoinedTopic, Failure> {
-        let found = self.stored.find_readable(topic).await?;
-        let moves = self.moves.list().await?;
-        let Some(moved) = moves.move_into(found.id) else {
-            return Ok(found);
-        };
-        let is_stolen = self.devices.exposed_topics().await?.iter().any(|it| {
-            it.topic.topic.keys().id == found.id
-                && matches!(it.case, Case::Remake | Case::FetchOwnerKey)
-        });
-        let is_further = is_stolen || name.is_some_and(|name| *name != found.name);
-        if is_further || self.devices.remade(moved.old).await?.is_none() {
-            return Ok(found);
-        }
-        Ok(JoinedTopic {
-            id: moved.old,
-            name: moved.after.old.clone(),
-            ..found
-        })
-    }
-
-    async fn list_joined_members(&self, new: &TopicHandle) -> Result<Vec<JoinedView>, Failure> {
-        let roster = self.engine.roster(new.keys().id).await?.unwrap_or_default();
-        let others = roster.others(self.stored.profile.author);
-        let mut joined = Vec::new();
-        for (person, (_, invite)) in first_joins(&roster) {
-            if others.contains(&person) {
-                joined.push(JoinedView {
-                    person: self.stored.get_author(person).await?,
-                    words: self
-                        .stored
-                        .safety_words
-                        .get(new.keys().group, invite)
-                        .await?,
-                });
-            }
-        }
-        Ok(joined)
-    }
 }
 
 impl Stored {
     /// Adds to the views of private topics which one they replace, with its posts after a move, and the warning if
     /// they are replaced.
-    pub(crate) async fn add_successions(&self, views: &mut [TopicView]) -> Result<(), Failure> {
+    pub(crate) async fn add_moves(&self, views: &mut [TopicView]) -> Result<(), Failure> {
         let is_group =
             |view: &TopicView| view.visibility == Visibility::Private && view.talk.is_none();
         if !views.iter().any(is_group) {
             return Ok(());
         }
-        let offers = self.successions().list_offers().await?;
+        let offers = self.notices().list_offers().await?;
         for view in views.iter_mut().filter(|view| is_group(view)) {
             view.replaced = self.find_warning(view.id, &offers).await?.map(Box::new);
-            view.replaces = self.find_predecessor(view.id, &offers).await?.map(Box::new);
+            view.replaces = self.find_old_topic(view.id, &offers).await?.map(Box::new);
             if view.replaces.is_none() {
                 continue;
             }
@@ -284,7 +161,7 @@ impl Stored {
         &self,
         topic: TopicId,
     ) -> Result<Vec<TopicId>, Failure> {
-        if !self.successions().may_replace_another(topic).await? {
+        if !self.notices().has_offer(topic).await? {
             return Ok(Vec::new());
         }
         Ok(self.preferences().await?.moves().await?.list_earlier(topic))
@@ -310,8 +187,8 @@ impl Stored {
         }
     }
 
-    fn successions(&self) -> Successions<'_> {
-        Successions {
+    fn notices(&self) -> Notices<'_> {
+        Notices {
             store: self.store.as_ref(),
             book: self.book.as_ref(),
         }
@@ -322,7 +199,7 @@ impl Stored {
         let JoinedTopic {
             id, name: topic, ..
         } = self.find_topic(topic).await?;
-        let mut offers = self.successions().list_offers().await?;
+        let mut offers = self.notices().list_offers().await?;
         offers.retain(|offer| offer.old.id == id || offer.new.id == id);
         if offers.len() > 1 && offers.iter().any(|offer| offer.old.id == id) {
             offers.retain(|offer| offer.old.id == id);
@@ -340,7 +217,7 @@ impl Stored {
         topic: TopicId,
         offers: &[Offer],
     ) -> Result<Option<ReplacedView>, Failure> {
-        let claims = self.successions().claims_on(topic, offers).await?;
+        let claims = self.notices().claims_on(topic, offers).await?;
         if claims.is_empty() {
             return Ok(None);
         }
@@ -352,7 +229,7 @@ impl Stored {
         else {
             return Ok(None);
         };
-        let moved_to = preferences.moves().await?.successor_of(topic);
+        let moved_to = preferences.moves().await?.moved_to(topic);
         let new = match moved_to {
             Some(new) => self.book.joined_topic(new).await?,
             None => offers
@@ -368,12 +245,12 @@ impl Stored {
         }))
     }
 
-    async fn find_predecessor(
+    async fn find_old_topic(
         &self,
         new: TopicId,
         offers: &[Offer],
     ) -> Result<Option<ReplacesView>, Failure> {
-        if !self.successions().may_replace_another(new).await? {
+        if !self.notices().has_offer(new).await? {
             return Ok(None);
         }
         let preferences = self.preferences().await?;

@@ -10,14 +10,14 @@ use kukuri_domain::{
 };
 use kukuri_protocol::{membership::Command, safeguard::Safeguard};
 
-use super::roster::group_of;
 use crate::{
     Failure,
     catalogue::problems::MemberProblem,
     engine::{Roster, invitations::key_requests, members::members},
     use_cases::{
         context::{Local, Running, Stored},
-        devices::{Case, Exposed},
+        members::roster::group_of,
+        recovery::new_keys::{Case, Exposed},
     },
     views::{AuthorView, ChecklistLine, ChecklistView, Cure, KeyRequestView, Replacement},
 };
@@ -91,31 +91,31 @@ impl Running {
         }))
     }
 
-    /// Adds to each line how its key is replaced. A topic that was made anew keeps a line while somebody is
+    /// Adds to each line how its key is replaced. A topic that was recreated keeps a line while somebody is
     /// missing, also after it was left.
     pub(crate) async fn add_replacements(&self, list: &mut ChecklistView) -> Result<(), Failure> {
         if list.removed.is_empty() {
             return Ok(());
         }
-        for exposed in self.devices.exposed_topics().await? {
+        for exposed in self.recovery.exposed_topics().await? {
             let id = exposed.topic.topic.keys().id;
             if let Some(line) = list.lines.iter_mut().find(|line| line.topic_id == id) {
                 line.replacement = self.find_replacement(&exposed).await?;
             }
         }
-        for remade in self.devices.all_remade().await? {
-            let view = Some(self.build_remade_view(&remade).await?);
+        for recreated in self.recovery.list_recreated().await? {
+            let view = Some(self.build_recreated_view(&recreated).await?);
             let mut lines = list.lines.iter();
-            let at = lines.position(|line| line.topic_id == remade.old_id);
+            let at = lines.position(|line| line.topic_id == recreated.old_id);
             let line = ChecklistLine {
                 replacement: Some(Replacement::Remake { remade: view }),
-                ..ChecklistLine::new(remade.old_name, remade.old_id, Cure::FoundAnew)
+                ..ChecklistLine::new(recreated.old_name, recreated.old_id, Cure::FoundAnew)
             };
             match at {
-                Some(at) if offers_remake(&list.lines[at]) => {
+                Some(at) if offers_recreating(&list.lines[at]) => {
                     list.lines[at].replacement = line.replacement;
                 }
-                _ if remade.missing.is_empty() => {}
+                _ if recreated.missing.is_empty() => {}
                 Some(at) => list.lines[at] = line,
                 None => list.lines.push(line),
             }
@@ -125,7 +125,7 @@ impl Running {
 
     async fn find_replacement(&self, exposed: &Exposed) -> Result<Option<Replacement>, Failure> {
         Ok(match (&exposed.case, exposed.request()) {
-            (Case::Remake, _) => Some(Replacement::Remake { remade: None }),
+            (Case::Recreate, _) => Some(Replacement::Remake { remade: None }),
             (Case::Return, _) => exposed.is_returning().then(|| Replacement::Returning {
                 is_alone: !exposed.has_others(self.stored.profile.author),
             }),
@@ -156,7 +156,7 @@ impl Stored {
     }
 }
 
-fn offers_remake(line: &ChecklistLine) -> bool {
+fn offers_recreating(line: &ChecklistLine) -> bool {
     line.cure == Cure::FoundAnew || line.replacement == Some(Replacement::FetchOwnerKey)
 }
 

@@ -1,11 +1,11 @@
-//! A topic that is made anew after the theft of its owner's device takes the old one's place.
+//! A topic that is recreated after the theft of its owner's device takes the old one's place.
 
 use kukuri_domain::{EntryValue, TopicId};
 
 use super::{losses::WIPED, *};
 use crate::{
     client::{EntryQuery, EntryWrite, FileForm, FindQuery},
-    engine::successions::{NOTICE_KEY, OFFER_KEY},
+    engine::reserved_keys::{NOTICE_KEY, OFFER_KEY},
     ports::PreviewSize,
     testing::files::FakePictures,
     views::{EntryView, FileState, MoveState, NotifyLevel, RemadeView},

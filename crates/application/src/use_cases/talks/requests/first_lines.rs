@@ -66,9 +66,7 @@ impl Running {
     /// Hands the own lines to a shared topic, if this is a talk that has not opened.
     pub(crate) async fn send_lines(&self, topic: &TopicHandle) {
         if topic.group().is_some() {
-            self.talks
-                .send_lines_of(topic.keys().id, &self.devices)
-                .await;
+            self.talks.send_lines_of(topic.keys().id).await;
         }
     }
 

@@ -1,0 +1,104 @@
+//! What happens after a device is lost or stolen (ADR 0060, ADR 0076).
+//!
+//! 1. The user removes the device. `devices` puts it out of every topic, and ends the sync with it.
+//! 2. The `checklist` says what each topic needs, and who has heard. Other people's nodes notice where the device is
+//!    `still_in`.
+//! 3. The device on which the user reported the theft replaces the stolen member keys (`new_keys`).
+//! 4. If the thief has a topic's owner key, the owner *recreates* the topic (`recreating`), with its values and its
+//!    photo (`copying`).
+//! 5. The old topic gets a notice, and the new one an offer (`notices`).
+//! 6. Each member *moves* to the new topic, or stays (`moving`).
+//!
+//! Meanwhile the other use cases ask where a thief can read (`thefts`, `mailbox_holds`).
+
+mod checklist;
+mod copying;
+mod mailbox_holds;
+mod moving;
+mod new_keys;
+mod notices;
+mod recreating;
+mod requests;
+mod still_in;
+#[cfg(test)]
+mod tests;
+mod thefts;
+
+use std::sync::Arc;
+
+use kukuri_domain::PeerId;
+use tokio::sync::Mutex;
+
+use crate::{
+    Failure,
+    engine::{Engine, Ports},
+    use_cases::{devices::Devices, files::Files},
+    views::{DeviceRemovedView, Loss},
+};
+pub(crate) use mailbox_holds::{MailboxHolds, is_warning};
+use notices::Notices;
+pub(crate) use thefts::Thefts;
+
+/// Recovers from the loss of a device, this person's or another member's. Cheap to clone.
+#[derive(Clone)]
+pub(crate) struct Recovery {
+    engine: Engine,
+    ports: Ports,
+    pub(crate) devices: Devices,
+    files: Option<Arc<Files>>,
+    /// Held while keys are replaced or a topic is recreated, so that neither happens twice.
+    replacing: Arc<Mutex<()>>,
+    /// Held while topics are renamed, stopped or started again.
+    moving: Arc<Mutex<()>>,
+}
+
+impl Recovery {
+    pub(crate) fn new(
+        engine: Engine,
+        ports: Ports,
+        devices: Devices,
+        files: Option<Arc<Files>>,
+    ) -> Self {
+        Self {
+            engine,
+            ports,
+            devices,
+            files,
+            replacing: Arc::default(),
+            moving: Arc::default(),
+        }
+    }
+
+    /// Runs the sync between the devices, and catches up after each pass, until the future is dropped.
+    pub(crate) async fn run_device_sync(self) {
+        self.devices.run(|| self.catch_up()).await;
+    }
+
+    /// Removes a device at the user's request.
+    async fn remove_device(
+        &self,
+        peer_id: PeerId,
+        loss: Loss,
+    ) -> Result<DeviceRemovedView, Failure> {
+        let removed = self.devices.remove(peer_id, loss).await?;
+        // The node may end with this request.
+        Box::pin(self.follow_checklist()).await?;
+        Ok(removed)
+    }
+
+    /// Does what is due of steps 2 and 3. Returns `false` if it needs a retry.
+    async fn catch_up(&self) -> bool {
+        let followed = Box::pin(self.follow_checklist()).await;
+        if let Err(failure) = &followed {
+            tracing::info!(why = %failure.in_one_line(), "failed to follow the checklist");
+        }
+        self.try_to_replace_keys().await && followed.is_ok()
+    }
+
+    pub(crate) fn notices(&self) -> Notices<'_> {
+        Notices {
+            store: self.ports.store.as_ref(),
+            book: self.ports.book.as_ref(),
+        }
+    }
+}

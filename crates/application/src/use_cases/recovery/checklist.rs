@@ -1,0 +1,183 @@
+//! The checklist after the loss of a device: a line for each private topic that it may know.
+//!
+//! `cure` chooses the step by the log, `evidence` says who has heard, `exposed_invites` finds the thief's ways back,
+//! and `shared` exchanges open lines with the paired devices. Reading takes no lock, so it answers while a sync waits
+//! for the network.
+
+mod cure;
+mod evidence;
+mod exposed_invites;
+mod shared;
+
+use std::collections::BTreeSet;
+
+use kukuri_domain::AuthorId;
+
+use super::{Recovery, still_in::still_in};
+use crate::{
+    Failure,
+    engine::invitations::{all_received, all_talks},
+    use_cases::{
+        device_record::{Record, Removal},
+        devices::PrivateTopic,
+        mailbox_record::{CHOICES, find_proposal},
+    },
+    views::{ChecklistLine, ChecklistView, Cure, RemovedDeviceView},
+};
+use cure::{TopicFacts, cure};
+use evidence::{add_evidence, await_witnesses, has_line};
+
+impl Recovery {
+    /// What is left to do after devices were removed, here and on the paired devices.
+    pub(crate) async fn checklist(&self) -> Result<ChecklistView, Failure> {
+        let topics = self.devices.private_topics().await;
+        let record = self.devices.record().await?;
+        let mut checklist = match self.devices.find_shared(&record, &topics) {
+            Some(shared) => {
+                let entries = self.devices.entries(shared).await?;
+                let known = self.with_reported(&record, shared, &entries, &topics);
+                ChecklistView {
+                    elsewhere: self.lines_elsewhere(&record, shared, &entries, &topics),
+                    ..self.own_checklist(&known, &topics).await?
+                }
+            }
+            None => self.own_checklist(&record, &topics).await?,
+        };
+        checklist.still_in = still_in(&topics, self.ports.identity.author());
+        Ok(checklist)
+    }
+
+    /// Makes each topic find out who has heard of the removals, and tells the paired devices the open lines.
+    pub(super) async fn follow_checklist(&self) -> Result<(), Failure> {
+        let mut record = self.devices.record().await?;
+        let shared = self.devices.shared().await?;
+        if record.removed.is_empty() && shared.is_none() {
+            return Ok(());
+        }
+        let topics = self.devices.private_topics().await;
+        let Some(shared) = shared else {
+            return await_witnesses(&record, &topics, self.devices.me()).await;
+        };
+        record = self.with_reported(
+            &record,
+            &shared,
+            &self.devices.entries(&shared).await?,
+            &topics,
+        );
+        await_witnesses(&record, &topics, self.devices.me()).await?;
+        let lines = self.lines(&record, &topics).await?;
+        self.devices
+            .share_open_lines(shared::to_share(lines)?)
+            .await
+    }
+
+    /// The checklist of the topics that run here.
+    async fn own_checklist(
+        &self,
+        record: &Record,
+        topics: &[PrivateTopic],
+    ) -> Result<ChecklistView, Failure> {
+        if record.removed.is_empty() {
+            return Ok(ChecklistView::default());
+        }
+        let lines = self.lines(record, topics).await?;
+        let removed = record
+            .removed
+            .iter()
+            .map(|(device, removal)| RemovedDeviceView {
+                peer_id: removal.endpoint,
+                name: self.devices.name_of(record, *device),
+                is_wiped: removal.is_wiped(),
+                has_no_owner_keys: record.has_no_owner_keys(*device),
+            });
+        let removed = removed.collect();
+        Ok(ChecklistView {
+            removed,
+            unpaired: self.devices.unpaired(record, topics),
+            lines,
+            open_requests: self.exposed_requests(record, topics).await?,
+            ..ChecklistView::default()
+        })
+    }
+
+    /// One line for each private topic that a removed device may know.
+    async fn lines(
+        &self,
+        record: &Record,
+        topics: &[PrivateTopic],
+    ) -> Result<Vec<ChecklistLine>, Failure> {
+        let mut lines = Vec::new();
+        if record.removed.is_empty() {
+            return Ok(lines);
+        }
+        let talks = all_talks(self.ports.store.as_ref()).await?;
+        let mailboxes = self.ports.book.record(CHOICES).await?.unwrap_or_default();
+        for topic in topics {
+            if !has_line(record, topic, self.devices.me()) {
+                continue;
+            }
+            let talk = talks.iter().find(|talk| talk.topic == topic.id());
+            let facts = TopicFacts {
+                own: &topic.own,
+                talk_with: talk.map(|talk| talk.person),
+                has_owner_key: topic.roster.has_owner_key,
+            };
+            let mut line = ChecklistLine::new(topic.topic.name(), topic.id(), cure(record, &facts));
+            // No other person is in the notes to oneself, so none could ever be a witness.
+            if line.cure == Cure::ShutOut && facts.talk_with == Some(self.ports.identity.author()) {
+                continue;
+            }
+            add_evidence(&mut line, record, topic, self.ports.identity.author());
+            // A device that is out removes nobody and gets no answers. Its person was removed before the
+            // loss, and may have joined again on the lost device.
+            if !topic.is_in() {
+                let can_return = facts.has_owner_key && talk.is_none();
+                let cure = match line.cure {
+                    Cure::KeepRunning if record.removed.values().all(Removal::is_wiped) => continue,
+                    Cure::KeepRunning | Cure::UseFullDevice if can_return => {
+                        Some(Cure::ReturnAsOwner)
+                    }
+                    Cure::KeepRunning => Some(match facts.talk_with {
+                        Some(with) => Cure::TalkAnew { with },
+                        None => Cure::AskAdmin,
+                    }),
+                    _ => None,
+                };
+                if let Some(cure) = cure {
+                    line = ChecklistLine::new(line.topic, line.topic_id, cure);
+                }
+            }
+            if line.is_open() {
+                let now = self.ports.clock.now().unix;
+                let proposal = find_proposal(self.ports.store.as_ref(), topic.id(), now).await?;
+                line.has_mailbox =
+                    proposal.is_some() || !mailboxes.relays_of(topic.id()).is_empty();
+            }
+            lines.push(line);
+        }
+        Ok(lines)
+    }
+
+    /// The senders of open requests that a thief can read: older ones, and those in public topics.
+    async fn exposed_requests(
+        &self,
+        record: &Record,
+        topics: &[PrivateTopic],
+    ) -> Result<Vec<AuthorId>, Failure> {
+        let stolen = record
+            .removed
+            .values()
+            .filter(|removal| !removal.is_wiped());
+        let Some(removed_at) = stolen.map(|removal| removal.at).max() else {
+            return Ok(Vec::new());
+        };
+        let mut requests = all_received(self.ports.store.as_ref()).await?;
+        let now = self.ports.clock.now().unix;
+        requests.retain(|request| {
+            let is_private = topics.iter().any(|topic| topic.id() == request.through);
+            request.is_open(now) && (request.at <= removed_at || !is_private)
+        });
+        let senders: BTreeSet<AuthorId> = requests.iter().map(|request| request.by).collect();
+        Ok(senders.into_iter().collect())
+    }
+}

@@ -1,0 +1,7 @@
+//! The requests of a recovery, step by step.
+
+mod checklist;
+mod moving;
+mod new_keys;
+mod recreating;
+mod unconfirmed;

@@ -1,0 +1,60 @@
+//! The requests that remove a lost device, and that list the devices with the checklist.
+
+use kukuri_domain::PeerId;
+
+use crate::{
+    Failure,
+    use_cases::{
+        context::{Running, apart},
+        members::roster::NameCache,
+    },
+    views::{DeviceRemovedView, Loss, OwnDevicesView},
+};
+
+impl Running {
+    pub(crate) async fn remove_device(
+        &self,
+        peer_id: PeerId,
+        loss: Loss,
+    ) -> Result<DeviceRemovedView, Failure> {
+        self.refuse_this_device(peer_id)?;
+        let recovery = self.recovery.clone();
+        let removed = apart(async move { recovery.remove_device(peer_id, loss).await }).await?;
+        // The node may end with this request, before it would notice. The removal holds either way.
+        if let Some(files) = &self.files
+            && let Err(failure) = Box::pin(files.forget_former_holders()).await
+        {
+            tracing::debug!(why = %failure.in_one_line(), "failed to forget a device's files");
+        }
+        Ok(removed)
+    }
+
+    pub(crate) async fn list_own_devices(&self) -> Result<OwnDevicesView, Failure> {
+        // A node that was started for this request may not have sent its key requests yet.
+        let recovery = self.recovery.clone();
+        apart(async move { Ok(recovery.catch_up().await) }).await?;
+        let mut view = self.devices.list().await?;
+        view.checklist = Box::pin(self.recovery.checklist()).await?;
+        Box::pin(self.add_replacements(&mut view.checklist)).await?;
+        let list = &mut view.checklist;
+        if let Some(schedule) = self.backups.as_ref().filter(|_| !list.removed.is_empty()) {
+            list.is_backed_up = schedule.backups.has_all_keys().await?;
+        }
+        let lines = list.lines.iter_mut();
+        let hearers = lines.flat_map(|line| {
+            let admins = line
+                .open_invites
+                .iter_mut()
+                .flat_map(|open| &mut open.admins);
+            let members = line.heard.iter_mut().chain(&mut line.unheard);
+            members.chain(&mut line.newcomers).chain(admins)
+        });
+        let owners = list.still_in.iter_mut().map(|device| &mut device.person);
+        let people = Vec::from_iter(hearers.chain(owners));
+        let mut names = NameCache::of(&self.stored);
+        for person in people {
+            names.fill(person).await?;
+        }
+        Ok(view)
+    }
+}

@@ -1,0 +1,140 @@
+//! The owner's requests: recreate a private topic, and stop waiting for a member.
+
+use kukuri_domain::{AuthorId, TopicName, TopicRef, topic::Visibility};
+
+use crate::{
+    Failure,
+    catalogue::{
+        Language,
+        problems::{MemberProblem, TalkProblem},
+    },
+    engine::{
+        TopicHandle, invitations::all_talks, members::first_joins, topic_names::check_group_name,
+    },
+    ports::JoinedTopic,
+    use_cases::{
+        context::{Running, apart},
+        recovery::{new_keys::Case, recreating::Recreated},
+        topics::rename::check_name,
+    },
+    views::{JoinedView, RemadeView},
+};
+
+/// The most entries that the answer of `topic.remake` names.
+const DOUBTFUL_ENTRIES_MAX: usize = 100;
+
+impl Running {
+    pub(crate) async fn recreate_topic(
+        &self,
+        topic: &TopicRef,
+        name: Option<TopicName>,
+        language: Option<Language>,
+    ) -> Result<RemadeView, Failure> {
+        let old = self.resolve_recreated(topic, name.as_ref()).await?;
+        if old.visibility == Visibility::Public {
+            return Err(Failure::not_private(&old.name));
+        }
+        let talks = all_talks(self.stored.store.as_ref()).await?;
+        if talks.iter().any(|talk| talk.topic == old.id) {
+            return Err(TalkProblem::InviteToTalk { talk: old.name }.into());
+        }
+        name.iter().try_for_each(check_group_name)?;
+        let keeps_names = name.as_ref().is_some_and(|name| *name != old.name);
+        let name = name.unwrap_or_else(|| old.name.clone());
+        [&old.name, &name].into_iter().try_for_each(check_name)?;
+        let recovery = self.recovery.clone();
+        let (recreated, mut doubtful_entries) = apart(async move {
+            let recreated = recovery.found_again(old.id, old.name, name).await?;
+            let language = language.unwrap_or(Language::English);
+            let doubtful = recovery.announce(&recreated, keeps_names, language).await?;
+            Ok((recreated, doubtful))
+        })
+        .await?;
+        doubtful_entries.truncate(DOUBTFUL_ENTRIES_MAX);
+        Ok(RemadeView {
+            joined: self.list_joined_members(&recreated.new).await?,
+            doubtful_entries,
+            ..self.build_recreated_view(&recreated).await?
+        })
+    }
+
+    pub(crate) async fn skip_member(
+        &self,
+        topic: &TopicRef,
+        person: AuthorId,
+    ) -> Result<RemadeView, Failure> {
+        let old = self.resolve_recreated(topic, None).await?;
+        self.recovery.skip(old.id, person).await?;
+        let recreated = self.recovery.find_recreated(old.id).await?;
+        let recreated = recreated.ok_or(MemberProblem::NotRemade { topic: old.name })?;
+        Box::pin(self.recovery.finish(&recreated)).await?;
+        self.build_recreated_view(&recreated).await
+    }
+
+    pub(crate) async fn build_recreated_view(
+        &self,
+        recreated: &Recreated,
+    ) -> Result<RemadeView, Failure> {
+        let missing = self.stored.name_authors(&recreated.missing).await?;
+        let newcomers = missing
+            .iter()
+            .filter(|one| recreated.newcomers.contains(&one.pubkey));
+        Ok(RemadeView {
+            topic: recreated.new.name(),
+            topic_id: recreated.new.keys().id,
+            newcomers: newcomers.cloned().collect(),
+            missing,
+            old_topic_id: Some(recreated.old_id),
+            is_finished: recreated.missing.is_empty()
+                && self.engine.topic(&recreated.old_id).is_none(),
+            joined: Vec::new(),
+            doubtful_entries: Vec::new(),
+        })
+    }
+
+    /// The topic to recreate. Once the new one has the name, that name means the same recreation, unless the user names a
+    /// further topic or a thief has the new one too.
+    async fn resolve_recreated(
+        &self,
+        topic: &TopicRef,
+        name: Option<&TopicName>,
+    ) -> Result<JoinedTopic, Failure> {
+        let found = self.stored.find_readable(topic).await?;
+        let moves = self.recovery.list_moves().await?;
+        let Some(moved) = moves.move_into(found.id) else {
+            return Ok(found);
+        };
+        let is_stolen = self.recovery.exposed_topics().await?.iter().any(|it| {
+            it.topic.topic.keys().id == found.id
+                && matches!(it.case, Case::Recreate | Case::FetchOwnerKey)
+        });
+        let is_further = is_stolen || name.is_some_and(|name| *name != found.name);
+        if is_further || self.recovery.find_recreated(moved.old).await?.is_none() {
+            return Ok(found);
+        }
+        Ok(JoinedTopic {
+            id: moved.old,
+            name: moved.after.old.clone(),
+            ..found
+        })
+    }
+
+    async fn list_joined_members(&self, new: &TopicHandle) -> Result<Vec<JoinedView>, Failure> {
+        let roster = self.engine.roster(new.keys().id).await?.unwrap_or_default();
+        let others = roster.others(self.stored.profile.author);
+        let mut joined = Vec::new();
+        for (person, (_, invite)) in first_joins(&roster) {
+            if others.contains(&person) {
+                joined.push(JoinedView {
+                    person: self.stored.get_author(person).await?,
+                    words: self
+                        .stored
+                        .safety_words
+                        .get(new.keys().group, invite)
+                        .await?,
+                });
+            }
+        }
+        Ok(joined)
+    }
+}

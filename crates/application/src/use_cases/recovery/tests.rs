@@ -1,0 +1,27 @@
+//! Recoveries on fake ports.
+
+mod evidence;
+mod exposed_invites;
+mod losses;
+mod moves;
+mod new_keys;
+mod talks;
+
+use std::time::Duration;
+
+use kukuri_domain::{AuthorId, PeerId, TopicName};
+use rstest::rstest;
+use tokio::time::sleep;
+
+use crate::{
+    Code,
+    client::ReadQuery,
+    ports::TopicBook as _,
+    testing::{eventually, profile::FakeProfile},
+    use_cases::{
+        backup::Replace,
+        devices::tests::{CATCH_UP_WITHIN, Device, OUTAGE, name},
+        operations::Progress,
+    },
+    views::{DeviceKind, Loss, OwnDevicesView, Standing},
+};
