@@ -21,21 +21,24 @@ mod farewell;
 mod group;
 mod group_handle;
 mod handle;
-pub mod invitations;
+pub(crate) mod key_requests;
 mod leaving;
 mod listeners;
+pub(crate) mod local;
 mod mail;
 pub mod members;
 pub(crate) mod pins;
 mod presence;
 mod private;
 mod replacing;
+pub(crate) mod requests;
 mod resending;
 pub(crate) mod reserve;
 pub(crate) mod reserved_keys;
 mod roster;
 mod sources;
 mod stopped;
+pub(crate) mod talks;
 mod task_set;
 mod tasks;
 #[cfg(test)]
@@ -43,6 +46,7 @@ mod tests;
 mod timers;
 mod topic;
 pub mod topic_names;
+pub(crate) mod welcomes;
 
 use std::{
     collections::HashMap,
@@ -85,7 +89,7 @@ use farewell::Hidden;
 use group::Group;
 use group_handle::GroupLink;
 use handle::Keeper;
-use invitations::Notes;
+use local::LocalEntries;
 use presence::PresenceBoard;
 use reserve::DiskReserve;
 
@@ -192,7 +196,7 @@ struct Inner {
     /// Set when no two private topics in the book share a name.
     has_distinct_names: AtomicBool,
     schedule: Arc<Mutex<Schedule>>,
-    notes: Arc<Notes>,
+    local: Arc<LocalEntries>,
     attempts: Arc<AttemptMeter>,
     reserve: OnceLock<DiskReserve>,
     /// Only one join, leave or mute at a time, so that a topic is never joined twice.
@@ -231,10 +235,10 @@ impl Engine {
         store.set_user(own);
         let audience = Arc::new(Audience::new(own));
         let presence = Arc::new(PresenceBoard::new(&ports, audience.clone()));
-        let notes = Notes::new(store, identity, ports.clock.clone());
+        let local = LocalEntries::new(store, identity, ports.clock.clone());
         Self {
             inner: Arc::new(Inner {
-                notes: Arc::new(notes),
+                local: Arc::new(local),
                 attempts: Arc::default(),
                 reserve: OnceLock::new(),
                 ports,
@@ -435,7 +439,7 @@ impl Engine {
                 is_looked_at,
                 seed,
                 last_own_at,
-                notes: self.inner.notes.clone(),
+                local_entries: self.inner.local.clone(),
                 attempts: self.attempts(),
                 reserve: self.reserve().filter(|_| group_link.is_none()).cloned(),
                 group: group_link,
@@ -471,8 +475,8 @@ impl Engine {
         Ok(handle)
     }
 
-    /// Looks at the invites and key requests among the newest events once more: the process may have ended between an event
-    /// and the note about it.
+    /// Looks at the invites and key requests among the newest events once more: the process may have ended
+    /// between an event and its local entry.
     async fn take_invites(
         &self,
         topic: &TopicHandle,
@@ -480,12 +484,12 @@ impl Engine {
     ) -> Result<(), StoreError> {
         let events = newest.iter().map(|stored| &stored.event);
         for event in events.filter(|event| matches!(event.meaning(), Meaning::Invitation(_))) {
-            let notes = &self.inner.notes;
-            if notes.take_first_message(event, topic.keys()).await? {
+            let local = &self.inner.local;
+            if local.take_first_message(event, topic.keys()).await? {
                 self.broadcast(NodeEvent::changed(Changed::Inbox));
-            } else if Box::pin(notes.take_welcome(event, topic.keys())).await? {
+            } else if Box::pin(local.take_welcome(event, topic.keys())).await? {
                 topic.announce(TopicEvent::Community);
-            } else if let Some(by) = notes.take(event, topic.keys()).await? {
+            } else if let Some(by) = local.take_request(event, topic.keys()).await? {
                 topic.announce(TopicEvent::Invited { author: by.into() });
             }
         }
@@ -493,7 +497,7 @@ impl Engine {
         for event in events.filter(|event| event.kind() == KEY_REQUEST_KIND) {
             if self
                 .inner
-                .notes
+                .local
                 .take_key_request(event, topic.keys())
                 .await?
             {
@@ -513,9 +517,9 @@ impl Engine {
         &self.inner.presence
     }
 
-    /// What this profile notes of invites and talks.
-    pub fn notes(&self) -> &Notes {
-        &self.inner.notes
+    /// The entries that only this profile has.
+    pub(crate) fn local(&self) -> &LocalEntries {
+        &self.inner.local
     }
 
     /// Notes what this author says about themselves, and tells every joined topic, and later each

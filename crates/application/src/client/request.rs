@@ -692,7 +692,7 @@ requests! {
     /// # Errors
     /// [`Code::NotJoined`], [`Code::NoNode`], and those of the disk.
     "talk.seen" [Window, Browser] TalkSeen { topic: TopicRef, until: UnixMs } -> (),
-    pub fn mark_lines_seen = local.node()?.mark_lines_seen(&topic, until);
+    pub fn mark_lines_seen = local.node()?.mark_messages_seen(&topic, until);
 
     /// The requests of others that wait for an answer: those of people whom one knows first, each the newest
     /// first.

@@ -40,13 +40,13 @@ use super::{
     task_set::TaskSet,
     tasks::{
         Done, Outgoing, answer, ask_author, failed_note, find_partner, load_unsent, none_of,
-        note_key_request, open_invitation, reconcile, rejoin, request_sync, send_in_order,
-        show_entries, show_profile, show_taken_back, summarise,
+        open_invitation, reconcile, rejoin, request_sync, send_in_order, show_entries,
+        show_profile, show_taken_back, store_key_request, summarise,
     },
     timers::{Timer, Timers},
 };
 use crate::{
-    engine::{attempts::AttemptMeter, invitations::Notes, reserve::DiskReserve},
+    engine::{attempts::AttemptMeter, local::LocalEntries, reserve::DiskReserve},
     ports::{
         Candidate, PeerEvent, PostState, Priority, StoreError, StoreTrouble, SyncRequest, TopicLink,
     },
@@ -91,7 +91,7 @@ pub(super) struct Setup {
     pub(super) seed: u64,
     /// The time of this author's latest post.
     pub(super) last_own_at: u64,
-    pub(super) notes: Arc<Notes>,
+    pub(super) local_entries: Arc<LocalEntries>,
     pub(super) attempts: Arc<AttemptMeter>,
     /// Below it, the topic stores nothing of others.
     pub(super) reserve: Option<DiskReserve>,
@@ -134,7 +134,7 @@ pub(super) struct Actor {
     /// Whether discovery knows that somebody listens.
     is_listened_to: bool,
     audience: Arc<Audience>,
-    notes: Arc<Notes>,
+    local_entries: Arc<LocalEntries>,
     tasks: TaskSet<Done>,
     timers: Timers,
     intake: Intake,
@@ -172,7 +172,7 @@ impl Actor {
             is_looked_at,
             seed,
             last_own_at,
-            notes,
+            local_entries,
             attempts,
             reserve,
             group,
@@ -227,7 +227,7 @@ impl Actor {
             emitted: 0,
             is_listened_to: false,
             audience,
-            notes,
+            local_entries,
             tasks: TaskSet::new(),
             timers: Timers::default(),
             intake: Intake::default(),
@@ -798,18 +798,18 @@ impl Actor {
             }
             Effect::OpenInvitation(event) => {
                 let plain = self.handle.keeper().map(|_| self.handle.plain_topic().keys);
-                let notes = self.notes.clone();
+                let local = self.local_entries.clone();
                 let keys = plain.unwrap_or(self.keys.clone());
                 let audience = self.audience.clone();
                 self.tasks
-                    .spawn(open_invitation(notes, audience, keys, event));
+                    .spawn(open_invitation(local, audience, keys, event));
             }
             Effect::NoteKeyRequest(event) => {
-                let notes = self.notes.clone();
+                let local = self.local_entries.clone();
                 let keys = self.keys.clone();
                 let audience = self.audience.clone();
                 self.tasks
-                    .spawn(note_key_request(notes, audience, keys, event));
+                    .spawn(store_key_request(local, audience, keys, event));
             }
             Effect::ShowTakenBack(ids) => {
                 let store = self.ports.store.clone();

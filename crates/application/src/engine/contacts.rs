@@ -8,7 +8,7 @@ use kukuri_domain::{AuthorId, circle::CircleRole, search::comparable_name};
 
 use crate::{
     Failure,
-    engine::{Engine, invitations::all_talks, members},
+    engine::{Engine, members, talks::all_talks},
     ports::EventStore,
     views::{AuthorView, ContactView, NameMark},
 };

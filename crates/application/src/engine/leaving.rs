@@ -11,7 +11,7 @@ use super::{
     stopped::{self, record_leave},
 };
 use crate::{
-    engine::{invitations::all_talks, members},
+    engine::{members, talks::all_talks},
     ports::{GroupChange, GroupSecretName, StoreError, circles::erase_with_circles},
     views::{LeavePreview, MemberView, Role, Standing, TopicEvent},
 };

@@ -25,7 +25,7 @@ use tokio::{
 
 use super::{Ports, audience::Audience};
 use crate::{
-    engine::invitations::Notes,
+    engine::local::LocalEntries,
     ports::{
         Candidate, Commit, EventLog, IncomingSync, NetworkError, PeerContact, PeerSource, Query,
         Reason, ReconcileError, SourceError, StoreError, StoredEvent, SyncAnswer, SyncRequest,
@@ -489,12 +489,12 @@ pub(super) async fn show_profile(
 
 /// Who invites this person, if the event does. It may hold a first message instead.
 pub(super) async fn open_invitation(
-    notes: Arc<Notes>,
+    local: Arc<LocalEntries>,
     audience: Arc<Audience>,
     keys: Arc<TopicKeys>,
     event: SignedEvent,
 ) -> Done {
-    match notes.take_first_message(&event, &keys).await {
+    match local.take_first_message(&event, &keys).await {
         Ok(true) => {
             audience.broadcast(NodeEvent::changed(Changed::Inbox));
             // This wakes `talks::first_messages`, which tells the listeners of the talk.
@@ -503,27 +503,27 @@ pub(super) async fn open_invitation(
         Ok(false) => {}
         Err(error) => return failed_note(error),
     }
-    match notes.take_welcome(&event, &keys).await {
+    match local.take_welcome(&event, &keys).await {
         Ok(true) => return Done::Tell(vec![TopicEvent::Community]),
         Ok(false) => {}
         Err(error) => return failed_note(error),
     }
-    match notes.take(&event, &keys).await {
+    match local.take_request(&event, &keys).await {
         Ok(Some(by)) => Done::Tell(vec![TopicEvent::Invited { author: by.into() }]),
         Ok(None) => Done::Nothing,
         Err(error) => failed_note(error),
     }
 }
 
-/// Notes a request for a new member key. Earlier clients fail on an unknown type of event, so the topic's
+/// Stores a request for a new member key. Earlier clients fail on an unknown type of event, so the topic's
 /// listeners hear of it as of a photo: by its id.
-pub(super) async fn note_key_request(
-    notes: Arc<Notes>,
+pub(super) async fn store_key_request(
+    local: Arc<LocalEntries>,
     audience: Arc<Audience>,
     keys: Arc<TopicKeys>,
     event: SignedEvent,
 ) -> Done {
-    match notes.take_key_request(&event, &keys).await {
+    match local.take_key_request(&event, &keys).await {
         Ok(true) => {
             audience.key_requests_changed();
             Done::Tell(vec![TopicEvent::PostChanged { id: event.id() }])

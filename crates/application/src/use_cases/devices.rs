@@ -37,8 +37,7 @@ use tokio::{
 use crate::{
     Failure,
     engine::{
-        Engine, EntryWrite, GroupHandle, Ports, Roster, Stopped, TopicHandle,
-        invitations::all_talks,
+        Engine, EntryWrite, GroupHandle, Ports, Roster, Stopped, TopicHandle, talks::all_talks,
     },
     use_cases::{
         device_record::{Record, Status},

@@ -23,7 +23,7 @@ use crate::{
     Failure,
     engine::{
         Engine, Ports, Stopped,
-        invitations::{all_talks, first_messages::Line},
+        talks::{all_talks, first_messages::Message},
     },
     ports::NostrRelays,
     use_cases::{
@@ -114,16 +114,16 @@ impl Mailboxes {
         status.await.ok()?
     }
 
-    /// The own lines of a talk that wait whole in a shared topic's mailbox, where the other person looks.
-    pub(crate) async fn list_deposited_lines(&self, talk: TopicId) -> Vec<Line> {
-        let Some(sent) = self.talks.get_sent_lines(talk).await else {
+    /// The own first messages of a talk that wait whole in a shared topic's mailbox, where the other person looks.
+    pub(crate) async fn list_deposited_messages(&self, talk: TopicId) -> Vec<Message> {
+        let Some(sent) = self.talks.get_sent_messages(talk).await else {
             return Vec::new();
         };
         for (topic, event) in &sent.events {
             let status = self.status(*topic).await;
             if status.is_some_and(|it| it.evidence.waits_for(sent.to, *event)) {
-                let lines = sent.lines().iter().filter(|line| line.is_whole());
-                return lines.cloned().collect();
+                let whole = sent.messages().iter().filter(|it| it.is_whole());
+                return whole.cloned().collect();
             }
         }
         Vec::new()

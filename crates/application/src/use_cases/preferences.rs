@@ -2,8 +2,8 @@
 //! topics, and the read marks of the inbox.
 //!
 //! They are entries in the devices' topic, in the forms that released windows read. While this device cannot
-//! write there, a change waits among the profile's notes and overrides the shared entry. What concerns only
-//! this device stays in the notes. Must never share a key that a caller chose.
+//! write there, a change waits among the local entries and overrides the shared entry. What concerns only
+//! this device stays there. Must never share a key that a caller chose.
 
 mod drafts;
 mod founders;
@@ -24,7 +24,7 @@ use tokio::sync::Mutex;
 
 use crate::{
     Failure,
-    engine::{Engine, Ports, TopicHandle, invitations::NOTES},
+    engine::{Engine, Ports, TopicHandle, local::LOCAL_TOPIC},
     ports::{EntryPage, EventStore, TopicBook},
     use_cases::device_record::preferences_topic,
     views::{Changed, NodeEvent},
@@ -37,7 +37,7 @@ pub(crate) use moves::{Move, MoveList, TopicNames};
 pub(crate) use names::{Named, Nickname};
 pub(crate) use writes::{json, write};
 
-/// The prefix of a note that waits to become the shared entry with the rest of its key.
+/// The prefix of a local entry that waits to become the shared entry with the rest of its key.
 const PENDING: &str = "pending/";
 
 /// The prefixes of the shared entries that outlast their devices' topic.
@@ -165,12 +165,13 @@ impl<'a> Reader<'a> {
     async fn current(&self, prefix: &str) -> Result<BTreeMap<String, String>, Failure> {
         let mut texts = self.texts(self.shared, prefix).await?;
         let pending = format!("{PENDING}{prefix}");
-        texts.extend(self.texts(Some(NOTES), &pending).await?);
+        texts.extend(self.texts(Some(LOCAL_TOPIC), &pending).await?);
         Ok(texts)
     }
 
     async fn pending(&self, key: &str) -> Result<Option<String>, Failure> {
-        self.text(Some(NOTES), &format!("{PENDING}{key}")).await
+        self.text(Some(LOCAL_TOPIC), &format!("{PENDING}{key}"))
+            .await
     }
 }
 
@@ -187,13 +188,13 @@ impl Writer {
     pub(crate) async fn share_pending(&self, shared: &TopicHandle) -> Result<(), Failure> {
         let _one_at_a_time = self.writing.lock().await;
         let reader = self.reader().await?;
-        for (key, text) in reader.texts(Some(NOTES), PENDING).await? {
+        for (key, text) in reader.texts(Some(LOCAL_TOPIC), PENDING).await? {
             self.share(&reader, shared, &key, &text).await?;
         }
         self.share_inbox(&reader, shared).await
     }
 
-    /// Copies the preferences of a closed devices' topic into the notes, where they wait for the next one.
+    /// Copies the preferences of a closed devices' topic into the local entries, where they wait for the next one.
     pub(crate) async fn keep_locally(&self, closed: TopicId) -> Result<(), Failure> {
         let writing = self.writing.lock().await;
         let reader = self.reader().await?;
@@ -273,14 +274,14 @@ impl Writer {
         Ok(())
     }
 
-    /// Writes a note of this device, or deletes it.
+    /// Writes a local entry, or deletes it.
     async fn keep(&self, key: &str, text: Option<&str>) -> Result<(), Failure> {
-        let note = write(key, text.map(str::to_owned))?;
-        let notes = self.engine.notes();
-        Ok(notes.put(&note.key, note.value.as_ref(), None).await?)
+        let entry = write(key, text.map(str::to_owned))?;
+        let local = self.engine.local();
+        Ok(local.put(&entry.key, entry.value.as_ref(), None).await?)
     }
 
-    /// Reports a change to a note. The engine reports those to shared entries.
+    /// Reports a change to a local entry. The engine reports those to shared ones.
     fn notify(&self, changed: Changed) {
         self.engine.broadcast(NodeEvent::changed(changed));
     }

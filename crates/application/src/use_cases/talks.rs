@@ -30,11 +30,10 @@ use crate::{
     Failure,
     catalogue::problems::TalkProblem,
     engine::{
-        Engine, GroupHandle, Ports, TopicHandle,
-        invitations::{
-            Answer, Notes, ReceivedRequest, Talk, all_received, all_talks, newest_request,
-        },
-        is_on_loopback,
+        Engine, GroupHandle, Ports, TopicHandle, is_on_loopback,
+        local::LocalEntries,
+        requests::{Answer, ReceivedRequest, all_received, newest_request},
+        talks::{Talk, all_talks},
         topic_names::{Naming, notes_name},
     },
     use_cases::{files::Library, recovery::Recovery},
@@ -54,8 +53,8 @@ pub(crate) struct Talks {
     library: Option<Arc<Library>>,
     /// Held while a talk is opened or a request answered, so that no person gets two talks.
     opening: Arc<Mutex<()>>,
-    /// Held while lines are sent, so that the newest event has the newest lines.
-    sent_lines: Arc<Mutex<BTreeMap<TopicId, first_messages::Sent>>>,
+    /// Held while first messages are sent, so that the newest event has the newest ones.
+    sent_messages: Arc<Mutex<BTreeMap<TopicId, first_messages::Sent>>>,
 }
 
 impl Talks {
@@ -71,7 +70,7 @@ impl Talks {
             recovery,
             library,
             opening: Arc::default(),
-            sent_lines: Arc::default(),
+            sent_messages: Arc::default(),
         }
     }
 
@@ -89,7 +88,7 @@ impl Talks {
             Box::pin(self.merge_notes(&thefts)).await?;
             return Ok(notes);
         }
-        Box::pin(self.note_lost_devices()).await?;
+        Box::pin(self.record_lost_devices()).await?;
         let joined = self.joined_with(person).await?;
         let store = self.ports.store.as_ref();
         let received = all_received(store).await?;
@@ -131,7 +130,7 @@ impl Talks {
         let ticket = self.ticket_in(&request).await?;
         let naming = Naming::of_group(local_name, &ticket.name)?;
         let topic = Box::pin(self.engine.accept_as(ticket, naming)).await?;
-        self.notes().answer(&request, Answer::Accepted).await?;
+        self.local().answer(&request, Answer::Accepted).await?;
         Ok(topic)
     }
 
@@ -140,7 +139,7 @@ impl Talks {
         let _one_at_a_time = self.opening.lock().await;
         let received = self.received(id).await?;
         let answer = Answer::Declined(self.now());
-        Ok(self.notes().answer(&received, answer).await?)
+        Ok(self.local().answer(&received, answer).await?)
     }
 
     /// The talks that run, with where each stands.
@@ -239,7 +238,7 @@ impl Talks {
             lost: Default::default(),
         };
         let sending = async {
-            self.notes().note_talk(&talk).await?;
+            self.local().store_talk(&talk).await?;
             self.send_request(person, &topic, &through).await
         };
         if let Err(failure) = Box::pin(sending).await {
@@ -275,7 +274,7 @@ impl Talks {
                 moved_from: unread.map(|other| other.talk.topic),
                 lost: Default::default(),
             };
-            self.notes().note_talk(&talk).await?;
+            self.local().store_talk(&talk).await?;
         }
         let others = others.into_iter().map(|other| other.talk.topic).collect();
         self.leave_all(others).await?;
@@ -289,13 +288,13 @@ impl Talks {
                 Box::pin(self.engine.accept_as(ticket, naming)).await?
             }
         };
-        self.notes().answer(request, Answer::Accepted).await?;
+        self.local().answer(request, Answer::Accepted).await?;
         Ok(topic)
     }
 
     async fn leave_all(&self, talks: Vec<TopicId>) -> Result<(), Failure> {
         for id in talks {
-            self.release_waiting_lines(id).await?;
+            self.release_unsent(id).await?;
             Box::pin(self.engine.leave(id)).await?;
         }
         Ok(())
@@ -310,7 +309,7 @@ impl Talks {
     }
 
     async fn ticket_in(&self, request: &ReceivedRequest) -> Result<Ticket, Failure> {
-        let ticket = self.notes().ticket(request).await?;
+        let ticket = self.local().ticket(request).await?;
         let ticket = ticket.ok_or(TalkProblem::RequestGone)?;
         let is_on_loopback = is_on_loopback(self.ports.network.as_ref()).await;
         Ok(Ticket::parse(&ticket, is_on_loopback)?)
@@ -322,7 +321,7 @@ impl Talks {
             asked_at: Some(self.now()),
             ..talk.clone()
         };
-        Ok(self.notes().note_talk(&asked).await?)
+        Ok(self.local().store_talk(&asked).await?)
     }
 
     /// Chooses an unused local name for a talk with a person.
@@ -340,8 +339,8 @@ impl Talks {
         Carriers::read(&self.engine, &self.ports, &self.recovery).await
     }
 
-    fn notes(&self) -> &Notes {
-        self.engine.notes()
+    fn local(&self) -> &LocalEntries {
+        self.engine.local()
     }
 
     fn now(&self) -> UnixMs {

@@ -12,7 +12,7 @@ use kukuri_domain::{
 
 use crate::{
     Failure,
-    engine::invitations::welcomes::{Welcome, all_welcomes},
+    engine::welcomes::{Welcome, all_welcomes},
     ports::circles::Founders,
     use_cases::context::Stored,
     views::FounderView,

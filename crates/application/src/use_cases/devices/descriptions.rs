@@ -11,7 +11,7 @@ use super::{Devices, PrivateTopic, entries::Entries, json, write};
 use crate::{
     Failure,
     catalogue::problems::DeviceProblem,
-    engine::{EntryWrite, invitations::all_talks},
+    engine::{EntryWrite, talks::all_talks},
     use_cases::device_record::{Record, Removal},
     views::DeviceKind,
 };

@@ -11,7 +11,7 @@ use crate::{
     Failure,
     engine::{
         EntryWrite,
-        invitations::{Answer, all_received},
+        requests::{Answer, all_received},
     },
     ports::BookmarkRecord,
 };
@@ -52,12 +52,12 @@ impl Devices {
         &self,
         theirs: &BTreeMap<EventId, UnixMs>,
     ) -> Result<Vec<EntryWrite>, Failure> {
-        let notes = self.engine.notes();
+        let local = self.engine.local();
         let now = self.ports.clock.now().unix;
         let mut writes = Vec::new();
         for request in all_received(self.ports.store.as_ref()).await? {
             match (request.answer, theirs.get(&request.id)) {
-                (None, Some(at)) => notes.answer(&request, Answer::Declined(*at)).await?,
+                (None, Some(at)) => local.answer(&request, Answer::Declined(*at)).await?,
                 (Some(Answer::Declined(at)), None) if request.until > now => {
                     let declined = write(&format!("{DECLINED}{}", request.id), Some(json(&at)?))?;
                     writes.push(EntryWrite {

@@ -22,7 +22,7 @@ use super::{
 use crate::{
     Failure,
     catalogue::problems::DeviceProblem,
-    engine::invitations::Talk,
+    engine::talks::Talk,
     ports::{GroupAnswer, GroupLog, GroupQuestion, JoinedTopic},
     views::Standing,
 };
@@ -73,7 +73,7 @@ impl Devices {
                 moved_from: None,
                 lost: Default::default(),
             };
-            self.engine.notes().note_talk(&talk).await?;
+            self.engine.local().store_talk(&talk).await?;
         }
         let entered = self
             .engine

@@ -180,7 +180,7 @@ impl Jobs {
         Ok(orphans.map(SmallCopy::id).collect())
     }
 
-    /// Makes screens read the delivery of these events again, and that of the first lines in them.
+    /// Makes screens read the delivery of these events again, and that of the first messages in them.
     pub(super) async fn announce_dots(self, id: TopicId, events: Vec<EventId>) {
         let announcing = async {
             for (talk, posts) in self.talks.list_posts_sent_in(&events).await? {

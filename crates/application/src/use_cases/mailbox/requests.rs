@@ -15,7 +15,7 @@ use super::{Mailboxes, trial::Trial};
 use crate::{
     Failure,
     catalogue::problems::MailboxProblem,
-    engine::{GroupError, Roster, TopicHandle, invitations::all_talks},
+    engine::{GroupError, Roster, TopicHandle, talks::all_talks},
     use_cases::{
         context::{Local, Running, Stored},
         mailbox_record::{CHOICES, Choices, OUTCOMES, Proposal, find_proposal},

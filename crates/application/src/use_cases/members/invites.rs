@@ -12,7 +12,7 @@ use super::roster::{NameCache, group_of, naming};
 use crate::{
     Failure,
     catalogue::problems::TalkProblem,
-    engine::{add_addresses, invitations::all_talks, is_on_loopback, members},
+    engine::{add_addresses, is_on_loopback, members, talks::all_talks},
     use_cases::{
         context::{Local, Running, apart, safety_words},
         preferences::InviteLabel,

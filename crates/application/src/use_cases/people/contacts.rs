@@ -9,8 +9,8 @@ use crate::{
     Failure,
     engine::{
         contacts::{Namesakes, known_people},
-        invitations::all_talks,
         members,
+        talks::all_talks,
     },
     use_cases::{
         context::{Local, Running},

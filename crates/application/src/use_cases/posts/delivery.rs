@@ -15,9 +15,8 @@ use tokio::sync::OnceCell;
 use crate::{
     Failure,
     engine::{
-        Roster,
-        invitations::{Talk, all_talks},
-        members,
+        Roster, members,
+        talks::{Talk, all_talks},
     },
     ports::{FileKey, Receipt, StoredGroup},
     use_cases::{
@@ -166,10 +165,10 @@ impl<'a> Deliveries<'a> {
         let now = self.stored.now();
         let ids = events.iter().map(SignedEvent::id).collect();
         let mut receipts = store.receipts(topic, ids, limit).await?;
-        let (mailbox, first_lines) = match &self.stored.mailboxes {
+        let (mailbox, first_messages) = match &self.stored.mailboxes {
             Some(mailboxes) if !receipts.is_empty() => (
                 mailboxes.status(topic).await,
-                mailboxes.list_deposited_lines(topic).await,
+                mailboxes.list_deposited_messages(topic).await,
             ),
             _ => (None, Vec::new()),
         };
@@ -183,7 +182,7 @@ impl<'a> Deliveries<'a> {
             let keys = BTreeSet::from_iter(files.map(|file| FileKey { topic, file }));
             let mut held = Held {
                 is_in_mailbox: deposited.contains(&event.id())
-                    || first_lines.iter().any(|line| line.at == event.order().at()),
+                    || first_messages.iter().any(|it| it.at == event.order().at()),
                 ..Held::default()
             };
             let Some(library) = self.stored.library.as_ref().filter(|_| !keys.is_empty()) else {

@@ -9,7 +9,7 @@ use kukuri_domain::{EventId, EventOrder, TopicId, TopicRef};
 use super::inbox::InboxQuery;
 use crate::{
     Failure,
-    engine::invitations::first_messages,
+    engine::talks::first_messages,
     ports::{InboxReason, JoinedTopic, Page},
     use_cases::{
         context::{Local, PAGE_POSTS_MAX, Stored},
@@ -90,7 +90,8 @@ impl Stored {
             let is_shown = post.deleted_at.is_none() && !muted.contains(&author);
             author != own.pubkey && is_shown && (level == NotifyLevel::All || post.addresses(&own))
         });
-        self.drop_seen_as_lines(joined.id, &mut posts).await?;
+        self.drop_seen_as_first_messages(joined.id, &mut posts)
+            .await?;
         if posts.is_empty() {
             return Ok(Vec::new());
         }
@@ -151,10 +152,10 @@ impl Stored {
         let mut on_mentions = Vec::new();
         let topics = self.list_joined().await?;
         let sources = self.load_sources(&topics, scope).await?;
-        let noted = first_messages::noted(self.store.as_ref()).await?;
+        let received = first_messages::list_received(self.store.as_ref()).await?;
         for topic in topics {
             if choices.notifying(&topic) == NotifyLevel::All {
-                posts += Box::pin(self.count_new_lines(&noted, topic.id)).await?;
+                posts += Box::pin(self.count_new_first_messages(&received, topic.id)).await?;
             }
             match choices.notifying(&topic) {
                 NotifyLevel::All => {

@@ -34,8 +34,8 @@ impl Running {
             Box::pin(self.stored.refuse_earlier(handle, id)).await?;
         }
         let is_plain = reply_to.is_none() && files.is_empty();
-        if let Some(line) = Box::pin(self.write_line(handle, text, is_plain, key)).await? {
-            return Ok(line);
+        if let Some(unsent) = Box::pin(self.write_unsent(handle, text, is_plain, key)).await? {
+            return Ok(unsent);
         }
         let publish = |files: Vec<_>| async move {
             let event = handle.sign_post(text, reply_to, &files).await?;
@@ -88,7 +88,7 @@ impl Running {
         {
             self.confirmations.expect(topic);
         }
-        self.send_lines(handle).await;
+        self.send_first_messages(handle).await;
         post
     }
 
@@ -100,11 +100,11 @@ impl Running {
     ) -> Result<SentView, Failure> {
         let topic = self.resolve_writable(topic).await?;
         Box::pin(self.stored.refuse_earlier(&topic, id)).await?;
-        if let Some(sent) = Box::pin(self.change_line(&topic, id, Some(text))).await? {
+        if let Some(sent) = Box::pin(self.change_unsent(&topic, id, Some(text))).await? {
             return Ok(sent);
         }
         let Posted { id, state, .. } = topic.edit(id, text).await?;
-        self.send_lines(&topic).await;
+        self.send_first_messages(&topic).await;
         Ok(SentView { id, state })
     }
 
@@ -127,11 +127,11 @@ impl Running {
     ) -> Result<SentView, Failure> {
         let topic = self.resolve_handle(topic).await?;
         Box::pin(self.stored.refuse_earlier(&topic, id)).await?;
-        if let Some(sent) = Box::pin(self.change_line(&topic, id, None)).await? {
+        if let Some(sent) = Box::pin(self.change_unsent(&topic, id, None)).await? {
             return Ok(sent);
         }
         let Posted { id, state, .. } = topic.delete(id).await?;
-        self.send_lines(&topic).await;
+        self.send_first_messages(&topic).await;
         if let Some(files) = &self.files {
             Box::pin(files.release(topic.keys().id)).await;
         }

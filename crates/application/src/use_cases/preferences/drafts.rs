@@ -9,7 +9,7 @@ use kukuri_domain::{EntryKey, EntryValue, EventId, SignedEvent, TopicId};
 use super::{PENDING, Reader, Writer, text_of};
 use crate::{
     Failure,
-    engine::{EntryWrite, TopicHandle, invitations::NOTES},
+    engine::{EntryWrite, TopicHandle, local::LOCAL_TOPIC},
 };
 
 const BY_ID: &str = "topic-draft/";
@@ -36,7 +36,7 @@ impl Reader<'_> {
     ) -> Result<Option<String>, Failure> {
         let key = key_of(topic, thread);
         let pending = format!("{PENDING}{key}");
-        let pending = self.last_write(Some(NOTES), &pending).await?;
+        let pending = self.last_write(Some(LOCAL_TOPIC), &pending).await?;
         let pending = pending.as_ref().and_then(SignedEvent::entry);
         if let Some(text) = pending.as_ref().and_then(text_of) {
             return Ok(Some(text));

@@ -1,7 +1,7 @@
 //! Which founder the person follows in each public topic.
 //!
-//! The book has the choice, also one that was made while no node ran. A note has it as of the last sync, which
-//! tells a change here from a change on another device. Must never undo either.
+//! The book has the choice, also one that was made while no node ran. A local entry has it as of the last sync,
+//! which tells a change here from a change on another device. Must never undo either.
 
 use std::collections::BTreeSet;
 
@@ -10,12 +10,12 @@ use kukuri_domain::{AuthorId, TopicId, topic::Visibility};
 use super::{Writer, write};
 use crate::{
     Failure,
-    engine::{TopicHandle, invitations::NOTES},
+    engine::{TopicHandle, local::LOCAL_TOPIC},
     ports::{JoinedTopic, circles::Founders},
     views::TopicEvent,
 };
 
-/// The prefix of the shared entry and of the note, before the plain topic's id.
+/// The prefix of the shared entry and of the local one, before the plain topic's id.
 const PREFIX: &str = "founder/";
 
 /// The value for the plain topic. Otherwise it is the founder's key.
@@ -47,7 +47,7 @@ impl Writer {
                 continue;
             };
             let key = format!("{PREFIX}{id}");
-            let last = reader.text(Some(NOTES), &key).await?;
+            let last = reader.text(Some(LOCAL_TOPIC), &key).await?;
             let chosen = ours.get(&id).and_then(|founders| founders.chosen);
             let mut own = chosen.map_or(NONE.to_owned(), |founder| founder.to_string());
             let is_unchanged = last.as_deref().unwrap_or(NONE) == own;

@@ -13,7 +13,7 @@ use super::{Reader, Writer};
 use crate::{
     Failure,
     catalogue::problems::FrontEndProblem,
-    engine::{TopicHandle, invitations::NOTES},
+    engine::{TopicHandle, local::LOCAL_TOPIC},
     ports::InboxReason,
     use_cases::preferences::{json, write},
     views::{Changed, CommunityNews, InboxItemView},
@@ -31,7 +31,7 @@ pub(crate) const NEWS_ID_PREFIX: &str = "n+";
 /// The shared entry with the [`ReadList`].
 pub(super) const SHARED: &str = "inbox";
 
-/// The note with the [`Marks`].
+/// The local entry with the [`Marks`].
 const OWN: &str = "inbox-marks";
 
 /// The newest read items by id, each with its time. If it is full, all older items count as read.
@@ -126,7 +126,7 @@ impl Reader<'_> {
     }
 
     async fn marks(&self) -> Result<Marks, Failure> {
-        let text = self.text(Some(NOTES), OWN).await?;
+        let text = self.text(Some(LOCAL_TOPIC), OWN).await?;
         // A later version may have written another form.
         let marks = text.and_then(|text| serde_json::from_str(&text).ok());
         let mut marks: Marks = marks.unwrap_or_default();

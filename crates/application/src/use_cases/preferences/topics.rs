@@ -7,7 +7,7 @@ use kukuri_domain::{TopicId, topic::Visibility};
 use super::{Reader, Writer};
 use crate::{
     Failure,
-    engine::{TopicHandle, invitations::NOTES},
+    engine::{TopicHandle, local::LOCAL_TOPIC},
     ports::JoinedTopic,
     use_cases::preferences::json,
     views::{Changed, NotifyLevel, TopicPreferences},
@@ -16,7 +16,7 @@ use crate::{
 /// The prefix of a shared entry, before the topic's id: two devices may call a topic by different names.
 pub(super) const MUTED: &str = "muted-topic/";
 
-/// The prefix of a note, before the topic's id.
+/// The prefix of a local entry, before the topic's id.
 const NOTIFY: &str = "notify/";
 
 /// What the person has chosen for their topics.
@@ -53,7 +53,7 @@ impl Reader<'_> {
     pub(crate) async fn choices(&self) -> Result<Choices, Failure> {
         Ok(Choices {
             muted: self.current(MUTED).await?,
-            levels: self.texts(Some(NOTES), NOTIFY).await?,
+            levels: self.texts(Some(LOCAL_TOPIC), NOTIFY).await?,
         })
     }
 

@@ -16,7 +16,7 @@ use kukuri_domain::AuthorId;
 use super::{Recovery, still_in::still_in};
 use crate::{
     Failure,
-    engine::invitations::{all_received, all_talks},
+    engine::{requests::all_received, talks::all_talks},
     use_cases::{
         device_record::{Record, Removal},
         devices::PrivateTopic,

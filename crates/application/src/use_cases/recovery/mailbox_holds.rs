@@ -16,7 +16,7 @@ use tokio::{
 use super::Recovery;
 use crate::{
     Failure,
-    engine::{invitations::all_talks, reserved_keys::NOTICE_KEY},
+    engine::{reserved_keys::NOTICE_KEY, talks::all_talks},
     views::TopicEvent,
 };
 

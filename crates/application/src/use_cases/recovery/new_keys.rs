@@ -9,7 +9,7 @@ use kukuri_protocol::membership::Command;
 use super::Recovery;
 use crate::{
     Failure,
-    engine::{invitations::all_talks, members::members},
+    engine::{members::members, talks::all_talks},
     use_cases::{
         device_record::{Record, SentRequest},
         devices::{

@@ -1,6 +1,6 @@
 //! Lets the user write in a talk that has not let this device in yet.
 //!
-//! Owns these lines until they are posts. Must never lose one, nor post one twice: its note goes only after
+//! Owns these messages until they are posts. Must never lose one, nor post one twice: its entry goes only after
 //! its post is stored, and posting it again makes the same event.
 
 use kukuri_domain::{EventId, SignedEvent, TopicId, UnixMs, event::Draft};
@@ -11,19 +11,19 @@ use crate::{
     catalogue::problems::TalkProblem,
     engine::{
         GroupHandle, PostError, TopicHandle,
-        invitations::{
+        talks::{
             Talk, all_talks,
-            first_messages::{LINES_MAX, TEXT_CHARS_MAX},
-            waiting_lines::{WaitingLine, all_waiting, waiting_in},
+            first_messages::{MESSAGES_MAX, TEXT_CHARS_MAX},
+            unsent::{UnsentMessage, all_unsent, unsent_in},
         },
     },
     views::Standing,
 };
 
 impl Talks {
-    /// Signs the next line of a talk in which this device waits. Returns `None` in any other topic.
+    /// Signs the next message of a talk in which this device waits. Returns `None` in any other topic.
     /// `is_plain` says that the post has no files and is no reply.
-    pub(crate) async fn sign_line(
+    pub(crate) async fn sign_unsent(
         &self,
         topic: &TopicHandle,
         text: &str,
@@ -32,14 +32,14 @@ impl Talks {
         let Some(talk) = self.waiting_talk(topic).await? else {
             return Ok(None);
         };
-        let lines = waiting_in(self.ports.store.as_ref(), &talk).await?;
-        if !is_plain || lines.iter().filter_map(WaitingLine::id).count() >= LINES_MAX {
+        let messages = unsent_in(self.ports.store.as_ref(), &talk).await?;
+        if !is_plain || messages.iter().filter_map(UnsentMessage::id).count() >= MESSAGES_MAX {
             return Err(not_open());
         }
-        check_line(text)?;
+        check_message(text)?;
         let event = topic.sign_post(text, None, &[]).await?;
-        // The time names the line, and the clock may have gone back since the last start.
-        let event = match lines.last() {
+        // The time names the message, and the clock may have gone back since the last start.
+        let event = match messages.last() {
             Some(last) if last.at >= event.order().at() => {
                 self.sign_at(topic, text, UnixMs(last.at.0 + 1)).await?
             }
@@ -48,26 +48,26 @@ impl Talks {
         Ok(Some((talk, event)))
     }
 
-    /// Stores a signed line. When it returns `Ok`, the line is on the disk.
-    pub(crate) async fn keep_line(&self, talk: &Talk, event: SignedEvent) -> Result<(), Failure> {
+    /// Stores a signed message. When it returns `Ok`, the message is on the disk.
+    pub(crate) async fn keep_unsent(&self, talk: &Talk, event: SignedEvent) -> Result<(), Failure> {
         let _one_at_a_time = self.opening.lock().await;
-        let line = WaitingLine {
+        let message = UnsentMessage {
             to: talk.person,
             talk: Some(talk.topic),
             at: event.order().at(),
             post: Some(event),
         };
-        self.notes().note_waiting(&line).await?;
-        // The device may have been let in meanwhile. An error would make the caller write the line again.
-        if let Err(failure) = Box::pin(self.post_waiting_lines()).await {
-            tracing::info!(why = %failure.in_one_line(), "failed to post the lines that waited");
+        self.local().store_unsent(&message).await?;
+        // The device may have been let in meanwhile. An error would make the caller write the message again.
+        if let Err(failure) = Box::pin(self.post_unsent()).await {
+            tracing::info!(why = %failure.in_one_line(), "failed to post the messages that waited");
         }
         Ok(())
     }
 
-    /// Gives a waiting line another text, or with `None` deletes it. Returns the id that it has afterwards,
-    /// or `None` if no line with this id waits.
-    pub(crate) async fn change_line(
+    /// Gives an unsent message another text, or with `None` deletes it. Returns the id that it has afterwards,
+    /// or `None` if no message with this id waits.
+    pub(crate) async fn change_unsent(
         &self,
         topic: &TopicHandle,
         id: EventId,
@@ -78,42 +78,45 @@ impl Talks {
         };
         let _one_at_a_time = self.opening.lock().await;
         let store = self.ports.store.as_ref();
-        let lines = waiting_in(store, &talk).await?;
-        let Some(mut line) = lines.into_iter().find(|line| line.id() == Some(id)) else {
+        let messages = unsent_in(store, &talk).await?;
+        let Some(mut message) = messages
+            .into_iter()
+            .find(|message| message.id() == Some(id))
+        else {
             return Ok(None);
         };
         if store.missing(talk.topic, vec![id]).await?.is_empty() {
-            // The node stopped between the post and the removal of its note.
+            // The node stopped between the post and the removal of its entry.
             return Ok(None);
         }
-        line.post = None;
+        message.post = None;
         if let Some(text) = text {
-            check_line(text)?;
-            line.post = Some(self.sign_at(topic, text, line.at).await?);
+            check_message(text)?;
+            message.post = Some(self.sign_at(topic, text, message.at).await?);
         }
-        self.notes().note_waiting(&line).await?;
-        Ok(Some(line.id().unwrap_or(id)))
+        self.local().store_unsent(&message).await?;
+        Ok(Some(message.id().unwrap_or(id)))
     }
 
-    /// Posts the lines whose talk has let this device in, and deletes those of a talk that the user has left.
+    /// Posts the messages whose talk has let this device in, and deletes those of a talk that the user has left.
     /// The caller holds `opening`.
-    pub(super) async fn post_waiting_lines(&self) -> Result<(), Failure> {
+    pub(super) async fn post_unsent(&self) -> Result<(), Failure> {
         let store = self.ports.store.as_ref();
-        let lines = all_waiting(store).await?;
-        if lines.is_empty() {
+        let messages = all_unsent(store).await?;
+        if messages.is_empty() {
             return Ok(());
         }
         let talks = all_talks(store).await?;
-        for line in lines {
+        for message in messages {
             let open = talks
                 .iter()
-                .filter(|talk| line.is_in(talk))
+                .filter(|talk| message.is_in(talk))
                 .filter_map(|talk| self.engine.topic(&talk.topic))
                 .find(|topic| standing_in(topic) == Some(Standing::In));
-            let is_done = match (open, line.talk) {
+            let is_done = match (open, message.talk) {
                 (Some(topic), _) => {
-                    if let Some(post) = &line.post {
-                        topic.post_again(post.content(), &[], line.at).await?;
+                    if let Some(post) = &message.post {
+                        topic.post_again(post.content(), &[], message.at).await?;
                     }
                     true
                 }
@@ -121,18 +124,21 @@ impl Talks {
                 (None, None) => false,
             };
             if is_done {
-                self.notes().forget_waiting(&line).await?;
+                self.local().forget_unsent(&message).await?;
             }
         }
         Ok(())
     }
 
-    /// Keeps the lines of a talk for the one that replaces it.
-    pub(super) async fn release_waiting_lines(&self, talk: TopicId) -> Result<(), Failure> {
-        for line in all_waiting(self.ports.store.as_ref()).await? {
-            if line.talk == Some(talk) {
-                let line = WaitingLine { talk: None, ..line };
-                self.notes().note_waiting(&line).await?;
+    /// Keeps the messages of a talk for the one that replaces it.
+    pub(super) async fn release_unsent(&self, talk: TopicId) -> Result<(), Failure> {
+        for message in all_unsent(self.ports.store.as_ref()).await? {
+            if message.talk == Some(talk) {
+                let message = UnsentMessage {
+                    talk: None,
+                    ..message
+                };
+                self.local().store_unsent(&message).await?;
             }
         }
         Ok(())
@@ -175,7 +181,7 @@ fn standing_in(topic: &TopicHandle) -> Option<Standing> {
     topic.group().map(GroupHandle::standing)
 }
 
-fn check_line(text: &str) -> Result<(), Failure> {
+fn check_message(text: &str) -> Result<(), Failure> {
     if text.trim().is_empty() {
         return Err(PostError::Empty.into());
     }
@@ -187,7 +193,7 @@ fn check_line(text: &str) -> Result<(), Failure> {
 
 fn not_open() -> Failure {
     let problem = TalkProblem::TalkNotOpen {
-        lines: LINES_MAX,
+        lines: MESSAGES_MAX,
         chars: TEXT_CHARS_MAX,
     };
     problem.into()

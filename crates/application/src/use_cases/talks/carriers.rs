@@ -10,7 +10,7 @@ use kukuri_protocol::safeguard::Safeguard;
 
 use crate::{
     Failure,
-    engine::{Engine, Ports, TopicHandle, invitations::all_talks, members},
+    engine::{Engine, Ports, TopicHandle, members, talks::all_talks},
     ports::EventStore,
     use_cases::recovery::Recovery,
     views::Standing,

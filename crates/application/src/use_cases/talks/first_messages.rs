@@ -1,4 +1,4 @@
-//! Sends the first lines of a talk through a shared topic, so that the two can write before it opens.
+//! Sends the first messages of a talk through a shared topic, so that the two can write before it opens.
 //!
 //! Must never send them through a public topic, where a removed device of either person could open them.
 
@@ -12,10 +12,10 @@ use tokio::{sync::Notify, time::sleep};
 use super::{JoinedTalk, Talks};
 use crate::{
     Failure,
-    engine::invitations::{
+    engine::talks::{
         Talk,
-        first_messages::{LINES_MAX, Line, Noted, Sealed, noted, post_at},
-        waiting_lines::waiting_in,
+        first_messages::{MESSAGES_MAX, Message, ReceivedMessages, Sealed, list_received, post_at},
+        unsent::unsent_in,
     },
     ports::{Page, RecordKey},
     use_cases::preferences::json,
@@ -25,20 +25,20 @@ use crate::{
 /// Least time between two reviews.
 const PAUSE: Duration = Duration::from_secs(2);
 
-/// Most time between two reviews while a lost device holds lines back. No event tells that a warning has ended.
+/// Most time between two reviews while a lost device holds messages back. No event tells that a warning has ended.
 const RECHECK: Duration = Duration::from_secs(60);
 
-/// The newest own posts of a talk among which its first lines are looked for.
+/// The newest own posts of a talk among which its first messages are looked for.
 const POSTS_READ_MAX: u32 = 1_000;
 
-/// Expendable: without it the lines go once more, which the receiver does not notice.
+/// Expendable: without it the messages go once more, which the receiver does not notice.
 const SENDINGS: RecordKey<BTreeMap<TopicId, Sending>> = record_key("talks/sent-lines").expendable();
 
-/// The events that have the lines of a talk. Otherwise each start would add more, and they would crowd the posts
+/// The events that have the messages of a talk. Otherwise each start would add more, and they would crowd the posts
 /// out of a mailbox.
 #[derive(Serialize, Deserialize)]
 struct Sending {
-    /// Of the lines and of where they went. The record keeps no text, which the user may delete.
+    /// Of the messages and of where they went. The record keeps no text, which the user may delete.
     digest: String,
     at: UnixMs,
     until: UnixMs,
@@ -49,32 +49,32 @@ struct Sending {
 #[derive(Clone)]
 pub(crate) struct Sent {
     pub(crate) to: AuthorId,
-    /// The end of the request that it followed, and the lines.
-    message: (UnixMs, Sealed),
+    /// The end of the request that it followed, and the messages.
+    content: (UnixMs, Sealed),
     /// Its event in each shared topic.
     pub(crate) events: Vec<(TopicId, EventId)>,
 }
 
 impl Sent {
-    pub(crate) fn lines(&self) -> &[Line] {
-        self.message.1.lines()
+    pub(crate) fn messages(&self) -> &[Message] {
+        self.content.1.messages()
     }
 }
 
-/// For each talk, the newest event with lines that its listeners have heard of.
+/// For each talk, the newest event with messages that its listeners have heard of.
 type Announced = BTreeMap<TopicId, EventId>;
 
 impl Talks {
-    /// Follows the lines of the talks that have not opened, until the future is dropped.
+    /// Follows the messages of the talks that have not opened, until the future is dropped.
     pub(crate) async fn follow_first_messages(self) {
         let changed = Arc::new(Notify::new());
         let mut announced = Announced::new();
         self.engine.notify_on(triggers_review, &changed);
         self.engine.notify_on_log_change(&changed);
         loop {
-            let reviewed = Box::pin(self.review_lines(&mut announced)).await;
+            let reviewed = Box::pin(self.review_first_messages(&mut announced)).await;
             let must_recheck = reviewed.unwrap_or_else(|failure| {
-                tracing::info!(why = %failure.in_one_line(), "failed to send the first lines of a talk");
+                tracing::info!(why = %failure.in_one_line(), "failed to send the first messages of a talk");
                 true
             });
             sleep(PAUSE).await;
@@ -86,17 +86,17 @@ impl Talks {
         }
     }
 
-    /// Sends the lines of a topic at once, if it is a talk that has not opened: the node may end with the
+    /// Sends the messages of a topic at once, if it is a talk that has not opened: the node may end with the
     /// command that wrote one. After a failure the next review tries again.
-    pub(crate) async fn send_lines_of(&self, topic: TopicId) {
+    pub(crate) async fn send_first_messages_of(&self, topic: TopicId) {
         let sending = async {
             for joined in self.list_joined(|talk| talk.topic == topic).await? {
-                self.send_lines(&joined).await?;
+                self.send_first_messages(&joined).await?;
             }
             Ok::<_, Failure>(())
         };
         if let Err(failure) = Box::pin(sending).await {
-            tracing::info!(why = %failure.in_one_line(), "failed to send the first lines of a talk");
+            tracing::info!(why = %failure.in_one_line(), "failed to send the first messages of a talk");
         }
     }
 
@@ -105,35 +105,36 @@ impl Talks {
         if !joined.is_unopened() || joined.talk.person == self.me() {
             return Ok(None);
         }
-        let (lines, _) = self.own_lines(&joined.talk).await?;
-        if lines.is_empty() {
+        let (messages, _) = self.own_messages(&joined.talk).await?;
+        if messages.is_empty() {
             return Ok(None);
         }
         if joined.request_ends_at.is_none() {
             return Ok(Some(Hold::RequestEnded));
         }
-        let is_over_limit = lines.len() > LINES_MAX || !lines.iter().all(Line::is_whole);
+        let is_over_limit =
+            messages.len() > MESSAGES_MAX || !messages.iter().all(Message::is_whole);
         let hold = self.hold_for(joined.talk.person).await?;
         Ok(hold.or(is_over_limit.then_some(Hold::OverLimit)))
     }
 
     /// What this node has last sent for a talk.
-    pub(crate) async fn get_sent_lines(&self, talk: TopicId) -> Option<Sent> {
-        self.sent_lines.lock().await.get(&talk).cloned()
+    pub(crate) async fn get_sent_messages(&self, talk: TopicId) -> Option<Sent> {
+        self.sent_messages.lock().await.get(&talk).cloned()
     }
 
-    /// For each talk whose lines are in one of these events, the own posts among the lines.
+    /// For each talk whose messages are in one of these events, the own posts among the messages.
     pub(crate) async fn list_posts_sent_in(
         &self,
         events: &[EventId],
     ) -> Result<Vec<(TopicId, Vec<EventId>)>, Failure> {
         let store = self.ports.store.as_ref();
         let mut talks = Vec::new();
-        for (talk, sent) in self.sent_lines.lock().await.iter() {
+        for (talk, sent) in self.sent_messages.lock().await.iter() {
             if sent.events.iter().any(|(_, id)| events.contains(id)) {
                 let mut posts = Vec::new();
-                for line in sent.lines() {
-                    let post = post_at(store, self.me(), *talk, self.me(), line.at).await?;
+                for message in sent.messages() {
+                    let post = post_at(store, self.me(), *talk, self.me(), message.at).await?;
                     posts.extend(post.map(|order| order.id));
                 }
                 talks.push((*talk, posts));
@@ -142,16 +143,16 @@ impl Talks {
         Ok(talks)
     }
 
-    /// Returns whether a lost device holds any lines back.
-    async fn review_lines(&self, announced: &mut Announced) -> Result<bool, Failure> {
+    /// Returns whether a lost device holds any messages back.
+    async fn review_first_messages(&self, announced: &mut Announced) -> Result<bool, Failure> {
         self.engine.all_topics().await;
         let talks = self.list_joined(|_| true).await?;
-        for note in noted(self.ports.store.as_ref()).await? {
-            let joined = talks.iter().find(|one| one.talk.topic == note.talk());
-            self.tidy(&note, joined).await?;
-            let id = note.order.id;
-            if let Some(joined) = joined.filter(|one| one.talk.person == note.by)
-                && announced.insert(note.talk(), id) != Some(id)
+        for received in list_received(self.ports.store.as_ref()).await? {
+            let joined = talks.iter().find(|one| one.talk.topic == received.talk());
+            self.tidy(&received, joined).await?;
+            let id = received.order.id;
+            if let Some(joined) = joined.filter(|one| one.talk.person == received.by)
+                && announced.insert(received.talk(), id) != Some(id)
             {
                 // Earlier clients fail on an unknown type of event.
                 joined.topic.announce(TopicEvent::PostChanged { id });
@@ -159,15 +160,19 @@ impl Talks {
         }
         let mut is_held = false;
         for joined in &talks {
-            is_held |= self.send_lines(joined).await? == Some(Hold::LostDevice);
+            is_held |= self.send_first_messages(joined).await? == Some(Hold::LostDevice);
         }
         Ok(is_held)
     }
 
-    /// Deletes the lines whose posts have arrived, and a note for which no talk waits any more.
-    async fn tidy(&self, note: &Noted, joined: Option<&JoinedTalk>) -> Result<(), Failure> {
-        if note.until <= self.now() && !joined.is_some_and(JoinedTalk::is_unopened) {
-            return Ok(self.notes().forget_lines(note).await?);
+    /// Deletes the messages whose posts have arrived, and an entry for which no talk waits any more.
+    async fn tidy(
+        &self,
+        received: &ReceivedMessages,
+        joined: Option<&JoinedTalk>,
+    ) -> Result<(), Failure> {
+        if received.until <= self.now() && !joined.is_some_and(JoinedTalk::is_unopened) {
+            return Ok(self.local().forget_messages(received).await?);
         }
         let Some(joined) = joined else {
             return Ok(());
@@ -175,58 +180,58 @@ impl Talks {
         let mut gone = Vec::new();
         let mut read = None;
         let mut is_seen = true;
-        for (line, post) in note
-            .lines_with_posts(self.ports.store.as_ref(), self.me())
+        for (message, post) in received
+            .messages_with_posts(self.ports.store.as_ref(), self.me())
             .await?
         {
-            is_seen &= line.at <= note.seen_up_to && line.is_whole();
+            is_seen &= message.at <= received.seen_up_to && message.is_whole();
             if post.is_some() {
-                gone.push(line.at);
+                gone.push(message.at);
             }
             if is_seen {
                 read = read.max(post);
             }
         }
-        // What the user saw as a line is not unread as a post.
+        // What the user saw as a first message is not unread as a post.
         if let Some(order) = read {
             joined.topic.mark_read(order, None).await?;
         }
         if !gone.is_empty() {
-            self.notes().drop_lines(note, gone).await?;
+            self.local().drop_messages(received, gone).await?;
         }
         Ok(())
     }
 
-    /// Sends the lines of a talk, unless they went as they are. Returns why it held them back.
-    async fn send_lines(&self, joined: &JoinedTalk) -> Result<Option<Hold>, Failure> {
+    /// Sends the messages of a talk, unless they went as they are. Returns why it held them back.
+    async fn send_first_messages(&self, joined: &JoinedTalk) -> Result<Option<Hold>, Failure> {
         let talk = &joined.talk;
         let Some(until) = joined.request_ends_at.filter(|_| talk.person != self.me()) else {
             return Ok(None);
         };
-        let mut sent = self.sent_lines.lock().await;
-        let (lines, gone) = self.own_lines(talk).await?;
+        let mut sent = self.sent_messages.lock().await;
+        let (messages, gone) = self.own_messages(talk).await?;
         let nothing = Sealed::new(talk.topic, Vec::new(), Vec::new());
-        let mut message = (until, Sealed::new(talk.topic, lines, gone.clone()));
-        let last = sent.get(&talk.topic).map(|last| &last.message);
-        if message.1 == nothing || last == Some(&message) {
+        let mut content = (until, Sealed::new(talk.topic, messages, gone.clone()));
+        let last = sent.get(&talk.topic).map(|last| &last.content);
+        if content.1 == nothing || last == Some(&content) {
             return Ok(None);
         }
         let hold = self.hold_for(talk.person).await?;
         if hold.is_some() {
             // A deletion has no text, so it still goes.
-            message.1 = Sealed::new(talk.topic, Vec::new(), gone);
-            if message.1 == nothing || last == Some(&message) {
+            content.1 = Sealed::new(talk.topic, Vec::new(), gone);
+            if content.1 == nothing || last == Some(&content) {
                 return Ok(hold);
             }
         }
-        let events = self.send_once(joined, &message.1, until).await?;
+        let events = self.send_once(joined, &content.1, until).await?;
         if !events.is_empty() {
             let to = talk.person;
             sent.insert(
                 talk.topic,
                 Sent {
                     to,
-                    message,
+                    content,
                     events,
                 },
             );
@@ -234,15 +239,15 @@ impl Talks {
         Ok(hold)
     }
 
-    /// Returns the events that have these lines in the shared topics, and writes them unless they exist.
+    /// Returns the events that have these messages in the shared topics, and writes them unless they exist.
     async fn send_once(
         &self,
         joined: &JoinedTalk,
-        lines: &Sealed,
+        messages: &Sealed,
         until: UnixMs,
     ) -> Result<Vec<(TopicId, EventId)>, Failure> {
         let talk = &joined.talk;
-        let text = json(lines)?;
+        let text = json(messages)?;
         let carriers = self.carriers().await?.private_for_talk(talk.person);
         let mut routes = Vec::new();
         for carrier in &carriers {
@@ -269,8 +274,8 @@ impl Talks {
             events.push((id, posted.event.id()));
             if needs_copy {
                 let copy = topic.send_invite(self.me(), &text, until).await?;
-                let notes = self.notes();
-                notes.take_first_message(&copy.event, topic.keys()).await?;
+                let local = self.local();
+                local.take_first_message(&copy.event, topic.keys()).await?;
             }
         }
         let sending = Sending {
@@ -288,14 +293,14 @@ impl Talks {
     }
 
     /// All that this person wrote for a talk, and the times of what they deleted.
-    async fn own_lines(&self, talk: &Talk) -> Result<(Vec<Line>, Vec<UnixMs>), Failure> {
+    async fn own_messages(&self, talk: &Talk) -> Result<(Vec<Message>, Vec<UnixMs>), Failure> {
         let store = self.ports.store.as_ref();
-        let mut lines = Vec::new();
+        let mut messages = Vec::new();
         let mut gone = Vec::new();
-        for line in waiting_in(store, talk).await? {
-            match &line.post {
-                Some(post) => lines.push(Line::new(line.at, post.content(), 0)),
-                None => gone.push(line.at),
+        for message in unsent_in(store, talk).await? {
+            match &message.post {
+                Some(post) => messages.push(Message::new(message.at, post.content(), 0)),
+                None => gone.push(message.at),
             }
         }
         for topic in [Some(talk.topic), talk.moved_from].into_iter().flatten() {
@@ -307,15 +312,15 @@ impl Talks {
                 let at = post.event.order().at();
                 match post.deleted_at {
                     Some(_) => gone.push(at),
-                    None => lines.push(Line::new(at, post.text(), post.event.files().len())),
+                    None => messages.push(Message::new(at, post.text(), post.event.files().len())),
                 }
             }
         }
-        Ok((lines, gone))
+        Ok((messages, gone))
     }
 }
 
-/// Whether an event may change the lines of a talk, their request or their carriers.
+/// Whether an event may change the messages of a talk, their request or their carriers.
 fn triggers_review(_topic: &TopicName, event: &TopicEvent) -> bool {
     matches!(
         event,

@@ -1,4 +1,4 @@
-//! Why the lines of a talk that has not opened stay on this device.
+//! Why the first messages of a talk that has not opened stay on this device.
 //!
 //! They are sealed to an identity, which a lost device has too. Must never let them go while this device knows
 //! a sign that such a device may still read a shared topic.
@@ -13,7 +13,7 @@ use crate::{
 };
 
 impl Talks {
-    /// The reason for which no line may be sealed for a person now.
+    /// The reason for which no message may be sealed for a person now.
     pub(super) async fn hold_for(&self, person: AuthorId) -> Result<Option<Hold>, Failure> {
         let mut shared = Vec::new();
         for topic in self.engine.all_topics().await {

@@ -15,9 +15,7 @@ use crate::{
     Failure,
     catalogue::problems::TalkProblem,
     engine::{
-        TopicHandle, add_addresses,
-        invitations::{SentRequest, all_talks},
-        is_on_loopback,
+        TopicHandle, add_addresses, is_on_loopback, requests::SentRequest, talks::all_talks,
         topic_names::Naming,
     },
     use_cases::devices::Devices,
@@ -156,8 +154,8 @@ impl Talks {
             given_up_at: None,
             is_held: false,
         };
-        if let Err(error) = self.notes().note_sent(&sent).await {
-            tracing::warn!(%error, "failed to note a request that was sent");
+        if let Err(error) = self.local().store_sent(&sent).await {
+            tracing::warn!(%error, "failed to store a request that was sent");
         }
         Ok(())
     }

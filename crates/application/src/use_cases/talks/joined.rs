@@ -14,7 +14,8 @@ use super::DAY_MS;
 use crate::{
     engine::{
         Roster, TopicHandle,
-        invitations::{ReceivedRequest, Talk, stays_mine},
+        requests::ReceivedRequest,
+        talks::{Talk, stays_mine},
     },
     views::Standing,
 };

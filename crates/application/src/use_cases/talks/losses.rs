@@ -9,14 +9,14 @@ use kukuri_domain::AuthorId;
 use super::{Talks, joined::Phase};
 use crate::{
     Failure,
-    engine::invitations::{Talk, all_talks},
+    engine::talks::{Talk, all_talks},
     use_cases::recovery::Thefts,
     views::{Changed, ChecklistView, Cure, LineState, NodeEvent},
 };
 
 impl Talks {
-    /// Notes in each talk the devices that the other person has removed elsewhere. The note outlasts that topic.
-    pub(super) async fn note_lost_devices(&self) -> Result<(), Failure> {
+    /// Records in each talk the devices that the other person has removed elsewhere. The entry outlasts that topic.
+    pub(super) async fn record_lost_devices(&self) -> Result<(), Failure> {
         let talks = all_talks(self.ports.store.as_ref()).await?;
         if talks.iter().all(|talk| talk.person == self.me()) {
             return Ok(());
@@ -26,7 +26,7 @@ impl Talks {
             let theirs = still_in.iter().filter(|it| it.topic_id == talk.topic);
             let lost = &BTreeSet::from_iter(theirs.map(|it| it.peer_id)) | &talk.lost;
             if lost != talk.lost {
-                self.notes().note_talk(&Talk { lost, ..talk }).await?;
+                self.local().store_talk(&Talk { lost, ..talk }).await?;
                 self.engine.broadcast(NodeEvent::changed(Changed::Names));
             }
         }

@@ -7,9 +7,8 @@ use super::Talks;
 use crate::{
     Failure,
     engine::{
-        PrivateError,
-        invitations::all_talks,
-        members,
+        PrivateError, members,
+        talks::all_talks,
         topic_names::{self, Naming, is_talk_name},
     },
     ports::founded_name,

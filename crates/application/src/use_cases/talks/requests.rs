@@ -2,13 +2,19 @@
 //!
 //! Owns their views. Must never show a request from a muted author.
 
-mod first_lines;
+mod first_messages;
 
 use kukuri_domain::{AuthorId, EventId, TopicId, TopicName, TopicRef, topic::GroupId};
 
 use crate::{
     Failure,
-    engine::invitations::{all_received, all_sent, all_talks, first_messages, newest_request},
+    engine::{
+        requests::{all_received, all_sent, newest_request},
+        talks::{
+            all_talks,
+            first_messages::{ReceivedMessages, find, list_received},
+        },
+    },
     use_cases::{
         context::{Running, Stored, apart},
         members::roster::naming,
@@ -111,12 +117,12 @@ impl Running {
                 talk.has_lost_device = joined.has_lost_device();
                 talk.hold = Box::pin(self.talks.hold_of(joined)).await?;
                 if let Some(mailboxes) = &self.stored.mailboxes {
-                    let sent = mailboxes.list_deposited_lines(topic.id).await;
-                    for line in &mut talk.lines {
-                        line.is_in_mailbox = line.author.pubkey == self.stored.profile.author
+                    let sent = mailboxes.list_deposited_messages(topic.id).await;
+                    for message in &mut talk.lines {
+                        message.is_in_mailbox = message.author.pubkey == self.stored.profile.author
                             && sent
                                 .iter()
-                                .any(|it| it.at == line.at && it.text == line.text);
+                                .any(|it| it.at == message.at && it.text == message.text);
                     }
                 }
                 if let Some((group, invite)) = joined.unanswered_invite() {
@@ -132,7 +138,7 @@ impl Stored {
     /// Adds the other person to the view of each talk, and the titles to all views.
     pub(crate) async fn describe_topics(&self, topics: &mut [TopicView]) -> Result<(), Failure> {
         let talks = all_talks(self.store.as_ref()).await?;
-        let messages = first_messages::noted(self.store.as_ref()).await?;
+        let messages = list_received(self.store.as_ref()).await?;
         for topic in topics.iter_mut() {
             if let Some(talk) = talks.iter().find(|talk| talk.topic == topic.id) {
                 topic.talk = Some(TalkView {
@@ -141,10 +147,10 @@ impl Stored {
                     is_over: false,
                     has_lost_device: false,
                     words: None,
-                    message: first_messages::find(&messages, talk.person, talk.topic)
-                        .and_then(first_messages::Noted::message)
+                    message: find(&messages, talk.person, talk.topic)
+                        .and_then(ReceivedMessages::summary)
                         .filter(|_| topic.posts == 0),
-                    lines: Box::pin(self.list_first_lines(&messages, talk)).await?,
+                    lines: Box::pin(self.list_first_messages(&messages, talk)).await?,
                     hold: None,
                 });
             }
@@ -187,7 +193,7 @@ impl Stored {
         let store = self.store.as_ref();
         let all = all_received(store).await?;
         let talks = all_talks(store).await?;
-        let messages = first_messages::noted(store).await?;
+        let messages = list_received(store).await?;
         for received in &all {
             let through = joined.iter().find(|topic| topic.id == received.through);
             // Hide a request that came through a topic that was left since.
@@ -210,7 +216,7 @@ impl Stored {
             };
             // A thief can ask to begin anew, and must not speak before the words are compared.
             let may_speak = received.is_talk() && anew_words.is_none();
-            let notes = if may_speak { &messages[..] } else { &[] };
+            let shown = if may_speak { &messages[..] } else { &[] };
             let source = self.load_source(through.id, &through.name, Scope::Circle);
             let circle = Box::pin(source).await?.circle;
             requests.push(RequestView {
@@ -223,9 +229,9 @@ impl Stored {
                 at: received.at,
                 expires_at: received.until,
                 is_known: received.is_known,
-                message: first_messages::find(notes, received.by, received.topic())
-                    .and_then(first_messages::Noted::message),
-                lines: Box::pin(self.list_noted_lines(notes, received.by, received.topic()))
+                message: find(shown, received.by, received.topic())
+                    .and_then(ReceivedMessages::summary),
+                lines: Box::pin(self.list_received_messages(shown, received.by, received.topic()))
                     .await?,
                 anew_words,
             });

@@ -20,9 +20,9 @@ use super::{DAY_MS, Talks, joined::Phase};
 use crate::{
     Failure,
     engine::{
-        Roster, TopicHandle,
-        invitations::{SentRequest, all_sent, all_talks},
-        members,
+        Roster, TopicHandle, members,
+        requests::{SentRequest, all_sent},
+        talks::all_talks,
     },
     views::{Access, Standing, TopicEvent},
 };
@@ -65,7 +65,7 @@ impl Talks {
             let group = topic.as_ref().and_then(|topic| topic.group().cloned());
             let Some((topic, group)) = topic.zip(group) else {
                 if self.ports.book.joined_topic(sent.topic).await?.is_none() {
-                    self.notes().change_sent(&sent, None).await?;
+                    self.local().change_sent(&sent, None).await?;
                 }
                 continue;
             };
@@ -96,14 +96,14 @@ impl Talks {
         roster: &Roster,
     ) -> Result<(), Failure> {
         if is_settled(sent, roster) || self.has_arrived(sent).await? {
-            return Ok(self.notes().change_sent(sent, None).await?);
+            return Ok(self.local().change_sent(sent, None).await?);
         }
         let now = self.now();
         if now >= sent.fails_at() || (sent.is_valid(now) && !self.is_lost(sent).await?) {
             return Ok(());
         }
         if !Safeguard::ResendRequests.is_on() {
-            return Ok(self.notes().change_sent(sent, None).await?);
+            return Ok(self.local().change_sent(sent, None).await?);
         }
         let here = self.ports.network.local_peer();
         if sent.from != here || members::access(roster, self.me(), here) != Access::Admin {
@@ -127,7 +127,7 @@ impl Talks {
                 is_held: true,
                 ..sent.clone()
             };
-            self.notes().change_sent(sent, Some(&held)).await?;
+            self.local().change_sent(sent, Some(&held)).await?;
         }
         Ok(())
     }
@@ -177,7 +177,7 @@ impl Talks {
             }
         }
         if known != *sent {
-            self.notes().change_sent(sent, Some(&known)).await?;
+            self.local().change_sent(sent, Some(&known)).await?;
         }
         Ok(known.has_receipt(store).await?)
     }
@@ -190,7 +190,7 @@ impl Talks {
             let current = self.joined_with(sent.to).await?.into_iter().next();
             let current = current.map(|one| (one.talk.topic, one.phase));
             if current != Some((sent.topic, Phase::Unanswered)) {
-                return Ok(self.notes().change_sent(sent, None).await?);
+                return Ok(self.local().change_sent(sent, None).await?);
             }
         }
         let mut through = match talk {
@@ -201,14 +201,14 @@ impl Talks {
         if through.is_empty() {
             return self.give_up(sent, self.now()).await;
         }
-        // The note changes first, so that a failure below costs at most one invite a day.
+        // The entry changes first, so that a failure below costs at most one invite a day.
         let tried = SentRequest {
             until: UnixMs(self.now().0 + DAY_MS),
             events: Vec::new(),
             is_held: false,
             ..sent.clone()
         };
-        self.notes().change_sent(sent, Some(&tried)).await?;
+        self.local().change_sent(sent, Some(&tried)).await?;
         self.send_ticket(sent.to, topic, &through, sent.first_at)
             .await?;
         match talk {
@@ -222,7 +222,7 @@ impl Talks {
             given_up_at: Some(now),
             ..sent.clone()
         };
-        Ok(self.notes().change_sent(sent, Some(&failed)).await?)
+        Ok(self.local().change_sent(sent, Some(&failed)).await?)
     }
 }
 

@@ -15,7 +15,8 @@ use crate::{
     Failure,
     engine::{
         GroupHandle, TopicHandle,
-        invitations::{Answer, ReceivedRequest, Talk, all_received, all_talks, newest_request},
+        requests::{Answer, ReceivedRequest, all_received, newest_request},
+        talks::{Talk, all_talks},
     },
     ports::{FileKey, Page},
     use_cases::recovery::Thefts,
@@ -65,7 +66,7 @@ impl Talks {
         let _one_at_a_time = self.opening.lock().await;
         self.engine.all_topics().await;
         Box::pin(self.free_talk_names()).await?;
-        Box::pin(self.note_lost_devices()).await?;
+        Box::pin(self.record_lost_devices()).await?;
         let store = self.ports.store.as_ref();
         let now = self.now();
         let received = all_received(store).await?;
@@ -83,7 +84,7 @@ impl Talks {
         let thefts = Box::pin(self.recovery.find_thefts()).await?;
         Box::pin(self.move_posts(&thefts)).await?;
         Box::pin(self.merge_notes(&thefts)).await?;
-        Box::pin(self.post_waiting_lines()).await?;
+        Box::pin(self.post_unsent()).await?;
         let is_waiting = Box::pin(self.restart_stolen_talks(&thefts)).await?;
         Ok(is_waiting || (thefts.is_clock_behind && !thefts.with_keys.is_empty()))
     }
@@ -91,7 +92,7 @@ impl Talks {
     async fn resolve(&self, request: &ReceivedRequest) -> Result<(), Failure> {
         let joined = self.joined_with(request.by).await?;
         let joins = match reaction(&joined, request, self.me()) {
-            Reaction::Dismiss => return Ok(self.notes().answer(request, Answer::Accepted).await?),
+            Reaction::Dismiss => return Ok(self.local().answer(request, Answer::Accepted).await?),
             Reaction::Ignore | Reaction::Offer => false,
             Reaction::Rejoin => true,
             // The ticket works once, so only the device that has asked uses it.
@@ -124,7 +125,7 @@ impl Talks {
                 moved_from: None,
                 ..talk
             };
-            self.notes().note_talk(&done).await?;
+            self.local().store_talk(&done).await?;
         }
         Ok(())
     }

@@ -1,6 +1,6 @@
 //! Talks on fake ports: two people get one talk, whatever both do and whichever write fails.
 
-mod first_lines;
+mod first_messages;
 
 use std::{sync::Arc, time::Duration};
 
@@ -19,7 +19,8 @@ use crate::{
     client::ReadQuery,
     engine::{
         Engine, Ports, Settings,
-        invitations::{Notes, Talk, first_messages, stays_mine},
+        local::LocalEntries,
+        talks::{Talk, first_messages::list_received, stays_mine},
     },
     ports::{EventLog as _, Identity as _, PeerContact, TopicBook as _},
     testing::{
@@ -691,7 +692,7 @@ async fn requests_under_a_clock_that_was_ahead_do_not_count_for_today() {
     let hub = Hub::new();
     let (ann, bob) = two(&hub).await;
     let identity = Arc::new(FakeIdentity::from_seed(9));
-    let notes = Notes::new(ann.profile.store(), identity, ann.profile.clock.clone());
+    let local = LocalEntries::new(ann.profile.store(), identity, ann.profile.clock.clone());
     for n in 0..ASKED_PER_DAY_MAX as u8 {
         let talk = Talk {
             topic: TopicId([n; 32]),
@@ -700,7 +701,7 @@ async fn requests_under_a_clock_that_was_ahead_do_not_count_for_today() {
             moved_from: None,
             lost: Default::default(),
         };
-        notes.note_talk(&talk).await.expect("noted");
+        local.store_talk(&talk).await.expect("stored");
     }
     ann.talk(&bob).await;
 }
@@ -784,9 +785,9 @@ async fn a_first_message_of_a_fellow_member_shows_and_notifies_but_joins_nothing
     bob.talk(&ann).await;
     sleep(SETTLE).await;
     assert_eq!(bob.texts("@ann").await.len(), 2);
-    let noted = first_messages::noted(bob.profile.store().as_ref()).await;
+    let received = list_received(bob.profile.store().as_ref()).await;
     assert_eq!(
-        noted.expect("read")[0].message(),
+        received.expect("read")[0].summary(),
         None,
         "the text is deleted"
     );

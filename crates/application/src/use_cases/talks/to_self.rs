@@ -16,7 +16,7 @@ use crate::{
     catalogue::problems::TalkProblem,
     engine::{
         PrivateError, TopicHandle,
-        invitations::{Talk, all_talks},
+        talks::{Talk, all_talks},
         topic_names::{Naming, notes_name},
     },
     use_cases::recovery::Thefts,
@@ -54,7 +54,7 @@ impl Talks {
             moved_from: None,
             lost: Default::default(),
         };
-        self.notes().note_talk(&talk).await?;
+        self.local().store_talk(&talk).await?;
         Ok(topic)
     }
 
@@ -86,7 +86,7 @@ impl Talks {
             if talk.person == me && self.engine.stopped(talk.topic).await?.is_some() {
                 self.copy_own_posts(talk.topic, &current.topic).await?;
                 self.drop_number(&current.topic).await?;
-                self.notes().forget_talk(talk.topic).await?;
+                self.local().forget_talk(talk.topic).await?;
             }
         }
         Ok(())

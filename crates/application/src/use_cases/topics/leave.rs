@@ -12,7 +12,7 @@ use super::rename::check_name;
 use crate::{
     Code, Failure,
     catalogue::problems::{MemberProblem, TopicProblem},
-    engine::{GroupError, PrivateError, Roster, Stopped, invitations::all_talks, record_leave},
+    engine::{GroupError, PrivateError, Roster, Stopped, record_leave, talks::all_talks},
     ports::{
         StoredGroup,
         circles::{Founders, erase_with_circles, plain_record},

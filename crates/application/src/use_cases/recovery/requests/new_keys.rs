@@ -13,7 +13,7 @@ use kukuri_protocol::{membership::Command, safeguard::Safeguard};
 use crate::{
     Failure,
     catalogue::problems::MemberProblem,
-    engine::{Roster, invitations::key_requests, members::members},
+    engine::{Roster, key_requests, members::members},
     use_cases::{
         context::{Local, Running, Stored},
         members::roster::group_of,
@@ -30,7 +30,7 @@ impl Local {
             if topic.visibility == Visibility::Public {
                 continue;
             }
-            let events = key_requests::noted(stored.store.as_ref(), topic.id, None).await?;
+            let events = key_requests::list_received(stored.store.as_ref(), topic.id, None).await?;
             // Reading a log is slow.
             if events.is_empty() {
                 continue;
@@ -66,7 +66,7 @@ impl Running {
         let group = group_of(&topic)?;
         let roster = group.roster().await?;
         let store = self.stored.store.as_ref();
-        let events = key_requests::noted(store, topic.keys().id, Some(person)).await?;
+        let events = key_requests::list_received(store, topic.keys().id, Some(person)).await?;
         let open = events.iter();
         let open: Vec<KeyRequest> = open.filter_map(|it| open_request(it, &roster)).collect();
         if open.is_empty() {

@@ -8,9 +8,7 @@ use crate::{
         Language,
         problems::{MemberProblem, TalkProblem},
     },
-    engine::{
-        TopicHandle, invitations::all_talks, members::first_joins, topic_names::check_group_name,
-    },
+    engine::{TopicHandle, members::first_joins, talks::all_talks, topic_names::check_group_name},
     ports::JoinedTopic,
     use_cases::{
         context::{Running, apart},

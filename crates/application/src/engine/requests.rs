@@ -1,66 +1,60 @@
-//! Invites that came to this person through a shared topic, and whom this person talks with.
+//! Invites that come to one person through a shared topic, and those that this person has sent.
 //!
-//! Owns which invites are kept. Pure but for `notes`. Must never let people who are made up fill an inbox,
-//! nor tell anybody that their invite was declined.
+//! Owns which invites are kept. The rules in this file are pure. Must never let people who are made up fill an
+//! inbox, nor tell anybody that their invite was declined.
 
-pub(crate) mod first_messages;
-pub(crate) mod key_requests;
-mod notes;
 mod sent;
-pub(crate) mod waiting_lines;
-pub(crate) mod welcomes;
-
-use std::collections::BTreeSet;
+mod taking;
 
 use kukuri_domain::{
-    AuthorId, EventId, PeerId, TopicId, TopicName, UnixMs,
+    AuthorId, EventId, TopicId, TopicName, UnixMs,
     limits::{INVITATION_MS, INVITATIONS_MAX, INVITATIONS_OF_ONE_MAX, STRANGERS_PER_DAY_MAX},
     roster::InviteKey,
     topic::GroupId,
 };
 use serde::{Deserialize, Serialize};
 
-pub(crate) use notes::NOTES;
-pub(crate) use notes::all_sent;
-pub use notes::{Notes, all_received, all_talks};
-pub(crate) use sent::SentRequest;
+use crate::engine::talks::Talk;
+
+pub(crate) use sent::{SentRequest, all_sent};
+pub(crate) use taking::all_received;
 
 const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
 
 /// For how long nobody is shown again who was declined.
-pub const DECLINED_MS: u64 = 30 * DAY_MS;
+const DECLINED_MS: u64 = 30 * DAY_MS;
 
 /// An invite to a private topic that somebody sent to this person alone.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct ReceivedRequest {
+pub(crate) struct ReceivedRequest {
     /// The event that has the ticket.
-    pub id: EventId,
+    pub(crate) id: EventId,
     /// The topic through which it came.
-    pub through: TopicId,
+    pub(crate) through: TopicId,
     /// Who invites.
-    pub by: AuthorId,
+    pub(crate) by: AuthorId,
     /// The statement that founded the private topic.
-    pub group: EventId,
+    pub(crate) group: EventId,
     /// The name under which that was founded.
-    pub name: TopicName,
+    pub(crate) name: TopicName,
     /// When it came, by the clock of this node.
-    pub at: UnixMs,
+    pub(crate) at: UnixMs,
     /// When it ends.
-    pub until: UnixMs,
+    pub(crate) until: UnixMs,
     /// Whether this person ever wrote with them.
-    pub is_known: bool,
+    pub(crate) is_known: bool,
     /// What this person said to it.
     #[serde(default)]
-    pub answer: Option<Answer>,
-    /// The public key of its ticket. `None` in the notes of earlier releases.
+    pub(crate) answer: Option<Answer>,
+    /// The public key of its ticket. `None` in the entries of earlier releases.
     #[serde(default)]
-    pub invite: Option<InviteKey>,
+    pub(crate) invite: Option<InviteKey>,
 }
 
 /// What somebody said to an invite.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Answer {
+pub(crate) enum Answer {
     /// They joined.
     Accepted,
     /// Not now, at this time.
@@ -69,27 +63,27 @@ pub enum Answer {
 
 impl ReceivedRequest {
     /// Whether it is about a topic of two.
-    pub fn is_talk(&self) -> bool {
+    pub(crate) fn is_talk(&self) -> bool {
         self.name.invited_to_talk().is_some()
     }
 
     /// Whether it waits for an answer.
-    pub fn is_open(&self, now: UnixMs) -> bool {
+    pub(crate) fn is_open(&self, now: UnixMs) -> bool {
         self.answer.is_none() && self.until > now
     }
 
     /// The private topic to which it invites.
-    pub fn topic(&self) -> TopicId {
+    pub(crate) fn topic(&self) -> TopicId {
         GroupId(self.group.0).local_id()
     }
 
     /// When it was sent, by the sender's clock, in whole seconds.
-    pub fn sent_at(&self) -> UnixMs {
+    pub(crate) fn sent_at(&self) -> UnixMs {
         UnixMs(self.until.0.saturating_sub(INVITATION_MS))
     }
 
     /// Whether it asks for a second talk: `talks` has another one with its sender, and not this one.
-    pub fn begins_anew(&self, talks: &[Talk]) -> bool {
+    pub(crate) fn begins_anew(&self, talks: &[Talk]) -> bool {
         let theirs = || talks.iter().filter(|talk| talk.person == self.by);
         let topic = self.topic();
         self.is_talk() && theirs().next().is_some() && theirs().all(|talk| talk.topic != topic)
@@ -103,7 +97,7 @@ impl ReceivedRequest {
 }
 
 /// The newest request of a person to talk, answered or not. It replaces their earlier ones.
-pub fn newest_request<'a>(
+pub(crate) fn newest_request<'a>(
     received: &'a [ReceivedRequest],
     talks: &[Talk],
     person: AuthorId,
@@ -115,27 +109,9 @@ pub fn newest_request<'a>(
     theirs.max_by_key(|one| (one.until, one.at, one.id))
 }
 
-/// A private topic of two.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Talk {
-    /// The topic.
-    pub topic: TopicId,
-    /// The other one; in notes to oneself, the user.
-    pub person: AuthorId,
-    /// When this person asked them last.
-    #[serde(default)]
-    pub asked_at: Option<UnixMs>,
-    /// The topic from which own posts are to be brought here: both had asked at the same time.
-    #[serde(default)]
-    pub moved_from: Option<TopicId>,
-    /// The devices of the other person that they have removed in another topic, and not here.
-    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
-    pub lost: BTreeSet<PeerId>,
-}
-
 /// What is done with an invite that came.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Verdict {
+enum Verdict {
     /// It is kept and shown.
     Keep,
     /// It takes the place of an earlier one, and nobody is told again.
@@ -145,7 +121,7 @@ pub enum Verdict {
 }
 
 /// What is done with an invite, beside those that were kept.
-pub fn judge(kept: &[ReceivedRequest], new: &ReceivedRequest, now: UnixMs) -> Verdict {
+fn judge(kept: &[ReceivedRequest], new: &ReceivedRequest, now: UnixMs) -> Verdict {
     let is_same = |one: &&ReceivedRequest| one.by == new.by && one.group == new.group;
     let of_author = || kept.iter().filter(|one| one.by == new.by);
     let is_declined = |one: &ReceivedRequest| match one.answer {
@@ -176,14 +152,10 @@ pub fn judge(kept: &[ReceivedRequest], new: &ReceivedRequest, now: UnixMs) -> Ve
     }
 }
 
-/// Which of two people's topics stays if each has asked the other: that of the lower key. Both come to the
-/// same answer.
-pub fn stays_mine(me: AuthorId, other: AuthorId) -> bool {
-    me < other
-}
-
 #[cfg(test)]
 mod tests {
+    use std::collections::BTreeSet;
+
     use super::*;
 
     const NOW: UnixMs = UnixMs(1_800_000_000_000);
@@ -289,12 +261,5 @@ mod tests {
         assert_eq!(newest(&[], NOW), Some(&received[1]));
         assert_eq!(newest(&earlier, NOW), Some(&received[0]));
         assert_eq!(newest(&[], received[1].until), None);
-    }
-
-    #[test]
-    fn of_two_topics_both_people_choose_the_same() {
-        let a = AuthorId([1; 32]);
-        let b = AuthorId([2; 32]);
-        assert_ne!(stays_mine(a, b), stays_mine(b, a));
     }
 }

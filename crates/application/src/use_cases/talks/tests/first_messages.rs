@@ -2,9 +2,9 @@
 
 use super::*;
 use crate::{
-    engine::invitations::{
-        Notes,
-        waiting_lines::{WaitingLine, all_waiting},
+    engine::{
+        local::LocalEntries,
+        talks::unsent::{UnsentMessage, all_unsent},
     },
     views::{FirstLine, Hold},
 };
@@ -19,10 +19,10 @@ async fn three(hub: &Hub) -> (Person, Person, Person) {
     (ann, bob, cleo)
 }
 
-fn shown(lines: &[FirstLine]) -> Vec<String> {
-    let name = |line: &FirstLine| line.author.name.clone().expect("a name");
-    let show = |line: &FirstLine| format!("{}: {}", name(line), line.text);
-    lines.iter().map(show).collect()
+fn shown(messages: &[FirstLine]) -> Vec<String> {
+    let name = |message: &FirstLine| message.author.name.clone().expect("a name");
+    let show = |message: &FirstLine| format!("{}: {}", name(message), message.text);
+    messages.iter().map(show).collect()
 }
 
 impl Person {
@@ -45,7 +45,7 @@ impl Person {
         topic.talk.expect("a talk")
     }
 
-    async fn lines(&self, talk: &str) -> Vec<String> {
+    async fn messages(&self, talk: &str) -> Vec<String> {
         shown(&self.talk_view(talk).await.lines)
     }
 
@@ -66,7 +66,7 @@ impl Person {
     }
 }
 
-/// Ann asks and writes two lines while Bob is away. She leaves, and he comes back.
+/// Ann asks and writes two messages while Bob is away. She leaves, and he comes back.
 async fn asked(hub: &Hub, ann: Person, bob: Person) -> (FakeProfile, Person) {
     let bobs = bob.client.author();
     let bob = bob.go_away().await;
@@ -85,7 +85,7 @@ async fn accept_request(person: &Person) {
 }
 
 #[tokio::test(start_paused = true)]
-async fn two_who_never_meet_converse_and_later_have_each_line_once() {
+async fn two_who_never_meet_converse_and_later_have_each_message_once() {
     let hub = Hub::new();
     let (ann, bob, _cleo) = three(&hub).await;
     let (ann, bob) = asked(&hub, ann, bob).await;
@@ -106,43 +106,43 @@ async fn two_who_never_meet_converse_and_later_have_each_line_once() {
     deleted.expect("deleted");
     let bob = Person::come_back(bob.stop(), &hub).await;
     assert_eq!(
-        bob.lines("@ann").await,
+        bob.messages("@ann").await,
         ["Ann: one", "Ann: two", "Bob: three"]
     );
     let written_at = bob.talk_view("@ann").await.lines[2].at;
-    let waiting: Vec<WaitingLine> = all_waiting(bob.profile.store().as_ref())
+    let waiting: Vec<UnsentMessage> = all_unsent(bob.profile.store().as_ref())
         .await
         .expect("read");
     let bob = bob.go_away().await;
 
     let ann = Person::come_back(ann, &hub).await;
-    assert_eq!(ann.lines("@bob").await, ["Bob: three"]);
+    assert_eq!(ann.messages("@bob").await, ["Bob: three"]);
     assert_eq!(ann.unread().await, 1);
     let bob = Person::come_back(bob, &hub).await;
     sleep(SETTLE).await;
-    assert_eq!(bob.unread().await, 0, "he saw them as lines");
+    assert_eq!(bob.unread().await, 0, "he saw them as messages");
 
-    // Bob's node crashed after the posts, and still has their notes.
+    // Bob's node crashed after the posts, and still has their entries.
     let keys = open_or_create_keys(bob.profile.vault.as_ref(), true).await;
     let identity = FakeIdentity::from_secret(&keys.expect("read").identity_secret);
     let bob = bob.stop();
-    let notes = Notes::new(bob.store(), Arc::new(identity), bob.clock.clone());
-    for line in &waiting {
-        notes.note_waiting(line).await.expect("noted");
+    let local = LocalEntries::new(bob.store(), Arc::new(identity), bob.clock.clone());
+    for message in &waiting {
+        local.store_unsent(message).await.expect("stored");
     }
     let bob = Person::come_back(bob, &hub).await;
     for (person, talk) in [(&ann, "@bob"), (&bob, "@ann")] {
         assert_eq!(person.texts(talk).await, ["three", "two", "one"]);
-        assert!(person.lines(talk).await.is_empty());
+        assert!(person.messages(talk).await.is_empty());
         let page = person.client.read(ReadQuery::newest(name(talk), 1)).await;
         assert_eq!(page.expect("read").posts[0].event.order().at(), written_at);
     }
-    let waiting = all_waiting(bob.profile.store().as_ref()).await;
+    let waiting = all_unsent(bob.profile.store().as_ref()).await;
     assert!(waiting.expect("read").is_empty());
 }
 
 #[tokio::test(start_paused = true)]
-async fn lines_of_both_are_renewed_with_the_request() {
+async fn messages_of_both_are_renewed_with_the_request() {
     let hub = Hub::new();
     let (ann, bob, cleo) = three(&hub).await;
     let (ann, bob) = asked(&hub, ann, bob).await;
@@ -152,15 +152,15 @@ async fn lines_of_both_are_renewed_with_the_request() {
     let _cleo = cleo.after(&hub, 15).await;
 
     let ann = Person::come_back(ann, &hub).await;
-    assert!(ann.lines("@bob").await.is_empty(), "his event has ended");
+    assert!(ann.messages("@bob").await.is_empty(), "his event has ended");
     ann.write("@bob", "four").await;
     let ann = ann.go_away().await;
     let bob = Person::come_back(bob, &hub).await;
     let all = ["Ann: one", "Ann: two", "Bob: three", "Ann: four"];
-    assert_eq!(bob.lines("@ann").await, all);
+    assert_eq!(bob.messages("@ann").await, all);
     let bob = bob.go_away().await;
     let ann = Person::come_back(ann, &hub).await;
-    assert_eq!(ann.lines("@bob").await, ["Bob: three"]);
+    assert_eq!(ann.messages("@bob").await, ["Bob: three"]);
 
     let bob = Person::come_back(bob, &hub).await;
     sleep(SETTLE).await;
@@ -181,9 +181,9 @@ async fn beyond_the_limits_a_post_waits_and_an_answer_is_refused() {
     deleted.expect("deleted");
     assert_eq!(ann.talk_view("@bob").await.hold, Some(Hold::OverLimit));
     let ann = ann.go_away().await;
-    let lines = bob.request().await.lines;
-    assert_eq!((lines.len(), lines[0].is_cut), (20, true));
-    assert_eq!(lines[19].text, "20");
+    let messages = bob.request().await.lines;
+    assert_eq!((messages.len(), messages[0].is_cut), (20, true));
+    assert_eq!(messages[19].text, "20");
 
     accept_request(&bob).await;
     let refusal = async |text: &str| {
@@ -201,11 +201,11 @@ async fn beyond_the_limits_a_post_waits_and_an_answer_is_refused() {
     let mut posts = page.expect("read").posts;
     posts.retain(|post| post.deleted_at.is_none());
     assert_eq!(posts.len(), 21 + 20);
-    assert!(bob.lines("@ann").await.is_empty());
+    assert!(bob.messages("@ann").await.is_empty());
 }
 
 #[tokio::test(start_paused = true)]
-async fn second_devices_show_the_lines_of_both_and_notify() {
+async fn second_devices_show_the_messages_of_both_and_notify() {
     let hub = Hub::new();
     let (ann, bob, cleo) = three(&hub).await;
     let anns_phone = ann.pair(&hub, &cleo).await;
@@ -231,7 +231,7 @@ async fn second_devices_show_the_lines_of_both_and_notify() {
         Some("two")
     );
     sleep(SETTLE).await;
-    assert_eq!(anns_phone.lines("@bob").await, ["Bob: two"]);
+    assert_eq!(anns_phone.messages("@bob").await, ["Bob: two"]);
     assert_eq!(
         shown(&bobs_phone.request().await.lines),
         ["Ann: one", "Bob: two"]
@@ -243,12 +243,12 @@ async fn second_devices_show_the_lines_of_both_and_notify() {
     sleep(3 * SETTLE).await;
     for (device, talk) in [(&anns_phone, "@bob"), (&bobs_phone, "@ann")] {
         assert_eq!(device.texts(talk).await, ["two", "one"]);
-        assert!(device.lines(talk).await.is_empty());
+        assert!(device.messages(talk).await.is_empty());
     }
 }
 
 #[tokio::test(start_paused = true)]
-async fn lines_wait_while_the_own_lost_device_may_still_read() {
+async fn messages_wait_while_the_own_lost_device_may_still_read() {
     let hub = Hub::new();
     let (ann, bob, cleo) = three(&hub).await;
     let stolen = ann.pair(&hub, &cleo).await;
@@ -280,7 +280,7 @@ async fn lines_wait_while_the_own_lost_device_may_still_read() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn lines_wait_while_the_others_lost_device_is_still_in_a_shared_topic() {
+async fn messages_wait_while_the_others_lost_device_is_still_in_a_shared_topic() {
     let hub = Hub::new();
     let (ann, bob, cleo) = three(&hub).await;
     let founded = ann.client.create_private(name("den")).await;
@@ -306,7 +306,7 @@ async fn lines_wait_while_the_others_lost_device_is_still_in_a_shared_topic() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn lines_wait_after_a_received_request_has_ended() {
+async fn messages_wait_after_a_received_request_has_ended() {
     let hub = Hub::new();
     let (ann, bob, cleo) = three(&hub).await;
     ann.talk(&bob).await;
@@ -319,7 +319,7 @@ async fn lines_wait_after_a_received_request_has_ended() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn lines_wait_while_the_other_is_out_of_a_shared_topic() {
+async fn messages_wait_while_the_other_is_out_of_a_shared_topic() {
     let hub = Hub::new();
     let (ann, bob, _cleo) = three(&hub).await;
     ann.client
@@ -340,7 +340,7 @@ async fn lines_wait_while_the_other_is_out_of_a_shared_topic() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_request_to_begin_anew_shows_no_line() {
+async fn a_request_to_begin_anew_shows_no_message() {
     let hub = Hub::new();
     let (ann, bob, _cleo) = three(&hub).await;
     begin_talk(&ann, &bob).await;
@@ -355,11 +355,11 @@ async fn a_request_to_begin_anew_shows_no_line() {
     let request = bob.request().await;
     assert!(request.anew_words.is_some());
     assert_eq!((request.message, request.lines), (None, Vec::new()));
-    assert!(bob.lines("@ann").await.is_empty());
+    assert!(bob.messages("@ann").await.is_empty());
 }
 
 #[tokio::test(start_paused = true)]
-async fn leaving_a_talk_that_has_not_opened_deletes_its_lines() {
+async fn leaving_a_talk_that_has_not_opened_deletes_its_messages() {
     let hub = Hub::new();
     let (ann, bob, _cleo) = three(&hub).await;
     let (_ann, bob) = asked(&hub, ann, bob).await;
@@ -367,13 +367,13 @@ async fn leaving_a_talk_that_has_not_opened_deletes_its_lines() {
     bob.write("@ann", "three").await;
     bob.client.leave(name("@ann")).await.expect("left");
     sleep(SETTLE).await;
-    let waiting = all_waiting(bob.profile.store().as_ref()).await;
+    let waiting = all_unsent(bob.profile.store().as_ref()).await;
     assert!(waiting.expect("read").is_empty());
 }
 
 #[tokio::test(start_paused = true)]
 #[ignore = "slow: cargo xtask test slow"]
-async fn slow_a_restart_does_not_send_the_same_lines_again() {
+async fn slow_a_restart_does_not_send_the_same_messages_again() {
     let hub = Hub::new();
     let (ann, bob, _cleo) = three(&hub).await;
     let family = ann.client.topic(name("family")).await.expect("joined").id;

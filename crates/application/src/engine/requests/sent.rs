@@ -10,7 +10,13 @@ use kukuri_domain::{
 use serde::{Deserialize, Serialize};
 
 use super::DAY_MS;
-use crate::ports::{EventStore, StoreError};
+use crate::{
+    engine::local::{LocalEntries, read},
+    ports::{EntryStore, EventStore, StoreError},
+};
+
+/// Before the topic and the invited person.
+const SENT: &str = "sent/";
 
 /// How long a request is sent again.
 const RESENT_MS: u64 = 90 * DAY_MS;
@@ -68,5 +74,42 @@ impl SentRequest {
             }
         }
         Ok(false)
+    }
+}
+
+/// The requests of this person that are not known to have arrived.
+pub(crate) async fn all_sent(store: &dyn EntryStore) -> Result<Vec<SentRequest>, StoreError> {
+    read(store, SENT).await
+}
+
+fn sent_key(sent: &SentRequest) -> String {
+    format!("{SENT}{}/{}", sent.topic, sent.to)
+}
+
+impl LocalEntries {
+    /// Stores a request, in place of an earlier one to that person and topic.
+    pub(crate) async fn store_sent(&self, sent: &SentRequest) -> Result<(), StoreError> {
+        let _one_at_a_time = self.writing.lock().await;
+        // It has no end: a machine may sleep through any time for which a failure is shown.
+        self.write(&sent_key(sent), sent, None).await
+    }
+
+    /// Changes the entry of a request, or with `None` deletes it. Does nothing if a newer request has
+    /// replaced it.
+    pub(crate) async fn change_sent(
+        &self,
+        old: &SentRequest,
+        new: Option<&SentRequest>,
+    ) -> Result<(), StoreError> {
+        let _one_at_a_time = self.writing.lock().await;
+        let key = sent_key(old);
+        let stored: Vec<SentRequest> = read(self.store.as_ref(), &key).await?;
+        if stored.iter().all(|sent| sent.invite != old.invite) {
+            return Ok(());
+        }
+        match new {
+            Some(new) => self.write(&key, new, None).await,
+            None => self.remove(&key).await,
+        }
     }
 }

@@ -1,41 +1,27 @@
-//! What a profile notes of invites and talks.
+//! Takes the requests for this person out of the events of a topic, and stores them with their answers.
 //!
-//! Owns the notes: entries in a topic that is on no network, so they need no table of their own. Must never
-//! note a ticket, which is a secret: it stays sealed in its event.
-
-use std::{
-    collections::{HashMap, HashSet},
-    sync::Arc,
-};
+//! Must never store a ticket, which is a secret: it stays sealed in its event.
 
 use kukuri_domain::{
-    AuthorId, EntryKey, EntryValue, EventId, Hlc, SignedEvent, TopicId, TopicKeys, UnixMs,
-    event::{Draft, Meaning, TopicTag},
+    AuthorId, EventId, SignedEvent, TopicId, TopicKeys, UnixMs,
+    event::Meaning,
     limits::{EVENT_FUTURE_MS_MAX, INVITATION_MS},
     roster::Ticket,
-    topic::{GroupId, Visibility},
+    topic::Visibility,
 };
-use serde::{Serialize, de::DeserializeOwned};
-use tokio::sync::Mutex;
 use zeroize::Zeroizing;
 
-use super::{Answer, DECLINED_MS, ReceivedRequest, SentRequest, Talk, Verdict, judge};
-use crate::ports::{Clock, EntryPage, EntryStore, EventStore, Identity, Origin, Page, StoreError};
-
-/// The topic of the notes. No name and no secret leads to this id.
-pub(crate) const NOTES: TopicId = TopicId(*b"kukuri: notes of this profile...");
+use super::{Answer, DECLINED_MS, ReceivedRequest, Verdict, judge};
+use crate::{
+    engine::{
+        local::{LocalEntries, read},
+        talks::all_talks,
+    },
+    ports::{EntryStore, Page, StoreError},
+};
 
 /// Before the person who invites and the group.
 const INVITE: &str = "invite/";
-
-/// Before the topic of a talk.
-const TALK: &str = "talk/";
-
-/// Before the topic and the invited person.
-const SENT: &str = "sent/";
-
-/// Notes of one kind that are read: more than are kept of invites, and than one has talks.
-const READ_MAX: u32 = 5_000;
 
 /// Own posts of a topic that tell with whom this person wrote there.
 const OWN_POSTS: u32 = 200;
@@ -43,88 +29,25 @@ const OWN_POSTS: u32 = 200;
 /// How long that is remembered: made-up people may ask many times in a second.
 const FRIENDS_MS: u64 = 60_000;
 
-/// The notes of a profile that a node runs for.
-pub struct Notes {
-    pub(super) store: Arc<dyn EventStore>,
-    pub(super) identity: Arc<dyn Identity>,
-    pub(super) clock: Arc<dyn Clock>,
-    /// Held while something is noted. Has whom this person answered in each topic, and when that was read.
-    pub(super) friends: Mutex<HashMap<TopicId, (UnixMs, HashSet<AuthorId>)>>,
-}
-
 /// The invites that were kept, answered ones too, the newest first.
-///
-/// # Errors
-/// [`StoreError`].
-pub async fn all_received(store: &dyn EntryStore) -> Result<Vec<ReceivedRequest>, StoreError> {
+pub(crate) async fn all_received(
+    store: &dyn EntryStore,
+) -> Result<Vec<ReceivedRequest>, StoreError> {
     let mut all: Vec<ReceivedRequest> = read(store, INVITE).await?;
     all.sort_by_key(|one| std::cmp::Reverse((one.at, one.id)));
     Ok(all)
 }
 
-/// The topics of two that this profile has or had.
-///
-/// # Errors
-/// [`StoreError`].
-pub async fn all_talks(store: &dyn EntryStore) -> Result<Vec<Talk>, StoreError> {
-    read(store, TALK).await
-}
-
-/// The requests of this person that are not known to have arrived.
-pub(crate) async fn all_sent(store: &dyn EntryStore) -> Result<Vec<SentRequest>, StoreError> {
-    read(store, SENT).await
-}
-
-fn sent_key(sent: &SentRequest) -> String {
-    format!("{SENT}{}/{}", sent.topic, sent.to)
-}
-
-pub(super) async fn read<T: DeserializeOwned>(
-    store: &dyn EntryStore,
-    prefix: &str,
-) -> Result<Vec<T>, StoreError> {
-    let page = EntryPage {
-        prefix: prefix.to_owned(),
-        after: None,
-        limit: READ_MAX,
-    };
-    let entries = store.entries(NOTES, page).await?;
-    let read = |event: &SignedEvent| match event.entry()?.value? {
-        // A later version may have noted it otherwise.
-        EntryValue::Text(text) => serde_json::from_str(&text).ok(),
-        EntryValue::Bytes(_) => None,
-    };
-    let notes = entries.iter().filter_map(|stored| read(&stored.event));
-    Ok(notes.collect())
-}
-
-impl Notes {
-    /// The notes in this store.
-    pub fn new(
-        store: Arc<dyn EventStore>,
-        identity: Arc<dyn Identity>,
-        clock: Arc<dyn Clock>,
-    ) -> Self {
-        Self {
-            store,
-            identity,
-            clock,
-            friends: Mutex::default(),
-        }
-    }
-
-    /// Looks at an invite that is in a topic. If it is for this person and new to them, it is noted; then
+impl LocalEntries {
+    /// Looks at an invite that is in a topic. If it is for this person and new to them, it is stored; then
     /// this returns who invites.
-    ///
-    /// # Errors
-    /// [`StoreError`].
-    pub async fn take(
+    pub(in crate::engine) async fn take_request(
         &self,
         event: &SignedEvent,
         topic: &TopicKeys,
     ) -> Result<Option<AuthorId>, StoreError> {
-        // One after the other: each sees what the last one noted, and a flood takes one core at most.
-        let mut friends = self.friends.lock().await;
+        // One after the other: each sees what the last one stored, and a flood takes one core at most.
+        let _one_at_a_time = self.writing.lock().await;
         let now = self.clock.now().unix;
         let Some(mut received) = self.opened(event, topic.id, now).await else {
             return Ok(None);
@@ -135,20 +58,18 @@ impl Notes {
             return Ok(None);
         }
         received.is_known = topic.visibility == Visibility::Private
-            || self
-                .has_written_with(&mut friends, topic.id, by, now)
-                .await?;
+            || self.has_written_with(topic.id, by, now).await?;
         let talks = all_talks(self.store.as_ref()).await?;
         kept.retain(|one| one.group == received.group || !one.is_disowned(&talks));
         let verdict = judge(&kept, &received, now);
         if verdict != Verdict::Ignore {
-            self.note_received(&received).await?;
+            self.store_received(&received).await?;
         }
         Ok((verdict == Verdict::Keep).then_some(by))
     }
 
     /// The text in an invitation and its end, if it is for this person and has not ended.
-    pub(super) async fn unseal(
+    pub(in crate::engine) async fn unseal(
         &self,
         event: &SignedEvent,
         now: UnixMs,
@@ -201,11 +122,11 @@ impl Notes {
     /// Whether this person answered them here, or talks with them.
     async fn has_written_with(
         &self,
-        friends: &mut HashMap<TopicId, (UnixMs, HashSet<AuthorId>)>,
         topic: TopicId,
         other: AuthorId,
         now: UnixMs,
     ) -> Result<bool, StoreError> {
+        let mut friends = self.friends.lock().await;
         if friends
             .get(&topic)
             .is_none_or(|(at, _)| !at.is_within(FRIENDS_MS, now))
@@ -232,10 +153,7 @@ impl Notes {
     }
 
     /// The ticket in an invite. `None` if the event is not here any more.
-    ///
-    /// # Errors
-    /// [`StoreError`].
-    pub async fn ticket(
+    pub(crate) async fn ticket(
         &self,
         received: &ReceivedRequest,
     ) -> Result<Option<Zeroizing<String>>, StoreError> {
@@ -251,66 +169,21 @@ impl Notes {
         })
     }
 
-    /// Notes what this person said to an invite.
-    ///
-    /// # Errors
-    /// [`StoreError`].
-    pub async fn answer(
+    /// Stores what this person said to an invite.
+    pub(crate) async fn answer(
         &self,
         received: &ReceivedRequest,
         answer: Answer,
     ) -> Result<(), StoreError> {
-        let _one_at_a_time = self.friends.lock().await;
+        let _one_at_a_time = self.writing.lock().await;
         let answered = ReceivedRequest {
             answer: Some(answer),
             ..received.clone()
         };
-        self.note_received(&answered).await
+        self.store_received(&answered).await
     }
 
-    /// Notes a talk, in place of what was noted of its topic.
-    ///
-    /// # Errors
-    /// [`StoreError`].
-    pub async fn note_talk(&self, talk: &Talk) -> Result<(), StoreError> {
-        let _one_at_a_time = self.friends.lock().await;
-        self.write(&format!("{TALK}{}", talk.topic), talk, None)
-            .await
-    }
-
-    /// Deletes the note of a talk.
-    pub(crate) async fn forget_talk(&self, topic: TopicId) -> Result<(), StoreError> {
-        let _one_at_a_time = self.friends.lock().await;
-        self.remove(&format!("{TALK}{topic}")).await
-    }
-
-    /// Notes a request, in place of an earlier one to that person and topic.
-    pub(crate) async fn note_sent(&self, sent: &SentRequest) -> Result<(), StoreError> {
-        let _one_at_a_time = self.friends.lock().await;
-        // It has no end: a machine may sleep through any time for which a failure is shown.
-        self.write(&sent_key(sent), sent, None).await
-    }
-
-    /// Changes the note of a request, or with `None` deletes it. Does nothing if a newer request has
-    /// replaced it.
-    pub(crate) async fn change_sent(
-        &self,
-        old: &SentRequest,
-        new: Option<&SentRequest>,
-    ) -> Result<(), StoreError> {
-        let _one_at_a_time = self.friends.lock().await;
-        let key = sent_key(old);
-        let noted: Vec<SentRequest> = read(self.store.as_ref(), &key).await?;
-        if noted.iter().all(|sent| sent.invite != old.invite) {
-            return Ok(());
-        }
-        match new {
-            Some(new) => self.write(&key, new, None).await,
-            None => self.remove(&key).await,
-        }
-    }
-
-    async fn note_received(&self, received: &ReceivedRequest) -> Result<(), StoreError> {
+    async fn store_received(&self, received: &ReceivedRequest) -> Result<(), StoreError> {
         let ReceivedRequest { by, group, .. } = received;
         // It is remembered for as long as it says what is done with the next one.
         let until = match received.answer {
@@ -320,53 +193,21 @@ impl Notes {
         self.write(&format!("{INVITE}{by}/{group}"), received, Some(until))
             .await
     }
-
-    pub(super) async fn write(
-        &self,
-        key: &str,
-        note: &impl Serialize,
-        until: Option<UnixMs>,
-    ) -> Result<(), StoreError> {
-        let other = |error: Box<dyn std::error::Error + Send + Sync>| StoreError::Other(error);
-        let key: EntryKey = key.parse().map_err(|error| other(Box::new(error)))?;
-        let note = serde_json::to_vec(note).map_err(|error| other(Box::new(error)))?;
-        let value = EntryValue::new(note).map_err(|error| other(Box::new(error)))?;
-        self.put(&key, Some(&value), until).await
-    }
-
-    pub(super) async fn remove(&self, key: &str) -> Result<(), StoreError> {
-        let key = key.parse::<EntryKey>();
-        let key = key.map_err(|error| StoreError::Other(Box::new(error)))?;
-        self.put(&key, None, None).await
-    }
-
-    /// Writes a note, or deletes it. The caller orders the writes to one key.
-    pub(crate) async fn put(
-        &self,
-        key: &EntryKey,
-        value: Option<&EntryValue<'_>>,
-        until: Option<UnixMs>,
-    ) -> Result<(), StoreError> {
-        let other = |error: Box<dyn std::error::Error + Send + Sync>| StoreError::Other(error);
-        let seen = self.store.entry_clock(NOTES).await?;
-        let clock = Hlc::after(seen, self.clock.now().unix);
-        let tag = TopicTag::Private(GroupId::default());
-        let draft = Draft::entry(tag, key, value, clock, until);
-        let signed = self.identity.sign(draft).await;
-        let signed = signed.map_err(|error| other(Box::new(error)))?;
-        let event = signed.verify().map_err(|error| other(Box::new(error)))?;
-        let stored = self.store.commit(NOTES, vec![event], Origin::Local);
-        stored.await.map(drop)
-    }
 }
 
 #[cfg(test)]
 mod tests {
-    use kukuri_domain::{PeerId, TopicName, VerifiedEvent, peer::PeerSpec, roster::InviteSecret};
+    use std::sync::Arc;
+
+    use kukuri_domain::{
+        PeerId, TopicName, VerifiedEvent, event::Draft, peer::PeerSpec, roster::InviteSecret,
+        topic::GroupId,
+    };
 
     use super::*;
     use crate::{
-        ports::{EventLog as _, PreferenceStore as _},
+        engine::talks::first_messages,
+        ports::{EventLog as _, Identity as _, Origin, PreferenceStore as _},
         testing::{clock::ManualClock, store::MemoryStore, vault::FakeIdentity},
     };
 
@@ -374,20 +215,20 @@ mod tests {
     const ENDS: UnixMs = UnixMs(NOW.0 + INVITATION_MS);
 
     struct Home {
-        notes: Notes,
+        local: LocalEntries,
         store: Arc<MemoryStore>,
         clock: Arc<ManualClock>,
         topic: TopicKeys,
     }
 
-    /// The notes of the person with the number 1.
+    /// The entries of the person with the number 1.
     fn home() -> Home {
         let clock = Arc::new(ManualClock::default());
         clock.set(NOW);
         let store = Arc::new(MemoryStore::new(clock.clone()));
         let me = Arc::new(FakeIdentity::from_seed(1));
         Home {
-            notes: Notes::new(store.clone(), me, clock.clone()),
+            local: LocalEntries::new(store.clone(), me, clock.clone()),
             store,
             clock,
             topic: TopicKeys::public("lobby".parse().expect("a name")),
@@ -430,7 +271,10 @@ mod tests {
             let event = event.clone();
             let stored = self.store.commit(topic, vec![event.clone()], Origin::Peer);
             stored.await.expect("stored");
-            let taken = self.notes.take(&event.into_signed(), &self.topic).await;
+            let taken = self
+                .local
+                .take_request(&event.into_signed(), &self.topic)
+                .await;
             taken.expect("a working store")
         }
 
@@ -451,7 +295,7 @@ mod tests {
         let kept = home.kept().await;
         assert_eq!((kept.len(), &kept[0].name), (1, &talk));
         assert!(!kept[0].is_known);
-        let found = home.notes.ticket(&kept[0]).await.expect("read");
+        let found = home.local.ticket(&kept[0]).await.expect("read");
         assert_eq!(found.as_deref(), Some(&text));
         home.clock.set(ENDS);
         assert_eq!(home.kept().await, [], "it ends by itself");
@@ -498,29 +342,15 @@ mod tests {
             (Visibility::Private, false),
         ] {
             home.topic.visibility = visibility;
-            let taken = home.notes.take_first_message(&event, &home.topic).await;
+            let taken = home.local.take_first_message(&event, &home.topic).await;
             assert_eq!(taken.expect("a working store"), is_new);
         }
-        // That is the form of 0.2.0, which shows as one line.
+        // That is the form of 0.2.0, which shows as one message.
         let store = home.store.as_ref();
-        let noted = super::super::first_messages::noted(store).await;
-        let note = noted.expect("read").remove(0);
-        let lines = note.lines_with_posts(store, person(1)).await.expect("read");
-        assert_eq!((lines.len(), lines[0].0.text.as_str()), (1, "hi"));
-    }
-
-    #[tokio::test]
-    async fn notes_count_and_end_after_one_under_a_clock_that_was_ahead() {
-        let home = home();
-        home.clock.set(UnixMs(NOW.0 + 30 * INVITATION_MS));
-        home.notes.write("note", &1, None).await.expect("noted");
-        home.clock.set(NOW);
-        let noted = home.notes.write("note", &2, Some(ENDS)).await;
-        noted.expect("noted");
-        let notes = async || read::<u8>(home.store.as_ref(), "note").await.expect("read");
-        assert_eq!(notes().await, [2]);
-        home.clock.set(ENDS);
-        assert!(notes().await.is_empty());
+        let received = first_messages::list_received(store).await.expect("read");
+        let messages = received[0].messages_with_posts(store, person(1)).await;
+        let messages = messages.expect("read");
+        assert_eq!((messages.len(), messages[0].0.text.as_str()), (1, "hi"));
     }
 
     #[tokio::test]

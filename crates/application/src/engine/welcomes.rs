@@ -9,13 +9,15 @@ use kukuri_domain::{
 };
 use serde::{Deserialize, Serialize};
 
-use super::notes::{Notes, read};
-use crate::ports::{EntryStore, StoreError};
+use crate::{
+    engine::local::{LocalEntries, read},
+    ports::{EntryStore, StoreError},
+};
 
 /// Before the plain topic and the founder.
 const WELCOME: &str = "welcome/";
 
-/// Most founders that are noted for one topic. Keys are free.
+/// Most founders that are stored for one topic. Keys are free.
 const FOUNDERS_MAX: usize = 10;
 
 /// A founder's word that they have welcomed this person.
@@ -32,9 +34,9 @@ pub(crate) async fn all_welcomes(store: &dyn EntryStore) -> Result<Vec<Welcome>,
     read(store, WELCOME).await
 }
 
-impl Notes {
-    /// Notes an invitation that holds its author's link to this topic. Returns whether that is new.
-    pub(crate) async fn take_welcome(
+impl LocalEntries {
+    /// Stores an invitation that holds its author's link to this topic. Returns whether that is new.
+    pub(super) async fn take_welcome(
         &self,
         event: &SignedEvent,
         topic: &TopicKeys,
@@ -42,7 +44,7 @@ impl Notes {
         if topic.visibility != Visibility::Public {
             return Ok(false);
         }
-        let _one_at_a_time = self.friends.lock().await;
+        let _one_at_a_time = self.writing.lock().await;
         let at = self.clock.now().unix;
         let Some((text, until)) = self.unseal(event, at).await else {
             return Ok(false);
@@ -54,8 +56,8 @@ impl Notes {
         }
         let topic = topic.id;
         let prefix = format!("{WELCOME}{topic}/");
-        let noted: Vec<Welcome> = read(self.store.as_ref(), &prefix).await?;
-        if noted.len() >= FOUNDERS_MAX || noted.iter().any(|one| one.founder == founder) {
+        let known: Vec<Welcome> = read(self.store.as_ref(), &prefix).await?;
+        if known.len() >= FOUNDERS_MAX || known.iter().any(|one| one.founder == founder) {
             return Ok(false);
         }
         let welcome = Welcome { topic, founder, at };

@@ -1,6 +1,6 @@
-//! The requests of other members for new member keys, as this profile has noted them.
+//! The requests of other members for new member keys, as this profile has stored them.
 //!
-//! A note outlasts the deletion of its event, which the thief can write too. Must never derive or keep the
+//! An entry outlasts the deletion of its event, which the thief can write too. Must never derive or keep the
 //! safety words: an admin has to hear them from the member.
 
 use kukuri_domain::{
@@ -10,20 +10,22 @@ use kukuri_domain::{
     topic::Visibility,
 };
 
-use super::{NOTES, Notes};
-use crate::ports::{EntryPage, EntryStore, StoreError};
+use crate::{
+    engine::local::{LOCAL_TOPIC, LocalEntries},
+    ports::{EntryPage, EntryStore, StoreError},
+};
 
 /// Before the topic, the person and the id of the event.
 const PREFIX: &str = "key-request/";
 
-/// Most notes of one topic that are read: those of some dozen people who fill their share.
+/// Most entries of one topic that are read: those of some dozen people who fill their share.
 const READ_MAX: u32 = 2_000;
 
-/// A request's event is about 1.5 KB. A larger one is padded, and would only fill the notes.
+/// A request's event is about 1.5 KB. A larger one is padded, and would only fill the database.
 const EVENT_BYTES_MAX: usize = 4_096;
 
 /// The events with the requests that came in a topic, open or not, the newest first.
-pub(crate) async fn noted(
+pub(crate) async fn list_received(
     store: &dyn EntryStore,
     topic: TopicId,
     person: Option<AuthorId>,
@@ -34,27 +36,27 @@ pub(crate) async fn noted(
         after: None,
         limit: READ_MAX,
     };
-    let read = |note: &SignedEvent| match note.entry()?.value? {
-        // A later version may have noted it otherwise.
+    let read = |event: &SignedEvent| match event.entry()?.value? {
+        // A later version may have stored it otherwise.
         EntryValue::Text(text) => SignedEvent::from_json(&text).ok(),
         EntryValue::Bytes(_) => None,
     };
-    let notes = store.entries(NOTES, page).await?;
-    let mut events: Vec<SignedEvent> = notes.iter().filter_map(|it| read(&it.event)).collect();
+    let entries = store.entries(LOCAL_TOPIC, page).await?;
+    let mut events: Vec<SignedEvent> = entries.iter().filter_map(|it| read(&it.event)).collect();
     events.sort_by_key(|event| std::cmp::Reverse(event.order()));
     Ok(events)
 }
 
-impl Notes {
-    /// Notes the request in an event of `topic`. Returns whether it is new.
-    pub(in crate::engine) async fn take_key_request(
+impl LocalEntries {
+    /// Stores the request in an event of `topic`. Returns whether it is new.
+    pub(super) async fn take_key_request(
         &self,
         event: &SignedEvent,
         topic: &TopicKeys,
     ) -> Result<bool, StoreError> {
         let person = event.author();
         let id = event.id();
-        let _one_at_a_time = self.friends.lock().await;
+        let _one_at_a_time = self.writing.lock().await;
         let now = self.clock.now().unix;
         let latest = UnixMs(now.0 + KEY_REQUEST_MS + EVENT_FUTURE_MS_MAX);
         let until = event.member().until;
@@ -66,7 +68,7 @@ impl Notes {
         {
             return Ok(false);
         }
-        let known = noted(self.store.as_ref(), topic.id, Some(person)).await?;
+        let known = list_received(self.store.as_ref(), topic.id, Some(person)).await?;
         if known.len() >= KEY_REQUESTS_OF_ONE_MAX
             || known.iter().any(|known| known.id() == id)
             || KeyRequest::read(event, topic.group).is_none()
@@ -76,8 +78,8 @@ impl Notes {
         let other = |error: Box<dyn std::error::Error + Send + Sync>| StoreError::Other(error);
         let key = format!("{PREFIX}{}/{person}/{id}", topic.id).parse::<EntryKey>();
         let key = key.map_err(|error| other(Box::new(error)))?;
-        let note = serde_json::to_vec(event).map_err(|error| other(Box::new(error)))?;
-        let value = EntryValue::new(note).map_err(|error| other(Box::new(error)))?;
+        let json = serde_json::to_vec(event).map_err(|error| other(Box::new(error)))?;
+        let value = EntryValue::new(json).map_err(|error| other(Box::new(error)))?;
         self.put(&key, Some(&value), until).await?;
         Ok(true)
     }

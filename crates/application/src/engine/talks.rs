@@ -1,0 +1,75 @@
+//! The private topics of two people, as this profile has stored them.
+//!
+//! Owns which topics are talks, and with whom. Must never know the requests that begin them.
+
+pub(crate) mod first_messages;
+pub(crate) mod unsent;
+
+use std::collections::BTreeSet;
+
+use kukuri_domain::{AuthorId, PeerId, TopicId, UnixMs};
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    engine::local::{LocalEntries, read},
+    ports::{EntryStore, StoreError},
+};
+
+/// Before the topic of a talk.
+const TALK: &str = "talk/";
+
+/// A private topic of two.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Talk {
+    /// The topic.
+    pub(crate) topic: TopicId,
+    /// The other one; in notes to oneself, the user.
+    pub(crate) person: AuthorId,
+    /// When this person asked them last.
+    #[serde(default)]
+    pub(crate) asked_at: Option<UnixMs>,
+    /// The topic from which own posts are to be brought here: both had asked at the same time.
+    #[serde(default)]
+    pub(crate) moved_from: Option<TopicId>,
+    /// The devices of the other person that they have removed in another topic, and not here.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub(crate) lost: BTreeSet<PeerId>,
+}
+
+/// The topics of two that this profile has or had.
+pub(crate) async fn all_talks(store: &dyn EntryStore) -> Result<Vec<Talk>, StoreError> {
+    read(store, TALK).await
+}
+
+/// Which of two people's topics stays if each has asked the other: that of the lower key. Both come to the
+/// same answer.
+pub(crate) fn stays_mine(me: AuthorId, other: AuthorId) -> bool {
+    me < other
+}
+
+impl LocalEntries {
+    /// Stores a talk, in place of the earlier entry of its topic.
+    pub(crate) async fn store_talk(&self, talk: &Talk) -> Result<(), StoreError> {
+        let _one_at_a_time = self.writing.lock().await;
+        self.write(&format!("{TALK}{}", talk.topic), talk, None)
+            .await
+    }
+
+    /// Deletes the entry of a talk.
+    pub(crate) async fn forget_talk(&self, topic: TopicId) -> Result<(), StoreError> {
+        let _one_at_a_time = self.writing.lock().await;
+        self.remove(&format!("{TALK}{topic}")).await
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn of_two_topics_both_people_choose_the_same() {
+        let a = AuthorId([1; 32]);
+        let b = AuthorId([2; 32]);
+        assert_ne!(stays_mine(a, b), stays_mine(b, a));
+    }
+}

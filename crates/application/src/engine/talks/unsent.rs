@@ -1,0 +1,71 @@
+//! What this person wrote in a talk while this device waited to be let in, as this profile has stored it.
+//!
+//! Each message is an entry of its own, until it is a post.
+
+use kukuri_domain::{AuthorId, EventId, SignedEvent, TopicId, UnixMs};
+use serde::{Deserialize, Serialize};
+
+use super::Talk;
+use crate::{
+    engine::local::{LocalEntries, read},
+    ports::{EntryStore, StoreError},
+};
+
+/// Before the other person and the time.
+const PREFIX: &str = "waiting-line/";
+
+/// An own post that its talk does not take yet.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub(crate) struct UnsentMessage {
+    /// The other person.
+    pub(crate) to: AuthorId,
+    /// Its talk. `None` after the node has left that for a newer talk with the person, which gets the message.
+    pub(crate) talk: Option<TopicId>,
+    pub(crate) at: UnixMs,
+    /// `None` if it was deleted.
+    pub(crate) post: Option<SignedEvent>,
+}
+
+impl UnsentMessage {
+    pub(crate) fn is_in(&self, talk: &Talk) -> bool {
+        self.to == talk.person && self.talk.is_none_or(|id| id == talk.topic)
+    }
+
+    pub(crate) fn id(&self) -> Option<EventId> {
+        self.post.as_ref().map(SignedEvent::id)
+    }
+
+    fn key(&self) -> String {
+        format!("{PREFIX}{}/{}", self.to, self.at.0)
+    }
+}
+
+/// The unsent messages of all talks, oldest first.
+pub(crate) async fn all_unsent(store: &dyn EntryStore) -> Result<Vec<UnsentMessage>, StoreError> {
+    let mut messages: Vec<UnsentMessage> = read(store, PREFIX).await?;
+    messages.sort_by_key(|message| message.at);
+    Ok(messages)
+}
+
+/// The unsent messages of one talk, oldest first.
+pub(crate) async fn unsent_in(
+    store: &dyn EntryStore,
+    talk: &Talk,
+) -> Result<Vec<UnsentMessage>, StoreError> {
+    let mut messages = all_unsent(store).await?;
+    messages.retain(|message| message.is_in(talk));
+    Ok(messages)
+}
+
+impl LocalEntries {
+    /// Stores a message, in place of its earlier version.
+    pub(crate) async fn store_unsent(&self, message: &UnsentMessage) -> Result<(), StoreError> {
+        let _one_at_a_time = self.writing.lock().await;
+        self.write(&message.key(), message, None).await
+    }
+
+    pub(crate) async fn forget_unsent(&self, message: &UnsentMessage) -> Result<(), StoreError> {
+        let _one_at_a_time = self.writing.lock().await;
+        self.remove(&message.key()).await
+    }
+}
