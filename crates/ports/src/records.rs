@@ -3,7 +3,7 @@
 //! Owns their typed keys and the rule for a damaged one. A [`TopicBook`] stores names and bytes, and only a
 //! [`RecordKey`] says what the bytes mean.
 
-use std::{borrow::Cow, collections::BTreeMap};
+use std::{borrow::Cow, collections::BTreeMap, fmt::Display};
 
 use crate::{StoreError, TopicBook};
 
@@ -54,6 +54,15 @@ impl<T> RecordKey<T> {
         self
     }
 
+    /// The key whose name is this one's followed by `rest`, with the same codec and the same rule for damage.
+    #[must_use]
+    pub fn join(&self, rest: impl Display) -> Self {
+        Self {
+            name: format!("{}{rest}", self.name).into(),
+            ..*self
+        }
+    }
+
     /// The name under which the record is stored.
     pub fn name(&self) -> &str {
         &self.name
@@ -65,11 +74,22 @@ impl<T> RecordKey<T> {
     /// [`StoreError::Corrupt`] if they are [damaged](Self#damage).
     pub fn decode_value(&self, stored: Option<&[u8]>) -> Result<Option<T>, StoreError> {
         let value = stored.and_then(self.decode);
-        if stored.is_some() && value.is_none() && !self.is_expendable {
-            let cause = format!("the record {} does not decode", self.name);
-            return Err(StoreError::Corrupt(cause.into()));
+        if stored.is_some() && value.is_none() {
+            return self.read_damaged();
         }
         Ok(value)
+    }
+
+    /// The result of reading a [damaged](Self#damage) record: `None` if it is expendable.
+    ///
+    /// # Errors
+    /// [`StoreError::Corrupt`] if it is not.
+    pub fn read_damaged(&self) -> Result<Option<T>, StoreError> {
+        if self.is_expendable {
+            return Ok(None);
+        }
+        let cause = format!("the record {} does not decode", self.name);
+        Err(StoreError::Corrupt(cause.into()))
     }
 
     /// Finds the value among records that are already loaded.

@@ -4,22 +4,20 @@
 //! safety words: an admin has to hear them from the member.
 
 use kukuri_domain::{
-    AuthorId, EntryKey, EntryValue, SignedEvent, TopicId, TopicKeys, UnixMs,
+    AuthorId, SignedEvent, TopicId, TopicKeys, UnixMs,
     limits::{EVENT_FUTURE_MS_MAX, KEY_REQUEST_MS, KEY_REQUESTS_OF_ONE_MAX},
     roster::KeyRequest,
     topic::Visibility,
 };
+use kukuri_protocol::json::record_key;
 
 use crate::{
-    engine::local::{LOCAL_TOPIC, LocalEntries},
-    ports::{EntryPage, EntryStore, StoreError},
+    engine::local::{LocalEntries, LocalReader},
+    ports::{EntryStore, RecordKey, StoreError},
 };
 
-/// Before the topic, the person and the id of the event.
-const PREFIX: &str = "key-request/";
-
-/// Most entries of one topic that are read: those of some dozen people who fill their share.
-const READ_MAX: u32 = 2_000;
+/// Before the topic, the person and the id of the event. Not expendable: it may be the only sign of a theft.
+const REQUEST: RecordKey<SignedEvent> = record_key("key-request/");
 
 /// A request's event is about 1.5 KB. A larger one is padded, and would only fill the database.
 const EVENT_BYTES_MAX: usize = 4_096;
@@ -31,18 +29,8 @@ pub(crate) async fn list_received(
     person: Option<AuthorId>,
 ) -> Result<Vec<SignedEvent>, StoreError> {
     let person = person.map(|person| person.to_string()).unwrap_or_default();
-    let page = EntryPage {
-        prefix: format!("{PREFIX}{topic}/{person}"),
-        after: None,
-        limit: READ_MAX,
-    };
-    let read = |event: &SignedEvent| match event.entry()?.value? {
-        // A later version may have stored it otherwise.
-        EntryValue::Text(text) => SignedEvent::from_json(&text).ok(),
-        EntryValue::Bytes(_) => None,
-    };
-    let entries = store.entries(LOCAL_TOPIC, page).await?;
-    let mut events: Vec<SignedEvent> = entries.iter().filter_map(|it| read(&it.event)).collect();
+    let prefix = REQUEST.join(format!("{topic}/{person}"));
+    let mut events = LocalReader::new(store).list_values(prefix).await?;
     events.sort_by_key(|event| std::cmp::Reverse(event.order()));
     Ok(events)
 }
@@ -75,12 +63,8 @@ impl LocalEntries {
         {
             return Ok(false);
         }
-        let other = |error: Box<dyn std::error::Error + Send + Sync>| StoreError::Other(error);
-        let key = format!("{PREFIX}{}/{person}/{id}", topic.id).parse::<EntryKey>();
-        let key = key.map_err(|error| other(Box::new(error)))?;
-        let json = serde_json::to_vec(event).map_err(|error| other(Box::new(error)))?;
-        let value = EntryValue::new(json).map_err(|error| other(Box::new(error)))?;
-        self.put(&key, Some(&value), until).await?;
+        let key = REQUEST.join(format!("{}/{person}/{id}", topic.id));
+        self.set(key, Some(event), until).await?;
         Ok(true)
     }
 }

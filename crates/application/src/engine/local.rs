@@ -1,28 +1,34 @@
 //! Entries that only this profile has.
 //!
-//! Owns their topic, which is on no network, so that they need no table of their own. Each subject adds the
-//! methods for its entries in its own module. Must never know one of these modules.
+//! Owns their topic, which is on no network, so that they need no table of their own. Unlike a record of the
+//! book, an entry can end by itself, and is listed by the prefix of its key. Both have a [`RecordKey`], and so one
+//! rule for [damage](RecordKey#damage).
+//!
+//! Each subject adds the methods for its entries in its own module. Must never know one of these modules.
 
 use std::{
-    collections::{HashMap, HashSet},
+    collections::{BTreeMap, HashMap, HashSet},
+    error::Error,
     sync::Arc,
 };
 
 use kukuri_domain::{
-    AuthorId, EntryKey, EntryValue, Hlc, SignedEvent, TopicId, UnixMs,
+    AuthorId, EntryKey, EntryValue, Hlc, TopicId, UnixMs,
+    entry::Entry,
     event::{Draft, TopicTag},
     topic::GroupId,
 };
-use serde::{Serialize, de::DeserializeOwned};
 use tokio::sync::Mutex;
 
-use crate::ports::{Clock, EntryPage, EntryStore, EventStore, Identity, Origin, StoreError};
+use crate::ports::{
+    Clock, EntryPage, EntryStore, EventStore, Identity, Origin, RecordKey, StoreError,
+};
 
 /// The topic of the entries. No name and no secret leads to this id.
-pub(crate) const LOCAL_TOPIC: TopicId = TopicId(*b"kukuri: notes of this profile...");
+const LOCAL_TOPIC: TopicId = TopicId(*b"kukuri: notes of this profile...");
 
-/// Entries of one kind that are read: more than are kept of invites, and than one has talks.
-const READ_MAX: u32 = 5_000;
+/// Entries that are read at once.
+const PAGE: u32 = 500;
 
 /// Writes the local entries of a profile that a node runs for.
 pub(crate) struct LocalEntries {
@@ -35,23 +41,107 @@ pub(crate) struct LocalEntries {
     pub(super) friends: Mutex<HashMap<TopicId, (UnixMs, HashSet<AuthorId>)>>,
 }
 
-pub(super) async fn read<T: DeserializeOwned>(
-    store: &dyn EntryStore,
-    prefix: &str,
-) -> Result<Vec<T>, StoreError> {
-    let page = EntryPage {
-        prefix: prefix.to_owned(),
-        after: None,
-        limit: READ_MAX,
-    };
-    let entries = store.entries(LOCAL_TOPIC, page).await?;
-    let read = |event: &SignedEvent| match event.entry()?.value? {
-        // A later version may have stored it otherwise.
-        EntryValue::Text(text) => serde_json::from_str(&text).ok(),
-        EntryValue::Bytes(_) => None,
-    };
-    let values = entries.iter().filter_map(|stored| read(&stored.event));
-    Ok(values.collect())
+/// Reads the local entries. It needs no node.
+#[derive(Clone, Copy)]
+pub(crate) struct LocalReader<'a> {
+    store: &'a dyn EntryStore,
+    author: Option<AuthorId>,
+}
+
+impl<'a> LocalReader<'a> {
+    pub(crate) fn new(store: &'a dyn EntryStore) -> Self {
+        Self {
+            store,
+            author: None,
+        }
+    }
+
+    /// Leaves out what the profile wrote while it had another identity.
+    pub(crate) fn written_by(self, author: AuthorId) -> Self {
+        Self {
+            author: Some(author),
+            ..self
+        }
+    }
+
+    /// The value of a key, unless it was deleted or has ended.
+    pub(crate) async fn get<T>(self, key: RecordKey<T>) -> Result<Option<T>, StoreError> {
+        // Only a page leaves out what has ended. A key comes before all that begin with it.
+        let page = EntryPage {
+            prefix: key.name().to_owned(),
+            after: None,
+            limit: 1,
+        };
+        let Some(first) = self.store.entries(LOCAL_TOPIC, page).await?.pop() else {
+            return Ok(None);
+        };
+        match first.event.entry() {
+            Some(entry) if entry.key.as_str() == key.name() => self.decode(&key, &entry),
+            Some(_) => Ok(None),
+            None => key.read_damaged(),
+        }
+    }
+
+    /// All values under a prefix, by the rest of their keys.
+    pub(crate) async fn list<T>(
+        self,
+        prefix: RecordKey<T>,
+    ) -> Result<BTreeMap<String, T>, StoreError> {
+        let mut values = BTreeMap::new();
+        let mut after = None;
+        loop {
+            let page = EntryPage {
+                prefix: prefix.name().to_owned(),
+                after: after.clone(),
+                limit: PAGE,
+            };
+            let page = self.store.entries(LOCAL_TOPIC, page).await?;
+            let mut last = None;
+            for stored in &page {
+                let entry = stored.event.entry();
+                let entry = entry.filter(|entry| entry.key.as_str().starts_with(prefix.name()));
+                let Some(entry) = entry else {
+                    // The damage is in its key.
+                    prefix.read_damaged()?;
+                    continue;
+                };
+                let rest = &entry.key.as_str()[prefix.name().len()..];
+                if let Some(value) = self.decode(&prefix.join(rest), &entry)? {
+                    values.insert(rest.to_owned(), value);
+                }
+                last = Some(entry.key);
+            }
+            if page.len() < PAGE as usize || last <= after {
+                return Ok(values);
+            }
+            after = last;
+        }
+    }
+
+    /// The same without the keys, in their order.
+    pub(crate) async fn list_values<T>(self, prefix: RecordKey<T>) -> Result<Vec<T>, StoreError> {
+        Ok(self.list(prefix).await?.into_values().collect())
+    }
+
+    /// Whether a key was ever set or deleted.
+    pub(crate) async fn was_written<T>(self, key: RecordKey<T>) -> Result<bool, StoreError> {
+        let key = EntryKey::new(key.name()).map_err(other)?;
+        let writes = self.store.entries_of(LOCAL_TOPIC, vec![key]).await?;
+        Ok(writes.iter().any(|it| self.accepts(it.event.author())))
+    }
+
+    fn decode<T>(self, key: &RecordKey<T>, entry: &Entry<'_>) -> Result<Option<T>, StoreError> {
+        match &entry.value {
+            _ if !self.accepts(entry.rank.author) => Ok(None),
+            Some(value) => key.decode_value(Some(value.as_bytes())),
+            // The store has listed it as an entry with a value.
+            None => key.read_damaged(),
+        }
+    }
+
+    fn accepts(self, author: AuthorId) -> bool {
+        self.author.is_none_or(|wanted| wanted == author)
+    }
 }
 
 impl LocalEntries {
@@ -69,68 +159,35 @@ impl LocalEntries {
         }
     }
 
-    pub(super) async fn write(
-        &self,
-        key: &str,
-        value: &impl Serialize,
-        until: Option<UnixMs>,
-    ) -> Result<(), StoreError> {
-        let other = |error: Box<dyn std::error::Error + Send + Sync>| StoreError::Other(error);
-        let key: EntryKey = key.parse().map_err(|error| other(Box::new(error)))?;
-        let json = serde_json::to_vec(value).map_err(|error| other(Box::new(error)))?;
-        let value = EntryValue::new(json).map_err(|error| other(Box::new(error)))?;
-        self.put(&key, Some(&value), until).await
+    pub(super) fn reader(&self) -> LocalReader<'_> {
+        LocalReader::new(self.store.as_ref())
     }
 
-    pub(super) async fn remove(&self, key: &str) -> Result<(), StoreError> {
-        let key = key.parse::<EntryKey>();
-        let key = key.map_err(|error| StoreError::Other(Box::new(error)))?;
-        self.put(&key, None, None).await
-    }
-
-    /// Writes an entry, or deletes it. The caller orders the writes to one key.
-    pub(crate) async fn put(
+    /// Replaces an entry without reading it, or with `None` deletes it. It ends at `until`. The caller orders the
+    /// writes to one key.
+    pub(crate) async fn set<T>(
         &self,
-        key: &EntryKey,
-        value: Option<&EntryValue<'_>>,
+        key: RecordKey<T>,
+        value: Option<&T>,
         until: Option<UnixMs>,
     ) -> Result<(), StoreError> {
-        let other = |error: Box<dyn std::error::Error + Send + Sync>| StoreError::Other(error);
+        let (key, value) = key.change_to(value);
+        let key = EntryKey::new(key).map_err(other)?;
+        let value = value.map(EntryValue::new).transpose().map_err(other)?;
         let seen = self.store.entry_clock(LOCAL_TOPIC).await?;
         let clock = Hlc::after(seen, self.clock.now().unix);
         let tag = TopicTag::Private(GroupId::default());
-        let draft = Draft::entry(tag, key, value, clock, until);
-        let signed = self.identity.sign(draft).await;
-        let signed = signed.map_err(|error| other(Box::new(error)))?;
-        let event = signed.verify().map_err(|error| other(Box::new(error)))?;
+        let draft = Draft::entry(tag, &key, value.as_ref(), clock, until);
+        let signed = self.identity.sign(draft).await.map_err(other)?;
+        let event = signed.verify().map_err(other)?;
         let stored = self.store.commit(LOCAL_TOPIC, vec![event], Origin::Local);
         stored.await.map(drop)
     }
 }
 
-#[cfg(test)]
-mod tests {
-    use kukuri_domain::limits::INVITATION_MS;
-
-    use super::*;
-    use crate::testing::{clock::ManualClock, store::MemoryStore, vault::FakeIdentity};
-
-    const NOW: UnixMs = UnixMs(1_800_000_000_000);
-    const ENDS: UnixMs = UnixMs(NOW.0 + INVITATION_MS);
-
-    #[tokio::test]
-    async fn entries_count_and_end_after_one_under_a_clock_that_was_ahead() {
-        let clock = Arc::new(ManualClock::default());
-        let store = Arc::new(MemoryStore::new(clock.clone()));
-        let me = Arc::new(FakeIdentity::from_seed(1));
-        let local = LocalEntries::new(store.clone(), me, clock.clone());
-        clock.set(UnixMs(NOW.0 + 30 * INVITATION_MS));
-        local.write("count", &1, None).await.expect("stored");
-        clock.set(NOW);
-        local.write("count", &2, Some(ENDS)).await.expect("stored");
-        let counts = async || read::<u8>(store.as_ref(), "count").await.expect("read");
-        assert_eq!(counts().await, [2]);
-        clock.set(ENDS);
-        assert!(counts().await.is_empty());
-    }
+fn other(error: impl Error + Send + Sync + 'static) -> StoreError {
+    StoreError::Other(Box::new(error))
 }
+
+#[cfg(test)]
+pub(super) mod tests;

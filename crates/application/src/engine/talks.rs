@@ -8,15 +8,16 @@ pub(crate) mod unsent;
 use std::collections::BTreeSet;
 
 use kukuri_domain::{AuthorId, PeerId, TopicId, UnixMs};
+use kukuri_protocol::json::record_key;
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    engine::local::{LocalEntries, read},
-    ports::{EntryStore, StoreError},
+    engine::local::{LocalEntries, LocalReader},
+    ports::{EntryStore, RecordKey, StoreError},
 };
 
-/// Before the topic of a talk.
-const TALK: &str = "talk/";
+/// Before the topic of a talk. Not expendable: without it a talk would pass for a topic of several.
+const TALK: RecordKey<Talk> = record_key("talk/");
 
 /// A private topic of two.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -38,7 +39,7 @@ pub(crate) struct Talk {
 
 /// The topics of two that this profile has or had.
 pub(crate) async fn all_talks(store: &dyn EntryStore) -> Result<Vec<Talk>, StoreError> {
-    read(store, TALK).await
+    LocalReader::new(store).list_values(TALK).await
 }
 
 /// Which of two people's topics stays if each has asked the other: that of the lower key. Both come to the
@@ -51,14 +52,13 @@ impl LocalEntries {
     /// Stores a talk, in place of the earlier entry of its topic.
     pub(crate) async fn store_talk(&self, talk: &Talk) -> Result<(), StoreError> {
         let _one_at_a_time = self.writing.lock().await;
-        self.write(&format!("{TALK}{}", talk.topic), talk, None)
-            .await
+        self.set(TALK.join(talk.topic), Some(talk), None).await
     }
 
     /// Deletes the entry of a talk.
     pub(crate) async fn forget_talk(&self, topic: TopicId) -> Result<(), StoreError> {
         let _one_at_a_time = self.writing.lock().await;
-        self.remove(&format!("{TALK}{topic}")).await
+        self.set(TALK.join(topic), None, None).await
     }
 }
 

@@ -7,15 +7,16 @@ use kukuri_domain::{
     AuthorId, SignedEvent, TopicId, TopicKeys, UnixMs,
     topic::{TopicLink, Visibility},
 };
+use kukuri_protocol::json::record_key;
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    engine::local::{LocalEntries, read},
-    ports::{EntryStore, StoreError},
+    engine::local::{LocalEntries, LocalReader},
+    ports::{EntryStore, RecordKey, StoreError},
 };
 
-/// Before the plain topic and the founder.
-const WELCOME: &str = "welcome/";
+/// Before the plain topic and the founder. Expendable: it is only an offer, and the founder's link makes the same.
+const WELCOME: RecordKey<Welcome> = record_key("welcome/").expendable();
 
 /// Most founders that are stored for one topic. Keys are free.
 const FOUNDERS_MAX: usize = 10;
@@ -31,7 +32,7 @@ pub(crate) struct Welcome {
 
 /// The welcomes in all topics that have not ended.
 pub(crate) async fn all_welcomes(store: &dyn EntryStore) -> Result<Vec<Welcome>, StoreError> {
-    read(store, WELCOME).await
+    LocalReader::new(store).list_values(WELCOME).await
 }
 
 impl LocalEntries {
@@ -55,14 +56,14 @@ impl LocalEntries {
             return Ok(false);
         }
         let topic = topic.id;
-        let prefix = format!("{WELCOME}{topic}/");
-        let known: Vec<Welcome> = read(self.store.as_ref(), &prefix).await?;
+        let prefix = WELCOME.join(format!("{topic}/"));
+        let known = self.reader().list_values(prefix).await?;
         if known.len() >= FOUNDERS_MAX || known.iter().any(|one| one.founder == founder) {
             return Ok(false);
         }
         let welcome = Welcome { topic, founder, at };
-        let key = format!("{prefix}{founder}");
-        self.write(&key, &welcome, Some(until)).await?;
+        let key = WELCOME.join(format!("{topic}/{founder}"));
+        self.set(key, Some(&welcome), Some(until)).await?;
         Ok(true)
     }
 }

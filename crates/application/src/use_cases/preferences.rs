@@ -16,16 +16,16 @@ mod shown;
 mod topics;
 mod writes;
 
-use std::{collections::BTreeMap, sync::Arc};
+use std::{borrow::Cow, collections::BTreeMap, sync::Arc};
 
-use kukuri_domain::{AuthorId, EntryKey, SignedEvent, TopicId, UnixMs, entry::Entry};
+use kukuri_domain::{AuthorId, EntryKey, EntryValue, SignedEvent, TopicId, UnixMs, entry::Entry};
 use serde::de::IgnoredAny;
 use tokio::sync::Mutex;
 
 use crate::{
     Failure,
-    engine::{Engine, Ports, TopicHandle, local::LOCAL_TOPIC},
-    ports::{EntryPage, EventStore, TopicBook},
+    engine::{Engine, Ports, TopicHandle, local::LocalReader},
+    ports::{EntryPage, EventStore, RecordKey, TopicBook},
     use_cases::device_record::preferences_topic,
     views::{Changed, NodeEvent},
 };
@@ -37,8 +37,9 @@ pub(crate) use moves::{Move, MoveList, TopicNames};
 pub(crate) use names::{Named, Nickname};
 pub(crate) use writes::{json, write};
 
-/// The prefix of a local entry that waits to become the shared entry with the rest of its key.
-const PENDING: &str = "pending/";
+/// The prefix of a local entry that waits to become the shared entry with the rest of its key. Not expendable:
+/// it may be the only copy of a draft.
+const PENDING: RecordKey<String> = text_key("pending/");
 
 /// The prefixes of the shared entries that outlast their devices' topic.
 const COPIED: [&str; 7] = [
@@ -108,6 +109,10 @@ impl<'a> Reader<'a> {
         })
     }
 
+    fn local(&self) -> LocalReader<'a> {
+        LocalReader::new(self.store).written_by(self.author)
+    }
+
     /// The write that counts of a key, also a deletion.
     async fn last_write(
         &self,
@@ -164,14 +169,12 @@ impl<'a> Reader<'a> {
     /// The shared values under a prefix, with the changes that wait. An empty text is a deletion that waits.
     async fn current(&self, prefix: &str) -> Result<BTreeMap<String, String>, Failure> {
         let mut texts = self.texts(self.shared, prefix).await?;
-        let pending = format!("{PENDING}{prefix}");
-        texts.extend(self.texts(Some(LOCAL_TOPIC), &pending).await?);
+        texts.extend(self.local().list(PENDING.join(prefix)).await?);
         Ok(texts)
     }
 
     async fn pending(&self, key: &str) -> Result<Option<String>, Failure> {
-        self.text(Some(LOCAL_TOPIC), &format!("{PENDING}{key}"))
-            .await
+        Ok(self.local().get(PENDING.join(key)).await?)
     }
 }
 
@@ -188,7 +191,7 @@ impl Writer {
     pub(crate) async fn share_pending(&self, shared: &TopicHandle) -> Result<(), Failure> {
         let _one_at_a_time = self.writing.lock().await;
         let reader = self.reader().await?;
-        for (key, text) in reader.texts(Some(LOCAL_TOPIC), PENDING).await? {
+        for (key, text) in reader.local().list(PENDING).await? {
             self.share(&reader, shared, &key, &text).await?;
         }
         self.share_inbox(&reader, shared).await
@@ -203,9 +206,9 @@ impl Writer {
             for (rest, text) in reader.texts(closed, prefix).await? {
                 let key = format!("{prefix}{rest}");
                 // No release writes a longer key.
-                let fits = EntryKey::new(format!("{PENDING}{key}")).is_ok();
+                let fits = EntryKey::new(PENDING.join(&key).name()).is_ok();
                 if fits && reader.pending(&key).await?.is_none() {
-                    self.keep(&format!("{PENDING}{key}"), Some(&text)).await?;
+                    self.set_pending(&key, Some(&text)).await?;
                 }
             }
         }
@@ -250,7 +253,7 @@ impl Writer {
         }
         // Without a devices' topic there is no entry to delete later.
         let text = Some(text).filter(|text| !text.is_empty() || reader.shared.is_some());
-        self.keep(&format!("{PENDING}{key}"), text).await?;
+        self.set_pending(key, text).await?;
         if let Some(changed) = changed_by(key) {
             self.notify(changed);
         }
@@ -269,22 +272,39 @@ impl Writer {
         writes.extend(reader.copy_by_name(key, text).await?);
         shared.write_entries(writes).await?;
         if reader.pending(key).await?.is_some() {
-            self.keep(&format!("{PENDING}{key}"), None).await?;
+            self.set_pending(key, None).await?;
         }
         Ok(())
     }
 
-    /// Writes a local entry, or deletes it.
-    async fn keep(&self, key: &str, text: Option<&str>) -> Result<(), Failure> {
-        let entry = write(key, text.map(str::to_owned))?;
-        let local = self.engine.local();
-        Ok(local.put(&entry.key, entry.value.as_ref(), None).await?)
+    /// Stores the text that waits for a shared key, or with `None` deletes it.
+    async fn set_pending(&self, key: &str, text: Option<&str>) -> Result<(), Failure> {
+        if let Some(text) = text {
+            // A text that is too long is no fault of the database.
+            EntryValue::new(text.into())?;
+        }
+        let text = text.map(str::to_owned);
+        self.set_local(PENDING.join(key), text.as_ref()).await
+    }
+
+    async fn set_local<T>(&self, key: RecordKey<T>, value: Option<&T>) -> Result<(), Failure> {
+        Ok(self.engine.local().set(key, value, None).await?)
     }
 
     /// Reports a change to a local entry. The engine reports those to shared ones.
     fn notify(&self, changed: Changed) {
         self.engine.broadcast(NodeEvent::changed(changed));
     }
+}
+
+/// Makes the key of a local entry whose value is plain text.
+const fn text_key(name: &'static str) -> RecordKey<String> {
+    RecordKey::new(
+        Cow::Borrowed(name),
+        |text: &String| text.as_bytes().to_vec(),
+        // The key decides whether the damage is an error.
+        |bytes| String::from_utf8(bytes.to_vec()).ok(),
+    )
 }
 
 fn text_of(entry: &Entry<'_>) -> Option<String> {

@@ -7,16 +7,17 @@ use std::collections::BTreeSet;
 use kukuri_domain::{
     AuthorId, EventId, PeerId, TopicId, UnixMs, limits::INVITATION_MS, roster::InviteKey,
 };
+use kukuri_protocol::json::record_key;
 use serde::{Deserialize, Serialize};
 
 use super::DAY_MS;
 use crate::{
-    engine::local::{LocalEntries, read},
-    ports::{EntryStore, EventStore, StoreError},
+    engine::local::{LocalEntries, LocalReader},
+    ports::{EntryStore, EventStore, RecordKey, StoreError},
 };
 
 /// Before the topic and the invited person.
-const SENT: &str = "sent/";
+const SENT: RecordKey<SentRequest> = record_key("sent/");
 
 /// How long a request is sent again.
 const RESENT_MS: u64 = 90 * DAY_MS;
@@ -79,11 +80,11 @@ impl SentRequest {
 
 /// The requests of this person that are not known to have arrived.
 pub(crate) async fn all_sent(store: &dyn EntryStore) -> Result<Vec<SentRequest>, StoreError> {
-    read(store, SENT).await
+    LocalReader::new(store).list_values(SENT).await
 }
 
-fn sent_key(sent: &SentRequest) -> String {
-    format!("{SENT}{}/{}", sent.topic, sent.to)
+fn sent_key(sent: &SentRequest) -> RecordKey<SentRequest> {
+    SENT.join(format!("{}/{}", sent.topic, sent.to))
 }
 
 impl LocalEntries {
@@ -91,7 +92,7 @@ impl LocalEntries {
     pub(crate) async fn store_sent(&self, sent: &SentRequest) -> Result<(), StoreError> {
         let _one_at_a_time = self.writing.lock().await;
         // It has no end: a machine may sleep through any time for which a failure is shown.
-        self.write(&sent_key(sent), sent, None).await
+        self.set(sent_key(sent), Some(sent), None).await
     }
 
     /// Changes the entry of a request, or with `None` deletes it. Does nothing if a newer request has
@@ -102,14 +103,10 @@ impl LocalEntries {
         new: Option<&SentRequest>,
     ) -> Result<(), StoreError> {
         let _one_at_a_time = self.writing.lock().await;
-        let key = sent_key(old);
-        let stored: Vec<SentRequest> = read(self.store.as_ref(), &key).await?;
-        if stored.iter().all(|sent| sent.invite != old.invite) {
+        let stored = self.reader().get(sent_key(old)).await?;
+        if stored.is_none_or(|sent| sent.invite != old.invite) {
             return Ok(());
         }
-        match new {
-            Some(new) => self.write(&key, new, None).await,
-            None => self.remove(&key).await,
-        }
+        self.set(sent_key(old), new, None).await
     }
 }

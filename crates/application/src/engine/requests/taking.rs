@@ -9,19 +9,20 @@ use kukuri_domain::{
     roster::Ticket,
     topic::Visibility,
 };
+use kukuri_protocol::json::record_key;
 use zeroize::Zeroizing;
 
 use super::{Answer, DECLINED_MS, ReceivedRequest, Verdict, judge};
 use crate::{
     engine::{
-        local::{LocalEntries, read},
+        local::{LocalEntries, LocalReader},
         talks::all_talks,
     },
-    ports::{EntryStore, Page, StoreError},
+    ports::{EntryStore, Page, RecordKey, StoreError},
 };
 
-/// Before the person who invites and the group.
-const INVITE: &str = "invite/";
+/// Before the person who invites and the group. Not expendable: it has the user's answer.
+const RECEIVED: RecordKey<ReceivedRequest> = record_key("invite/");
 
 /// Own posts of a topic that tell with whom this person wrote there.
 const OWN_POSTS: u32 = 200;
@@ -33,7 +34,7 @@ const FRIENDS_MS: u64 = 60_000;
 pub(crate) async fn all_received(
     store: &dyn EntryStore,
 ) -> Result<Vec<ReceivedRequest>, StoreError> {
-    let mut all: Vec<ReceivedRequest> = read(store, INVITE).await?;
+    let mut all = LocalReader::new(store).list_values(RECEIVED).await?;
     all.sort_by_key(|one| std::cmp::Reverse((one.at, one.id)));
     Ok(all)
 }
@@ -190,8 +191,8 @@ impl LocalEntries {
             Some(Answer::Declined(at)) => UnixMs(at.0 + DECLINED_MS).max(received.until),
             _ => received.until,
         };
-        self.write(&format!("{INVITE}{by}/{group}"), received, Some(until))
-            .await
+        let key = RECEIVED.join(format!("{by}/{group}"));
+        self.set(key, Some(received), Some(until)).await
     }
 }
 

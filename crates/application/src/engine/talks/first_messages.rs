@@ -10,16 +10,17 @@ use kukuri_domain::{
     limits::{EVENT_FUTURE_MS_MAX, INVITATION_MS},
     topic::Visibility,
 };
+use kukuri_protocol::json::record_key;
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    engine::local::{LocalEntries, read},
-    ports::{EntryStore, EventStore, Page, StoreError},
+    engine::local::{LocalEntries, LocalReader},
+    ports::{EntryStore, EventStore, Page, RecordKey, StoreError},
     views::FirstMessage,
 };
 
 /// Before the author. Each other person has one entry. This person has one for each talk.
-const PREFIX: &str = "first-message/";
+const RECEIVED: RecordKey<ReceivedMessages> = record_key("first-message/");
 
 /// Most messages of one person that travel so.
 pub(crate) const MESSAGES_MAX: usize = 20;
@@ -215,7 +216,7 @@ impl ReceivedMessages {
 pub(crate) async fn list_received(
     store: &dyn EntryStore,
 ) -> Result<Vec<ReceivedMessages>, StoreError> {
-    read(store, PREFIX).await
+    LocalReader::new(store).list_values(RECEIVED).await
 }
 
 /// A person's messages in a talk.
@@ -306,8 +307,8 @@ impl LocalEntries {
             until,
         };
         let new = new.with(sealed.messages, sealed.gone);
-        let key = self.key_of_messages(by, talk);
-        let known: Option<ReceivedMessages> = read(self.store.as_ref(), &key).await?.pop();
+        let key = || self.key_of_messages(by, talk);
+        let known = self.reader().get(key()).await?;
         let merged = match known.clone() {
             Some(known) => known.merged(new),
             None => new,
@@ -316,7 +317,7 @@ impl LocalEntries {
             return Ok(false);
         }
         // It has no end: the messages of an accepted talk stay until it opens.
-        self.write(&key, &merged, None).await?;
+        self.set(key(), Some(&merged), None).await?;
         Ok(true)
     }
 
@@ -368,15 +369,14 @@ impl LocalEntries {
         change: impl FnOnce(ReceivedMessages) -> Option<ReceivedMessages>,
     ) -> Result<(), StoreError> {
         let _one_at_a_time = self.writing.lock().await;
-        let key = self.key_of_messages(by, talk);
-        let known: Option<ReceivedMessages> = read(self.store.as_ref(), &key).await?.pop();
+        let key = || self.key_of_messages(by, talk);
+        let known = self.reader().get(key()).await?;
         let Some(known) = known.filter(|received| received.talk() == talk) else {
             return Ok(());
         };
         match change(known.clone()) {
             Some(new) if new == known => Ok(()),
-            Some(new) => self.write(&key, &new, None).await,
-            None => self.remove(&key).await,
+            new => self.set(key(), new.as_ref(), None).await,
         }
     }
 
@@ -385,11 +385,11 @@ impl LocalEntries {
         Ok(!authors.is_empty() || self.store.profile_in(talk, by).await?.is_some())
     }
 
-    fn key_of_messages(&self, by: AuthorId, talk: TopicId) -> String {
+    fn key_of_messages(&self, by: AuthorId, talk: TopicId) -> RecordKey<ReceivedMessages> {
         if by == self.identity.author() {
-            format!("{PREFIX}{by}/{talk}")
+            RECEIVED.join(format!("{by}/{talk}"))
         } else {
-            format!("{PREFIX}{by}")
+            RECEIVED.join(by)
         }
     }
 }
@@ -442,6 +442,21 @@ mod tests {
             let merged = order.into_iter().cloned().reduce(ReceivedMessages::merged);
             assert_eq!(merged.as_ref(), Some(&expected));
         }
+    }
+
+    #[test]
+    fn the_entry_of_0_2_0_decodes_and_the_stored_names_stay() {
+        let expected = received(1, &[], &[]);
+        let released = serde_json::json!({
+            "by": expected.by,
+            "message": { "topic_id": TALK, "text": "", "files": 0, "posts": 0 },
+            "order": expected.order,
+            "until": 0,
+        });
+        let decoded = RECEIVED.decode_value(Some(released.to_string().as_bytes()));
+        assert_eq!(decoded.expect("it decodes"), Some(expected));
+        let stored = serde_json::json!(received(1, &[(1, "one")], &[]));
+        assert_eq!(stored["lines"][0]["text"], "one");
     }
 
     #[test]

@@ -3,16 +3,17 @@
 //! Each message is an entry of its own, until it is a post.
 
 use kukuri_domain::{AuthorId, EventId, SignedEvent, TopicId, UnixMs};
+use kukuri_protocol::json::record_key;
 use serde::{Deserialize, Serialize};
 
 use super::Talk;
 use crate::{
-    engine::local::{LocalEntries, read},
-    ports::{EntryStore, StoreError},
+    engine::local::{LocalEntries, LocalReader},
+    ports::{EntryStore, RecordKey, StoreError},
 };
 
-/// Before the other person and the time.
-const PREFIX: &str = "waiting-line/";
+/// Before the other person and the time. Not expendable: it may be the only copy of the message.
+const UNSENT: RecordKey<UnsentMessage> = record_key("waiting-line/");
 
 /// An own post that its talk does not take yet.
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -35,14 +36,14 @@ impl UnsentMessage {
         self.post.as_ref().map(SignedEvent::id)
     }
 
-    fn key(&self) -> String {
-        format!("{PREFIX}{}/{}", self.to, self.at.0)
+    fn key(&self) -> RecordKey<Self> {
+        UNSENT.join(format!("{}/{}", self.to, self.at.0))
     }
 }
 
 /// The unsent messages of all talks, oldest first.
 pub(crate) async fn all_unsent(store: &dyn EntryStore) -> Result<Vec<UnsentMessage>, StoreError> {
-    let mut messages: Vec<UnsentMessage> = read(store, PREFIX).await?;
+    let mut messages = LocalReader::new(store).list_values(UNSENT).await?;
     messages.sort_by_key(|message| message.at);
     Ok(messages)
 }
@@ -61,11 +62,33 @@ impl LocalEntries {
     /// Stores a message, in place of its earlier version.
     pub(crate) async fn store_unsent(&self, message: &UnsentMessage) -> Result<(), StoreError> {
         let _one_at_a_time = self.writing.lock().await;
-        self.write(&message.key(), message, None).await
+        self.set(message.key(), Some(message), None).await
     }
 
     pub(crate) async fn forget_unsent(&self, message: &UnsentMessage) -> Result<(), StoreError> {
         let _one_at_a_time = self.writing.lock().await;
-        self.remove(&message.key()).await
+        self.set(message.key(), None, None).await
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{
+        Code, Failure,
+        engine::local::tests::{open, raw},
+    };
+
+    #[tokio::test]
+    async fn a_damaged_message_is_an_error_that_names_it_and_stays_stored() {
+        let (local, _) = open();
+        let name = format!("waiting-line/{}/7", AuthorId([2; 32]));
+        local.set_raw(&name, b"{\"to\":").await;
+        let failed = all_unsent(local.store.as_ref()).await;
+        let failure = Failure::from(failed.expect_err("it is damaged"));
+        assert_eq!(failure.code, Code::Corrupt);
+        assert!(failure.details[0].contains(&name), "{failure:?}");
+        let kept = local.reader().get(raw(&name)).await;
+        assert_eq!(kept.expect("read"), Some(b"{\"to\":".to_vec()));
     }
 }

@@ -9,7 +9,7 @@ use kukuri_domain::{EntryKey, EntryValue, EventId, SignedEvent, TopicId};
 use super::{PENDING, Reader, Writer, text_of};
 use crate::{
     Failure,
-    engine::{EntryWrite, TopicHandle, local::LOCAL_TOPIC},
+    engine::{EntryWrite, TopicHandle},
 };
 
 const BY_ID: &str = "topic-draft/";
@@ -35,10 +35,7 @@ impl Reader<'_> {
         thread: Option<EventId>,
     ) -> Result<Option<String>, Failure> {
         let key = key_of(topic, thread);
-        let pending = format!("{PENDING}{key}");
-        let pending = self.last_write(Some(LOCAL_TOPIC), &pending).await?;
-        let pending = pending.as_ref().and_then(SignedEvent::entry);
-        if let Some(text) = pending.as_ref().and_then(text_of) {
+        if let Some(text) = self.pending(&key).await? {
             return Ok(Some(text));
         }
         let by_id = self.last_write(self.shared, &key).await?;
@@ -49,9 +46,11 @@ impl Reader<'_> {
         let by_name = by_name.as_ref().and_then(SignedEvent::entry);
         let by_name = by_name.filter(|entry| entry.expires_at.is_none());
         let writes = by_id.as_ref().and_then(SignedEvent::entry).into_iter();
-        let latest = writes.chain(by_name).max_by_key(|entry| entry.rank);
-        let latest = latest.or(pending);
-        Ok(latest.map(|entry| text_of(&entry).unwrap_or_default()))
+        if let Some(latest) = writes.chain(by_name).max_by_key(|entry| entry.rank) {
+            return Ok(Some(text_of(&latest).unwrap_or_default()));
+        }
+        let is_cleared = self.local().was_written(PENDING.join(&key)).await?;
+        Ok(is_cleared.then(String::new))
     }
 
     /// The copy for earlier releases, if `key` is that of a draft.

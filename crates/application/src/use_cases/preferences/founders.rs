@@ -7,16 +7,20 @@ use std::collections::BTreeSet;
 
 use kukuri_domain::{AuthorId, TopicId, topic::Visibility};
 
-use super::{Writer, write};
+use super::{Writer, text_key, write};
 use crate::{
     Failure,
-    engine::{TopicHandle, local::LOCAL_TOPIC},
-    ports::{JoinedTopic, circles::Founders},
+    engine::TopicHandle,
+    ports::{JoinedTopic, RecordKey, circles::Founders},
     views::TopicEvent,
 };
 
-/// The prefix of the shared entry and of the local one, before the plain topic's id.
+/// The prefix of the shared entry, before the plain topic's id.
 const PREFIX: &str = "founder/";
+
+/// The shared entry as of the last sync. Expendable: without it a founder who is followed here counts as a new
+/// choice, which the user can change again.
+const LAST_SYNCED: RecordKey<String> = text_key(PREFIX).expendable();
 
 /// The value for the plain topic. Otherwise it is the founder's key.
 const NONE: &str = "none";
@@ -47,7 +51,7 @@ impl Writer {
                 continue;
             };
             let key = format!("{PREFIX}{id}");
-            let last = reader.text(Some(LOCAL_TOPIC), &key).await?;
+            let last = reader.local().get(LAST_SYNCED.join(id)).await?;
             let chosen = ours.get(&id).and_then(|founders| founders.chosen);
             let mut own = chosen.map_or(NONE.to_owned(), |founder| founder.to_string());
             let is_unchanged = last.as_deref().unwrap_or(NONE) == own;
@@ -67,7 +71,7 @@ impl Writer {
                 }
             }
             if last.as_ref() != Some(&own) {
-                self.keep(&key, Some(&own)).await?;
+                self.set_local(LAST_SYNCED.join(id), Some(&own)).await?;
             }
         }
         Ok(())

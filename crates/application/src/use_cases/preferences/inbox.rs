@@ -6,6 +6,7 @@
 use std::{cmp::Reverse, collections::BTreeMap};
 
 use kukuri_domain::UnixMs;
+use kukuri_protocol::json::record_key;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
@@ -13,8 +14,8 @@ use super::{Reader, Writer};
 use crate::{
     Failure,
     catalogue::problems::FrontEndProblem,
-    engine::{TopicHandle, local::LOCAL_TOPIC},
-    ports::InboxReason,
+    engine::TopicHandle,
+    ports::{InboxReason, RecordKey},
     use_cases::preferences::{json, write},
     views::{Changed, CommunityNews, InboxItemView},
 };
@@ -31,8 +32,8 @@ pub(crate) const NEWS_ID_PREFIX: &str = "n+";
 /// The shared entry with the [`ReadList`].
 pub(super) const SHARED: &str = "inbox";
 
-/// The local entry with the [`Marks`].
-const OWN: &str = "inbox-marks";
+/// A local entry. Expendable: without it some items show as new again.
+const OWN: RecordKey<Marks> = record_key("inbox-marks").expendable();
 
 /// The newest read items by id, each with its time. If it is full, all older items count as read.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -126,10 +127,7 @@ impl Reader<'_> {
     }
 
     async fn marks(&self) -> Result<Marks, Failure> {
-        let text = self.text(Some(LOCAL_TOPIC), OWN).await?;
-        // A later version may have written another form.
-        let marks = text.and_then(|text| serde_json::from_str(&text).ok());
-        let mut marks: Marks = marks.unwrap_or_default();
+        let mut marks = self.local().get(OWN).await?.unwrap_or_default();
         if marks.until.is_ahead_of(self.now) {
             marks.fall_back_on_newest();
         }
@@ -178,7 +176,7 @@ impl Writer {
             .newest
             .merged(read.map(|item| (item.id.clone(), item.at)).chain(news));
         let marks = Marks { newest, ..marks };
-        self.keep(OWN, Some(&json(&marks)?)).await?;
+        self.set_local(OWN, Some(&marks)).await?;
         self.notify(Changed::Inbox);
         match shared {
             Some(shared) => self.share_inbox(&reader, shared).await,

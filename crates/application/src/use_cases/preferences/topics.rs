@@ -3,26 +3,27 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kukuri_domain::{TopicId, topic::Visibility};
+use kukuri_protocol::json::record_key;
 
 use super::{Reader, Writer};
 use crate::{
     Failure,
-    engine::{TopicHandle, local::LOCAL_TOPIC},
-    ports::JoinedTopic,
-    use_cases::preferences::json,
+    engine::TopicHandle,
+    ports::{JoinedTopic, RecordKey},
     views::{Changed, NotifyLevel, TopicPreferences},
 };
 
 /// The prefix of a shared entry, before the topic's id: two devices may call a topic by different names.
 pub(super) const MUTED: &str = "muted-topic/";
 
-/// The prefix of a local entry, before the topic's id.
-const NOTIFY: &str = "notify/";
+/// The prefix of a local entry, before the topic's id. Expendable: without it the topic has its default level. A
+/// later version may know more levels.
+const NOTIFY: RecordKey<NotifyLevel> = record_key("notify/").expendable();
 
 /// What the person has chosen for their topics.
 pub(crate) struct Choices {
     muted: BTreeMap<String, String>,
-    levels: BTreeMap<String, String>,
+    levels: BTreeMap<String, NotifyLevel>,
 }
 
 impl Choices {
@@ -33,9 +34,7 @@ impl Choices {
 
     /// The chosen level of a topic, or its default.
     pub(crate) fn level(&self, topic: TopicId, visibility: Visibility) -> NotifyLevel {
-        let text = self.levels.get(&topic.to_string());
-        // A later version may know more levels.
-        let chosen = text.and_then(|text| serde_json::from_str(text).ok());
+        let chosen = self.levels.get(&topic.to_string()).copied();
         chosen.unwrap_or(NotifyLevel::default_for(visibility))
     }
 
@@ -53,7 +52,7 @@ impl Reader<'_> {
     pub(crate) async fn choices(&self) -> Result<Choices, Failure> {
         Ok(Choices {
             muted: self.current(MUTED).await?,
-            levels: self.texts(Some(LOCAL_TOPIC), NOTIFY).await?,
+            levels: self.local().list(NOTIFY).await?,
         })
     }
 
@@ -93,8 +92,7 @@ impl Writer {
         level: NotifyLevel,
     ) -> Result<(), Failure> {
         let _one_at_a_time = self.writing.lock().await;
-        let key = format!("{NOTIFY}{topic}");
-        self.keep(&key, Some(&json(&level)?)).await?;
+        self.set_local(NOTIFY.join(topic), Some(&level)).await?;
         self.notify(Changed::Preferences);
         Ok(())
     }
