@@ -3,13 +3,23 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 /// Each module, and the names that it takes from the crate root.
 type Graph = BTreeMap<String, BTreeSet<String>>;
 
 /// The floors of `application`, from the bottom up. `testing` stands above them.
 const FLOORS: [&str; 5] = ["catalogue", "views", "engine", "use_cases", "client"];
+
+/// How the use cases name a `Stored`, a `Running` or a `Local` before a call.
+const RECEIVERS: [&str; 6] = [
+    "self.",
+    "stored.",
+    "stored().",
+    "node.",
+    "node()?.",
+    "running()?.",
+];
 
 #[test]
 fn the_modules_of_domain_form_no_cycle() {
@@ -44,12 +54,33 @@ fn each_floor_of_application_knows_only_those_below() {
     }
 }
 
+/// Use cases are methods of the types in `context`, so one module can call another without an import.
 #[test]
 fn the_use_cases_form_no_cycle() {
-    // The `requests` of a service stand above `context`, which holds that service.
-    let graph = imports_without("application/src/use_cases", "use_cases::", &["requests"]);
+    let modules = use_case_files();
+    let mut homes = BTreeMap::new();
+    for (module, code) in &modules {
+        for method in context_methods(code) {
+            let home = *homes.entry(method).or_insert(module);
+            assert_eq!(home, module, "a call of `{method}` must mean one module");
+        }
+    }
+    let mut graph = Graph::new();
+    for (module, code) in &modules {
+        let used = graph.entry(module.clone()).or_default();
+        used.extend(names_after(code, "use_cases::"));
+        // In other files, `self` is a service.
+        if code.contains("context::") {
+            let called = context_calls(code);
+            let called = called.iter().filter_map(|name| homes.get(name.as_str()));
+            used.extend(called.map(|home| (*home).clone()));
+        }
+        used.remove(module);
+    }
     assert!(graph["posts"].contains("context"), "{graph:?}");
     assert!(graph["talks"].contains("devices"), "{graph:?}");
+    // No import can make this edge: `resolve_writable` does.
+    assert!(graph["posts"].contains("recovery/requests"), "{graph:?}");
     assert_eq!(cycles(graph), Graph::new());
 }
 
@@ -96,6 +127,20 @@ fn imports_are_read_in_every_form() {
 }
 
 #[test]
+fn methods_of_the_context_are_read_in_every_form() {
+    let code = "impl Stored {\n    pub(crate) async fn a(&self) {}\n    fn private() {}\n}\n\
+                impl Other {\n    pub fn other() {}\n}\n\
+                impl Local {\n    pub(super) fn b<T>() {}\n}\n";
+    assert_eq!(context_methods(code), ["a", "b"]);
+    let code =
+        "self.a(); self\n    .stored\n    .b(); f(node.c()); self.node()?.d(); self.book.other()";
+    assert_eq!(
+        Vec::from_iter(context_calls(code)),
+        ["a", "b", "c", "d", "node"]
+    );
+}
+
+#[test]
 fn a_cycle_is_reported_without_the_modules_around_it() {
     let graph = |edges: &[(&str, &str)]| {
         let mut graph = Graph::new();
@@ -116,17 +161,12 @@ fn a_cycle_is_reported_without_the_modules_around_it() {
 
 /// The modules in a folder of `crates`, and what each imports by a path through `parent`.
 fn imports(folder: &str, parent: &str) -> Graph {
-    imports_without(folder, parent, &[])
-}
-
-/// The same without the files and folders of these names.
-fn imports_without(folder: &str, parent: &str, skipped: &[&str]) -> Graph {
     let crates = Path::new(env!("CARGO_MANIFEST_DIR")).join("../crates");
     let mut graph = Graph::new();
     for entry in fs::read_dir(crates.join(folder)).expect("the folder is there") {
         let path = entry.expect("an entry").path();
         let module = path.file_stem().expect("a name").to_string_lossy();
-        let mut code = code_in(&path, skipped);
+        let mut code = code_in(&path, &[]);
         if path.is_file() {
             code = code.replace("\nuse super::", &format!("\nuse {parent}"));
         }
@@ -136,28 +176,82 @@ fn imports_without(folder: &str, parent: &str, skipped: &[&str]) -> Graph {
     graph
 }
 
-/// The Rust source of a file or folder. It leaves out comments and their imports, because a doc link is no
-/// dependency, and tests, which may run a whole node.
-fn code_in(path: &Path, skipped: &[&str]) -> String {
+/// The code of each file of the use cases, with its module. The `requests` and the `views` of a service stand above
+/// `context`, which holds that service, so each counts as a module of its own.
+fn use_case_files() -> Vec<(String, String)> {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../crates/application/src/use_cases");
+    let read = |file: PathBuf| {
+        let path = file.strip_prefix(&root).expect("it lies there");
+        let path = path.with_extension("");
+        let names = Vec::from_iter(path.iter().map(|name| name.to_string_lossy()));
+        let mut code = code_in(&file, &[]);
+        let module = match names.get(1) {
+            Some(part) if part == "requests" || part == "views" => format!("{}/{part}", names[0]),
+            Some(_) => names[0].to_string(),
+            None => {
+                code = code.replace("\nuse super::", "\nuse use_cases::");
+                names[0].to_string()
+            }
+        };
+        (module, code)
+    };
+    files_in(&root, &[]).into_iter().map(read).collect()
+}
+
+/// The methods that the code gives to `Stored`, `Running` and `Local`, without the private ones.
+fn context_methods(code: &str) -> Vec<&str> {
+    let mut methods = Vec::new();
+    let mut is_inside = false;
+    for line in code.lines() {
+        if line.starts_with("impl") || line == "}" {
+            is_inside = ["impl Stored {", "impl Running {", "impl Local {"].contains(&line);
+        } else if is_inside
+            && line.starts_with("    pub")
+            && let Some((_, rest)) = line.split_once(" fn ")
+        {
+            methods.extend(rest.split(['(', '<']).next());
+        }
+    }
+    methods
+}
+
+/// The methods that the code calls on one of the [`RECEIVERS`].
+fn context_calls(code: &str) -> BTreeSet<String> {
+    let code = String::from_iter(code.split_whitespace());
+    let calls = RECEIVERS.iter().flat_map(|it| code.split(it).skip(1));
+    let names = calls.filter_map(|rest| Some(rest.split_once('(')?.0));
+    let names = names.filter(|name| name.chars().all(|sign| is_name(&sign)));
+    names.map(str::to_owned).collect()
+}
+
+/// The Rust files at a path, without the files and folders of these names, and without tests, which may run a whole
+/// node.
+fn files_in(path: &Path, skipped: &[&str]) -> Vec<PathBuf> {
     let name = path.file_stem().expect("a name").to_string_lossy();
     if name == "tests" || skipped.contains(&&*name) {
-        return String::new();
+        return Vec::new();
     }
     if path.is_dir() {
         let entries = fs::read_dir(path).expect("a readable folder");
         let paths = entries.map(|entry| entry.expect("an entry").path());
-        return paths.map(|path| code_in(&path, skipped)).collect();
+        return paths.flat_map(|path| files_in(&path, skipped)).collect();
     }
-    if path.extension().is_none_or(|extension| extension != "rs") {
-        return String::new();
+    let is_rust = path.extension().is_some_and(|extension| extension == "rs");
+    Vec::from_iter(is_rust.then(|| path.to_owned()))
+}
+
+/// The Rust source of those files. It leaves out their tests, and comments and their imports, because a doc link is
+/// no dependency.
+fn code_in(path: &Path, skipped: &[&str]) -> String {
+    let mut all = String::new();
+    for file in files_in(path, skipped) {
+        let text = fs::read_to_string(file).expect("a readable file");
+        let text = text.replace("#[cfg(doc)]\n", "//");
+        let (code, _tests) = text.split_once("\nmod tests {").unwrap_or((&text, ""));
+        let lines = code.split_inclusive('\n');
+        all.extend(lines.filter(|line| !line.trim().starts_with("//")));
     }
-    let text = fs::read_to_string(path).expect("a readable file");
-    let text = text.replace("#[cfg(doc)]\n", "//");
-    let (code, _tests) = text.split_once("\nmod tests {").unwrap_or((&text, ""));
-    let lines = code.split_inclusive('\n');
-    lines
-        .filter(|line| !line.trim().starts_with("//"))
-        .collect()
+    all
 }
 
 /// The segment after `parent` in every path.
@@ -175,9 +269,12 @@ fn names_after(code: &str, parent: &str) -> impl Iterator<Item = String> {
         }
         paths
     });
-    let is_name = |sign: &char| sign.is_alphanumeric() || *sign == '_';
-    let names = paths.map(move |path| path.chars().take_while(is_name).collect::<String>());
+    let names = paths.map(|path| path.chars().take_while(is_name).collect::<String>());
     names.filter(|name| !name.is_empty())
+}
+
+fn is_name(sign: &char) -> bool {
+    sign.is_alphanumeric() || *sign == '_'
 }
 
 /// Removes modules that use no other, or that no other uses, until only cycles remain.

@@ -51,12 +51,12 @@ pub use crate::{
         posts::{
             arrivals::{Arrivals, ArrivedPost, Cursor},
             bookmarks::BookmarkQuery,
-            inbox::InboxQuery,
             read::{Before, Posts, ReadQuery},
             search::FindQuery,
         },
         preferences::INBOX_MARKS_MAX,
         scope::Scope,
+        unread::inbox::InboxQuery,
     },
 };
 use crate::{

@@ -1,16 +1,26 @@
 //! What a person does with a profile, above the engine.
 //!
-//! Each subject has one folder. The rows of the request table name methods of the types in [`context`]. A subject
-//! that also runs a service, such as `files`, has these methods in its file `requests`: `context` holds the
-//! service, so the service must not know `context`. A port that speaks of one use case stands beside it.
+//! The rows of the request table name methods of the types in [`context`]. Each layer knows only those below it:
 //!
-//! Must never know the client, and its modules form no cycle.
+//! | layer | modules |
+//! |---|---|
+//! | subjects | [`posts`], [`topics`], [`members`] and others, and the `requests` of each service |
+//! | shared reads | [`topic_views`] and [`delivery`], over [`scope`], over the `views` of each service, over [`lookup`] |
+//! | context | [`context`], which holds the services |
+//! | services | [`files`], [`talks`], [`recovery`] and others, without their `requests` and `views` |
+//!
+//! A service must not know `context`, so its folder has these methods in two modules of their own: `requests` does
+//! what the user asks, and `views` adds what the service knows to the answers of others. A port that speaks of one
+//! use case stands beside it.
+//!
+//! Must never know the client. Its modules form no cycle, by imports or by calls of the context's methods.
 
 pub mod backup;
 pub mod browsers;
 pub(crate) mod community;
 pub(crate) mod confirmations;
 pub(crate) mod context;
+pub(crate) mod delivery;
 pub(crate) mod device_record;
 pub(crate) mod devices;
 pub mod doctor;
@@ -19,6 +29,7 @@ pub mod erase;
 pub mod files;
 pub mod keys;
 pub(crate) mod last_copies;
+pub(crate) mod lookup;
 pub mod mailbox;
 pub(crate) mod mailbox_record;
 pub(crate) mod members;
@@ -26,6 +37,7 @@ pub mod notices;
 pub mod operations;
 pub mod pairing;
 pub(crate) mod people;
+pub(crate) mod pins;
 pub(crate) mod posts;
 pub(crate) mod preferences;
 pub mod profile;
@@ -33,4 +45,6 @@ pub(crate) mod recovery;
 pub mod rescue;
 pub(crate) mod scope;
 pub(crate) mod talks;
+pub(crate) mod topic_views;
 pub(crate) mod topics;
+pub(crate) mod unread;

@@ -19,7 +19,7 @@ use crate::{
         browsers::{Attendance, Browsers, RequestKey, SignInStep},
         context::Local,
         files::FileForm,
-        topics::resolve::by_id,
+        lookup::topics::by_id,
     },
     views::{BrowserId, PostView, PushForm, PushOutcome},
 };

@@ -22,8 +22,9 @@ use crate::{
     engine::TopicHandle,
     use_cases::{
         context::{Local, Running},
+        lookup::topics::names_circle,
         preferences,
-        scope::{Scope, hider, names_circle},
+        scope::{Scope, hider},
     },
     views::{NodeEvent, TopicEvent},
 };

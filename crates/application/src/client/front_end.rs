@@ -13,8 +13,9 @@ use crate::{
     use_cases::{
         context::Local,
         entries::EntryQuery,
-        posts::{bookmarks::BookmarkQuery, inbox::InboxQuery, read::ReadQuery, search::FindQuery},
+        posts::{bookmarks::BookmarkQuery, read::ReadQuery, search::FindQuery},
         scope::Scope,
+        unread::inbox::InboxQuery,
     },
 };
 

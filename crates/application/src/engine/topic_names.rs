@@ -81,6 +81,22 @@ pub fn check_group_name(name: &TopicName) -> Result<(), Failure> {
     Ok(())
 }
 
+/// Refuses kukuri's own names: that of the topic that the devices of a person share, and those under
+/// which talks are founded.
+pub(crate) fn check_name(name: &TopicName) -> Result<(), Failure> {
+    if name.is_of_devices() || name.invited_to_talk().is_some() {
+        Err(TopicProblem::ReservedName { name: name.clone() }.into())
+    } else {
+        Ok(())
+    }
+}
+
+/// The name on this profile for a topic that its founder calls `name`.
+pub(crate) fn naming(name: &TopicName, local_name: Option<TopicName>) -> Result<Naming, Failure> {
+    local_name.iter().chain([name]).try_for_each(check_name)?;
+    Naming::of_group(local_name, name)
+}
+
 /// Another private topic has the name that the user chose.
 #[derive(Debug, Clone, PartialEq, Eq, Error)]
 #[error("you have another private topic #{0}")]

@@ -3,4 +3,4 @@
 mod founder;
 mod moderate;
 mod offers;
-pub(crate) mod read;
+mod read;

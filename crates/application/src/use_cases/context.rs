@@ -17,6 +17,7 @@ use tracing::{Instrument as _, error_span};
 use self::{founded_names::FoundedNames, safety_words::SafetyWordsCache};
 use crate::{
     Failure,
+    catalogue::problems::{AttachmentProblem, OperationProblem},
     engine::{Engine, Ports},
     ports::{
         Clock, EventStore, FileNetwork, KeyStore, Metering, PairingLink, PeerSource, SecretVault,
@@ -31,6 +32,7 @@ use crate::{
         files::{FileServices, Files, Library},
         mailbox::{MailboxServices, Mailboxes},
         operations::Operations,
+        preferences::Reader,
         profile::ProfileFiles,
         recovery::Recovery,
         talks::Talks,
@@ -263,11 +265,33 @@ impl Running {
             services,
         }
     }
+
+    pub(crate) fn files(&self) -> Result<&Files, Failure> {
+        self.files
+            .as_deref()
+            .ok_or_else(|| AttachmentProblem::NoFilesHere.into())
+    }
 }
 
 impl Stored {
     pub(crate) fn now(&self) -> UnixMs {
         self.clock.now().unix
+    }
+
+    pub(crate) async fn preferences(&self) -> Result<Reader<'_>, Failure> {
+        let author = self.profile.author;
+        Reader::open(self.store.as_ref(), self.book.as_ref(), author, self.now()).await
+    }
+
+    pub(crate) fn library(&self) -> Result<&Library, Failure> {
+        self.library
+            .as_deref()
+            .ok_or_else(|| AttachmentProblem::NoFilesHere.into())
+    }
+
+    pub(crate) fn browsers(&self) -> Result<&Browsers, Failure> {
+        let browsers = self.browsers.as_deref();
+        Ok(browsers.ok_or(OperationProblem::ThrowAwayProfile)?)
     }
 }
 

@@ -36,6 +36,7 @@ mod settings;
 mod slots;
 mod small_copies;
 mod syncing;
+mod views;
 mod wanting;
 
 use std::{

@@ -9,6 +9,7 @@ mod jobs;
 mod parcels;
 mod requests;
 mod trial;
+mod views;
 
 use std::{collections::BTreeMap, sync::Arc, time::Duration};
 

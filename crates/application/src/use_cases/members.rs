@@ -3,4 +3,4 @@
 mod invites;
 mod owner_keys;
 mod presence;
-pub(crate) mod roster;
+mod roster;

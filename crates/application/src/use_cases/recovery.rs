@@ -9,7 +9,7 @@
 //! 5. The old topic gets a notice, and the new one an offer (`notices`).
 //! 6. Each member *moves* to the new topic, or stays (`moving`).
 //!
-//! Meanwhile the other use cases ask where a thief can read (`thefts`, `mailbox_holds`).
+//! Meanwhile the other use cases ask where a thief can read (`thefts`, `mailbox_holds`), and show a move (`views`).
 
 mod checklist;
 mod copying;
@@ -23,6 +23,7 @@ mod still_in;
 #[cfg(test)]
 mod tests;
 mod thefts;
+mod views;
 
 use std::sync::Arc;
 

@@ -3,6 +3,8 @@
 //! Views and events always carry the plain topic's id. Must never change an answer about a topic without a
 //! founder or a move, and must never hide a post of the plain topic in the plain scope, which scripts use.
 
+pub(crate) mod communities;
+
 use std::{
     cmp::Reverse,
     collections::{BTreeMap, BTreeSet},
@@ -10,7 +12,7 @@ use std::{
 };
 
 use kukuri_domain::{
-    AuthorId, EventId, EventOrder, TopicId, TopicKeys, TopicName, TopicRef,
+    AuthorId, EventId, EventOrder, TopicId, TopicName, TopicRef,
     circle::{Circle, Subject},
 };
 use serde::{Deserialize, Serialize};
@@ -21,8 +23,11 @@ use crate::{
         JoinedTopic, Page, StoredPost, TopicSummary,
         circles::{Founders, read_circle},
     },
-    use_cases::context::{PAGE_POSTS_MAX, Stored},
-    views::{AuthorView, PostView, TopicView},
+    use_cases::{
+        context::{PAGE_POSTS_MAX, Stored},
+        lookup::topics::names_circle,
+    },
+    views::{PostView, TopicView},
 };
 
 /// What the name of a topic with a founder means to a [`Client`](crate::Client).
@@ -131,11 +136,6 @@ impl Source {
     }
 }
 
-/// Whether a reference names a circle topic by its id.
-pub(crate) fn names_circle(topic: &TopicRef, circle: TopicId) -> bool {
-    matches!(topic, TopicRef::IdPrefix(digits) if circle.to_string().starts_with(digits.as_str()))
-}
-
 /// The host who hid a post, or else its author.
 pub(crate) fn hider(circle: &Circle, post: &PostView) -> Option<AuthorId> {
     circle
@@ -205,42 +205,6 @@ impl Stored {
         })
     }
 
-    /// The chosen founder of each topic that has one.
-    pub(crate) async fn list_founders(&self) -> Result<BTreeMap<TopicId, AuthorId>, Failure> {
-        let all = Founders::all(self.book.as_ref()).await?.into_iter();
-        Ok(all.filter_map(|(id, it)| Some((id, it.chosen?))).collect())
-    }
-
-    /// The joined topic whose circle topic this reference names.
-    pub(crate) async fn find_by_circle(
-        &self,
-        topic: &TopicRef,
-    ) -> Result<Option<JoinedTopic>, Failure> {
-        if matches!(topic, TopicRef::Name(_)) {
-            return Ok(None);
-        }
-        for (id, founder) in self.list_founders().await? {
-            if let Some(joined) = self.book.joined_topic(id).await?
-                && names_circle(topic, TopicKeys::of_circle(joined.name.clone(), founder).id)
-            {
-                return Ok(Some(joined));
-            }
-        }
-        Ok(None)
-    }
-
-    /// Adds the founder and the circle topic's id to the views that have them.
-    pub(crate) async fn add_founders(&self, views: &mut [TopicView]) -> Result<(), Failure> {
-        let founders = self.list_founders().await?;
-        for view in views {
-            if let Some(founder) = founders.get(&view.id) {
-                view.circle_id = Some(TopicKeys::of_circle(view.name.clone(), *founder).id);
-                view.founder = Some(self.get_author(*founder).await?);
-            }
-        }
-        Ok(())
-    }
-
     /// The counts of the shown topic. A post that a host has hidden is not unread.
     pub(crate) async fn summarise_shown(&self, source: &Source) -> Result<TopicSummary, Failure> {
         let topic = source.shown();
@@ -292,11 +256,6 @@ impl Stored {
         Ok(())
     }
 
-    /// An author with their name.
-    pub(crate) async fn get_author(&self, key: AuthorId) -> Result<AuthorView, Failure> {
-        Ok(self.get_profile(key).await?.author)
-    }
-
     /// The topic of the store that holds an event, the shown one first, and the event's position in it.
     pub(crate) async fn locate_event(
         &self,
@@ -334,6 +293,18 @@ impl Stored {
         Ok(found.map_or(topic.id, |(holder, _)| holder))
     }
 
+    /// Those of `ids` that are posts in one topic of the store.
+    pub(crate) async fn get_stored_posts(
+        &self,
+        topic: TopicId,
+        mut ids: Vec<EventId>,
+    ) -> Result<Vec<PostView>, Failure> {
+        let reader = self.profile.author;
+        ids.truncate(PAGE_POSTS_MAX as usize);
+        let posts = self.store.posts_by_id(topic, ids, reader).await?;
+        Ok(posts.into_iter().map(PostView::from).collect())
+    }
+
     /// Those of `ids` that are posts which the scope shows.
     pub(crate) async fn get_shown_posts(
         &self,
@@ -350,7 +321,7 @@ impl Stored {
         }
         if let Some(other) = source.other() {
             ids.retain(|id| posts.iter().all(|post| post.event.id() != *id));
-            let more = self.get_posts(other, ids).await?.into_iter();
+            let more = self.get_stored_posts(other, ids).await?.into_iter();
             let me = self.profile.author;
             posts.extend(more.filter(|it| source.scope == Scope::Plain || it.author.pubkey == me));
         }

@@ -18,6 +18,7 @@ mod resolving;
 #[cfg(test)]
 mod tests;
 mod to_self;
+mod views;
 
 use std::{cmp::Reverse, collections::BTreeMap, sync::Arc};
 

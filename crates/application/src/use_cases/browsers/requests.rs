@@ -5,24 +5,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use kukuri_domain::{EventId, TopicId};
 use kukuri_protocol::membership::Command;
 
-use super::Browsers;
 use crate::{
     Failure,
-    catalogue::problems::OperationProblem,
     engine::members,
-    use_cases::{
-        context::{Local, Stored},
-        topics::resolve::by_id,
-    },
+    use_cases::{context::Local, lookup::topics::by_id},
     views::{BrowserOffer, BrowserView, BrowsersView, NewcomerView, WebObservation, WebReach},
 };
-
-impl Stored {
-    pub(crate) fn browsers(&self) -> Result<&Browsers, Failure> {
-        let browsers = self.browsers.as_deref();
-        Ok(browsers.ok_or(OperationProblem::ThrowAwayProfile)?)
-    }
-}
 
 impl Local {
     pub(crate) async fn add_browser(

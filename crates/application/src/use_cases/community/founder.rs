@@ -2,11 +2,13 @@
 
 use kukuri_domain::{AuthorId, TopicKeys, TopicRef, topic::TopicLink};
 
-use super::read::public;
 use crate::{
     Failure,
     ports::{Reading, circles::record_founder},
-    use_cases::{context::Local, scope::Scope},
+    use_cases::{
+        context::Local,
+        scope::{Scope, communities::public},
+    },
     views::TopicView,
 };
 

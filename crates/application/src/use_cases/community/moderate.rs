@@ -12,7 +12,7 @@ use kukuri_domain::{
     topic::TopicLink,
 };
 
-use super::read::{Community, hidden_subjects};
+use super::read::hidden_subjects;
 use crate::{
     Failure,
     catalogue::problems::{CommunityProblem, PostProblem},
@@ -20,7 +20,7 @@ use crate::{
     use_cases::{
         context::{Running, Stored},
         preferences::Named,
-        scope::Scope,
+        scope::{Scope, communities::Community},
     },
     views::{DismissalView, RoleChange, SentView},
 };
@@ -95,7 +95,7 @@ impl Running {
         page.pinned.retain(|pinned| *pinned != id);
         if is_pinned {
             let ids = [page.pinned.as_slice(), &[id]].concat();
-            let mut shown = self.stored.get_posts(source.shown(), ids).await?;
+            let mut shown = self.stored.get_stored_posts(source.shown(), ids).await?;
             if shown
                 .iter()
                 .any(|it| it.event.id() == id && it.deleted_at.is_some())

@@ -2,17 +2,15 @@
 //!
 //! Must never show a newcomer's words, except in the list that somebody has asked for.
 
-use std::{cmp::Reverse, collections::BTreeSet, sync::Arc};
+use std::{cmp::Reverse, collections::BTreeSet};
 
 use kukuri_domain::{
     AuthorId, TopicId, TopicName, TopicRef, UnixMs,
     circle::{Circle, CircleRole, Subject},
-    topic::Visibility,
 };
 
 use crate::{
     Failure,
-    catalogue::problems::CommunityProblem,
     ports::{
         JoinedTopic, Writer,
         circles::{Founders, read_circle},
@@ -20,7 +18,11 @@ use crate::{
     use_cases::{
         context::{Local, PAGE_POSTS_MAX, Stored},
         preferences::NEWS_ID_PREFIX,
-        scope::{Scope, Source, merged},
+        scope::{
+            Scope, Source,
+            communities::{Community, public},
+            merged,
+        },
     },
     views::{
         AuthorView, CandidatesView, CircleMember, CommunityNews, CommunityView, HiddenView,
@@ -38,42 +40,6 @@ const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
 
 /// How long a change of the reader's role stays in the inbox.
 const ROLE_NEWS_MS: u64 = 30 * DAY_MS;
-
-/// A topic that has a founder.
-pub(crate) struct Community {
-    pub(crate) topic: JoinedTopic,
-    pub(crate) circle: Arc<Circle>,
-}
-
-impl Community {
-    pub(crate) fn of(topic: JoinedTopic, source: Source) -> Option<Self> {
-        let circle = source.circle?;
-        Some(Self { topic, circle })
-    }
-
-    /// Fails for a topic that is private, or has no founder.
-    pub(crate) fn required(topic: JoinedTopic, source: Source) -> Result<Self, Failure> {
-        let topic = public(topic)?;
-        let problem = CommunityProblem::NoFounder {
-            topic: topic.name.clone(),
-        };
-        Self::of(topic, source).ok_or_else(|| problem.into())
-    }
-
-    /// After a flood, the posts of somebody who has lost their welcome may lie only aside.
-    fn topics_of_newcomers(&self) -> [TopicId; 2] {
-        [self.topic.id, self.circle.id().aside()]
-    }
-
-    pub(crate) fn source(&self, scope: Scope) -> Source {
-        Source {
-            earlier: Vec::new(),
-            topic: self.topic.id,
-            circle: Some(self.circle.clone()),
-            scope,
-        }
-    }
-}
 
 impl Local {
     pub(crate) async fn show_community(
@@ -93,7 +59,7 @@ impl Local {
         };
         Ok(Some(CommunityView {
             founder: stored.get_author(circle.founder()).await?,
-            hosts: stored.get_authors(circle.hosts()).await?,
+            hosts: stored.name_authors(&circle.hosts()).await?,
             about: circle.page().description.clone(),
             pinned: self.list_page_pins(&community).await?,
             role: circle.role(me),
@@ -112,7 +78,7 @@ impl Local {
         let source = community.source(Scope::Circle);
         let ids = community.circle.page().pinned.clone();
         let muted = stored.store.muted().await?;
-        let mut posts = stored.get_posts(source.shown(), ids).await?;
+        let mut posts = stored.get_stored_posts(source.shown(), ids).await?;
         posts.retain(|post| {
             let is_gone = post.deleted_at.is_some() || source.hides(post.event.id());
             !is_gone && !muted.contains(&post.author.pubkey)
@@ -169,7 +135,7 @@ impl Local {
             .build_waiting_views(&source, &[topic.id], writers, &BTreeSet::new())
             .await?;
         Ok(CandidatesView {
-            people: stored.get_authors(people).await?,
+            people: stored.name_authors(&people).await?,
             is_earlier_circle,
             writers,
             has_others: stored.has_other_writers(topic.id).await?,
@@ -187,7 +153,10 @@ impl Local {
         let ids = Vec::from_iter(waiting.iter().map(|it| it.last.id));
         let mut posts = Vec::new();
         for topic in topics {
-            posts = merged(posts, self.stored().get_posts(*topic, ids.clone()).await?);
+            posts = merged(
+                posts,
+                self.stored().get_stored_posts(*topic, ids.clone()).await?,
+            );
         }
         let posts = self.complete_posts(source, posts).await?;
         let view = |writer: Writer| {
@@ -204,23 +173,6 @@ impl Local {
 }
 
 impl Stored {
-    /// Resolves a topic that must have a founder.
-    pub(crate) async fn find_community(&self, topic: &TopicRef) -> Result<Community, Failure> {
-        let (topic, source) = self.resolve_source(topic, Scope::Circle).await?;
-        Community::required(topic, source)
-    }
-
-    /// The joined topics that have a founder.
-    pub(crate) async fn list_communities(&self) -> Result<Vec<Community>, Failure> {
-        let topics = self.list_joined().await?;
-        let mut sources = self.load_sources(&topics, Scope::Circle).await?;
-        let community = |topic: JoinedTopic| {
-            let source = sources.remove(&topic.id)?;
-            Community::of(topic, source)
-        };
-        Ok(topics.into_iter().filter_map(community).collect())
-    }
-
     pub(crate) async fn list_hidden(&self, topic: &TopicRef) -> Result<Vec<HiddenView>, Failure> {
         let community = self.find_community(topic).await?;
         let circle = &community.circle;
@@ -264,7 +216,7 @@ impl Stored {
         topic: &TopicRef,
     ) -> Result<Vec<CircleMember>, Failure> {
         let circle = self.find_community(topic).await?.circle;
-        let mut people = self.get_authors(members(&circle)).await?;
+        let mut people = self.name_authors(&members(&circle)).await?;
         people.sort_by_cached_key(|author| {
             let is_founder = author.pubkey == circle.founder();
             let is_host = circle.role(author.pubkey) == CircleRole::Host;
@@ -416,17 +368,6 @@ impl Stored {
     async fn load_circle(&self, name: &TopicName, founder: AuthorId) -> Result<Circle, Failure> {
         Ok(read_circle(self.store.as_ref(), name, founder).await?)
     }
-
-    pub(crate) async fn get_authors(
-        &self,
-        keys: Vec<AuthorId>,
-    ) -> Result<Vec<AuthorView>, Failure> {
-        let mut authors = Vec::new();
-        for key in keys {
-            authors.push(self.get_author(key).await?);
-        }
-        Ok(authors)
-    }
 }
 
 /// The hosts and the members.
@@ -441,15 +382,6 @@ pub(super) fn hidden_subjects(circle: &Circle) -> Vec<Subject> {
     let mut subjects = BTreeSet::from_iter(circle.labels().map(|label| label.subject));
     subjects.retain(|subject| circle.hidden_by(*subject).is_some());
     Vec::from_iter(subjects)
-}
-
-pub(crate) fn public(topic: JoinedTopic) -> Result<JoinedTopic, Failure> {
-    match topic.visibility {
-        Visibility::Public => Ok(topic),
-        Visibility::Private => {
-            Err(CommunityProblem::PrivateHasNoHosts { topic: topic.name }.into())
-        }
-    }
 }
 
 fn news_item(topic: &JoinedTopic, id: &str, at: UnixMs) -> CommunityNews {

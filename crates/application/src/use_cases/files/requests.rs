@@ -13,7 +13,7 @@ use std::{
 
 use kukuri_domain::{AuthorId, EventId, EventOrder, FileId, TopicId, TopicRef, topic::Visibility};
 
-use super::{Files, Library};
+use super::Files;
 use crate::{
     Failure,
     catalogue::problems::{AttachmentProblem, UserFileProblem},
@@ -27,8 +27,8 @@ use crate::{
         scope::{Scope, Source},
     },
     views::{
-        Availability, EntryView, FileDetails, FileProgress, FileUsage, FileView, ForgottenView,
-        InspectedFile, PhotosView, PlayableFile, PostView,
+        FileDetails, FileProgress, FileUsage, FileView, ForgottenView, InspectedFile, PhotosView,
+        PlayableFile, PostView,
     },
 };
 
@@ -380,12 +380,6 @@ impl Local {
 }
 
 impl Running {
-    pub(crate) fn files(&self) -> Result<&Files, Failure> {
-        self.files
-            .as_deref()
-            .ok_or_else(|| AttachmentProblem::NoFilesHere.into())
-    }
-
     pub(crate) async fn list_photos(&self) -> Result<PhotosView, Failure> {
         Box::pin(self.files()?.photos()).await
     }
@@ -433,51 +427,6 @@ impl Stored {
                 at: one.at,
             })
             .collect())
-    }
-
-    /// Fills in what this device has of files of one topic.
-    pub(crate) async fn add_availability(
-        &self,
-        node: Option<&Running>,
-        topic: TopicId,
-        files: Vec<&mut FileView>,
-    ) -> Result<(), Failure> {
-        let keys = Vec::from_iter(files.iter().map(|file| FileKey {
-            topic,
-            file: file.id,
-        }));
-        let all = Box::pin(self.load_availability(node, &keys)).await?;
-        for (file, availability) in files.into_iter().zip(all) {
-            file.availability = availability;
-        }
-        Ok(())
-    }
-
-    /// The same for the files of entries.
-    pub(crate) async fn add_entry_files(
-        &self,
-        node: Option<&Running>,
-        topic: TopicId,
-        entries: &mut [EntryView],
-    ) -> Result<(), Failure> {
-        let files = Vec::from_iter(
-            entries
-                .iter_mut()
-                .filter_map(|entry| entry.file.as_deref_mut()),
-        );
-        self.add_availability(node, topic, files).await
-    }
-
-    async fn load_availability(
-        &self,
-        node: Option<&Running>,
-        keys: &[FileKey],
-    ) -> Result<Vec<Availability>, Failure> {
-        match (node.and_then(|node| node.files.as_deref()), &self.library) {
-            (Some(files), _) => files.availability(keys).await,
-            (None, Some(library)) => library.availability(keys).await,
-            (None, None) => Ok(vec![Availability::default(); keys.len()]),
-        }
     }
 
     /// A file of a topic, as the first event that names it describes it.
@@ -562,11 +511,5 @@ impl Stored {
             .iter()
             .flat_map(|stored| FileView::all_of(&stored.event));
         Ok(files.find(|file| file.id == named.key.file))
-    }
-
-    pub(crate) fn library(&self) -> Result<&Library, Failure> {
-        self.library
-            .as_deref()
-            .ok_or_else(|| AttachmentProblem::NoFilesHere.into())
     }
 }

@@ -8,13 +8,13 @@ use kukuri_domain::{
 };
 use kukuri_protocol::membership::{Command, Done};
 
-use super::roster::{NameCache, group_of, naming};
 use crate::{
     Failure,
     catalogue::problems::TalkProblem,
-    engine::{add_addresses, is_on_loopback, members, talks::all_talks},
+    engine::{add_addresses, is_on_loopback, members, talks::all_talks, topic_names::naming},
     use_cases::{
         context::{Local, Running, apart, safety_words},
+        lookup::{people::NameCache, rosters::group_of},
         preferences::InviteLabel,
     },
     views::{InviteView, TicketView, TopicView},

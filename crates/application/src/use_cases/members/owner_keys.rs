@@ -8,14 +8,13 @@ use kukuri_domain::{
 };
 use kukuri_protocol::membership::{Command, Done};
 
-use super::roster::group_of;
 use crate::{
     Code, Failure,
     catalogue::problems::MemberProblem,
-    engine::{GroupHandle, add_addresses},
+    engine::{GroupHandle, add_addresses, topic_names::check_name},
     use_cases::{
         context::{Running, apart},
-        topics::rename::check_name,
+        lookup::rosters::group_of,
     },
 };
 

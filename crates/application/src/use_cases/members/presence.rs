@@ -7,12 +7,14 @@ use std::collections::BTreeMap;
 
 use kukuri_domain::{EventId, EventOrder, TopicRef, wire::ReadMark};
 
-use super::roster::group_of;
 use crate::{
     Failure,
     engine::TopicHandle,
     ports::{Page, StoredPost},
-    use_cases::context::{PAGE_POSTS_MAX, Running, Stored},
+    use_cases::{
+        context::{PAGE_POSTS_MAX, Running, Stored},
+        lookup::rosters::group_of,
+    },
     views::PresenceView,
 };
 

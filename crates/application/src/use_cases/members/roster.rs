@@ -1,18 +1,16 @@
 //! Lists the members and the log of a private topic, and runs the commands that change them.
 
-use std::collections::HashMap;
-
-use kukuri_domain::{AuthorId, TopicId, TopicName, TopicRef, topic::Visibility};
+use kukuri_domain::{TopicRef, topic::Visibility};
 use kukuri_protocol::membership::Command;
 
 use crate::{
-    Code, Failure,
-    engine::{GroupHandle, Roster, TopicHandle, members, topic_names::Naming},
+    Failure,
+    engine::{Roster, members},
     use_cases::{
-        context::{Local, Running, Stored},
-        topics::rename::check_name,
+        context::{Local, Running},
+        lookup::{people::NameCache, rosters::group_of},
     },
-    views::{AuthorView, LogView, LogWhat, MemberWarning, MembersView, RemovalView},
+    views::{LogView, LogWhat, MemberWarning, MembersView, RemovalView},
 };
 
 impl Local {
@@ -87,20 +85,6 @@ impl Local {
         }
         Ok(view)
     }
-
-    /// The id and the roster of a private topic, joined or left.
-    pub(crate) async fn find_readable_roster(
-        &self,
-        topic: &TopicRef,
-    ) -> Result<(TopicId, Roster), Failure> {
-        let not_joined = match self.node()?.resolve_handle(topic).await {
-            Ok(joined) => return Ok((joined.keys().id, group_of(&joined)?.roster().await?)),
-            Err(failure) if failure.code == Code::NotJoined => failure,
-            Err(failure) => return Err(failure),
-        };
-        let id = self.stored().find_readable(topic).await?.id;
-        Ok((id, self.load_roster(id).await?.ok_or(not_joined)?))
-    }
 }
 
 impl Running {
@@ -111,41 +95,6 @@ impl Running {
     ) -> Result<(), Failure> {
         let topic = self.resolve_handle(topic).await?;
         group_of(&topic)?.command(command).await?;
-        Ok(())
-    }
-}
-
-pub(crate) fn group_of(topic: &TopicHandle) -> Result<&GroupHandle, Failure> {
-    topic
-        .group()
-        .ok_or_else(|| Failure::not_private(&topic.name()))
-}
-
-/// The name on this profile for a topic that its founder calls `name`.
-pub(crate) fn naming(name: &TopicName, local_name: Option<TopicName>) -> Result<Naming, Failure> {
-    local_name.iter().chain([name]).try_for_each(check_name)?;
-    Naming::of_group(local_name, name)
-}
-
-/// A cache of authors' names.
-pub(crate) struct NameCache<'a> {
-    stored: &'a Stored,
-    known: HashMap<AuthorId, Option<String>>,
-}
-
-impl<'a> NameCache<'a> {
-    pub(crate) fn of(stored: &'a Stored) -> Self {
-        let known = HashMap::new();
-        Self { stored, known }
-    }
-
-    pub(crate) async fn fill(&mut self, author: &mut AuthorView) -> Result<(), Failure> {
-        if let Some(name) = self.known.get(&author.pubkey) {
-            author.name.clone_from(name);
-            return Ok(());
-        }
-        *author = self.stored.get_profile(author.pubkey).await?.author;
-        self.known.insert(author.pubkey, author.name.clone());
         Ok(())
     }
 }

@@ -1,4 +1,4 @@
-//! Reads and sets the profiles of authors, and mutes authors.
+//! Sets the user's profile, and mutes authors.
 
 use kukuri_domain::{AuthorId, event};
 
@@ -47,27 +47,6 @@ impl Local {
 }
 
 impl Stored {
-    /// An author's profile. Name and description are `None` if none is stored.
-    pub(crate) async fn get_profile(&self, author: AuthorId) -> Result<ProfileView, Failure> {
-        let (name, about) = match self.store.profile(author).await? {
-            Some(stored) => (
-                stored.profile.name().map(str::to_owned),
-                stored.profile.about,
-            ),
-            None => (None, None),
-        };
-        let pubkey = author;
-        Ok(ProfileView {
-            author: AuthorView { pubkey, name },
-            about,
-        })
-    }
-
-    /// This profile's author, with their name.
-    pub(crate) async fn get_own_author(&self) -> Result<AuthorView, Failure> {
-        Ok(self.get_profile(self.profile.author).await?.author)
-    }
-
     pub(crate) async fn list_muted(&self) -> Result<Vec<AuthorView>, Failure> {
         let mut muted = Vec::new();
         for author in self.store.muted().await? {

@@ -88,7 +88,7 @@ impl Local {
         let limit = limit.clamp(1, PAGE_POSTS_MAX);
         let found = stored.store.arrivals(shown, after.arrival, limit).await?;
         let ids = Vec::from_iter(found.posts.iter().map(|(_, id)| *id));
-        let mut posts = stored.get_posts(shown, ids).await?;
+        let mut posts = stored.get_stored_posts(shown, ids).await?;
         let muted = stored.store.muted().await?;
         posts.retain(|post| !muted.contains(&post.author.pubkey));
         if let Some(earlier) = after.earlier {

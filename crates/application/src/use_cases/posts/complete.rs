@@ -6,7 +6,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kukuri_domain::{TopicId, topic::Visibility};
 
-use super::delivery::Deliveries;
 use crate::{
     Failure,
     ports::Page,
@@ -106,10 +105,6 @@ impl Local {
             post.delivery = delivered.get(&post.event.id()).copied();
         }
         Ok(())
-    }
-
-    pub(crate) fn deliveries(&self) -> Deliveries<'_> {
-        Deliveries::new(self.stored(), self.running())
     }
 }
 

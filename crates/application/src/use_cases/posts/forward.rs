@@ -25,7 +25,7 @@ impl Running {
         let from = self.stored.find_readable(topic).await?;
         let target = &self.resolve_writable(into).await?;
         let holder = self.stored.find_holder(&from, id).await?;
-        let post = self.stored.get_posts(holder, vec![id]).await?.pop();
+        let post = self.stored.get_stored_posts(holder, vec![id]).await?.pop();
         let mut post = post.ok_or_else(|| Failure::no_post(&from.name, id.into()))?;
         if post.deleted_at.is_none()
             && post.words().is_empty()

@@ -1,6 +1,6 @@
 //! Reads pages of posts, threads and single posts.
 
-use kukuri_domain::{AuthorId, EventId, EventOrder, EventRef, TopicId, TopicRef, UnixMs};
+use kukuri_domain::{AuthorId, EventId, EventOrder, EventRef, TopicRef, UnixMs};
 use serde::{Deserialize, Serialize};
 
 use crate::{
@@ -169,6 +169,24 @@ impl Local {
         self.complete_views(&source, vec![&mut post]).await?;
         Ok(post)
     }
+
+    pub(crate) async fn list_late_posts(
+        &self,
+        topic: &TopicRef,
+        limit: u32,
+        scope: Scope,
+    ) -> Result<Vec<PostView>, Failure> {
+        let stored = self.stored();
+        let (_, source) = stored.resolve_source(topic, scope).await?;
+        let limit = limit.min(PAGE_POSTS_MAX);
+        let mut posts = stored
+            .store
+            .late_posts(source.shown(), limit, stored.profile.author)
+            .await?;
+        posts.retain(|post| !source.hides(post.event.id()));
+        self.complete_posts(&source, posts.into_iter().map(PostView::from).collect())
+            .await
+    }
 }
 
 impl Stored {
@@ -240,17 +258,6 @@ impl Stored {
             posts.sort_by_key(|post| (post.event.id() != root, post.event.order()));
         }
         Ok(posts)
-    }
-
-    pub(crate) async fn get_posts(
-        &self,
-        topic: TopicId,
-        mut ids: Vec<EventId>,
-    ) -> Result<Vec<PostView>, Failure> {
-        let reader = self.profile.author;
-        ids.truncate(PAGE_POSTS_MAX as usize);
-        let posts = self.store.posts_by_id(topic, ids, reader).await?;
-        Ok(posts.into_iter().map(PostView::from).collect())
     }
 
     /// A post of either topic: whoever names it wants it, also from outside the circle.

@@ -2,13 +2,13 @@
 
 use kukuri_domain::{EventId, TopicRef};
 
-use super::delivery::Deliveries;
 use crate::{
     Failure,
     engine::{Posted, TopicHandle, topic_names::notes_name},
     use_cases::{
         browsers::RequestKey,
         context::{Running, apart},
+        delivery::Deliveries,
         files::FileForm,
         scope::Scope,
     },

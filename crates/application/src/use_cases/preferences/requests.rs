@@ -1,25 +1,19 @@
-//! The requests for drafts, the preferences of topics, names, and the read marks of the inbox.
+//! The requests for drafts, the preferences of topics, and names.
 
-use kukuri_domain::{AuthorId, EventId, TopicRef, UnixMs};
+use kukuri_domain::{AuthorId, EventId, TopicName, TopicRef};
 
-use super::{InviteLabel, Named, Nickname, Reader, Writer};
+use super::{InviteLabel, Named, Nickname, write};
 use crate::{
     Failure,
-    engine::TopicHandle,
-    use_cases::{
-        context::{Running, Stored},
-        posts::inbox::InboxQuery,
-        scope::Scope,
+    engine::{
+        TopicHandle,
+        topic_names::{SPELLING_KEY, spelling_of},
     },
+    use_cases::context::{Running, Stored},
     views::{AuthorView, NotifyLevel, TopicPreferences},
 };
 
 impl Stored {
-    pub(crate) async fn preferences(&self) -> Result<Reader<'_>, Failure> {
-        let author = self.profile.author;
-        Reader::open(self.store.as_ref(), self.book.as_ref(), author, self.now()).await
-    }
-
     pub(crate) async fn get_draft(
         &self,
         topic: &TopicRef,
@@ -73,32 +67,6 @@ impl Running {
         Ok(())
     }
 
-    pub(crate) async fn mark_inbox_read(
-        &self,
-        mut ids: Vec<String>,
-        until: Option<UnixMs>,
-        scope: Scope,
-    ) -> Result<(), Failure> {
-        if let Some(until) = until {
-            let news = self.stored.list_community_news().await?.into_iter();
-            let read = news.filter(|item| item.is_new && item.at <= until);
-            let room = super::INBOX_MARKS_MAX.saturating_sub(ids.len());
-            ids.extend(read.map(|item| item.id).take(room));
-        }
-        let query = InboxQuery {
-            limit: Writer::INBOX_ITEMS,
-            before: None,
-        };
-        let topics = self.stored.list_joined().await?;
-        let sources = self.stored.load_sources(&topics, scope).await?;
-        let newest = self.stored.list_inbox(&topics, &sources, query).await?;
-        let shared = self.find_devices_topic().await?;
-        let writer = &self.devices.preferences;
-        writer
-            .mark_inbox_read(shared.as_ref(), ids, until, &newest)
-            .await
-    }
-
     pub(crate) async fn label_invite(
         &self,
         invite: EventId,
@@ -131,7 +99,35 @@ impl Running {
         Box::pin(writer.set_shown(shared.as_ref(), author, is_shown)).await
     }
 
-    async fn find_devices_topic(&self) -> Result<Option<TopicHandle>, Failure> {
+    /// The devices' topic, if this device can write there.
+    pub(crate) async fn find_devices_topic(&self) -> Result<Option<TopicHandle>, Failure> {
         Ok(self.devices.shared().await?.map(|shared| shared.topic))
+    }
+
+    /// Records how the user spelled the `name` of a topic that they have just founded or joined.
+    pub(crate) async fn keep_spelling(
+        &self,
+        topic: &TopicHandle,
+        name: &TopicName,
+        typed: Option<&str>,
+    ) {
+        let Some(typed) = typed else { return };
+        let spelling = spelling_of(name, typed);
+        let kept = async {
+            if topic.group().is_none() {
+                let named = Named::Spelling(topic.keys().id);
+                self.set_name(named, Nickname::new(spelling.as_deref())?)
+                    .await?;
+            } else if spelling.is_some() {
+                topic
+                    .write_entries(vec![write(SPELLING_KEY, spelling.clone())?])
+                    .await?;
+            }
+            Ok::<(), Failure>(())
+        };
+        // The topic is there, and works without its spelling.
+        if let Err(failure) = Box::pin(kept).await {
+            tracing::warn!(why = %failure.in_one_line(), "failed to keep the spelling of a topic");
+        }
     }
 }

@@ -1,10 +1,10 @@
 //! Talks between two people, and the requests that others sent through shared topics.
 //!
-//! Owns their views. Must never show a request from a muted author.
+//! Owns the views of the requests. Must never show a request from a muted author.
 
 mod first_messages;
 
-use kukuri_domain::{AuthorId, EventId, TopicId, TopicName, TopicRef, topic::GroupId};
+use kukuri_domain::{AuthorId, EventId, TopicName, TopicRef, topic::GroupId};
 
 use crate::{
     Failure,
@@ -14,16 +14,14 @@ use crate::{
             all_talks,
             first_messages::{ReceivedMessages, find, list_received},
         },
+        topic_names::{check_name, naming},
     },
     use_cases::{
         context::{Running, Stored, apart},
-        members::roster::naming,
         scope::Scope,
-        topics::rename::check_name,
     },
     views::{
-        Changed, FoundedView, InvitedView, NodeEvent, RequestView, SentRequestView, TalkView,
-        TopicView,
+        Changed, FoundedView, InvitedView, NodeEvent, RequestView, SentRequestView, TopicView,
     },
 };
 
@@ -97,70 +95,9 @@ impl Running {
             is_here,
         })
     }
-
-    /// Like [`Stored::describe_topics`], and adds where each talk stands.
-    pub(crate) async fn describe_topics(&self, topics: &mut [TopicView]) -> Result<(), Failure> {
-        self.stored.describe_topics(topics).await?;
-        if topics.iter().all(|topic| topic.talk.is_none()) {
-            return Ok(());
-        }
-        let ids: Vec<TopicId> = topics.iter().map(|topic| topic.id).collect();
-        let joined = self
-            .talks
-            .list_joined(|talk| ids.contains(&talk.topic))
-            .await?;
-        for topic in topics {
-            let joined = joined.iter().find(|joined| joined.talk.topic == topic.id);
-            if let Some((talk, joined)) = topic.talk.as_mut().zip(joined) {
-                talk.has_come = Some(joined.has_other());
-                talk.is_over = joined.is_over();
-                talk.has_lost_device = joined.has_lost_device();
-                talk.hold = Box::pin(self.talks.hold_of(joined)).await?;
-                if let Some(mailboxes) = &self.stored.mailboxes {
-                    let sent = mailboxes.list_deposited_messages(topic.id).await;
-                    for message in &mut talk.lines {
-                        message.is_in_mailbox = message.author.pubkey == self.stored.profile.author
-                            && sent
-                                .iter()
-                                .any(|it| it.at == message.at && it.text == message.text);
-                    }
-                }
-                if let Some((group, invite)) = joined.unanswered_invite() {
-                    talk.words = Some(self.stored.safety_words.get(group, invite).await?);
-                }
-            }
-        }
-        Ok(())
-    }
 }
 
 impl Stored {
-    /// Adds the other person to the view of each talk, and the titles to all views.
-    pub(crate) async fn describe_topics(&self, topics: &mut [TopicView]) -> Result<(), Failure> {
-        let talks = all_talks(self.store.as_ref()).await?;
-        let messages = list_received(self.store.as_ref()).await?;
-        for topic in topics.iter_mut() {
-            if let Some(talk) = talks.iter().find(|talk| talk.topic == topic.id) {
-                topic.talk = Some(TalkView {
-                    with: self.get_profile(talk.person).await?.author,
-                    has_come: None,
-                    is_over: false,
-                    has_lost_device: false,
-                    words: None,
-                    message: find(&messages, talk.person, talk.topic)
-                        .and_then(ReceivedMessages::summary)
-                        .filter(|_| topic.posts == 0),
-                    lines: Box::pin(self.list_first_messages(&messages, talk)).await?,
-                    hold: None,
-                });
-            }
-        }
-        Box::pin(self.add_founders(topics)).await?;
-        Box::pin(self.add_moves(topics)).await?;
-        Box::pin(self.add_mailboxes(topics)).await?;
-        Box::pin(self.add_titles(topics)).await
-    }
-
     pub(crate) async fn list_sent_requests(&self) -> Result<Vec<SentRequestView>, Failure> {
         let store = self.store.as_ref();
         let mut views = Vec::new();

@@ -2,8 +2,12 @@
 
 use kukuri_domain::{TopicKeys, TopicRef};
 
-use super::resolve::JoinTarget;
-use crate::{Failure, ports::JoinedTopic, use_cases::context::Local, views::TopicView};
+use crate::{
+    Failure,
+    ports::JoinedTopic,
+    use_cases::{context::Local, lookup::topics::JoinTarget},
+    views::TopicView,
+};
 
 impl Local {
     pub(crate) async fn join_topic(

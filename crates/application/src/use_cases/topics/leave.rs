@@ -8,15 +8,14 @@ use std::collections::BTreeSet;
 use kukuri_domain::{TopicId, TopicName, TopicRef, topic::Visibility};
 use kukuri_protocol::membership::Refused;
 
-use super::rename::check_name;
 use crate::{
     Code, Failure,
     catalogue::problems::{MemberProblem, TopicProblem},
-    engine::{GroupError, PrivateError, Roster, Stopped, record_leave, talks::all_talks},
-    ports::{
-        StoredGroup,
-        circles::{Founders, erase_with_circles, plain_record},
+    engine::{
+        GroupError, PrivateError, Roster, Stopped, record_leave, talks::all_talks,
+        topic_names::check_name,
     },
+    ports::circles::{Founders, erase_with_circles, plain_record},
     use_cases::context::{Local, Running, Stored, apart},
     views::{HeardView, LeavePreview, TopicView},
 };
@@ -133,17 +132,6 @@ impl Local {
         }
         Ok(views)
     }
-
-    /// The roster of a private topic, joined or left. `None` for a public one, and for a damaged log.
-    pub(crate) async fn load_roster(&self, id: TopicId) -> Result<Option<Roster>, Failure> {
-        if let Some(node) = self.running()
-            && let Some(roster) = node.engine.running_roster(id).await
-        {
-            return Ok(Some(roster));
-        }
-        let group = self.stored().book.group(id).await?;
-        Ok(group.and_then(|group| self.stored().read_roster(group)))
-    }
 }
 
 impl Running {
@@ -257,10 +245,6 @@ impl Stored {
             }
         }
         Ok(stopped)
-    }
-
-    fn read_roster(&self, group: StoredGroup) -> Option<Roster> {
-        Roster::of_locked(self.profile.author, self.profile.peer_id, group, self.now())
     }
 
     fn build_heard_view(&self, topic_id: TopicId, topic: TopicName, roster: &Roster) -> HeardView {

@@ -5,12 +5,13 @@
 
 use kukuri_domain::{TopicRef, topic::TopicLink};
 
-use super::{rename::check_name, resolve::JoinTarget};
 use crate::{
     Failure,
     catalogue::problems::TopicProblem,
+    engine::topic_names::check_name,
     use_cases::{
         context::{Local, Stored},
+        lookup::topics::JoinTarget,
         scope::Scope,
     },
     views::TopicView,

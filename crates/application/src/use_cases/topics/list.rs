@@ -1,17 +1,16 @@
-//! The views of joined topics, from the node or from the database.
+//! Lists the joined topics, and shows one with the counts of a scope.
 
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
-use kukuri_domain::{ClockView, TopicRef, topic::Visibility};
+use kukuri_domain::{TopicRef, topic::Visibility};
 
 use crate::{
     Failure,
-    engine::{Roster, TopicHandle},
-    ports::{JoinedTopic, Limits},
     use_cases::{
         context::{Local, Running, Stored},
-        scope::{Scope, names_circle},
+        lookup::topics::names_circle,
+        scope::Scope,
     },
-    views::{Counters, FlowView, LimitsView, Standing, TopicView},
+    views::TopicView,
 };
 
 /// Topics that are looked at together: each waits for its actor and for the database.
@@ -25,13 +24,6 @@ impl Local {
         };
         self.add_last_posts(&mut views).await?;
         Ok(views)
-    }
-
-    pub(crate) async fn load_topic_view(&self, topic: &TopicRef) -> Result<TopicView, Failure> {
-        match self {
-            Self::Running(node) => node.load_topic_view(topic).await,
-            Self::Stored(stored) => stored.load_topic_view(topic).await,
-        }
     }
 
     /// The joined topics with the counts of a scope.
@@ -67,18 +59,6 @@ impl Running {
         self.describe_topics(&mut views).await?;
         Ok(views)
     }
-
-    pub(crate) async fn load_topic_view(&self, topic: &TopicRef) -> Result<TopicView, Failure> {
-        self.build_topic_view(&self.resolve_handle(topic).await?)
-            .await
-    }
-
-    pub(crate) async fn build_topic_view(&self, topic: &TopicHandle) -> Result<TopicView, Failure> {
-        let mut view = [topic.view().await?];
-        self.describe_topics(&mut view).await?;
-        let [view] = view;
-        Ok(view)
-    }
 }
 
 impl Stored {
@@ -92,89 +72,5 @@ impl Stored {
         }
         self.complete_topic_views(&mut views).await?;
         Ok(views)
-    }
-
-    pub(crate) async fn load_topic_view(&self, topic: &TopicRef) -> Result<TopicView, Failure> {
-        let mut view = [self.build_topic_view(self.find_topic(topic).await?).await?];
-        self.complete_topic_views(&mut view).await?;
-        let [view] = view;
-        Ok(view)
-    }
-
-    /// The view of a topic that was left, as [`find_readable`](Self::find_readable) resolves it.
-    pub(crate) async fn load_left_view(&self, topic: &TopicRef) -> Result<TopicView, Failure> {
-        let mut view = [self
-            .build_topic_view(self.find_readable(topic).await?)
-            .await?];
-        self.complete_topic_views(&mut view).await?;
-        let [mut view] = view;
-        view.standing = (view.visibility == Visibility::Private).then_some(Standing::Left);
-        Ok(view)
-    }
-
-    /// Adds to the views of private topics the epoch that the log names, and describes all.
-    async fn complete_topic_views(&self, views: &mut [TopicView]) -> Result<(), Failure> {
-        if views
-            .iter()
-            .all(|view| view.visibility == Visibility::Public)
-        {
-            return self.describe_topics(views).await;
-        }
-        for group in self.book.groups().await? {
-            if let Some(view) = views
-                .iter_mut()
-                .find(|view| view.id == group.group.local_id())
-                && let Some(roster) = Roster::stored(group, self.now())
-                && let Some(best) = roster.state.epochs.first()
-            {
-                view.epoch = best.epoch;
-            }
-        }
-        self.describe_topics(views).await
-    }
-
-    pub(crate) async fn build_topic_view(&self, topic: JoinedTopic) -> Result<TopicView, Failure> {
-        let reader = self.profile.author;
-        let summary = self.store.summary(topic.id, reader).await?;
-        let is_full = topic.visibility == Visibility::Public
-            && Limits::default().is_full(summary.bytes_max, summary.current_bytes);
-        Ok(TopicView {
-            posts: summary.posts,
-            unread: summary.unread,
-            late: summary.late,
-            dated_ahead: summary.dated_ahead,
-            last_post_at: summary.last_post_at,
-            name: topic.name,
-            id: topic.id,
-            visibility: topic.visibility,
-            epoch: topic.epoch,
-            standing: None,
-            talk: None,
-            founder: None,
-            replaced: None,
-            replaces: None,
-            mailbox: None,
-            circle_id: None,
-            title: None,
-            original_title: None,
-            notify: None,
-            last_post: None,
-            state: None,
-            neighbours: 0,
-            complete_since: summary.complete_since(),
-            stored_bytes: summary.bytes,
-            spared_bytes: summary.spared_bytes,
-            current_bytes: summary.current_bytes,
-            ceiling_bytes: summary.bytes_max,
-            fingerprint: None,
-            complete_with: None,
-            in_step: Vec::new(),
-            out_of_step: Vec::new(),
-            stalled: None,
-            limits: LimitsView::reached(false, is_full),
-            clock: ClockView::default(),
-            counters: Counters::default(),
-            flow: FlowView::default(),
-        })
     }
 }

@@ -1,12 +1,15 @@
-//! Renames a private topic on this device, and checks the names that users choose.
+//! Renames a private topic on this device, and gives any topic a nickname.
 
 use kukuri_domain::{TopicName, TopicRef};
 
 use crate::{
     Failure,
     catalogue::problems::TopicProblem,
-    engine::topic_names::{self, NameTaken},
-    use_cases::{context::Running, preferences::Named},
+    engine::topic_names::{self, NameTaken, check_name},
+    use_cases::{
+        context::Running,
+        preferences::{Named, Nickname},
+    },
     views::TopicView,
 };
 
@@ -31,15 +34,20 @@ impl Running {
         self.set_name(Named::Topic(topic.keys().id), None).await?;
         self.build_topic_view(&topic).await
     }
-}
 
-/// Refuses kukuri's own names: that of the topic that the devices of a person share, and those under
-/// which talks are founded.
-pub(crate) fn check_name(name: &TopicName) -> Result<(), Failure> {
-    if name.is_of_devices() || name.invited_to_talk().is_some() {
-        Err(TopicProblem::ReservedName { name: name.clone() }.into())
-    } else {
-        Ok(())
+    pub(crate) async fn set_topic_nickname(
+        &self,
+        topic: &TopicRef,
+        nickname: Option<&str>,
+    ) -> Result<TopicView, Failure> {
+        let nickname = Nickname::new(nickname)?;
+        let topic = self.resolve_handle(topic).await?;
+        let named = match self.build_topic_view(&topic).await?.talk {
+            Some(talk) => Named::Person(talk.with.pubkey),
+            None => Named::Topic(topic.keys().id),
+        };
+        self.set_name(named, nickname).await?;
+        self.build_topic_view(&topic).await
     }
 }
 

@@ -6,7 +6,7 @@ use crate::{
     Failure,
     use_cases::{
         context::{Running, apart},
-        members::roster::NameCache,
+        lookup::people::NameCache,
     },
     views::{DeviceRemovedView, Loss, OwnDevicesView},
 };

@@ -1,8 +1,8 @@
-//! A member's requests about a recreated topic, and what views and writes make of a move.
+//! A member's requests about a recreated topic, and the writes that a move refuses.
 //!
 //! Must never let anything be written into a topic whose owner has recreated it, until the user has chosen to stay.
 
-use kukuri_domain::{EventId, TopicId, TopicRef, topic::Visibility};
+use kukuri_domain::{EventId, TopicId, TopicRef};
 use kukuri_protocol::safeguard::Safeguard;
 
 use crate::{
@@ -16,11 +16,11 @@ use crate::{
     ports::JoinedTopic,
     use_cases::{
         context::{Running, Stored, apart},
-        recovery::notices::{Notices, Offer},
+        lookup::topics::by_id,
+        recovery::notices::Offer,
         scope::Scope,
-        topics::resolve::by_id,
     },
-    views::{MoveOfferView, MoveState, ReplacedView, ReplacesView, TopicView},
+    views::{MoveOfferView, TopicView},
 };
 
 impl Running {
@@ -132,41 +132,6 @@ impl Running {
 }
 
 impl Stored {
-    /// Adds to the views of private topics which one they replace, with its posts after a move, and the warning if
-    /// they are replaced.
-    pub(crate) async fn add_moves(&self, views: &mut [TopicView]) -> Result<(), Failure> {
-        let is_group =
-            |view: &TopicView| view.visibility == Visibility::Private && view.talk.is_none();
-        if !views.iter().any(is_group) {
-            return Ok(());
-        }
-        let offers = self.notices().list_offers().await?;
-        for view in views.iter_mut().filter(|view| is_group(view)) {
-            view.replaced = self.find_warning(view.id, &offers).await?.map(Box::new);
-            view.replaces = self.find_old_topic(view.id, &offers).await?.map(Box::new);
-            if view.replaces.is_none() {
-                continue;
-            }
-            for earlier in self.list_earlier_topics(view.id).await? {
-                let summary = self.store.summary(earlier, self.profile.author).await?;
-                view.posts += summary.posts;
-                view.last_post_at = view.last_post_at.max(summary.last_post_at);
-            }
-        }
-        Ok(())
-    }
-
-    /// The topics whose posts are shown among those of `topic`.
-    pub(crate) async fn list_earlier_topics(
-        &self,
-        topic: TopicId,
-    ) -> Result<Vec<TopicId>, Failure> {
-        if !self.notices().has_offer(topic).await? {
-            return Ok(Vec::new());
-        }
-        Ok(self.preferences().await?.moves().await?.list_earlier(topic))
-    }
-
     /// Refuses to answer or change a post from before a move. Nobody would get that.
     pub(crate) async fn refuse_earlier(
         &self,
@@ -187,13 +152,6 @@ impl Stored {
         }
     }
 
-    fn notices(&self) -> Notices<'_> {
-        Notices {
-            store: self.store.as_ref(),
-            book: self.book.as_ref(),
-        }
-    }
-
     /// The offer whose old or new topic is meant.
     async fn find_offer(&self, topic: &TopicRef) -> Result<Offer, Failure> {
         let JoinedTopic {
@@ -210,69 +168,5 @@ impl Stored {
             return Err(MoveProblem::SeveralMovesOffered { topic, new }.into());
         }
         Ok(offers.pop().ok_or(MoveProblem::NoMoveOffered { topic })?)
-    }
-
-    async fn find_warning(
-        &self,
-        topic: TopicId,
-        offers: &[Offer],
-    ) -> Result<Option<ReplacedView>, Failure> {
-        let claims = self.notices().claims_on(topic, offers).await?;
-        if claims.is_empty() {
-            return Ok(None);
-        }
-        let preferences = self.preferences().await?;
-        let dismissed = preferences.dismissed().await?;
-        let Some(claim) = claims
-            .iter()
-            .find(|claim| !dismissed.contains(&claim.event))
-        else {
-            return Ok(None);
-        };
-        let moved_to = preferences.moves().await?.moved_to(topic);
-        let new = match moved_to {
-            Some(new) => self.book.joined_topic(new).await?,
-            None => offers
-                .iter()
-                .find(|offer| offer.claim == *claim)
-                .map(|offer| offer.new.clone()),
-        };
-        Ok(Some(ReplacedView {
-            by: self.get_author(claim.by).await?,
-            new_topic_id: new.as_ref().map(|new| new.id),
-            new_topic: new.map(|new| new.name),
-            has_moved: moved_to.is_some(),
-        }))
-    }
-
-    async fn find_old_topic(
-        &self,
-        new: TopicId,
-        offers: &[Offer],
-    ) -> Result<Option<ReplacesView>, Failure> {
-        if !self.notices().has_offer(new).await? {
-            return Ok(None);
-        }
-        let preferences = self.preferences().await?;
-        if let Some(moved) = preferences.moves().await?.move_into(new) {
-            return Ok(Some(ReplacesView {
-                topic: moved.after.old.clone(),
-                topic_id: moved.old,
-                state: MoveState::Moved,
-            }));
-        }
-        let Some(offer) = offers.iter().find(|offer| offer.new.id == new) else {
-            return Ok(None);
-        };
-        let is_declined = preferences.dismissed().await?.contains(&offer.claim.event);
-        Ok(Some(ReplacesView {
-            topic: offer.old.name.clone(),
-            topic_id: offer.old.id,
-            state: if is_declined {
-                MoveState::Declined
-            } else {
-                MoveState::Offered
-            },
-        }))
     }
 }

@@ -15,11 +15,11 @@ use crate::{
     catalogue::problems::MemberProblem,
     engine::{Roster, key_requests, members::members},
     use_cases::{
-        context::{Local, Running, Stored},
-        members::roster::group_of,
+        context::{Local, Running},
+        lookup::rosters::group_of,
         recovery::new_keys::{Case, Exposed},
     },
-    views::{AuthorView, ChecklistLine, ChecklistView, Cure, KeyRequestView, Replacement},
+    views::{ChecklistLine, ChecklistView, Cure, KeyRequestView, Replacement},
 };
 
 impl Local {
@@ -140,19 +140,6 @@ impl Running {
             }
             (Case::Request(_), None) => None,
         })
-    }
-}
-
-impl Stored {
-    pub(crate) async fn name_authors(
-        &self,
-        people: &[AuthorId],
-    ) -> Result<Vec<AuthorView>, Failure> {
-        let mut views = Vec::new();
-        for person in people {
-            views.push(self.get_profile(*person).await?.author);
-        }
-        Ok(views)
     }
 }
 

@@ -8,12 +8,16 @@ use crate::{
         Language,
         problems::{MemberProblem, TalkProblem},
     },
-    engine::{TopicHandle, members::first_joins, talks::all_talks, topic_names::check_group_name},
+    engine::{
+        TopicHandle,
+        members::first_joins,
+        talks::all_talks,
+        topic_names::{check_group_name, check_name},
+    },
     ports::JoinedTopic,
     use_cases::{
         context::{Running, apart},
         recovery::{new_keys::Case, recreating::Recreated},
-        topics::rename::check_name,
     },
     views::{JoinedView, RemadeView},
 };

@@ -8,7 +8,7 @@ use crate::{
     Failure,
     engine::reserved_keys::describes_topic,
     ports::OwnEvents,
-    use_cases::{context::Running, posts::delivery::Deliveries},
+    use_cases::{context::Running, delivery::Deliveries},
     views::Reach,
 };
 

@@ -3,8 +3,10 @@
 //! Owns the failures for what `topic_names` decides. Must never advise joining a public topic by a name that is
 //! reserved for private use.
 
+use std::collections::BTreeMap;
+
 use kukuri_domain::{
-    Epoch, TopicId, TopicKeys, TopicName, TopicRef, UnixMs, event,
+    AuthorId, Epoch, TopicId, TopicKeys, TopicName, TopicRef, UnixMs, event,
     topic::{TopicNameError, Visibility},
 };
 use kukuri_protocol::safeguard::Safeguard;
@@ -16,7 +18,7 @@ use crate::{
         TopicHandle,
         topic_names::{self, Reserved},
     },
-    ports::JoinedTopic,
+    ports::{JoinedTopic, circles::Founders},
     use_cases::{
         context::{Running, Stored},
         device_record,
@@ -227,6 +229,30 @@ impl Stored {
         }
         Ok(meant.pop())
     }
+
+    /// The chosen founder of each topic that has one.
+    pub(crate) async fn list_founders(&self) -> Result<BTreeMap<TopicId, AuthorId>, Failure> {
+        let all = Founders::all(self.book.as_ref()).await?.into_iter();
+        Ok(all.filter_map(|(id, it)| Some((id, it.chosen?))).collect())
+    }
+
+    /// The joined topic whose circle topic this reference names.
+    pub(crate) async fn find_by_circle(
+        &self,
+        topic: &TopicRef,
+    ) -> Result<Option<JoinedTopic>, Failure> {
+        if matches!(topic, TopicRef::Name(_)) {
+            return Ok(None);
+        }
+        for (id, founder) in self.list_founders().await? {
+            if let Some(joined) = self.book.joined_topic(id).await?
+                && names_circle(topic, TopicKeys::of_circle(joined.name.clone(), founder).id)
+            {
+                return Ok(Some(joined));
+            }
+        }
+        Ok(None)
+    }
 }
 
 /// The single match in `joined`, if any. Fails if several match.
@@ -256,4 +282,9 @@ fn check_unique<'a>(
 
 pub(crate) fn by_id(topic: TopicId) -> TopicRef {
     TopicRef::IdPrefix(topic.to_string())
+}
+
+/// Whether a reference names a circle topic by its id.
+pub(crate) fn names_circle(topic: &TopicRef, circle: TopicId) -> bool {
+    matches!(topic, TopicRef::IdPrefix(digits) if circle.to_string().starts_with(digits.as_str()))
 }

@@ -363,6 +363,10 @@ impl<'a> Deliveries<'a> {
 }
 
 impl Local {
+    pub(crate) fn deliveries(&self) -> Deliveries<'_> {
+        Deliveries::new(self.stored(), self.running())
+    }
+
     pub(crate) async fn list_receipts(
         &self,
         topic: &TopicRef,

@@ -2,21 +2,23 @@
 //!
 //! Must never count or report anything from a muted topic or a muted person.
 
+pub(crate) mod inbox;
+
 use std::collections::BTreeMap;
 
 use kukuri_domain::{EventId, EventOrder, TopicId, TopicRef};
 
-use super::inbox::InboxQuery;
+use self::inbox::InboxQuery;
 use crate::{
     Failure,
     engine::talks::first_messages,
     ports::{InboxReason, JoinedTopic, Page},
     use_cases::{
-        context::{Local, PAGE_POSTS_MAX, Stored},
+        context::{Local, Stored},
         preferences::Named,
         scope::{Scope, Source},
     },
-    views::{InboxItemView, NotificationView, NotifyLevel, PostView, UnreadView},
+    views::{InboxItemView, NotificationView, NotifyLevel, UnreadView},
 };
 
 /// The newest items of the inbox among which new ones are counted.
@@ -46,24 +48,6 @@ impl Local {
         }
         Ok(())
     }
-
-    pub(crate) async fn list_late_posts(
-        &self,
-        topic: &TopicRef,
-        limit: u32,
-        scope: Scope,
-    ) -> Result<Vec<PostView>, Failure> {
-        let stored = self.stored();
-        let (_, source) = stored.resolve_source(topic, scope).await?;
-        let limit = limit.min(PAGE_POSTS_MAX);
-        let mut posts = stored
-            .store
-            .late_posts(source.shown(), limit, stored.profile.author)
-            .await?;
-        posts.retain(|post| !source.hides(post.event.id()));
-        self.complete_posts(&source, posts.into_iter().map(PostView::from).collect())
-            .await
-    }
 }
 
 impl Stored {
@@ -83,7 +67,7 @@ impl Stored {
         let muted = self.store.muted().await?;
         let mut source = self.load_source(joined.id, &joined.name, scope).await?;
         source.select(topic);
-        let mut posts = self.get_posts(source.shown(), ids).await?;
+        let mut posts = self.get_stored_posts(source.shown(), ids).await?;
         posts.retain(|post| !source.hides(post.event.id()));
         posts.retain(|post| {
             let author = post.author.pubkey;

@@ -1,4 +1,4 @@
-//! Lists the replies, reactions and mentions that concern the user.
+//! Lists the replies, reactions and mentions that concern the user, and marks them as read.
 
 use std::{
     cmp::Reverse,
@@ -8,12 +8,13 @@ use std::{
 use kukuri_domain::{EventId, EventOrder, TopicId, UnixMs, event, search::SearchQuery};
 use serde::{Deserialize, Serialize};
 
-use super::search::showing;
 use crate::{
     Failure,
     ports::{InboxItem, InboxReason, JoinedTopic, SearchHit},
     use_cases::{
-        context::{Local, PAGE_POSTS_MAX, Stored},
+        context::{Local, PAGE_POSTS_MAX, Running, Stored},
+        posts::search::showing,
+        preferences::{INBOX_MARKS_MAX, Writer},
         scope::{Scope, Source},
     },
     views::InboxItemView,
@@ -47,6 +48,34 @@ impl Local {
         let posts = Vec::from_iter(items.iter_mut().map(|one| (one.topic_id, &mut one.post)));
         self.complete_posts_by_topic(&sources, posts).await?;
         Ok(items)
+    }
+}
+
+impl Running {
+    pub(crate) async fn mark_inbox_read(
+        &self,
+        mut ids: Vec<String>,
+        until: Option<UnixMs>,
+        scope: Scope,
+    ) -> Result<(), Failure> {
+        if let Some(until) = until {
+            let news = self.stored.list_community_news().await?.into_iter();
+            let read = news.filter(|item| item.is_new && item.at <= until);
+            let room = INBOX_MARKS_MAX.saturating_sub(ids.len());
+            ids.extend(read.map(|item| item.id).take(room));
+        }
+        let query = InboxQuery {
+            limit: Writer::INBOX_ITEMS,
+            before: None,
+        };
+        let topics = self.stored.list_joined().await?;
+        let sources = self.stored.load_sources(&topics, scope).await?;
+        let newest = self.stored.list_inbox(&topics, &sources, query).await?;
+        let shared = self.find_devices_topic().await?;
+        let writer = &self.devices.preferences;
+        writer
+            .mark_inbox_read(shared.as_ref(), ids, until, &newest)
+            .await
     }
 }
 

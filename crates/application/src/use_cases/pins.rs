@@ -12,11 +12,10 @@ use crate::{
     engine::pins::{PIN_PREFIX, PIN_VALUE, pinned_by},
     ports::EntryPage,
     use_cases::{
-        community::read::Community,
         context::{Local, Running},
         entries::PAGE_ENTRIES_MAX,
         preferences::write,
-        scope::Scope,
+        scope::{Scope, communities::Community},
     },
     views::{PostView, SentView},
 };

@@ -2,26 +2,19 @@
 //!
 //! Must never change the name by which requests find a topic.
 
-use kukuri_domain::{EntryKey, TopicId, TopicName, TopicRef, topic::Visibility};
+use kukuri_domain::{EntryKey, TopicId, TopicName, topic::Visibility};
 
 use crate::{
     Failure,
-    engine::{
-        TopicHandle,
-        topic_names::{SPELLING_KEY, spelling_of},
-    },
+    engine::topic_names::{SPELLING_KEY, spelling_of},
     ports::founded_name,
-    use_cases::{
-        context::{Running, Stored},
-        preferences::{Named, Nickname, write},
-        scope::Scope,
-    },
+    use_cases::{context::Stored, preferences::Named, scope::Scope},
     views::{Standing, TopicView},
 };
 
 impl Stored {
     /// Adds the titles and the notification level to views that already say which of them are talks.
-    pub(crate) async fn add_titles(&self, views: &mut [TopicView]) -> Result<(), Failure> {
+    pub(super) async fn add_titles(&self, views: &mut [TopicView]) -> Result<(), Failure> {
         let preferences = self.preferences().await?;
         let names = preferences.names().await?;
         let choices = preferences.choices().await?;
@@ -93,49 +86,5 @@ impl Stored {
             spelling_of(founded, &String::from_utf8_lossy(value.as_bytes()))
         });
         Ok(spelling.unwrap_or_else(|| founded.to_string()))
-    }
-}
-
-impl Running {
-    /// Records how the user spelled the `name` of a topic that they have just founded or joined.
-    pub(crate) async fn keep_spelling(
-        &self,
-        topic: &TopicHandle,
-        name: &TopicName,
-        typed: Option<&str>,
-    ) {
-        let Some(typed) = typed else { return };
-        let spelling = spelling_of(name, typed);
-        let kept = async {
-            if topic.group().is_none() {
-                let named = Named::Spelling(topic.keys().id);
-                self.set_name(named, Nickname::new(spelling.as_deref())?)
-                    .await?;
-            } else if spelling.is_some() {
-                topic
-                    .write_entries(vec![write(SPELLING_KEY, spelling.clone())?])
-                    .await?;
-            }
-            Ok::<(), Failure>(())
-        };
-        // The topic is there, and works without its spelling.
-        if let Err(failure) = Box::pin(kept).await {
-            tracing::warn!(why = %failure.in_one_line(), "failed to keep the spelling of a topic");
-        }
-    }
-
-    pub(crate) async fn set_topic_nickname(
-        &self,
-        topic: &TopicRef,
-        nickname: Option<&str>,
-    ) -> Result<TopicView, Failure> {
-        let nickname = Nickname::new(nickname)?;
-        let topic = self.resolve_handle(topic).await?;
-        let named = match self.build_topic_view(&topic).await?.talk {
-            Some(talk) => Named::Person(talk.with.pubkey),
-            None => Named::Topic(topic.keys().id),
-        };
-        self.set_name(named, nickname).await?;
-        self.build_topic_view(&topic).await
     }
 }

@@ -1,0 +1,97 @@
+//! What this device has of the files of posts and entries, and which small copies stand in for the others.
+
+use kukuri_domain::{TopicId, file::MediaKind, mailbox::SmallCopy};
+
+use crate::{
+    Failure,
+    ports::FileKey,
+    use_cases::context::{Running, Stored},
+    views::{Availability, EntryView, FileState, FileView, PostView},
+};
+
+impl Stored {
+    /// Fills in what this device has of files of one topic.
+    pub(crate) async fn add_availability(
+        &self,
+        node: Option<&Running>,
+        topic: TopicId,
+        files: Vec<&mut FileView>,
+    ) -> Result<(), Failure> {
+        let keys = Vec::from_iter(files.iter().map(|file| FileKey {
+            topic,
+            file: file.id,
+        }));
+        let all = Box::pin(self.load_availability(node, &keys)).await?;
+        for (file, availability) in files.into_iter().zip(all) {
+            file.availability = availability;
+        }
+        Ok(())
+    }
+
+    /// The same for the files of entries.
+    pub(crate) async fn add_entry_files(
+        &self,
+        node: Option<&Running>,
+        topic: TopicId,
+        entries: &mut [EntryView],
+    ) -> Result<(), Failure> {
+        let files = Vec::from_iter(
+            entries
+                .iter_mut()
+                .filter_map(|entry| entry.file.as_deref_mut()),
+        );
+        self.add_availability(node, topic, files).await
+    }
+
+    pub(super) async fn load_availability(
+        &self,
+        node: Option<&Running>,
+        keys: &[FileKey],
+    ) -> Result<Vec<Availability>, Failure> {
+        match (node.and_then(|node| node.files.as_deref()), &self.library) {
+            (Some(files), _) => files.availability(keys).await,
+            (None, Some(library)) => library.availability(keys).await,
+            (None, None) => Ok(vec![Availability::default(); keys.len()]),
+        }
+    }
+
+    /// Names the copy of each picture that a post lacks. Its files must have their availability.
+    pub(crate) async fn add_small_copies(
+        &self,
+        topic: TopicId,
+        post: &mut PostView,
+    ) -> Result<(), Failure> {
+        // The deletion of an earlier release names the post alone.
+        if post.deleted_at.is_some() || !post.files.iter().any(is_missing_picture) {
+            return Ok(());
+        }
+        let events = self.store.small_copies(topic, &post.event).await?;
+        let copies = events.iter().filter_map(SmallCopy::read);
+        let copies = Vec::from_iter(copies.filter(|copy| copy.belongs_to(&post.event)));
+        let Some(library) = self.library.as_ref().filter(|_| !copies.is_empty()) else {
+            return Ok(());
+        };
+        if self.store.muted().await?.contains(&post.event.author())
+            || !library.private_topics().await?.contains(&topic)
+        {
+            return Ok(());
+        }
+        let ids = copies.iter().map(SmallCopy::id).collect();
+        let live = self.store.get_live(topic, ids).await?;
+        let is_live = |copy: &&SmallCopy<'_>| live.iter().any(|it| it.event.id() == copy.id());
+        for file in post.files.iter_mut().filter(|it| is_missing_picture(it)) {
+            let of_file = |copy: &&SmallCopy<'_>| copy.file == file.id.hash();
+            file.small_copy = copies
+                .iter()
+                .filter(of_file)
+                .find(is_live)
+                .map(SmallCopy::id);
+        }
+        Ok(())
+    }
+}
+
+fn is_missing_picture(file: &FileView) -> bool {
+    let state = file.availability.state;
+    file.kind == MediaKind::Picture && !matches!(state, FileState::Here | FileState::Forgotten)
+}

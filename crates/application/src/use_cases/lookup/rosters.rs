@@ -1,0 +1,49 @@
+//! Finds the roster of a private topic, in the node or in the database.
+
+use kukuri_domain::{TopicId, TopicRef};
+
+use crate::{
+    Code, Failure,
+    engine::{GroupHandle, Roster, TopicHandle},
+    ports::StoredGroup,
+    use_cases::context::{Local, Stored},
+};
+
+impl Local {
+    /// The roster of a private topic, joined or left. `None` for a public one, and for a damaged log.
+    pub(crate) async fn load_roster(&self, id: TopicId) -> Result<Option<Roster>, Failure> {
+        if let Some(node) = self.running()
+            && let Some(roster) = node.engine.running_roster(id).await
+        {
+            return Ok(Some(roster));
+        }
+        let group = self.stored().book.group(id).await?;
+        Ok(group.and_then(|group| self.stored().read_roster(group)))
+    }
+
+    /// The id and the roster of a private topic, joined or left.
+    pub(crate) async fn find_readable_roster(
+        &self,
+        topic: &TopicRef,
+    ) -> Result<(TopicId, Roster), Failure> {
+        let not_joined = match self.node()?.resolve_handle(topic).await {
+            Ok(joined) => return Ok((joined.keys().id, group_of(&joined)?.roster().await?)),
+            Err(failure) if failure.code == Code::NotJoined => failure,
+            Err(failure) => return Err(failure),
+        };
+        let id = self.stored().find_readable(topic).await?.id;
+        Ok((id, self.load_roster(id).await?.ok_or(not_joined)?))
+    }
+}
+
+impl Stored {
+    pub(crate) fn read_roster(&self, group: StoredGroup) -> Option<Roster> {
+        Roster::of_locked(self.profile.author, self.profile.peer_id, group, self.now())
+    }
+}
+
+pub(crate) fn group_of(topic: &TopicHandle) -> Result<&GroupHandle, Failure> {
+    topic
+        .group()
+        .ok_or_else(|| Failure::not_private(&topic.name()))
+}

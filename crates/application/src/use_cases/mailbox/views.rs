@@ -1,0 +1,150 @@
+//! The view of a topic's mailbox: its relays, what they have, and the proposal.
+
+use kukuri_domain::{TopicId, topic::Visibility};
+use kukuri_protocol::mailbox::Status;
+
+use crate::{
+    Failure,
+    engine::Roster,
+    use_cases::{
+        context::Stored,
+        mailbox_record::{CHOICES, Choices, OUTCOMES, Proposal, find_proposal},
+    },
+    views::{
+        MailboxFailure, MailboxProposal, MailboxRelay, MailboxRelayState, MailboxView, TopicView,
+    },
+};
+
+impl Stored {
+    /// Adds its mailbox to the view of each private topic that has a relay or a proposal.
+    pub(crate) async fn add_mailboxes(&self, views: &mut [TopicView]) -> Result<(), Failure> {
+        let is_private = |view: &TopicView| view.visibility == Visibility::Private;
+        if !views.iter().any(is_private) {
+            return Ok(());
+        }
+        let choices = self.load_choices().await?;
+        for view in views.iter_mut().filter(|view| is_private(view)) {
+            let mailbox = self.build_mailbox(&choices, view.id).await?;
+            view.mailbox = (mailbox != MailboxView::default()).then(|| Box::new(mailbox));
+        }
+        Ok(())
+    }
+
+    pub(crate) async fn load_mailbox(&self, topic: TopicId) -> Result<MailboxView, Failure> {
+        self.build_mailbox(&self.load_choices().await?, topic).await
+    }
+
+    pub(super) async fn load_choices(&self) -> Result<Choices, Failure> {
+        Ok(self.book.record(CHOICES).await?.unwrap_or_default())
+    }
+
+    async fn build_mailbox(
+        &self,
+        choices: &Choices,
+        topic: TopicId,
+    ) -> Result<MailboxView, Failure> {
+        let mut view = self.show_proposal(choices, topic).await?;
+        let Some(choice) = choices.get(topic).filter(|choice| choice.has_relays()) else {
+            return Ok(view);
+        };
+        let Status {
+            mut relays,
+            waiting,
+            evidence,
+        } = match &self.mailboxes {
+            Some(mailboxes) => mailboxes.status(topic).await.unwrap_or_default(),
+            None => Status::default(),
+        };
+        let mut saved = self.book.record(OUTCOMES).await?.unwrap_or_default();
+        let used = choice
+            .relays()
+            .into_iter()
+            .map(|url| (url, MailboxRelayState::Idle));
+        let clearing = choice
+            .clearing()
+            .iter()
+            .map(|url| (url.clone(), MailboxRelayState::Clearing));
+        for (url, state) in used.chain(clearing) {
+            let (state, outcome) = relays.remove(&url).unwrap_or((state, Default::default()));
+            let outcome = outcome.after(saved.remove(&url).unwrap_or_default());
+            view.relays.push(MailboxRelay {
+                is_inherited: choice.is_inherited(&url),
+                url,
+                state,
+                read_at: outcome.read_at,
+                stored_at: outcome.stored_at,
+                failure: outcome
+                    .failure
+                    .map(|(error, at)| MailboxFailure { error, at }),
+            });
+        }
+        if let Some(people) = evidence.missing {
+            let missing = view.missing.insert(Vec::new());
+            for person in people {
+                missing.push(self.get_profile(person).await?.author);
+            }
+        }
+        for person in evidence.unaware {
+            view.unaware.push(self.get_profile(person).await?.author);
+        }
+        Ok(MailboxView {
+            pause: evidence.pause,
+            waiting,
+            has_log: evidence.has_log,
+            ..view
+        })
+    }
+
+    /// A view with only the open or the declined proposal.
+    async fn show_proposal(
+        &self,
+        choices: &Choices,
+        topic: TopicId,
+    ) -> Result<MailboxView, Failure> {
+        let mut view = MailboxView::default();
+        let proposal = find_proposal(self.store.as_ref(), topic, self.now()).await?;
+        let Some(Proposal { by, mut relays }) = proposal else {
+            return Ok(view);
+        };
+        let used = choices.relays_of(topic);
+        let is_open = relays
+            .iter()
+            .any(|relay| !choices.has_answered(topic, relay));
+        let is_declined = relays.iter().all(|relay| !used.contains(relay));
+        // Last, because it reads the log.
+        if !(is_open || is_declined) || self.find_members_proposal(topic).await?.is_none() {
+            return Ok(view);
+        }
+        let by = self.get_profile(by).await?.author;
+        if is_open {
+            relays.retain(|relay| !choices.has_answered(topic, relay));
+            view.proposal = Some(MailboxProposal { by, relays });
+        } else {
+            view.declined = Some(MailboxProposal { by, relays });
+        }
+        Ok(view)
+    }
+
+    /// The proposal, if its author and the user are still members.
+    pub(super) async fn find_members_proposal(
+        &self,
+        topic: TopicId,
+    ) -> Result<Option<Proposal>, Failure> {
+        let Some(proposal) = find_proposal(self.store.as_ref(), topic, self.now()).await? else {
+            return Ok(None);
+        };
+        let roster = match &self.engine {
+            Some(engine) => engine.roster(topic).await?,
+            None => self
+                .book
+                .group(topic)
+                .await?
+                .and_then(|group| Roster::stored(group, self.now())),
+        };
+        let people = roster.map(|roster| roster.people()).unwrap_or_default();
+        Ok(
+            (people.contains(&proposal.by) && people.contains(&self.profile.author))
+                .then_some(proposal),
+        )
+    }
+}

@@ -1,0 +1,120 @@
+//! What a move adds to the views of topics, and which earlier topics have posts to show.
+
+use kukuri_domain::{TopicId, topic::Visibility};
+
+use crate::{
+    Failure,
+    use_cases::{
+        context::Stored,
+        recovery::notices::{Notices, Offer},
+    },
+    views::{MoveState, ReplacedView, ReplacesView, TopicView},
+};
+
+impl Stored {
+    /// Adds to the views of private topics which one they replace, with its posts after a move, and the warning if
+    /// they are replaced.
+    pub(crate) async fn add_moves(&self, views: &mut [TopicView]) -> Result<(), Failure> {
+        let is_group =
+            |view: &TopicView| view.visibility == Visibility::Private && view.talk.is_none();
+        if !views.iter().any(is_group) {
+            return Ok(());
+        }
+        let offers = self.notices().list_offers().await?;
+        for view in views.iter_mut().filter(|view| is_group(view)) {
+            view.replaced = self.find_warning(view.id, &offers).await?.map(Box::new);
+            view.replaces = self.find_old_topic(view.id, &offers).await?.map(Box::new);
+            if view.replaces.is_none() {
+                continue;
+            }
+            for earlier in self.list_earlier_topics(view.id).await? {
+                let summary = self.store.summary(earlier, self.profile.author).await?;
+                view.posts += summary.posts;
+                view.last_post_at = view.last_post_at.max(summary.last_post_at);
+            }
+        }
+        Ok(())
+    }
+
+    /// The topics whose posts are shown among those of `topic`.
+    pub(crate) async fn list_earlier_topics(
+        &self,
+        topic: TopicId,
+    ) -> Result<Vec<TopicId>, Failure> {
+        if !self.notices().has_offer(topic).await? {
+            return Ok(Vec::new());
+        }
+        Ok(self.preferences().await?.moves().await?.list_earlier(topic))
+    }
+
+    pub(super) fn notices(&self) -> Notices<'_> {
+        Notices {
+            store: self.store.as_ref(),
+            book: self.book.as_ref(),
+        }
+    }
+
+    pub(super) async fn find_warning(
+        &self,
+        topic: TopicId,
+        offers: &[Offer],
+    ) -> Result<Option<ReplacedView>, Failure> {
+        let claims = self.notices().claims_on(topic, offers).await?;
+        if claims.is_empty() {
+            return Ok(None);
+        }
+        let preferences = self.preferences().await?;
+        let dismissed = preferences.dismissed().await?;
+        let Some(claim) = claims
+            .iter()
+            .find(|claim| !dismissed.contains(&claim.event))
+        else {
+            return Ok(None);
+        };
+        let moved_to = preferences.moves().await?.moved_to(topic);
+        let new = match moved_to {
+            Some(new) => self.book.joined_topic(new).await?,
+            None => offers
+                .iter()
+                .find(|offer| offer.claim == *claim)
+                .map(|offer| offer.new.clone()),
+        };
+        Ok(Some(ReplacedView {
+            by: self.get_author(claim.by).await?,
+            new_topic_id: new.as_ref().map(|new| new.id),
+            new_topic: new.map(|new| new.name),
+            has_moved: moved_to.is_some(),
+        }))
+    }
+
+    async fn find_old_topic(
+        &self,
+        new: TopicId,
+        offers: &[Offer],
+    ) -> Result<Option<ReplacesView>, Failure> {
+        if !self.notices().has_offer(new).await? {
+            return Ok(None);
+        }
+        let preferences = self.preferences().await?;
+        if let Some(moved) = preferences.moves().await?.move_into(new) {
+            return Ok(Some(ReplacesView {
+                topic: moved.after.old.clone(),
+                topic_id: moved.old,
+                state: MoveState::Moved,
+            }));
+        }
+        let Some(offer) = offers.iter().find(|offer| offer.new.id == new) else {
+            return Ok(None);
+        };
+        let is_declined = preferences.dismissed().await?.contains(&offer.claim.event);
+        Ok(Some(ReplacesView {
+            topic: offer.old.name.clone(),
+            topic_id: offer.old.id,
+            state: if is_declined {
+                MoveState::Declined
+            } else {
+                MoveState::Offered
+            },
+        }))
+    }
+}

@@ -1,0 +1,172 @@
+//! The first messages of a talk that has not opened, as views show and count them.
+//!
+//! Must never show a message whose post is stored, nor say that anybody has one.
+
+use kukuri_domain::{AuthorId, TopicId};
+
+use crate::{
+    Failure,
+    engine::talks::{
+        Talk, all_talks,
+        first_messages::{self, MESSAGES_MAX, Message, ReceivedMessages, post_at},
+        unsent::unsent_in,
+    },
+    ports::{Page, PostState},
+    use_cases::context::Stored,
+    views::{FirstLine, PostView},
+};
+
+impl Stored {
+    /// The messages of both people whose posts are not stored, oldest first.
+    pub(crate) async fn list_first_messages(
+        &self,
+        received: &[ReceivedMessages],
+        talk: &Talk,
+    ) -> Result<Vec<FirstLine>, Failure> {
+        let store = self.store.as_ref();
+        let me = self.profile.author;
+        let mut own = Vec::new();
+        // The versions on this device count, and not those in a seal.
+        let mut known = Vec::new();
+        for message in unsent_in(store, talk).await? {
+            known.push(message.at);
+            if let Some(post) = &message.post {
+                own.push((Message::new(message.at, post.content(), 0), message.id()));
+            }
+        }
+        if let Some(old) = talk.moved_from {
+            let page = Page {
+                author: Some(me),
+                ..Page::newest(MESSAGES_MAX as u32)
+            };
+            for post in store.posts(old, page, me).await? {
+                let at = post.event.order().at();
+                known.push(at);
+                if post.deleted_at.is_none() {
+                    own.push((
+                        Message::new(at, post.text(), post.event.files().len()),
+                        None,
+                    ));
+                }
+            }
+        }
+        let mut messages = Vec::new();
+        for (message, id) in own {
+            if post_at(store, me, talk.topic, me, message.at)
+                .await?
+                .is_none()
+            {
+                let view = self.build_message_view(me, message).await?;
+                messages.push(FirstLine { id, ..view });
+            }
+        }
+        for message in self
+            .list_received_messages(received, talk.person, talk.topic)
+            .await?
+        {
+            if message.author.pubkey != me || !known.contains(&message.at) {
+                messages.push(message);
+            }
+        }
+        messages.sort_by_key(|message| message.at);
+        Ok(messages)
+    }
+
+    /// The messages that came from a person and from the user's other devices, oldest first.
+    pub(crate) async fn list_received_messages(
+        &self,
+        received: &[ReceivedMessages],
+        person: AuthorId,
+        talk: TopicId,
+    ) -> Result<Vec<FirstLine>, Failure> {
+        let me = self.profile.author;
+        let mut messages = Vec::new();
+        for entry in received {
+            if entry.talk() != talk
+                || ![person, me].contains(&entry.by)
+                || self.store.muted().await?.contains(&entry.by)
+            {
+                continue;
+            }
+            for (message, post) in entry.messages_with_posts(self.store.as_ref(), me).await? {
+                if post.is_none() {
+                    let is_new = entry.by != me && message.at > entry.seen_up_to;
+                    let view = self.build_message_view(entry.by, message).await?;
+                    messages.push(FirstLine { is_new, ..view });
+                }
+            }
+        }
+        messages.sort_by_key(|message| message.at);
+        Ok(messages)
+    }
+
+    /// How many first messages of a talk the user has not seen.
+    pub(crate) async fn count_new_first_messages(
+        &self,
+        received: &[ReceivedMessages],
+        id: TopicId,
+    ) -> Result<u64, Failure> {
+        if received.iter().all(|entry| entry.talk() != id) {
+            return Ok(0);
+        }
+        let Some(talk) = self.find_talk(id).await? else {
+            return Ok(0);
+        };
+        let messages = self
+            .list_received_messages(received, talk.person, id)
+            .await?;
+        Ok(messages.iter().filter(|message| message.is_new).count() as u64)
+    }
+
+    /// Removes the posts that the user has seen as first messages.
+    pub(crate) async fn drop_seen_as_first_messages(
+        &self,
+        topic: TopicId,
+        posts: &mut Vec<PostView>,
+    ) -> Result<(), Failure> {
+        let received = first_messages::list_received(self.store.as_ref()).await?;
+        posts.retain(|post| {
+            let entry = first_messages::find(&received, post.author.pubkey, topic);
+            entry.is_none_or(|entry| post.event.order().at() > entry.seen_up_to)
+        });
+        Ok(())
+    }
+
+    /// The own messages that wait in a topic, as the posts that they will be.
+    pub(crate) async fn list_unsent_posts(&self, topic: TopicId) -> Result<Vec<PostView>, Failure> {
+        let Some(talk) = self.find_talk(topic).await? else {
+            return Ok(Vec::new());
+        };
+        let mut posts = Vec::new();
+        for message in unsent_in(self.store.as_ref(), &talk).await? {
+            if let Some(event) = message.post {
+                let author = self.get_own_author().await?;
+                let post = PostView::bare(event, message.at, PostState::default());
+                posts.push(PostView { author, ..post });
+            }
+        }
+        Ok(posts)
+    }
+
+    pub(crate) async fn find_talk(&self, topic: TopicId) -> Result<Option<Talk>, Failure> {
+        let talks = all_talks(self.store.as_ref()).await?;
+        Ok(talks.into_iter().find(|talk| talk.topic == topic))
+    }
+
+    async fn build_message_view(
+        &self,
+        by: AuthorId,
+        message: Message,
+    ) -> Result<FirstLine, Failure> {
+        Ok(FirstLine {
+            id: None,
+            author: self.get_profile(by).await?.author,
+            at: message.at,
+            text: message.text,
+            files: message.files,
+            is_cut: message.is_cut,
+            is_new: false,
+            is_in_mailbox: false,
+        })
+    }
+}
