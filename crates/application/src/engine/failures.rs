@@ -1,11 +1,27 @@
 //! Turns the errors of the engine into failures.
 
-use super::{GroupError, JoinError, PostError, PrivateError, TopicClosed};
+use super::{Engine, GroupError, JoinError, PostError, PrivateError, TopicClosed};
 use crate::{
     Code, Failure,
     catalogue::problems::{FileProblem, MemberProblem, PostProblem},
     ports::{IdentityError, StoreTrouble},
 };
+
+impl Engine {
+    /// The answer of one topic in a pass over all. `None` if the topic has ended meanwhile, as one does that is
+    /// being left. Its handle says the same when the node stops, and only then is that a failure.
+    pub(crate) fn skip_ended<T>(
+        &self,
+        answer: Result<T, impl Into<Failure>>,
+    ) -> Result<Option<T>, Failure> {
+        match answer.map_err(Into::<Failure>::into) {
+            Err(failure) if failure.code == Code::Closed && !self.inner.cancel.is_cancelled() => {
+                Ok(None)
+            }
+            answer => answer.map(Some),
+        }
+    }
+}
 
 impl From<JoinError> for Failure {
     fn from(error: JoinError) -> Self {

@@ -115,8 +115,16 @@ impl Report {
                 }
             }
             for topic in status.topics.iter().take(EXPLAINED_MAX) {
-                self.explained
-                    .push(client.explain((&topic.name).into()).await?);
+                match client.explain((&topic.name).into()).await {
+                    Ok(explained) => self.explained.push(explained),
+                    Err(failure) => {
+                        // A topic that was left meanwhile has nothing to say.
+                        let joined = client.status().await?.topics;
+                        if joined.iter().any(|it| it.id == topic.id) {
+                            return Err(failure);
+                        }
+                    }
+                }
             }
         }
         self.status = Some(status);

@@ -24,7 +24,11 @@ impl Running {
     async fn show_person(&self, author: AuthorId) -> Result<PersonView, Failure> {
         let mut topics = Vec::new();
         for topic in self.engine.all_topics().await {
-            if !topic.keys().is_of_devices() && self.is_in(&topic, author).await? {
+            if topic.keys().is_of_devices() {
+                continue;
+            }
+            let is_in = self.is_in(&topic, author).await;
+            if self.engine.skip_ended(is_in)? == Some(true) {
                 topics.push((topic.name(), topic.keys().id));
             }
         }

@@ -98,10 +98,11 @@ impl Carriers {
                         .claims_on(topic.keys().id, &offers)
                         .await?
                         .is_empty();
-                topics.push(Carrier {
+                let carrier = engine.skip_ended(Carrier::read(topic).await)?;
+                topics.extend(carrier.map(|carrier| Carrier {
                     is_recreated,
-                    ..Carrier::read(topic).await?
-                });
+                    ..carrier
+                }));
             }
         }
         Ok(Self { store, topics })

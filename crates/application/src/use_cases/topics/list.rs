@@ -54,8 +54,10 @@ impl Running {
     pub(crate) async fn list_topic_views(&self) -> Result<Vec<TopicView>, Failure> {
         let mut topics = self.engine.all_topics().await;
         topics.retain(|topic| !topic.keys().is_of_devices());
-        let views = stream::iter(topics).map(|handle| async move { handle.view().await });
-        let mut views: Vec<TopicView> = views.buffered(VIEWS_AT_ONCE).try_collect().await?;
+        let views = stream::iter(topics)
+            .map(|handle| async move { self.engine.skip_ended(handle.view().await) });
+        let views: Vec<Option<TopicView>> = views.buffered(VIEWS_AT_ONCE).try_collect().await?;
+        let mut views = Vec::from_iter(views.into_iter().flatten());
         self.describe_topics(&mut views).await?;
         Ok(views)
     }
@@ -72,5 +74,55 @@ impl Stored {
         }
         self.complete_topic_views(&mut views).await?;
         Ok(views)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use futures_util::FutureExt as _;
+    use kukuri_domain::TopicName;
+
+    use super::VIEWS_AT_ONCE;
+    use crate::{
+        Client, Code,
+        testing::{network::Hub, pairing::FakeLink, profile::FakeProfile},
+    };
+
+    /// Joins one topic more than a list asks at once. Returns the last, which a list asks only after a pause.
+    async fn join_many(client: &Client) -> TopicName {
+        let name = |n: usize| format!("t{n:02}").parse::<TopicName>().expect("a name");
+        for n in 0..=VIEWS_AT_ONCE {
+            client.join(name(n)).await.expect("joined");
+        }
+        name(VIEWS_AT_ONCE)
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_topic_that_is_left_meanwhile_is_left_out() {
+        let hub = Hub::new();
+        let profile = FakeProfile::default();
+        let node = profile.start(&hub, &FakeLink::default()).await;
+        let client = &node.client;
+        let last = join_many(client).await;
+        let mut topics = Box::pin(client.topics());
+        let mut peers = Box::pin(client.all_peers());
+        assert!(topics.as_mut().now_or_never().is_none());
+        assert!(peers.as_mut().now_or_never().is_none());
+        client.leave(last).await.expect("left");
+        assert_eq!(topics.await.expect("listed").len(), VIEWS_AT_ONCE);
+        assert!(peers.await.expect("listed").is_empty());
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_list_fails_if_the_node_stops_meanwhile() {
+        let hub = Hub::new();
+        let profile = FakeProfile::default();
+        let node = profile.start(&hub, &FakeLink::default()).await;
+        let client = node.client.clone();
+        join_many(&client).await;
+        let mut topics = Box::pin(client.topics());
+        assert!(topics.as_mut().now_or_never().is_none());
+        node.stop().await;
+        assert_eq!(topics.await.expect_err("it stopped").code, Code::Closed);
     }
 }

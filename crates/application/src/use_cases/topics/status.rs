@@ -65,9 +65,10 @@ impl Running {
         let mut all: Vec<PeerView> = Vec::new();
         let mut topics = self.engine.topics();
         topics.retain(|topic| !topic.keys().is_of_devices());
-        let peers = stream::iter(topics).map(|handle| async move { handle.peers().await });
-        let peers: Vec<Vec<PeerView>> = peers.buffered(VIEWS_AT_ONCE).try_collect().await?;
-        for peers in peers {
+        let peers = stream::iter(topics)
+            .map(|handle| async move { self.engine.skip_ended(handle.peers().await) });
+        let peers: Vec<Option<Vec<PeerView>>> = peers.buffered(VIEWS_AT_ONCE).try_collect().await?;
+        for peers in peers.into_iter().flatten() {
             for peer in peers {
                 match all.iter_mut().find(|known| known.id == peer.id) {
                     None => all.push(peer),

@@ -7,7 +7,9 @@ mod tests;
 
 use std::time::Duration;
 
-use futures_util::{StreamExt as _, future::try_join_all, stream::FuturesUnordered};
+use futures_util::{
+    FutureExt as _, StreamExt as _, future::try_join_all, stream::FuturesUnordered,
+};
 use kukuri_domain::{PeerId, TopicRef};
 use kukuri_protocol::safeguard::Safeguard;
 use tokio::time::{Instant, sleep, timeout, timeout_at};
@@ -58,13 +60,14 @@ impl Running {
         let (hidden, shown): (Vec<_>, Vec<_>) =
             topics.partition(|topic| topic.keys().is_of_devices());
         hidden.iter().for_each(TopicHandle::look_at);
-        let mut views =
-            try_join_all(shown.iter().map(|topic| sync_until(topic, files, end))).await?;
+        let synced = shown.iter().map(|topic| sync_until(topic, files, end));
+        let synced = synced.map(|view| view.map(|view| self.engine.skip_ended(view)));
+        let mut views = Vec::from_iter(try_join_all(synced).await?.into_iter().flatten());
         // The other devices are often off, so only those that are connected by now are waited for.
         for topic in &hidden {
             let members = connected_members(topic).await;
             if members.is_some_and(|members| !members.is_empty()) {
-                sync_until(topic, None, end).await?;
+                self.engine.skip_ended(sync_until(topic, None, end).await)?;
             }
         }
         self.sync_mailboxes(&mut views, end).await?;
