@@ -386,7 +386,7 @@ impl App {
         Ok(state)
     }
 
-    /// Notes that the profile is in use from now on.
+    /// Records that the profile is in use from now on.
     async fn begin(&self) -> Result<(), AppError> {
         let mut window = self.window.lock().await;
         window.is_started = true;

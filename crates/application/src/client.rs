@@ -193,7 +193,7 @@ impl Client {
         client
     }
 
-    /// A client of a profile whose node does not run: it reads, and notes what the next node is
+    /// A client of a profile whose node does not run: it reads, and records what the next node is
     /// to do, as far as the database is open for writing.
     pub fn offline(
         store: Arc<dyn EventStore>,

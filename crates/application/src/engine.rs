@@ -201,7 +201,7 @@ struct Inner {
     reserve: OnceLock<DiskReserve>,
     /// Only one join, leave or mute at a time, so that a topic is never joined twice.
     changing: tokio::sync::Mutex<()>,
-    /// Held for writing while the noted topics are joined.
+    /// Held for writing while the recorded topics are joined.
     coming: tokio::sync::RwLock<()>,
     cancel: CancellationToken,
 }
@@ -217,7 +217,7 @@ struct Joined {
 enum Coming {
     /// Somebody wants to see it now.
     Asked,
-    /// The node started, and the topic is noted as joined.
+    /// The node started, and the topic is recorded as joined.
     Back,
 }
 
@@ -282,17 +282,17 @@ impl Engine {
         self.join_now(name, Coming::Asked).await
     }
 
-    /// Joins every topic that is noted as joined, a few at a time. Their members are looked for
+    /// Joins every topic that is recorded as joined, a few at a time. Their members are looked for
     /// when each has its turn, and often only while somebody looks at the topic.
     ///
     /// # Errors
     /// The first [`JoinError`]; the other topics are joined all the same.
-    pub fn join_noted(&self) -> BoxFuture<'_, Result<(), JoinError>> {
+    pub fn join_recorded(&self) -> BoxFuture<'_, Result<(), JoinError>> {
         Box::pin(async move {
             let _coming = self.inner.coming.write().await;
-            let mut groups = self.note_found_topics().await?;
+            let mut groups = self.record_found_topics().await?;
             let mut first_error = None;
-            for topics in self.noted_topics().await?.chunks(RESUMED_AT_ONCE) {
+            for topics in self.recorded_topics().await?.chunks(RESUMED_AT_ONCE) {
                 let _one_at_a_time = self.inner.changing.lock().await;
                 let resumed = topics.iter().map(|topic| {
                     let group = groups.remove(&topic.id);
@@ -317,21 +317,21 @@ impl Engine {
         })
     }
 
-    /// A topic that is noted as joined, which is joined now if this node has not come to it yet.
-    /// `None` if it is not noted, or not any more.
+    /// A topic that is recorded as joined, which is joined now if this node has not come to it yet.
+    /// `None` if it is not recorded, or not any more.
     ///
     /// # Errors
     /// [`JoinError`].
     pub async fn resume(&self, id: TopicId) -> Result<Option<TopicHandle>, JoinError> {
         let _one_at_a_time = self.inner.changing.lock().await;
         if !self.inner.has_distinct_names.load(Ordering::Acquire) {
-            self.noted_topics().await?;
+            self.recorded_topics().await?;
         }
         self.resume_now(id, None).await
     }
 
-    /// The topics that are noted as joined. Private ones that share a name get their own first.
-    async fn noted_topics(&self) -> Result<Vec<JoinedTopic>, StoreError> {
+    /// The topics that are recorded as joined. Private ones that share a name get their own first.
+    async fn recorded_topics(&self) -> Result<Vec<JoinedTopic>, StoreError> {
         let topics = topic_names::store_distinct(self.inner.ports.book.as_ref()).await?;
         self.inner.has_distinct_names.store(true, Ordering::Release);
         Ok(topics)
@@ -522,7 +522,7 @@ impl Engine {
         &self.inner.local
     }
 
-    /// Notes what this author says about themselves, and tells every joined topic, and later each
+    /// Records what this author says about themselves, and tells every joined topic, and later each
     /// that is joined.
     ///
     /// # Errors

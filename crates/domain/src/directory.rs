@@ -162,7 +162,7 @@ struct Body {
 pub struct Seen {
     /// Who.
     pub peer: PeerId,
-    /// Whole minutes since the Unix epoch, by the clock of the member who noted it.
+    /// Whole minutes since the Unix epoch, by the clock of the member who recorded it.
     pub minute: u64,
 }
 

@@ -93,7 +93,7 @@ pub fn has_words(kind: u16) -> bool {
     is_post(kind) || kind == EDIT_KIND
 }
 
-/// The place of an event in its topic: by second, then millisecond, then id, so that any two
+/// The position of an event in its topic: by second, then millisecond, then id, so that any two
 /// members list the same events in the same order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct EventOrder {
@@ -277,7 +277,7 @@ macro_rules! event_fields {
                 Meaning::of(&self.0)
             }
 
-            /// The event's place in its topic.
+            /// The event's position in its topic.
             pub fn order(&self) -> EventOrder {
                 order_at(&self.0, self.1)
             }
@@ -292,10 +292,10 @@ macro_rules! event_fields {
                 self.member().until.is_some_and(|until| until <= now)
             }
 
-            /// In which place of its author's it stands, if only the latest there counts. The
-            /// places of entries are their keys, and belong to nobody: [`Self::entry`].
-            pub fn place(&self) -> Option<String> {
-                membership::place(&self.0)
+            /// In which slot of its author's it stands, if only the latest there counts. The
+            /// slots of entries are their keys, and belong to nobody: [`Self::entry`].
+            pub fn slot(&self) -> Option<String> {
+                membership::slot(&self.0)
             }
 
             /// The circle topic for which it is a page or a label ([`crate::circle`]).

@@ -98,7 +98,7 @@ pub const RECORD_PEERS_MAX: usize = 5;
 /// and a DHT node takes 1,000 with the bencoding around them (BEP 44).
 pub const DIRECTORY_MEMBERS_MAX: usize = 20;
 
-/// Minutes after which a member that nobody has seen leaves the directory. Others note a
+/// Minutes after which a member that nobody has seen leaves the directory. Others record a
 /// living member anew every few minutes, and clocks may be a quarter of an hour apart.
 pub const DIRECTORY_UNSEEN_MINUTES_MAX: u64 = 30;
 

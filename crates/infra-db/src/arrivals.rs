@@ -9,7 +9,7 @@ use kukuri_ports::{StoredArrivals, next_arrival};
 use rusqlite::{Connection, Row, params};
 
 use crate::{
-    convert::{number, place_of, to_column},
+    convert::{number, position_of, to_column},
     sql,
 };
 
@@ -46,7 +46,7 @@ pub(crate) fn record(
         let mut last = read_last(conn, topic)?;
         for (order, received_at) in posts {
             last = next_arrival(last, received_at);
-            let (created_at, ms, id) = place_of(order);
+            let (created_at, ms, id) = position_of(order);
             let values = params![topic.0, created_at, ms, id, to_column(last)];
             sql::execute(conn, NUMBER, values)?;
         }

@@ -74,7 +74,7 @@ impl TopicBook for Database {
         }
     }
 
-    async fn note_contact(
+    async fn record_contact(
         &self,
         topic: TopicId,
         peer: PeerId,

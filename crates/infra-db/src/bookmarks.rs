@@ -35,7 +35,7 @@ pub(crate) const KEPT: &str = "
     LIMIT ?2";
 
 /// All notes: they are as few as a reader makes by hand.
-pub(crate) const NOTES: &str = "SELECT topic, name, post, at, is_kept FROM bookmarks";
+pub(crate) const RECORDS: &str = "SELECT topic, name, post, at, is_kept FROM bookmarks";
 
 /// Since when the reader keeps those of the posts that they keep.
 pub(crate) const SINCE: &str = "
@@ -44,11 +44,11 @@ pub(crate) const SINCE: &str = "
     WHERE b.is_kept";
 
 /// See `PreferenceStore::bookmark_records`.
-pub(crate) fn notes(conn: &Connection) -> rusqlite::Result<Vec<BookmarkRecord>> {
-    sql::rows(conn, NOTES, [], note)
+pub(crate) fn records(conn: &Connection) -> rusqlite::Result<Vec<BookmarkRecord>> {
+    sql::rows(conn, RECORDS, [], read_record)
 }
 
-fn note(row: &Row<'_>) -> rusqlite::Result<BookmarkRecord> {
+fn read_record(row: &Row<'_>) -> rusqlite::Result<BookmarkRecord> {
     let name: String = row.get(1)?;
     Ok(BookmarkRecord {
         topic: TopicId(row.get(0)?),
@@ -68,10 +68,10 @@ pub(crate) fn page(
     now: i64,
 ) -> rusqlite::Result<Vec<StoredBookmark>> {
     let before = before.map_or(i64::MAX, |before| to_column(before.0));
-    let notes = sql::rows(conn, KEPT, params![before, limit], note)?;
+    let records = sql::rows(conn, KEPT, params![before, limit], read_record)?;
     let mut ids: HashMap<TopicId, BTreeSet<EventId>> = HashMap::new();
-    for note in &notes {
-        ids.entry(note.topic).or_default().insert(note.post);
+    for record in &records {
+        ids.entry(record.topic).or_default().insert(record.post);
     }
     let mut posts: HashMap<(TopicId, EventId), StoredPost> = HashMap::new();
     for (topic, ids) in ids {
@@ -79,11 +79,11 @@ pub(crate) fn page(
         let held = view.of_ids(conn, &ids)?.into_iter();
         posts.extend(held.map(|post| ((topic, post.event.id()), post)));
     }
-    let with_post = |note: BookmarkRecord| StoredBookmark {
-        post: posts.remove(&(note.topic, note.post)),
-        note,
+    let with_post = |record: BookmarkRecord| StoredBookmark {
+        post: posts.remove(&(record.topic, record.post)),
+        record,
     };
-    Ok(notes.into_iter().map(with_post).collect())
+    Ok(records.into_iter().map(with_post).collect())
 }
 
 /// Since when the reader keeps those of these posts that they keep.

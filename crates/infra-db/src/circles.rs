@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use kukuri_domain::{AuthorId, EventOrder, SignedEvent, TopicId, event::membership::PROFILE_PLACE};
+use kukuri_domain::{AuthorId, EventOrder, SignedEvent, TopicId, event::membership::PROFILE_SLOT};
 use kukuri_ports::circles::{circle_record, founders_record, plain_record, topics_of_circles};
 use rusqlite::{Connection, params};
 
@@ -11,7 +11,7 @@ use crate::{
     records, sql,
 };
 
-// Goes through the places of a topic. In a circle topic they are its labels and the circle's profiles.
+// Goes through the slots of a topic. In a circle topic they are its labels and the circle's profiles.
 const LABELS: &str = "
     SELECT e.* FROM places p
     CROSS JOIN topic_events t
@@ -59,7 +59,7 @@ pub(crate) fn all_of(conn: &Connection, plain: TopicId) -> rusqlite::Result<Vec<
 
 /// See `EventLog::labels`.
 pub(crate) fn labels(conn: &Connection, topic: TopicId) -> rusqlite::Result<Vec<SignedEvent>> {
-    sql::rows(conn, LABELS, params![topic.0, PROFILE_PLACE], signed_event)
+    sql::rows(conn, LABELS, params![topic.0, PROFILE_SLOT], signed_event)
 }
 
 /// See `EventLog::events_by`.

@@ -56,22 +56,22 @@ pub(crate) fn author_id(row: &Row<'_>) -> rusqlite::Result<AuthorId> {
 }
 
 /// The columns `created_at`, `ms` and `id` of an event.
-pub(crate) fn place_of(order: EventOrder) -> (i64, u16, [u8; 32]) {
+pub(crate) fn position_of(order: EventOrder) -> (i64, u16, [u8; 32]) {
     (to_column(order.created_at), order.ms, order.id.0)
 }
 
-/// A place that need not be that of an event.
+/// A position that need not be that of an event.
 pub(crate) type Mark = (i64, i64, Vec<u8>);
 
-/// The place before every event.
+/// The position before every event.
 pub(crate) const BEFORE_ALL: Mark = (-1, -1, Vec::new());
 
 pub(crate) fn mark_of(order: EventOrder) -> Mark {
-    let (created_at, ms, id) = place_of(order);
+    let (created_at, ms, id) = position_of(order);
     (created_at, ms.into(), id.into())
 }
 
-/// The place of an event in the first three columns.
+/// The position of an event in the first three columns.
 pub(crate) fn event_order(row: &Row<'_>) -> rusqlite::Result<EventOrder> {
     Ok(EventOrder {
         created_at: number(row, 0)?,
@@ -179,7 +179,7 @@ pub(crate) fn addresses(column: &str) -> rusqlite::Result<Vec<PeerAddress>> {
         let address = text.parse();
         let address =
             address.inspect_err(|e| tracing::debug!("a remembered address is unknown: {e}"));
-        // A later program may have noted it; the others are worth a dial all the same.
+        // A later program may have recorded it; the others are worth a dial all the same.
         address.ok()
     };
     Ok(texts.iter().filter_map(parse).collect())

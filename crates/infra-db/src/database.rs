@@ -104,7 +104,7 @@ impl Database {
         let known = sets.clone();
         let prepared = spawn_blocking(move || {
             let conn = prepared(&file, ceiling)?;
-            note_horizons(&conn, &known).map_err(sqlite_error)?;
+            record_horizons(&conn, &known).map_err(sqlite_error)?;
             Ok::<_, StoreError>(conn)
         });
         let prepared = prepared.await;
@@ -157,7 +157,7 @@ impl Database {
         let sets = Arc::new(SyncSets::new(clock.clone()));
         let known = sets.clone();
         readers
-            .read(move |conn| note_horizons(conn, &known))
+            .read(move |conn| record_horizons(conn, &known))
             .await?;
         Ok(Self {
             sets,
@@ -325,8 +325,8 @@ fn let_back(conn: &mut Connection, ceiling: u64) -> rusqlite::Result<()> {
     transaction.commit()
 }
 
-/// Notes from when on topics keep what was written.
-fn note_horizons(conn: &Connection, sets: &SyncSets) -> rusqlite::Result<()> {
+/// Records from when on topics keep what was written.
+fn record_horizons(conn: &Connection, sets: &SyncSets) -> rusqlite::Result<()> {
     let read = |row: &Row<'_>| Ok((TopicId(row.get(0)?), UnixMs(number(row, 1)?)));
     for (topic, horizon) in sql::rows(conn, HORIZONS, [], read)? {
         sets.forget_before(topic, horizon);

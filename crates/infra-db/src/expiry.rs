@@ -2,7 +2,7 @@
 //!
 //! Owns the conditions that find expired posts. `topic_events.until` has the time at which an event
 //! ended, by its own expiration or by a deletion; the tags of the event tell which. Readers still see
-//! the place of a deleted post for a while, and nothing of an expired one. Must never be asked about
+//! the position of a deleted post for a while, and nothing of an expired one. Must never be asked about
 //! entries: their own table has their end.
 
 /// Whether an event has a tag that names its end. Tags are stored as JSON without blanks, where a
@@ -29,10 +29,10 @@ macro_rules! end {
 /// Whether a post, a row of `events` with its row of `topic_events`, has expired at a time in
 /// milliseconds. It may be null where it has not.
 macro_rules! has_expired {
-    ($event:literal, $place:literal, $now:literal) => {
+    ($event:literal, $position:literal, $now:literal) => {
         concat!(
             "(",
-            $place,
+            $position,
             "until <= ",
             $now,
             " AND ",
@@ -48,10 +48,10 @@ macro_rules! has_expired {
 
 /// Whether it has not.
 macro_rules! is_there {
-    ($event:literal, $place:literal, $now:literal) => {
+    ($event:literal, $position:literal, $now:literal) => {
         concat!(
             "COALESCE(",
-            crate::expiry::has_expired!($event, $place, $now),
+            crate::expiry::has_expired!($event, $position, $now),
             ", 0) = 0"
         )
     };

@@ -16,7 +16,8 @@ use rusqlite::{Connection, Params, Row, params};
 use crate::{
     circles,
     convert::{
-        EVENT, EVENT_COLUMNS, blobs_column, event_order, number, place_of, signed_event, to_column,
+        EVENT, EVENT_COLUMNS, blobs_column, event_order, number, position_of, signed_event,
+        to_column,
     },
     sql::{self, damaged},
 };
@@ -152,7 +153,7 @@ fn of_posts(
     limit: u32,
     now: i64,
 ) -> rusqlite::Result<Vec<FileUse>> {
-    let (created_at, ms, id) = before.map_or((i64::MAX, u16::MAX, [0; 32]), place_of);
+    let (created_at, ms, id) = before.map_or((i64::MAX, u16::MAX, [0; 32]), position_of);
     let mut statement = conn.prepare_cached(OF_POSTS)?;
     let mut uses = Vec::<FileUse>::new();
     let mut posts = 0;

@@ -11,7 +11,7 @@ use rusqlite::{Connection, params};
 use crate::{convert::to_column, sql};
 
 // For a known author it changes no page.
-const NOTE: &str = "
+const RECORD: &str = "
     INSERT OR FAIL INTO first_seen (topic, author, at) VALUES (?1, ?2, ?3)
     ON CONFLICT (topic, author) DO UPDATE SET at = excluded.at WHERE excluded.at < at";
 
@@ -25,7 +25,7 @@ const FORGET: &str = "
 #[cfg(test)]
 pub(crate) const QUERIES: &[&str] = &[FORGET, MOVE];
 
-/// Notes that events of these authors came.
+/// Records that events of these authors came.
 pub(crate) fn record(
     conn: &Connection,
     arrivals: impl Iterator<Item = (TopicId, AuthorId, UnixMs)>,
@@ -35,7 +35,7 @@ pub(crate) fn record(
         first.entry((topic, author)).or_insert(at);
     }
     for ((topic, author), at) in first {
-        sql::execute(conn, NOTE, params![topic.0, author.0, to_column(at.0)])?;
+        sql::execute(conn, RECORD, params![topic.0, author.0, to_column(at.0)])?;
     }
     Ok(())
 }

@@ -1,6 +1,6 @@
 //! What others wrote for a reader: answers to their posts, quotes of them, and reactions.
 //!
-//! Owns the queries from the reader's posts to what refers to them, so that nothing has to be noted for
+//! Owns the queries from the reader's posts to what refers to them, so that nothing has to be recorded for
 //! each event. Must never show what a page of the topic would leave out.
 
 use std::{
@@ -130,7 +130,7 @@ pub(crate) struct Wanted {
 }
 
 impl Wanted {
-    /// The place before which everything is looked for.
+    /// The position before which everything is looked for.
     fn end(&self) -> Mark {
         match self.before {
             Some(before) => (

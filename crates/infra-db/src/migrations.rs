@@ -40,27 +40,27 @@ fn all() -> [M<'static>; 19] {
         }),
         M::up(m0002_reading::SQL),
         M::up_with_hook(m0003_conversations::SQL, |conn| {
-            Ok(m0003_conversations::note_earlier(conn)?)
+            Ok(m0003_conversations::record_earlier(conn)?)
         }),
         M::up(m0004_sync_set::SQL),
         M::up(m0005_retention::SQL),
         M::up_with_hook(m0006_entries::SQL, |conn| {
-            Ok(m0006_entries::note_earlier(conn)?)
+            Ok(m0006_entries::record_earlier(conn)?)
         }),
         M::up_with_hook(m0007_edits::SQL, |conn| {
-            Ok(m0007_edits::note_earlier(conn)?)
+            Ok(m0007_edits::record_earlier(conn)?)
         }),
         M::up(m0008_private_topics::SQL),
         M::up(m0009_bookmarks::SQL),
         M::up_with_hook(m0010_quotes::SQL, |conn| {
-            Ok(m0010_quotes::note_earlier(conn)?)
+            Ok(m0010_quotes::record_earlier(conn)?)
         }),
         M::up(m0011_tokenizer::SQL),
         M::up(m0012_private_names::SQL),
         M::up(m0013_records::SQL),
         M::up(m0014_receipt_times::SQL),
         M::up_with_hook(m0015_files::SQL, |conn| {
-            Ok(m0015_files::note_earlier(conn)?)
+            Ok(m0015_files::record_earlier(conn)?)
         }),
         M::up(m0016_spared::SQL),
         M::up(m0017_late_and_unsent::SQL),

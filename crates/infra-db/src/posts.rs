@@ -20,7 +20,7 @@ use crate::{
     bookmarks,
     convert::{
         EVENT_COLUMNS, author_id, blobs_column, event_id, from_column, hex_id, ids_column, number,
-        place_of, stored_event, to_column,
+        position_of, stored_event, to_column,
     },
     edits::edited,
     expiry::{ended_posts, has_expired, is_there},
@@ -251,7 +251,7 @@ pub(crate) struct View {
 impl View {
     /// See `Timeline::posts`.
     pub(crate) fn page(self, conn: &Connection, page: &Page) -> rusqlite::Result<Vec<StoredPost>> {
-        let (created_at, ms, id) = place_of(page.before.unwrap_or(END));
+        let (created_at, ms, id) = position_of(page.before.unwrap_or(END));
         let deleted_after = self.now.saturating_sub(to_column(DELETED_SHOWN_MS));
         let is_post_max = 1 + i32::from(!page.roots);
         let mut values: Vec<&dyn ToSql> = vec![
@@ -282,7 +282,7 @@ impl View {
         from: EventOrder,
         limit: u32,
     ) -> rusqlite::Result<Vec<StoredPost>> {
-        let (created_at, ms, id) = place_of(from);
+        let (created_at, ms, id) = position_of(from);
         let deleted_after = self.now.saturating_sub(to_column(DELETED_SHOWN_MS));
         // Also the answers in threads.
         let is_post_max = 2_i32;

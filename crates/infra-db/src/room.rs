@@ -14,7 +14,7 @@ use kukuri_ports::StoreError;
 
 use crate::{connection::beside, error::file_error};
 
-/// As much as an event of the greatest size takes, in the log with all that is noted about it.
+/// As much as an event of the greatest size takes, in the log with all that is recorded about it.
 const TRIAL_BYTES: usize = 512 * 1_024;
 
 /// Tries whether an event of the greatest size could be stored in the database at `path`.

@@ -106,8 +106,8 @@ fn read_groups(tables: &mut Tables<'_>, events: &Events, sealer: &Sealer, salvag
         .map(|id| (id.local_id(), StoredGroup::new(id)));
     let mut groups = BTreeMap::from_iter(groups);
     for (topic, group) in &mut groups {
-        let places = (1..).map_while(|place| statements.get(&(*topic, place)));
-        group.statements = places.map_while(|id| events.get(id)).collect();
+        let positions = (1..).map_while(|position| statements.get(&(*topic, position)));
+        group.statements = positions.map_while(|id| events.get(id)).collect();
         if group.statements.is_empty() {
             group.statements.extend(events.get(&group.group.0));
         }

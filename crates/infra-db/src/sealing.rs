@@ -118,10 +118,10 @@ mod tests {
         let name = &NAMES[0];
         let secret = SecretBytes::new([7; 32]);
         let sealed = sealer.seal(GROUP, name, &secret).expect("random bytes");
-        for place in 0..SEALED_BYTES {
+        for position in 0..SEALED_BYTES {
             let mut changed = sealed;
-            changed[place] ^= 1;
-            assert_eq!(sealer.open(GROUP, name, &changed), None, "byte {place}");
+            changed[position] ^= 1;
+            assert_eq!(sealer.open(GROUP, name, &changed), None, "byte {position}");
         }
     }
 

@@ -32,7 +32,7 @@ use crate::{
 /// asked for at a time.
 const PAGE: u32 = 1_000;
 
-/// Whether the author of `e` gave it another text, which is then found in its place.
+/// Whether the author of `e` gave it another text, which is then found instead.
 macro_rules! is_edited {
     ($topic:literal, $now:literal) => {
         concat!(
@@ -164,7 +164,7 @@ struct Text {
     topic: TopicId,
     content: String,
     files: Vec<Attachment>,
-    /// Its place in the queue or the index.
+    /// Its position in the queue or the index.
     at: i64,
     kind: u16,
 }
@@ -172,7 +172,7 @@ struct Text {
 /// What a look at a page of texts came to.
 struct Looked {
     found: Vec<(Rank, Matches)>,
-    /// The place of the last text; `None` if none may follow.
+    /// The position of the last text; `None` if none may follow.
     last: Option<i64>,
 }
 
@@ -185,7 +185,7 @@ impl Wanted {
         self.look_at(conn, texts, PAGE)
     }
 
-    /// Looks through the texts that the index gives for a question, from a place downwards.
+    /// Looks through the texts that the index gives for a question, from a position downwards.
     fn look_at_indexed(
         &self,
         conn: &Connection,
@@ -293,7 +293,7 @@ impl Database {
     /// Goes back in time until enough posts match.
     async fn find_indexed(&self, wanted: &Arc<Wanted>, best: &mut Best) -> Result<(), StoreError> {
         let question: Arc<str> = terms::question(&wanted.topics, &wanted.query).into();
-        let mut next = Some(wanted.before.map_or(i64::MAX, |b| terms::place(&b)));
+        let mut next = Some(wanted.before.map_or(i64::MAX, |b| terms::position(&b)));
         let mut page = u32::try_from(best.limit).map_or(PAGE, |limit| limit.min(PAGE));
         let mut matching = 0;
         while let Some(from) = next

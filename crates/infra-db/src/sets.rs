@@ -23,7 +23,7 @@ use crate::{
 /// Members that are read at a time.
 const PAGE: u32 = 20_000;
 
-/// Members of a topic after a place, in the order of the table and without a look at the events.
+/// Members of a topic after a position, in the order of the table and without a look at the events.
 pub(crate) const MEMBERS: &str = "
     SELECT created_at, ms, id, keyed, until, replaced_at FROM topic_events
     WHERE topic = ?1 AND (created_at, ms, id) > (?2, ?3, ?4)

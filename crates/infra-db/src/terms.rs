@@ -1,6 +1,6 @@
 //! What the search index holds and how it is asked.
 //!
-//! Owns places (the order of time as one number) and the texts that FTS5 is given. Must never
+//! Owns positions (the order of time as one number) and the texts that FTS5 is given. Must never
 //! decide what a word is: that is `kukuri_domain::search`.
 
 use std::collections::BTreeSet;
@@ -11,8 +11,8 @@ use kukuri_domain::{
     search::{SearchQuery, push_index_terms},
 };
 
-/// Bits of a place that tell posts of one millisecond apart: the first ones of their ids, so that
-/// the order of places is that of events.
+/// Bits of a position that tell posts of one millisecond apart: the first ones of their ids, so that
+/// the order of positions is that of events.
 const ID_BITS: u32 = 20;
 
 /// Greatest number of terms that the index is asked for. The texts that it gives are looked
@@ -25,14 +25,14 @@ const TOPIC_MARK: char = '\u{E000}';
 /// Marks the text of an edit, likewise.
 const EDIT_MARK: char = '\u{E001}';
 
-/// Where an event stands among all. Two may have the same place, and times beyond the year 2248
+/// Where an event stands among all. Two may have the same position, and times beyond the year 2248
 /// are one.
-pub(crate) fn place(order: &EventOrder) -> i64 {
+pub(crate) fn position(order: &EventOrder) -> i64 {
     const MS_MAX: u64 = (1 << (i64::BITS - 1 - ID_BITS)) - 1;
     let [a, b, c, ..] = order.id.0;
     let id = u32::from_be_bytes([0, a, b, c]) >> (24 - ID_BITS);
-    let place = (order.at().0.min(MS_MAX) << ID_BITS) | u64::from(id);
-    i64::try_from(place).expect("it has 63 bits")
+    let position = (order.at().0.min(MS_MAX) << ID_BITS) | u64::from(id);
+    i64::try_from(position).expect("it has 63 bits")
 }
 
 /// Appends the terms of a text, and the [`topic_term`] of its topic.
@@ -88,7 +88,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn places_are_in_the_order_of_events() {
+    fn positions_are_in_the_order_of_events() {
         let order = |created_at, ms, id: u8| EventOrder {
             created_at,
             ms,
@@ -102,9 +102,9 @@ mod tests {
             order(1_700_000_000, 999, 0xff),
             order(1_700_000_001, 0, 0),
         ];
-        let places = orders.map(|order| place(&order));
-        assert!(places.is_sorted_by(|a, b| a < b), "{places:?}");
-        assert_eq!(place(&order(u64::MAX, 999, 0xff)), i64::MAX);
+        let positions = orders.map(|order| position(&order));
+        assert!(positions.is_sorted_by(|a, b| a < b), "{positions:?}");
+        assert_eq!(position(&order(u64::MAX, 999, 0xff)), i64::MAX);
     }
 
     #[test]

@@ -3,7 +3,7 @@
 //!
 //! Owns every transaction, and the thread on which SQLite runs for them: a way to another thread
 //! and back takes longer than most statements. Commits at once when idle; what arrives during a
-//! commit forms the next group. Only the note that a post was sent waits on a timer. Must never
+//! commit forms the next group. Only the record that a post was sent waits on a timer. Must never
 //! answer before the commit, and never keep a connection after an error.
 
 mod apply;
@@ -80,7 +80,7 @@ const GROUP_WRITES_MAX: usize = 1_000;
 /// Changes that may wait for the writer; beyond it, callers wait. Two groups of single events.
 const QUEUE: usize = 2_000;
 
-/// How long the note that a post was sent waits for another change. Its commit would take a core
+/// How long the record that a post was sent waits for another change. Its commit would take a core
 /// while the post is on its way, and the next post of a script would wait for that commit.
 const SENT_WAITS: Duration = Duration::from_millis(5);
 
@@ -162,7 +162,7 @@ pub(crate) enum Write {
     },
     /// The DHT nodes that answered.
     DhtNodes(Vec<String>),
-    /// A topic was read up to a place.
+    /// A topic was read up to a position.
     Read {
         topic: TopicId,
         up_to: EventOrder,

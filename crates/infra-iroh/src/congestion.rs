@@ -157,7 +157,7 @@ mod tests {
 
     use super::*;
 
-    /// Notes the packets that it is told are lost, in its window.
+    /// Records the packets that it is told are lost, in its window.
     #[derive(Debug, Clone)]
     struct Losses(u64);
 

@@ -152,9 +152,9 @@ impl Connections {
             .find_map(Entry::live)
     }
 
-    /// Notes that the peer became a neighbour in a topic, which gossip asks for over its newest
+    /// Records that the peer became a neighbour in a topic, which gossip asks for over its newest
     /// connection.
-    pub(crate) fn note_joined(&self, peer: EndpointId) {
+    pub(crate) fn record_joined(&self, peer: EndpointId) {
         let mut table = self.lock();
         let entries = table.by_peer.get_mut(&peer).into_iter().flatten().rev();
         let newest = entries

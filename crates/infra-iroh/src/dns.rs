@@ -101,39 +101,39 @@ impl Resolver {
     }
 
     /// Resolves `host:port`, however long the system takes.
-    pub(crate) async fn resolve(&self, place: &str) -> Result<Vec<SocketAddr>, String> {
-        if let Ok(literal) = place.parse::<SocketAddr>() {
+    pub(crate) async fn resolve(&self, target: &str) -> Result<Vec<SocketAddr>, String> {
+        if let Ok(literal) = target.parse::<SocketAddr>() {
             return Ok(vec![literal]);
         }
-        let parts = place.rsplit_once(':');
+        let parts = target.rsplit_once(':');
         let parts = parts.and_then(|(host, port)| Some((host, port.parse::<u16>().ok()?)));
         let Some((host, port)) = parts else {
-            return Err(format!("failed to resolve {place}: expected host:port"));
+            return Err(format!("failed to resolve {target}: expected host:port"));
         };
         match self.resolve_host(host, Instant::now()).await {
             Ok(ips) => Ok(ips.iter().map(|ip| SocketAddr::new(*ip, port)).collect()),
-            Err(why) => Err(format!("failed to resolve {place}: {why}")),
+            Err(why) => Err(format!("failed to resolve {target}: {why}")),
         }
     }
 
     /// Resolves `host:port`, and gives up after `limit`. The look-up goes on for the next caller.
     pub(crate) async fn resolve_within(
         &self,
-        place: &str,
+        target: &str,
         limit: Duration,
     ) -> Result<Vec<SocketAddr>, String> {
-        match timeout(limit, self.resolve(place)).await {
+        match timeout(limit, self.resolve(target)).await {
             Ok(resolved) => resolved,
             Err(_elapsed) => Err(format!(
-                "failed to resolve {place}: the name server has not answered yet"
+                "failed to resolve {target}: the name server has not answered yet"
             )),
         }
     }
 
     /// Whether one of these (`host:port`) has an address. Returns as soon as one has.
-    pub(crate) async fn resolves_any(&self, places: &[String]) -> bool {
+    pub(crate) async fn resolves_any(&self, targets: &[String]) -> bool {
         let mut lookups: FuturesUnordered<_> =
-            places.iter().map(|place| self.resolve(place)).collect();
+            targets.iter().map(|target| self.resolve(target)).collect();
         while let Some(resolved) = lookups.next().await {
             if resolved.is_ok() {
                 return true;

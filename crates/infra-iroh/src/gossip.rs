@@ -127,7 +127,7 @@ impl Links {
                 }
             }
         };
-        topic.note_asked(&connection);
+        topic.record_asked(&connection);
         let asked = topic.sender.join_peers(vec![id]).await;
         asked.map_err(|_| NetworkError::NotJoined)?;
         Ok(connection_addresses(&connection))
@@ -144,7 +144,7 @@ impl Links {
         // A peer that is not in the topic is silent, too.
         let is_member = self.meetings.is_member(&topic.keys, addr.clone()).await;
         // It may have joined since the last request, so it gets another one first.
-        let member_since = topic.note_member(addr.id, matches!(is_member, Ok(true)));
+        let member_since = topic.record_member(addr.id, matches!(is_member, Ok(true)));
         member_since.is_some_and(|at| at.elapsed() >= REPLY_PATIENCE)
     }
 

@@ -36,12 +36,12 @@ impl HttpsConfig {
     /// `host:port` to which a node connects for this server: the proxy, or else the server itself.
     pub(crate) fn first_hop(&self, server: &RelayUrl) -> Option<String> {
         let proxy = self.proxy.as_ref().map(ToString::to_string);
-        proxy.or_else(|| place_of(server))
+        proxy.or_else(|| target_of(server))
     }
 }
 
 /// `host:port` of a server.
-pub(crate) fn place_of(url: &RelayUrl) -> Option<String> {
+pub(crate) fn target_of(url: &RelayUrl) -> Option<String> {
     let host = url.host_str()?.trim_end_matches('.');
     Some(format!("{host}:{}", url.port_or_known_default()?))
 }

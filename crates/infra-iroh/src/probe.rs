@@ -25,7 +25,7 @@ use tokio_util::sync::CancellationToken;
 use crate::{
     dht::{DhtClient, DhtConfig},
     dns::Resolver,
-    https::place_of,
+    https::target_of,
     mdns::{Lane, MDNS_PORT, Way, interfaces},
     ranking::Ranking,
 };
@@ -59,10 +59,10 @@ const PROBE: &[u8; 16] = b"kukuri multicast";
 /// Why no interface carries multicast.
 pub async fn multicast(limit: Duration) -> Result<Duration, Reason> {
     let started = Instant::now();
-    let places = interfaces().await.places;
+    let lans = interfaces().await.lans;
     let mut attempts = JoinSet::new();
-    for place in places.iter().filter(|place| !place.is_loopback) {
-        for way in &place.ways {
+    for lan in lans.iter().filter(|lan| !lan.is_loopback) {
+        for way in &lan.ways {
             attempts.spawn(echo(*way, limit));
         }
     }
@@ -120,7 +120,7 @@ pub async fn dht(bootstrap: &[String], limit: Duration) -> Result<usize, Option<
     let lookups = join_all(
         bootstrap
             .iter()
-            .map(|place| resolver.resolve_within(place, NAME_WAIT)),
+            .map(|target| resolver.resolve_within(target, NAME_WAIT)),
     );
     let overdue = async {
         // The client reports a name that fails.
@@ -139,9 +139,9 @@ pub async fn usual_address() -> Option<IpAddr> {
     match address_of_default_route().await {
         Ok(address) => Some(address),
         Err(_) => {
-            let places = interfaces().await.places;
-            let others = places.iter().filter(|place| !place.is_loopback);
-            let ips = others.flat_map(|place| &place.addresses).copied();
+            let lans = interfaces().await.lans;
+            let others = lans.iter().filter(|lan| !lan.is_loopback);
+            let ips = others.flat_map(|lan| &lan.addresses).copied();
             let ips: Vec<IpAddr> = ips.collect();
             Ranking::current().await.first(ips.into_iter())
         }
@@ -162,31 +162,31 @@ pub fn default_relay_urls() -> Vec<String> {
 
 /// `host:port` of the same: they answer over TCP, by HTTPS.
 pub fn default_relays() -> Vec<String> {
-    relay_places(&default_relay_urls())
+    relay_targets(&default_relay_urls())
 }
 
 /// `host:port` of these relays, for TCP. What is no URL has none.
-pub fn relay_places(urls: &[String]) -> Vec<String> {
+pub fn relay_targets(urls: &[String]) -> Vec<String> {
     let urls = urls.iter().filter_map(|url| url.parse().ok());
-    urls.filter_map(|url| place_of(&url)).collect()
+    urls.filter_map(|url| target_of(&url)).collect()
 }
 
 /// Connects by TCP to whichever of these answers first (`host:port`).
 ///
 /// # Errors
 /// Why the last one that failed did; if a machine refused, that, because it was reached.
-pub async fn tcp(places: &[String], limit: Duration) -> io::Result<Duration> {
+pub async fn tcp(targets: &[String], limit: Duration) -> io::Result<Duration> {
     let started = Instant::now();
-    let attempts: FuturesUnordered<_> = places
+    let attempts: FuturesUnordered<_> = targets
         .iter()
-        .map(|place| connect_to_place(place, limit))
+        .map(|target| connect_to_target(target, limit))
         .collect();
     first_connection(attempts).await?;
     Ok(started.elapsed())
 }
 
-async fn connect_to_place(place: &str, limit: Duration) -> io::Result<()> {
-    let addresses = resolve_known(place).await?;
+async fn connect_to_target(target: &str, limit: Duration) -> io::Result<()> {
+    let addresses = resolve_known(target).await?;
     let attempts: FuturesUnordered<_> = addresses
         .into_iter()
         .map(|address| connect(address, limit))
@@ -209,9 +209,9 @@ async fn first_connection(
 }
 
 /// Resolves `host:port` whose name an earlier probe has waited for.
-async fn resolve_known(place: &str) -> io::Result<Vec<SocketAddr>> {
+async fn resolve_known(target: &str) -> io::Result<Vec<SocketAddr>> {
     let resolved = Resolver::system()
-        .resolve_within(place, KNOWN_NAME_WAIT)
+        .resolve_within(target, KNOWN_NAME_WAIT)
         .await;
     resolved.map_err(|why| io::Error::new(io::ErrorKind::NotFound, why))
 }

@@ -1,4 +1,4 @@
-//! The answering side of the stream protocols: who gets a place, and the end of each exchange.
+//! The answering side of the stream protocols: who gets a permit, and the end of each exchange.
 //!
 //! Owns the limits in time and the way from a connection to a [`Service`]; how much a peer may have
 //! is `shares`. Must never know what is asked, and never let one peer keep others from being served.
@@ -95,13 +95,13 @@ async fn serve_stream<S: Service>(
     account: Arc<Account>,
 ) {
     let mut stream = Exchange::accepted(send, recv, account.clone());
-    let place = if service.is_stranger(peer) {
-        service.shares().place_for_stranger(&account).await
+    let permit = if service.is_stranger(peer) {
+        service.shares().permit_for_stranger(&account).await
     } else {
-        service.shares().place(&account).await
+        service.shares().permit(&account).await
     };
     let served = async {
-        if place.is_none() {
+        if permit.is_none() {
             return stream.write(&service.busy()).await;
         }
         account.charge(EXCHANGE_COST);
@@ -114,7 +114,7 @@ async fn serve_stream<S: Service>(
         return;
     }
     stream.finish();
-    // The place is free only when the peer has the whole answer: until then it waits in memory.
+    // The permit is free only when the peer has the whole answer: until then it waits in memory.
     if !stream.is_taken().await {
         debug!("an answer was not taken");
         stream.reset();

@@ -25,9 +25,9 @@ const STRANGERS_EXCHANGES_MAX: usize = EXCHANGES_MAX / 2;
 /// Exchanges of one peer that are served at once.
 pub(crate) const EXCHANGES_PER_PEER_MAX: usize = 4;
 
-/// How long an exchange waits for one of these places before its peer is told to come later: one
-/// that has just been answered frees its place when the answer has arrived.
-const PLACE_PATIENCE: Duration = Duration::from_secs(2);
+/// How long an exchange waits for one of these permits before its peer is told to come later: one
+/// that has just been answered frees its permit when the answer has arrived.
+const PERMIT_PATIENCE: Duration = Duration::from_secs(2);
 
 /// Connections of one peer at once. An honest one has one, or two after a restart.
 const CONNECTIONS_PER_PEER_MAX: usize = 4;
@@ -50,7 +50,7 @@ const ACCOUNTS_MAX: usize = 4_096;
 /// The accounts of all peers.
 #[derive(Debug)]
 pub(crate) struct Shares {
-    places: Arc<Semaphore>,
+    permits: Arc<Semaphore>,
     strangers: Arc<Semaphore>,
     accounts: Mutex<HashMap<EndpointId, Arc<Account>>>,
 }
@@ -58,7 +58,7 @@ pub(crate) struct Shares {
 /// The account of one peer.
 #[derive(Debug)]
 pub(crate) struct Account {
-    places: Arc<Semaphore>,
+    permits: Arc<Semaphore>,
     connections: Arc<Semaphore>,
     used: Mutex<Used>,
 }
@@ -81,7 +81,7 @@ impl Used {
     }
 }
 
-/// The place of one exchange.
+/// The permit of one exchange.
 #[derive(Debug)]
 pub(crate) struct Permit {
     _of_peer: OwnedSemaphorePermit,
@@ -92,7 +92,7 @@ pub(crate) struct Permit {
 impl Shares {
     pub(crate) fn new() -> Self {
         Self {
-            places: Arc::new(Semaphore::new(EXCHANGES_MAX)),
+            permits: Arc::new(Semaphore::new(EXCHANGES_MAX)),
             strangers: Arc::new(Semaphore::new(STRANGERS_EXCHANGES_MAX)),
             accounts: Mutex::default(),
         }
@@ -109,7 +109,7 @@ impl Shares {
         }
         let account = accounts.entry(peer).or_insert_with(|| {
             Arc::new(Account {
-                places: Arc::new(Semaphore::new(EXCHANGES_PER_PEER_MAX)),
+                permits: Arc::new(Semaphore::new(EXCHANGES_PER_PEER_MAX)),
                 connections: Arc::new(Semaphore::new(CONNECTIONS_PER_PEER_MAX)),
                 used: Mutex::new(Used {
                     bytes: 0.0,
@@ -122,19 +122,19 @@ impl Shares {
         Some((account.clone(), connection.ok()?))
     }
 
-    /// A place for an exchange of this peer, once it may have one; `None` when there is none for
-    /// too long. A peer that waits for bytes takes no place from others meanwhile.
-    pub(crate) async fn place(&self, account: &Account) -> Option<Permit> {
+    /// A permit for an exchange of this peer, once it may have one; `None` when there is none for
+    /// too long. A peer that waits for bytes takes no permit from others meanwhile.
+    pub(crate) async fn permit(&self, account: &Account) -> Option<Permit> {
         self.acquire(account, false).await
     }
 
-    /// Like [`place`](Self::place), within the strangers' half.
-    pub(crate) async fn place_for_stranger(&self, account: &Account) -> Option<Permit> {
+    /// Like [`permit`](Self::permit), within the strangers' half.
+    pub(crate) async fn permit_for_stranger(&self, account: &Account) -> Option<Permit> {
         self.acquire(account, true).await
     }
 
     async fn acquire(&self, account: &Account, is_stranger: bool) -> Option<Permit> {
-        let of_peer = permit(&account.places).await?;
+        let of_peer = permit(&account.permits).await?;
         account.wait_for_credit().await;
         let of_strangers = if is_stranger {
             Some(permit(&self.strangers).await?)
@@ -144,7 +144,7 @@ impl Shares {
         Some(Permit {
             _of_peer: of_peer,
             _of_strangers: of_strangers,
-            _of_all: permit(&self.places).await?,
+            _of_all: permit(&self.permits).await?,
         })
     }
 
@@ -153,9 +153,9 @@ impl Shares {
     }
 }
 
-async fn permit(places: &Arc<Semaphore>) -> Option<OwnedSemaphorePermit> {
-    let acquired = timeout(PLACE_PATIENCE, places.clone().acquire_owned()).await;
-    // Too long, or closed with the node: no place in either case.
+async fn permit(permits: &Arc<Semaphore>) -> Option<OwnedSemaphorePermit> {
+    let acquired = timeout(PERMIT_PATIENCE, permits.clone().acquire_owned()).await;
+    // Too long, or closed with the node: no permit in either case.
     acquired.ok()?.ok()
 }
 
@@ -178,7 +178,7 @@ fn forget_idle(accounts: &mut HashMap<EndpointId, Arc<Account>>) {
 }
 
 impl Account {
-    /// Notes what was sent, received or worked for the peer.
+    /// Records what was sent, received or worked for the peer.
     pub(crate) fn charge(&self, bytes: usize) {
         let mut used = self.used();
         used.now();
@@ -215,12 +215,12 @@ mod tests {
         let (account, _connection) = shares.connected(peer(1)).expect("the first");
         let start = Instant::now();
         for _ in 0..96 {
-            drop(shares.place(&account).await.expect("a place"));
+            drop(shares.permit(&account).await.expect("a permit"));
             account.charge(1024 * 1024);
         }
         assert_eq!(start.elapsed(), Duration::ZERO);
         for _ in 0..80 {
-            drop(shares.place(&account).await.expect("a place"));
+            drop(shares.permit(&account).await.expect("a permit"));
             account.charge(1024 * 1024);
         }
         let passed = start.elapsed().as_secs_f64();
@@ -235,17 +235,17 @@ mod tests {
         drop((account, connection));
         let (again, _connection) = shares.connected(peer(1)).expect("the second");
         let start = Instant::now();
-        shares.place(&again).await.expect("a place");
+        shares.permit(&again).await.expect("a permit");
         assert!(start.elapsed() >= Duration::from_secs(12));
         // Nobody else waits for that.
         let (other, _connection) = shares.connected(peer(2)).expect("another");
         let start = Instant::now();
-        shares.place(&other).await.expect("a place");
+        shares.permit(&other).await.expect("a permit");
         assert_eq!(start.elapsed(), Duration::ZERO);
     }
 
     #[tokio::test(start_paused = true)]
-    async fn who_waits_for_bytes_takes_no_place_from_others() {
+    async fn who_waits_for_bytes_takes_no_permit_from_others() {
         let shares = Shares::new();
         let mut waiting = Vec::new();
         for n in 1..=40 {
@@ -256,13 +256,13 @@ mod tests {
         let all = futures_util::future::join_all(
             waiting
                 .iter()
-                .flat_map(|(account, _)| (0..4).map(|_| shares.place(account))),
+                .flat_map(|(account, _)| (0..4).map(|_| shares.permit(account))),
         );
         tokio::pin!(all);
         assert!(futures_util::poll!(&mut all).is_pending());
         let (honest, _connection) = shares.connected(peer(99)).expect("one");
         let start = Instant::now();
-        shares.place(&honest).await.expect("a place");
+        shares.permit(&honest).await.expect("a permit");
         assert_eq!(start.elapsed(), Duration::ZERO);
     }
 
@@ -292,12 +292,12 @@ mod tests {
         let mut held = Vec::new();
         for n in 0..100 {
             let (account, _) = shares.connected(peer(n)).expect("room");
-            held.extend(shares.place_for_stranger(&account).await);
+            held.extend(shares.permit_for_stranger(&account).await);
         }
         assert_eq!(held.len(), EXCHANGES_MAX / 2);
         for n in 100..200 {
             let (account, _) = shares.connected(peer(n)).expect("room");
-            held.extend(shares.place(&account).await);
+            held.extend(shares.permit(&account).await);
         }
         assert_eq!(held.len(), EXCHANGES_MAX);
     }

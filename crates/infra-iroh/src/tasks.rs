@@ -37,7 +37,7 @@ impl Tasks {
             .expect("no code panics while it holds the tasks");
         // Those that have ended are forgotten, or the set would grow for ever.
         while let Some(ended) = set.try_join_next() {
-            note_panic(ended);
+            record_panic(ended);
         }
         set.spawn(async move {
             // `None` means cancelled, which is how a task ends.
@@ -54,12 +54,12 @@ impl Tasks {
                 .expect("no code panics while it holds the tasks"),
         );
         while let Some(ended) = set.join_next().await {
-            note_panic(ended);
+            record_panic(ended);
         }
     }
 }
 
-fn note_panic(ended: Result<(), tokio::task::JoinError>) {
+fn record_panic(ended: Result<(), tokio::task::JoinError>) {
     if let Err(error) = ended
         && error.is_panic()
     {

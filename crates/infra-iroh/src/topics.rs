@@ -28,7 +28,7 @@ pub(crate) struct Topic {
     pub(crate) events: mpsc::Sender<PeerEvent>,
     /// Cancelled when the topic is left.
     pub(crate) left: CancellationToken,
-    links: Mutex<LinkNotes>,
+    links: Mutex<LinkHistory>,
 }
 
 impl Topic {
@@ -47,8 +47,8 @@ impl Topic {
         }
     }
 
-    /// Notes that the peer was asked over this connection.
-    pub(crate) fn note_asked(&self, connection: &Connection) {
+    /// Records that the peer was asked over this connection.
+    pub(crate) fn record_asked(&self, connection: &Connection) {
         let mut links = self.links();
         if links.asked.len() >= ASKED_MAX {
             links.asked.clear();
@@ -75,24 +75,24 @@ impl Topic {
         links.asked.get(&peer).map_or(0, |asked| asked.connections)
     }
 
-    /// Notes what a meeting said of a peer that was asked in vain. Returns since when it is known to be in
+    /// Records what a meeting said of a peer that was asked in vain. Returns since when it is known to be in
     /// the topic.
-    pub(crate) fn note_member(&self, peer: EndpointId, is_member: bool) -> Option<Instant> {
+    pub(crate) fn record_member(&self, peer: EndpointId, is_member: bool) -> Option<Instant> {
         let mut links = self.links();
         let asked = links.asked.get_mut(&peer)?;
         asked.member_since = is_member.then(|| asked.member_since.unwrap_or_else(Instant::now));
         asked.member_since
     }
 
-    /// Notes that the peer became a neighbour.
-    pub(crate) fn note_neighbour(&self, peer: EndpointId) {
+    /// Records that the peer became a neighbour.
+    pub(crate) fn record_neighbour(&self, peer: EndpointId) {
         let mut links = self.links();
         links.asked.remove(&peer);
         links.neighbours.insert(peer);
     }
 
-    /// Notes that it is none any more.
-    pub(crate) fn note_gone(&self, peer: EndpointId) {
+    /// Records that it is none any more.
+    pub(crate) fn record_gone(&self, peer: EndpointId) {
         self.links().neighbours.remove(&peer);
     }
 
@@ -101,7 +101,7 @@ impl Topic {
         self.links().neighbours.clone()
     }
 
-    fn links(&self) -> MutexGuard<'_, LinkNotes> {
+    fn links(&self) -> MutexGuard<'_, LinkHistory> {
         self.links
             .lock()
             .expect("no code panics while it holds the notes")
@@ -110,7 +110,7 @@ impl Topic {
 
 /// What a topic remembers of its links.
 #[derive(Debug, Default)]
-struct LinkNotes {
+struct LinkHistory {
     /// Who was asked to become a neighbour, in vain as far as we know.
     asked: HashMap<EndpointId, Asked>,
     /// Who is one.

@@ -1,15 +1,15 @@
 //! The control socket: how other processes of the same user reach a running node.
 //!
-//! Owns the protocol (JSON-RPC 2.0, one message per line, `hello` first), the socket's place, and
+//! Owns the protocol (JSON-RPC 2.0, one message per line, `hello` first), the socket's path, and
 //! both ends. Must never answer another user, and never let a client that reads slowly or writes too
 //! much grow this process. Must never carry the keys of the profile: the only secrets on the socket
 //! are tickets, owner keys of private topics, and the passphrase of a backup.
 
 mod message;
 mod methods;
-mod place;
 mod remote;
 mod server;
+mod socket_path;
 
 use std::{io, time::Duration};
 
@@ -18,8 +18,8 @@ use thiserror::Error;
 use crate::{Code, Failure, client::Client, home::Home};
 
 pub use methods::request;
-pub use place::SocketPlace;
 pub use server::ControlServer;
+pub use socket_path::SocketPath;
 
 use remote::Remote;
 
@@ -72,7 +72,7 @@ pub enum ControlError {
     #[error("the control socket {place} cannot be made: {source}")]
     Listen {
         /// Where.
-        place: SocketPlace,
+        place: SocketPath,
         /// Why.
         source: io::Error,
     },
@@ -88,7 +88,7 @@ pub enum AttachError {
     #[error("the control socket {place} belongs to another program: {reason}")]
     Foreign {
         /// Where.
-        place: SocketPlace,
+        place: SocketPath,
         /// What it did.
         reason: String,
     },
@@ -117,7 +117,7 @@ pub async fn attach(home: &Home) -> Result<Option<Client>, AttachError> {
 /// # Errors
 /// [`AttachError`].
 pub async fn greet(home: &Home) -> Result<Option<Greeted>, AttachError> {
-    let place = SocketPlace::of_running(home);
+    let place = SocketPath::of_running(home);
     let stream = match place.connect(home).await {
         Ok(stream) => stream,
         Err(error) if is_absent(&error) => return Ok(None),

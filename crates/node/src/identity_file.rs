@@ -220,7 +220,7 @@ fn replace(path: &Path, text: &[u8]) -> io::Result<()> {
 
 /// Where a profile's keys are, or will be.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum KeyPlace {
+pub enum KeyLocation {
     /// The profile says so.
     Recorded(IdentityFile),
     /// A profile of a version that wrote no such file: its keys are in the sealed file.
@@ -229,7 +229,7 @@ pub enum KeyPlace {
     New(KeyringStore),
 }
 
-impl KeyPlace {
+impl KeyLocation {
     /// Puts together what the profile says, whether it has a sealed file, and what was chosen.
     ///
     /// # Errors
@@ -245,31 +245,31 @@ impl KeyPlace {
             recorded.keys.is_some()
                 || chosen.is_none_or(|chosen| chosen.store == recorded.key_store)
         };
-        let place = match recorded.filter(is_binding) {
-            Some(recorded) => KeyPlace::Recorded(recorded),
-            None if has_sealed_file => KeyPlace::OldFile,
-            None => KeyPlace::New(chosen.map(|chosen| chosen.store).unwrap_or_default()),
+        let location = match recorded.filter(is_binding) {
+            Some(recorded) => KeyLocation::Recorded(recorded),
+            None if has_sealed_file => KeyLocation::OldFile,
+            None => KeyLocation::New(chosen.map(|chosen| chosen.store).unwrap_or_default()),
         };
         match chosen {
-            Some(chosen) if chosen.store != place.store() => {
-                Err(contradiction(chosen, place.store()))
+            Some(chosen) if chosen.store != location.store() => {
+                Err(contradiction(chosen, location.store()))
             }
-            _ => Ok(place),
+            _ => Ok(location),
         }
     }
 
     /// Which store.
     pub fn store(&self) -> KeyringStore {
         match self {
-            KeyPlace::Recorded(recorded) => recorded.key_store,
-            KeyPlace::OldFile => KeyringStore::File,
-            KeyPlace::New(store) => *store,
+            KeyLocation::Recorded(recorded) => recorded.key_store,
+            KeyLocation::OldFile => KeyringStore::File,
+            KeyLocation::New(store) => *store,
         }
     }
 }
 
 fn contradiction(chosen: &ChosenStore, holds: KeyringStore) -> ConfigError {
-    let place = match holds {
+    let location = match holds {
         KeyringStore::Os => "the system's keyring",
         KeyringStore::File => "a file encrypted with a passphrase",
     };
@@ -277,7 +277,7 @@ fn contradiction(chosen: &ChosenStore, holds: KeyringStore) -> ConfigError {
         key: "keyring.store".to_owned(),
         origin: chosen.origin.clone(),
         problem: format!(
-            "expected '{}', found '{}': the keys of this profile are in {place}",
+            "expected '{}', found '{}': the keys of this profile are in {location}",
             holds.word(),
             chosen.store.word()
         ),

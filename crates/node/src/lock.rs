@@ -1,7 +1,7 @@
 //! One node per profile.
 //!
-//! Owns an advisory lock of the operating system on the profile's `lock` file, and the note in it
-//! that says who holds it. Must never trust the note alone: a process that was killed leaves it
+//! Owns an advisory lock of the operating system on the profile's `lock` file, and the record in it
+//! that says who holds it. Must never trust the record alone: a process that was killed leaves it
 //! behind, but the system has released its lock.
 
 use std::{
@@ -18,11 +18,11 @@ use crate::home::{self, Home};
 /// How often a lock that is held is tried again.
 const RETRY: Duration = Duration::from_millis(50);
 
-/// A holder that has left no note.
+/// A holder that has left no record.
 const UNKNOWN_HOLDER: &str = "another process";
 
-/// Longest note that is read: a line about the process, and one with the path of its socket.
-const NOTE_BYTES_MAX: u64 = 8 * 1024;
+/// Longest record that is read: a line about the process, and one with the path of its socket.
+const RECORD_BYTES_MAX: u64 = 8 * 1024;
 
 /// Why the profile cannot be taken.
 #[derive(Debug, Error)]
@@ -45,7 +45,7 @@ pub enum LockError {
     },
 }
 
-/// Stands in the note where the path of the socket will be, while a node comes up. Earlier versions
+/// Stands in the record where the path of the socket will be, while a node comes up. Earlier versions
 /// pass over it, since it is no path.
 const STARTING: &str = "starting";
 
@@ -61,20 +61,20 @@ pub struct ProfileLock {
     program: String,
 }
 
-/// The control socket that the holder of the profile has noted; `None` without such a note.
-pub(crate) fn noted_socket(home: &Home) -> Option<PathBuf> {
-    // Without a note the socket is at its usual place.
-    let note = std::fs::read_to_string(home.lock_file()).ok()?;
-    let path = note.lines().nth(1)?;
+/// The control socket that the holder of the profile has recorded; `None` without such a record.
+pub(crate) fn recorded_socket(home: &Home) -> Option<PathBuf> {
+    // Without a record the socket is at its usual path.
+    let record = std::fs::read_to_string(home.lock_file()).ok()?;
+    let path = record.lines().nth(1)?;
     Some(PathBuf::from(path)).filter(|path| path.is_absolute())
 }
 
 impl ProfileLock {
-    /// Who holds the profile, in words, as far as the note says.
+    /// Who holds the profile, in words, as far as the record says.
     pub fn holder(home: &Home) -> String {
         match File::open(home.lock_file()) {
             Ok(mut file) => holder(&mut file),
-            // Without a note nobody is named.
+            // Without a record nobody is named.
             Err(_) => UNKNOWN_HOLDER.to_owned(),
         }
     }
@@ -84,15 +84,15 @@ impl ProfileLock {
         is_held(home)
     }
 
-    /// Whether the last node of the profile was killed: it left its note, and nobody has the profile.
+    /// Whether the last node of the profile was killed: it left its record, and nobody has the profile.
     pub fn was_killed(home: &Home) -> bool {
-        // Without a note nobody was killed.
-        let note = std::fs::read_to_string(home.lock_file()).unwrap_or_default();
-        note.lines().nth(2) == Some(RUNNING) && !is_held(home)
+        // Without a record nobody was killed.
+        let record = std::fs::read_to_string(home.lock_file()).unwrap_or_default();
+        record.lines().nth(2) == Some(RUNNING) && !is_held(home)
     }
 
     /// Takes the profile, waiting up to `patience` for a process that holds it only briefly. It
-    /// blocks the thread. The note names `program`, so that others learn who has the profile.
+    /// blocks the thread. The record names `program`, so that others learn who has the profile.
     ///
     /// # Errors
     /// [`LockError`].
@@ -123,26 +123,27 @@ impl ProfileLock {
 
     /// Whether the process that holds the profile is starting a node, which will serve its socket.
     pub fn is_starting(home: &Home) -> bool {
-        // Without a note nobody has said so.
-        let note = std::fs::read_to_string(home.lock_file()).unwrap_or_default();
-        note.lines().nth(1) == Some(STARTING) && is_held(home)
+        // Without a record nobody has said so.
+        let record = std::fs::read_to_string(home.lock_file()).unwrap_or_default();
+        record.lines().nth(1) == Some(STARTING) && is_held(home)
     }
 
-    /// Notes that a node starts, so that others wait for it.
+    /// Records that a node starts, so that others wait for it.
     ///
     /// # Errors
     /// [`LockError::NotWritable`].
-    pub fn note_starting(&mut self, home: &Home) -> Result<(), LockError> {
+    pub fn record_starting(&mut self, home: &Home) -> Result<(), LockError> {
         let path = home.lock_file();
-        let noted = writeln!(self.file, "{STARTING}\n{RUNNING}").and_then(|()| self.file.flush());
-        noted.map_err(|source| LockError::NotWritable { path, source })
+        let recorded =
+            writeln!(self.file, "{STARTING}\n{RUNNING}").and_then(|()| self.file.flush());
+        recorded.map_err(|source| LockError::NotWritable { path, source })
     }
 
-    /// Notes where the control socket is, so that others use the node.
+    /// Records where the control socket is, so that others use the node.
     ///
     /// # Errors
-    /// When the note cannot be written.
-    pub(crate) fn note_socket(&mut self, path: &Path) -> io::Result<()> {
+    /// When the record cannot be written.
+    pub(crate) fn record_socket(&mut self, path: &Path) -> io::Result<()> {
         record(&mut self.file, &self.program)?;
         writeln!(self.file, "{}\n{RUNNING}", path.display())?;
         self.file.flush()
@@ -169,7 +170,7 @@ fn try_lock(path: &Path) -> Result<File, TryLockError> {
     file.try_lock().map(|()| file)
 }
 
-/// A lock of Windows would keep others from reading the note. The holder is whoever has the file open for
+/// A lock of Windows would keep others from reading the record. The holder is whoever has the file open for
 /// writing, which it does not share.
 #[cfg(windows)]
 fn try_lock(path: &Path) -> Result<File, TryLockError> {
@@ -212,16 +213,16 @@ fn record(file: &mut File, program: &str) -> io::Result<()> {
     file.flush()
 }
 
-/// Who holds the lock, in words. While the note is being written, nobody is named.
+/// Who holds the lock, in words. While the record is being written, nobody is named.
 fn holder(file: &mut File) -> String {
-    let mut note = String::new();
+    let mut record = String::new();
     let read = file
         .rewind()
-        .and_then(|()| file.take(NOTE_BYTES_MAX).read_to_string(&mut note));
+        .and_then(|()| file.take(RECORD_BYTES_MAX).read_to_string(&mut record));
     if read.is_err() {
         return UNKNOWN_HOLDER.to_owned();
     }
-    match note.lines().next().unwrap_or_default().split_once(' ') {
+    match record.lines().next().unwrap_or_default().split_once(' ') {
         Some((pid, program)) if pid.parse::<u32>().is_ok() => format!("process {pid} ({program})"),
         _ => UNKNOWN_HOLDER.to_owned(),
     }
@@ -278,18 +279,18 @@ mod tests {
         let home = home(folder.path());
         let mut lock = ProfileLock::take(&home, "kukuri", Duration::ZERO).expect("free");
         assert!(!ProfileLock::is_starting(&home));
-        lock.note_starting(&home).expect("noted");
+        lock.record_starting(&home).expect("recorded");
         assert!(ProfileLock::is_starting(&home));
-        assert_eq!(noted_socket(&home), None);
+        assert_eq!(recorded_socket(&home), None);
         drop(lock);
         assert!(!ProfileLock::is_starting(&home));
 
         let mut lock = ProfileLock::take(&home, "kukuri", Duration::ZERO).expect("free again");
-        lock.note_starting(&home).expect("noted");
+        lock.record_starting(&home).expect("recorded");
         let socket = folder.path().join("control.sock");
-        lock.note_socket(&socket).expect("noted");
+        lock.record_socket(&socket).expect("recorded");
         assert!(!ProfileLock::is_starting(&home));
-        assert_eq!(noted_socket(&home), Some(socket));
+        assert_eq!(recorded_socket(&home), Some(socket));
         let holder = ProfileLock::holder(&home);
         assert_eq!(holder, format!("process {} (kukuri)", std::process::id()));
     }
@@ -300,8 +301,8 @@ mod tests {
         let home = home(folder.path());
         assert!(!ProfileLock::was_killed(&home));
         let mut lock = ProfileLock::take(&home, "kukuri", Duration::ZERO).expect("free");
-        lock.note_socket(&folder.path().join("control.sock"))
-            .expect("noted");
+        lock.record_socket(&folder.path().join("control.sock"))
+            .expect("recorded");
         assert!(!ProfileLock::was_killed(&home), "it runs");
         let left = std::fs::read(home.lock_file()).expect("a note");
         drop(lock);
@@ -309,19 +310,19 @@ mod tests {
         std::fs::write(home.lock_file(), left).expect("written");
         assert!(ProfileLock::was_killed(&home));
         // A command beside it was no node, and an earlier version says nothing about its end.
-        for note in ["4121 kukuri\n", "4121 kukuri\n/run/control.sock\n"] {
-            std::fs::write(home.lock_file(), note).expect("written");
-            assert!(!ProfileLock::was_killed(&home), "{note}");
+        for record in ["4121 kukuri\n", "4121 kukuri\n/run/control.sock\n"] {
+            std::fs::write(home.lock_file(), record).expect("written");
+            assert!(!ProfileLock::was_killed(&home), "{record}");
         }
     }
 
     #[test]
-    fn a_stale_note_does_not_lock() {
+    fn a_stale_record_does_not_lock() {
         let folder = tempfile::tempdir().expect("a temporary folder");
         let home = home(folder.path());
         std::fs::write(home.lock_file(), "4121 kukuri-desktop\n").expect("written");
         let _lock = ProfileLock::take(&home, "kukuri", Duration::ZERO).expect("nobody holds it");
-        let note = std::fs::read_to_string(home.lock_file()).expect("readable");
-        assert_eq!(note, format!("{} kukuri\n", std::process::id()));
+        let record = std::fs::read_to_string(home.lock_file()).expect("readable");
+        assert_eq!(record, format!("{} kukuri\n", std::process::id()));
     }
 }

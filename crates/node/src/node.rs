@@ -112,7 +112,7 @@ impl Node {
     /// # Errors
     /// The first topic's that could not be joined; the others are joined all the same.
     pub async fn join_noted_topics(&self) -> Result<(), Failure> {
-        Ok(self.engine.join_noted().await?)
+        Ok(self.engine.join_recorded().await?)
     }
 
     /// Lets other processes of this user use the node. They are told its `tenure`.
@@ -127,9 +127,9 @@ impl Node {
     ) -> Result<(), ControlError> {
         let server = ControlServer::start(home, self.client(), program, tenure)?;
         if let Some(lock) = &mut self.lock
-            && let Err(source) = lock.note_socket(server.place().path())
+            && let Err(source) = lock.record_socket(server.socket().path())
         {
-            let place = server.place().clone();
+            let place = server.socket().clone();
             return Err(ControlError::Listen { place, source });
         }
         self.control = Some(server);

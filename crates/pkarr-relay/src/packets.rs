@@ -125,7 +125,7 @@ impl Packets {
         match self.dht.publish(packet).await {
             Ok(Ok(nodes)) => {
                 Stats::count(&self.stats.published);
-                self.stats.note_dht(None);
+                self.stats.record_dht(None);
                 Ok(nodes)
             }
             Ok(Err(PublishError::NotMostRecent)) => {
@@ -137,7 +137,7 @@ impl Packets {
             }
             Ok(Err(error)) => {
                 Stats::count(&self.stats.unpublished);
-                self.stats.note_dht(Some(&error));
+                self.stats.record_dht(Some(&error));
                 Ok(0)
             }
             Err(unasked) => {
@@ -288,7 +288,7 @@ impl Packets {
         let kept = self
             .on_disk(move |store| store.keep(&packet, expected))
             .await;
-        self.stats.note_disk(kept.as_ref().err());
+        self.stats.record_disk(kept.as_ref().err());
         kept
     }
 

@@ -45,13 +45,13 @@ impl Stats {
     }
 
     /// Counts an answer by its status.
-    pub(crate) fn note_answer(&self, status: u16) {
+    pub(crate) fn record_answer(&self, status: u16) {
         let mut answers = self.answers.lock().unwrap_or_else(PoisonError::into_inner);
         *answers.entry(status).or_default() += 1;
     }
 
     /// Remembers whether the last packet reached the disk, and logs each change of that.
-    pub(crate) fn note_disk(&self, error: Option<&StoreError>) {
+    pub(crate) fn record_disk(&self, error: Option<&StoreError>) {
         let was_failing = self
             .is_disk_failing
             .swap(error.is_some(), Ordering::Relaxed);
@@ -63,7 +63,7 @@ impl Stats {
     }
 
     /// The same for the DHT.
-    pub(crate) fn note_dht(&self, error: Option<&PublishError>) {
+    pub(crate) fn record_dht(&self, error: Option<&PublishError>) {
         let was_failing = self.is_dht_failing.swap(error.is_some(), Ordering::Relaxed);
         match (error, was_failing) {
             (Some(why), false) => tracing::warn!(

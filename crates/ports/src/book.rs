@@ -80,14 +80,14 @@ pub struct RememberedNames {
 /// Topics and peers of one profile.
 #[async_trait]
 pub trait TopicBook: Send + Sync {
-    /// Notes that the topic was joined. Joining again changes nothing. The name of a private topic is
+    /// Records that the topic was joined. Joining again changes nothing. The name of a private topic is
     /// added to [`private_names`](Self::private_names).
     ///
     /// # Errors
     /// [`StoreError`].
     async fn join(&self, topic: JoinedTopic) -> Result<(), StoreError>;
 
-    /// Notes that the topic was left; its events stay. Returns whether it had been joined.
+    /// Records that the topic was left; its events stay. Returns whether it had been joined.
     ///
     /// # Errors
     /// [`StoreError`].
@@ -127,7 +127,7 @@ pub trait TopicBook: Send + Sync {
         Ok(RememberedNames::default())
     }
 
-    /// Notes how an attempt to reach `peer` for `topic` ended at `at`. A peer is remembered when
+    /// Records how an attempt to reach `peer` for `topic` ended at `at`. A peer is remembered when
     /// it was reached, and forgotten when it was not reached for 30 days or failed 20 times in a
     /// row, or when 200 better ones are known; but only at the moment when another peer of the
     /// topic is reached, since after a long absence old peers are all there is. The 20 peers that
@@ -135,7 +135,7 @@ pub trait TopicBook: Send + Sync {
     ///
     /// # Errors
     /// [`StoreError`].
-    async fn note_contact(
+    async fn record_contact(
         &self,
         topic: TopicId,
         peer: PeerId,

@@ -2,12 +2,12 @@
 //!
 //! Owns the members in the order of reconciliation, their sums, and the steps of negentropy
 //! (range-based set reconciliation, <https://logperiodic.com/rbsr.html>, protocol version 1 of the
-//! crate `negentropy`). Must never hold an event, only its place and id: about 45 bytes each.
+//! crate `negentropy`). Must never hold an event, only its position and id: about 45 bytes each.
 //! Which events belong to the set is decided by [`kukuri_domain::event::membership`].
 //!
 //! Reconciliation goes through the items in the order of their timestamps and stops where a
 //! message is full. The newest events are to come first, so the timestamp of an item is the time
-//! that its event lies before the end of time, 2^48 ms. What stands in a place has the time at which
+//! that its event lies before the end of time, 2^48 ms. What stands in a slot has the time at which
 //! it was surpassed in place of its own, and timestamp 0, before all others, as long as it was not:
 //! it belongs to the set however old it is, and a horizon must not cut it off.
 
@@ -89,7 +89,7 @@ pub struct SyncSet {
     blocks: Blocks,
     /// Members that will end.
     ending: BTreeSet<(UnixMs, EventOrder)>,
-    /// Members that stand in a place, which are not in the order of their own times.
+    /// Members that stand in a slot, which are not in the order of their own times.
     keyed: BTreeMap<EventOrder, Standing>,
     /// Those of them that were surpassed, and when.
     surpassed: BTreeSet<(UnixMs, EventOrder)>,
@@ -139,7 +139,7 @@ impl SyncSet {
     }
 
     /// From now on nothing that was written before `horizon` is kept, but for what stands in a
-    /// place and was not surpassed before it. A horizon that lies before the last changes nothing.
+    /// slot and was not surpassed before it. A horizon that lies before the last changes nothing.
     pub fn forget_before(&mut self, horizon: UnixMs) {
         if horizon <= self.horizon {
             return;
@@ -227,7 +227,7 @@ impl SyncSet {
         let is_within =
             |order: &EventOrder, standing| order.at() < cut && is_kept(*order, standing, since);
         // Written after the cut. In the order of the items these are the first after the greatest
-        // of all places, without those that were only surpassed after the cut.
+        // of all slots, without those that were only surpassed after the cut.
         let greatest = self.greatest();
         let end = self.until(cut.max(since));
         let surpassed = self
@@ -328,7 +328,7 @@ impl SyncSet {
         }
     }
 
-    /// How many members are the greatest in their places; they come first.
+    /// How many members are the greatest in their slots; they come first.
     fn greatest(&self) -> usize {
         self.keyed.len() - self.surpassed.len()
     }
@@ -364,7 +364,7 @@ fn item(order: EventOrder, standing: Standing) -> Item {
     Item::with_timestamp_and_id(timestamp, Id::from_byte_array(order.id.0))
 }
 
-/// The first place at this time.
+/// The first position at this time.
 fn first_at(at: UnixMs) -> EventOrder {
     EventOrder {
         created_at: at.secs(),
@@ -408,11 +408,11 @@ impl NegentropyStorageBase for View<'_> {
         if begin > end || end > self.len {
             return Err(negentropy::Error::BadRange);
         }
-        let mut place = begin;
+        let mut position = begin;
         let mut outcome = Ok(true);
         self.blocks.each(begin, end, |item| {
-            outcome = visit(*item, place);
-            place += 1;
+            outcome = visit(*item, position);
+            position += 1;
             matches!(outcome, Ok(true))
         });
         outcome.map(drop)

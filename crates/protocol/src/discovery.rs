@@ -195,7 +195,7 @@ impl Discovery {
             Input::Timer(timer) => self.on_timer(timer, now, &mut out),
         }
         if self.state != ConnectionState::Starting {
-            self.note_attention(now, &mut out);
+            self.record_attention(now, &mut out);
         }
         self.schedule_look(now, &mut out);
         self.update_state(now, &mut out);

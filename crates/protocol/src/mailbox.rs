@@ -3,7 +3,7 @@
 //! Each device keeps its own recent events at a few Nostr relays, in 16 parcels that it overwrites. It stores
 //! nothing about a relay: on each connection it reads what is there, and mends that.
 //!
-//! 1. It reads the parcels of every address that has a place (`shelf`).
+//! 1. It reads the parcels of every address that has a place (`replica`).
 //! 2. It gives their statements to the membership, and only then takes their events (`topic`).
 //! 3. It writes only after reading, and seals for the devices that have a place now (this file).
 //! 4. It wants its statements, its recent events and the epoch's secret there (`wanted`).
@@ -16,7 +16,7 @@ mod budget;
 mod io;
 mod link;
 mod packing;
-mod shelf;
+mod replica;
 mod status;
 mod topic;
 mod wanted;
@@ -35,7 +35,8 @@ use link::Link;
 use topic::Topic;
 
 pub use io::{
-    Choice, ConnectionId, Effect, Input, Job, Letter, Mail, Parcel, Role, Snapshot, TopicInput,
+    Choice, ConnectionId, Effect, Input, Job, Mail, Parcel, Role, Snapshot, TopicInput,
+    UnsealedParcel,
 };
 pub use link::{ANSWER_MS, Outcome};
 pub use status::{Evidence, RelayState, Status};
@@ -181,7 +182,7 @@ impl Mailboxes {
         self.disconnect(url, now);
         // A relay that is being cleared gets one try.
         for (id, topic) in &mut self.topics {
-            if topic.remove_shelf_if(url, |shelf| shelf.role != Role::Use) {
+            if topic.remove_replica_if(url, |replica| replica.role != Role::Use) {
                 self.effects.push(Effect::Cleared(*id, url.clone()));
             }
         }
@@ -244,7 +245,7 @@ impl Mailboxes {
         }
         let topics = &self.topics;
         self.links
-            .retain(|url, _| topics.values().any(|topic| topic.shelf(url).is_some()));
+            .retain(|url, _| topics.values().any(|topic| topic.replica(url).is_some()));
         if has_news {
             self.effects.push(Effect::StatusChanged);
         }
@@ -322,12 +323,12 @@ impl Mailboxes {
             return Some(at_ms);
         }
         let topic = &self.topics[&id];
-        let letter = topic.compose(url, due, now)?;
+        let unsealed = topic.compose(url, due, now)?;
         let group = topic.group();
         let link = self.links.get_mut(url)?;
-        let connection = link.begin_sealing(id, topic.version(), &letter)?;
+        let connection = link.begin_sealing(id, topic.version(), &unsealed)?;
         self.effects
-            .push(Effect::Seal(connection, group, Box::new(letter)));
+            .push(Effect::Seal(connection, group, Box::new(unsealed)));
         None
     }
 }

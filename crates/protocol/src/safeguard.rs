@@ -71,8 +71,8 @@ safeguards! {
     TellWhoIsOut,
     /// A device that left tells the others until one has heard.
     KeepTelling,
-    /// Members list themselves at the meeting place of an invite.
-    MeetingPlaces,
+    /// Members list themselves at the rendezvous point of an invite.
+    Rendezvous,
     /// A plain member's device saves its last epochs for removals.
     SaveEpochs,
     /// The safety words select the request for a new key that an admin confirms. Without it the newest wins.

@@ -102,9 +102,9 @@ impl Node {
                 self.fetches.push_back((id, address));
             }
             Effect::Send(_, ToRelay::Request(_, ParcelFilter::Live(all))) => self.subscribed = all,
-            Effect::Seal(id, group, letter) => {
-                self.sealed.push((group, letter.label.number));
-                return Some(Input::Sealed(id, Some(claimed_by(letter.readers[0]))));
+            Effect::Seal(id, group, unsealed) => {
+                self.sealed.push((group, unsealed.label.number));
+                return Some(Input::Sealed(id, Some(claimed_by(unsealed.readers[0]))));
             }
             _ => {}
         }

@@ -8,7 +8,7 @@ mod clock;
 mod commands;
 mod community;
 mod files;
-mod lines;
+mod first_messages;
 mod mailbox;
 mod members;
 mod output;
@@ -34,7 +34,7 @@ use tokio::{
 
 use crate::{
     coming_back, failure,
-    first_lines::FirstLines,
+    first_messages::FirstMessages,
     input,
     key_requests::KeyRequests,
     language::{self, say},
@@ -82,7 +82,7 @@ pub struct Chat {
     has_commands: bool,
     shown: Shown,
     is_talk: bool,
-    lines: FirstLines,
+    first_messages: FirstMessages,
     /// What was written before is history, however late it comes.
     began_at: UnixMs,
     last_at: Option<UnixMs>,
@@ -157,7 +157,7 @@ impl Chat {
             has_commands,
             shown: Shown::default(),
             is_talk: false,
-            lines: FirstLines::default(),
+            first_messages: FirstMessages::default(),
             last_at: None,
             oldest: None,
             newest: None,
@@ -226,9 +226,9 @@ impl Chat {
             self.arrivals.expect_first_page();
         }
         self.is_talk = joined.talk.is_some();
-        self.lines.update(joined);
+        self.first_messages.update(joined);
         self.show_history(is_newcomer).await?;
-        self.show_lines(joined).await?;
+        self.show_first_messages(joined).await?;
         for peer in explain.peers {
             self.meet(&peer);
         }
@@ -390,7 +390,7 @@ impl Chat {
         match self.client.post(&self.topic, text).await {
             Ok(posted) => {
                 self.show_own(posted);
-                self.look_for_lines().await
+                self.look_for_first_messages().await
             }
             Err(failure) => {
                 let is_about_the_post =
@@ -423,12 +423,12 @@ impl Chat {
                     self.show_post(&post);
                 }
             }
-            // A request for a new key and the lines of a talk are announced by an id, too.
+            // A request for a new key and the first messages of a talk are announced by an id, too.
             TopicEvent::PostChanged { id } if !self.shown.holds(id) => {
                 self.show_key_requests().await;
-                self.look_for_lines().await?;
+                self.look_for_first_messages().await?;
             }
-            TopicEvent::PostChanged { id } => self.note_change(id),
+            TopicEvent::PostChanged { id } => self.record_change(id),
             // Entries are no part of the talk.
             TopicEvent::Entry { .. } => {}
             TopicEvent::Profile { author } => {
@@ -437,7 +437,7 @@ impl Chat {
                     self.notify(news);
                 }
             }
-            TopicEvent::PostState { id, state } => self.note_state(id, state).await,
+            TopicEvent::PostState { id, state } => self.record_state(id, state).await,
             TopicEvent::PeerJoined {
                 peer,
                 found_by,
@@ -505,7 +505,7 @@ impl Chat {
             // It was renamed.
             TopicEvent::TopicJoined => self.topic = self.client.topic(&self.topic).await?.named(),
             TopicEvent::TopicLeft => self.has_left = true,
-            TopicEvent::Newcomers => self.community.note_newcomer(),
+            TopicEvent::Newcomers => self.community.record_newcomer(),
             TopicEvent::Community | TopicEvent::Resync => {
                 self.show_community().await;
                 self.catch_up().await?;

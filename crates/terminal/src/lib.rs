@@ -13,7 +13,7 @@ pub mod delivery;
 pub mod editor;
 pub mod failure;
 pub mod files;
-pub mod first_lines;
+pub mod first_messages;
 pub mod founding;
 pub mod heard;
 pub mod input;

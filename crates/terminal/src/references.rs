@@ -99,7 +99,7 @@ pub async fn with_quote(client: &Client, topic: impl Into<TopicRef>, post: PostV
     read.ok().and_then(|mut read| read.pop()).unwrap_or(post)
 }
 
-/// Notes who wrote these posts and those that they answer, and which came after a removal.
+/// Records who wrote these posts and those that they answer, and which came after a removal.
 pub async fn learn<'a>(
     client: &Client,
     topic: impl Into<TopicRef>,

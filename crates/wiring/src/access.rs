@@ -50,7 +50,7 @@ const NODE_RETRY: Duration = Duration::from_millis(250);
 pub enum Need {
     /// It reads what is stored.
     Read,
-    /// It notes something in the database.
+    /// It records something in the database.
     Note,
     /// It talks to others.
     Node,
@@ -157,7 +157,7 @@ impl Access {
                 return Self::read_only(place).await;
             }
             place.home.create()?;
-            // Before anything is noted in a database, its profile has keys.
+            // Before anything is recorded in a database, its profile has keys.
             let need = match (keys_of(place)?, need) {
                 (None, Need::Note) => Need::Node,
                 _ => need,

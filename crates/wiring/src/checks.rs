@@ -10,7 +10,7 @@ use kukuri_application::{
     views::{CheckView, ChecksView},
 };
 use kukuri_domain::PeerAddress;
-use kukuri_infra_iroh::{dht::PUBLIC_BOOTSTRAP, probe::relay_places};
+use kukuri_infra_iroh::{dht::PUBLIC_BOOTSTRAP, probe::relay_targets};
 use kukuri_node::{Client, Failure, Settings, config::NetworkMode};
 
 use crate::{https, place::Place};
@@ -69,7 +69,7 @@ pub fn setup(settings: &Settings) -> Setup {
         },
         is_dht_configured: !bootstrap.is_empty(),
         relays_enabled: network.mode == NetworkMode::Internet,
-        relay_hosts: relay_places(&relay_urls),
+        relay_hosts: relay_targets(&relay_urls),
         relay_urls,
         pkarr_urls: network.pkarr_relays.clone(),
         has_app_url: settings.web.app_url.is_some(),

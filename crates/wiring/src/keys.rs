@@ -3,7 +3,7 @@
 //! Owns the choice between keyring and sealed file. Must never choose in silence: without a
 //! keyring a person is asked once, and a script is told the exact settings. A
 //! keyring that is there and does not work is never replaced by a file. What the profile says
-//! about its keys is noted before the first key goes into a keyring.
+//! about its keys is recorded before the first key goes into a keyring.
 
 use std::sync::Arc;
 
@@ -17,7 +17,7 @@ use kukuri_infra_keyring::{
     FileVault, KeyTextError, LocalIdentity, MemoryVault, OsVault, PassphraseSource, public_key_of,
 };
 use kukuri_node::{
-    Failure, IdentityFile, PublicKeys, config::KeyringStore, identity_file::KeyPlace,
+    Failure, IdentityFile, PublicKeys, config::KeyringStore, identity_file::KeyLocation,
 };
 
 use crate::place::{Place, Reason};
@@ -90,26 +90,26 @@ async fn open_profile(place: &Place, database_is_unused: bool) -> Result<Opened,
 /// The vault of a profile that may be new. The first start finds out here whether the keyring
 /// can be relied on.
 pub async fn choose(place: &Place, database_is_unused: bool) -> Result<ProfileVault, Failure> {
-    match key_place(place)? {
-        KeyPlace::Recorded(file) => Ok(with_vault(place, file)),
-        KeyPlace::OldFile => Ok(with_vault(place, IdentityFile::new(KeyringStore::File)?)),
-        KeyPlace::New(_) if !database_is_unused => {
+    match key_location(place)? {
+        KeyLocation::Recorded(file) => Ok(with_vault(place, file)),
+        KeyLocation::OldFile => Ok(with_vault(place, IdentityFile::new(KeyringStore::File)?)),
+        KeyLocation::New(_) if !database_is_unused => {
             let name = SecretName::Root;
             Err(Failure::from(&KeySetupError::Missing { name }))
         }
-        KeyPlace::New(KeyringStore::File) => {
+        KeyLocation::New(KeyringStore::File) => {
             Ok(with_vault(place, IdentityFile::new(KeyringStore::File)?))
         }
-        KeyPlace::New(KeyringStore::Os) => first_in_keyring(place).await,
+        KeyLocation::New(KeyringStore::Os) => first_in_keyring(place).await,
     }
 }
 
 /// The vault of a profile that has keys.
 pub fn existing(place: &Place) -> Result<ProfileVault, Failure> {
-    match key_place(place)? {
-        KeyPlace::Recorded(file) if file.keys.is_some() => Ok(with_vault(place, file)),
-        KeyPlace::OldFile => Ok(with_vault(place, IdentityFile::new(KeyringStore::File)?)),
-        KeyPlace::Recorded(_) | KeyPlace::New(_) => Err(no_keys(place)),
+    match key_location(place)? {
+        KeyLocation::Recorded(file) if file.keys.is_some() => Ok(with_vault(place, file)),
+        KeyLocation::OldFile => Ok(with_vault(place, IdentityFile::new(KeyringStore::File)?)),
+        KeyLocation::Recorded(_) | KeyLocation::New(_) => Err(no_keys(place)),
     }
 }
 
@@ -136,9 +136,9 @@ pub fn recorded(place: &Place) -> Result<Option<IdentityFile>, Failure> {
     Ok(IdentityFile::read(&place.home)?)
 }
 
-fn key_place(place: &Place) -> Result<KeyPlace, Failure> {
+fn key_location(place: &Place) -> Result<KeyLocation, Failure> {
     let chosen = place.settings.keyring.store.as_ref();
-    let found = KeyPlace::find(recorded(place)?, has_sealed_file(place), chosen);
+    let found = KeyLocation::find(recorded(place)?, has_sealed_file(place), chosen);
     Ok(found?)
 }
 
@@ -248,7 +248,7 @@ pub fn public_keys(keys: &ProfileKeys) -> Result<PublicKeys, Failure> {
     })
 }
 
-/// Notes the public halves in the profile, if it does not know them yet.
+/// Records the public halves in the profile, if it does not know them yet.
 pub fn record(place: &Place, mut file: IdentityFile, public: PublicKeys) -> Result<(), Failure> {
     if let Some(known) = file.keys.filter(|known| *known != public) {
         tracing::warn!(

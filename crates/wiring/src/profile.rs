@@ -93,7 +93,7 @@ impl ProfileFiles for Place {
     }
 
     fn record_backup(&self, backup: &BackupView) {
-        if let Err(error) = self.home.note_backup(backup) {
+        if let Err(error) = self.home.record_backup(backup) {
             tracing::warn!(%error, "failed to record the time of the backup");
         }
     }
@@ -103,8 +103,8 @@ impl ProfileFiles for Place {
     }
 
     fn record_saved_keys(&self, saved: &SavedKeys) -> Result<(), Failure> {
-        let noted = self.home.note_saved_keys(saved);
-        noted.map_err(|error| crate::user_file::not_written(self.home.folder(), &error))
+        let recorded = self.home.record_saved_keys(saved);
+        recorded.map_err(|error| crate::user_file::not_written(self.home.folder(), &error))
     }
 
     fn saved_keys(&self) -> Option<SavedKeys> {

@@ -160,7 +160,7 @@ impl OwnerKeyFile for KeyFile<'_> {
     }
 
     fn record_move(&self, topic: TopicId, at: UnixMs) {
-        if let Err(error) = self.home.note_moved_owner_key(topic, at) {
+        if let Err(error) = self.home.record_moved_owner_key(topic, at) {
             tracing::warn!(%error, "failed to note when the owner key moved");
         }
     }

@@ -95,7 +95,7 @@ pub async fn start_profile(
     tenure: Tenure,
 ) -> Result<Running, Failure> {
     let Place { home, settings, .. } = place;
-    lock.note_starting(home)?;
+    lock.record_starting(home)?;
     before_creating_database(place)?;
     let mut running = start(Plan {
         profile: home.profile().to_owned(),

@@ -174,7 +174,7 @@ impl Changed {
 
     /// Asks for the log and for the new secret, and tries each statement as its `Join`. It learns of its
     /// removal, and of nothing later.
-    async fn check_door_is_closed(&self, member: &TestNode, kept: &StoredGroup, new: EventId) {
+    async fn check_is_refused(&self, member: &TestNode, kept: &StoredGroup, new: EventId) {
         let log = GroupLog::new(kept.statements.clone());
         let questions = [
             GroupQuestion::Key(new),
@@ -336,7 +336,7 @@ async fn slow_who_was_removed_learns_nothing_more() -> anyhow::Result<()> {
         }
         anyhow::Ok(())
     };
-    let asking = members.map(|member| removed.check_door_is_closed(member, &kept, new));
+    let asking = members.map(|member| removed.check_is_refused(member, &kept, new));
     tokio::join!(writing, join_all(asking)).0?;
 
     for member in members {

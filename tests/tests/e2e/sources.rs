@@ -135,7 +135,7 @@ impl Setup {
         let spec = self.member.spec().await;
         let contact = PeerContact::Reached(spec.addresses);
         database
-            .note_contact(topic, spec.peer, contact, clock.now().unix)
+            .record_contact(topic, spec.peer, contact, clock.now().unix)
             .await?;
         kukuri_application::ports::EventStore::close(&database).await?;
         Ok(profile)

@@ -19,7 +19,7 @@ const POST_BYTES: usize = 300;
 /// Pause between two posts of `publish`: people do not type faster.
 const PAUSE: Duration = Duration::from_millis(10);
 
-/// Arrivals that wait to be noted.
+/// Arrivals that wait to be recorded.
 const ARRIVALS_CAPACITY: usize = 1_024;
 
 pub(crate) async fn publish(trials: usize) -> anyhow::Result<Report> {
@@ -35,7 +35,7 @@ pub(crate) async fn publish(trials: usize) -> anyhow::Result<Report> {
     writer.wait_for_neighbours(&topic, 1, LIMIT).await?;
     let (sender, mut arrivals) = mpsc::channel(ARRIVALS_CAPACITY);
     let mut tasks = JoinSet::new();
-    tasks.spawn(note_arrivals(
+    tasks.spawn(record_arrivals(
         reader.client().subscribe(&topic).await?,
         sender,
     ));
@@ -74,7 +74,7 @@ struct Arrival {
     at: Instant,
 }
 
-async fn note_arrivals(mut events: kukuri_node::TopicEvents, arrivals: mpsc::Sender<Arrival>) {
+async fn record_arrivals(mut events: kukuri_node::TopicEvents, arrivals: mpsc::Sender<Arrival>) {
     while let Some(event) = events.next().await {
         if let TopicEvent::Post { post, .. } = event {
             let arrival = Arrival {

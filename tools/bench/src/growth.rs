@@ -132,8 +132,8 @@ fn short(value: f64) -> String {
     }
 }
 
-/// Notes what was measured, and what one more costs between two sizes.
-fn note_slopes(report: &mut Report, costs: &[Cost]) {
+/// Records what was measured, and what one more costs between two sizes.
+fn record_slopes(report: &mut Report, costs: &[Cost]) {
     for cost in costs {
         report.note(cost.to_string());
     }

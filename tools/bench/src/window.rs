@@ -112,8 +112,8 @@ const TO_THE_END: &str = r#"
     return !button && left < 2;
 "#;
 
-/// From now on the page notes the frame in which each new post is first shown.
-const NOTE_POSTS: &str = r#"
+/// From now on the page records the frame in which each new post is first shown.
+const RECORD_POSTS: &str = r#"
     window.__shown = {};
     const note = () => {
         for (const article of document.querySelectorAll("article")) {
@@ -302,7 +302,7 @@ async fn seen(
     window.find(".timeline textarea").await?;
     window.wait_for_text("1 person is online").await?;
     window.wait_for(TO_THE_END).await?;
-    window.run(NOTE_POSTS, vec![]).await?;
+    window.run(RECORD_POSTS, vec![]).await?;
     let mut times = Trials::default();
     for number in 0..posts {
         let name = format!("probe {number}");

@@ -602,7 +602,7 @@ impl TestNode {
         }
     }
 
-    /// Notes a member as one that was met before. It is not looked at unless somebody is looked
+    /// Records a member as one that was met before. It is not looked at unless somebody is looked
     /// for.
     ///
     /// # Errors
@@ -613,7 +613,7 @@ impl TestNode {
         let at = SystemClock::start().now().unix;
         let noted = self
             .database
-            .note_contact(keys.id, member.peer, contact, at);
+            .record_contact(keys.id, member.peer, contact, at);
         Ok(noted.await?)
     }
 

@@ -186,7 +186,7 @@ pub struct Report {
 }
 
 impl Report {
-    /// Opens a row; the machine's load is noted now and when the row is printed.
+    /// Opens a row; the machine's load is recorded now and when the row is printed.
     pub fn begin(name: impl Into<String>) -> Self {
         Self {
             name: name.into(),

@@ -64,7 +64,7 @@ pub(crate) struct Machine {
     line: u8,
 }
 
-/// A machine at the end of a slow line.
+/// A machine at the end of a slow link.
 pub(crate) struct LateMachine {
     pub(crate) machine: Machine,
     // Dropped before the namespace in which it runs.

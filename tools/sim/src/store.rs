@@ -203,7 +203,7 @@ struct Known {
 const SCORE_MAX: i32 = 10;
 
 impl Book {
-    /// Notes how an attempt ended.
+    /// Records how an attempt ended.
     pub fn record(&mut self, peer: PeerId, contact: &PeerContact, now_us: u64) {
         match contact {
             PeerContact::Reached(_) => {

@@ -316,12 +316,12 @@ impl World {
     fn happen(&mut self, happening: Happening) {
         match happening {
             Happening::Planned(step) => {
-                self.note_happening(usize::MAX, 0);
+                self.record_happening(usize::MAX, 0);
                 self.take_step(step);
             }
             Happening::To { node, life, what } => {
                 if self.lives(node) == Some(life) {
-                    self.note_happening(node, what.kind());
+                    self.record_happening(node, what.kind());
                     self.happen_to(node, what);
                 } else if let Inside::Called {
                     from,
@@ -415,11 +415,11 @@ impl World {
 
     // --- judging ---------------------------------------------------------------------------
 
-    fn note_happening(&mut self, node: usize, kind: u8) {
+    fn record_happening(&mut self, node: usize, kind: u8) {
         (self.queue.now_us(), node, kind).hash(&mut self.digest);
     }
 
-    /// Notes that a rule was broken; the first counts.
+    /// Records that a rule was broken; the first counts.
     fn breaks(&mut self, rule: String) {
         let at_us = self.queue.now_us();
         self.narrate(|| format!("BROKEN: {rule}"));

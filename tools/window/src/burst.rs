@@ -47,8 +47,8 @@ pub struct Burst {
     pub longest: Duration,
 }
 
-/// Notes the pauses between frames from now on.
-const NOTE_FRAMES: &str = r#"
+/// Records the pauses between frames from now on.
+const RECORD_FRAMES: &str = r#"
     window.__pauses = [];
     let last = performance.now();
     const frame = (now) => {
@@ -138,7 +138,7 @@ pub async fn into_window(app: &Path) -> anyhow::Result<Burst> {
         .click()
         .await?;
     let composer = window.find(".timeline textarea").await?;
-    window.run(NOTE_FRAMES, vec![]).await?;
+    window.run(RECORD_FRAMES, vec![]).await?;
     let mut typed = String::new();
     for _ in 0..KEYS {
         composer.send_keys("m").await?;

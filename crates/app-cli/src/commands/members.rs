@@ -241,7 +241,7 @@ async fn wait_to_be_let_in(
     }
 }
 
-/// Why the wait has not ended. A peer from the invite's meeting place may have refused the ticket.
+/// Why the wait has not ended. A peer from the invite's rendezvous point may have refused the ticket.
 async fn still_waiting(client: &Client, topic: &TopicRef, name: &TopicName) -> Failure {
     let explained = client.explain(topic).await.ok();
     let diagnosis = explained.and_then(|explained| explained.conclusion.diagnosis);

@@ -11,7 +11,7 @@ use kukuri_node::{
 };
 use kukuri_terminal::{
     console::Console,
-    first_lines::FirstLines,
+    first_messages::FirstMessages,
     language::say,
     mailbox,
     references::{author_of, learn},
@@ -114,7 +114,7 @@ pub async fn read(args: &ProfileArgs, options: ReadOptions<'_>) -> Result<(), Fa
     .await
 }
 
-/// Prints a page of posts, and notes that it was read.
+/// Prints a page of posts, and records that it was read.
 pub async fn print_page(
     client: &Client,
     console: Console,
@@ -142,7 +142,7 @@ async fn print_unmarked(
         let mut render = console.render(client.author());
         cut_long(console, &page.topic.name, &mut render);
         show_begin(console, query, &page);
-        shown.lines = show_page(client, console, query, page, &mut render).await?;
+        shown.first_messages = show_page(client, console, query, page, &mut render).await?;
     }
     Ok(shown)
 }
@@ -161,7 +161,7 @@ fn with_text(post: &PostView) -> Value {
 struct Shown {
     newest: Option<EventId>,
     ids: Vec<EventId>,
-    lines: FirstLines,
+    first_messages: FirstMessages,
 }
 
 impl Shown {
@@ -171,13 +171,13 @@ impl Shown {
         Self {
             newest: page.posts.first().map(|post| post.event.id()),
             ids: ids.collect(),
-            lines: FirstLines::default(),
+            first_messages: FirstMessages::default(),
         }
     }
 
     /// Without a node nothing is written for reading alone.
     async fn mark_read(&mut self, client: &Client, topic: &TopicRef) -> Result<(), Failure> {
-        self.lines.mark_seen(client, topic.clone()).await?;
+        self.first_messages.mark_seen(client, topic.clone()).await?;
         match self.newest.take() {
             Some(newest) if client.has_node() => {
                 let ids = self.ids.clone();
@@ -202,19 +202,19 @@ fn show_begin(console: Console, query: &ReadQuery, page: &Posts) {
     }
 }
 
-/// Prints a page, with the lines of a talk that has not opened among the newest posts. Returns these lines.
+/// Prints a page, with the first messages of an unopened talk among the newest posts. Returns those messages.
 async fn show_page(
     client: &Client,
     console: Console,
     query: &ReadQuery,
     page: Posts,
     render: &mut Render<Local>,
-) -> Result<FirstLines, Failure> {
-    let mut lines = FirstLines::default();
+) -> Result<FirstMessages, Failure> {
+    let mut messages = FirstMessages::default();
     if query.before.is_none() && query.author.is_none() {
-        lines.update(&page.topic);
+        messages.update(&page.topic);
     }
-    let has_lines = page.topic.talk.iter().any(|talk| !talk.lines.is_empty());
+    let has_messages = page.topic.talk.iter().any(|talk| !talk.lines.is_empty());
     let mut posts = page.posts;
     let topic = page.topic.named();
     render.seen.shows_hidden = client.scope() == Scope::Plain;
@@ -227,7 +227,7 @@ async fn show_page(
     }
     posts.reverse();
     learn(client, &topic, page.earlier.iter().chain(&posts), render).await?;
-    if posts.is_empty() && !has_lines {
+    if posts.is_empty() && !has_messages {
         console.remark(&say!(
             "no messages in #{topic}",
             "#{topic} にメッセージはありません",
@@ -236,12 +236,12 @@ async fn show_page(
     }
     if !page.earlier.is_empty() {
         console.remark(&render::earlier_posts(page.earlier.len()));
-        let no_lines = &mut FirstLines::default();
-        show_posts(client, console, &page.earlier, no_lines, render)?;
+        let no_messages = &mut FirstMessages::default();
+        show_posts(client, console, &page.earlier, no_messages, render)?;
         console.remark(&render::newest_posts());
     }
-    show_posts(client, console, &posts, &mut lines, render)?;
-    if let Some(hold) = lines.take_hold(&page.topic) {
+    show_posts(client, console, &posts, &mut messages, render)?;
+    if let Some(hold) = messages.take_hold(&page.topic) {
         console.remark(&render::hold(hold));
     }
     for notice in render::mailbox::notices(&page.topic) {
@@ -257,47 +257,47 @@ async fn show_page(
             console.remark(&offer);
         }
     }
-    Ok(lines)
+    Ok(messages)
 }
 
-/// Prints posts in the given order, with their days, and `lines` among them.
+/// Prints posts in the given order, with their days, and `messages` among them.
 fn show_posts(
     client: &Client,
     console: Console,
     posts: &[PostView],
-    lines: &mut FirstLines,
+    messages: &mut FirstMessages,
     render: &Render<Local>,
 ) -> Result<(), Failure> {
     let columns = console.columns();
     let mut last_at = None;
     for post in posts {
         let at = post.event.order().at();
-        let earlier = lines.take_before(Some(at));
-        show_lines(client, console, render, &earlier, &mut last_at)?;
+        let earlier = messages.take_before(Some(at));
+        show_first_messages(client, console, render, &earlier, &mut last_at)?;
         if let Some(day) = render.day(at, last_at, client.now(), columns) {
             console.text(&day)?;
         }
         last_at = Some(at);
         console.text(&render.post(post, post.delivery, columns))?;
     }
-    let later = lines.take_before(None);
-    show_lines(client, console, render, &later, &mut last_at)
+    let later = messages.take_before(None);
+    show_first_messages(client, console, render, &later, &mut last_at)
 }
 
-/// Prints lines of a talk that has not opened. `last_at` is the time of what stands above them.
-fn show_lines(
+/// Prints first messages of a talk that has not opened. `last_at` is the time of what stands above them.
+fn show_first_messages(
     client: &Client,
     console: Console,
     render: &Render<Local>,
-    lines: &[FirstLine],
+    messages: &[FirstLine],
     last_at: &mut Option<UnixMs>,
 ) -> Result<(), Failure> {
-    for line in lines {
-        if let Some(day) = render.day(line.at, *last_at, client.now(), console.columns()) {
+    for message in messages {
+        if let Some(day) = render.day(message.at, *last_at, client.now(), console.columns()) {
             console.text(&day)?;
         }
-        *last_at = Some(line.at);
-        console.text(&render.first_line(line, console.columns()))?;
+        *last_at = Some(message.at);
+        console.text(&render.first_message(message, console.columns()))?;
     }
     Ok(())
 }

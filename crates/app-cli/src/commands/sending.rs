@@ -360,14 +360,14 @@ impl<'a> Sending<'a> {
             return answered.and(confirmed);
         }
         answer_posted(console, &post, self.has_mailbox())?;
-        self.say_way_of_lines(console).await;
+        self.say_way_of_first_messages(console).await;
         let ids = post.files.iter().map(|file| file.id);
         warn_of_only_here(self.access, console, self.topic, ids).await;
         confirmed
     }
 
     /// Says how a post travels in a talk that has not opened.
-    async fn say_way_of_lines(&self, console: Console) {
+    async fn say_way_of_first_messages(&self, console: Console) {
         // The post is stored, also if the topic was left meanwhile.
         let Ok(view) = self.client.topic(&self.topic).await else {
             return;

@@ -11,7 +11,7 @@ use kukuri_application::{
     ports::{KeyStore, SecretVault, VaultError},
 };
 use kukuri_domain::words;
-use kukuri_node::{Code, Failure, IdentityFile, config::KeyringStore, identity_file::KeyPlace};
+use kukuri_node::{Code, Failure, IdentityFile, config::KeyringStore, identity_file::KeyLocation};
 use kukuri_terminal::{console::Console, failure, language::say};
 use kukuri_wiring::{Place, Reason, keys};
 use serde_json::json;
@@ -30,13 +30,13 @@ pub(super) async fn run(
     }
     let _lock = hold(args, &place).await?;
     // Again, now that nobody else can change it.
-    let (file, from) = match key_place(&place)? {
-        KeyPlace::Recorded(file) => {
+    let (file, from) = match key_location(&place)? {
+        KeyLocation::Recorded(file) => {
             let from = keys::vault(&place, &file, file.key_store, Reason::Move);
             (file, from)
         }
-        KeyPlace::OldFile => record_old(&place).await?,
-        KeyPlace::New(_) => return Err(no_keys(&place)),
+        KeyLocation::OldFile => record_old(&place).await?,
+        KeyLocation::New(_) => return Err(no_keys(&place)),
     };
     if file.key_store == to {
         clear(&place, &file, from.as_ref()).await?;
@@ -85,12 +85,12 @@ async fn record_old(place: &Place) -> Result<(IdentityFile, Arc<dyn SecretVault>
 }
 
 fn has_keys(place: &Place) -> Result<bool, Failure> {
-    Ok(!matches!(key_place(place)?, KeyPlace::New(_)))
+    Ok(!matches!(key_location(place)?, KeyLocation::New(_)))
 }
 
-fn key_place(place: &Place) -> Result<KeyPlace, Failure> {
+fn key_location(place: &Place) -> Result<KeyLocation, Failure> {
     let recorded = keys::recorded(place)?.filter(|file| file.keys.is_some());
-    let found = KeyPlace::find(recorded, keys::has_sealed_file(place), None);
+    let found = KeyLocation::find(recorded, keys::has_sealed_file(place), None);
     Ok(found?)
 }
 

@@ -405,7 +405,7 @@ enum Other {
 /// with the test.
 fn fails_beside(home: &Home, other: Other, args: &[&str]) -> Said {
     let profile = Profile::locate(Some(&home.path()), "default").expect("a profile");
-    // The last holder of the profile left a note, which names another socket.
+    // The last holder of the profile left a record, which names another socket.
     fs::remove_file(home.path().join("lock")).expect("a left-over note");
     let listener = UnixListener::bind(profile.control_socket()).expect("bound");
     std::thread::spawn(move || {

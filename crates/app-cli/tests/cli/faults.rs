@@ -25,7 +25,7 @@ const CLIENTS: usize = 4;
 const ACKNOWLEDGED_MIN: usize = 24;
 
 /// Posts one after the other until the node is gone; every text whose command ended with 0 is
-/// noted.
+/// recorded.
 fn post_until_the_end(home: &Home, client: usize, is_over: &AtomicBool, done: &Mutex<Vec<String>>) {
     for number in 0.. {
         if is_over.load(Ordering::Acquire) {

@@ -192,7 +192,7 @@ fn slow_a_script_removes_a_server_without_giving_up_the_topic() {
 
     ok(&mika, &["device", "remove", "phone", "--yes"]);
     let list = || ok(&mika, &["device", "list"]).out;
-    until("Ken's invite is the last door", || {
+    until("Ken's invite is the last open one", || {
         list().contains("[ ] #family: the thief may have read invites")
     });
     ok(&mika, &["topic", "invites", "revoke", "family", "all"]);

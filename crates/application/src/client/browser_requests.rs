@@ -75,7 +75,7 @@ impl Client {
         Box::pin(async move { self.sessions()?.attend(browser).await })
     }
 
-    /// Notes that a browser's page is there. If it `has_seen_all` events, no push message repeats them.
+    /// Records that a browser's page is there. If it `has_seen_all` events, no push message repeats them.
     ///
     /// # Errors
     /// [`Code::Refused`] if it is signed out.

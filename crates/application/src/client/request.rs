@@ -62,7 +62,7 @@ requests! {
     // Topics
 
     /// Joins a public topic and begins to look for its members. Joining again changes nothing.
-    /// Without a node it is noted, and the next node joins. Without `public`, the name of a joined
+    /// Without a node it is recorded, and the next node joins. Without `public`, the name of a joined
     /// private topic means that one. `spelling` is the name as it was typed, which a node keeps as the title.
     ///
     /// # Errors
@@ -687,7 +687,7 @@ requests! {
     "talk" [Window, Browser] Talk { person: AuthorId } -> TopicView,
     pub fn talk = local.node()?.open_talk(person);
 
-    /// Notes that the user has seen the lines of a talk that were written up to this time.
+    /// Records that the user has seen the lines of a talk that were written up to this time.
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::NoNode`], and those of the disk.
@@ -943,7 +943,7 @@ requests! {
     "unread" [] Unread -> UnreadView,
     pub fn unread = local.stored().count_unread(scope);
 
-    /// Notes that a topic was read up to and including this post. With `seen`, the late posts up to there stay
+    /// Marks a topic as read up to and including this post. With `seen`, the late posts up to there stay
     /// unread unless it names them.
     ///
     /// # Errors
@@ -1246,7 +1246,7 @@ requests! {
     pub fn profile_of = local.stored().get_profile(author);
 
     /// Tells everybody, in the joined topics and in those that will be, how this author wants to
-    /// be called. Without a node it is noted, and the next node tells.
+    /// be called. Without a node it is recorded, and the next node tells.
     ///
     /// # Errors
     /// [`Code::Profile`]; those of [`post`](Self::post): then topics that were not told are told

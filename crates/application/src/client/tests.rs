@@ -75,7 +75,7 @@ impl Device {
             let book = profile.book();
             let id = TopicKeys::public(name("lobby")).id;
             let contact = PeerContact::Reached(vec![address_of(peer)]);
-            let stored = book.note_contact(id, peer, contact, client.now()).await;
+            let stored = book.record_contact(id, peer, contact, client.now()).await;
             stored.expect("stored");
         }
         Self {

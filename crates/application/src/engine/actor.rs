@@ -39,7 +39,7 @@ use super::{
     listeners::Listeners,
     task_set::TaskSet,
     tasks::{
-        Done, Outgoing, answer, ask_author, failed_note, find_partner, load_unsent, none_of,
+        Done, Outgoing, answer, ask_author, failed_record, find_partner, load_unsent, none_of,
         open_invitation, reconcile, rejoin, request_sync, send_in_order, show_entries,
         show_profile, show_taken_back, store_key_request, summarise,
     },
@@ -611,7 +611,7 @@ impl Actor {
     }
 
     fn on_timers(&mut self) {
-        self.note_listeners();
+        self.record_listeners();
         for timer in self.timers.take_due() {
             match timer {
                 Timer::Session(timer) => self.tell_session(session::Input::Timer(timer)),
@@ -715,11 +715,11 @@ impl Actor {
             Effect::PostDone { token, result } => self.finish_post(token, result),
             Effect::Broadcast(payload) => self.hand_out(Outgoing::All(payload)),
             Effect::BroadcastNeighbours(payload) => self.hand_out(Outgoing::Neighbours(payload)),
-            Effect::NoteSent { ids, neighbours } => {
+            Effect::RecordSent { ids, neighbours } => {
                 let store = self.ports.store.clone();
-                self.spawn_note(async move { store.record_sent(topic, ids, neighbours).await });
+                self.spawn_record(async move { store.record_sent(topic, ids, neighbours).await });
             }
-            Effect::NoteHeld { peer, ids } => {
+            Effect::RecordHeld { peer, ids } => {
                 let store = self.ports.store.clone();
                 self.tasks.spawn(async move {
                     let held = store.record_held(topic, peer, ids).await;
@@ -759,7 +759,7 @@ impl Actor {
                 self.tasks
                     .spawn(reconcile(store, topic, peer, since, answer));
             }
-            Effect::NoteComplete {
+            Effect::RecordComplete {
                 peer,
                 since,
                 before,
@@ -804,7 +804,7 @@ impl Actor {
                 self.tasks
                     .spawn(open_invitation(local, audience, keys, event));
             }
-            Effect::NoteKeyRequest(event) => {
+            Effect::RecordKeyRequest(event) => {
                 let local = self.local_entries.clone();
                 let keys = self.keys.clone();
                 let audience = self.audience.clone();
@@ -835,7 +835,7 @@ impl Actor {
             && self.session.is_full()
             && self.handle.circle_topic().is_some()
         {
-            let profiles = genuine.iter().filter(|event| event.place().is_some());
+            let profiles = genuine.iter().filter(|event| event.slot().is_some());
             let topic = self.handle.clone();
             let profiles = Vec::from_iter(profiles.cloned());
             self.tasks.spawn(async move {
@@ -990,11 +990,14 @@ impl Actor {
         }
     }
 
-    fn spawn_note(&mut self, note: impl Future<Output = Result<(), StoreError>> + Send + 'static) {
+    fn spawn_record(
+        &mut self,
+        record: impl Future<Output = Result<(), StoreError>> + Send + 'static,
+    ) {
         self.tasks.spawn(async move {
-            match note.await {
+            match record.await {
                 Ok(()) => Done::Nothing,
-                Err(error) => failed_note(error),
+                Err(error) => failed_record(error),
             }
         });
     }

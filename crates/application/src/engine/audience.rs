@@ -142,7 +142,7 @@ impl Audience {
         renamed.get(&topic.id).unwrap_or(&topic.name).clone()
     }
 
-    /// Notes the author of a peer, which has proved it. Returns the author with their name.
+    /// Records the author of a peer, which has proved it. Returns the author with their name.
     pub(super) fn set_author(&self, peer: PeerId, author: AuthorId) -> AuthorView {
         let mut peers = self.peers.write().unwrap_or_else(PoisonError::into_inner);
         if peers.len() >= PEERS_MAX {

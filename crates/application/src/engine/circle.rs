@@ -47,7 +47,7 @@ impl Engine {
         if plain.circle().map(|circle| circle.founder()) == founder {
             return Ok(());
         }
-        // First, so that its keeper notes nothing after the choice has changed.
+        // First, so that its keeper records nothing after the choice has changed.
         self.end_circle(id).await;
         let recorded = record_founder(book.as_ref(), name, founder).await;
         self.begin_circle(&plain, true).await?;

@@ -2,7 +2,7 @@
 //!
 //! Owns the tasks, the answers that peers wait for, and what is on the disk of the log. `epochs` joins
 //! the gossip topics, `network` gives the session one topic over them, `questions` speaks with single
-//! devices, `rendezvous` attends the meeting places of invites, `calls` writes and reads calls, `presence`
+//! devices, `rendezvous` attends the rendezvous points of invites, `calls` writes and reads calls, `presence`
 //! finds out who is online. Must never decide who belongs to the topic, and never tell a statement that is
 //! not on the disk.
 
@@ -300,7 +300,7 @@ struct GroupActor {
     membership: Membership,
     /// The log as it is on the disk, parents first.
     stored: Vec<SignedEvent>,
-    /// To be noted with the first change.
+    /// To be recorded with the first change.
     joined: Option<JoinedTopic>,
     requests: mpsc::Receiver<Request>,
     heard: mpsc::Receiver<FromTopic>,
@@ -500,7 +500,7 @@ impl GroupActor {
             self.tasks.spawn(async move {
                 let at = ports.clock.now().unix;
                 let contact = PeerContact::Reached(addresses);
-                if let Err(error) = ports.book.note_contact(topic, peer, contact, at).await {
+                if let Err(error) = ports.book.record_contact(topic, peer, contact, at).await {
                     tracing::warn!(%error, "a peer of a ticket was not noted");
                 }
                 Ended::Nothing

@@ -77,7 +77,7 @@ impl Engine {
         let membership = founded.ok_or(GroupError::from(Refused::Full))?;
         let id = membership.group().local_id();
         let name = self.choose_name(id, naming).await?;
-        let joined = self.noted(id, name.clone());
+        let joined = self.recorded(id, name.clone());
         let begun = self.begin_private(membership, Vec::new(), name, Some(joined), true);
         let handle = begun.await?;
         match settled(&handle).await {
@@ -90,7 +90,7 @@ impl Engine {
         }
     }
 
-    /// Asks the members of a private topic to let this device in. When it returns `Ok`, that is noted,
+    /// Asks the members of a private topic to let this device in. When it returns `Ok`, that is recorded,
     /// and the node asks until somebody answers ([`GroupHandle::settled`]). A device that is in stays in.
     ///
     /// # Errors
@@ -164,7 +164,7 @@ impl Engine {
 
     async fn choose_name(&self, id: TopicId, naming: Naming) -> Result<TopicName, PrivateError> {
         Ok(topic_names::choose(
-            &self.noted_topics().await?,
+            &self.recorded_topics().await?,
             id,
             naming,
         )?)
@@ -193,11 +193,11 @@ impl Engine {
         let entered = async {
             let stored = stored.unwrap_or_else(|| StoredGroup::new(group));
             let (membership, statements) = self.membership_of(stored)?;
-            let mut joined = Some(self.noted(id, name.clone()));
+            let mut joined = Some(self.recorded(id, name.clone()));
             // The command may have nothing to store then.
             let has_entered = matches!(membership.standing(), Standing::In | Standing::Waiting);
             if let Some(joined) = joined.take_if(|_| has_entered) {
-                self.note_joined(group, joined).await?;
+                self.record_joined(group, joined).await?;
             }
             let begun = self.begin_private(membership, statements, name, joined, true);
             let handle = begun.await?;
@@ -260,7 +260,7 @@ impl Engine {
         hidden.end().await;
         if taken.is_ok() && self.roster(id).await?.is_some_and(|roster| roster.is_in) {
             let name = self.choose_name(id, Naming::Like(name)).await?;
-            self.note_joined(group, self.noted(id, name)).await?;
+            self.record_joined(group, self.recorded(id, name)).await?;
             self.resume_now(id, None).await?;
         } else {
             self.resume_farewell(id).await?;
@@ -268,7 +268,7 @@ impl Engine {
         Ok(taken?)
     }
 
-    async fn note_joined(&self, group: GroupId, topic: JoinedTopic) -> Result<(), StoreError> {
+    async fn record_joined(&self, group: GroupId, topic: JoinedTopic) -> Result<(), StoreError> {
         let mut change = GroupChange::new(group);
         stopped::join_with(&mut change, topic);
         self.inner.ports.book.change_group(change).await.map(drop)
@@ -298,7 +298,7 @@ impl Engine {
 
     /// Joins the topics that this device is in and that nobody has left or stopped: a process may have
     /// ended between storing their keys and joining them. Returns what is stored of each private topic.
-    pub(super) async fn note_found_topics(
+    pub(super) async fn record_found_topics(
         &self,
     ) -> Result<BTreeMap<TopicId, StoredGroup>, StoreError> {
         let _one_at_a_time = self.inner.changing.lock().await;
@@ -323,7 +323,7 @@ impl Engine {
                     .is_ok_and(|(it, _)| it.is_in())
             {
                 tracing::info!(topic = %id.short(), "a private topic was founded or entered, and is noted now");
-                book.join(self.noted(*id, name)).await?;
+                book.join(self.recorded(*id, name)).await?;
             }
         }
         Ok(groups)
@@ -400,7 +400,7 @@ impl Engine {
         Ok((membership.ok_or_else(damaged)?, statements))
     }
 
-    fn noted(&self, id: TopicId, name: TopicName) -> JoinedTopic {
+    fn recorded(&self, id: TopicId, name: TopicName) -> JoinedTopic {
         JoinedTopic {
             id,
             name,

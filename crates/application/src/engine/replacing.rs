@@ -46,7 +46,7 @@ impl TopicHandle {
         Ok(())
     }
 
-    /// Notes that the others have a copy of an event, if it lies ahead.
+    /// Records that the others have a copy of an event, if it lies ahead.
     pub(super) async fn record_repeated(&self, event: EventOrder) -> Result<(), StoreError> {
         if !event.at().is_ahead_of(self.ports.clock.now().unix) {
             return Ok(());

@@ -74,7 +74,7 @@ pub(super) fn is_leave_due(records: &Records) -> bool {
     records.contains_key(LEAVE_DUE)
 }
 
-/// The change that notes that the membership has carried out the leave.
+/// The change that records that the membership has carried out the leave.
 pub(super) fn leave_done(group: GroupId) -> GroupChange {
     GroupChange {
         records: [(LEAVE_DUE.into(), None)].into(),

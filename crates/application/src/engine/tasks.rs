@@ -158,7 +158,7 @@ pub(super) async fn request_sync(
             tracing::debug!(%error, peer = %peer.short(), "an exchange failed");
             None
         }
-        // It took too long, which the session notes as it does any answer that did not come.
+        // It took too long, which the session records as it does any answer that did not come.
         Err(_) => None,
     };
     Done::Session(session::Input::Answered {
@@ -441,7 +441,7 @@ pub(super) async fn find_partner(ports: Ports, topic: TopicId, neighbours: Vec<P
             ports.network.remember(partner.peer, partner.addresses);
             Done::Session(session::Input::Partner(partner.peer))
         }
-        Err(error) => failed_note(error),
+        Err(error) => failed_record(error),
     }
 }
 
@@ -483,7 +483,7 @@ pub(super) async fn show_profile(
             Done::Tell(vec![TopicEvent::Profile { author }])
         }
         Ok(None) => Done::Nothing,
-        Err(error) => failed_note(error),
+        Err(error) => failed_record(error),
     }
 }
 
@@ -501,17 +501,17 @@ pub(super) async fn open_invitation(
             return Done::Tell(vec![TopicEvent::PostChanged { id: event.id() }]);
         }
         Ok(false) => {}
-        Err(error) => return failed_note(error),
+        Err(error) => return failed_record(error),
     }
     match local.take_welcome(&event, &keys).await {
         Ok(true) => return Done::Tell(vec![TopicEvent::Community]),
         Ok(false) => {}
-        Err(error) => return failed_note(error),
+        Err(error) => return failed_record(error),
     }
     match local.take_request(&event, &keys).await {
         Ok(Some(by)) => Done::Tell(vec![TopicEvent::Invited { author: by.into() }]),
         Ok(None) => Done::Nothing,
-        Err(error) => failed_note(error),
+        Err(error) => failed_record(error),
     }
 }
 
@@ -529,7 +529,7 @@ pub(super) async fn store_key_request(
             Done::Tell(vec![TopicEvent::PostChanged { id: event.id() }])
         }
         Ok(false) => Done::Nothing,
-        Err(error) => failed_note(error),
+        Err(error) => failed_record(error),
     }
 }
 
@@ -544,7 +544,7 @@ pub(super) async fn show_taken_back(
             let changed = posts.into_iter().map(|id| TopicEvent::PostChanged { id });
             Done::Tell(changed.collect())
         }
-        Err(error) => failed_note(error),
+        Err(error) => failed_record(error),
     }
 }
 
@@ -586,7 +586,7 @@ pub(super) async fn with_addresses(
     }
 }
 
-pub(super) fn failed_note(error: StoreError) -> Done {
+pub(super) fn failed_record(error: StoreError) -> Done {
     tracing::warn!(%error, "the database did not answer");
     Done::Nothing
 }

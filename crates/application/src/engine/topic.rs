@@ -405,7 +405,7 @@ impl TopicHandle {
         Ok(stored.into_iter().map(PostView::from).collect())
     }
 
-    /// Notes that the topic was read up to this place. Of the late posts, only those among `seen` were, if it is
+    /// Records that the topic was read up to here. Of the late posts, only those among `seen` were, if it is
     /// given.
     ///
     /// # Errors
@@ -430,13 +430,13 @@ impl TopicHandle {
         iter::once(self.keys.id).chain(self.circle().map(|circle| circle.id()))
     }
 
-    /// Notes that the reader keeps a post of this topic, or no longer does. Returns whether this counts.
+    /// Records that the reader keeps a post of this topic, or no longer does. Returns whether this counts.
     ///
     /// # Errors
     /// [`StoreError`].
-    pub async fn set_bookmark(&self, note: BookmarkRecord) -> Result<bool, StoreError> {
-        let id = note.post;
-        let counts = self.ports.store.set_bookmark(note).await?;
+    pub async fn set_bookmark(&self, record: BookmarkRecord) -> Result<bool, StoreError> {
+        let id = record.post;
+        let counts = self.ports.store.set_bookmark(record).await?;
         if counts {
             self.announce(TopicEvent::PostChanged { id });
         }

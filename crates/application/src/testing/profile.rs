@@ -359,7 +359,7 @@ impl FakeProfile {
         let engine = Engine::start(ports.clone(), settings);
         let mut tasks = JoinSet::new();
         let client = Client::start(engine.clone(), &ports, profile, services, &mut tasks);
-        engine.join_noted().await.expect("the topics are joined");
+        engine.join_recorded().await.expect("the topics are joined");
         FakeNode {
             client,
             archives,

@@ -304,7 +304,7 @@ impl ProviderTopic {
         };
         book.join(joined).await?;
         let contact = PeerContact::Reached(reply.addresses.clone());
-        book.note_contact(id, reply.peer, contact, now).await?;
+        book.record_contact(id, reply.peer, contact, now).await?;
         change_devices_topic(book, &self.roster, now).await
     }
 }

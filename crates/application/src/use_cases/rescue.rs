@@ -243,7 +243,7 @@ async fn write_book(
     for (topic, known) in &salvage.peers {
         if let Some(at) = known.last_success {
             let contact = PeerContact::Reached(known.addresses.clone());
-            book.note_contact(*topic, known.peer, contact, at).await?;
+            book.record_contact(*topic, known.peer, contact, at).await?;
         }
     }
     Ok(())

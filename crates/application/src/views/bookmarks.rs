@@ -26,12 +26,12 @@ pub struct BookmarkView {
 }
 
 impl From<StoredBookmark> for BookmarkView {
-    fn from(StoredBookmark { note, post }: StoredBookmark) -> Self {
+    fn from(StoredBookmark { record, post }: StoredBookmark) -> Self {
         Self {
-            topic: note.name,
-            topic_id: note.topic,
-            id: note.post,
-            at: note.at,
+            topic: record.name,
+            topic_id: record.topic,
+            id: record.post,
+            at: record.at,
             post: post.map(PostView::from),
         }
     }

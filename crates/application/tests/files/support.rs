@@ -91,7 +91,7 @@ impl World {
             for (one, peer) in [(&device, other.peer()), (other, device.peer())] {
                 let book = one.profile.book();
                 let contact = PeerContact::Reached(vec![address_of(peer)]);
-                book.note_contact(keys.id, peer, contact, one.client.now())
+                book.record_contact(keys.id, peer, contact, one.client.now())
                     .await
                     .expect("stored");
             }

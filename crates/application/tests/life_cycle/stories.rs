@@ -86,7 +86,7 @@ stories! {
     HoldBackJoins: a_good_ticket_follows_a_refused_one,
     TellWhoIsOut: a_member_is_removed_while_offline,
     KeepTelling: a_member_leaves_while_nobody_is_online,
-    MeetingPlaces: the_ticket_names_no_running_member,
+    Rendezvous: the_ticket_names_no_running_member,
     SaveEpochs: plain_members_rotate_for_a_year,
     ConfirmByWords: the_thief_asks_for_a_new_key_too,
     WithdrawOnConfirm: the_thief_has_an_old_ticket,

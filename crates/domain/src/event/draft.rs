@@ -258,7 +258,7 @@ fn pair(name: &str, value: &str) -> Vec<String> {
     vec![name.to_owned(), value.to_owned()]
 }
 
-/// The third place is a relay, of which we have none.
+/// The third element is a relay, of which we have none.
 fn quoted(id: EventId, author: &str) -> Vec<String> {
     vec![
         "q".to_owned(),

@@ -1,6 +1,6 @@
 //! Pages and labels: what a founder and the hosts write to a circle topic.
 //!
-//! Owns their tags. Must never take an event with a `t` or `h` tag for one of them: it would stand in a place
+//! Owns their tags. Must never take an event with a `t` or `h` tag for one of them: it would stand in a slot
 //! in its public or private topic here, and in none on earlier releases.
 
 use serde::{Deserialize, Serialize};
@@ -135,11 +135,11 @@ fn tag(values: &[&str]) -> Vec<String> {
 
 /// The circle topic of a page or a label.
 pub(super) fn circle_of(event: &nostr::event::Event) -> Option<TopicId> {
-    place(event).and(named_circle(event))
+    slot(event).and(named_circle(event))
 }
 
-/// The place of a page or a label among its author's events.
-pub(super) fn place(event: &nostr::event::Event) -> Option<String> {
+/// The slot of a page or a label among its author's events.
+pub(super) fn slot(event: &nostr::event::Event) -> Option<String> {
     match event.kind.as_u16() {
         PAGE_KIND => named_circle(event).map(|_| "page".to_owned()),
         _ => label(event).map(|label| label.subject.tag().join(":")),

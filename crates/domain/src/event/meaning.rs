@@ -129,7 +129,7 @@ fn reaction(event: &nostr::event::Event) -> Meaning<'_> {
     }
 }
 
-/// NIP-10: by markers; without any, by place: the first `e` tag is the root, the last the parent.
+/// NIP-10: by markers; without any, by position: the first `e` tag is the root, the last the parent.
 /// NIP-C7: a chat message answers what it quotes.
 fn reply(event: &nostr::event::Event) -> Option<Reply> {
     if event.kind.as_u16() == CHAT_KIND {

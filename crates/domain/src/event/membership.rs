@@ -2,13 +2,13 @@
 //!
 //! Owns the rules. The set at a cut time T is a function of signed events and of T alone: an event
 //! belongs to it if it was written before T and has not ended by T. What ends an event is its own
-//! expiration (NIP-40), a deletion by its author (NIP-09), or a greater event in its place: at once
+//! expiration (NIP-40), a deletion by its author (NIP-09), or a greater event in its slot: at once
 //! a later profile, page or label, 30 days after it was written a greater write to the same key. A statement about
 //! the members of a private topic never ends. Must never ask when something arrived, nor what one
 //! node can hold.
 //!
 //! Two members that gave each other what the set lacks have the same set, because whatever ends
-//! an event stays itself: a deletion never ends, and the greatest event of a place never does. So
+//! an event stays itself: a deletion never ends, and the greatest event of a slot never does. So
 //! nobody who comes late can bring back what was deleted or overwritten.
 
 use nostr::event::Kind;
@@ -24,26 +24,26 @@ use crate::{
 
 const DELETION_KIND: u16 = 5;
 
-/// The place of an author's profile. Pages and labels have the others.
-pub const PROFILE_PLACE: &str = "0";
+/// The slot of an author's profile. Pages and labels have the others.
+pub const PROFILE_SLOT: &str = "0";
 
-/// Whether only the greatest event of some place counts, and whether this one does.
+/// Whether only the greatest event of some slot counts, and whether this one does.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Standing {
     /// It stands by itself.
     Free,
-    /// It is the greatest in its place.
+    /// It is the greatest in its slot.
     Greatest,
-    /// It stands in a place in which a greater one was written at this time.
+    /// It stands in a slot in which a greater one was written at this time.
     Surpassed(UnixMs),
 }
 
 /// An event as the set sees it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Member {
-    /// Its place in the topic.
+    /// Its position in the topic.
     pub order: EventOrder,
-    /// Its place among those of which only one counts.
+    /// Its slot among those of which only one counts.
     pub standing: Standing,
     /// From when on it no longer belongs to the set.
     pub until: Option<UnixMs>,
@@ -54,8 +54,8 @@ impl Member {
     pub(super) fn of(event: &nostr::event::Event, order: EventOrder) -> Self {
         let is_entry =
             || event.kind.as_u16() == ENTRY_KIND && entry_tags::read(event, order).is_some();
-        // Nothing else stands in the place of a statement, so no horizon removes it.
-        let standing = if place(event).is_some() || is_entry() || is_statement(event) {
+        // Nothing else stands in the slot of a statement, so no horizon removes it.
+        let standing = if slot(event).is_some() || is_entry() || is_statement(event) {
             Standing::Greatest
         } else {
             Standing::Free
@@ -68,17 +68,17 @@ impl Member {
         }
     }
 
-    /// Whether it stands in a place of which only the greatest counts.
+    /// Whether it stands in a slot of which only the greatest counts.
     pub fn is_keyed(&self) -> bool {
         self.standing != Standing::Free
     }
 
-    /// Notes that it ends at `at`, unless it ends before that.
+    /// Records that it ends at `at`, unless it ends before that.
     pub fn end(&mut self, at: UnixMs) {
         self.until = Some(self.until.map_or(at, |until| until.min(at)));
     }
 
-    /// Notes that a greater one in its place was written at `at`.
+    /// Records that a greater one in its slot was written at `at`.
     pub fn surpass(&mut self, at: UnixMs) {
         self.standing = match self.standing {
             Standing::Surpassed(before) => Standing::Surpassed(before.min(at)),
@@ -86,14 +86,14 @@ impl Member {
         };
     }
 
-    /// Notes that `greater` is written to the same key as it, which is `this`.
+    /// Records that `greater` is written to the same key as it, which is `this`.
     pub fn lose(&mut self, this: EntryRank, greater: EntryRank) {
         self.surpass(greater.clock.at());
         self.end(lost_until(this, greater));
     }
 
     /// By when a member may do without it: what was written before its horizon, and what was
-    /// surpassed before. The greatest in a place it keeps however old that is.
+    /// surpassed before. The greatest in a slot it keeps however old that is.
     pub fn needed_until(&self) -> Option<UnixMs> {
         match self.standing {
             Standing::Free => Some(self.order.at()),
@@ -130,7 +130,7 @@ pub fn deleted_at(event: EventOrder, deletion: UnixMs) -> Option<UnixMs> {
     (deletion >= event.at()).then_some(deletion)
 }
 
-/// Whether of two events in the same place of an author `first` counts: the later one, and of two
+/// Whether of two events in the same slot of an author `first` counts: the later one, and of two
 /// at the same moment that with the lower id (NIP-01).
 pub fn replaces(first: (UnixMs, EventId), second: (UnixMs, EventId)) -> bool {
     (first.0, std::cmp::Reverse(first.1)) > (second.0, std::cmp::Reverse(second.1))
@@ -142,14 +142,14 @@ pub(super) fn is_statement(event: &nostr::event::Event) -> bool {
     event.kind.as_u16() == STATEMENT_KIND && has_group_tags_only(event)
 }
 
-/// In which place of its author's the event stands, if only the latest there counts.
-pub(super) fn place(event: &nostr::event::Event) -> Option<String> {
+/// In which slot of its author's the event stands, if only the latest there counts.
+pub(super) fn slot(event: &nostr::event::Event) -> Option<String> {
     // The kind first: what every other event means would be read for nothing. A profile without a
     // name stands by itself: members agreed on that before such a profile counted for readers, and
     // their sets must stay equal.
     let has_name = |meaning| matches!(meaning, Meaning::Profile(told) if told.name().is_some());
     let is_profile = event.kind == Kind::Metadata && has_name(Meaning::of(event));
     is_profile
-        .then(|| PROFILE_PLACE.to_owned())
-        .or_else(|| label::place(event))
+        .then(|| PROFILE_SLOT.to_owned())
+        .or_else(|| label::slot(event))
 }

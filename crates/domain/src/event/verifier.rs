@@ -14,7 +14,7 @@ use secp256k1::{Secp256k1, VerifyOnly, XOnlyPublicKey, schnorr::Signature};
 use super::{AuthorId, SignedEvent, VerifiedEvent, VerifyError};
 
 /// Keys that are remembered; when there are more, all are forgotten and the active authors' soon
-/// come back. With their places in the table some 200 kB.
+/// come back. With their positions in the table some 200 kB.
 const KEYS_MAX: usize = 1_024;
 
 static CONTEXT: LazyLock<Secp256k1<VerifyOnly>> = LazyLock::new(Secp256k1::verification_only);
@@ -120,12 +120,15 @@ mod tests {
             |event| event.sig_s[31] ^= 1,
             |event| event.author = AuthorId([0xff; 32]),
         ];
-        for (place, forge) in forgeries.into_iter().enumerate() {
+        for (position, forge) in forgeries.into_iter().enumerate() {
             let mut events = history.clone();
-            let mut forged = events[place * 10].to_wire();
+            let mut forged = events[position * 10].to_wire();
             forge(&mut forged);
-            events.insert(place * 10, forged.into_signed().expect("shaped like one"));
-            assert_eq!(genuine(events), history, "forgery {place}");
+            events.insert(
+                position * 10,
+                forged.into_signed().expect("shaped like one"),
+            );
+            assert_eq!(genuine(events), history, "forgery {position}");
         }
     }
 

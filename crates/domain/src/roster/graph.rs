@@ -19,7 +19,7 @@ pub(super) struct Node {
     /// One more than the greatest depth among its parents; 0 without parents.
     pub(super) depth: u64,
     parents: Vec<usize>,
-    /// It knows every statement that stands before this place, and perhaps others.
+    /// It knows every statement that stands before this position, and perhaps others.
     knows_before: usize,
 }
 
@@ -27,7 +27,7 @@ pub(super) struct Node {
 #[derive(Debug, Clone, Default)]
 pub(super) struct Graph {
     nodes: Vec<Node>,
-    places: HashMap<EventId, usize>,
+    positions: HashMap<EventId, usize>,
     heads: BTreeSet<usize>,
 }
 
@@ -37,40 +37,40 @@ impl Graph {
     }
 
     /// Where a statement stands among [`Self::nodes`].
-    pub(super) fn place(&self, id: EventId) -> Option<usize> {
-        self.places.get(&id).copied()
+    pub(super) fn position(&self, id: EventId) -> Option<usize> {
+        self.positions.get(&id).copied()
     }
 
     /// The statements that no other one names.
     pub(super) fn heads(&self) -> impl Iterator<Item = &Node> {
-        self.heads.iter().map(|place| &self.nodes[*place])
+        self.heads.iter().map(|position| &self.nodes[*position])
     }
 
     /// Where the parents of a new statement stand.
     ///
     /// # Errors
     /// The first parent that is missing.
-    pub(super) fn places_of(&self, parents: &[EventId]) -> Result<Vec<usize>, EventId> {
-        let places = parents.iter().map(|id| self.place(*id).ok_or(*id));
-        places.collect()
+    pub(super) fn positions_of(&self, parents: &[EventId]) -> Result<Vec<usize>, EventId> {
+        let positions = parents.iter().map(|id| self.position(*id).ok_or(*id));
+        positions.collect()
     }
 
     /// Adds a statement behind its parents.
     pub(super) fn push(&mut self, statement: Statement, parents: Vec<usize>) {
-        let place = self.nodes.len();
+        let position = self.nodes.len();
         let below = parents.iter().map(|parent| self.nodes[*parent].depth + 1);
         let depth = below.max().unwrap_or(0);
         for parent in &parents {
             self.heads.remove(parent);
         }
         let knows_before = if self.heads.is_empty() {
-            place
+            position
         } else {
             let known = parents.iter().map(|parent| self.known_before(*parent));
             known.max().unwrap_or(0)
         };
-        self.heads.insert(place);
-        self.places.insert(statement.id(), place);
+        self.heads.insert(position);
+        self.positions.insert(statement.id(), position);
         self.nodes.push(Node {
             statement,
             depth,
@@ -79,17 +79,17 @@ impl Graph {
         });
     }
 
-    /// A statement that names the one at `place` knows everything before the returned place.
-    fn known_before(&self, place: usize) -> usize {
-        let known = self.nodes[place].knows_before;
-        known + usize::from(known == place)
+    /// A statement that names the one at `position` knows everything before the returned position.
+    fn known_before(&self, position: usize) -> usize {
+        let known = self.nodes[position].knows_before;
+        known + usize::from(known == position)
     }
 
-    /// Whether it is plain, without a walk, that one of `from` is the statement at `place` or knows
+    /// Whether it is plain, without a walk, that one of `from` is the statement at `position` or knows
     /// it. This is the usual case: a statement that names all heads knows everything.
-    pub(super) fn plainly_leads_to(&self, from: &[usize], place: usize) -> bool {
+    pub(super) fn plainly_leads_to(&self, from: &[usize], position: usize) -> bool {
         from.iter()
-            .any(|known| *known == place || self.known_before(*known) > place)
+            .any(|known| *known == position || self.known_before(*known) > position)
     }
 
     /// Whether one of `from`, or a statement that they know, is wanted. None that is wanted stands
@@ -104,15 +104,15 @@ impl Graph {
             return false;
         };
         let mut is_reached = vec![false; last - first + 1];
-        let reach = |is_reached: &mut [bool], places: &[usize]| {
-            for place in places.iter().filter(|place| **place >= first) {
-                is_reached[*place - first] = true;
+        let reach = |is_reached: &mut [bool], positions: &[usize]| {
+            for position in positions.iter().filter(|position| **position >= first) {
+                is_reached[*position - first] = true;
             }
         };
         reach(&mut is_reached, from);
-        for place in (first..=last).rev() {
-            if is_reached[place - first] {
-                let node = &self.nodes[place];
+        for position in (first..=last).rev() {
+            if is_reached[position - first] {
+                let node = &self.nodes[position];
                 if is_wanted(&node.statement) {
                     return true;
                 }
@@ -126,9 +126,9 @@ impl Graph {
     pub(super) fn known(&self, marked: &[(usize, Marks)]) -> Vec<Marks> {
         let marks = self.marks(marked);
         let mut known: Vec<Marks> = vec![0; self.nodes.len()];
-        for (place, node) in self.nodes.iter().enumerate() {
+        for (position, node) in self.nodes.iter().enumerate() {
             let parents = node.parents.iter();
-            known[place] = parents.fold(0, |all, parent| all | known[*parent] | marks[*parent]);
+            known[position] = parents.fold(0, |all, parent| all | known[*parent] | marks[*parent]);
         }
         known
     }
@@ -137,8 +137,8 @@ impl Graph {
     pub(super) fn knowers(&self, marked: &[(usize, Marks)]) -> Vec<Marks> {
         let marks = self.marks(marked);
         let mut knowers: Vec<Marks> = vec![0; self.nodes.len()];
-        for (place, node) in self.nodes.iter().enumerate().rev() {
-            let of_this = knowers[place] | marks[place];
+        for (position, node) in self.nodes.iter().enumerate().rev() {
+            let of_this = knowers[position] | marks[position];
             for parent in &node.parents {
                 knowers[*parent] |= of_this;
             }
@@ -148,16 +148,16 @@ impl Graph {
 
     fn marks(&self, marked: &[(usize, Marks)]) -> Vec<Marks> {
         let mut marks = vec![0; self.nodes.len()];
-        for (place, mark) in marked {
-            marks[*place] |= mark;
+        for (position, mark) in marked {
+            marks[*position] |= mark;
         }
         marks
     }
 }
 
-/// The places in groups of up to 64, each with a mark of its own within its group.
-pub(super) fn batches(places: &[usize]) -> impl Iterator<Item = Vec<(usize, Marks)>> {
-    places.chunks(Marks::BITS as usize).map(|batch| {
+/// The positions in groups of up to 64, each with a mark of its own within its group.
+pub(super) fn batches(positions: &[usize]) -> impl Iterator<Item = Vec<(usize, Marks)>> {
+    positions.chunks(Marks::BITS as usize).map(|batch| {
         let marks = (0..).map(|bit| 1 << bit);
         batch.iter().copied().zip(marks).collect()
     })

@@ -102,7 +102,7 @@ impl Log {
         let mut statements = statements.into_iter();
         let mut log = Self::new(statements.next()?)?;
         for statement in statements {
-            let parents = log.graph.places_of(statement.parents()).ok()?;
+            let parents = log.graph.positions_of(statement.parents()).ok()?;
             log.enter(statement, parents, None);
         }
         Some(log)
@@ -146,7 +146,7 @@ impl Log {
 
     /// Whether the statement entered.
     pub fn contains(&self, id: EventId) -> bool {
-        self.graph.place(id).is_some()
+        self.graph.position(id).is_some()
     }
 
     /// Whether the statement waits for others.
@@ -156,7 +156,7 @@ impl Log {
 
     /// The statement with this id, if it entered.
     pub fn get(&self, id: EventId) -> Option<&Statement> {
-        Some(&self.graph.nodes()[self.graph.place(id)?].statement)
+        Some(&self.graph.nodes()[self.graph.position(id)?].statement)
     }
 
     /// The statement `id` and all that it knows. Empty if it did not enter.
@@ -180,7 +180,7 @@ impl Log {
 
     /// How many statements stand below this one on the longest way; `None` if it did not enter.
     pub fn depth(&self, id: EventId) -> Option<u64> {
-        let place = self.graph.place(id)?;
+        let place = self.graph.position(id)?;
         Some(self.graph.nodes()[place].depth)
     }
 
@@ -297,7 +297,7 @@ impl Log {
         if !self.quotas.have_room(statement, bringer) {
             return Verdict::Beyond;
         }
-        let parents = match self.graph.places_of(statement.parents()) {
+        let parents = match self.graph.positions_of(statement.parents()) {
             Ok(parents) => parents,
             Err(missing) => return Verdict::Lacks(missing),
         };
@@ -393,7 +393,7 @@ impl Log {
                 joins.push(id);
             }
             let parents = statement.parents().iter().copied();
-            let parents = parents.filter(|parent| self.graph.place(*parent).is_none());
+            let parents = parents.filter(|parent| self.graph.position(*parent).is_none());
             open.extend(parents.filter(|parent| seen.insert(*parent)));
         }
         joins

@@ -76,7 +76,7 @@ impl Waiting {
         Some(waiter.statement)
     }
 
-    /// Notes that a statement cannot enter before `parent` has come.
+    /// Records that a statement cannot enter before `parent` has come.
     pub(super) fn lacks(&mut self, id: EventId, parent: EventId) {
         if let Some(waiter) = self.statements.get_mut(&id)
             && waiter.lacks.replace(parent) != Some(parent)
@@ -118,7 +118,7 @@ impl Waiting {
         joins.map(Statement::id).collect()
     }
 
-    /// Notes that a statement of the owner key cannot enter before `missing` has come.
+    /// Records that a statement of the owner key cannot enter before `missing` has come.
     pub(super) fn owners_lack(&mut self, owners: EventId, missing: EventId) {
         self.owners.entry(missing).or_default().push(owners);
     }

@@ -38,9 +38,9 @@ pub mod label {
     pub const PRIVATE_TOPIC: &str = "kukuri v1 private topic";
     /// Key by which members of a private topic recognise each other without a common epoch.
     pub const RECOGNITION_KEY: &str = "kukuri v1 recognition key";
-    /// Seed of an invite's meeting place, from the invite's public key.
+    /// Seed of an invite's rendezvous point, from the invite's public key.
     pub const INVITE_SEED: &str = "kukuri v1 invite seed";
-    /// Seed of the place of a private topic's calls, from its group id and its owner's public key.
+    /// Seed of the rendezvous point of a private topic's calls, from its group id and its owner's public key.
     pub const CALLS_SEED: &str = "kukuri v1 calls";
     /// Hash that a caller signs.
     pub const CALL: &str = "kukuri v1 call";
@@ -185,7 +185,7 @@ impl TopicKeys {
         Self::derive(name, Visibility::Private, &nobody, group, Epoch(0))
     }
 
-    /// The keys of an invite's meeting place, from the invite's public key. They serve only to list and
+    /// The keys of an invite's rendezvous point, from the invite's public key. They serve only to list and
     /// find members: no gossip topic has them, and the name is a placeholder.
     pub fn of_invite(group: GroupId, invite: &[u8; 32]) -> Self {
         let seed = Seed(blake3::derive_key(label::INVITE_SEED, invite));
@@ -272,13 +272,13 @@ mod tests {
     }
 
     #[test]
-    fn a_meeting_place_needs_both_the_invite_and_the_group() {
-        let place = |group, invite| TopicKeys::of_invite(GroupId([group; 32]), &[invite; 32]);
+    fn a_rendezvous_point_needs_both_the_invite_and_the_group() {
+        let point = |group, invite| TopicKeys::of_invite(GroupId([group; 32]), &[invite; 32]);
         let unknown = TopicKeys::without_epoch(keys("invite").name, GroupId([1; 32]));
-        assert_eq!(place(1, 0), place(1, 0));
-        for other in [place(1, 2), place(2, 0), unknown] {
-            assert_ne!(place(1, 0).directory_key, other.directory_key);
-            assert_ne!(place(1, 0).presence_key, other.presence_key);
+        assert_eq!(point(1, 0), point(1, 0));
+        for other in [point(1, 2), point(2, 0), unknown] {
+            assert_ne!(point(1, 0).directory_key, other.directory_key);
+            assert_ne!(point(1, 0).presence_key, other.presence_key);
         }
     }
 

@@ -112,7 +112,7 @@ fn an_event_with_the_tag_of_another_topic_is_no_label(#[values("t", "h")] name: 
     assert!(admit(&event, &birds(), AT).is_err());
     draft.tags.push(vec![name.to_owned(), "birds".to_owned()]);
     let event = sign(b'F', draft);
-    assert_eq!((event.label(), event.place()), (None, None));
+    assert_eq!((event.label(), event.slot()), (None, None));
 }
 
 #[test]
@@ -167,7 +167,7 @@ fn a_circle_topic_has_keys_of_its_own() {
 
 proptest! {
     #[test]
-    fn parser_pages_and_labels_stand_in_a_place_or_are_neither(
+    fn parser_pages_and_labels_stand_in_a_slot_or_are_neither(
         is_page in any::<bool>(),
         gone in 0..8_usize,
         more in prop::collection::vec(

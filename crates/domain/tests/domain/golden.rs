@@ -68,10 +68,10 @@ fn topic_vectors(vectors: &mut Vectors) {
         put("presence_key", keys.presence_key.expose());
         put("handshake_key", keys.handshake_key.expose());
     }
-    let meeting_place = TopicKeys::of_invite(GroupId([0x11; 32]), &[0x22; 32]);
+    let rendezvous = TopicKeys::of_invite(GroupId([0x11; 32]), &[0x22; 32]);
     let mut put = |what: &str, bytes: &[u8]| put(vectors, format!("invite/{what}"), bytes);
-    put("directory_key", meeting_place.directory_key.expose());
-    put("presence_key", meeting_place.presence_key.expose());
+    put("directory_key", rendezvous.directory_key.expose());
+    put("presence_key", rendezvous.presence_key.expose());
     circle_vectors(vectors);
 }
 

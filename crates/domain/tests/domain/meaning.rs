@@ -130,9 +130,9 @@ fn an_answer_addresses_no_more_than_fit() {
 #[case::marked_reply_alone(&[(2, "reply")], Some((2, 2)))]
 #[case::a_mention_is_no_answer(&[(3, "mention")], None)]
 #[case::a_mention_beside_an_answer(&[(3, "mention"), (1, "root")], Some((1, 1)))]
-#[case::by_place_one(&[(1, "")], Some((1, 1)))]
-#[case::by_place_two(&[(1, ""), (2, "")], Some((1, 2)))]
-#[case::by_place_many(&[(1, ""), (3, ""), (2, "")], Some((1, 2)))]
+#[case::by_position_one(&[(1, "")], Some((1, 1)))]
+#[case::by_position_two(&[(1, ""), (2, "")], Some((1, 2)))]
+#[case::by_position_many(&[(1, ""), (3, ""), (2, "")], Some((1, 2)))]
 fn answers_of_other_programs_are_understood(
     #[case] references: &[(u8, &str)],
     #[case] expected: Option<(u8, u8)>,

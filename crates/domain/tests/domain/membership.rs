@@ -68,11 +68,11 @@ fn the_first_expiration_that_makes_sense_counts() {
 }
 
 #[test]
-fn a_profile_stands_in_a_place_and_never_expires() {
+fn a_profile_stands_in_a_slot_and_never_expires() {
     let profile = event(0, r#"{"name":"Aya"}"#, &[&["expiration", "1800000100"]]);
     let member = profile.member();
     assert_eq!((member.standing, member.until), (Standing::Greatest, None));
-    assert_eq!(profile.place().as_deref(), Some("0"));
+    assert_eq!(profile.slot().as_deref(), Some("0"));
     let nonsense = event(0, "no JSON", &[]);
     assert!(
         !nonsense.member().is_keyed(),
@@ -118,7 +118,7 @@ fn a_deletion_ends_what_was_written_before_it() {
 }
 
 #[test]
-fn of_two_in_one_place_the_later_counts_and_then_the_lower_id() {
+fn of_two_in_one_slot_the_later_counts_and_then_the_lower_id() {
     let at = |at, id| (UnixMs(at), EventId([id; 32]));
     assert!(replaces(at(2, 1), at(1, 9)) && !replaces(at(1, 9), at(2, 1)));
     assert!(replaces(at(1, 3), at(1, 4)) && !replaces(at(1, 4), at(1, 3)));

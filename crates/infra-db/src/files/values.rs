@@ -48,8 +48,8 @@ impl<'a> Values<'a> {
             return Ok(Some(named));
         };
         let topic = named.key.topic;
-        let place = params![topic.0, write.key.as_str().as_bytes()];
-        let winner = sql::first(self.conn, WINNER, place, |row| row.get(0).map(EventId))?;
+        let position = params![topic.0, write.key.as_str().as_bytes()];
+        let winner = sql::first(self.conn, WINNER, position, |row| row.get(0).map(EventId))?;
         if winner == Some(named.event.id) {
             return Ok(Some(named));
         }

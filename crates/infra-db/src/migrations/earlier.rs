@@ -1,4 +1,4 @@
-//! Events that were stored before a migration, for what it notes about them.
+//! Events that were stored before a migration, for what it records about them.
 //!
 //! Owns the way through them. Must never hold more than a page: a database may have millions.
 
@@ -6,7 +6,7 @@ use kukuri_domain::{EventId, EventOrder, SignedEvent, TopicId};
 use rusqlite::{Connection, Row, params};
 
 use crate::{
-    convert::{EVENT_COLUMNS, place_of, signed_event},
+    convert::{EVENT_COLUMNS, position_of, signed_event},
     sql,
 };
 
@@ -47,7 +47,7 @@ impl<'a> EarlierEvents<'a> {
     /// The next page; `None` after the last one.
     pub(super) fn page(&mut self) -> rusqlite::Result<Option<Vec<(TopicId, SignedEvent)>>> {
         let (topic, order) = self.after;
-        let (created_at, ms, id) = place_of(order);
+        let (created_at, ms, id) = position_of(order);
         let values = params![topic.0, created_at, ms, id];
         let read = |row: &Row<'_>| Ok((TopicId(row.get(EVENT_COLUMNS)?), signed_event(row)?));
         let events = sql::rows(self.conn, &self.sql, values, read)?;

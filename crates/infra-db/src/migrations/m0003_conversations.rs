@@ -1,6 +1,6 @@
 //! Schema 3: what events say about each other: answers, reactions, deletions, and profiles.
 //!
-//! Owns its SQL, which never changes again, and reads what was stored before. It notes that by
+//! Owns its SQL, which never changes again, and reads what was stored before. It records that by
 //! the writer's own statements. A later schema that changes their tables needs a copy of today's
 //! statements here.
 
@@ -69,8 +69,8 @@ CREATE INDEX profiles_by_time ON profiles (at);
 const EARLIER: &str = r#"e.kind IN (0, 5, 7)
     OR (t.is_post AND (e.tags LIKE '%["e",%' OR e.tags LIKE '%["q",%'))"#;
 
-/// Notes what was stored before.
-pub(super) fn note_earlier(conn: &Connection) -> rusqlite::Result<()> {
+/// Records what was stored before.
+pub(super) fn record_earlier(conn: &Connection) -> rusqlite::Result<()> {
     let mut earlier = EarlierEvents::such_that(EARLIER, conn);
     while let Some(events) = earlier.page()? {
         let references = events

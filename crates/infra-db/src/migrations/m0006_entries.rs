@@ -1,6 +1,6 @@
-//! Schema 6: entries, and when what stands in a place was surpassed there.
+//! Schema 6: entries, and when what stands in a slot was surpassed there.
 //!
-//! Owns its SQL, which never changes again, and reads what was stored before. It notes that by
+//! Owns its SQL, which never changes again, and reads what was stored before. It records that by
 //! the writer's own statements. A later schema that changes their tables needs a copy of today's
 //! statements here.
 
@@ -51,11 +51,11 @@ UPDATE topic_totals SET (entry_ms, entry_counter) = (
 WHERE EXISTS (SELECT 1 FROM entry_writes w WHERE w.topic = topic_totals.topic);
 ";
 
-/// Events that end, end others or stand in a place.
+/// Events that end, end others or stand in a slot.
 const EARLIER: &str = r#"e.kind IN (0, 5, 30078) OR e.tags LIKE '%["expiration",%'"#;
 
-/// Notes what was stored before.
-pub(super) fn note_earlier(conn: &Connection) -> rusqlite::Result<()> {
+/// Records what was stored before.
+pub(super) fn record_earlier(conn: &Connection) -> rusqlite::Result<()> {
     let mut earlier = EarlierEvents::such_that(EARLIER, conn);
     while let Some(events) = earlier.page()? {
         let fresh = events.iter().map(|(topic, event)| Fresh::of(*topic, event));

@@ -1,7 +1,7 @@
 //! Schema 7: the texts that authors gave their own posts later, and an index of posts that expire
 //! (NIP-40).
 //!
-//! Owns its SQL, which never changes again, and reads what was stored before. It notes that by
+//! Owns its SQL, which never changes again, and reads what was stored before. It records that by
 //! the writer's own statements. A later schema that changes their tables needs a copy of today's
 //! statements here.
 
@@ -49,11 +49,11 @@ INSERT INTO terms (terms, rank) VALUES ('automerge', 16);
 /// The same without rows, for reading a file of schema 6, whose program knew no edits.
 pub(super) const EMPTY: &str = edits!("TEMP TABLE", "temp");
 
-/// Edits meant nothing to earlier programs, and they noted only profiles with a name.
+/// Edits meant nothing to earlier programs, and they recorded only profiles with a name.
 const EARLIER: &str = "e.kind IN (0, 1010)";
 
-/// Notes what was stored before.
-pub(super) fn note_earlier(conn: &Connection) -> rusqlite::Result<()> {
+/// Records what was stored before.
+pub(super) fn record_earlier(conn: &Connection) -> rusqlite::Result<()> {
     // Some files of schema 6 have it.
     conn.execute_batch(INDEX)?;
     let mut earlier = EarlierEvents::such_that(EARLIER, conn);

@@ -1,6 +1,6 @@
 //! Schema 10: which posts quote whom.
 //!
-//! Owns its SQL, which never changes again, and reads what was stored before. It notes that by the
+//! Owns its SQL, which never changes again, and reads what was stored before. It records that by the
 //! writer's own statement. A later schema that changes the table needs a copy of today's statement here.
 
 use rusqlite::Connection;
@@ -38,8 +38,8 @@ pub(super) const SQL: &str = quotes!("TABLE", "main");
 /// The same without rows, for reading a file of an earlier schema.
 pub(super) const EMPTY: &str = quotes!("TEMP TABLE", "temp");
 
-/// Notes what was stored before.
-pub(super) fn note_earlier(conn: &Connection) -> rusqlite::Result<()> {
+/// Records what was stored before.
+pub(super) fn record_earlier(conn: &Connection) -> rusqlite::Result<()> {
     let mut earlier = EarlierEvents::such_that(r#"e.kind = 1 AND e.tags LIKE '%["q",%'"#, conn);
     while let Some(events) = earlier.page()? {
         for (topic, event) in &events {

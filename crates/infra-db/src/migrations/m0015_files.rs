@@ -1,6 +1,6 @@
 //! Schema 15: the index of files, and when each author was first seen in a topic.
 //!
-//! Owns its SQL, which never changes again, and reads what was stored before. It notes that by the
+//! Owns its SQL, which never changes again, and reads what was stored before. It records that by the
 //! writer's own statements. A later schema that changes their tables needs a copy of today's statements here.
 
 use rusqlite::Connection;
@@ -122,8 +122,8 @@ pub(super) const EMPTY: &str = files!("TEMP TABLE", "temp");
 /// Photos, and whatever may name a file.
 const EARLIER: &str = concat!("e.kind = 1063 OR ", has_file_tag!());
 
-/// Notes what was stored before. Schema 19 gives the names of these files to the search index.
-pub(super) fn note_earlier(conn: &Connection) -> rusqlite::Result<()> {
+/// Records what was stored before. Schema 19 gives the names of these files to the search index.
+pub(super) fn record_earlier(conn: &Connection) -> rusqlite::Result<()> {
     let mut earlier = EarlierEvents::such_that(EARLIER, conn);
     while let Some(events) = earlier.page()? {
         for (topic, event) in &events {

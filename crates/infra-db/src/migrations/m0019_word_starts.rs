@@ -16,7 +16,7 @@ INSERT INTO unindexed (topic, id) SELECT topic, id FROM indexed ORDER BY place;
 DELETE FROM indexed;
 ";
 
-/// For reading a file of an earlier schema: all its posts count as waiting. No place is negative.
+/// For reading a file of an earlier schema: all its posts count as waiting. No position is negative.
 /// Without the cast, SQLite would sort all of them for each page.
 pub(super) const VIEW: &str = "
 CREATE TEMP VIEW unindexed AS

@@ -24,7 +24,8 @@ use tokio::sync::watch;
 use crate::{
     circles,
     convert::{
-        event_id, from_column, ids_column, number, place_of, signed_event, stored_event, to_column,
+        event_id, from_column, ids_column, number, position_of, signed_event, stored_event,
+        to_column,
     },
     database::Database,
     limits::sizes,
@@ -115,7 +116,7 @@ pub(super) const UNSENT: &str = concat!(
     LIMIT ?2"
 );
 
-/// A keyed event with an end has lost its place. `?2` and `?3` are seconds, which the index can use.
+/// A keyed event with an end has lost its slot. `?2` and `?3` are seconds, which the index can use.
 pub(super) const OWN_EVENTS: &str = concat!(
     "
     SELECT e.*
@@ -237,7 +238,7 @@ impl EventLog for Database {
         before: Option<EventOrder>,
     ) -> Result<Vec<StoredEvent>, StoreError> {
         let now = self.now();
-        self.read(move |conn| match before.map(place_of) {
+        self.read(move |conn| match before.map(position_of) {
             None => sql::rows(conn, NEWEST, params![topic.0, limit, now], stored_event),
             Some((created_at, ms, id)) => {
                 let values = params![topic.0, limit, now, created_at, ms, id];
@@ -435,7 +436,7 @@ impl EventLog for Database {
         topic: TopicId,
         post: &SignedEvent,
     ) -> Result<Vec<SignedEvent>, StoreError> {
-        let (created_at, ms, _) = place_of(post.order());
+        let (created_at, ms, _) = position_of(post.order());
         let author = post.author();
         let limit = to_column(POST_FILES_MAX as u64);
         self.read(move |conn| {

@@ -70,15 +70,15 @@ impl PreferenceStore for Database {
             .await
     }
 
-    async fn set_bookmark(&self, note: BookmarkRecord) -> Result<bool, StoreError> {
-        match self.write(Write::Bookmark(note)).await? {
+    async fn set_bookmark(&self, record: BookmarkRecord) -> Result<bool, StoreError> {
+        match self.write(Write::Bookmark(record)).await? {
             Written::Changed(changed) => Ok(changed),
             _ => unreachable!("a bookmark is answered by whether it changed anything"),
         }
     }
 
     async fn bookmark_records(&self) -> Result<Vec<BookmarkRecord>, StoreError> {
-        self.read(bookmarks::notes).await
+        self.read(bookmarks::records).await
     }
 
     async fn bookmarks(

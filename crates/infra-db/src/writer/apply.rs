@@ -143,7 +143,7 @@ pub(super) fn all(
                 contact,
                 at,
             } => {
-                peers::note_contact(conn, topic, peer, contact, *at)?;
+                peers::record_contact(conn, topic, peer, contact, *at)?;
                 Written::Done
             }
             Write::DhtNodes(nodes) => {
@@ -175,7 +175,7 @@ pub(super) fn all(
             Write::Mute { author, is_muted } => {
                 Written::Changed(reading::set_muted(conn, author, *is_muted)?)
             }
-            Write::Bookmark(note) => Written::Changed(bookmarks::record(conn, note)?),
+            Write::Bookmark(record) => Written::Changed(bookmarks::store(conn, record)?),
             Write::Files(changes) => {
                 files::records::change(conn, changes)?;
                 Written::Done
@@ -190,7 +190,7 @@ pub(super) fn all(
                 profile,
                 at,
             } => {
-                conversation::note_own_profile(conn, *author, profile, *at)?;
+                conversation::record_own_profile(conn, *author, profile, *at)?;
                 Written::Done
             }
         });

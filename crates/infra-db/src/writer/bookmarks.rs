@@ -1,24 +1,24 @@
-//! Notes about posts that the reader keeps.
+//! Records about posts that the reader keeps.
 
 use kukuri_ports::BookmarkRecord;
 use rusqlite::{Connection, params};
 
 use crate::{convert::to_column, sql};
 
-const NOTE: &str = "
+const RECORD: &str = "
     INSERT INTO bookmarks (topic, post, name, at, is_kept) VALUES (?1, ?2, ?3, ?4, ?5)
     ON CONFLICT (topic, post) DO UPDATE SET
         name = excluded.name, at = excluded.at, is_kept = excluded.is_kept
     WHERE (excluded.at, excluded.is_kept) > (at, is_kept)";
 
-/// Returns whether the note counts now.
-pub(super) fn record(conn: &Connection, note: &BookmarkRecord) -> rusqlite::Result<bool> {
+/// Returns whether the record counts now.
+pub(super) fn store(conn: &Connection, record: &BookmarkRecord) -> rusqlite::Result<bool> {
     let values = params![
-        note.topic.0,
-        note.post.0,
-        note.name.as_str(),
-        to_column(note.at.0),
-        note.is_kept,
+        record.topic.0,
+        record.post.0,
+        record.name.as_str(),
+        to_column(record.at.0),
+        record.is_kept,
     ];
-    Ok(sql::execute(conn, NOTE, values)? > 0)
+    Ok(sql::execute(conn, RECORD, values)? > 0)
 }

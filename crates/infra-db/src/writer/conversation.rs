@@ -1,7 +1,7 @@
 //! What new events say about others: answers, edits, reactions, deletions, profiles.
 //!
-//! Owns the statements that note it, in the transaction of the events. Must never refuse
-//! anything: what refers to nothing is noted too, since what it refers to may come later.
+//! Owns the statements that record it, in the transaction of the events. Must never refuse
+//! anything: what refers to nothing is recorded too, since what it refers to may come later.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
@@ -12,7 +12,7 @@ use kukuri_domain::{
 use rusqlite::{Connection, Row, params};
 
 use crate::{
-    convert::{event_id, ids_column, place_of, to_column},
+    convert::{event_id, ids_column, position_of, to_column},
     sql,
 };
 
@@ -35,19 +35,19 @@ impl<'a> Reference<'a> {
     }
 }
 
-/// Notes what new, stored events say. `posts` are all new posts: answers may wait for them.
+/// Records what new, stored events say. `posts` are all new posts: answers may wait for them.
 pub(crate) fn record(
     conn: &Connection,
     references: &[Reference<'_>],
     posts: &[(TopicId, EventId)],
 ) -> rusqlite::Result<()> {
-    note_answers(conn, references)?;
+    record_answers(conn, references)?;
     gather_answers(conn, posts)?;
-    note_reactions(conn, references)?;
+    record_reactions(conn, references)?;
     for reference in references {
         match &reference.meaning {
-            Meaning::Edit { target, .. } => note_edit(conn, reference, *target)?,
-            Meaning::Deletion { targets } => note_deletion(conn, reference, targets)?,
+            Meaning::Edit { target, .. } => record_edit(conn, reference, *target)?,
+            Meaning::Deletion { targets } => record_deletion(conn, reference, targets)?,
             Meaning::Profile(profile) => record_profile(conn, reference, profile)?,
             _ => {}
         }
@@ -60,7 +60,7 @@ pub(crate) fn record(
 /// An answer and the root that it names.
 type Answer<'a> = (&'a Reference<'a>, EventId);
 
-fn note_answers(conn: &Connection, references: &[Reference<'_>]) -> rusqlite::Result<()> {
+fn record_answers(conn: &Connection, references: &[Reference<'_>]) -> rusqlite::Result<()> {
     let mut topics: BTreeMap<TopicId, Vec<Answer<'_>>> = BTreeMap::new();
     for reference in references {
         if let Meaning::Post { reply: Some(reply) } = &reference.meaning {
@@ -86,7 +86,7 @@ fn note_answers(conn: &Connection, references: &[Reference<'_>]) -> rusqlite::Re
                 root = *upper;
             }
             at_last.push((reference.order.id, root));
-            let (created_at, ms, id) = place_of(reference.order);
+            let (created_at, ms, id) = position_of(reference.order);
             let values = params![topic.0, root.0, created_at, ms, id];
             sql::execute(conn, ANSWER, values)?;
         }
@@ -207,12 +207,12 @@ const REACT: &str = "
         created_at = excluded.created_at, ms = excluded.ms, id = excluded.id
     WHERE (excluded.created_at, excluded.ms, excluded.id) > (created_at, ms, id)";
 
-fn note_reactions(conn: &Connection, references: &[Reference<'_>]) -> rusqlite::Result<()> {
+fn record_reactions(conn: &Connection, references: &[Reference<'_>]) -> rusqlite::Result<()> {
     for reference in references {
         if let Meaning::Reaction { target, content } = reference.meaning {
             let topic = reference.topic.0;
             let author = reference.author.0;
-            let (created_at, ms, id) = place_of(reference.order);
+            let (created_at, ms, id) = position_of(reference.order);
             let values = params![topic, target.0, content, author, created_at, ms, id];
             sql::execute(conn, REACT, values)?;
         }
@@ -226,12 +226,12 @@ const EDIT: &str = "
     INSERT OR IGNORE INTO edits (topic, target, author, created_at, ms, id)
     VALUES (?1, ?2, ?3, ?4, ?5, ?6)";
 
-fn note_edit(
+fn record_edit(
     conn: &Connection,
     reference: &Reference<'_>,
     target: EventId,
 ) -> rusqlite::Result<()> {
-    let (created_at, ms, id) = place_of(reference.order);
+    let (created_at, ms, id) = position_of(reference.order);
     let values = params![
         reference.topic.0,
         target.0,
@@ -249,7 +249,7 @@ const DELETE: &str = "
     SELECT ?1, unhex(wanted.value), ?3, ?4 FROM json_each(?2) wanted WHERE true
     ON CONFLICT (topic, target, author) DO UPDATE SET at = min(at, excluded.at)";
 
-fn note_deletion(
+fn record_deletion(
     conn: &Connection,
     reference: &Reference<'_>,
     targets: &[EventId],
@@ -287,8 +287,8 @@ fn record_profile(
     )
 }
 
-/// Notes what this profile's author tells about themselves, before any topic was told.
-pub(super) fn note_own_profile(
+/// Records what this profile's author tells about themselves, before any topic was told.
+pub(super) fn record_own_profile(
     conn: &Connection,
     author: AuthorId,
     profile: &Profile,

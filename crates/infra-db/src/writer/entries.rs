@@ -13,7 +13,7 @@ use rusqlite::{Connection, Row, params};
 use super::membership::{optional_time, standing, time};
 use crate::{convert::to_column, sql};
 
-/// A write as the tables note it.
+/// A write as the tables record it.
 pub(crate) struct Written {
     key: EntryKey,
     rank: EntryRank,
@@ -54,7 +54,7 @@ const FORGET: &str = "
 pub(super) const QUERIES: &[&str] = &[BEFORE, AFTER, FORGET];
 
 /// The row of a write.
-macro_rules! place {
+macro_rules! position {
     ($topic:expr, $write:expr) => {
         params![
             $topic.0,
@@ -75,7 +75,7 @@ pub(super) struct Lost {
     pub(super) member: Option<Member>,
 }
 
-/// Notes new writes. Returns who lost to whom: of each that is new, and of each that one of them
+/// Records new writes. Returns who lost to whom: of each that is new, and of each that one of them
 /// comes next after. Those before it in rank have lost to others already.
 pub(super) fn record(
     conn: &Connection,
@@ -86,11 +86,11 @@ pub(super) fn record(
     let mut lost = Vec::new();
     let mut greatest = Vec::new();
     for new in written {
-        if let Some((rank, member)) = sql::first(conn, BEFORE, place!(topic, new), before)? {
+        if let Some((rank, member)) = sql::first(conn, BEFORE, position!(topic, new), before)? {
             let by = new.rank;
             lost.push(Lost { rank, by, member });
         }
-        match sql::first(conn, AFTER, place!(topic, new), rank)? {
+        match sql::first(conn, AFTER, position!(topic, new), rank)? {
             Some(by) => lost.push(Lost {
                 rank: new.rank,
                 by,
@@ -110,7 +110,7 @@ const INSERT: &str = "
 fn insert(conn: &Connection, topic: TopicId, written: &[&Written]) -> rusqlite::Result<()> {
     let mut insert = conn.prepare_cached(INSERT)?;
     for new in written {
-        insert.execute(place!(topic, new))?;
+        insert.execute(position!(topic, new))?;
     }
     Ok(())
 }
@@ -149,8 +149,8 @@ pub(super) fn neighbours(
     entry: &Entry<'_>,
 ) -> rusqlite::Result<Neighbours> {
     Ok(Neighbours {
-        before: sql::first(conn, BEFORE, place!(topic, entry), before)?,
-        after: sql::first(conn, AFTER, place!(topic, entry), rank)?,
+        before: sql::first(conn, BEFORE, position!(topic, entry), before)?,
+        after: sql::first(conn, AFTER, position!(topic, entry), rank)?,
     })
 }
 
@@ -175,11 +175,11 @@ pub(super) fn set_greatest(
 
 /// A write goes: one that lost, or one that is taken out.
 pub(super) fn forget(conn: &Connection, topic: TopicId, entry: &Entry<'_>) -> rusqlite::Result<()> {
-    sql::execute(conn, FORGET, place!(topic, entry))?;
+    sql::execute(conn, FORGET, position!(topic, entry))?;
     Ok(())
 }
 
-/// The place in its topic of the event of a write: its clock agrees with its time.
+/// The position in its topic of the event of a write: its clock agrees with its time.
 pub(super) fn order(rank: EntryRank) -> EventOrder {
     EventOrder {
         created_at: rank.clock.at().secs(),

@@ -18,7 +18,7 @@ use super::{
 };
 use crate::{
     arrivals,
-    convert::{ids_column, place_of, tags_column, to_column},
+    convert::{ids_column, position_of, tags_column, to_column},
     first_seen, migrations,
     sets::SyncSets,
 };
@@ -63,11 +63,11 @@ pub(super) fn insert(
         });
     }
     let marks = marks::before_arrivals(conn, &candidates)?;
-    let fresh = insert_places(conn, &candidates)?;
+    let fresh = insert_positions(conn, &candidates)?;
     let bytes = insert_events(conn, &fresh)?;
     insert_own(conn, &fresh)?;
-    let gains = reading::note_new(conn, &fresh, &bytes, &marks)?;
-    late::note_new(conn, &fresh, &marks, user)?;
+    let gains = reading::record_new(conn, &fresh, &bytes, &marks)?;
+    late::record_new(conn, &fresh, &marks, user)?;
     file_uses::record(conn, &fresh)?;
     let authors = fresh
         .iter()
@@ -75,7 +75,7 @@ pub(super) fn insert(
     first_seen::record(conn, authors)?;
     let members = fresh.iter().map(|c| Fresh::of_verified(c.topic, c.event));
     let changes = membership::record(conn, &members.collect::<Vec<_>>())?;
-    sizes::note_current(conn, &changes)?;
+    sizes::record_current(conn, &changes)?;
     // Of a peer's events, none behind the horizon is taken.
     for new in fresh.iter().filter(|c| c.is_promised) {
         if new.event.order().at() < sets.horizon(&new.topic) && !new.event.member().is_keyed() {
@@ -137,7 +137,7 @@ fn candidates<'a>(
         } else {
             sets.horizon(topic)
         };
-        // The time first: what stands in a place is not looked for in every event.
+        // The time first: what stands in a slot is not looked for in every event.
         let is_behind = |event: &VerifiedEvent| {
             event.order().at() < horizon && event.member().is_behind(horizon)
         };
@@ -188,21 +188,21 @@ fn outcomes(writes: &[Write], mut new: HashSet<EventKey>) -> Vec<Vec<Commit>> {
     outcomes
 }
 
-const INSERT_PLACE: &str = "
+const INSERT_POSITION: &str = "
     INSERT OR IGNORE INTO topic_events
         (topic, created_at, ms, id, is_post, until, keyed, replaced_at)
     VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8)";
 
 /// Returns those that were not there before.
-fn insert_places<'c, 'e>(
+fn insert_positions<'c, 'e>(
     conn: &Connection,
     candidates: &'c [Candidate<'e>],
 ) -> rusqlite::Result<Vec<&'c Candidate<'e>>> {
-    let mut insert = conn.prepare_cached(INSERT_PLACE)?;
+    let mut insert = conn.prepare_cached(INSERT_POSITION)?;
     let mut new = Vec::with_capacity(candidates.len());
     for candidate in candidates {
         let member = candidate.event.member();
-        let (created_at, ms, id) = place_of(member.order);
+        let (created_at, ms, id) = position_of(member.order);
         let (until, keyed, replaced_at) = membership::columns_of(member);
         let is_post = is_post(candidate.event.kind());
         let topic = candidate.topic.0;
@@ -235,7 +235,7 @@ fn insert_events(conn: &Connection, fresh: &[&Candidate<'_>]) -> rusqlite::Resul
     let mut bytes = Vec::with_capacity(fresh.len());
     for new in fresh {
         let event = new.event;
-        let (created_at, ms, id) = place_of(event.order());
+        let (created_at, ms, id) = position_of(event.order());
         let tags = tags_column(event.tags());
         let content = event.content();
         insert.execute(params![
@@ -261,7 +261,7 @@ const INSERT_OWN: &str = "
 fn insert_own(conn: &Connection, fresh: &[&Candidate<'_>]) -> rusqlite::Result<()> {
     let mut insert = conn.prepare_cached(INSERT_OWN)?;
     for own in fresh.iter().filter(|c| c.is_own) {
-        let (created_at, ms, id) = place_of(own.event.order());
+        let (created_at, ms, id) = position_of(own.event.order());
         insert.execute(params![own.topic.0, created_at, ms, id])?;
     }
     Ok(())

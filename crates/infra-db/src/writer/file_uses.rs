@@ -12,7 +12,7 @@ use rusqlite::{Connection, params};
 
 use super::events::Candidate;
 use crate::{
-    convert::{ids_column, place_of, to_column},
+    convert::{ids_column, position_of, to_column},
     files::used_by_column,
     sql,
 };
@@ -50,7 +50,7 @@ const INSERT_PHOTO: &str = "
 #[cfg(test)]
 pub(super) const QUERIES: &[&str] = &[DELETE_USES, DELETE_PHOTOS, MARK_EDITED, HISTORY];
 
-/// Notes new events. The tables `deletions` and `edits` must have them already.
+/// Records new events. The tables `deletions` and `edits` must have them already.
 pub(super) fn record(conn: &Connection, fresh: &[&Candidate<'_>]) -> rusqlite::Result<()> {
     for Candidate { topic, event, .. } in fresh {
         // The kind first: what every other event means would be read for nothing.
@@ -72,7 +72,7 @@ pub(super) fn record(conn: &Connection, fresh: &[&Candidate<'_>]) -> rusqlite::R
     Ok(())
 }
 
-/// Notes the files and the photo of a stored event, unless it is deleted or set aside.
+/// Records the files and the photo of a stored event, unless it is deleted or set aside.
 pub(crate) fn insert(
     conn: &Connection,
     topic: TopicId,
@@ -83,7 +83,7 @@ pub(crate) fn insert(
     if files.is_empty() && photo_of.is_none() {
         return Ok(());
     }
-    let (created_at, ms, id) = place_of(event.order());
+    let (created_at, ms, id) = position_of(event.order());
     let author = event.author().0;
     let used_by = UsedBy::of(event);
     let values = [topic.0, id, author, topic.aside().0];

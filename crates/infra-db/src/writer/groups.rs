@@ -10,12 +10,12 @@ use rusqlite::{Connection, params};
 
 use crate::{convert::secret_columns, groups::SealedSecret, sql};
 
-const NOTE_STATEMENT: &str = "
+const RECORD_STATEMENT: &str = "
     INSERT OR IGNORE INTO statements (topic, place, id)
     VALUES (?1, 1 + COALESCE(
         (SELECT place FROM statements WHERE topic = ?1 ORDER BY place DESC LIMIT 1), 0), ?2)";
 
-const NOTE_GROUP: &str = "INSERT OR IGNORE INTO private_topics (topic, group_id) VALUES (?1, ?2)";
+const RECORD_GROUP: &str = "INSERT OR IGNORE INTO private_topics (topic, group_id) VALUES (?1, ?2)";
 
 const FORGET: &str = "DELETE FROM topic_secrets WHERE topic = ?1 AND kind = ?2 AND name = ?3";
 
@@ -23,9 +23,9 @@ const LEARN: &str = "
     INSERT OR IGNORE INTO topic_secrets (topic, kind, name, sealed) VALUES (?1, ?2, ?3, ?4)";
 
 #[cfg(test)]
-pub(super) const QUERIES: &[&str] = &[NOTE_STATEMENT, FORGET];
+pub(super) const QUERIES: &[&str] = &[RECORD_STATEMENT, FORGET];
 
-/// Notes the statements, which are events already; then deletes and adds secrets.
+/// Records the statements, which are events already; then deletes and adds secrets.
 pub(super) fn change(
     conn: &Connection,
     (topic, group): (TopicId, GroupId),
@@ -33,9 +33,9 @@ pub(super) fn change(
     learned: &[SealedSecret],
     forgotten: &[GroupSecretName],
 ) -> rusqlite::Result<()> {
-    sql::execute(conn, NOTE_GROUP, [topic.0, group.0])?;
+    sql::execute(conn, RECORD_GROUP, [topic.0, group.0])?;
     for statement in statements {
-        sql::execute(conn, NOTE_STATEMENT, [topic.0, statement.id().0])?;
+        sql::execute(conn, RECORD_STATEMENT, [topic.0, statement.id().0])?;
     }
     // Also while one is added: that may move others to another page.
     conn.pragma_update(None, "secure_delete", true)?;

@@ -59,13 +59,13 @@ impl Split {
         }
     }
 
-    /// Each post with the place that it asks for.
+    /// Each post with the position that it asks for.
     fn documents(&self) -> Vec<(i64, Document<'_>)> {
         let terms = self.ranges.iter().map(|range| &self.terms[range.clone()]);
         let posts = self.posts.iter().zip(terms);
-        let placed =
-            posts.map(|(post, terms)| (terms::place(&post.order), Document { post, terms }));
-        placed.collect()
+        let assigned =
+            posts.map(|(post, terms)| (terms::position(&post.order), Document { post, terms }));
+        assigned.collect()
     }
 }
 
@@ -94,13 +94,13 @@ pub(super) fn advance(conn: &Connection, ahead: &mut Option<Splitting>) -> rusql
     }
     let split = batch.split.join();
     let split = split.unwrap_or_else(|panic| resume_unwind(panic));
-    insert(conn, &free_places(conn, split.documents())?)?;
+    insert(conn, &free_positions(conn, split.documents())?)?;
     let done = "DELETE FROM unindexed WHERE seq <= ?1";
     sql::execute(conn, done, [batch.last])?;
     Ok(batch.posts)
 }
 
-/// Begins with the texts of the posts that come after a place in the queue.
+/// Begins with the texts of the posts that come after a position in the queue.
 fn split(conn: &Connection, after: i64) -> rusqlite::Result<Option<Splitting>> {
     let batch = waiting(conn, after, BATCH)?;
     Ok(batch.last().map(|post| post.seq).map(|last| Splitting {
@@ -114,53 +114,53 @@ const TAKEN: &str = "
     SELECT i.place FROM json_each(?1) wanted CROSS JOIN indexed i ON i.place = wanted.value";
 
 #[cfg(test)]
-pub(super) const QUERIES: &[&str] = &[TAKEN, PLACES, FORGET_PLACES];
+pub(super) const QUERIES: &[&str] = &[TAKEN, POSITIONS, FORGET_POSITIONS];
 
-/// Gives each document a place of its own: the next free one if its own is taken. In their
-/// order, since FTS5 writes out what it gathered whenever a place is lower than the last.
-fn free_places<'a>(
+/// Gives each document a position of its own: the next free one if its own is taken. In their
+/// order, since FTS5 writes out what it gathered whenever a position is lower than the last.
+fn free_positions<'a>(
     conn: &Connection,
     mut documents: Vec<(i64, Document<'a>)>,
 ) -> rusqlite::Result<BTreeMap<i64, Document<'a>>> {
-    let mut placed: BTreeMap<i64, Document<'a>> = BTreeMap::new();
+    let mut assigned: BTreeMap<i64, Document<'a>> = BTreeMap::new();
     while !documents.is_empty() {
         let wanted: Vec<String> = documents
             .iter()
-            .map(|(place, _)| place.to_string())
+            .map(|(position, _)| position.to_string())
             .collect();
         let wanted = format!("[{}]", wanted.join(","));
         let taken = sql::rows(conn, TAKEN, [wanted], |row| row.get(0))?;
         let taken: HashSet<i64> = taken.into_iter().collect();
         let mut displaced = Vec::new();
-        for (place, document) in documents {
-            if taken.contains(&place) || placed.contains_key(&place) {
-                // Beyond the last place there is none; it begins anew at the first.
-                displaced.push((place.checked_add(1).unwrap_or(0), document));
+        for (position, document) in documents {
+            if taken.contains(&position) || assigned.contains_key(&position) {
+                // Beyond the last position there is none; it begins anew at the first.
+                displaced.push((position.checked_add(1).unwrap_or(0), document));
             } else {
-                placed.insert(place, document);
+                assigned.insert(position, document);
             }
         }
         documents = displaced;
     }
-    Ok(placed)
+    Ok(assigned)
 }
 
 fn insert(conn: &Connection, documents: &BTreeMap<i64, Document<'_>>) -> rusqlite::Result<()> {
-    let mut insert_place = conn.prepare_cached(INSERT_PLACE)?;
-    for (place, Document { post, .. }) in documents {
-        insert_place.execute(params![place, post.topic.0, post.order.id.0])?;
+    let mut insert_position = conn.prepare_cached(INSERT_POSITION)?;
+    for (position, Document { post, .. }) in documents {
+        insert_position.execute(params![position, post.topic.0, post.order.id.0])?;
     }
     let documents: Vec<(&i64, &Document<'_>)> = documents.iter().collect();
     for chunk in chunks(&documents) {
         let values = chunk
             .iter()
-            .flat_map(|(place, d)| [*place as &dyn ToSql, &d.terms]);
+            .flat_map(|(position, d)| [*position as &dyn ToSql, &d.terms]);
         sql::execute(conn, &insert_terms(chunk.len()), params_from_iter(values))?;
     }
     Ok(())
 }
 
-const INSERT_PLACE: &str = "INSERT OR FAIL INTO indexed (place, topic, id) VALUES (?1, ?2, ?3)";
+const INSERT_POSITION: &str = "INSERT OR FAIL INTO indexed (place, topic, id) VALUES (?1, ?2, ?3)";
 
 /// The statement that takes so many documents.
 fn insert_terms(rows: usize) -> String {
@@ -178,7 +178,7 @@ fn chunks<T>(mut list: &[T]) -> impl Iterator<Item = &[T]> {
     })
 }
 
-const PLACES: &str = "
+const POSITIONS: &str = "
     SELECT i.place, i.id FROM json_each(?2) wanted
     CROSS JOIN indexed i ON i.place BETWEEN wanted.value ->> 0 AND (wanted.value ->> 0) + 16
     WHERE i.topic = ?1 AND i.id = unhex(wanted.value ->> 1)";
@@ -187,7 +187,7 @@ const UNINDEX: &str = "
     INSERT INTO terms (terms, rowid, words)
     SELECT 'delete', wanted.value ->> 0, wanted.value ->> 1 FROM json_each(?1) wanted";
 
-const FORGET_PLACES: &str =
+const FORGET_POSITIONS: &str =
     "DELETE FROM indexed WHERE place IN (SELECT wanted.value FROM json_each(?1) wanted)";
 
 /// Takes events out of the index, which has to be told the terms that it was given for each.
@@ -197,30 +197,30 @@ pub(super) fn remove(
     events: &[&SignedEvent],
 ) -> rusqlite::Result<()> {
     let wanted = events.iter().map(|event| {
-        let place = terms::place(&event.order());
+        let position = terms::position(&event.order());
         let id = event.id();
-        format!("[{place},\"{id}\"]")
+        format!("[{position},\"{id}\"]")
     });
     let wanted = format!("[{}]", wanted.collect::<Vec<_>>().join(","));
     let read = |row: &Row<'_>| -> rusqlite::Result<(i64, EventId)> {
         Ok((row.get(0)?, EventId(row.get(1)?)))
     };
-    // In the order of places: FTS5 writes out what it gathered whenever one is lower.
+    // In the order of positions: FTS5 writes out what it gathered whenever one is lower.
     let mut found = BTreeMap::new();
-    for (place, id) in sql::rows(conn, PLACES, params![topic.0, wanted], read)? {
+    for (position, id) in sql::rows(conn, POSITIONS, params![topic.0, wanted], read)? {
         if let Some(event) = events.iter().find(|event| event.id() == id) {
-            found.insert(place, *event);
+            found.insert(position, *event);
         }
     }
-    let documents = found.iter().map(|(place, event)| {
+    let documents = found.iter().map(|(position, event)| {
         let text = indexed_text(event.content(), &event.files());
         let document = terms::document_to_delete(&topic, event.kind(), &text);
-        serde_json::json!([place, document])
+        serde_json::json!([position, document])
     });
     let documents: serde_json::Value = documents.collect();
-    let places: serde_json::Value = found.keys().copied().collect();
+    let positions: serde_json::Value = found.keys().copied().collect();
     sql::execute(conn, UNINDEX, [documents.to_string()])?;
-    sql::execute(conn, FORGET_PLACES, [places.to_string()])?;
+    sql::execute(conn, FORGET_POSITIONS, [positions.to_string()])?;
     Ok(())
 }
 

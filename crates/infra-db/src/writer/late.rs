@@ -13,7 +13,7 @@ use rusqlite::{Connection, Params, params};
 use super::{events::Candidate, marks::MarksBefore, membership::time};
 use crate::{
     circles,
-    convert::{event_order, ids_column, place_of, to_column},
+    convert::{event_order, ids_column, position_of, to_column},
     sql, unread,
 };
 
@@ -102,7 +102,7 @@ pub(super) fn history_end(
 }
 
 /// Makes the new posts late that lie behind their topic's mark, and clears those that new deletions name.
-pub(super) fn note_new(
+pub(super) fn record_new(
     conn: &Connection,
     fresh: &[&Candidate<'_>],
     marks: &MarksBefore,
@@ -144,7 +144,7 @@ pub(super) fn add(
     });
     let mut added = 0;
     for (post, author) in posts {
-        let (created_at, ms, id) = place_of(post);
+        let (created_at, ms, id) = position_of(post);
         added += sql::execute(conn, ADD, params![topic.0, created_at, ms, id, author.0])?;
     }
     count(conn, topic, to_column(added as u64))
@@ -164,7 +164,7 @@ pub(super) fn clear_up_to(
         clear_each(conn, topic, &seen)?;
         seen
     } else {
-        let (created_at, ms, id) = place_of(up_to);
+        let (created_at, ms, id) = position_of(up_to);
         let limit = to_column(LISTED_POSTS_MAX as u64 + 1);
         let values = params![topic.0, created_at, ms, id, limit];
         let newest = sql::rows(conn, NEWEST, values, event_order)?;
@@ -215,7 +215,7 @@ fn among(conn: &Connection, topic: TopicId, ids: &str) -> rusqlite::Result<Vec<E
 
 fn clear_each(conn: &Connection, topic: TopicId, posts: &[EventOrder]) -> rusqlite::Result<()> {
     for post in posts {
-        let (created_at, ms, id) = place_of(*post);
+        let (created_at, ms, id) = position_of(*post);
         clear(conn, topic, CLEAR, params![topic.0, created_at, ms, id])?;
     }
     Ok(())

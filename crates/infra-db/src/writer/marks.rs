@@ -14,7 +14,7 @@ use rusqlite::{Connection, Row, params};
 
 use super::{events::Candidate, late};
 use crate::{
-    convert::{BEFORE_ALL, event_order, mark_of, place_of, to_column},
+    convert::{BEFORE_ALL, event_order, mark_of, position_of, to_column},
     sql, unread,
 };
 
@@ -166,7 +166,7 @@ impl Marks<'_> {
         let Some(ahead) = mark.filter(|mark| mark.at().is_ahead_of(self.now)) else {
             return Ok(mark);
         };
-        let (created_at, ms, id) = place_of(ahead);
+        let (created_at, ms, id) = position_of(ahead);
         let latest = to_column(self.now.0.saturating_add(EVENT_FUTURE_MS_MAX));
         let values = params![self.topic.0, created_at, ms, id, latest];
         sql::first(self.conn, TRUSTED, values, event_order)
@@ -189,7 +189,7 @@ impl Marks<'_> {
         limit: usize,
     ) -> rusqlite::Result<Vec<(EventOrder, AuthorId)>> {
         let from = from.map_or(BEFORE_ALL, mark_of);
-        let to = place_of(to);
+        let to = position_of(to);
         let user = self.user.map(|user| user.0);
         let limit = to_column(limit as u64);
         let values = params![

@@ -1,6 +1,6 @@
 //! Which new events belong to the sync set, and which stored ones they end.
 //!
-//! Owns the statements that note it, in the transaction of the events; the rules are
+//! Owns the statements that record it, in the transaction of the events; the rules are
 //! [`kukuri_domain::event::membership`]'s. Must never ask when an event came: whatever the order
 //! of arrival, the same rows result.
 
@@ -17,7 +17,7 @@ use rusqlite::{Connection, Row, params};
 
 use super::entries::{self, Lost, Written};
 use crate::{
-    convert::{event_order, ids_column, place_of, to_column},
+    convert::{event_order, ids_column, position_of, to_column},
     sql,
 };
 
@@ -26,14 +26,14 @@ pub(crate) struct Fresh {
     topic: TopicId,
     author: AuthorId,
     kind: u16,
-    place: Option<String>,
+    slot: Option<String>,
     /// What it takes back.
     targets: Vec<EventId>,
     /// What it writes to an entry.
     written: Option<Written>,
     member: Member,
     /// Whether its row says that already.
-    is_noted: bool,
+    is_recorded: bool,
 }
 
 /// How a topic's set changed.
@@ -46,20 +46,20 @@ pub(crate) struct Change {
 }
 
 macro_rules! fresh_of {
-    ($name:ident, $event:ty, $is_noted:expr) => {
+    ($name:ident, $event:ty, $is_recorded:expr) => {
         pub(crate) fn $name(topic: TopicId, event: &$event) -> Self {
             Self {
                 topic,
                 author: event.author(),
                 kind: event.kind(),
-                place: event.place(),
+                slot: event.slot(),
                 targets: match is_deletion(event.kind()).then(|| event.meaning()) {
                     Some(Meaning::Deletion { targets }) => targets,
                     _ => Vec::new(),
                 },
                 written: event.entry().map(Written::from),
                 member: event.member(),
-                is_noted: $is_noted,
+                is_recorded: $is_recorded,
             }
         }
     };
@@ -80,20 +80,20 @@ impl Fresh {
     }
 }
 
-/// Notes new, stored events; returns how the sets changed.
+/// Records new, stored events; returns how the sets changed.
 pub(crate) fn record(conn: &Connection, fresh: &[Fresh]) -> rusqlite::Result<Vec<Change>> {
     let mut noting = Noting {
         conn,
         members: BTreeMap::new(),
-        noted: BTreeMap::new(),
+        recorded: BTreeMap::new(),
         read: BTreeMap::new(),
         changed: Vec::new(),
     };
     for new in fresh {
         let key = (new.topic, new.id());
         noting.members.insert(key, new.member);
-        if new.is_noted {
-            noting.noted.insert(key, new.member);
+        if new.is_recorded {
+            noting.recorded.insert(key, new.member);
         }
         noting.insert(new)?;
     }
@@ -111,7 +111,7 @@ struct Noting<'a> {
     /// The new ones.
     members: BTreeMap<(TopicId, EventId), Member>,
     /// What their rows say.
-    noted: BTreeMap<(TopicId, EventId), Member>,
+    recorded: BTreeMap<(TopicId, EventId), Member>,
     /// What rows of others say.
     read: BTreeMap<(TopicId, EventId), Member>,
     changed: Vec<Change>,
@@ -138,7 +138,7 @@ const TARGETS: &str = "
         ON t.topic = ?1 AND t.created_at = e.created_at AND t.ms = e.ms AND t.id = e.id
     WHERE e.author = ?3";
 
-const SAME_PLACE: &str = "
+const SAME_SLOT: &str = "
     SELECT created_at, ms, id FROM places WHERE topic = ?1 AND author = ?2 AND place = ?3";
 
 const MEMBER: &str = "
@@ -151,7 +151,7 @@ const SET: &str = "
     WHERE topic = ?1 AND created_at = ?2 AND ms = ?3 AND id = ?4";
 
 #[cfg(test)]
-pub(super) const QUERIES: &[&str] = &[TAKEN_BACK, TARGETS, SAME_PLACE, MEMBER, SET];
+pub(super) const QUERIES: &[&str] = &[TAKEN_BACK, TARGETS, SAME_SLOT, MEMBER, SET];
 
 impl Noting<'_> {
     fn insert(&self, new: &Fresh) -> rusqlite::Result<()> {
@@ -162,9 +162,9 @@ impl Noting<'_> {
             let values = params![topic, ids_column(&new.targets), author, at];
             sql::execute(self.conn, TAKE_BACK, values)?;
         }
-        if let Some(place) = &new.place {
-            let (created_at, ms, id) = place_of(new.member.order);
-            let values = params![topic, author, place, created_at, ms, id];
+        if let Some(slot) = &new.slot {
+            let (created_at, ms, id) = position_of(new.member.order);
+            let values = params![topic, author, slot, created_at, ms, id];
             sql::execute(self.conn, STAND, values)?;
         }
         Ok(())
@@ -223,13 +223,13 @@ impl Noting<'_> {
         Ok(())
     }
 
-    /// Settles which of those in the same place counts.
+    /// Settles which of those in the same slot counts.
     fn replace(&mut self, new: &Fresh) -> rusqlite::Result<()> {
-        let Some(place) = &new.place else {
+        let Some(slot) = &new.slot else {
             return Ok(());
         };
-        let values = params![new.topic.0, new.author.0, place];
-        for other in sql::rows(self.conn, SAME_PLACE, values, event_order)? {
+        let values = params![new.topic.0, new.author.0, slot];
+        for other in sql::rows(self.conn, SAME_SLOT, values, event_order)? {
             let this = (new.at(), new.id());
             let that = (other.at(), other.id);
             let (lost, at) = if replaces(that, this) {
@@ -303,8 +303,8 @@ impl Noting<'_> {
     fn finish(self) -> rusqlite::Result<Vec<Change>> {
         let members = self.members.iter();
         let to_note: Vec<_> = members
-            .filter(|(key, member)| match self.noted.get(key) {
-                Some(noted) => noted != *member,
+            .filter(|(key, member)| match self.recorded.get(key) {
+                Some(recorded) => recorded != *member,
                 None => member.is_keyed() || member.until.is_some(),
             })
             .map(|((topic, _), member)| (*topic, *member))
@@ -327,7 +327,7 @@ pub(super) fn stored(
     topic: TopicId,
     order: EventOrder,
 ) -> rusqlite::Result<Option<Member>> {
-    let (created_at, ms, id) = place_of(order);
+    let (created_at, ms, id) = position_of(order);
     sql::first(conn, MEMBER, params![topic.0, created_at, ms, id], member)
 }
 
@@ -341,9 +341,9 @@ pub(crate) fn member(row: &Row<'_>) -> rusqlite::Result<Member> {
     })
 }
 
-/// Notes in its row what an event is to the set.
+/// Records in its row what an event is to the set.
 pub(super) fn set(conn: &Connection, topic: TopicId, member: Member) -> rusqlite::Result<()> {
-    let (created_at, ms, id) = place_of(member.order);
+    let (created_at, ms, id) = position_of(member.order);
     let (until, keyed, replaced_at) = columns_of(member);
     let values = params![topic.0, created_at, ms, id, until, keyed, replaced_at];
     sql::execute(conn, SET, values)?;

@@ -33,12 +33,12 @@ const FORGET_AFTER_FAILURES: u32 = 20;
 /// Bounds of a score: a few failures end a long good record, and one success a bad one.
 const SCORE_MAX: i64 = 10;
 
-const NOTE: &str = "
+const RECORD: &str = "
     INSERT OR REPLACE INTO known_peers
         (topic, peer, addresses, score, last_success, last_failure, failures)
     VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7)";
 
-pub(super) fn note_contact(
+pub(super) fn record_contact(
     conn: &Connection,
     topic: &TopicId,
     peer: &PeerId,
@@ -62,7 +62,7 @@ pub(super) fn note_contact(
         row.last_failure,
         row.failures
     ];
-    sql::execute(conn, NOTE, values)?;
+    sql::execute(conn, RECORD, values)?;
     match contact {
         PeerContact::Reached(_) => forget(conn, topic, peer, at),
         PeerContact::Failed => Ok(()),
@@ -137,8 +137,8 @@ pub(super) fn remember_dht_nodes(conn: &Connection, nodes: &[String]) -> rusqlit
     sql::execute(conn, "DELETE FROM dht_nodes", [])?;
     let mut seen = HashSet::new();
     let nodes = nodes.iter().filter(|node| seen.insert(*node));
-    for (place, address) in (0_i64..).zip(nodes) {
-        sql::execute(conn, REMEMBER, params![place, address])?;
+    for (position, address) in (0_i64..).zip(nodes) {
+        sql::execute(conn, REMEMBER, params![position, address])?;
     }
     Ok(())
 }

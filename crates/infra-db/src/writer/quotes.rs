@@ -1,15 +1,15 @@
-//! Notes which posts quote whom.
+//! Records which posts quote whom.
 
 use kukuri_domain::{EventOrder, TopicId, event::Quote};
 use rusqlite::{Connection, params};
 
-use crate::{convert::place_of, sql};
+use crate::{convert::position_of, sql};
 
-const NOTE: &str = "
+const RECORD: &str = "
     INSERT OR IGNORE INTO quotes (topic, quoted, created_at, ms, id, target)
     VALUES (?1, ?2, ?3, ?4, ?5, ?6)";
 
-/// Notes a post if it quotes another one and names its author.
+/// Records a post if it quotes another one and names its author.
 pub(crate) fn record(
     conn: &Connection,
     topic: TopicId,
@@ -19,9 +19,9 @@ pub(crate) fn record(
     if let Some(quote) = quote
         && let Some(author) = quote.author
     {
-        let (created_at, ms, id) = place_of(order);
+        let (created_at, ms, id) = position_of(order);
         let values = params![topic.0, author.0, created_at, ms, id, quote.id.0];
-        sql::execute(conn, NOTE, values)?;
+        sql::execute(conn, RECORD, values)?;
     }
     Ok(())
 }

@@ -22,7 +22,7 @@ use super::{
     quotes,
 };
 use crate::{
-    convert::{event_order, place_of, to_column},
+    convert::{event_order, position_of, to_column},
     files::{self, has_file_tag},
     sql,
 };
@@ -38,7 +38,7 @@ pub(super) struct Gain {
     clock: Option<Hlc>,
 }
 
-/// What an event takes beside its texts: its row, its places in the indexes and their slack. With
+/// What an event takes beside its texts: its row, its positions in the indexes and their slack. With
 /// the texts of posts counted twice, because they are in the search index as well, 100,000 posts of
 /// 300 bytes come to what their file takes.
 const ROW_BYTES: usize = 512;
@@ -74,9 +74,9 @@ impl Total {
     }
 }
 
-/// Notes new posts for their author's pages and for the search index, and what new events say about
+/// Records new posts for their author's pages and for the search index, and what new events say about
 /// others. `bytes` is how much room each of them takes; returns what topics gain.
-pub(super) fn note_new(
+pub(super) fn record_new(
     conn: &Connection,
     fresh: &[&Candidate<'_>],
     bytes: &[u64],
@@ -88,7 +88,7 @@ pub(super) fn note_new(
     for post in &posts {
         quotes::record(conn, post.topic, post.event.order(), post.event.quote())?;
     }
-    note_said(conn, fresh, &posts)?;
+    record_said(conn, fresh, &posts)?;
     let mut gains: BTreeMap<TopicId, Gain> = BTreeMap::new();
     for (new, bytes) in fresh.iter().zip(bytes) {
         let gain = gains.entry(new.topic).or_default();
@@ -130,8 +130,8 @@ pub(super) fn count(
     Ok(totals)
 }
 
-/// Notes what the new events say about others.
-fn note_said(
+/// Records what the new events say about others.
+fn record_said(
     conn: &Connection,
     fresh: &[&Candidate<'_>],
     posts: &[&&Candidate<'_>],
@@ -182,7 +182,7 @@ const INSERT_AUTHOR_POST: &str = "
 fn insert_author_posts(conn: &Connection, posts: &[&&Candidate<'_>]) -> rusqlite::Result<()> {
     let mut insert = conn.prepare_cached(INSERT_AUTHOR_POST)?;
     for post in posts {
-        let (created_at, ms, id) = place_of(post.event.order());
+        let (created_at, ms, id) = position_of(post.event.order());
         insert.execute(params![
             post.topic.0,
             post.event.author().0,
@@ -246,7 +246,7 @@ const WAITING: &str = concat!(
 #[cfg(test)]
 pub(super) const QUERIES: &[&str] = &[TOTAL, WAITING];
 
-/// The first of those that wait after a place in the queue.
+/// The first of those that wait after a position in the queue.
 pub(super) fn waiting(
     conn: &Connection,
     after: i64,

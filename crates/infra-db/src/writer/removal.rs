@@ -13,7 +13,7 @@ use rusqlite::{Connection, Params, params};
 
 use super::{entries, index, late, marks::read_mark, reading::bytes_of, sizes};
 use crate::{
-    convert::{event_id, ids_column, place_of, tags_column, to_column},
+    convert::{event_id, ids_column, position_of, tags_column, to_column},
     first_seen, sql,
 };
 
@@ -113,7 +113,7 @@ const FORGET_EVENTS: &str = "
                 ON t.topic = totals.topic AND t.created_at = events.created_at
                     AND t.ms = events.ms AND t.id = events.id)";
 
-const FORGET_PLACE: &str = "
+const FORGET_SLOT: &str = "
     DELETE FROM places
     WHERE topic = ?1 AND author = ?2 AND place = ?3 AND created_at = ?4 AND ms = ?5 AND id = ?6";
 
@@ -162,7 +162,7 @@ pub(super) const QUERIES: &[&str] = &[
     FORGET_AUTHOR_POSTS,
     FORGET_TOPIC_EVENTS,
     FORGET_EVENTS,
-    FORGET_PLACE,
+    FORGET_SLOT,
     FORGET_TAKEN_BACK,
     FORGET_DELETION,
     FORGET_DELETIONS_OF,
@@ -224,14 +224,14 @@ impl Removal<'_> {
     /// What the events ended, and what ended them.
     fn forget_endings(&self) -> rusqlite::Result<()> {
         for event in self.events {
-            let (created_at, ms, id) = place_of(event.order());
+            let (created_at, ms, id) = position_of(event.order());
             let topic = self.topic.0;
             let author = event.author().0;
             if let Some(entry) = event.entry() {
                 entries::forget(self.conn, self.topic, &entry)?;
-            } else if let Some(place) = event.place() {
-                let values = params![topic, author, place, created_at, ms, id];
-                self.run(FORGET_PLACE, values)?;
+            } else if let Some(slot) = event.slot() {
+                let values = params![topic, author, slot, created_at, ms, id];
+                self.run(FORGET_SLOT, values)?;
             } else if let Meaning::Deletion { targets } = event.meaning() {
                 let at = to_column(event.order().at().0);
                 let targets = ids_column(&targets);

@@ -162,7 +162,7 @@ impl Retention {
 
     /// Begins anew after an error, of which the caller has told.
     pub(super) fn give_up(&mut self, now: UnixMs) {
-        self.note_expiry(false, now);
+        self.record_expiry(false, now);
         if let Some((topic, _)) = self.work.take() {
             self.quiet.push((topic, now.0.saturating_add(QUIET_MS)));
         }
@@ -251,15 +251,15 @@ impl Retention {
     fn look_for_expired(&mut self, conn: &Connection, now: UnixMs) -> rusqlite::Result<Outcome> {
         let removed = remove_expired(conn, now)?;
         let goes_on = removed == BATCH as usize;
-        self.note_expiry(goes_on, now);
+        self.record_expiry(goes_on, now);
         Ok(match removed {
             0 => Outcome::Nothing,
             _ => Outcome::Removed,
         })
     }
 
-    /// Notes a search for expired posts, which `goes_on` if there may be more of them.
-    fn note_expiry(&mut self, goes_on: bool, now: UnixMs) {
+    /// Records a search for expired posts, which `goes_on` if there may be more of them.
+    fn record_expiry(&mut self, goes_on: bool, now: UnixMs) {
         self.is_expiry_due = goes_on;
         self.next_expiry_at = UnixMs(now.0.saturating_add(EXPIRED_EVERY_MS));
     }
@@ -301,7 +301,7 @@ fn totals(conn: &Connection, topic: TopicId) -> rusqlite::Result<Totals> {
     Ok(sql::first(conn, TOTALS, [topic.0], read)?.unwrap_or_default())
 }
 
-/// The number of the next events, the size of those that stand in no place, and the time after the last.
+/// The number of the next events, the size of those that stand in no slot, and the time after the last.
 const MEASURE: &str = concat!(
     "
     SELECT COUNT(*), COALESCE(SUM(size), 0), COALESCE(MAX(at) + 1, ?2) FROM (
@@ -379,7 +379,7 @@ mod tests {
         let now = UnixMs(1_800_000_000_000);
         let ahead = UnixMs(now.0 + 60 * EXPIRED_EVERY_MS);
         let mut retention = Retention::new(None);
-        retention.note_expiry(false, ahead);
+        retention.record_expiry(false, ahead);
         retention.record([], ahead);
         assert!(!retention.has_work());
         retention.record([], now);

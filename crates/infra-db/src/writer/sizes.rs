@@ -1,8 +1,8 @@
 //! The parts of a topic's size that do not count towards its ceiling.
 //!
-//! Owns two sums, in the transaction of the events. `current_bytes` has the latest event of each place:
+//! Owns two sums, in the transaction of the events. `current_bytes` has the latest event of each slot:
 //! entries, profiles and statements. `spared_bytes` has the events before `counted_until` that stand in
-//! no place, and the table `spared` has it for each author. Must never choose what goes.
+//! no slot, and the table `spared` has it for each author. Must never choose what goes.
 
 use std::collections::BTreeMap;
 
@@ -75,8 +75,8 @@ const SET_COUNTED: &str = "UPDATE topic_totals SET counted_until = ?2 WHERE topi
 #[cfg(test)]
 pub(super) const QUERIES: &[&str] = &[SIZE, FORGET_AUTHOR, IN_SUMS, PAGE_END, BETWEEN];
 
-/// Follows stored events that became the latest in their place, or no longer are.
-pub(super) fn note_current(conn: &Connection, changes: &[Change]) -> rusqlite::Result<()> {
+/// Follows stored events that became the latest in their slot, or no longer are.
+pub(super) fn record_current(conn: &Connection, changes: &[Change]) -> rusqlite::Result<()> {
     let is_current = |member: Member| i64::from(member.standing == Standing::Greatest);
     let mut gains: BTreeMap<TopicId, i64> = BTreeMap::new();
     for change in changes {
@@ -93,7 +93,7 @@ pub(super) fn note_current(conn: &Connection, changes: &[Change]) -> rusqlite::R
     Ok(())
 }
 
-/// Adds new events that stand in no place and lie behind the horizon. `ids` is a list.
+/// Adds new events that stand in no slot and lie behind the horizon. `ids` is a list.
 pub(super) fn add_late(conn: &Connection, topic: TopicId, ids: &str) -> rusqlite::Result<()> {
     let events = sql::rows(conn, IN_SUMS, params![topic.0, ids], share)?;
     add(conn, topic, events, 1)

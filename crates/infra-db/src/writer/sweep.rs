@@ -1,6 +1,6 @@
 //! Removing what lies behind a topic's horizon, and choosing what is spared.
 //!
-//! Must never remove the latest event of a place, an own post that nobody was sent yet, a bookmarked
+//! Must never remove the latest event of a slot, an own post that nobody was sent yet, a bookmarked
 //! post, a post with a kept file, or a post with a file that the user wrote in a private topic.
 
 use std::collections::BTreeSet;
@@ -77,7 +77,7 @@ pub(super) fn remove_replaced(
     Ok(!events.is_empty())
 }
 
-/// One pass over the events behind a horizon that stand in no place.
+/// One pass over the events behind a horizon that stand in no slot.
 pub(super) struct Sweep {
     topic: TopicId,
     horizon: UnixMs,

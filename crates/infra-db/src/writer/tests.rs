@@ -107,7 +107,7 @@ fn large_events_form_small_groups() {
 }
 
 #[test]
-fn the_note_that_a_post_was_sent_waits_for_another_change() {
+fn the_record_that_a_post_was_sent_waits_for_another_change() {
     let (_sender, jobs) = mpsc::channel();
     let sent = Write::Sent {
         topic: TOPIC,
@@ -239,26 +239,26 @@ fn after_a_failure_the_next_group_succeeds() {
 }
 
 #[test]
-fn posts_whose_place_is_taken_get_the_next_ones() {
+fn posts_whose_position_is_taken_get_the_next_ones() {
     let home = tempfile::tempdir().expect("a temporary folder");
     let mut writer = writer(&home);
     let events = contract::events(2);
     store(&mut writer, events.clone(), Origin::Peer);
     assert_eq!(writer.unindexed, 2);
-    let places: Vec<i64> = events
+    let positions: Vec<i64> = events
         .iter()
-        .map(|e| crate::terms::place(&e.order()))
+        .map(|e| crate::terms::position(&e.order()))
         .collect();
     let taken = format!(
         "INSERT INTO indexed (place, topic, id) VALUES ({0}, x'00', x'00'), ({0} + 1, x'00', x'00')",
-        places[0]
+        positions[0]
     );
     execute(&writer, &taken);
     assert_eq!(writer.try_index().expect("indexed"), 2);
     let sql = format!(
         "SELECT COUNT(*) FROM indexed i JOIN terms t ON t.rowid = i.place
          WHERE i.place IN ({} + 2, {}) AND t.terms MATCH '\"event\"'",
-        places[0], places[1]
+        positions[0], positions[1]
     );
     let found = sql::integer(conn(&writer), &sql);
     assert_eq!(found.expect("countable"), 2);

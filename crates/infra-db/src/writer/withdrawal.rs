@@ -22,7 +22,7 @@ use crate::{
     sql,
 };
 
-/// The writes that nobody holds, with their places in the order of arrival.
+/// The writes that nobody holds, with their positions in the order of arrival.
 const WRITTEN_AFTER: &str = "
     SELECT e.*, e.rowid AS place
     FROM topic_events t
@@ -68,13 +68,13 @@ pub(super) fn withdraw(
     };
     let mut written = sql::rows(conn, WRITTEN_AFTER, values, read)?;
     written.sort_by_key(|(event, _)| Reverse(event.entry().map(|entry| entry.rank)));
-    let mut places: BTreeMap<EntryKey, i64> = BTreeMap::new();
-    for (event, place) in &written {
+    let mut positions: BTreeMap<EntryKey, i64> = BTreeMap::new();
+    for (event, position) in &written {
         let Some(entry) = event.entry() else { continue };
         let counted = take_out(conn, topic, event, &mut withdrawn.changes)?;
         // Of several to one key the first is the greatest.
-        let is_wanted = counted && !places.contains_key(&entry.key);
-        places.entry(entry.key).or_insert(*place);
+        let is_wanted = counted && !positions.contains_key(&entry.key);
+        positions.entry(entry.key).or_insert(*position);
         withdrawn.events.push((event.clone(), is_wanted));
     }
     if withdrawn.events.is_empty() {
@@ -82,8 +82,8 @@ pub(super) fn withdraw(
     }
     for (event, is_wanted) in &mut withdrawn.events {
         let key = event.entry().map(|entry| entry.key);
-        if let Some((key, place)) = key.and_then(|key| places.get_key_value(&key)) {
-            let values = params![topic.0, key.as_str().as_bytes(), place];
+        if let Some((key, position)) = key.and_then(|key| positions.get_key_value(&key)) {
+            let values = params![topic.0, key.as_str().as_bytes(), position];
             let came_after = sql::first(conn, CAME_AFTER, values, |row| row.get(0))?;
             *is_wanted &= came_after != Some(true);
         }
@@ -169,6 +169,6 @@ fn restore(
     membership::set(conn, topic, member)?;
     let was = Some(was);
     let change = Change { topic, member, was };
-    sizes::note_current(conn, &[change])?;
+    sizes::record_current(conn, &[change])?;
     Ok(Some(change))
 }

@@ -62,9 +62,9 @@ async fn what_expired_is_removed_and_does_not_come_back() {
     db.close().await.expect("close");
 }
 
-/// An earlier program left a database without the index, and did not note profiles without a name.
+/// An earlier program left a database without the index, and did not record profiles without a name.
 #[tokio::test]
-async fn what_an_earlier_program_did_not_note_is_noted() {
+async fn what_an_earlier_program_did_not_record_is_recorded() {
     let home = home();
     let db = open_at(home.path(), NOW).await;
     let name = said(0, &[], r#"{"name":"Aya"}"#, NOW);

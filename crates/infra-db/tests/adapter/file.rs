@@ -45,9 +45,9 @@ async fn everything_is_there_after_a_restart() {
     db.join(topic.clone()).await.expect("join");
     let address = PeerAddress::Relay("https://relay.example./".into());
     let reached = PeerContact::Reached(vec![address]);
-    db.note_contact(TOPIC, PeerId([5; 32]), reached, NOW)
+    db.record_contact(TOPIC, PeerId([5; 32]), reached, NOW)
         .await
-        .expect("note_contact");
+        .expect("record_contact");
     db.remember_dht_nodes(vec!["127.0.0.1:1".into()])
         .await
         .expect("remember_dht_nodes");

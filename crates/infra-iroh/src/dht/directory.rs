@@ -32,7 +32,7 @@ pub(super) const VALUES_PER_LOOKUP_MAX: usize = 32;
 /// Together with those of the minute's slot they stay below the rate of a topic.
 pub(super) const PUTS_MAX: u8 = 6;
 
-/// Minutes after which a member that is still listed is noted anew.
+/// Minutes after which a member that is still listed is recorded anew.
 const RENEW_MINUTES: u64 = 8;
 
 /// One search in this many asks the neighbouring window that is farther away.
@@ -199,8 +199,8 @@ impl Directories {
         alone.get(&topic).is_some_and(is_fresh)
     }
 
-    /// Notes who is listed in the latest record beside this member.
-    fn note_alone(&self, topic: SwarmId, slot: Slot, latest: Option<&Directory>) {
+    /// Records who is listed in the latest record beside this member.
+    fn record_alone(&self, topic: SwarmId, slot: Slot, latest: Option<&Directory>) {
         let minute = match latest.map(|directory| directory.members.as_slice()) {
             Some([only]) if only.peer == self.own() => Some(only.minute),
             _ => None,
@@ -306,7 +306,7 @@ impl Directories {
             // The last put stopped short of the nearest nodes, and this look has found them.
             let must_move = was_put_short && !look.values.has_timed_out() && puts < PUTS_MAX;
             if found.lists(&own, since_minute) && !must_move {
-                self.note_alone(topic.swarm, slot, found.latest.as_ref());
+                self.record_alone(topic.swarm, slot, found.latest.as_ref());
                 return Ok(Listing::Shown);
             }
             // The members who wrote over our record are listed, and we have read them.

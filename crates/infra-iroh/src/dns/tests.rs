@@ -150,8 +150,8 @@ async fn a_change_of_the_network_drops_answers_and_restarts_look_ups() {
 async fn the_number_of_threads_is_bounded() {
     let (resolver, _system) = resolver();
     for number in 0..THREADS_MAX {
-        let place = format!("relay{number}.test:443");
-        assert_eq!(resolver.resolve(&place).now_or_never(), None);
+        let target = format!("relay{number}.test:443");
+        assert_eq!(resolver.resolve(&target).now_or_never(), None);
     }
     let refused = within(resolver.resolve(PLACE)).await;
     assert!(refused.expect_err("no thread").contains("too many"));
@@ -160,16 +160,16 @@ async fn the_number_of_threads_is_bounded() {
 #[tokio::test]
 async fn the_system_resolves_literals_and_localhost() {
     let system = Resolver::system();
-    for (place, expected) in [
+    for (target, expected) in [
         ("127.0.0.1:1", "127.0.0.1:1"),
         ("[::1]:2", "[::1]:2"),
         ("localhost:3", "127.0.0.1:3"),
     ] {
         let expected: SocketAddr = expected.parse().expect("an address");
-        let resolved = system.resolve(place).await.expect("it resolves");
-        assert!(resolved.contains(&expected), "{place}: {resolved:?}");
+        let resolved = system.resolve(target).await.expect("it resolves");
+        assert!(resolved.contains(&expected), "{target}: {resolved:?}");
     }
-    let places = ["no-port".to_owned(), "localhost:3".to_owned()];
-    assert!(system.resolves_any(&places).await);
-    assert!(!system.resolves_any(&places[..1]).await);
+    let targets = ["no-port".to_owned(), "localhost:3".to_owned()];
+    assert!(system.resolves_any(&targets).await);
+    assert!(!system.resolves_any(&targets[..1]).await);
 }

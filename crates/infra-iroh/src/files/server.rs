@@ -149,13 +149,13 @@ impl Inner {
         account: Arc<Account>,
     ) -> Option<impl Future<Output = ()> + Send + 'static> {
         let peer = peer_id(connection.remote_id());
-        let place = if self.topics.have_neighbour(connection.remote_id()) {
-            self.shares.place(&account).await
+        let permit = if self.topics.have_neighbour(connection.remote_id()) {
+            self.shares.permit(&account).await
         } else {
-            self.shares.place_for_stranger(&account).await
+            self.shares.permit_for_stranger(&account).await
         };
-        let outcome = match place {
-            Some(_place) => self.greet(peer, &mut exchange).await,
+        let outcome = match permit {
+            Some(_permit) => self.greet(peer, &mut exchange).await,
             None => Ok(Outcome::Refused(FileRefusal::Busy)),
         };
         let failed = match outcome {

@@ -132,8 +132,8 @@ impl<'a> Forwarding<'a> {
     }
 
     async fn neighbour_up(&mut self, peer: EndpointId) {
-        self.topic.note_neighbour(peer);
-        self.connections.note_joined(peer);
+        self.topic.record_neighbour(peer);
+        self.connections.record_joined(peer);
         let inbound = self.connections.is_gossip_inbound(peer);
         self.notice(PeerEvent::NeighborUp {
             peer: peer_id(peer),
@@ -143,7 +143,7 @@ impl<'a> Forwarding<'a> {
     }
 
     async fn neighbour_down(&mut self, peer: EndpointId) {
-        self.topic.note_gone(peer);
+        self.topic.record_gone(peer);
         self.distrust(peer);
         self.notice(PeerEvent::NeighborDown(peer_id(peer))).await;
     }
@@ -152,7 +152,7 @@ impl<'a> Forwarding<'a> {
     /// looks open: the next dial takes a new one.
     fn distrust(&self, peer: EndpointId) {
         if let Some(connection) = self.connections.gossip(peer) {
-            self.topic.note_asked(&connection);
+            self.topic.record_asked(&connection);
         }
     }
 

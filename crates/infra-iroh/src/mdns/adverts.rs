@@ -1,4 +1,4 @@
-//! What this node shows on the LAN beside its joined topics: the meeting places of invites, and calls.
+//! What this node shows on the LAN beside its joined topics: the rendezvous points of invites, and calls.
 //!
 //! Owns how long each is shown. Must never fill the record, which also has the tags of the joined topics.
 

@@ -86,7 +86,7 @@ impl LanInterface {
 pub(crate) struct Interfaces {
     /// Those that are up. Loopback is among them only if there is no other: then it still joins the
     /// programs of this machine.
-    pub(crate) places: Vec<LanInterface>,
+    pub(crate) lans: Vec<LanInterface>,
     /// The system still checks that no other machine has one of its IPv6 addresses (RFC 4862, 5.4).
     /// The monitor of the network does not report the end of that check.
     pub(super) has_tentative: bool,
@@ -99,19 +99,19 @@ pub(crate) async fn interfaces() -> Interfaces {
     let has_tentative = up()
         .flat_map(Interface::addrs)
         .any(|net| is_tentative(&net));
-    let mut places: Vec<LanInterface> = up()
-        .map(|interface| place(interface.clone(), &interface.addrs().collect::<Vec<_>>()))
-        .filter(|place| !place.ways.is_empty())
+    let mut lans: Vec<LanInterface> = up()
+        .map(|interface| lan(interface.clone(), &interface.addrs().collect::<Vec<_>>()))
+        .filter(|lan| !lan.ways.is_empty())
         .collect();
-    if places.iter().any(|place| !place.is_loopback) {
-        places.retain(|place| !place.is_loopback);
+    if lans.iter().any(|lan| !lan.is_loopback) {
+        lans.retain(|lan| !lan.is_loopback);
     }
     // Where there are too many, those with addresses beyond the link are no containers' cables.
-    let is_lesser = |place: &LanInterface| !place.ways.iter().any(|way| matches!(way, Way::V4(_)));
-    places.sort_by(|a, b| (is_lesser(a), &a.name).cmp(&(is_lesser(b), &b.name)));
-    places.truncate(INTERFACES_MAX);
+    let is_lesser = |lan: &LanInterface| !lan.ways.iter().any(|way| matches!(way, Way::V4(_)));
+    lans.sort_by(|a, b| (is_lesser(a), &a.name).cmp(&(is_lesser(b), &b.name)));
+    lans.truncate(INTERFACES_MAX);
     Interfaces {
-        places,
+        lans,
         has_tentative,
     }
 }
@@ -120,7 +120,7 @@ fn is_tentative(net: &IpNet) -> bool {
     matches!(net, IpNet::V6 { flags, .. } if flags.tentative && !flags.duplicated)
 }
 
-fn place(interface: Interface, nets: &[IpNet]) -> LanInterface {
+fn lan(interface: Interface, nets: &[IpNet]) -> LanInterface {
     let mut addresses = Vec::new();
     let mut link_local = Vec::new();
     let mut ways = Vec::new();

@@ -56,7 +56,7 @@ pub(super) struct Service {
 
 /// One interface.
 struct Link {
-    place: LanInterface,
+    lan: LanInterface,
     lanes: Vec<Speaking>,
     questions: Questions,
     /// The last question as it was sent, since we hear it too.
@@ -184,54 +184,54 @@ impl Service {
         self.refused = None;
         self.is_news = true;
         let mut before = std::mem::take(&mut self.links);
-        for place in interfaces.places {
-            let known = before.iter().position(|link| link.place.name == place.name);
+        for lan in interfaces.lans {
+            let known = before.iter().position(|link| link.lan.name == lan.name);
             let known = known.map(|at| before.swap_remove(at));
-            if let Some(link) = self.follow(known, place, now) {
+            if let Some(link) = self.follow(known, lan, now) {
                 self.links.push(link);
             }
         }
         for link in before {
-            info!(interface = link.place.name, "multicast ends here");
-            self.forget(&link.place);
+            info!(interface = link.lan.name, "multicast ends here");
+            self.forget(&link.lan);
         }
         self.judge(now);
     }
 
     /// The link of an interface as it is now; `None` if it cannot be used.
-    fn follow(&mut self, known: Option<Link>, place: LanInterface, now: Instant) -> Option<Link> {
+    fn follow(&mut self, known: Option<Link>, lan: LanInterface, now: Instant) -> Option<Link> {
         let mut link = match known {
-            Some(mut link) if link.place.is_same_link(&place) => {
-                link.place = place;
+            Some(mut link) if link.lan.is_same_link(&lan) => {
+                link.lan = lan;
                 link
             }
             Some(mut link) => {
-                self.forget(&link.place);
+                self.forget(&link.lan);
                 link.questions.restart(now);
                 link.lanes.clear();
-                Link { place, ..link }
+                Link { lan, ..link }
             }
             None => Link {
-                place,
+                lan,
                 lanes: Vec::new(),
                 questions: Questions::start(now),
                 asked: Vec::new(),
             },
         };
-        for way in &link.place.ways {
+        for way in &link.lan.ways {
             if link.lanes.iter().any(|one| one.lane.way == *way) {
                 continue;
             }
             match Speaking::open(*way) {
                 Ok(mut speaking) => {
-                    info!(interface = link.place.name, ?way, "multicast begins here");
+                    info!(interface = link.lan.name, ?way, "multicast begins here");
                     if self.told.is_some() {
                         speaking.answers.changed(now);
                     }
                     link.lanes.push(speaking);
                 }
                 Err(error) => {
-                    debug!(interface = link.place.name, ?way, %error, "no multicast here");
+                    debug!(interface = link.lan.name, ?way, %error, "no multicast here");
                     self.refused = Some(error.to_string());
                 }
             }
@@ -239,8 +239,8 @@ impl Service {
         (!link.lanes.is_empty()).then_some(link)
     }
 
-    fn forget(&self, place: &LanInterface) {
-        let forget = |table: &mut LanTable| table.forget_place(&place.name);
+    fn forget(&self, lan: &LanInterface) {
+        let forget = |table: &mut LanTable| table.forget_interface(&lan.name);
         self.mdns.0.table.send_modify(forget);
     }
 
@@ -310,14 +310,14 @@ impl Service {
             });
             any.map(SocketAddr::port)
         };
-        let own = link.place.addresses.iter();
+        let own = link.lan.addresses.iter();
         let mut addresses: Vec<SocketAddr> = own
             .filter_map(|ip| Some(SocketAddr::new(*ip, port(ip)?)))
             .collect();
         // iroh names loopback where it sees nothing else.
         let is_everywhere = self.bound.iter().any(|bound| bound.ip().is_unspecified());
         let is_useless = |address: &SocketAddr| {
-            is_everywhere && address.ip().is_loopback() && !link.place.is_loopback
+            is_everywhere && address.ip().is_loopback() && !link.lan.is_loopback
         };
         for address in self.mdns.0.addresses.borrow().iter() {
             if !addresses.contains(address) && !is_useless(address) {
@@ -431,11 +431,11 @@ impl Service {
         let link = &self.links[at];
         for mut shown in others {
             drop_needless_link_local(&mut shown.addresses, |ip| {
-                self.links.iter().any(|link| link.place.has_route_to(ip))
+                self.links.iter().any(|link| link.lan.has_route_to(ip))
             });
-            link.place.add_scope(&mut shown.addresses);
+            link.lan.add_scope(&mut shown.addresses);
             let table = &self.mdns.0.table;
-            let name = &link.place.name;
+            let name = &link.lan.name;
             table.send_if_modified(|table| {
                 let news = table.seen(&shown, name, from.ip(), now);
                 if let Some(peer) = news {

@@ -61,7 +61,7 @@ struct HeardCall {
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 struct View {
-    place: String,
+    interface: String,
     from: IpAddr,
     addresses: Vec<SocketAddr>,
 }
@@ -88,7 +88,7 @@ impl LanTable {
     pub(super) fn seen(
         &mut self,
         shown: &Shown,
-        place: &str,
+        interface: &str,
         from: IpAddr,
         now: Instant,
     ) -> Option<&LanPeer> {
@@ -97,7 +97,7 @@ impl LanTable {
             Vec::new()
         });
         let view = View {
-            place: place.to_owned(),
+            interface: interface.to_owned(),
             from,
             addresses: shown.addresses.clone(),
         };
@@ -118,7 +118,7 @@ impl LanTable {
             generation: 0,
         });
         peer.views
-            .retain(|old| (&old.place, old.from) != (&view.place, view.from));
+            .retain(|old| (&old.interface, old.from) != (&view.interface, view.from));
         peer.views.insert(0, view);
         peer.views.truncate(VIEWS_MAX);
         peer.tags = tags;
@@ -126,7 +126,7 @@ impl LanTable {
         Some(peer)
     }
 
-    /// Notes the calls of an endpoint that was just [seen](Self::seen). Whether one is news.
+    /// Records the calls of an endpoint that was just [seen](Self::seen). Whether one is news.
     pub(super) fn hear_calls(&mut self, shown: &Shown, now: Instant) -> bool {
         let Some(peer) = self.peers.get_mut(&shown.id) else {
             return false;
@@ -187,9 +187,9 @@ impl LanTable {
     }
 
     /// Forgets an interface, and the endpoints that were heard on no other.
-    pub(super) fn forget_place(&mut self, place: &str) {
+    pub(super) fn forget_interface(&mut self, interface: &str) {
         self.peers.retain(|_, peer| {
-            peer.views.retain(|view| view.place != place);
+            peer.views.retain(|view| view.interface != interface);
             !peer.views.is_empty()
         });
     }
@@ -282,9 +282,9 @@ pub(super) mod tests {
         let addresses = |table: &LanTable| table.peers().next().map(|(_, peer)| peer.addresses());
         let both = [wireless.addresses[0], wired.addresses[0]].map(PeerAddress::Ip);
         assert_eq!(addresses(&table), Some(both.to_vec()));
-        table.forget_place("wlan0");
+        table.forget_interface("wlan0");
         assert_eq!(addresses(&table), Some(both[1..].to_vec()));
-        table.forget_place("eth0");
+        table.forget_interface("eth0");
         assert_eq!(addresses(&table), None);
     }
 

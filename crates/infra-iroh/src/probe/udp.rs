@@ -34,11 +34,11 @@ const PORT_UNREACHABLE: [io::ErrorKind; 2] = [
 ///
 /// # Errors
 /// Why the last one that failed did.
-pub async fn udp(places: &[UdpTarget], limit: Duration) -> io::Result<()> {
+pub async fn udp(targets: &[UdpTarget], limit: Duration) -> io::Result<()> {
     let mut attempts = JoinSet::new();
-    for place in places {
-        let place = place.clone();
-        attempts.spawn(async move { reached(&place, limit).await });
+    for target in targets {
+        let target = target.clone();
+        attempts.spawn(async move { reached(&target, limit).await });
     }
     let mut last = io::Error::new(io::ErrorKind::NotFound, "there is no address");
     while let Some(attempt) = attempts.join_next().await {
@@ -51,15 +51,15 @@ pub async fn udp(places: &[UdpTarget], limit: Duration) -> io::Result<()> {
     Err(last)
 }
 
-async fn reached(place: &UdpTarget, limit: Duration) -> io::Result<()> {
-    let (address, question) = match place {
-        UdpTarget::Dht(place) => (resolved(place).await?, dht_ping()),
-        UdpTarget::Relay(place) => {
-            let host = place
+async fn reached(target: &UdpTarget, limit: Duration) -> io::Result<()> {
+    let (address, question) = match target {
+        UdpTarget::Dht(target) => (resolved(target).await?, dht_ping()),
+        UdpTarget::Relay(target) => {
+            let host = target
                 .rsplit_once(':')
-                .map_or(place.as_str(), |(host, _)| host);
-            let place = format!("{host}:{RELAY_QUIC_PORT}");
-            (resolved(&place).await?, quic_question())
+                .map_or(target.as_str(), |(host, _)| host);
+            let target = format!("{host}:{RELAY_QUIC_PORT}");
+            (resolved(&target).await?, quic_question())
         }
         UdpTarget::Node(address) => (*address, quic_question()),
     };
@@ -98,11 +98,11 @@ async fn asked(socket: &UdpSocket, question: &[u8]) -> io::Result<()> {
 }
 
 /// The first IPv4 address of `host:port`. The DHT speaks nothing else.
-async fn resolved(place: &str) -> io::Result<SocketAddr> {
-    let addresses = resolve_known(place).await?;
+async fn resolved(target: &str) -> io::Result<SocketAddr> {
+    let addresses = resolve_known(target).await?;
     let first = addresses.into_iter().find(SocketAddr::is_ipv4);
     first.ok_or_else(|| {
-        let why = format!("{place} has no IPv4 address");
+        let why = format!("{target} has no IPv4 address");
         io::Error::new(io::ErrorKind::NotFound, why)
     })
 }
@@ -162,8 +162,8 @@ mod tests {
     #[tokio::test]
     async fn a_node_of_the_dht_answers() {
         let dht = PrivateDht::start(2, None).await.expect("started");
-        let place = dht.bootstrap()[0].clone();
-        udp(&[UdpTarget::Dht(place)], LIMIT)
+        let target = dht.bootstrap()[0].clone();
+        udp(&[UdpTarget::Dht(target)], LIMIT)
             .await
             .expect("it answers");
     }
@@ -171,14 +171,14 @@ mod tests {
     #[tokio::test]
     async fn a_machine_without_a_listener_is_reached_and_silence_is_not() {
         let (socket, address) = silent_socket().await;
-        let places = [UdpTarget::Node(address)];
-        let error = udp(&places, Duration::from_millis(50)).await;
+        let targets = [UdpTarget::Node(address)];
+        let error = udp(&targets, Duration::from_millis(50)).await;
         assert_eq!(
             error.expect_err("nothing comes").kind(),
             io::ErrorKind::TimedOut
         );
         drop(socket);
-        udp(&places, LIMIT).await.expect("the machine refuses");
+        udp(&targets, LIMIT).await.expect("the machine refuses");
         udp(&[], LIMIT).await.expect_err("there is none");
     }
 }

@@ -17,7 +17,7 @@ const PEERS_MAX: usize = 1_024;
 pub(crate) struct PeerClocks(Arc<Mutex<HashMap<PeerId, i64>>>);
 
 impl PeerClocks {
-    /// Notes what a peer's clock said at our `now`, and returns how far ahead of ours it is in
+    /// Records what a peer's clock said at our `now`, and returns how far ahead of ours it is in
     /// milliseconds.
     pub(crate) fn record(&self, peer: PeerId, clock: UnixMs, now: UnixMs) -> i64 {
         let ahead = i64::try_from(clock.0.saturating_sub(now.0)).unwrap_or(i64::MAX);

@@ -43,7 +43,7 @@ pub(super) async fn keep_first(node: &Dht) -> std::io::Result<JoinSet<()>> {
     Ok(tasks)
 }
 
-/// The answer to a put whose sequence number is that of the stored item. Notes every other put that
+/// The answer to a put whose sequence number is that of the stored item. Records every other put that
 /// the node is going to take.
 fn repeated(datagram: &[u8], stored: &mut HashMap<ItemKey, i64>) -> Option<Vec<u8>> {
     let text = |dictionary, key: &[u8]| entry(dictionary, key).and_then(string);

@@ -131,7 +131,7 @@ async fn one_connection_carries_the_gossip_of_all_topics() {
 
 #[tokio::test]
 async fn a_slow_member_that_is_asked_in_many_topics_sends_nobody_away() {
-    // Four are answered at once: with all of them at its door it would lose patience with the last.
+    // Four are answered at once: with all of them waiting it would lose patience with the last.
     const SLOW: Duration = Duration::from_millis(700);
     let a = node().await;
     let b = node().await;

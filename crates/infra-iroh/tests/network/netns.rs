@@ -296,7 +296,7 @@ fn mdns_a_topic_that_is_joined_later_is_found_and_another_is_not() {
     report("LAN, topic joined later: join to first neighbour", later);
 }
 
-/// Neither has joined a topic with the keys of the meeting place, and the newcomer shows no tag of it.
+/// Neither has joined a topic with the keys of the rendezvous point, and the newcomer shows no tag of it.
 #[test]
 #[ignore = "needs root and network namespaces: cargo xtask test mdns"]
 fn mdns_a_newcomer_finds_the_member_who_advertises_an_invite() {
@@ -629,7 +629,7 @@ fn node_child() {
             ("join", Some(node)) => runtime.block_on(node.join(argument)),
             ("advertise", Some(node)) => {
                 let source = node.network.mdns_source();
-                let advert = async move { source.advertise(meeting_place()).await };
+                let advert = async move { source.advertise(rendezvous()).await };
                 node.tasks.spawn_on(advert, runtime.handle());
             }
             ("contract", _) => runtime.block_on(contract_of_calls()),
@@ -794,10 +794,10 @@ impl Running {
         self.watch(name).await;
     }
 
-    /// Waits until somebody is listed at the meeting place, with an address.
+    /// Waits until somebody is listed at the rendezvous point, with an address.
     async fn seek(&self) {
         let mut found = self.network.mdns_source().find(Query {
-            topic: meeting_place(),
+            topic: rendezvous(),
             now: now(),
             timeout_ms: 1_000,
             priority: Priority::foreground(),
@@ -888,7 +888,7 @@ impl Running {
     }
 }
 
-fn meeting_place() -> Arc<TopicKeys> {
+fn rendezvous() -> Arc<TopicKeys> {
     Arc::new(TopicKeys::of_invite(GroupId([1; 32]), &[2; 32]))
 }
 

@@ -369,7 +369,7 @@ impl Settings {
     }
 
     pub(super) fn read(mut r: Reader) -> Result<Self, ConfigError> {
-        let places = r.places();
+        let origins = r.origins();
         let settings = Self {
             network: read_network(&mut r)?,
             discovery: DiscoverySettings {
@@ -398,13 +398,13 @@ impl Settings {
             },
         };
         r.finish()?;
-        settings.check_mode(&places)?;
+        settings.check_mode(&origins)?;
         Ok(settings)
     }
 
     /// What the mode excludes must not be asked for: it would silently do nothing. Defaults ask
     /// for nothing, so only what was set somewhere counts.
-    fn check_mode(&self, places: &BTreeMap<String, String>) -> Result<(), ConfigError> {
+    fn check_mode(&self, origins: &BTreeMap<String, String>) -> Result<(), ConfigError> {
         let network = &self.network;
         if network.mode == NetworkMode::Internet {
             return Ok(());
@@ -440,7 +440,7 @@ impl Settings {
             ),
         ];
         for (key, is_asked, problem) in asked {
-            let Some(origin) = places.get(key).filter(|_| is_asked) else {
+            let Some(origin) = origins.get(key).filter(|_| is_asked) else {
                 continue;
             };
             return Err(ConfigError::Contradiction {
@@ -588,10 +588,10 @@ fn read_files(r: &mut Reader) -> Result<FileSettings, ConfigError> {
 }
 
 fn read_web(r: &mut Reader) -> Result<WebSettings, ConfigError> {
-    let places = r.places();
+    let origins = r.origins();
     let wrong = |key: &str, problem: String| ConfigError::Value {
         key: key.to_owned(),
-        origin: places.get(key).cloned().unwrap_or_default(),
+        origin: origins.get(key).cloned().unwrap_or_default(),
         problem,
     };
     let public_url = r.text("web.public_url")?.map(|text| parse_origin(&text));
@@ -701,9 +701,9 @@ impl Reader {
     }
 
     /// Where each key was set.
-    fn places(&self) -> BTreeMap<String, String> {
-        let place = |(key, value): (&String, &Value)| (key.clone(), place_of(value));
-        self.values.iter().map(place).collect()
+    fn origins(&self) -> BTreeMap<String, String> {
+        let origin = |(key, value): (&String, &Value)| (key.clone(), where_set(value));
+        self.values.iter().map(origin).collect()
     }
 
     fn is_set(&self, key: &str) -> bool {
@@ -936,13 +936,13 @@ fn as_text(value: &Value) -> Option<String> {
 fn wrong(key: &str, value: &Value, problem: String) -> ConfigError {
     ConfigError::Value {
         key: key.to_owned(),
-        origin: place_of(value),
+        origin: where_set(value),
         problem,
     }
 }
 
 /// Where a value was set; a list in a file knows it by its items only.
-fn place_of(value: &Value) -> String {
+fn where_set(value: &Value) -> String {
     let in_list = match &value.kind {
         ValueKind::Array(items) => items.first().map(origin_of),
         _ => None,

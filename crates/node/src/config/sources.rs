@@ -1,4 +1,4 @@
-//! The places that keys come from, each value with the name of its place.
+//! The origins that keys come from, each value with the name of its origin.
 //!
 //! The crate's own source for the environment guesses types (a file named `123` becomes a number)
 //! and calls every variable "the environment"; this one knows which keys are lists and names the
@@ -46,7 +46,7 @@ fn is_of_service(name: &str, text: &str) -> bool {
         || name.ends_with("_PORT") && is_address
 }
 
-/// Keys with text values and their places.
+/// Keys with text values and their origins.
 #[derive(Debug, Clone)]
 pub(super) struct Entries(Map<String, Value>);
 
@@ -180,12 +180,12 @@ pub(super) fn flatten(prefix: &str, value: Value, flat: &mut BTreeMap<String, Va
     }
 }
 
-/// The place of a value that this environment variable set, in words.
+/// The origin of a value that this environment variable set, in words.
 pub(super) fn of_variable(name: &str) -> String {
     format!("environment variable {name}")
 }
 
-/// The place that a value came from, in words.
+/// The origin that a value came from, in words.
 pub(super) fn origin_of(value: &Value) -> String {
     match value.origin() {
         Some(origin) => origin.to_owned(),

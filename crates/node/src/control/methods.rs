@@ -70,7 +70,7 @@ impl<'de> VariantAccess<'de> for RawRequest<'_> {
         names: &'static [&'static str],
         fields: V,
     ) -> Result<V::Value, RpcError> {
-        // An object has them by name, an array by place.
+        // An object has them by name, an array by position.
         self.tuple_variant(names.len(), fields)
     }
 }

@@ -166,7 +166,7 @@ impl RemoteNode for Remote {
     }
 
     /// The node may tell the first event before the answer was handed to us, so the reader itself
-    /// notes the subscriber when the answer comes.
+    /// records the subscriber when the answer comes.
     async fn subscribe(
         &self,
         topic: Option<TopicRef>,

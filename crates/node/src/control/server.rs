@@ -26,7 +26,7 @@ use tokio_util::{
 };
 
 use super::{
-    ControlError, LINE_BYTES_MAX, PROTOCOL, SocketPlace, Tenure,
+    ControlError, LINE_BYTES_MAX, PROTOCOL, SocketPath, Tenure,
     message::{
         ConnectionRequest, Hello, Message, NoticeParams, RpcError, Subscribed, answer, notice,
         parse_message,
@@ -54,7 +54,7 @@ const LAST_WORDS_MAX: Duration = Duration::from_secs(5);
 /// A served control socket. Dropping it closes every connection.
 #[derive(Debug)]
 pub struct ControlServer {
-    place: SocketPlace,
+    place: SocketPath,
     cancel: CancellationToken,
     hand_over: CancellationToken,
     tasks: JoinSet<()>,
@@ -72,7 +72,7 @@ impl ControlServer {
         program: &str,
         tenure: Tenure,
     ) -> Result<Self, ControlError> {
-        let place = SocketPlace::to_serve(home);
+        let place = SocketPath::to_serve(home);
         let listener = place.listen().map_err(|source| ControlError::Listen {
             place: place.clone(),
             source,
@@ -103,7 +103,7 @@ impl ControlServer {
     }
 
     /// Where it is served.
-    pub fn place(&self) -> &SocketPlace {
+    pub fn socket(&self) -> &SocketPath {
         &self.place
     }
 

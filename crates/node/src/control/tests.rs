@@ -94,7 +94,7 @@ struct Raw(BufReader<UnixStream>);
 
 impl Raw {
     async fn open(home: &Home) -> Self {
-        let place = SocketPlace::of_running(home);
+        let place = SocketPath::of_running(home);
         let stream = UnixStream::connect(place.path()).await.expect("served");
         Self(BufReader::new(stream))
     }
@@ -234,7 +234,7 @@ async fn a_profile_without_a_node_has_none() {
     // What a killed process leaves behind is no node either, and does not stop the next one.
     drop(UnixListener::bind(home.control_socket()).expect("bound"));
     assert!(attach(&home).await.expect("nothing is wrong").is_none());
-    SocketPlace::to_serve(&home)
+    SocketPath::to_serve(&home)
         .listen()
         .expect("the left-over is replaced");
 }
@@ -243,7 +243,7 @@ async fn a_profile_without_a_node_has_none() {
 async fn only_the_owner_reaches_the_socket() {
     use std::os::unix::fs::PermissionsExt as _;
     let served = served();
-    let place = SocketPlace::of_running(&served.home);
+    let place = SocketPath::of_running(&served.home);
     let mode = std::fs::metadata(place.path())
         .expect("there")
         .permissions()

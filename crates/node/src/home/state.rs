@@ -58,58 +58,58 @@ impl Home {
         Ok(history)
     }
 
-    /// Notes a backup, to say later how old the last one is.
+    /// Records a backup, to say later how old the last one is.
     ///
     /// # Errors
-    /// The system's error; then the earlier note stays.
-    pub fn note_backup(&self, made: &BackupView) -> io::Result<()> {
-        self.write_note(LAST_BACKUP, made)
+    /// The system's error; then the earlier record stays.
+    pub fn record_backup(&self, made: &BackupView) -> io::Result<()> {
+        self.write_record(LAST_BACKUP, made)
     }
 
-    /// The last backup that was noted.
+    /// The last backup that was recorded.
     pub fn last_backup(&self) -> Option<BackupView> {
-        self.read_note(LAST_BACKUP)
+        self.read_record(LAST_BACKUP)
     }
 
-    /// Notes which keys the last backup holds.
+    /// Records which keys the last backup holds.
     ///
     /// # Errors
-    /// The system's error; then the earlier note stays.
-    pub fn note_saved_keys(&self, saved: &SavedKeys) -> io::Result<()> {
-        self.write_note(SAVED_KEYS, saved)
+    /// The system's error; then the earlier record stays.
+    pub fn record_saved_keys(&self, saved: &SavedKeys) -> io::Result<()> {
+        self.write_record(SAVED_KEYS, saved)
     }
 
-    /// The keys that were noted last.
+    /// The keys that were recorded last.
     pub fn saved_keys(&self) -> Option<SavedKeys> {
-        self.read_note(SAVED_KEYS)
+        self.read_record(SAVED_KEYS)
     }
 
-    /// Notes when the owner key of a topic moved to a file.
+    /// Records when the owner key of a topic moved to a file.
     ///
     /// # Errors
-    /// The system's error; then the earlier notes stay.
-    pub fn note_moved_owner_key(&self, topic: TopicId, at: UnixMs) -> io::Result<()> {
+    /// The system's error; then the earlier records stay.
+    pub fn record_moved_owner_key(&self, topic: TopicId, at: UnixMs) -> io::Result<()> {
         let mut moved = self.moved_owner_keys();
         moved.insert(topic, at);
-        self.write_note(MOVED_OWNER_KEYS, &moved)
+        self.write_record(MOVED_OWNER_KEYS, &moved)
     }
 
     /// When each owner key last moved from this device to a file.
     pub fn moved_owner_keys(&self) -> BTreeMap<TopicId, UnixMs> {
-        self.read_note(MOVED_OWNER_KEYS).unwrap_or_default()
+        self.read_record(MOVED_OWNER_KEYS).unwrap_or_default()
     }
 
-    fn write_note(&self, name: &str, note: &impl Serialize) -> io::Result<()> {
+    fn write_record(&self, name: &str, record: &impl Serialize) -> io::Result<()> {
         fs::create_dir_all(&self.state)?;
         let part = self.state.join(format!("{name}.part"));
-        fs::write(&part, serde_json::to_vec(note)?)?;
+        fs::write(&part, serde_json::to_vec(record)?)?;
         fs::rename(part, self.state.join(name))
     }
 
-    /// A note that is missing or damaged only costs a date on the screen.
-    fn read_note<T: DeserializeOwned>(&self, name: &str) -> Option<T> {
-        let note = fs::read(self.state.join(name)).ok()?;
-        serde_json::from_slice(&note).ok()
+    /// A record that is missing or damaged only costs a date on the screen.
+    fn read_record<T: DeserializeOwned>(&self, name: &str) -> Option<T> {
+        let record = fs::read(self.state.join(name)).ok()?;
+        serde_json::from_slice(&record).ok()
     }
 }
 
@@ -183,7 +183,7 @@ mod tests {
     }
 
     #[test]
-    fn the_last_backup_is_noted() {
+    fn the_last_backup_is_recorded() {
         let base = tempfile::tempdir().expect("a temporary folder");
         let home = apart(base.path());
         assert_eq!(home.last_backup(), None);
@@ -195,7 +195,7 @@ mod tests {
                 missing_keys: Vec::new(),
                 files: None,
             };
-            home.note_backup(&made).expect("noted");
+            home.record_backup(&made).expect("noted");
             assert_eq!(home.last_backup(), Some(made));
         }
         fs::write(base.path().join("state/backup.json"), "{").expect("written");

@@ -163,7 +163,7 @@ fn what_the_profile_says_wins_and_a_contradiction_is_refused() {
             ..self::recorded(store)
         });
         let wish = wish.map(chosen);
-        KeyPlace::find(recorded, has_file, wish.as_ref()).map(|place| place.store())
+        KeyLocation::find(recorded, has_file, wish.as_ref()).map(|location| location.store())
     };
     assert_eq!(check(None, false, None), Ok(Os));
     assert_eq!(check(None, false, Some(Os)), Ok(Os));
@@ -199,10 +199,10 @@ fn a_first_start_that_made_no_keys_may_be_begun_anew() {
     use KeyringStore::{File, Os};
     let find = |has_file, wish| {
         let unfinished = Some(recorded(Os));
-        KeyPlace::find(unfinished, has_file, Some(&chosen(wish)))
+        KeyLocation::find(unfinished, has_file, Some(&chosen(wish)))
     };
-    assert_eq!(find(false, File), Ok(KeyPlace::New(File)));
-    assert!(matches!(find(false, Os), Ok(KeyPlace::Recorded(_))));
-    // A sealed file has keys, whatever was noted.
-    assert_eq!(find(true, File), Ok(KeyPlace::OldFile));
+    assert_eq!(find(false, File), Ok(KeyLocation::New(File)));
+    assert!(matches!(find(false, Os), Ok(KeyLocation::Recorded(_))));
+    // A sealed file has keys, whatever was recorded.
+    assert_eq!(find(true, File), Ok(KeyLocation::OldFile));
 }

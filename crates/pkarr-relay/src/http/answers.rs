@@ -93,7 +93,7 @@ impl Answers {
             "Pkarr-Dht-Stored-Nodes, Pkarr-Invalid-Signed-Packet-Seq, Memento-Datetime, Retry-After",
         );
         headers.insert(ACCESS_CONTROL_EXPOSE_HEADERS, shown);
-        self.stats.note_answer(answer.status().as_u16());
+        self.stats.record_answer(answer.status().as_u16());
         tracing::debug!(%peer, %method, path, status = answer.status().as_u16());
         answer
     }

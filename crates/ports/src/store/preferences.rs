@@ -72,7 +72,7 @@ pub trait PreferenceStore: Send + Sync {
     ///
     /// # Errors
     /// [`StoreError`].
-    async fn set_bookmark(&self, note: BookmarkRecord) -> Result<bool, StoreError>;
+    async fn set_bookmark(&self, record: BookmarkRecord) -> Result<bool, StoreError>;
 
     /// All bookmark records, cleared ones included, in any order.
     ///
@@ -138,7 +138,7 @@ impl BookmarkRecord {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct StoredBookmark {
     /// The bookmark.
-    pub note: BookmarkRecord,
+    pub record: BookmarkRecord,
     /// The post; `None` while the topic does not hold it.
     pub post: Option<StoredPost>,
 }

@@ -1,6 +1,6 @@
 //! Items in order, in blocks, with the sum of each block.
 //!
-//! Owns inserting, removing and finding by place in logarithmic time or nearly so: of a million
+//! Owns inserting, removing and finding by position in logarithmic time or nearly so: of a million
 //! items one is moved in the middle by moving half a block and counting some thousand blocks.
 
 use negentropy::Item;
@@ -15,7 +15,7 @@ const BLOCK_AT_FIRST: usize = 384;
 
 #[derive(Debug, Clone)]
 struct Block {
-    /// The place of its first item.
+    /// The position of its first item.
     start: usize,
     items: Vec<Item>,
     sum: Sum,
@@ -65,10 +65,10 @@ impl Blocks {
         }
         let at = self.block_of(&item);
         let block = &mut self.blocks[at];
-        let Err(place) = block.items.binary_search(&item) else {
+        let Err(position) = block.items.binary_search(&item) else {
             return;
         };
-        block.items.insert(place, item);
+        block.items.insert(position, item);
         block.sum.add(&item.id.to_bytes());
         self.total.add(&item.id.to_bytes());
         if block.items.len() > BLOCK_MAX {
@@ -86,10 +86,10 @@ impl Blocks {
         let Some(block) = self.blocks.get_mut(at) else {
             return;
         };
-        let Ok(place) = block.items.binary_search(item) else {
+        let Ok(position) = block.items.binary_search(item) else {
             return;
         };
-        block.items.remove(place);
+        block.items.remove(position);
         block.sum.subtract(&item.id.to_bytes());
         self.total.subtract(&item.id.to_bytes());
         if block.items.is_empty() {
@@ -209,14 +209,14 @@ mod tests {
             assert_eq!(blocks.sum(end), (end, sum), "the sum of {end}");
         }
         for wanted in (0..u16::MAX).step_by(997).map(item) {
-            let place = expected.partition_point(|other| *other < wanted);
-            assert_eq!(blocks.lower_bound(&wanted), place);
+            let position = expected.partition_point(|other| *other < wanted);
+            assert_eq!(blocks.lower_bound(&wanted), position);
             let mut found = None;
-            blocks.each(place, place + 1, |item| {
+            blocks.each(position, position + 1, |item| {
                 found = Some(*item);
                 false
             });
-            assert_eq!(found, expected.get(place).copied());
+            assert_eq!(found, expected.get(position).copied());
         }
     }
 

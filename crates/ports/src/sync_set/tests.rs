@@ -25,7 +25,7 @@ fn member(id: u32, at: u64, standing: Standing, until: Option<u64>) -> Member {
     }
 }
 
-/// Some around now, some long ago, some in a place, some surpassed there, some with an end.
+/// Some around now, some long ago, some in a slot, some surpassed there, some with an end.
 fn members() -> impl Strategy<Value = Vec<Member>> {
     let around_now = || NOW.0 - 1_300_000..NOW.0 + 700_000;
     let times = prop_oneof![0..100_000_u64, around_now()];
@@ -209,8 +209,8 @@ fn a_newcomer_learns_of_the_newest_first() {
     assert_eq!(step.need.len(), n as usize);
     // Within one message the ids are in no order.
     let newest = ids(n, |id| id >= n - 1_000);
-    let place = step.need.iter().rposition(|id| newest.contains(id));
-    assert!(place.expect("they are there") < 5_000, "{place:?}");
+    let position = step.need.iter().rposition(|id| newest.contains(id));
+    assert!(position.expect("they are there") < 5_000, "{position:?}");
 }
 
 #[test]
@@ -241,7 +241,7 @@ fn a_peer_that_has_not_heard_of_a_greater_write_yet_finds_nothing_but_that() {
     assert_eq!(ours.summary(cut, UnixMs(0)), theirs.summary(cut, UnixMs(0)));
     let (step, _, _) = reconcile(&ours, &theirs, UnixMs(0));
     let found: BTreeSet<EventId> = step.need.into_iter().collect();
-    // Its place among the items has changed, so the one that lost is looked at again.
+    // Its position among the items has changed, so the one that lost is looked at again.
     assert!(found.contains(&greater.order.id));
     assert!(found.is_subset(&BTreeSet::from([greater.order.id, before.order.id])));
 }

@@ -77,7 +77,7 @@ struct State {
 impl State {
     fn join(&mut self, topic: JoinedTopic, store: &MemoryStore) {
         if self.topics.iter().all(|t| t.id != topic.id) {
-            store.note_joined(topic.id, topic.joined_at);
+            store.record_joined(topic.id, topic.joined_at);
             if topic.visibility == Visibility::Private {
                 self.add_private_name(topic.id, topic.name.clone());
             }
@@ -202,7 +202,7 @@ impl TopicBook for MemoryBook {
         Ok(topics)
     }
 
-    async fn note_contact(
+    async fn record_contact(
         &self,
         topic: TopicId,
         peer: PeerId,

@@ -112,7 +112,7 @@ impl State {
 struct Topic {
     now: UnixMs,
     rows: BTreeMap<EventOrder, Row>,
-    places: HashMap<EventId, EventOrder>,
+    positions: HashMap<EventId, EventOrder>,
     index: index::Index,
     marks: marks::Marks,
     bookmarks: BTreeMap<EventId, BookmarkRecord>,
@@ -138,7 +138,7 @@ struct Row {
     bytes: u64,
     /// The root that it names, if it is a reply.
     named_root: Option<EventId>,
-    /// Its place in the order of arrival.
+    /// Its position in the order of arrival.
     arrived: u64,
     /// The arrival number of a post; 0 for any other event.
     arrival: u64,
@@ -196,7 +196,7 @@ impl Topic {
         Self {
             now: self.now,
             rows: self.rows.clone(),
-            places: self.places.clone(),
+            positions: self.positions.clone(),
             index: self.index.clone(),
             marks: self.marks.clone(),
             bookmarks: self.bookmarks.clone(),
@@ -223,8 +223,8 @@ impl Topic {
     }
 
     fn own_mut(&mut self, id: &EventId) -> Option<&mut Own> {
-        let place = self.places.get(id)?;
-        self.rows.get_mut(place)?.own.as_mut()
+        let position = self.positions.get(id)?;
+        self.rows.get_mut(position)?.own.as_mut()
     }
 
     fn put(&mut self, event: VerifiedEvent, origin: Origin, received_at: UnixMs) -> Commit {
@@ -236,13 +236,13 @@ impl Topic {
             return Commit { id, is_new: false };
         }
         let is_kept = origin == Origin::Local || !event.member().is_behind(self.horizon());
-        let is_new = is_kept && !self.places.contains_key(&id);
+        let is_new = is_kept && !self.positions.contains_key(&id);
         if is_new {
             let own = (origin == Origin::Local).then(Own::default);
             if is_post(event.kind()) {
                 self.trusted_mark();
             }
-            self.places.insert(id, event.order());
+            self.positions.insert(id, event.order());
             self.first_seen.entry(event.author()).or_insert(received_at);
             let event = event.into_signed();
             self.arrived += 1;
@@ -292,7 +292,7 @@ impl Topic {
         }
         let aside = self.shut_out.entry(author).or_default();
         for row in gone {
-            self.places.remove(&row.event.id());
+            self.positions.remove(&row.event.id());
             let event = row.event.verify().expect("it was verified before");
             aside.push((event, row.received_at));
         }
@@ -405,7 +405,7 @@ impl MemoryStore {
         state
             .topics
             .get(&topic)
-            .map(|t| t.places.keys().copied().collect())
+            .map(|t| t.positions.keys().copied().collect())
             .unwrap_or_default()
     }
 
@@ -489,7 +489,7 @@ impl MemoryStore {
         for topic in state.topics.values_mut() {
             topic.number_arrivals(now);
         }
-        state.note_arrivals();
+        state.record_arrivals();
         Ok(written)
     }
 }

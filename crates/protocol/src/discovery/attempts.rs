@@ -49,12 +49,12 @@ pub(super) struct AttemptLog {
 }
 
 impl AttemptLog {
-    /// Notes that a search (`peer` is `None`) or a dial began.
+    /// Records that a search (`peer` is `None`) or a dial began.
     pub(super) fn begin(&mut self, source: SourceKind, peer: Option<PeerId>, start: Now, now: Now) {
         self.push(source, peer, None, start, now);
     }
 
-    /// Notes that our record is being published.
+    /// Records that our record is being published.
     pub(super) fn begin_announcement(&mut self, minute: u64, start: Now, now: Now) {
         self.push(SourceKind::Dht, None, Some(minute), start, now);
     }
@@ -88,7 +88,7 @@ impl AttemptLog {
         });
     }
 
-    /// Notes how the latest running attempt of this kind ended.
+    /// Records how the latest running attempt of this kind ended.
     pub(super) fn end(
         &mut self,
         source: SourceKind,
@@ -102,7 +102,7 @@ impl AttemptLog {
         });
     }
 
-    /// Notes how publishing our record ended.
+    /// Records how publishing our record ended.
     pub(super) fn end_announcement(
         &mut self,
         minute: u64,

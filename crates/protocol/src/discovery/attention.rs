@@ -70,7 +70,7 @@ impl Discovery {
     }
 
     /// Changes the pace when attention has begun or ended since the last time.
-    pub(super) fn note_attention(&mut self, now: Now, out: &mut Vec<Effect>) {
+    pub(super) fn record_attention(&mut self, now: Now, out: &mut Vec<Effect>) {
         let is_there = self.is_looked_at(now);
         if std::mem::replace(&mut self.attention.was_there, is_there) == is_there {
             return;

@@ -126,7 +126,7 @@ pub enum Effect {
         /// Whether it is known to be in the topic.
         is_member: bool,
     },
-    /// Note in the topic book how an attempt to reach a peer ended.
+    /// Record in the topic book how an attempt to reach a peer ended.
     Remember {
         /// Who.
         peer: PeerId,

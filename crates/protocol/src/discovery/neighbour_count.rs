@@ -39,7 +39,12 @@ impl Discovery {
 
     /// Neighbours came or went. Gossip mends its own views within a second mostly; who dialled
     /// at once would push others out of theirs, and they would do the same.
-    pub(super) fn note_neighbour_count(&mut self, before: usize, now: Now, out: &mut Vec<Effect>) {
+    pub(super) fn record_neighbour_count(
+        &mut self,
+        before: usize,
+        now: Now,
+        out: &mut Vec<Effect>,
+    ) {
         let is_few = |count: usize| (1..NEIGHBOURS_ENOUGH).contains(&count);
         if is_few(self.neighbours.len()) && !is_few(before) {
             self.looks.rounds = 0;

@@ -39,8 +39,8 @@ impl Discovery {
         if self.neighbours.insert(peer, neighbour).is_some() {
             return;
         }
-        self.note_neighbour_count(before, now, out);
-        self.note_live(peer, now);
+        self.record_neighbour_count(before, now, out);
+        self.record_live(peer, now);
         if let Some(source) = self.peers.source_of(&peer) {
             let reason = Reason::Joined { after_ms };
             self.log
@@ -79,7 +79,7 @@ impl Discovery {
         if self.neighbours.remove(&peer).is_none() {
             return;
         }
-        self.note_neighbour_count(before, now, out);
+        self.record_neighbour_count(before, now, out);
         self.peers.lost(&peer, now.mono_ms);
         out.push(Effect::Emit(Event::PeerLeft { peer }));
         if self.is_alone() {
@@ -100,7 +100,7 @@ impl Discovery {
         self.dial_what_is_due(now, out);
     }
 
-    pub(super) fn note_live(&mut self, peer: PeerId, now: Now) {
+    pub(super) fn record_live(&mut self, peer: PeerId, now: Now) {
         if self.live.len() < LIVE_MAX || self.live.contains_key(&peer) {
             self.live.insert(peer, now.mono_ms);
         }

@@ -69,7 +69,7 @@ impl Searches {
         true
     }
 
-    pub(super) fn note_found(&mut self, source: SourceKind) {
+    pub(super) fn record_found(&mut self, source: SourceKind) {
         if let Some(search) = self.by_source.get_mut(&source) {
             search.found_now += 1;
         }

@@ -40,7 +40,7 @@ impl Discovery {
             self.own_record_read_after_ms.get_or_insert(after);
             return;
         }
-        self.searches.note_found(source);
+        self.searches.record_found(source);
         if let (SourceKind::Dht, Some(minute)) = (source, found.minute) {
             self.foreign.entry(minute).or_default().insert(found.peer);
         }
@@ -78,9 +78,9 @@ impl Discovery {
     ) {
         let knows = |p: &PeerId| self.neighbours.contains_key(p) || self.live.contains_key(p);
         if knows(&found.peer) || listed.iter().any(knows) {
-            self.note_live(found.peer, now);
+            self.record_live(found.peer, now);
             for peer in listed {
-                self.note_live(*peer, now);
+                self.record_live(*peer, now);
             }
             if self.neighbour_count(now) == NeighbourCount::Few
                 && !self.neighbours.contains_key(&found.peer)

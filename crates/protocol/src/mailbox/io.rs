@@ -91,7 +91,7 @@ pub enum Effect {
     /// Do this for a topic. Each has one job at a time.
     Job(GroupId, Job),
     /// Seal and sign a parcel as this device's address in a topic.
-    Seal(ConnectionId, GroupId, Box<Letter>),
+    Seal(ConnectionId, GroupId, Box<UnsealedParcel>),
     /// A relay with the role [`Role::Leave`] or [`Role::Clear`] is done with, and may be forgotten.
     Cleared(TopicId, RelayUrl),
     /// These own events have come into the mailbox, or are no longer known to be there. Newest first.
@@ -164,7 +164,7 @@ pub struct Snapshot {
 
 /// A parcel before it is sealed.
 #[derive(Debug)]
-pub struct Letter {
+pub struct UnsealedParcel {
     /// Its label.
     pub label: ParcelLabel,
     /// What it says.

@@ -10,7 +10,7 @@ use kukuri_domain::{
 use kukuri_ports::{FETCHED_PARCELS_MAX, FromRelay, ParcelFilter, RelayError, RequestId, ToRelay};
 use serde::{Deserialize, Serialize};
 
-use super::{ConnectionId, Effect, Letter, budget::Budget, packing::OwnParcel};
+use super::{ConnectionId, Effect, UnsealedParcel, budget::Budget, packing::OwnParcel};
 use crate::safeguard::Safeguard;
 
 /// How long a relay may be silent while it owes an answer, in milliseconds.
@@ -305,14 +305,14 @@ impl Link {
         &mut self,
         topic: TopicId,
         version: u64,
-        letter: &Letter,
+        unsealed: &UnsealedParcel,
     ) -> Option<ConnectionId> {
         let connection = self.connection.as_mut()?;
-        let contents = (!letter.readers.is_empty()).then_some(&letter.contents);
+        let contents = (!unsealed.readers.is_empty()).then_some(&unsealed.contents);
         connection.sealing = Some(Sealing {
             topic,
             version,
-            parcel: OwnParcel::new(letter.label, contents),
+            parcel: OwnParcel::new(unsealed.label, contents),
         });
         Some(connection.id)
     }

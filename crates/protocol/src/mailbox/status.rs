@@ -16,7 +16,7 @@ use kukuri_ports::COMPLETE_SHOWN_MAX;
 use serde::{Deserialize, Serialize};
 
 use super::{
-    Mailboxes, Outcome, Pause, Role, budget::Urgency, link::Link, shelf::Shelf, topic::Topic,
+    Mailboxes, Outcome, Pause, Role, budget::Urgency, link::Link, replica::Replica, topic::Topic,
     wanted::Wanted,
 };
 use crate::safeguard::Safeguard;
@@ -80,7 +80,7 @@ impl Evidence {
     }
 
     pub(super) fn gather<'a>(
-        shelves: impl Iterator<Item = &'a Shelf>,
+        replicas: impl Iterator<Item = &'a Replica>,
         wanted: &Wanted,
         addresses: &BTreeMap<Address, DeviceId>,
         now: Now,
@@ -90,11 +90,14 @@ impl Evidence {
         // The people with a head, and whether any of theirs opens here.
         let mut users = BTreeMap::<AuthorId, bool>::new();
         let mut was_read = false;
-        let is_evidence = |shelf: &&Shelf| shelf.role == Role::Use && shelf.is_known(now);
-        for shelf in shelves.filter(is_evidence).filter(|_| wanted.members.is_in) {
+        let is_evidence = |replica: &&Replica| replica.role == Role::Use && replica.is_known(now);
+        for replica in replicas
+            .filter(is_evidence)
+            .filter(|_| wanted.members.is_in)
+        {
             was_read = true;
             let mut has_reader = false;
-            for (address, opens_here) in shelf.users(now) {
+            for (address, opens_here) in replica.users(now) {
                 let device = addresses.get(&address).and_then(|id| devices.get(id));
                 for person in device.into_iter().flat_map(|device| &device.others) {
                     *users.entry(*person).or_default() |= opens_here;
@@ -102,7 +105,7 @@ impl Evidence {
                 }
             }
             if has_reader || !Safeguard::RequireAnotherHead.is_on() {
-                let events = shelf.deposited(wanted, now);
+                let events = replica.deposited(wanted, now);
                 deposited.extend(events.filter(|id| wanted.get(*id).is_some()));
             }
         }
@@ -148,14 +151,14 @@ impl Mailboxes {
             evidence: topic.evidence.clone(),
             ..Status::default()
         };
-        for (url, shelf, link) in self.shelves_of(topic) {
-            let due = shelf
+        for (url, replica, link) in self.replicas_of(topic) {
+            let due = replica
                 .due
                 .iter()
                 .filter(|due| due.urgency > Urgency::Receipts);
-            let waiting = shelf.read_ended_ms().map(|_| due.count());
+            let waiting = replica.read_ended_ms().map(|_| due.count());
             let state = match waiting {
-                _ if shelf.role != Role::Use => RelayState::Clearing,
+                _ if replica.role != Role::Use => RelayState::Clearing,
                 _ if !topic.uses(url) && !topic.is_busy() => RelayState::Idle,
                 _ if link.outcome().failure.is_some() => RelayState::Failing,
                 None => RelayState::Reading,
@@ -187,26 +190,26 @@ impl Mailboxes {
             .iter()
             .filter(|(id, _)| topic.is_none_or(|it| it == **id));
         topics.all(|(id, topic)| {
-            let is_settled_at = |(url, shelf, link): (&RelayUrl, &Shelf, &Link)| {
+            let is_settled_at = |(url, replica, link): (&RelayUrl, &Replica, &Link)| {
                 let is_pressing = |urgency| {
                     urgency >= Urgency::Post || link.budget().allows_at_ms(urgency) <= now.mono_ms
                 };
-                let is_done = shelf.read_ended_ms().is_some()
+                let is_done = replica.read_ended_ms().is_some()
                     && !link.is_writing(*id)
-                    && !shelf
+                    && !replica
                         .next_due(now)
                         .is_some_and(|(due, _)| is_pressing(due.urgency));
                 is_done || !topic.uses(url) || (link.has_failed() && !link.is_open())
             };
-            topic.is_stuck() || (!topic.is_busy() && self.shelves_of(topic).all(is_settled_at))
+            topic.is_stuck() || (!topic.is_busy() && self.replicas_of(topic).all(is_settled_at))
         })
     }
 
-    fn shelves_of<'a>(
+    fn replicas_of<'a>(
         &'a self,
         topic: &'a Topic,
-    ) -> impl Iterator<Item = (&'a RelayUrl, &'a Shelf, &'a Link)> {
-        let shelves = topic.shelves.iter();
-        shelves.filter_map(|(url, shelf)| Some((url, shelf, self.links.get(url)?)))
+    ) -> impl Iterator<Item = (&'a RelayUrl, &'a Replica, &'a Link)> {
+        let replicas = topic.replicas.iter();
+        replicas.filter_map(|(url, replica)| Some((url, replica, self.links.get(url)?)))
     }
 }

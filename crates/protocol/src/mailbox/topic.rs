@@ -15,10 +15,10 @@ use kukuri_domain::{
 };
 
 use super::{
-    ConnectionId, Job, Letter, Mail, Parcel, Role, Snapshot, TopicInput,
+    ConnectionId, Job, Mail, Parcel, Role, Snapshot, TopicInput, UnsealedParcel,
     link::{Link, Report},
     packing::{Due, Load, OwnParcel},
-    shelf::{ParcelId, Shelf, Waiting},
+    replica::{ParcelId, Replica, Waiting},
     status::Evidence,
     wanted::Wanted,
 };
@@ -42,7 +42,7 @@ type Links = BTreeMap<RelayUrl, Link>;
 pub(super) struct Topic {
     group: GroupId,
     own: Address,
-    pub(super) shelves: BTreeMap<RelayUrl, Shelf>,
+    pub(super) replicas: BTreeMap<RelayUrl, Replica>,
     /// `None` until the first load.
     pub(super) wanted: Option<Wanted>,
     /// The addresses that have a place.
@@ -93,7 +93,7 @@ impl Topic {
         Self {
             group,
             own,
-            shelves: BTreeMap::new(),
+            replicas: BTreeMap::new(),
             wanted: None,
             addresses: BTreeMap::new(),
             arrived: Vec::new(),
@@ -123,12 +123,12 @@ impl Topic {
             .unwrap_or_default()
     }
 
-    pub(super) fn shelf(&self, url: &RelayUrl) -> Option<&Shelf> {
-        self.shelves.get(url)
+    pub(super) fn replica(&self, url: &RelayUrl) -> Option<&Replica> {
+        self.replicas.get(url)
     }
 
     pub(super) fn is_over(&self) -> bool {
-        self.shelves.is_empty() && self.job.is_none()
+        self.replicas.is_empty() && self.job.is_none()
     }
 
     /// Returns the relays that are new, or have another role.
@@ -137,14 +137,14 @@ impl Topic {
         relays: BTreeMap<RelayUrl, Role>,
         now: Now,
     ) -> Vec<RelayUrl> {
-        let before = self.shelves.len();
-        self.shelves
-            .retain(|url, shelf| relays.get(url) == Some(&shelf.role));
-        let has_dropped = self.shelves.len() < before;
+        let before = self.replicas.len();
+        self.replicas
+            .retain(|url, replica| relays.get(url) == Some(&replica.role));
+        let has_dropped = self.replicas.len() < before;
         let mut added = Vec::new();
         for (url, role) in relays {
-            if !self.shelves.contains_key(&url) {
-                self.shelves.insert(url.clone(), Shelf::new(role, now));
+            if !self.replicas.contains_key(&url) {
+                self.replicas.insert(url.clone(), Replica::new(role, now));
                 added.push(url);
             }
         }
@@ -155,8 +155,12 @@ impl Topic {
         added
     }
 
-    pub(super) fn remove_shelf_if(&mut self, url: &RelayUrl, is_meant: fn(&Shelf) -> bool) -> bool {
-        self.shelf(url).is_some_and(is_meant) && self.shelves.remove(url).is_some()
+    pub(super) fn remove_replica_if(
+        &mut self,
+        url: &RelayUrl,
+        is_meant: fn(&Replica) -> bool,
+    ) -> bool {
+        self.replica(url).is_some_and(is_meant) && self.replicas.remove(url).is_some()
     }
 
     pub(super) fn handle(&mut self, input: TopicInput, now: Now) {
@@ -197,15 +201,17 @@ impl Topic {
     }
 
     pub(super) fn release_receipts(&mut self) {
-        self.shelves.values_mut().for_each(Shelf::release_receipts);
+        self.replicas
+            .values_mut()
+            .for_each(Replica::release_receipts);
     }
 
     // --- reading -----------------------------------------------------------------------------
 
     /// Whether it needs a connection to this relay. A device without a place does not.
     pub(super) fn uses(&self, url: &RelayUrl) -> bool {
-        self.shelf(url)
-            .is_some_and(|shelf| match (shelf.role, &self.wanted) {
+        self.replica(url)
+            .is_some_and(|replica| match (replica.role, &self.wanted) {
                 (Role::Clear, _) | (Role::Leave, Some(_)) => true,
                 (Role::Use, Some(wanted)) => wanted.members.is_in,
                 (_, None) => false,
@@ -214,23 +220,24 @@ impl Topic {
 
     /// Whether writing waits for one of its reads.
     pub(super) fn is_awaited(&self, links: &Links, now: Now) -> bool {
-        self.retry_at_ms.is_none() && self.awaited_shelves(links, now).next().is_some()
+        self.retry_at_ms.is_none() && self.awaited_replicas(links, now).next().is_some()
     }
 
-    fn awaited_shelves<'a>(
+    fn awaited_replicas<'a>(
         &'a self,
         links: &'a Links,
         now: Now,
-    ) -> impl Iterator<Item = &'a Shelf> {
-        self.shelves.iter().filter_map(move |(url, shelf)| {
-            let will_read = shelf.role != Role::Clear && (self.uses(url) || self.wanted.is_none());
-            (will_read && shelf.is_awaited(links.get(url)?, now)).then_some(shelf)
+    ) -> impl Iterator<Item = &'a Replica> {
+        self.replicas.iter().filter_map(move |(url, replica)| {
+            let will_read =
+                replica.role != Role::Clear && (self.uses(url) || self.wanted.is_none());
+            (will_read && replica.is_awaited(links.get(url)?, now)).then_some(replica)
         })
     }
 
     pub(super) fn forget_read(&mut self, url: &RelayUrl, now: Now) {
-        if let Some(shelf) = self.shelves.get_mut(url) {
-            shelf.forget_read(now);
+        if let Some(replica) = self.replicas.get_mut(url) {
+            replica.forget_read(now);
         }
     }
 
@@ -245,23 +252,26 @@ impl Topic {
             self.forget_read(url, now);
             return false;
         }
-        let Some(shelf) = self.shelves.get_mut(url).filter(|it| it.is_read_due(now)) else {
+        let Some(replica) = self.replicas.get_mut(url).filter(|it| it.is_read_due(now)) else {
             return false;
         };
-        let others = self.addresses.keys().filter(|_| shelf.role != Role::Clear);
+        let others = self
+            .addresses
+            .keys()
+            .filter(|_| replica.role != Role::Clear);
         let addresses = others.copied().chain([self.own]).collect();
-        shelf.begin_read(connection, addresses, now);
+        replica.begin_read(connection, addresses, now);
         true
     }
 
     pub(super) fn subscribed_at(&self, url: &RelayUrl) -> impl Iterator<Item = Address> {
-        let is_used = self.uses(url) && self.shelves[url].role == Role::Use;
+        let is_used = self.uses(url) && self.replicas[url].role == Role::Use;
         let addresses = self.addresses.keys().copied();
         addresses.filter(move |address| is_used && *address != self.own)
     }
 
     pub(super) fn take_unread(&mut self, url: &RelayUrl) -> Option<Address> {
-        self.shelves.get_mut(url)?.take_unread()
+        self.replicas.get_mut(url)?.take_unread()
     }
 
     pub(super) fn take_report(
@@ -271,16 +281,16 @@ impl Topic {
         report: Report,
         now: Now,
     ) {
-        let Some(shelf) = self.shelves.get_mut(url) else {
+        let Some(replica) = self.replicas.get_mut(url) else {
             return;
         };
         let (fetched, parcels) = match report {
             Report::Fetched(address, parcels) => (Some(address), parcels),
             Report::Live(parcel) => (None, vec![parcel]),
-            Report::NotFetched(address) => return shelf.add_unread(address, now),
+            Report::NotFetched(address) => return replica.add_unread(address, now),
             Report::Stored(parcel) => {
                 self.must_plan = true;
-                return shelf.add_stored(parcel, now);
+                return replica.add_stored(parcel, now);
             }
         };
         self.arrived.push(Arrival {
@@ -295,18 +305,19 @@ impl Topic {
         let mut opened = opened.into_iter();
         for arrival in arrivals {
             let parcels = Vec::from_iter(arrival.parcels.iter().zip(opened.by_ref()));
-            let shelf = self.shelves.get_mut(&arrival.relay);
-            let Some(shelf) = shelf.filter(|shelf| shelf.is_read_on(arrival.connection)) else {
+            let replica = self.replicas.get_mut(&arrival.relay);
+            let Some(replica) = replica.filter(|replica| replica.is_read_on(arrival.connection))
+            else {
                 continue;
             };
             for (event, parcel) in parcels {
                 let writer = event.author();
                 if let Some(parcel) = parcel {
-                    shelf.add_parcel(writer, writer == self.own, parcel);
+                    replica.add_parcel(writer, writer == self.own, parcel);
                 }
             }
             if let Some(address) = arrival.fetched {
-                shelf.end_fetch(address, address == self.own);
+                replica.end_fetch(address, address == self.own);
                 // The store has to say which of their events have ended.
                 self.must_load |= address == self.own;
             }
@@ -343,13 +354,13 @@ impl Topic {
         {
             return Some(job);
         }
-        for shelf in self.shelves.values_mut() {
-            shelf.note_fetched(now);
+        for replica in self.replicas.values_mut() {
+            replica.record_fetched(now);
         }
-        let are_others_fetching = self.awaited_shelves(links, now).any(|it| !it.is_fetched());
-        let mut shelves = Vec::from_iter(self.shelves.iter());
-        shelves.retain(|(_, shelf)| shelf.is_ripe(are_others_fetching, now));
-        let ripe = Vec::from_iter(shelves.into_iter().map(|(url, _)| url.clone()));
+        let are_others_fetching = self.awaited_replicas(links, now).any(|it| !it.is_fetched());
+        let mut replicas = Vec::from_iter(self.replicas.iter());
+        replicas.retain(|(_, replica)| replica.is_ripe(are_others_fetching, now));
+        let ripe = Vec::from_iter(replicas.into_iter().map(|(url, _)| url.clone()));
         if self.must_know_members() {
             return Some(self.load_job());
         }
@@ -358,10 +369,10 @@ impl Topic {
             return Some((Running::Merge(ripe), Job::Merge(statements)));
         }
         self.mark_merged(&ripe);
-        for (url, shelf) in &mut self.shelves {
-            self.must_plan |= ripe.contains(url) && shelf.end_read(now);
+        for (url, replica) in &mut self.replicas {
+            self.must_plan |= ripe.contains(url) && replica.end_read(now);
         }
-        self.take_job(|shelf, parcel| shelf.read_ended_ms().is_some() && parcel.is_merged)
+        self.take_job(|replica, parcel| replica.read_ended_ms().is_some() && parcel.is_merged)
             .or_else(|| {
                 let is_due = self.loads_at_ms().is_some_and(|at_ms| at_ms <= now.mono_ms);
                 is_due.then(|| self.load_job())
@@ -369,7 +380,9 @@ impl Topic {
     }
 
     fn needs_members(&self) -> bool {
-        self.shelves.values().any(|shelf| shelf.role != Role::Clear)
+        self.replicas
+            .values()
+            .any(|replica| replica.role != Role::Clear)
     }
 
     /// Whether a load is due or under way, without which it cannot tell who belongs to the topic.
@@ -392,7 +405,10 @@ impl Topic {
     fn load_job(&mut self) -> (Running, Job) {
         self.must_load = false;
         self.has_commits = false;
-        let own = self.shelves.values().flat_map(|shelf| shelf.own.values());
+        let own = self
+            .replicas
+            .values()
+            .flat_map(|replica| replica.own.values());
         let held = own.flat_map(OwnParcel::events).collect();
         (Running::Load, Job::Load(held))
     }
@@ -416,9 +432,9 @@ impl Topic {
             .keys()
             .filter(|it| !self.addresses.contains_key(it));
         for address in new.filter(|_| Safeguard::ReadNewAddresses.is_on()) {
-            let shelves = self.shelves.values_mut();
-            for shelf in shelves.filter(|shelf| shelf.role != Role::Clear) {
-                shelf.add_unread(*address, now);
+            let replicas = self.replicas.values_mut();
+            for replica in replicas.filter(|replica| replica.role != Role::Clear) {
+                replica.add_unread(*address, now);
             }
         }
         self.addresses = addresses;
@@ -430,7 +446,7 @@ impl Topic {
     /// The new statements that wait at these relays, by the device that wrote their parcel.
     fn statements_at(&self, relays: &[RelayUrl]) -> BTreeMap<DeviceId, Vec<SignedEvent>> {
         let mut by_writer: BTreeMap<DeviceId, Vec<SignedEvent>> = BTreeMap::new();
-        let waiting = relays.iter().flat_map(|url| &self.shelves[url].waiting);
+        let waiting = relays.iter().flat_map(|url| &self.replicas[url].waiting);
         for ((writer, _), parcel) in waiting.filter(|(_, parcel)| !parcel.is_merged) {
             if let Some(device) = self.addresses.get(writer) {
                 let new = self.new_statements(&parcel.contents).cloned();
@@ -460,12 +476,12 @@ impl Topic {
     }
 
     fn mark_merged(&mut self, relays: &[RelayUrl]) {
-        for (_, shelf) in self
-            .shelves
+        for (_, replica) in self
+            .replicas
             .iter_mut()
             .filter(|(url, _)| relays.contains(url))
         {
-            shelf
+            replica
                 .waiting
                 .values_mut()
                 .for_each(|it| it.is_merged = true);
@@ -474,7 +490,7 @@ impl Topic {
 
     /// Takes the parcels whose writers have a place, and whose takings are in the log. The others stay: a later
     /// statement may free them.
-    fn take_job(&self, may_take: impl Fn(&Shelf, &Waiting) -> bool) -> Option<(Running, Job)> {
+    fn take_job(&self, may_take: impl Fn(&Replica, &Waiting) -> bool) -> Option<(Running, Job)> {
         let members = &self.wanted.as_ref().filter(|it| it.members.is_in)?.members;
         let knows_takings = |contents: &Contents| {
             contents.takings.iter().all(|id| members.log.contains(id))
@@ -482,10 +498,10 @@ impl Topic {
         };
         let mut taken = Vec::new();
         let mut mail = Mail::default();
-        let shelves = self.shelves.iter();
-        for (url, shelf) in shelves.filter(|(_, it)| it.role == Role::Use) {
-            for (id @ (writer, _), parcel @ Waiting { contents, .. }) in &shelf.waiting {
-                let is_ready = may_take(shelf, parcel) && knows_takings(contents);
+        let replicas = self.replicas.iter();
+        for (url, replica) in replicas.filter(|(_, it)| it.role == Role::Use) {
+            for (id @ (writer, _), parcel @ Waiting { contents, .. }) in &replica.waiting {
+                let is_ready = may_take(replica, parcel) && knows_takings(contents);
                 let Some(device) = self.addresses.get(writer).filter(|_| is_ready) else {
                     continue;
                 };
@@ -511,8 +527,8 @@ impl Topic {
 
     fn forget_parcels(&mut self, taken: &[(RelayUrl, ParcelId)]) {
         for (url, id) in taken {
-            if let Some(shelf) = self.shelves.get_mut(url) {
-                shelf.waiting.remove(id);
+            if let Some(replica) = self.replicas.get_mut(url) {
+                replica.waiting.remove(id);
             }
         }
     }
@@ -530,23 +546,23 @@ impl Topic {
         if !self.is_current() || !mem::take(&mut self.must_plan) {
             return changes;
         }
-        for shelf in self.shelves.values_mut() {
-            shelf.plan(self.wanted.as_ref(), now);
+        for replica in self.replicas.values_mut() {
+            replica.plan(self.wanted.as_ref(), now);
         }
-        let is_cleared = |_: &RelayUrl, shelf: &mut Shelf| {
-            shelf.role != Role::Use && shelf.read_ended_ms().is_some() && shelf.due.is_empty()
+        let is_cleared = |_: &RelayUrl, replica: &mut Replica| {
+            replica.role != Role::Use && replica.read_ended_ms().is_some() && replica.due.is_empty()
         };
         changes.cleared = self
-            .shelves
+            .replicas
             .extract_if(.., is_cleared)
             .map(|(url, _)| url)
             .collect();
         if let Some(wanted) = &self.wanted {
             // With a wrong clock, the others refuse what this device writes, or it takes their heads for expired.
-            let shelves = self.shelves.iter().filter_map(|(url, shelf)| {
-                (!links.get(url).is_some_and(Link::clock_differs)).then_some(shelf)
+            let replicas = self.replicas.iter().filter_map(|(url, replica)| {
+                (!links.get(url).is_some_and(Link::clock_differs)).then_some(replica)
             });
-            let evidence = Evidence::gather(shelves, wanted, &self.addresses, now);
+            let evidence = Evidence::gather(replicas, wanted, &self.addresses, now);
             let before = mem::replace(&mut self.evidence, evidence);
             changes.dots = self.evidence.changed_dots(&before, wanted);
             changes.is_status_changed = self.evidence.differs_in_status(&before);
@@ -556,20 +572,20 @@ impl Topic {
 
     /// The parcel that goes to this relay next, and since when any is due. There is none before it was read.
     pub(super) fn next_due(&self, url: &RelayUrl, now: Now) -> Option<(&Due, u64)> {
-        let shelf = self
-            .shelf(url)
+        let replica = self
+            .replica(url)
             .filter(|_| self.uses(url) && self.is_current())?;
-        let must_read = Safeguard::ReadBeforeWriting.is_on() || shelf.role != Role::Use;
-        shelf
+        let must_read = Safeguard::ReadBeforeWriting.is_on() || replica.role != Role::Use;
+        replica
             .next_due(now)
-            .filter(|_| shelf.read_ended_ms().is_some() || !must_read)
+            .filter(|_| replica.read_ended_ms().is_some() || !must_read)
     }
 
-    pub(super) fn compose(&self, url: &RelayUrl, due: &Due, now: Now) -> Option<Letter> {
-        let old = self.shelf(url)?.own.get(&due.number);
+    pub(super) fn compose(&self, url: &RelayUrl, due: &Due, now: Now) -> Option<UnsealedParcel> {
+        let old = self.replica(url)?.own.get(&due.number);
         let old = old.filter(|_| Safeguard::DateParcelsLater.is_on());
         let earliest = old.map_or(0, |old| old.label.created_at.saturating_add(1));
-        let mut letter = Letter {
+        let mut unsealed = UnsealedParcel {
             label: ParcelLabel {
                 number: due.number,
                 created_at: now.unix.secs().max(earliest),
@@ -579,10 +595,10 @@ impl Topic {
             readers: Vec::new(),
         };
         let wanted = match (&due.load, &self.wanted) {
-            (Load::Blank, _) => return Some(letter),
+            (Load::Blank, _) => return Some(unsealed),
             (_, wanted) => wanted.as_ref()?,
         };
-        let contents = &mut letter.contents;
+        let contents = &mut unsealed.contents;
         contents.sealed_for = wanted.sealed_for;
         contents.takings.clone_from(&wanted.members.last_takings);
         if let Load::Events(ids) = &due.load {
@@ -594,16 +610,16 @@ impl Topic {
             contents.receipts.clone_from(&wanted.receipts);
         }
         let readers = wanted.members.readers.iter();
-        letter
+        unsealed
             .readers
             .extend(readers.filter_map(|device| self.group.mailbox_address(*device)));
-        Some(letter)
+        Some(unsealed)
     }
 
     /// Whether nothing is left to read or to write at this relay.
     pub(super) fn is_done_at(&self, url: &RelayUrl) -> bool {
-        let shelf = self.shelf(url).filter(|_| self.uses(url));
-        shelf
+        let replica = self.replica(url).filter(|_| self.uses(url));
+        replica
             .is_none_or(|it| self.is_current() && it.read_ended_ms().is_some() && it.due.is_empty())
     }
 
@@ -618,7 +634,7 @@ impl Topic {
     }
 
     pub(super) fn wakes_at_ms(&self, now: Now) -> Option<u64> {
-        let times = self.shelves.values().flat_map(Shelf::wakes_at_ms);
+        let times = self.replicas.values().flat_map(Replica::wakes_at_ms);
         let times = times
             .chain([self.retry_at_ms, self.loads_at_ms()])
             .flatten();

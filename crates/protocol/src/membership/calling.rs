@@ -245,7 +245,7 @@ impl Membership {
         }
     }
 
-    /// Notes who has a place now, so that only later ones count as new.
+    /// Records who has a place now, so that only later ones count as new.
     pub(super) fn remember_places(&mut self) {
         let places = self.state.places.iter();
         self.calling.known = places.map(|place| place.endpoint).collect();

@@ -37,7 +37,7 @@ impl Closing {
 impl Membership {
     pub(super) fn close_invites(&mut self, now: Now) -> Option<u64> {
         if std::mem::take(&mut self.closing.is_stale) {
-            self.note_closings(now);
+            self.record_closings(now);
         }
         if !self.is_in() {
             return None;
@@ -83,7 +83,7 @@ impl Membership {
         }
     }
 
-    fn note_closings(&mut self, now: Now) {
+    fn record_closings(&mut self, now: Now) {
         let (Some(own), Some(log)) = (self.admin(), &self.log) else {
             self.closing.due.clear();
             return;

@@ -32,7 +32,7 @@ const ASKED_AT_ONCE_MAX: usize = 8;
 /// `Join`s that are kept for the case that their tickets are used again.
 const ATTEMPTS_MAX: usize = 8;
 
-/// Peers from a meeting place that one wait asks. A further one replaces the oldest.
+/// Peers from a rendezvous point that one wait asks. A further one replaces the oldest.
 const LISTED_MAX: usize = 256;
 
 /// How long a device that is in shows the refusal of a ticket, or the wait for an answer, as its standing,
@@ -83,7 +83,7 @@ struct Record {
 #[derive(Debug)]
 struct Wait {
     peers: Tries,
-    /// Those of them that only a meeting place named, the oldest first.
+    /// Those of them that only a rendezvous point named, the oldest first.
     listed: Vec<PeerId>,
     listed_refusal: Option<Standing>,
     /// Those that answered when they were asked last, and those that did not.
@@ -244,7 +244,7 @@ impl Entering {
 
 impl Membership {
     /// What peers answer while this device waits to be let in; `None` if none does. A refusal is that of
-    /// a peer from the meeting place. It ends no wait, because anybody may be listed.
+    /// a peer from the rendezvous point. It ends no wait, because anybody may be listed.
     pub fn put_off_as(&self) -> Option<Standing> {
         let wait = self.entering.wait.as_ref()?;
         let is_answered = !wait.answering.is_empty();
@@ -252,7 +252,7 @@ impl Membership {
             .or(is_answered.then_some(Standing::Waiting))
     }
 
-    /// The invite by which this device waits to join, if it has an end and so a meeting place.
+    /// The invite by which this device waits to join, if it has an end and so a rendezvous point.
     pub fn awaited_invite(&self) -> Option<EndingInvite> {
         let attempt = self.entering.waiting()?;
         let key = attempt.invite;

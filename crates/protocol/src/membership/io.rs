@@ -283,7 +283,7 @@ pub enum Input {
     },
     /// Somebody who may be of this topic can be reached: a known peer, or a configured one.
     Candidate(PeerId),
-    /// A peer is listed at the meeting place of the invite by which this device waits to join. Anybody
+    /// A peer is listed at the rendezvous point of the invite by which this device waits to join. Anybody
     /// who knows the invite can list a peer there.
     Listed(PeerId),
     /// A source has found a call. Nobody has checked it.

@@ -1,6 +1,6 @@
-//! The invites that have a meeting place.
+//! The invites that have a rendezvous point.
 //!
-//! Must never name an invite without an end: former members could watch its meeting place for ever.
+//! Must never name an invite without an end: former members could watch its rendezvous point for ever.
 
 use std::cmp::Reverse;
 
@@ -18,7 +18,7 @@ const MEETING_INVITES_MAX: usize = 8;
 /// An invite with an end.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub struct EndingInvite {
-    /// Its public key, from which the meeting place derives.
+    /// Its public key, from which the rendezvous point derives.
     pub key: InviteKey,
     /// When it ends, in seconds since the Unix epoch.
     pub until: u64,

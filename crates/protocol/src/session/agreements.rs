@@ -49,8 +49,8 @@ pub enum Validity {
 #[derive(Default)]
 pub(super) struct Agreements {
     by_peer: BTreeMap<PeerId, Agreement>,
-    /// Up to where each member was noted as a holder of our posts.
-    noted: BTreeMap<PeerId, UnixMs>,
+    /// Up to where each member was recorded as a holder of our posts.
+    recorded: BTreeMap<PeerId, UnixMs>,
     /// The time of the newest own event.
     pub(super) last_own_at: Option<UnixMs>,
 }
@@ -113,14 +113,14 @@ impl Session {
     pub(super) fn agrees(&mut self, peer: PeerId, set: SetSummary, until: UnixMs, now: Now) {
         let Agreements {
             by_peer,
-            noted,
+            recorded,
             last_own_at,
         } = &mut self.agreements;
         if by_peer.len() >= AGREEMENTS_MAX && !by_peer.contains_key(&peer) {
             let oldest = by_peer.iter().min_by_key(|(_, it)| it.last_mono_ms);
             if let Some(oldest) = oldest.map(|(peer, _)| *peer) {
                 by_peer.remove(&oldest);
-                noted.remove(&oldest);
+                recorded.remove(&oldest);
             }
         }
         let known = by_peer.get(&peer).filter(|known| !known.has_differed);
@@ -139,14 +139,14 @@ impl Session {
         {
             neighbour.owes_receipt_since_ms = None;
         }
-        let is_news = match (noted.get(&peer), *last_own_at) {
+        let is_news = match (recorded.get(&peer), *last_own_at) {
             (None, _) => true,
-            (Some(&noted), Some(own)) => own >= noted && until > noted,
+            (Some(&recorded), Some(own)) => own >= recorded && until > recorded,
             (Some(_), None) => false,
         };
         if is_news {
-            noted.insert(peer, until);
-            self.push(Effect::NoteComplete {
+            recorded.insert(peer, until);
+            self.push(Effect::RecordComplete {
                 peer,
                 since: set.since,
                 before: until,

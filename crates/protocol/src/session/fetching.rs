@@ -22,7 +22,7 @@ const FINDS_MAX: usize = 256;
 /// next is on its way.
 const GETS_PER_PEER: usize = 2;
 
-/// As many while a peer's large answers come quickly: a long, fast line holds more than two. On a slow
+/// As many while a peer's large answers come quickly: a long, fast link holds more than two. On a slow
 /// line they would share it, and all time out.
 const GETS_PER_QUICK_PEER: usize = 4;
 
@@ -82,7 +82,7 @@ impl Session {
         }
     }
 
-    /// Those of the ids, in their order, that are neither known nor being fetched; notes for the
+    /// Those of the ids, in their order, that are neither known nor being fetched; records for the
     /// latter that `from` has them.
     pub(super) fn unwanted(&mut self, from: PeerId, mut ids: Vec<EventId>) -> Vec<EventId> {
         let mut named = BTreeSet::new();
@@ -148,7 +148,7 @@ impl Session {
                 self.summary_answered(peer, theirs, now);
             }
             SyncRequest::Reconcile { message, .. } => {
-                self.note_answer(peer, &message, answer.is_some());
+                self.record_answer(peer, &message, answer.is_some());
                 let message = match answer {
                     Some(SyncAnswer::Reconciled(message)) => Some(message),
                     _ => None,
@@ -235,7 +235,7 @@ impl Session {
     /// lost with the connection, or it may have them from somebody else.
     pub(super) fn gave_own(&mut self, peer: PeerId, ids: Vec<EventId>) {
         if !ids.is_empty() {
-            self.push(Effect::NoteHeld { peer, ids });
+            self.push(Effect::RecordHeld { peer, ids });
         }
     }
 

@@ -66,7 +66,7 @@ impl Session {
         began.is_some_and(|began| self.mono_ms < began + RUN_EVERY_MS)
     }
 
-    /// Notes that a reconciliation begins. Returns whether it leaves out entries and profiles.
+    /// Records that a reconciliation begins. Returns whether it leaves out entries and profiles.
     pub(super) fn begin_reconciling(&mut self, peer: PeerId) -> bool {
         if !self.is_full() {
             let neighbour = self.neighbours.get(&peer);
@@ -84,7 +84,7 @@ impl Session {
 
     /// Counts the messages that a neighbour may have refused because it is full. A refusal looks like any
     /// failure, and the neighbour's offers alone would bring a long history only slowly.
-    pub(super) fn note_answer(&mut self, peer: PeerId, message: &[u8], is_answered: bool) {
+    pub(super) fn record_answer(&mut self, peer: PeerId, message: &[u8], is_answered: bool) {
         let may_be_refused = self.writers.is_none() && !is_answered && !skips_current(message);
         if let Some(neighbour) = self.neighbours.get_mut(&peer) {
             neighbour.unanswered = if may_be_refused {

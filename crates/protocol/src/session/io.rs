@@ -292,15 +292,15 @@ pub enum Effect {
     Broadcast(Bytes),
     /// Hand to the neighbours only.
     BroadcastNeighbours(Bytes),
-    /// Note that own events were broadcast.
-    NoteSent {
+    /// Record that own events were broadcast.
+    RecordSent {
         /// Which.
         ids: Vec<EventId>,
         /// To how many neighbours.
         neighbours: u32,
     },
-    /// Note that a peer holds these events; those that are not own ones are ignored.
-    NoteHeld {
+    /// Record that a peer holds these events; those that are not own ones are ignored.
+    RecordHeld {
         /// Who.
         peer: PeerId,
         /// Which.
@@ -338,8 +338,8 @@ pub enum Effect {
         /// Their message.
         answer: Option<Vec<u8>>,
     },
-    /// Note that a member holds all own events that were written within this time.
-    NoteComplete {
+    /// Record that a member holds all own events that were written within this time.
+    RecordComplete {
         /// Who.
         peer: PeerId,
         /// From when on.
@@ -364,8 +364,8 @@ pub enum Effect {
     ShowProfile(AuthorId),
     /// See whether this invite is for the person here.
     OpenInvitation(SignedEvent),
-    /// Note this request for a new member key.
-    NoteKeyRequest(SignedEvent),
+    /// Record this request for a new member key.
+    RecordKeyRequest(SignedEvent),
     /// Tell the listeners which posts changed, if any of these were reactions to them.
     ShowTakenBack(Vec<EventId>),
     /// Tell the listeners of those of these writes that count.

@@ -74,7 +74,7 @@ impl Session {
         for ((token, event), is_new) in posts.into_iter().zip(is_new) {
             let event = event.into_signed();
             let id = event.id();
-            self.note_stored(id, is_new);
+            self.record_stored(id, is_new);
             let sent_to = self.takers(event.order().at(), now);
             let result = Ok(PostState {
                 sent_to,
@@ -96,7 +96,7 @@ impl Session {
             }
         }
         for (neighbours, ids) in sent {
-            self.push(Effect::NoteSent { ids, neighbours });
+            self.push(Effect::RecordSent { ids, neighbours });
         }
         self.offer(&offered);
         // Last, since the runtime goes on with the task that it woke last.
@@ -152,7 +152,7 @@ impl Session {
             return;
         }
         for (neighbours, ids) in sent {
-            self.push(Effect::NoteSent {
+            self.push(Effect::RecordSent {
                 ids: ids.clone(),
                 neighbours,
             });

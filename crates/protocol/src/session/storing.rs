@@ -132,7 +132,7 @@ impl Session {
             is_new,
         ) in events.into_iter().zip(is_new)
         {
-            self.note_stored(event.id(), is_new);
+            self.record_stored(event.id(), is_new);
             if from == self.local {
                 // From the plain topic or the mailbox: it says nothing about gossip here, nor about any peer.
                 if is_new {
@@ -180,7 +180,7 @@ impl Session {
         self.announce_fetched(learned, now);
     }
 
-    pub(super) fn note_stored(&mut self, id: EventId, is_new: bool) {
+    pub(super) fn record_stored(&mut self, id: EventId, is_new: bool) {
         self.in_flight.release(id);
         self.seen.insert(id);
         if is_new {
@@ -232,7 +232,7 @@ impl Session {
             }
             Meaning::Invitation(_) => self.push(Effect::OpenInvitation(event)),
             Meaning::Other if event.kind() == KEY_REQUEST_KIND => {
-                self.push(Effect::NoteKeyRequest(event));
+                self.push(Effect::RecordKeyRequest(event));
             }
             Meaning::Other if event.photo_of().is_some() => self.show_changed([event.id()]),
             Meaning::Other => self.show_changed(SmallCopy::read(&event).map(|copy| copy.post)),

@@ -1,4 +1,4 @@
-//! The limits that a device keeps when it writes or stands at the door.
+//! The limits that a device keeps when it writes or admits others.
 
 use kukuri_domain::{roster::Ticket, wire::GroupRefusal};
 use kukuri_protocol::membership::{Answer, Command, Done, Question, Refused};
@@ -33,7 +33,7 @@ fn enter(world: &mut World, from: usize, ticket: &Ticket) -> Result<(), GroupRef
 }
 
 #[test]
-fn a_join_opens_the_door_for_its_own_endpoint_only() {
+fn a_join_admits_its_own_endpoint_only() {
     let mut world = founder();
     let ticket = world.invite(0, true);
     let copied = Question::Enter(join(1, &ticket));

@@ -139,7 +139,7 @@ fn a_member_who_was_removed_while_offline_uses_a_new_ticket() {
 }
 
 #[test]
-fn a_peer_from_the_meeting_place_admits_but_ends_no_wait() {
+fn a_peer_from_the_rendezvous_point_admits_but_ends_no_wait() {
     let mut world = World::with_members(1, 2);
     world.nodes.push(node(2));
     let mut withdrawn = invite_for_a_day(&mut world);
@@ -169,7 +169,7 @@ fn a_peer_from_the_meeting_place_admits_but_ends_no_wait() {
 }
 
 #[test]
-fn the_eight_newest_invites_with_an_end_have_meeting_places() {
+fn the_eight_newest_invites_with_an_end_have_rendezvous_points() {
     let mut world = founded(1);
     let mut newest: Vec<_> = (0..9)
         .map(|_| ending(&invite_for_a_day(&mut world)))

@@ -367,8 +367,8 @@ fn show(effect: &Effect) -> Option<String> {
         } => format!("done {token} {refused:?}"),
         Effect::Broadcast(payload) => format!("broadcast {}", frame(payload)),
         Effect::BroadcastNeighbours(payload) => format!("neighbours {}", frame(payload)),
-        Effect::NoteSent { ids, neighbours } => format!("note {} sent {neighbours}", ids.len()),
-        Effect::NoteHeld { peer, ids } => format!("note {} held by {}", ids.len(), peer.0[0]),
+        Effect::RecordSent { ids, neighbours } => format!("note {} sent {neighbours}", ids.len()),
+        Effect::RecordHeld { peer, ids } => format!("note {} held by {}", ids.len(), peer.0[0]),
         Effect::Request {
             request: SyncRequest::Summary(_),
             ..
@@ -423,13 +423,13 @@ fn show(effect: &Effect) -> Option<String> {
         | Effect::LoadUnsent
         | Effect::ShowProfile(_)
         | Effect::OpenInvitation(_)
-        | Effect::NoteKeyRequest(_)
+        | Effect::RecordKeyRequest(_)
         | Effect::ShowTakenBack(_)
         | Effect::Statements { .. }
         | Effect::ShowEntries(_)
         | Effect::Summarise { .. }
         | Effect::Reconcile { .. }
-        | Effect::NoteComplete { .. }
+        | Effect::RecordComplete { .. }
         | Effect::StartTimer { .. } => return None,
     })
 }

@@ -135,7 +135,7 @@ fn unsent_posts_go_out_in_paced_loads_and_each_once() {
         all.len() - 1
     );
     assert_eq!(broadcasts(bench.pass(999)), 0);
-    // The store has not noted it yet and gives the same again, with one more.
+    // The store has not recorded it yet and gives the same again, with one more.
     bench.unsent = all.clone();
     assert_eq!(broadcasts(bench.pass(1)), 1);
     bench.unsent = all;

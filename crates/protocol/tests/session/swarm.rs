@@ -268,7 +268,7 @@ impl Swarm {
                 }
                 return;
             }
-            Effect::NoteSent { ids, neighbours } => {
+            Effect::RecordSent { ids, neighbours } => {
                 assert!(neighbours > 0);
                 return ids.iter().for_each(|id| {
                     self.nodes[node].unsent.remove(id);
@@ -307,15 +307,15 @@ impl Swarm {
             }
             // Counted by the receipts here, which are never lost.
             Effect::PostDone { .. }
-            | Effect::NoteHeld { .. }
-            | Effect::NoteComplete { .. }
+            | Effect::RecordHeld { .. }
+            | Effect::RecordComplete { .. }
             | Effect::FindPartner
             | Effect::Rejoin
             | Effect::Meet(_)
             | Effect::AskAgain(_)
             | Effect::ShowProfile(_)
             | Effect::OpenInvitation(_)
-            | Effect::NoteKeyRequest(_)
+            | Effect::RecordKeyRequest(_)
             | Effect::ShowTakenBack(_)
             | Effect::Statements { .. }
             | Effect::ShowEntries(_)

@@ -27,17 +27,17 @@ fn a_run_ends_with_what_either_lacked() {
 }
 
 #[test]
-fn what_an_earlier_process_wrote_is_noted_as_held_once_it_was_surely_compared() {
-    let notes = |pair: &mut Pair| {
+fn what_an_earlier_process_wrote_is_recorded_as_held_once_it_was_surely_compared() {
+    let records = |pair: &mut Pair| {
         let effects = pair
             .ours
             .session
             .handle(Input::Partner(peer(1)), pair.ours.now);
         let mut all: Vec<_> = effects.into_iter().collect();
-        let mut noted = Vec::new();
+        let mut recorded = Vec::new();
         while let Some(effect) = all.pop() {
             match effect {
-                Effect::NoteComplete { before, .. } => noted.push(before),
+                Effect::RecordComplete { before, .. } => recorded.push(before),
                 effect @ Effect::Summarise { .. } => {
                     let input = of_set(effect, Some(&pair.ours.set()));
                     all.extend(pair.ours.session.handle(input, pair.ours.now));
@@ -56,7 +56,7 @@ fn what_an_earlier_process_wrote_is_noted_as_held_once_it_was_surely_compared() 
                 _ => {}
             }
         }
-        noted
+        recorded
     };
     let own = posts(1, 3);
     let mut pair = Pair::of(&own, &own);
@@ -72,15 +72,15 @@ fn what_an_earlier_process_wrote_is_noted_as_held_once_it_was_surely_compared() 
     });
     pair.ours.pass(5_000);
     let now = pair.ours.now.unix.0;
-    assert_eq!(notes(&mut pair), [UnixMs(now - 250)]);
+    assert_eq!(records(&mut pair), [UnixMs(now - 250)]);
     pair.ours.pass(5_000);
     assert_eq!(
-        notes(&mut pair),
+        records(&mut pair),
         [UnixMs(now + 4_750)],
         "up to the first run"
     );
     pair.ours.pass(5_000);
-    assert_eq!(notes(&mut pair), [], "nothing was written since");
+    assert_eq!(records(&mut pair), [], "nothing was written since");
 }
 
 #[test]

@@ -53,7 +53,7 @@ impl Told {
     }
 
     /// A newcomer has posted. Only a host is told.
-    pub(super) fn note_newcomer(&mut self) {
+    pub(super) fn record_newcomer(&mut self) {
         if matches!(&self.view, Some(view) if view.role == CircleRole::Host) {
             let earliest = self.counted_at.map(|at| at + COUNT_PACE);
             self.count_at = Some(earliest.unwrap_or_else(Instant::now));

@@ -57,8 +57,8 @@ impl Chat {
         let query = ReadQuery::newest(&self.topic, HISTORY_SHOWN);
         let posts = self.client.read(&query).await?.posts;
         for post in &posts {
-            self.note_change(post.event.id());
-            self.note_state(post.event.id(), post.state).await;
+            self.record_change(post.event.id());
+            self.record_state(post.event.id(), post.state).await;
         }
         self.show_newest(posts).await
     }
@@ -121,7 +121,7 @@ impl Chat {
         self.show_page(&posts).await
     }
 
-    pub(super) fn note_change(&mut self, id: EventId) {
+    pub(super) fn record_change(&mut self, id: EventId) {
         if self.has_commands && self.shown.holds(id) {
             self.changed.insert(id);
             self.changed_at
@@ -167,8 +167,8 @@ impl Chat {
     }
 
     pub(super) fn show_post(&mut self, post: &PostView) {
-        self.show_lines_before(Some(post.event.order().at()));
-        if self.begin_post(post) && !self.lines.has_printed(post) {
+        self.show_first_messages_before(Some(post.event.order().at()));
+        if self.begin_post(post) && !self.first_messages.has_printed(post) {
             let lines = self.render.post(post, post.delivery, self.output.columns());
             self.output.print(&lines);
         }
@@ -220,7 +220,7 @@ impl Chat {
         self.output.print(&line);
     }
 
-    pub(super) async fn note_state(&mut self, id: EventId, state: PostState) {
+    pub(super) async fn record_state(&mut self, id: EventId, state: PostState) {
         let Some(event) = self.own.event(id).cloned() else {
             return;
         };

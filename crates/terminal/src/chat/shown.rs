@@ -40,7 +40,7 @@ pub(super) enum Change {
 }
 
 impl Shown {
-    /// Notes a post; `false` when it was noted before. Then it stands on the screen as it was.
+    /// Records a post; `false` when it was recorded before. Then it stands on the screen as it was.
     pub(super) fn add(&mut self, post: &PostView) -> bool {
         let id = post.event.id();
         if self.holds(id) {

@@ -35,7 +35,7 @@ impl TopicInUse {
             .clone()
     }
 
-    /// Notes which topic is in use now.
+    /// Records which topic is in use now.
     pub fn set(&self, topic: Option<NamedTopic>) {
         *self.0.lock().unwrap_or_else(PoisonError::into_inner) = topic;
     }

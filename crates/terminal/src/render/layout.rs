@@ -62,21 +62,17 @@ pub(super) struct Laid {
 
 impl Layout {
     /// Lays out the lines of a text.
-    pub(super) fn laid(&self, lines: &[String], place: TextArea) -> Laid {
-        let columns = place.columns;
+    pub(super) fn laid(&self, lines: &[String], area: TextArea) -> Laid {
+        let columns = area.columns;
         let wraps = self.wraps && columns >= COLUMNS_MIN;
-        let is_narrow = wraps && columns < place.below + TEXT_COLUMNS_MIN;
-        let below = if is_narrow {
-            NARROW_INDENT
-        } else {
-            place.below
-        };
+        let is_narrow = wraps && columns < area.below + TEXT_COLUMNS_MIN;
+        let below = if is_narrow { NARROW_INDENT } else { area.below };
         let mut rows: Vec<String> = Vec::new();
         for (at, line) in lines.iter().enumerate() {
             let room = columns.saturating_sub(below);
             let first = match at {
                 0 if is_narrow => 0,
-                0 => columns.saturating_sub(place.used),
+                0 => columns.saturating_sub(area.used),
                 _ => room,
             };
             if wraps {
@@ -153,12 +149,12 @@ mod tests {
 
     fn laid(layout: &Layout, text: &str, columns: usize) -> Laid {
         let lines = text::lines(text);
-        let place = TextArea {
+        let area = TextArea {
             below: 10,
             used: 10,
             columns,
         };
-        layout.laid(&lines, place)
+        layout.laid(&lines, area)
     }
 
     #[test]

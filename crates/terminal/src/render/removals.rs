@@ -23,7 +23,7 @@ impl Removals {
         }
     }
 
-    /// Notes the answer of the node.
+    /// Records the answer of the node.
     pub fn record(
         &mut self,
         topic: TopicRef,
@@ -34,7 +34,7 @@ impl Removals {
             .insert(topic, removals.map(|removals| (asked_at, removals)));
     }
 
-    /// Notes whether a post of the topic is late.
+    /// Records whether a post of the topic is late.
     pub fn check(&mut self, topic: &TopicRef, post: &PostView) {
         if let Some(Some((_, removals))) = self.topics.get(topic)
             && removals.iter().any(|removal| removal.is_before(post))

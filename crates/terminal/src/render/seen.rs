@@ -13,7 +13,7 @@ use super::{NAME_COLUMNS, removals::Removals};
 use crate::text;
 
 /// Authors and posts that are remembered, each. Far more than a screen and what its posts answer;
-/// beyond it all are forgotten, and noted again when they come again.
+/// beyond it all are forgotten, and recorded again when they come again.
 const REMEMBERED_MAX: usize = 8_192;
 
 /// After how long the node is asked for an author's mark again.
@@ -27,7 +27,7 @@ pub struct Seen {
     bearers: HashMap<String, HashSet<AuthorId>>,
     /// The node's mark for an author's name, and when it gave it.
     marks: HashMap<AuthorId, (NameMark, UnixMs)>,
-    /// The authors that were noted since the node was last asked.
+    /// The authors that were recorded since the node was last asked.
     noted: HashSet<AuthorId>,
     posts: HashMap<EventId, AuthorId>,
     /// Ids that are as short as this screen allows, where they are wanted.
@@ -110,7 +110,7 @@ impl Seen {
         names.map(str::to_owned).collect()
     }
 
-    /// Notes the author of a post, with the name that they have now.
+    /// Records the author of a post, with the name that they have now.
     pub fn add(&mut self, post: &PostView) {
         if self.posts.len() >= REMEMBERED_MAX {
             self.posts.clear();
@@ -125,7 +125,7 @@ impl Seen {
         self.name(&post.author);
     }
 
-    /// Notes what an author is called now.
+    /// Records what an author is called now.
     pub fn name(&mut self, author: &AuthorView) {
         if self.authors.get(&author.pubkey) == Some(author) {
             self.noted.insert(author.pubkey);
@@ -154,7 +154,7 @@ impl Seen {
         self.authors.get(self.posts.get(&post)?)
     }
 
-    /// Takes the authors that were noted lately, and whose mark is missing or old.
+    /// Takes the authors that were recorded lately, and whose mark is missing or old.
     pub(crate) fn take_unmarked(&mut self, now: UnixMs) -> Vec<AuthorView> {
         let mut noted = std::mem::take(&mut self.noted);
         let is_old = |(_, at): &(NameMark, UnixMs)| now.0.abs_diff(at.0) >= MARK_MS;

@@ -22,47 +22,47 @@ const COLUMNS: usize = 80;
 
 impl<Tz: TimeZone> Render<Tz> {
     /// A message whose post is not here yet, in the form of a post. Nobody confirms it.
-    pub fn first_line(&self, line: &FirstLine, columns: usize) -> String {
-        let time = self.local(line.at).map_or_else(
+    pub fn first_message(&self, message: &FirstLine, columns: usize) -> String {
+        let time = self.local(message.at).map_or_else(
             || "--:--".to_owned(),
             |at| at.naive_local().format("%H:%M").to_string(),
         );
         let head = if self.has_ids {
-            // Only a line that waits on this device can be named.
-            let id = self.seen.id_of(line.id.unwrap_or(EventId([0; 32])));
-            let id = line.id.map_or(" ".repeat(id.len()), |_| id);
+            // Only a message that waits on this device can be named.
+            let id = self.seen.id_of(message.id.unwrap_or(EventId([0; 32])));
+            let id = message.id.map_or(" ".repeat(id.len()), |_| id);
             format!("{id}  {time}")
         } else {
             time
         };
-        let mut content = line.text.clone();
-        if line.is_cut {
+        let mut content = message.text.clone();
+        if message.is_cut {
             content += &say!(
                 "… (the rest comes when the direct message opens)",
                 "…（続きはダイレクトメッセージが始まると届きます）"
             );
         }
-        if line.is_in_mailbox {
+        if message.is_in_mailbox {
             content += &format!(" · {}", in_the_mailbox());
         }
-        if line.files > 0 {
+        if message.files > 0 {
             content += &say!(
                 " (files come when the direct message opens)",
                 "（ファイルはダイレクトメッセージが始まると届きます）"
             );
         }
-        let name = text::padded(&self.name_of(&line.author), NAME_COLUMNS);
-        let place = TextArea {
+        let name = text::padded(&self.name_of(&message.author), NAME_COLUMNS);
+        let area = TextArea {
             below: head.len() + 2 + NAME_COLUMNS + 2,
             used: head.len() + 2 + text::width(&name) + 2,
             columns,
         };
-        // No command shows the rest of a line, so none is left out.
+        // No command shows the rest of a message, so none is left out.
         let layout = Layout {
             wraps: self.layout.wraps,
             rest: None,
         };
-        let laid = layout.laid(&text::lines(&content), place);
+        let laid = layout.laid(&text::lines(&content), area);
         format!("{}  {name}  {}", self.dim(&head), laid.text)
     }
 
@@ -124,7 +124,7 @@ impl<Tz: TimeZone> Render<Tz> {
                 argument = name_or_id(topic)
             ),
         };
-        let lines = talk.lines.iter().map(|line| self.first_line(line, COLUMNS));
+        let lines = talk.lines.iter().map(|it| self.first_message(it, COLUMNS));
         let parts = lines.chain([state]).chain(talk.hold.map(hold));
         let parts = parts.chain(super::mailbox::meet_once(topic));
         let state = parts.collect::<Vec<_>>().join("\n");
@@ -219,7 +219,7 @@ impl<Tz: TimeZone> Render<Tz> {
         );
         let answers = answers.replace('\n', "\n  ");
         let lines = request.lines.iter();
-        let lines = lines.map(|line| self.first_line(line, COLUMNS));
+        let lines = lines.map(|it| self.first_message(it, COLUMNS));
         let parts = [what].into_iter().chain(lines);
         format!("{}\n  {answers}", parts.collect::<Vec<_>>().join("\n"))
     }
@@ -312,7 +312,7 @@ pub(super) fn after_talk(topic: &TopicView) -> Option<String> {
     ))
 }
 
-/// How many lines of a talk that has not opened are unread.
+/// How many first messages of a talk that has not opened are unread.
 pub(super) fn new_lines(topic: &TopicView) -> u64 {
     let lines = topic.talk.iter().flat_map(|talk| &talk.lines);
     lines.filter(|line| line.is_new).count() as u64

@@ -65,11 +65,11 @@ pub fn auto_backups(place: &Place) -> AutoBackups {
 
 /// Removes all that the profile remembers of automatic backups, which switches them off.
 pub(crate) fn remove_auto_settings(home: &Home) -> Result<(), Failure> {
-    let mut notes = [SETTINGS, STATE, LEDGER].into_iter();
-    notes.try_for_each(|name| remove_note(&home.folder().join(name)))
+    let mut records = [SETTINGS, STATE, LEDGER].into_iter();
+    records.try_for_each(|name| remove_record(&home.folder().join(name)))
 }
 
-fn remove_note(path: &Path) -> Result<(), Failure> {
+fn remove_record(path: &Path) -> Result<(), Failure> {
     for path in [path.with_added_extension("new"), path.to_owned()] {
         if path.is_file() {
             let removed = fs::remove_file(&path).and_then(|()| home::sync_folder(&path));
@@ -87,12 +87,12 @@ impl Folders {
     }
 
     /// It is absent before the first backup, and a damaged one is worth no more.
-    fn read_note(&self, name: &str) -> Vec<u8> {
+    fn read_record(&self, name: &str) -> Vec<u8> {
         fs::read(self.path(name)).unwrap_or_default()
     }
 
-    fn write_note(&self, name: &str, note: &Value) {
-        if let Err(error) = home::replace_private(&self.path(name), note.to_string().as_bytes()) {
+    fn write_record(&self, name: &str, record: &Value) {
+        if let Err(error) = home::replace_private(&self.path(name), record.to_string().as_bytes()) {
             tracing::warn!(%error, "failed to record the state of automatic backups");
         }
     }
@@ -115,29 +115,29 @@ impl BackupFolders for Folders {
 
     fn set_settings(&self, settings: Option<&AutoSettings>) -> Result<(), Failure> {
         let Some(settings) = settings else {
-            remove_note(&self.path(SETTINGS))?;
-            return remove_note(&self.path(STATE));
+            remove_record(&self.path(SETTINGS))?;
+            return remove_record(&self.path(STATE));
         };
-        remove_note(&self.path(STATE))?;
+        remove_record(&self.path(STATE))?;
         let path = self.path(SETTINGS);
         let json = json!(settings).to_string();
         home::replace_private(&path, json.as_bytes()).map_err(|error| not_written(&path, &error))
     }
 
     fn recorded_state(&self) -> AutoState {
-        serde_json::from_slice(&self.read_note(STATE)).unwrap_or_default()
+        serde_json::from_slice(&self.read_record(STATE)).unwrap_or_default()
     }
 
     fn record_state(&self, state: &AutoState) {
-        self.write_note(STATE, &json!(state));
+        self.write_record(STATE, &json!(state));
     }
 
     fn recorded_ledger(&self) -> FileLedger {
-        serde_json::from_slice(&self.read_note(LEDGER)).unwrap_or_default()
+        serde_json::from_slice(&self.read_record(LEDGER)).unwrap_or_default()
     }
 
     fn record_ledger(&self, ledger: &FileLedger) {
-        self.write_note(LEDGER, &json!(ledger));
+        self.write_record(LEDGER, &json!(ledger));
     }
 
     fn derive_key(

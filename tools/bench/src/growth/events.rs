@@ -9,7 +9,7 @@ use kukuri_harness::{
 };
 
 use super::{
-    Cost, DATABASE, at_most, note_slopes,
+    Cost, DATABASE, at_most, record_slopes,
     stage::{CPU, MEMORY, Machines, Stage},
 };
 use crate::{lan::node_in, posts::Writers, store::fill};
@@ -26,7 +26,7 @@ pub(super) async fn measure(stage: &Stage, sizes: &[usize]) -> anyhow::Result<Re
     for size in sizes {
         costs.push(one(stage, *size).await?);
     }
-    note_slopes(&mut report, &costs);
+    record_slopes(&mut report, &costs);
     if let Some(last) = costs.last() {
         report.check(at_most(last, CPU, CPU_PERCENT_MAX));
         report.check(at_most(last, MEMORY, RESIDENT_KB_MAX));

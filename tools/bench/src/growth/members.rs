@@ -8,7 +8,7 @@ use kukuri_harness::{
 };
 
 use super::{
-    Cost, at_most, note_slopes,
+    Cost, at_most, record_slopes,
     stage::{CPU, MEMORY, Machines, Stage},
 };
 use crate::lan::node_in;
@@ -28,7 +28,7 @@ pub(super) async fn measure(stage: &Stage, sizes: &[usize]) -> anyhow::Result<Re
     for size in sizes {
         costs.push(one(stage, *size).await?);
     }
-    note_slopes(&mut report, &costs);
+    record_slopes(&mut report, &costs);
     if let Some(last) = costs.last() {
         report.check(at_most(last, CPU, CPU_PERCENT_MAX));
         report.check(at_most(last, MEMORY, RESIDENT_KB_MAX));

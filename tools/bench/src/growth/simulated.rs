@@ -6,7 +6,7 @@ use anyhow::anyhow;
 use kukuri_harness::stats::Report;
 use kukuri_sim::{Plan, World};
 
-use super::{Cost, at_most, note_slopes};
+use super::{Cost, at_most, record_slopes};
 
 /// Posts of a run, and the time between two of them.
 const POSTS: usize = 100;
@@ -27,7 +27,7 @@ pub(super) async fn measure(sizes: &[usize]) -> anyhow::Result<Report> {
         let size = *size;
         costs.push(tokio::task::spawn_blocking(move || one(size)).await??);
     }
-    note_slopes(&mut report, &costs);
+    record_slopes(&mut report, &costs);
     if let Some(last) = costs.last() {
         report.check(at_most(last, COPIES, COPIES_MAX));
     }

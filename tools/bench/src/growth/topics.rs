@@ -15,7 +15,7 @@ use kukuri_node::platform::SystemClock;
 use tempfile::TempDir;
 
 use super::{
-    Cost, DATABASE, at_most, note_slopes, per_one, short,
+    Cost, DATABASE, at_most, per_one, record_slopes, short,
     stage::{CPU, MEMORY, Machines, NEIGHBOURS_WAIT_MAX, SOCKETS, Stage, THREADS, TRAFFIC},
     stock,
 };
@@ -42,7 +42,7 @@ pub(super) async fn measure(stage: &Stage, sizes: &[usize]) -> anyhow::Result<Re
     for size in sizes {
         costs.push(one(stage, *size).await?);
     }
-    note_slopes(&mut report, &costs);
+    record_slopes(&mut report, &costs);
     if let [first, .., last] = costs.as_slice() {
         report.check(at_most(last, SOCKETS, first.of(SOCKETS)));
         report.check(at_most(last, THREADS, first.of(THREADS) + READERS));

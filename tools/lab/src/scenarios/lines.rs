@@ -21,7 +21,7 @@ use crate::{
     net::{LateMachine, Machine, Net},
 };
 
-/// A home line, a long one, Wi-Fi, and a mobile line.
+/// A home link, a long one, Wi-Fi, and a mobile link.
 pub(super) const USUAL: &[Line] = &[
     Line::clean(20.0, 15.0),
     Line::clean(100.0, 75.0),

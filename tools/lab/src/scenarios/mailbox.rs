@@ -1,4 +1,4 @@
-//! Mailboxes at real relays behind a slow line: how soon a post is there, and what a read and an idle day cost.
+//! Mailboxes at real relays behind a slow link: how soon a post is there, and what a read and an idle day cost.
 
 use std::{
     fs,

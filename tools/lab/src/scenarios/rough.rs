@@ -22,7 +22,7 @@ const LOSSY_TARGET: Duration = Duration::from_secs(60);
 /// How long a packet takes from one machine to another: half of it on the line of each.
 const DELAY: Duration = Duration::from_millis(200);
 
-/// How long members may take to find each other over slow lines (R1 for a first start).
+/// How long members may take to find each other over slow links (R1 for a first start).
 const LATE_FIND_TARGET: Duration = Duration::from_secs(10);
 
 /// How long a post may take over them: five times the way.

@@ -223,7 +223,7 @@ impl World {
     }
 
     fn ask_over(&mut self, node: usize, to: usize, connection: ConnectionId) {
-        self.note_asked(node, to, connection);
+        self.record_asked(node, to, connection);
         let peer = self.nodes[to].id;
         let join = proto::Command::Join(vec![peer]);
         self.tell_gossip(node, proto::InEvent::Command(self.gossip_topic, join));
@@ -233,7 +233,7 @@ impl World {
         self.tell_discovery(node, discovery::Input::DialEnded { peer, outcome });
     }
 
-    fn note_asked(&mut self, node: usize, to: usize, connection: ConnectionId) {
+    fn record_asked(&mut self, node: usize, to: usize, connection: ConnectionId) {
         let link = self.link(node, to);
         if link.asked_over != Some(connection) {
             link.asked_over = Some(connection);
@@ -271,7 +271,7 @@ impl World {
         let link = self.link(node, peer);
         link.is_neighbour = false;
         if let Some(connection) = link.connections.last().copied() {
-            self.note_asked(node, peer, connection);
+            self.record_asked(node, peer, connection);
         }
     }
 }

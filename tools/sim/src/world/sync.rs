@@ -92,14 +92,14 @@ impl World {
             Effect::PostDone { token, result } => self.post_done(node, token, result),
             Effect::Broadcast(payload) => self.broadcast(node, payload, Scope::Swarm),
             Effect::BroadcastNeighbours(payload) => self.broadcast(node, payload, Scope::Neighbors),
-            Effect::NoteSent { ids, neighbours } => {
+            Effect::RecordSent { ids, neighbours } => {
                 self.nodes[node].store.record_sent(&ids, neighbours);
             }
-            Effect::NoteHeld { peer, ids } => {
+            Effect::RecordHeld { peer, ids } => {
                 let held = self.record_held(node, peer, &ids);
                 self.after(0, node, Inside::Session(Input::Held(held)));
             }
-            Effect::NoteComplete {
+            Effect::RecordComplete {
                 peer,
                 since,
                 before,
@@ -153,7 +153,7 @@ impl World {
             Effect::Emit(event) => self.shown(node, event),
             Effect::ShowProfile(_)
             | Effect::OpenInvitation(_)
-            | Effect::NoteKeyRequest(_)
+            | Effect::RecordKeyRequest(_)
             | Effect::ShowTakenBack(_)
             | Effect::Statements { .. }
             | Effect::ShowEntries(_)
@@ -202,11 +202,11 @@ impl World {
         if let Some(posted_us) = self.posted.get(id) {
             self.report.delays_us.push(now_us - posted_us);
             self.lacking -= 1;
-            self.note_whole();
+            self.record_whole();
         }
     }
 
-    fn note_whole(&mut self) {
+    fn record_whole(&mut self) {
         if self.lacking == 0 {
             let after = self.queue.now_us().saturating_sub(self.last_disturbed_us);
             self.report.whole_after_us = after;

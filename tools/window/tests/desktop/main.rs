@@ -71,7 +71,7 @@ const F2: &str = "\u{e032}";
 /// The field for the own name at the first start.
 const OWN_NAME: &str = "#first-name";
 
-/// Notes all that Rust gives to the page from now on: answers come by `fetch`, news by callbacks.
+/// Records all that Rust gives to the page from now on: answers come by `fetch`, news by callbacks.
 const RECORD: &str = r#"
     window.__received = [];
     const fetched = window.fetch.bind(window);
@@ -510,7 +510,7 @@ fn signed(author: &Keys, draft: Draft) -> anyhow::Result<VerifiedEvent> {
     Ok(SignedEvent::new(author.sign_event(unsigned)?)?.verify()?)
 }
 
-/// Notes each harm that a post could do in the page: open a dialog or a window, or load something.
+/// Records each harm that a post could do in the page: open a dialog or a window, or load something.
 /// The marker is gone if the page was left.
 const WATCH: &str = r#"
     window.__harm = [];
@@ -596,7 +596,7 @@ async fn desktop_hostile_posts_stay_text() -> anyhow::Result<()> {
     keep(&window, "hostile.png").await?;
     let harm = window.run("return window.__harm", vec![]).await?;
     ensure!(harm == json!([]), "{harm}");
-    // The watch does work: the policy of the page refuses this load, and the watch notes that.
+    // The watch does work: the policy of the page refuses this load, and the watch records that.
     let load = "new Image().src = 'https://example.invalid/pixel.png'";
     window.run(load, vec![]).await?;
     window.wait_for("return window.__harm.length > 0").await?;

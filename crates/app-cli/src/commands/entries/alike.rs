@@ -26,7 +26,7 @@ pub(super) struct Looks {
 }
 
 impl Looks {
-    /// Adds a key, and notes if another one looks the same.
+    /// Adds a key, and records if another one looks the same.
     pub(super) fn add(&mut self, key: &EntryKey) {
         let look = key.look();
         match self.by_look.get(&look) {

@@ -17,7 +17,7 @@ use kukuri_terminal::{
 };
 use serde_json::{Value, json};
 
-use super::{ReadOptions, Shown, cut_long, show_begin, show_lines, show_page, with_text};
+use super::{ReadOptions, Shown, cut_long, show_begin, show_first_messages, show_page, with_text};
 use crate::{
     args::ProfileArgs,
     commands::following::{self, Moved, Outlet, Position},
@@ -117,7 +117,7 @@ impl Follower<'_> {
                 }
                 event if self.outlet.takes_json() => self.print_event(event)?,
                 TopicEvent::PostChanged { .. } if view.talk.is_some() => {
-                    self.show_new_lines().await?
+                    self.show_new_first_messages().await?
                 }
                 TopicEvent::Profile { author } => self.render.seen.name(&author),
                 _ => {}
@@ -151,9 +151,9 @@ impl Follower<'_> {
         let console = self.outlet.console;
         let query = self.state.query.clone();
         if query.limit == 0 {
-            // The lines of a talk that has not opened are history too.
-            self.state.shown.lines.update(view);
-            self.state.shown.lines.take_before(None);
+            // The first messages of a talk that has not opened are history too.
+            self.state.shown.first_messages.update(view);
+            self.state.shown.first_messages.take_before(None);
             console.remark(&say!(
                 "watching #{topic}; Ctrl-C ends it",
                 "#{topic} を見ています。Ctrl-C で終わります",
@@ -173,7 +173,7 @@ impl Follower<'_> {
         }
         let mut shown = Shown::of(&page);
         show_begin(console, &query, &page);
-        shown.lines = show_page(client, console, &query, page, &mut self.render).await?;
+        shown.first_messages = show_page(client, console, &query, page, &mut self.render).await?;
         self.state.shown = shown;
         self.mark_read().await
     }
@@ -244,7 +244,7 @@ impl Follower<'_> {
             line["arrival"] = json!(arrival);
             return self.outlet.hand(&line, cursor).await;
         }
-        if is_wanted && !self.state.shown.lines.has_printed(post) {
+        if is_wanted && !self.state.shown.first_messages.has_printed(post) {
             let console = self.outlet.console;
             learn(self.client, &self.topic, [post], &mut self.render).await?;
             console.text(&self.render.post(post, post.delivery, console.columns()))?;
@@ -279,17 +279,17 @@ impl Follower<'_> {
         self.outlet.console.json(&event)
     }
 
-    /// Prints the new lines of a talk that has not opened.
-    async fn show_new_lines(&mut self) -> Result<(), Failure> {
+    /// Prints the new first messages of a talk that has not opened.
+    async fn show_new_first_messages(&mut self) -> Result<(), Failure> {
         if self.state.query.author.is_some() {
             return Ok(());
         }
         let client = self.client;
         let view = client.topic(&self.state.query.topic).await?;
-        self.state.shown.lines.update(&view);
-        let new = self.state.shown.lines.take_before(None);
+        self.state.shown.first_messages.update(&view);
+        let new = self.state.shown.first_messages.take_before(None);
         let last_at = &mut Some(client.now());
-        show_lines(client, self.outlet.console, &self.render, &new, last_at)?;
+        show_first_messages(client, self.outlet.console, &self.render, &new, last_at)?;
         self.mark_read().await
     }
 

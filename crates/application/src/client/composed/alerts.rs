@@ -68,12 +68,12 @@ impl Client {
         // The node of an earlier release knows no founders.
         let news = client.community_news().await.unwrap_or_default();
         let requests = notifying_requests(&client).await?;
-        let mut known_lines = BTreeMap::new();
+        let mut known_messages = BTreeMap::new();
         for request in &requests {
-            take_new_line(&mut known_lines, &request.lines);
+            take_new_message(&mut known_messages, &request.lines);
         }
         for talk in self.topics().await?.into_iter().filter_map(|it| it.talk) {
-            take_new_line(&mut known_lines, &talk.lines);
+            take_new_message(&mut known_messages, &talk.lines);
         }
         let watcher = Watcher {
             client,
@@ -84,7 +84,7 @@ impl Client {
             recount_at: Instant::now(),
             count: None,
             known_requests: waiting_posts(&requests),
-            known_lines,
+            known_messages,
             known_key_requests: BTreeSet::new(),
             reported: BTreeMap::new(),
             known_news: news.into_iter().map(|item| item.id).collect(),
@@ -110,8 +110,8 @@ struct Watcher {
     count: Option<u64>,
     /// The requests that were reported, each with the number of posts that wait behind it.
     known_requests: BTreeMap<EventId, usize>,
-    /// The time of each person's newest line that was reported.
-    known_lines: BTreeMap<AuthorId, UnixMs>,
+    /// The time of each person's newest first message that was reported.
+    known_messages: BTreeMap<AuthorId, UnixMs>,
     /// The topic and the person of each request for a new key that was reported.
     known_key_requests: BTreeSet<(TopicId, AuthorId)>,
     reported: BTreeMap<TopicId, Reported>,
@@ -223,7 +223,7 @@ impl Watcher {
             log(&failure);
         }
         if pending.has_requests
-            && let Err(failure) = self.report_lines().await
+            && let Err(failure) = self.report_first_messages().await
         {
             log(&failure);
         }
@@ -391,14 +391,14 @@ impl Watcher {
         Ok(())
     }
 
-    /// Reports the newest line of each talk that has a new one.
-    async fn report_lines(&mut self) -> Result<(), Failure> {
+    /// Reports the newest first message of each talk that has a new one.
+    async fn report_first_messages(&mut self) -> Result<(), Failure> {
         for topic in self.client.topics().await? {
             let Some(talk) = &topic.talk else {
                 continue;
             };
-            let line = take_new_line(&mut self.known_lines, &talk.lines);
-            let Some(line) = line.filter(|_| topic.notify == Some(NotifyLevel::All)) else {
+            let message = take_new_message(&mut self.known_messages, &talk.lines);
+            let Some(message) = message.filter(|_| topic.notify == Some(NotifyLevel::All)) else {
                 continue;
             };
             let preferences = self.client.topic_preferences().await?;
@@ -410,13 +410,13 @@ impl Watcher {
             }
             self.ready.push_back(Alert::Notice(Notice {
                 kind: NoticeKind::Talk,
-                author: shown_name(&line.author, topic.title.clone()),
-                mark: mark_of(&self.client, &line.author).await,
-                pubkey: line.author.pubkey,
+                author: shown_name(&message.author, topic.title.clone()),
+                mark: mark_of(&self.client, &message.author).await,
+                pubkey: message.author.pubkey,
                 topic_id: topic.id,
                 topic: one_line(topic.title.as_deref().unwrap_or(topic.name.as_str())),
                 post: None,
-                text: Some(one_line(&line.text)).filter(|text| !text.is_empty()),
+                text: Some(one_line(&message.text)).filter(|text| !text.is_empty()),
                 files: Vec::new(),
                 more: 0,
             }));
@@ -429,8 +429,9 @@ impl Watcher {
         let mut requests = notifying_requests(&self.client).await?;
         let known = mem::replace(&mut self.known_requests, waiting_posts(&requests));
         requests.retain(|request| {
-            let has_new_line = take_new_line(&mut self.known_lines, &request.lines).is_some();
-            has_new_line || known.get(&request.id) < self.known_requests.get(&request.id)
+            let has_new_message =
+                take_new_message(&mut self.known_messages, &request.lines).is_some();
+            has_new_message || known.get(&request.id) < self.known_requests.get(&request.id)
         });
         let Some(request) = requests.first() else {
             return Ok(());
@@ -466,16 +467,16 @@ impl Watcher {
     }
 }
 
-/// The newest unseen line, unless it was reported. It counts as reported from now on.
-fn take_new_line<'a>(
+/// The newest unseen first message, unless it was reported. It counts as reported from now on.
+fn take_new_message<'a>(
     known: &mut BTreeMap<AuthorId, UnixMs>,
-    lines: &'a [FirstLine],
+    messages: &'a [FirstLine],
 ) -> Option<&'a FirstLine> {
-    let line = lines.iter().rfind(|line| line.is_new)?;
-    let reported = known.entry(line.author.pubkey).or_default();
-    let is_new = line.at > *reported;
-    *reported = line.at.max(*reported);
-    is_new.then_some(line)
+    let message = messages.iter().rfind(|message| message.is_new)?;
+    let reported = known.entry(message.author.pubkey).or_default();
+    let is_new = message.at > *reported;
+    *reported = message.at.max(*reported);
+    is_new.then_some(message)
 }
 
 async fn notifying_requests(client: &Client) -> Result<Vec<RequestView>, Failure> {

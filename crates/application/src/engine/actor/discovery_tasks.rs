@@ -68,11 +68,11 @@ impl Actor {
 
     pub(super) fn on_looked_at(&mut self) {
         self.tell_discovery(discovery::Input::LookedAt);
-        self.note_listeners();
+        self.record_listeners();
     }
 
     /// Nobody tells that the last one has gone.
-    pub(super) fn note_listeners(&mut self) {
+    pub(super) fn record_listeners(&mut self) {
         let are_there = self.listeners.are_there();
         if self.is_listened_to != are_there {
             self.is_listened_to = are_there;
@@ -130,9 +130,9 @@ impl Actor {
                 let ports = self.ports.clone();
                 let topic = self.keys.id;
                 let at = ports.clock.now().unix;
-                self.spawn_note(async move {
+                self.spawn_record(async move {
                     let contact = with_addresses(&ports, peer, contact).await;
-                    ports.book.note_contact(topic, peer, contact, at).await
+                    ports.book.record_contact(topic, peer, contact, at).await
                 });
             }
             Effect::StartTimer { timer, after_ms } => {

@@ -93,7 +93,7 @@ pub(super) async fn ask(
         peer,
         addresses,
     } = asked;
-    // Whoever is listed at a meeting place gets the `Join`. It must not fetch a former member's log.
+    // Whoever is listed at a rendezvous point gets the `Join`. It must not fetch a former member's log.
     let log = match &question {
         Question::Enter(join) => vec![join.clone().into_signed()],
         _ => log,

@@ -1,8 +1,8 @@
-//! The meeting places of a private topic's invites (ADR 0061).
+//! The rendezvous points of a private topic's invites (ADR 0061).
 //!
 //! A member lists itself under keys derived from each open invite, and a newcomer looks there for
 //! members that its ticket does not name. Must never use an invite after its end, or one without an end:
-//! everybody who has seen the invite can watch its meeting place.
+//! everybody who has seen the invite can watch its rendezvous point.
 
 #[cfg(test)]
 mod tests;
@@ -60,14 +60,14 @@ const FOUND_CAPACITY: usize = 16;
 /// The public key of an invite, and its end.
 type Invite = (InviteKey, UnixMs);
 
-/// What this device does at a meeting place.
+/// What this device does at a rendezvous point.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Role {
     Member,
     Newcomer,
 }
 
-/// Runs one task for each meeting place of a topic. Dropping it ends them.
+/// Runs one task for each rendezvous point of a topic. Dropping it ends them.
 pub(super) struct Rendezvous {
     group: GroupId,
     sources: Vec<Arc<dyn PeerSource>>,
@@ -101,7 +101,7 @@ impl Rendezvous {
         }
     }
 
-    /// Attends the meeting places of the membership's open invites and of its waiting join, and no others.
+    /// Attends the rendezvous points of the membership's open invites and of its waiting join, and no others.
     pub(super) fn follow(&mut self, membership: &Membership) {
         if self.sources.is_empty() {
             return;
@@ -114,15 +114,15 @@ impl Rendezvous {
 
     fn attend(&mut self, open: impl IntoIterator<Item = Invite>, waiting: Option<Invite>) {
         let now = self.clock.now().unix;
-        let is_usable = |(_, end): &Invite| now < *end && Safeguard::MeetingPlaces.is_on();
+        let is_usable = |(_, end): &Invite| now < *end && Safeguard::Rendezvous.is_on();
         let listed = open.into_iter().filter(is_usable);
         let sought = waiting.filter(is_usable);
         let wanted: BTreeSet<(Invite, Role)> = listed
             .map(|invite| (invite, Role::Member))
             .chain(sought.map(|invite| (invite, Role::Newcomer)))
             .collect();
-        self.running.retain(|place, task| {
-            let is_wanted = wanted.contains(place);
+        self.running.retain(|point, task| {
+            let is_wanted = wanted.contains(point);
             if !is_wanted {
                 task.abort();
             }
@@ -151,7 +151,7 @@ impl Rendezvous {
                 Some(peer) = self.found.recv() => return peer,
                 Some(ended) = self.tasks.join_next() => match ended {
                     Err(error) if error.is_panic() => {
-                        tracing::error!(%error, "the task of a meeting place failed");
+                        tracing::error!(%error, "the task of a rendezvous point failed");
                     }
                     _ => {}
                 },
@@ -160,7 +160,7 @@ impl Rendezvous {
     }
 
     fn start(&mut self, (key, end): Invite, role: Role) {
-        let place = MeetingPlace {
+        let point = RendezvousPoint {
             keys: Arc::new(TopicKeys::of_invite(self.group, &key.0)),
             end,
             network: self.network.clone(),
@@ -168,7 +168,7 @@ impl Rendezvous {
             turn: self.turn.clone(),
             finder: self.finder.clone(),
         };
-        let running = place.run(role, self.sources.clone());
+        let running = point.run(role, self.sources.clone());
         let task = self
             .tasks
             .spawn(running.instrument(error_span!("rendezvous")));
@@ -176,8 +176,8 @@ impl Rendezvous {
     }
 }
 
-/// The meeting place of one invite.
-struct MeetingPlace {
+/// The rendezvous point of one invite.
+struct RendezvousPoint {
     keys: Arc<TopicKeys>,
     end: UnixMs,
     network: Arc<dyn TopicNetwork>,
@@ -186,16 +186,16 @@ struct MeetingPlace {
     finder: mpsc::Sender<PeerId>,
 }
 
-impl MeetingPlace {
+impl RendezvousPoint {
     /// Uses all sources side by side until the invite ends.
     async fn run(self, role: Role, sources: Vec<Arc<dyn PeerSource>>) {
-        let place = &self;
+        let point = &self;
         let all = join_all(sources.iter().map(|source| async move {
             match role {
                 // A source that watches also keeps showing this device by itself.
-                Role::Member if source.watches() => source.advertise(place.keys.clone()).await,
-                Role::Member => place.keep_listed(source.as_ref()).await,
-                Role::Newcomer => place.keep_searching(source.as_ref()).await,
+                Role::Member if source.watches() => source.advertise(point.keys.clone()).await,
+                Role::Member => point.keep_listed(source.as_ref()).await,
+                Role::Newcomer => point.keep_searching(source.as_ref()).await,
             }
         }));
         tokio::select! {

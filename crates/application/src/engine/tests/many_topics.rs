@@ -25,7 +25,7 @@ async fn a_start_reads_the_list_of_topics_a_fixed_number_of_times_and_writes_not
         a.book.join(topic).await.expect("notes it");
     }
     a.book.set_fault(Some(StoreFault::DiskFull));
-    a.engine.join_noted().await.expect("nothing is written");
+    a.engine.join_recorded().await.expect("nothing is written");
     assert_eq!(a.engine.topics().len(), TOPICS);
     assert_eq!(a.book.listed(), 1);
 }

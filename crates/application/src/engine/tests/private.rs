@@ -289,7 +289,7 @@ async fn a_restart_finds_the_topic_with_its_members_and_posts() {
     drop(at_a);
 
     let again = Engine::start(ports, Settings::default());
-    again.join_noted().await.expect("comes back");
+    again.join_recorded().await.expect("comes back");
     let at_a = again.topic(&id).expect("it is there");
     assert_eq!(at_a.read(9, None).await.expect("readable").len(), 1);
     assert_eq!(at_a.keys().name, home());
@@ -321,7 +321,7 @@ async fn after_a_restart_posts_of_others_come_at_once_and_own_posts_wait() {
     at_b.post("missed").await.expect("posts");
 
     let again = Engine::start(ports, Settings::default());
-    again.join_noted().await.expect("comes back");
+    again.join_recorded().await.expect("comes back");
     let at_a = again.topic(&id).expect("it is there");
     let mut events_a = at_a.subscribe();
     let waiting = at_a.post("mine").await.expect("posts").id;
@@ -352,7 +352,7 @@ async fn a_member_who_leaves_is_gone_for_the_others() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_topic_whose_note_was_lost_is_noted_at_the_next_start() {
+async fn a_topic_whose_record_was_lost_is_recorded_at_the_next_start() {
     let hub = Hub::new();
     let a = finding(&hub, 1, &[]);
     let at_a = a.engine.found(home()).await.expect("founds");
@@ -362,7 +362,7 @@ async fn a_topic_whose_note_was_lost_is_noted_at_the_next_start() {
     // As if the process had ended between the two writes.
     assert!(a.book.leave(id).await.expect("written"));
     let again = Engine::start(ports, Settings::default());
-    again.join_noted().await.expect("comes back");
+    again.join_recorded().await.expect("comes back");
     assert!(again.topic(&id).is_some());
 }
 
@@ -413,7 +413,7 @@ async fn a_topic_that_cannot_be_stored_is_not_founded() {
 
 #[tokio::test(start_paused = true)]
 async fn a_ticket_changes_nothing_in_a_topic_that_is_stored_but_not_running() {
-    for is_noted in [true, false] {
+    for is_recorded in [true, false] {
         let hub = Hub::new();
         let a = finding(&hub, 1, &[]);
         let at_a = a.engine.found(home()).await.expect("founds");
@@ -421,7 +421,7 @@ async fn a_ticket_changes_nothing_in_a_topic_that_is_stored_but_not_running() {
         let ports = a.engine.inner.ports.clone();
         let id = at_a.keys().id;
         a.engine.shutdown().await;
-        if !is_noted {
+        if !is_recorded {
             // As if the process had ended between the two writes.
             assert!(a.book.leave(id).await.expect("written"));
         }
@@ -431,7 +431,7 @@ async fn a_ticket_changes_nothing_in_a_topic_that_is_stored_but_not_running() {
         let at_a = again.accept(ticket).await.expect("it is in");
         assert_eq!(group(&at_a).standing(), Standing::In);
         assert_eq!(a.book.groups().await.expect("readable"), before);
-        again.join_noted().await.expect("comes back");
+        again.join_recorded().await.expect("comes back");
         assert_eq!(a.book.list_joined().await.expect("readable").len(), 1);
     }
 }

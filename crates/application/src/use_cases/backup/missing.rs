@@ -96,7 +96,7 @@ impl AutoBackups {
             let mut keys = names_of_keys(book.secret_names(topic.id).await?);
             match &saved {
                 Some(saved) => keys.retain(|key| !saved.has(topic.id, key)),
-                // Earlier releases noted only the time. A second member key came after the joining.
+                // Earlier releases recorded only the time. A second member key came after the joining.
                 None if Some(topic.joined_at) <= last_made_at => {
                     keys.remove(OWNER_KEY);
                     keys.pop_first();

@@ -131,7 +131,7 @@ impl Report {
         Ok(())
     }
 
-    /// Notes what things are called before any text names them.
+    /// Records what things are called before any text names them.
     fn know(&mut self, status: &StatusView) {
         for topic in &status.topics {
             let name = topic.name.to_string();

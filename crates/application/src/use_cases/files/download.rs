@@ -17,7 +17,7 @@ const PROVIDERS_MAX: usize = 16;
 const UNDER_WAY_MAX: usize = 32;
 
 /// Pieces under way from one provider, at first and at most. A lost packet holds up the pieces behind
-/// it, so a lossy line needs what it carries in three round trips.
+/// it, so a lossy link needs what it carries in three round trips.
 const WINDOW_MIN: usize = 2;
 const WINDOW_MAX: usize = 16;
 

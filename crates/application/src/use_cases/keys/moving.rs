@@ -61,7 +61,7 @@ pub enum MoveError {
         /// Which entry.
         name: SecretName,
     },
-    /// The profile could not note its new store. Both stores hold the secrets.
+    /// The profile could not record its new store. Both stores hold the secrets.
     #[error("the new store could not be recorded in the profile")]
     Record(#[source] Source),
     /// A store that the profile does not use did not remove what it may have.
@@ -82,7 +82,7 @@ pub struct Moved {
     pub leftover: Option<VaultError>,
 }
 
-/// Moves both secrets, and the key of automatic backups, from `from` to `to`. `record` notes in the profile, durably, that `to`
+/// Moves both secrets, and the key of automatic backups, from `from` to `to`. `record` says in the profile, durably, that `to`
 /// holds them from now on. A move that was interrupted before that is finished by the same
 /// call, one that was interrupted after it by [`clear_leftovers`].
 ///

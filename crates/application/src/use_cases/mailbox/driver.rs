@@ -253,10 +253,10 @@ impl Driver {
                 self.tasks
                     .spawn(running.instrument(error_span!("topic", id = %topic.short())));
             }
-            Effect::Seal(id, group, letter) => {
+            Effect::Seal(id, group, unsealed) => {
                 let key = jobs.address_key(group);
                 self.tasks.spawn(async move {
-                    let sealing = async { seal_parcel(key?.as_ref(), &letter).await };
+                    let sealing = async { seal_parcel(key?.as_ref(), &unsealed).await };
                     Ended::Input(Input::Sealed(id, sealing.await))
                 });
             }

@@ -4,29 +4,32 @@ use kukuri_domain::{
     SignedEvent,
     mailbox::{Envelope, ParcelKey, ParcelLabel, Slot},
 };
-use kukuri_protocol::mailbox::{Letter, Parcel};
+use kukuri_protocol::mailbox::{Parcel, UnsealedParcel};
 use rand::seq::SliceRandom as _;
 
 use crate::ports::Identity;
 
-/// Seals a letter under a new key, and signs it as `writer`. Returns `None` if the key fails.
-pub(super) async fn seal_parcel(writer: &dyn Identity, letter: &Letter) -> Option<SignedEvent> {
+/// Seals a parcel under a new key, and signs it as `writer`. Returns `None` if the key fails.
+pub(super) async fn seal_parcel(
+    writer: &dyn Identity,
+    unsealed: &UnsealedParcel,
+) -> Option<SignedEvent> {
     let warn = |error: &_| tracing::warn!(%error, "a parcel was not sealed");
     let key = ParcelKey::from_bytes(rand::random());
     let mut slots = Vec::new();
-    for reader in &letter.readers {
+    for reader in &unsealed.readers {
         let sealed = writer.seal(&key.to_hex(), *reader).await;
         slots.push(Slot::from_nip44(&sealed.inspect_err(warn).ok()?)?);
     }
     slots.shuffle(&mut rand::rng());
     let envelope = Envelope::seal(
-        &letter.contents,
+        &unsealed.contents,
         writer.author(),
         &key,
         rand::random(),
         slots,
     )?;
-    let signed = writer.sign(envelope.draft(letter.label)).await;
+    let signed = writer.sign(envelope.draft(unsealed.label)).await;
     signed.inspect_err(warn).ok()
 }
 

@@ -10,7 +10,7 @@ use kukuri_domain::{
     limits::{MAILBOX_DEVICES_MAX, PARCEL_EVENTS_BYTES_MAX, PARCEL_LIFE_MS},
     mailbox::{Contents, ParcelLabel, RelayUrl, Tweak},
 };
-use kukuri_protocol::mailbox::{ANSWER_MS, Letter};
+use kukuri_protocol::mailbox::{ANSWER_MS, UnsealedParcel};
 use tokio::time::timeout;
 
 use super::parcels::seal_parcel;
@@ -31,7 +31,7 @@ impl Trial {
         let key = key.ok_or_else(unsealed)?;
         let now = ports.clock.now().unix;
         let seal = async |created_at: u64| {
-            let letter = Letter {
+            let parcel = UnsealedParcel {
                 label: ParcelLabel {
                     number: 1,
                     created_at,
@@ -46,7 +46,7 @@ impl Trial {
                 },
                 readers: vec![key.author(); MAILBOX_DEVICES_MAX],
             };
-            seal_parcel(key.as_ref(), &letter)
+            seal_parcel(key.as_ref(), &parcel)
                 .await
                 .ok_or_else(unsealed)
         };

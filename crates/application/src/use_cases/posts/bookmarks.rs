@@ -94,13 +94,13 @@ impl Stored {
         let view = |mut kept: StoredBookmark| {
             if let Some(community) = communities
                 .iter()
-                .find(|it| it.circle.id() == kept.note.topic)
+                .find(|it| it.circle.id() == kept.record.topic)
             {
-                kept.note.topic = community.topic.id;
+                kept.record.topic = community.topic.id;
             }
             // The topic may have been renamed since.
-            if let Some(topic) = joined.iter().find(|topic| topic.id == kept.note.topic) {
-                kept.note.name = topic.name.clone();
+            if let Some(topic) = joined.iter().find(|topic| topic.id == kept.record.topic) {
+                kept.record.name = topic.name.clone();
             }
             BookmarkView::from(kept)
         };

@@ -93,7 +93,7 @@ impl Device {
     async fn restart(self) -> Self {
         self.engine.shutdown().await;
         let device = Self::start(self.ports);
-        device.engine.join_noted().await.expect("joined");
+        device.engine.join_recorded().await.expect("joined");
         device
     }
 
@@ -118,7 +118,7 @@ impl Device {
         let book = &second.ports.book;
         book.change_group(change).await.expect("stored");
         book.join(joined).await.expect("stored");
-        second.engine.join_noted().await.expect("joined");
+        second.engine.join_recorded().await.expect("joined");
         second
     }
 

@@ -125,7 +125,7 @@ impl Rules<'_> {
                 match self.statement(*place).act() {
                     Act::Revoke(None) => closing.all |= mark,
                     Act::Revoke(Some(invite)) => {
-                        if let Some(invite) = self.graph.place(*invite) {
+                        if let Some(invite) = self.graph.position(*invite) {
                             *closing.one.entry(invite).or_default() |= mark;
                         }
                     }

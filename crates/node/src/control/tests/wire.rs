@@ -39,7 +39,7 @@ impl Tap {
         let folder = tempfile::tempdir().expect("a temporary folder");
         let home = home_in(folder.path());
         let listener = UnixListener::bind(home.control_socket()).expect("bound");
-        let place = SocketPlace::of_running(node);
+        let place = SocketPath::of_running(node);
         let said = Arc::default();
         let mut tasks = JoinSet::new();
         let noted = Arc::clone(&said);

@@ -61,15 +61,15 @@ fn address(n: u16) -> PeerAddress {
 
 async fn reach(book: &impl TopicBook, peer: PeerId, addresses: Vec<PeerAddress>, at: UnixMs) {
     let contact = PeerContact::Reached(addresses);
-    book.note_contact(TOPIC, peer, contact, at)
+    book.record_contact(TOPIC, peer, contact, at)
         .await
-        .expect("note_contact");
+        .expect("record_contact");
 }
 
 async fn fail(book: &impl TopicBook, peer: PeerId, at: UnixMs) {
-    book.note_contact(TOPIC, peer, PeerContact::Failed, at)
+    book.record_contact(TOPIC, peer, PeerContact::Failed, at)
         .await
-        .expect("note_contact");
+        .expect("record_contact");
 }
 
 async fn known(book: &impl TopicBook) -> Vec<KnownPeer> {
@@ -226,9 +226,9 @@ async fn a_peer_belongs_to_its_topic(book: &impl TopicBook) {
     reach(book, peer(1), vec![address(1)], NOW).await;
     assert_eq!(book.known_peers(OTHER, 10).await.expect("known_peers"), []);
     let contact = PeerContact::Reached(vec![address(2)]);
-    book.note_contact(OTHER, peer(1), contact, NOW)
+    book.record_contact(OTHER, peer(1), contact, NOW)
         .await
-        .expect("note_contact");
+        .expect("record_contact");
     assert_eq!(known(book).await[0].addresses, [address(1)]);
     assert!(!book.leave(TOPIC).await.expect("leave"));
     assert_eq!(

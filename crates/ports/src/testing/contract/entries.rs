@@ -381,8 +381,8 @@ where
     put(&*store, TOPIC, &stray, Origin::Local).await;
     for store in [&*store, &*never] {
         put(store, TOPIC, from_ref(&held), Origin::Local).await;
-        let noted = store.record_held(TOPIC, PeerId([1; 32]), vec![held.id()]);
-        assert_eq!(noted.await.expect("noted").len(), 1);
+        let recorded = store.record_held(TOPIC, PeerId([1; 32]), vec![held.id()]);
+        assert_eq!(recorded.await.expect("noted").len(), 1);
         put(store, TOPIC, from_ref(&since), Origin::Peer).await;
     }
 

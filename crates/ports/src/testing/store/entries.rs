@@ -156,7 +156,7 @@ impl Topic {
         gone.sort_by_key(|row| Reverse(rank(row)));
         let mut keys = BTreeSet::new();
         let withdrawn = gone.into_iter().map(|row| {
-            self.places.remove(&row.event.id());
+            self.positions.remove(&row.event.id());
             let key = row.event.entry().map(|entry| entry.key);
             let others = self.rows.values();
             let mut others =

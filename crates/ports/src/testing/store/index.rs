@@ -24,8 +24,8 @@ pub(super) struct Index {
     deletions: BTreeMap<(AuthorId, EventId), Vec<UnixMs>>,
     /// The writes to each key.
     writes: BTreeMap<EntryKey, Vec<EntryRank>>,
-    /// The events in each place of an author.
-    places: BTreeMap<(AuthorId, String), Vec<EventOrder>>,
+    /// The events in each slot of an author.
+    slots: BTreeMap<(AuthorId, String), Vec<EventOrder>>,
     /// The sync set, and the time at which it was last read.
     set: Option<(SyncSet, UnixMs)>,
 }
@@ -48,8 +48,8 @@ impl Index {
             let writes = self.writes.entry(entry.key).or_default();
             writes.push(entry.rank);
             writes.len() > 1
-        } else if let Some(place) = event.place() {
-            let events = self.places.entry((author, place)).or_default();
+        } else if let Some(slot) = event.slot() {
+            let events = self.slots.entry((author, slot)).or_default();
             events.push(event.order());
             events.len() > 1
         } else if let Meaning::Deletion { targets } = event.meaning() {
@@ -85,8 +85,8 @@ impl Index {
                     member.lose(entry.rank, *other);
                 }
             }
-        } else if let Some(place) = event.place() {
-            for other in &self.places[&(event.author(), place)] {
+        } else if let Some(slot) = event.slot() {
+            for other in &self.slots[&(event.author(), slot)] {
                 if replaces((other.at(), other.id), (order.at(), order.id)) {
                     member.surpass(other.at());
                     member.end(other.at());

@@ -67,7 +67,7 @@ impl EventLog for MemoryStore {
         })?;
         if let Some(ceiling) = self.ceiling {
             self.state().keep_to(ceiling, topic);
-            self.state().note_full(ceiling, topic);
+            self.state().record_full(ceiling, topic);
         }
         Ok(commits)
     }
@@ -94,9 +94,9 @@ impl EventLog for MemoryStore {
     async fn get(&self, topic: TopicId, ids: Vec<EventId>) -> Result<Vec<StoredEvent>, StoreError> {
         let ids: BTreeSet<EventId> = ids.into_iter().collect();
         self.read(topic, |t| {
-            let places = ids.iter().filter_map(|id| t.places.get(id));
-            places
-                .filter_map(|place| t.rows.get(place))
+            let positions = ids.iter().filter_map(|id| t.positions.get(id));
+            positions
+                .filter_map(|position| t.rows.get(position))
                 .map(Row::stored)
                 .collect()
         })
@@ -109,7 +109,7 @@ impl EventLog for MemoryStore {
     ) -> Result<Vec<StoredEvent>, StoreError> {
         let ids: BTreeSet<EventId> = ids.into_iter().collect();
         self.read(topic, |t| {
-            let rows = ids.iter().filter_map(|id| t.rows.get(t.places.get(id)?));
+            let rows = ids.iter().filter_map(|id| t.rows.get(t.positions.get(id)?));
             rows.filter(|row| t.is_live(row)).map(Row::stored).collect()
         })
     }
@@ -117,7 +117,7 @@ impl EventLog for MemoryStore {
     async fn missing(&self, topic: TopicId, ids: Vec<EventId>) -> Result<Vec<EventId>, StoreError> {
         self.read_all(|state| {
             let held = state.topics.get(&topic);
-            let is_missing = |id: &EventId| held.is_none_or(|t| !t.places.contains_key(id));
+            let is_missing = |id: &EventId| held.is_none_or(|t| !t.positions.contains_key(id));
             ids.into_iter().filter(is_missing).collect()
         })
     }

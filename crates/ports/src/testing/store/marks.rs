@@ -25,7 +25,7 @@ pub(super) struct Marks {
 
 impl MemoryStore {
     /// Takes over from the book beside it that a topic was joined.
-    pub(in crate::testing) fn note_joined(&self, topic: TopicId, at: UnixMs) {
+    pub(in crate::testing) fn record_joined(&self, topic: TopicId, at: UnixMs) {
         let mut state = self.state();
         state.topics.entry(topic).or_default().end_history(at);
     }
@@ -64,7 +64,7 @@ impl Topic {
 
 impl State {
     /// Makes the posts late that have just arrived behind a read mark.
-    pub(super) fn note_arrivals(&mut self) {
+    pub(super) fn record_arrivals(&mut self) {
         let mut behind = Vec::new();
         for (id, topic) in &mut self.topics {
             let mut arrived = mem::take(&mut topic.marks.arrived);

@@ -52,14 +52,14 @@ impl PreferenceStore for MemoryStore {
         })
     }
 
-    async fn set_bookmark(&self, note: BookmarkRecord) -> Result<bool, StoreError> {
-        self.write(note.topic, |t| t.set_bookmark(note))
+    async fn set_bookmark(&self, record: BookmarkRecord) -> Result<bool, StoreError> {
+        self.write(record.topic, |t| t.set_bookmark(record))
     }
 
     async fn bookmark_records(&self) -> Result<Vec<BookmarkRecord>, StoreError> {
         self.read_all(|state| {
-            let notes = state.topics.values().flat_map(|t| t.bookmarks.values());
-            notes.cloned().collect()
+            let records = state.topics.values().flat_map(|t| t.bookmarks.values());
+            records.cloned().collect()
         })
     }
 
@@ -89,18 +89,18 @@ impl PreferenceStore for MemoryStore {
 }
 
 impl Topic {
-    pub(super) fn set_bookmark(&mut self, note: BookmarkRecord) -> bool {
-        let known = self.bookmarks.get(&note.post);
-        let counts = known.is_none_or(|known| note.replaces(known));
+    pub(super) fn set_bookmark(&mut self, record: BookmarkRecord) -> bool {
+        let known = self.bookmarks.get(&record.post);
+        let counts = known.is_none_or(|known| record.replaces(known));
         if counts {
-            self.bookmarks.insert(note.post, note);
+            self.bookmarks.insert(record.post, record);
         }
         counts
     }
 
     pub(super) fn bookmarked_at(&self, post: EventId) -> Option<UnixMs> {
-        let note = self.bookmarks.get(&post)?;
-        note.is_kept.then_some(note.at)
+        let record = self.bookmarks.get(&post)?;
+        record.is_kept.then_some(record.at)
     }
 
     /// Whether a post is kept, or what its author made of it.
@@ -122,18 +122,18 @@ impl State {
     ) -> Vec<StoredBookmark> {
         let mut kept = Vec::new();
         for t in self.topics.values() {
-            for note in t.bookmarks.values() {
-                let is_asked_for = note.is_kept && before.is_none_or(|before| note.at < before);
-                let is_muted = t.row(&note.post).is_some_and(|row| self.is_muted(row));
+            for record in t.bookmarks.values() {
+                let is_asked_for = record.is_kept && before.is_none_or(|before| record.at < before);
+                let is_muted = t.row(&record.post).is_some_and(|row| self.is_muted(row));
                 if is_asked_for && !is_muted {
                     kept.push(StoredBookmark {
-                        note: note.clone(),
-                        post: t.post(&note.post).map(|row| self.seen(t, row, reader)),
+                        record: record.clone(),
+                        post: t.post(&record.post).map(|row| self.seen(t, row, reader)),
                     });
                 }
             }
         }
-        kept.sort_by_key(|kept| Reverse((kept.note.at, kept.note.topic, kept.note.post)));
+        kept.sort_by_key(|kept| Reverse((kept.record.at, kept.record.topic, kept.record.post)));
         kept.truncate(limit as usize);
         kept
     }

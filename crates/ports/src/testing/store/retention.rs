@@ -39,7 +39,7 @@ impl State {
         limits.is_some_and(|(_, is_full)| *is_full.borrow())
     }
 
-    pub(super) fn note_full(&self, ceiling: u64, id: TopicId) {
+    pub(super) fn record_full(&self, ceiling: u64, id: TopicId) {
         if let (Some(topic), Some((limits, sender))) = (self.topics.get(&id), self.limits.get(&id))
         {
             let is_full = limits.is_full(Some(ceiling), topic.sizes().current_bytes);
@@ -160,11 +160,11 @@ impl Topic {
         let mut authors = BTreeSet::new();
         for order in gone {
             authors.extend(self.rows.remove(order).map(|row| row.event.author()));
-            self.places.remove(&order.id);
+            self.positions.remove(&order.id);
         }
         self.reindex();
         for Row { event, .. } in self.rows.values() {
-            if is_post(event.kind()) || event.place().is_some() {
+            if is_post(event.kind()) || event.slot().is_some() {
                 authors.remove(&event.author());
             }
         }

@@ -124,12 +124,12 @@ impl Timeline for MemoryStore {
         at: UnixMs,
     ) -> Result<(), StoreError> {
         self.write_all(|state| {
-            let noted = state.profiles.entry(author).or_insert(StoredProfile {
+            let recorded = state.profiles.entry(author).or_insert(StoredProfile {
                 profile: profile.clone(),
                 at,
             });
-            if at > noted.at {
-                *noted = StoredProfile { profile, at };
+            if at > recorded.at {
+                *recorded = StoredProfile { profile, at };
             }
         })
     }
@@ -262,7 +262,7 @@ impl Timeline for MemoryStore {
 
 impl Topic {
     pub(super) fn row(&self, id: &EventId) -> Option<&Row> {
-        self.rows.get(self.places.get(id)?)
+        self.rows.get(self.positions.get(id)?)
     }
 
     /// A post that a reader may see.
@@ -451,7 +451,7 @@ impl State {
         let Some(t) = self.topics.get(&topic) else {
             return Vec::new();
         };
-        let held = t.places.keys().filter(|id| ids.contains(id));
+        let held = t.positions.keys().filter(|id| ids.contains(id));
         let mut held: Vec<&Row> = held.filter_map(|id| t.post(id)).collect();
         held.sort_by_key(|row| row.event.id());
         let held = held.into_iter().take(limit as usize);
@@ -672,8 +672,8 @@ impl State {
     pub(super) fn profile(&self, author: AuthorId) -> Option<StoredProfile> {
         let told = self.topics.values();
         let told = told.filter_map(|t| self.profile_in(t, author));
-        let noted = self.profiles.get(&author).cloned();
-        told.chain(noted).max_by_key(|told| told.at)
+        let recorded = self.profiles.get(&author).cloned();
+        told.chain(recorded).max_by_key(|told| told.at)
     }
 
     pub(super) fn names(&self, limit: u32) -> Vec<(AuthorId, String)> {

@@ -27,7 +27,7 @@ use crate::scenarios::{find_limit, post_limit, versions::private::admit};
 const FILE_SECONDS: f64 = 8.0;
 
 /// A share of TCP's speed that even a busy machine reaches. A controller that takes each loss for
-/// congestion reaches 0.1 on the lossy lines.
+/// congestion reaches 0.1 on the lossy links.
 const SHARE_FLOOR: f64 = 0.3;
 
 /// How long posts are timed on the idle line.

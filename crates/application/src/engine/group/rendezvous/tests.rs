@@ -1,4 +1,4 @@
-//! Meeting places over a directory in memory.
+//! Rendezvous points over a directory in memory.
 
 use std::{
     future::pending,
@@ -45,9 +45,9 @@ impl Shared {
     }
 
     fn count(&self, (key, _): Invite) -> usize {
-        let place = TopicKeys::of_invite(GROUP, &key.0).swarm;
+        let point = TopicKeys::of_invite(GROUP, &key.0).swarm;
         let all = self.lock();
-        all.listed.iter().filter(|(at, _)| *at == place).count()
+        all.listed.iter().filter(|(at, _)| *at == point).count()
     }
 }
 
@@ -216,11 +216,11 @@ async fn a_newcomer_finds_only_peers_that_are_listed_for_its_invite() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_flooded_meeting_place_yields_a_limited_number_of_peers() {
+async fn a_flooded_rendezvous_point_yields_a_limited_number_of_peers() {
     let shared = Shared::default();
     let own = invite(1, 5);
-    let place = TopicKeys::of_invite(GROUP, &own.0.0).swarm;
-    shared.lock().listed = (0..=255).map(|n| (place, peer(n))).collect();
+    let point = TopicKeys::of_invite(GROUP, &own.0.0).swarm;
+    shared.lock().listed = (0..=255).map(|n| (point, peer(n))).collect();
     let mut newcomer = device(1, SourceKind::Dht, &shared);
     newcomer.attend([], Some(own));
     let mut found = BTreeSet::new();

@@ -9,7 +9,7 @@ use super::*;
 async fn restart(engine: &Engine) -> Engine {
     engine.shutdown().await;
     let again = Engine::start(engine.inner.ports.clone(), Settings::default());
-    again.join_noted().await.expect("comes back");
+    again.join_recorded().await.expect("comes back");
     again
 }
 

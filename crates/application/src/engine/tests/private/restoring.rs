@@ -72,7 +72,7 @@ async fn restore(
     let change = change.expect("the member key is good");
     spare.book.change_group(change).await.expect("stored");
     let engine = Engine::start(ports, Settings::default());
-    engine.join_noted().await.expect("starts");
+    engine.join_recorded().await.expect("starts");
     engine
 }
 

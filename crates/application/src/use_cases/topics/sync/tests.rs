@@ -39,7 +39,7 @@ impl Member {
             let book = profile.book();
             let id = TopicKeys::public(name("lobby")).id;
             let contact = PeerContact::Reached(vec![address_of(peer)]);
-            let stored = book.note_contact(id, peer, contact, client.now()).await;
+            let stored = book.record_contact(id, peer, contact, client.now()).await;
             stored.expect("stored");
         }
         client.join(name("lobby")).await.expect("joined");

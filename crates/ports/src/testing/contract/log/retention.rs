@@ -303,14 +303,14 @@ async fn a_bookmark_keeps_its_post(store: &impl EventStore) {
     let edit = old(0, 1010, &[&["e", &id]], "corrected", 1);
     put(store, *HOME, std::slice::from_ref(&posts[0]), Origin::Peer).await;
     put(store, *HOME, std::slice::from_ref(&edit), Origin::Peer).await;
-    let note = |at: u64, is_kept| BookmarkRecord {
+    let record = |at: u64, is_kept| BookmarkRecord {
         topic: *HOME,
         name: "lobby".parse().expect("a name"),
         post: posts[0].id(),
         at: UnixMs(BASE.0 + at),
         is_kept,
     };
-    store.set_bookmark(note(0, true)).await.expect("noted");
+    store.set_bookmark(record(0, true)).await.expect("noted");
     let rest = posts[1..].to_vec();
     let stored = store.commit(*HOME, rest, Origin::Peer).await;
     stored.expect("stored");
@@ -318,7 +318,7 @@ async fn a_bookmark_keeps_its_post(store: &impl EventStore) {
     let kept = [posts[0].clone(), edit, posts[1].clone()];
     assert_eq!(held(store, &kept).await, [true, true, false]);
 
-    store.set_bookmark(note(1, false)).await.expect("noted");
+    store.set_bookmark(record(1, false)).await.expect("noted");
     let more = (0..200).map(|n| event(8, &format!("more{n}"), UnixMs(at(299).0 + n)));
     let stored = store.commit(*HOME, more.collect(), Origin::Peer).await;
     stored.expect("stored");

@@ -8,7 +8,7 @@ use crate::{
 };
 
 /// What the reader does with a post after so many seconds.
-fn note(topic: TopicId, post: &VerifiedEvent, secs: u64, is_kept: bool) -> BookmarkRecord {
+fn record(topic: TopicId, post: &VerifiedEvent, secs: u64, is_kept: bool) -> BookmarkRecord {
     BookmarkRecord {
         topic,
         name: "lobby".parse().expect("a name"),
@@ -41,20 +41,20 @@ pub(super) async fn check(store: &impl EventStore) {
     put(store, OTHER, std::slice::from_ref(&foreign), Origin::Peer).await;
     assert_eq!(kept(store, 9, None).await, []);
 
-    let notes = [
-        note(TOPIC, &first, 10, true),
-        note(OTHER, &foreign, 20, true),
-        note(TOPIC, &lacking, 30, true),
+    let records = [
+        record(TOPIC, &first, 10, true),
+        record(OTHER, &foreign, 20, true),
+        record(TOPIC, &lacking, 30, true),
     ];
-    for note in &notes {
-        assert!(store.set_bookmark(note.clone()).await.expect("noted"));
-        assert!(!store.set_bookmark(note.clone()).await.expect("noted"));
+    for record in &records {
+        assert!(store.set_bookmark(record.clone()).await.expect("noted"));
+        assert!(!store.set_bookmark(record.clone()).await.expect("noted"));
     }
     let all = kept(store, 9, None).await;
     assert_eq!(texts(&all), [None, Some("foreign"), Some("corrected")]);
-    assert_eq!(all[0].note, notes[2]);
+    assert_eq!(all[0].record, records[2]);
     let post = all[2].post.as_ref().expect("it is here");
-    assert_eq!(post.bookmarked_at, Some(notes[0].at));
+    assert_eq!(post.bookmarked_at, Some(records[0].at));
     assert_eq!(texts(&kept(store, 1, Some(30)).await), [Some("foreign")]);
     assert_eq!(texts(&kept(store, 9, Some(20)).await), [Some("corrected")]);
 
@@ -72,10 +72,10 @@ pub(super) async fn check(store: &impl EventStore) {
     );
     store.unmute(author(2)).await.expect("shown again");
 
-    // Of two notes the later counts, in whatever order they come; at the same time, the post is kept.
-    let removed = note(TOPIC, &first, 40, false);
+    // Of two records the later counts, in whatever order they come; at the same time, the post is kept.
+    let removed = record(TOPIC, &first, 40, false);
     assert!(store.set_bookmark(removed.clone()).await.expect("noted"));
-    let earlier = note(TOPIC, &first, 39, true);
+    let earlier = record(TOPIC, &first, 39, true);
     assert!(!store.set_bookmark(earlier).await.expect("noted"));
     assert_eq!(texts(&kept(store, 9, None).await), [None, Some("foreign")]);
     let post = store
@@ -83,17 +83,17 @@ pub(super) async fn check(store: &impl EventStore) {
         .await
         .expect("posts");
     assert_eq!(post[0].bookmarked_at, None);
-    let mut expected = vec![notes[1].clone(), notes[2].clone(), removed];
+    let mut expected = vec![records[1].clone(), records[2].clone(), removed];
     let mut known = store.bookmark_records().await.expect("notes");
-    for notes in [&mut expected, &mut known] {
-        notes.sort_by_key(|note| note.at);
+    for records in [&mut expected, &mut known] {
+        records.sort_by_key(|record| record.at);
     }
     assert_eq!(known, expected);
-    let same_time = note(TOPIC, &first, 40, true);
+    let same_time = record(TOPIC, &first, 40, true);
     assert!(store.set_bookmark(same_time).await.expect("noted"));
 
     store.close().await.expect("close");
     assert_closed(store.bookmarks(author(9), 9, None).await);
     assert_closed(store.bookmark_records().await);
-    assert_closed(store.set_bookmark(note(TOPIC, &first, 50, false)).await);
+    assert_closed(store.set_bookmark(record(TOPIC, &first, 50, false)).await);
 }

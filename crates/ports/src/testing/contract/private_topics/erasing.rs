@@ -55,8 +55,8 @@ pub(super) async fn only_the_name_of_an_erased_topic_stays(
         aside.await.expect("taken");
         store.set_bookmark(bookmark).await.expect("stored");
         let reached = PeerContact::Reached(Vec::new());
-        let noted = book.note_contact(topic, PeerId([5; 32]), reached, BASE);
-        noted.await.expect("stored");
+        let recorded = book.record_contact(topic, PeerId([5; 32]), reached, BASE);
+        recorded.await.expect("stored");
     };
     let has = async |topic: TopicId| {
         let query = SearchQuery::parse("cake").expect("a query");

@@ -23,7 +23,7 @@ pub(super) struct Conversation {
     pub(super) answer: VerifiedEvent,
     pub(super) deeper: VerifiedEvent,
     pub(super) chat: VerifiedEvent,
-    pub(super) by_place: VerifiedEvent,
+    pub(super) by_position: VerifiedEvent,
     pub(super) mention: VerifiedEvent,
     pub(super) orphan: VerifiedEvent,
     pub(super) taken_back: VerifiedEvent,
@@ -43,7 +43,7 @@ impl Conversation {
         let deeper = [&["e", &id, "", "root"][..], &["e", &parent, "", "reply"]];
         let deeper = tagged(2, 1, &deeper, "so do I", 3);
         let chat = tagged(2, 9, &[&["q", &id]], "quoted", 4);
-        let by_place = tagged(1, 1, &[&["e", &id], &["e", &parent]], "by place", 5);
+        let by_position = tagged(1, 1, &[&["e", &id], &["e", &parent]], "by place", 5);
         let mention = tagged(2, 1, &[&["e", &id, "", "mention"]], "see there", 6);
         let lost = LOST.to_string();
         let orphan = tagged(1, 1, &[&["e", &lost, "", "reply"]], "what was that?", 7);
@@ -78,7 +78,7 @@ impl Conversation {
             answer,
             deeper,
             chat,
-            by_place,
+            by_position,
             mention,
             orphan,
             taken_back,
@@ -93,7 +93,7 @@ impl Conversation {
             &self.answer,
             &self.deeper,
             &self.chat,
-            &self.by_place,
+            &self.by_position,
             &self.mention,
             &self.orphan,
             &self.taken_back,
@@ -121,7 +121,7 @@ where
     roots_are_found_through_answers(&make).await;
     what_was_taken_back_goes_after_a_day(&*make().await).await;
     muted_authors_are_not_counted(&*make().await).await;
-    names_are_told_and_noted(&*make().await).await;
+    names_are_told_and_recorded(&*make().await).await;
     a_long_thread_shows_its_end(&*make().await).await;
     a_closed_store_tells_nothing(&*make().await).await;
 }
@@ -192,7 +192,7 @@ pub async fn what_is_seen_of_the_conversation(store: &impl EventStore, topic: To
     assert_eq!(root.name.as_deref(), Some("Aya K."));
     assert_eq!((root.answers.count, root.deleted_at), (4, None));
     let last = root.answers.last.as_ref().expect("there are answers");
-    let expected = (author(1), None, said.by_place.order().at());
+    let expected = (author(1), None, said.by_position.order().at());
     assert_eq!((last.author, last.name.clone(), last.at), expected);
     let reactions: Vec<_> = root
         .reactions
@@ -214,7 +214,7 @@ pub async fn what_is_seen_of_the_conversation(store: &impl EventStore, topic: To
         &said.answer,
         &said.deeper,
         &said.chat,
-        &said.by_place,
+        &said.by_position,
         &said.taken_back,
     ];
     let expected = ids_of([&said.root].into_iter().chain(answers));
@@ -426,7 +426,12 @@ async fn muted_authors_are_not_counted(store: &impl EventStore) {
         .thread(TOPIC, said.root.id(), 9, author(1))
         .await
         .expect("thread");
-    let expected = ids_of([&said.root, &said.answer, &said.by_place, &said.taken_back]);
+    let expected = ids_of([
+        &said.root,
+        &said.answer,
+        &said.by_position,
+        &said.taken_back,
+    ]);
     assert_eq!(seen_ids(&thread), expected);
 
     let posts = store.posts(TOPIC, Page::newest(99), author(1)).await;
@@ -448,15 +453,15 @@ async fn muted_authors_are_not_counted(store: &impl EventStore) {
     assert_eq!(store.writers(TOPIC).await.expect("writers"), expected);
 }
 
-async fn names_are_told_and_noted(store: &impl EventStore) {
+async fn names_are_told_and_recorded(store: &impl EventStore) {
     let name = |told: Option<StoredProfile>| told.map(|told| told.profile.name);
     assert_eq!(name(store.profile(author(0)).await.expect("profile")), None);
-    let noted = Profile::new("Aya", Some("weaver")).expect("fine");
-    let note = |at| store.record_profile(author(0), noted.clone(), UnixMs(at));
-    note(BASE.0).await.expect("record_profile");
+    let recorded = Profile::new("Aya", Some("weaver")).expect("fine");
+    let record = |at| store.record_profile(author(0), recorded.clone(), UnixMs(at));
+    record(BASE.0).await.expect("record_profile");
     let told = store.profile(author(0)).await.expect("profile");
     let expected = StoredProfile {
-        profile: noted.clone(),
+        profile: recorded.clone(),
         at: BASE,
     };
     assert_eq!(told, Some(expected));
@@ -518,7 +523,7 @@ async fn names_are_told_and_noted(store: &impl EventStore) {
         .await
         .expect("posts");
     assert_eq!(page[0].name, None);
-    note(BASE.0 + 91_000).await.expect("record_profile");
+    record(BASE.0 + 91_000).await.expect("record_profile");
     let told = store.profile(author(0)).await.expect("profile");
     assert_eq!(name(told).as_deref(), Some("Aya"));
     assert_eq!(store.names(1).await.expect("names").len(), 1);

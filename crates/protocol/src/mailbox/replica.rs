@@ -30,7 +30,7 @@ const EVIDENCE_MS: u64 = 2 * DAY_MS;
 pub(super) type ParcelId = (Address, u8);
 
 #[derive(Debug)]
-pub(super) struct Shelf {
+pub(super) struct Replica {
     pub(super) role: Role,
     read: Read,
     /// When a read last ended.
@@ -77,7 +77,7 @@ struct Read {
     ended_ms: Option<u64>,
 }
 
-impl Shelf {
+impl Replica {
     pub(super) fn new(role: Role, now: Now) -> Self {
         Self {
             role,
@@ -191,8 +191,8 @@ impl Shelf {
         }
     }
 
-    /// Notes the time if nothing is left to fetch.
-    pub(super) fn note_fetched(&mut self, now: Now) {
+    /// Records the time if nothing is left to fetch.
+    pub(super) fn record_fetched(&mut self, now: Now) {
         let read = &mut self.read;
         if read.connection.is_some() && read.unread.is_empty() && read.asked.is_empty() {
             read.fetched_ms.get_or_insert(now.mono_ms);

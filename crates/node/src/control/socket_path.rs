@@ -1,7 +1,7 @@
 //! Where the control socket of a profile is.
 
-#[cfg_attr(unix, path = "place/unix.rs")]
-#[cfg_attr(windows, path = "place/windows.rs")]
+#[cfg_attr(unix, path = "socket_path/unix.rs")]
+#[cfg_attr(windows, path = "socket_path/windows.rs")]
 mod system;
 
 use std::{
@@ -15,17 +15,17 @@ use crate::{home::Home, lock};
 
 /// The path of a control socket.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct SocketPlace {
+pub struct SocketPath {
     path: PathBuf,
 }
 
-impl fmt::Display for SocketPlace {
+impl fmt::Display for SocketPath {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.path.display().fmt(f)
     }
 }
 
-impl SocketPlace {
+impl SocketPath {
     /// Where a node of this profile will serve.
     pub(crate) fn to_serve(home: &Home) -> Self {
         let path = system::path_of(home);
@@ -34,7 +34,7 @@ impl SocketPlace {
 
     /// Where the node that holds this profile serves.
     pub(crate) fn of_running(home: &Home) -> Self {
-        match lock::noted_socket(home) {
+        match lock::recorded_socket(home) {
             Some(path) => Self { path },
             None => Self::to_serve(home),
         }

@@ -1,7 +1,7 @@
 //! The control socket on Unix.
 //!
 //! It lies in the profile's folder. A path that is too long for a socket (107 bytes on Linux) is
-//! replaced by one in the runtime folder, which the lock's note names.
+//! replaced by one in the runtime folder, which the lock's record names.
 
 use std::{
     io,

@@ -1,6 +1,6 @@
-//! The lines of a talk that has not opened, among its posts.
+//! The first messages of a talk that has not opened, among its posts.
 //!
-//! Owns which of them were printed. Must never print a post again that was printed as a line.
+//! Owns which of them were printed. Must never print a post again that was printed as a first message.
 
 use std::collections::BTreeMap;
 
@@ -8,47 +8,47 @@ use kukuri_application::views::{FirstLine, Hold, PostView, TopicView};
 use kukuri_domain::{AuthorId, TopicRef, UnixMs};
 use kukuri_node::{Client, Failure};
 
-/// The lines of one talk on their way to the output.
+/// The first messages of one talk on their way to the output.
 #[derive(Debug, Default)]
-pub struct FirstLines {
+pub struct FirstMessages {
     /// Oldest first.
     due: Vec<FirstLine>,
     printed: BTreeMap<(AuthorId, UnixMs), FirstLine>,
-    /// The time of the newest printed line that the node takes for unseen.
+    /// The time of the newest printed message that the node takes for unseen.
     unmarked: Option<UnixMs>,
     hold: Option<Hold>,
 }
 
-impl FirstLines {
-    /// Takes the lines of a topic that are new or were edited.
+impl FirstMessages {
+    /// Takes the first messages of a topic that are new or were edited.
     pub fn update(&mut self, topic: &TopicView) {
-        let lines = topic.talk.iter().flat_map(|talk| &talk.lines);
-        let is_due = |line: &&FirstLine| {
-            let printed = self.printed.get(&(line.author.pubkey, line.at));
-            printed.is_none_or(|printed| printed.text != line.text)
+        let messages = topic.talk.iter().flat_map(|talk| &talk.lines);
+        let is_due = |message: &&FirstLine| {
+            let printed = self.printed.get(&(message.author.pubkey, message.at));
+            printed.is_none_or(|printed| printed.text != message.text)
         };
-        self.due = lines.filter(is_due).cloned().collect();
+        self.due = messages.filter(is_due).cloned().collect();
     }
 
-    /// The lines to print before a post of this time; with `None`, all.
+    /// The first messages to print before a post of this time; with `None`, all.
     pub fn take_before(&mut self, post: Option<UnixMs>) -> Vec<FirstLine> {
-        let is_before = |line: &FirstLine| post.is_none_or(|at| line.at < at);
+        let is_before = |message: &FirstLine| post.is_none_or(|at| message.at < at);
         let count = self.due.partition_point(is_before);
-        let lines: Vec<FirstLine> = self.due.drain(..count).collect();
-        for line in &lines {
-            self.unmarked = self.unmarked.max(line.is_new.then_some(line.at));
-            let key = (line.author.pubkey, line.at);
-            self.printed.insert(key, line.clone());
+        let messages: Vec<FirstLine> = self.due.drain(..count).collect();
+        for message in &messages {
+            self.unmarked = self.unmarked.max(message.is_new.then_some(message.at));
+            let key = (message.author.pubkey, message.at);
+            self.printed.insert(key, message.clone());
         }
-        lines
+        messages
     }
 
-    /// Whether all of a post was printed as a line.
+    /// Whether all of a post was printed as a first message.
     pub fn has_printed(&self, post: &PostView) -> bool {
-        let line = self
+        let message = self
             .printed
             .get(&(post.author.pubkey, post.event.order().at()));
-        line.is_some_and(|line| line.text == post.text() && line.files == 0)
+        message.is_some_and(|message| message.text == post.text() && message.files == 0)
     }
 
     /// Why own messages wait, unless that was said last.
