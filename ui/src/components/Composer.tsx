@@ -24,15 +24,20 @@ import {
   chooseTile,
   needsConsent,
   NO_ATTACHMENTS,
-  noteComposer,
+  registerComposer,
   prepareDraft,
   useAttachments,
 } from "../stores/files/attachments";
 import { isTouch, useIsPhone, useIsTouch } from "../stores/app/device";
-import { draftKey, useDrafts, type Place } from "../stores/writing/drafts";
+import { draftKey, useDrafts, type Destination } from "../stores/writing/drafts";
 import { useLink } from "../stores/app/link";
-import { editMessages, placeShowing, useOutbox, type Message } from "../stores/writing/outbox";
-import { noteTyping } from "../stores/people/presence";
+import {
+  editMessages,
+  destinationShowing,
+  useOutbox,
+  type Message,
+} from "../stores/writing/outbox";
+import { reportTyping } from "../stores/people/presence";
 import { openInvite } from "../stores/private/secrets";
 import { sendAgain, sendDraft } from "../stores/writing/sending";
 import { useView } from "../stores/app/view";
@@ -49,7 +54,7 @@ import { useEnterPosts } from "./useEnterPosts";
 import { useHasFocus } from "./useHasFocus";
 
 type ComposerProps = {
-  place: Place;
+  destination: Destination;
   /** The post that it replies to, unless the user chose another one in the timeline. */
   replyTo: string | null;
   placeholder: string;
@@ -80,15 +85,15 @@ const SCROLLS = ["PageUp", "PageDown"];
 const SCROLLS_EMPTY = ["Home", "End"];
 
 export function Composer(props: ComposerProps) {
-  const { place, replyTo, names } = props;
+  const { destination, replyTo, names } = props;
   const t = useText();
-  const key = draftKey(place);
+  const key = draftKey(destination);
   const text = useDrafts((store) => store.texts[key] ?? "");
   const isReply = useDrafts((store) => key in store.answers);
   const target = useDrafts((store) => store.targets[key]);
   const composers = useAttachments((store) => store.composers);
   const messages = useOutbox((store) => store.messages).filter(
-    (message) => draftKey(placeShowing(message, composers)) === key,
+    (message) => draftKey(destinationShowing(message, composers)) === key,
   );
   const waiting = messages.filter(({ error }) => error === undefined);
   const refused = messages.filter(({ error }) => error !== undefined);
@@ -138,9 +143,9 @@ export function Composer(props: ComposerProps) {
     if (end > 0) field.current?.setSelectionRange(end, end);
   }, [key]);
   useEffect(() => {
-    noteComposer(key, true);
+    registerComposer(key, true);
     return () => {
-      noteComposer(key, false);
+      registerComposer(key, false);
     };
   }, [key]);
   const listId = useId();
@@ -162,14 +167,14 @@ export function Composer(props: ComposerProps) {
     refocus();
     const undecided = attachmentsOf(key).find(needsConsent);
     if (undecided !== undefined) chooseTile(key, undecided.id);
-    else if (!sendDraft(place, replyTo)) setEmptyTold(true);
+    else if (!sendDraft(destination, replyTo)) setEmptyTold(true);
     else {
-      noteTyping(place.topic, "");
+      reportTyping(destination.topic, "");
       props.onPosted?.();
     }
   };
   const edit = (chosen: readonly Message[]) => {
-    editMessages(chosen, place);
+    editMessages(chosen, destination);
     field.current?.focus();
   };
   const retry = () => {
@@ -236,7 +241,7 @@ export function Composer(props: ComposerProps) {
       props.onScroll?.(pressed);
     } else if (pressed === "Escape" && isReply) {
       event.preventDefault();
-      setTarget(place, null);
+      setTarget(destination, null);
     } else if (pressed === "Escape") {
       props.onEscape?.();
     }
@@ -271,25 +276,25 @@ export function Composer(props: ComposerProps) {
         <SecretNotice
           secret={question.secret}
           onOpen={() => {
-            answer(place, null);
-            write(place, text.replace(question.text, ""));
+            answer(destination, null);
+            write(destination, text.replace(question.text, ""));
             void openInvite(question.text);
           }}
           {...(question.heldAt === "paste"
             ? {
                 onPaste: () => {
-                  answer(place, question.text);
+                  answer(destination, question.text);
                   if (field.current !== null) typeInto(field.current, question.text);
                 },
               }
             : {
                 onSend: () => {
-                  answer(place, text);
+                  answer(destination, text);
                   submit();
                 },
               })}
           onClose={() => {
-            answer(place, null);
+            answer(destination, null);
             refocus();
           }}
         />
@@ -298,7 +303,7 @@ export function Composer(props: ComposerProps) {
         ref={frame}
         className="composer composer-grid"
         onFocus={() => {
-          if (activeComposer() !== key) noteComposer(key, true);
+          if (activeComposer() !== key) registerComposer(key, true);
         }}
       >
         {takesDrop ? <p className="composer-drop">{t.files.dropHere}</p> : null}
@@ -316,7 +321,7 @@ export function Composer(props: ComposerProps) {
             <IconButton
               label={t.conversation.cancelReply}
               onClick={() => {
-                setTarget(place, null);
+                setTarget(destination, null);
                 refocus();
               }}
             >
@@ -328,7 +333,7 @@ export function Composer(props: ComposerProps) {
           <Tiles
             draft={key}
             files={files}
-            rank={place.root === null ? 3.5 : 6.5}
+            rank={destination.root === null ? 3.5 : 6.5}
             onDone={refocus}
           />
         ) : null}
@@ -364,7 +369,7 @@ export function Composer(props: ComposerProps) {
               else if (props.fieldRef !== null) props.fieldRef.current = element;
             }}
             data-composer
-            data-arrows={place.root === null ? 4 : 7}
+            data-arrows={destination.root === null ? 4 : 7}
             rows={1}
             value={text}
             placeholder={files.length > 0 ? t.outbox.caption : (readers ?? placeholder)}
@@ -378,9 +383,9 @@ export function Composer(props: ComposerProps) {
               setEmptyTold(false);
               setChosen(0);
               setCursor(event.target.selectionStart);
-              write(place, event.target.value);
-              noteTyping(place.topic, event.target.value);
-              if (pasted.current !== null) void checkPasted(place, pasted.current);
+              write(destination, event.target.value);
+              reportTyping(destination.topic, event.target.value);
+              if (pasted.current !== null) void checkPasted(destination, pasted.current);
               pasted.current = null;
             }}
             onSelect={(event) => {
@@ -390,7 +395,7 @@ export function Composer(props: ComposerProps) {
             onPaste={onPaste}
           />
         </div>
-        <div className="composer-tools" data-arrows={place.root === null ? 5 : 8}>
+        <div className="composer-tools" data-arrows={destination.root === null ? 5 : 8}>
           <IconButton
             className="composer-clip"
             label={t.files.attach}

@@ -8,7 +8,7 @@ import { NO_ATTACHMENTS, useAttachments } from "../stores/files/attachments";
 import { useLink } from "../stores/app/link";
 import { cancelMessages, canTakeBack, type Message } from "../stores/writing/outbox";
 import { IconButton } from "./Button";
-import { KnotSign } from "./signs/KnotSign";
+import { StatusIcon } from "./signs/StatusIcon";
 import { TileFace } from "./TileFace";
 
 /** A text that the node takes within this time goes straight into the timeline. */
@@ -88,7 +88,7 @@ function Bubble({ message }: { message: Message }) {
       )}
       <span className="outgoing-stamp">
         {sent < total ? progress : clock(message.at, language)}
-        <KnotSign kind="trying" size={14} />
+        <StatusIcon kind="trying" size={14} />
       </span>
       {sent < total ? (
         <progress className="meter" aria-label={progress} value={sent} max={total} />

@@ -10,7 +10,7 @@ import { useTopics } from "../stores/topics/topics";
 import { useView } from "../stores/app/view";
 import { IconButton } from "./Button";
 import { copyText } from "./clipboard";
-import { KnotSign } from "./signs/KnotSign";
+import { StatusIcon } from "./signs/StatusIcon";
 import { useRemedyAction } from "./useRemedyAction";
 
 /** What a toast must not cover. Their height depends on the page and on the size of the text. */
@@ -141,5 +141,5 @@ function OneToast({ toast }: { toast: Toast }) {
 function ToastSign({ kind }: { kind: Toast["kind"] }) {
   if (kind === "offer") return <Bell size={16} strokeWidth={1.75} aria-hidden="true" />;
   if (kind === "deleting") return <Trash2 size={16} strokeWidth={1.75} aria-hidden="true" />;
-  return <KnotSign kind={kind === "error" ? "broken" : kind} />;
+  return <StatusIcon kind={kind === "error" ? "broken" : kind} />;
 }

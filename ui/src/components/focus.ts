@@ -70,7 +70,7 @@ export function moveFocus(element: HTMLElement | null | undefined, preventScroll
   element?.focus({ preventScroll, ...ring });
 }
 
-/** Notes by what the focus is moved, until the returned function is called. */
+/** Records by what the focus is moved, until the returned function is called. */
 export function watchHands(): () => void {
   const onKey = ({ key, target, altKey, ctrlKey, metaKey }: globalThis.KeyboardEvent) => {
     if (MOVING.test(key)) isMoving = true;

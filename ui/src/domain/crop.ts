@@ -16,7 +16,7 @@ const sizeOf = ({ side }: Crop, shape: number) => ({
 });
 
 /** The place of a square that begins `start` into a picture of this `length`, both in its sides. */
-const placeOf = (start: number, length: number) =>
+const positionOf = (start: number, length: number) =>
   length > 1 ? clamp(start / (length - 1), 0, 1) : 0.5;
 
 /** The picture's box in sides of the square, from the square's top left corner. */
@@ -28,7 +28,7 @@ export function boxAround(crop: Crop, shape: number) {
 /** Moves the square by parts of its side, as far as the picture reaches. */
 export function moved(crop: Crop, shape: number, right: number, down: number): Crop {
   const { width, height, left, top } = boxAround(crop, shape);
-  return { ...crop, x: placeOf(right - left, width), y: placeOf(down - top, height) };
+  return { ...crop, x: positionOf(right - left, width), y: positionOf(down - top, height) };
 }
 
 /** Resizes the square around its middle, as far as the picture reaches. */
@@ -37,5 +37,5 @@ export function zoomed(crop: Crop, shape: number, zoom: number): Crop {
   const { left, top } = boxAround(crop, shape);
   const { width, height } = sizeOf({ ...crop, side }, shape);
   const start = (edge: number) => ((0.5 - edge) * crop.side) / side - 0.5;
-  return { x: placeOf(start(left), width), y: placeOf(start(top), height), side };
+  return { x: positionOf(start(left), width), y: positionOf(start(top), height), side };
 }

@@ -175,8 +175,8 @@ describe("lanes", () => {
   const axis = lanesOf(explain, NOW);
   const lane = (source: string) => axis.lanes.find((one) => one.source === source);
 
-  it("have knots by what came of each way", () => {
-    expect(axis.lanes.map((one) => [one.source, one.knot])).toEqual([
+  it("have a status by what came of each way", () => {
+    expect(axis.lanes.map((one) => [one.source, one.status])).toEqual([
       ["mdns", "trying"],
       ["known", "not-found"],
       ["manual", "not-used"],

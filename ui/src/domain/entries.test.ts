@@ -5,7 +5,7 @@ import { comparedKeys, comparedWrites, rowOf, type EntryRow } from "./entry";
 import {
   emptyList,
   nextEnd,
-  placeOf,
+  positionOf,
   rowIn,
   withNames,
   withPage,
@@ -111,8 +111,8 @@ describe("a list of 100,000 keys", () => {
       list = withWrites(list, writes);
     }
     expect(list.rows).toHaveLength(102_000);
-    expect(placeOf(list.rows, "k/050000")).toMatchObject({ isHeld: true });
-    expect(placeOf(list.rows, "k/05000")).toMatchObject({ isHeld: false });
+    expect(positionOf(list.rows, "k/050000")).toMatchObject({ isHeld: true });
+    expect(positionOf(list.rows, "k/05000")).toMatchObject({ isHeld: false });
     for (let at = 1; at < list.rows.length; at += 997) {
       const [a, b] = [list.rows[at - 1]?.key ?? "", list.rows[at]?.key ?? ""];
       expect(comparedKeys(a, b)).toBeLessThan(0);

@@ -15,7 +15,10 @@ export type EntryList = {
 export const emptyList = (prefix: string): EntryList => ({ prefix, rows: [], next: null });
 
 /** Where the key stands, or would stand. */
-export function placeOf(rows: readonly EntryRow[], key: string): { at: number; isHeld: boolean } {
+export function positionOf(
+  rows: readonly EntryRow[],
+  key: string,
+): { at: number; isHeld: boolean } {
   let from = 0;
   let to = rows.length;
   while (from < to) {
@@ -29,7 +32,7 @@ export function placeOf(rows: readonly EntryRow[], key: string): { at: number; i
 }
 
 export function rowIn(rows: readonly EntryRow[], key: string): EntryRow | undefined {
-  const { at, isHeld } = placeOf(rows, key);
+  const { at, isHeld } = positionOf(rows, key);
   return isHeld ? rows[at] : undefined;
 }
 
@@ -47,7 +50,7 @@ function merged(rows: readonly EntryRow[], writes: Iterable<EntryRow>): readonly
   let replaced: EntryRow[] | null = null;
   const added: EntryRow[] = [];
   for (const write of greatestOf(writes).values()) {
-    const { at, isHeld } = placeOf(rows, write.key);
+    const { at, isHeld } = positionOf(rows, write.key);
     const held = rows[at];
     if (!isHeld || held === undefined) added.push(write);
     else if (comparedWrites(write, held) > 0) (replaced ??= [...rows])[at] = write;

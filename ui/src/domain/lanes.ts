@@ -2,14 +2,14 @@
 // explains to facts; the words come from the catalogue elsewhere.
 import type { AttemptView, ExplainView, SourceKind, SourceView } from "../ipc/bindings";
 
-export type Knot = "done" | "trying" | "waiting" | "not-found" | "not-used" | "broken";
+export type StepStatus = "done" | "trying" | "waiting" | "not-found" | "not-used" | "broken";
 /** How a thread on the axis ends. */
-export type End = "now" | "knot" | "ring" | "bar" | "broken";
+export type End = "now" | "dot" | "ring" | "bar" | "broken";
 export type Thread = { from: number; to: number; end: End };
 
 export type Lane = {
   source: SourceKind;
-  knot: Knot;
+  status: StepStatus;
   isOn: boolean;
   /** Threads by row; those of one row do not overlap. */
   rows: Thread[][];
@@ -97,7 +97,7 @@ function laneOf(source: SourceView, view: ExplainView, nowMs: number, fromMs: nu
   const failed = [...last, ...(lastSearch === undefined ? [] : [lastSearch])].filter(isSilent);
   const firstFound = reached[0];
   const published = all.find((attempt) => attempt.result === "published");
-  const lane: Omit<Lane, "knot"> = {
+  const lane: Omit<Lane, "status"> = {
     source: source.source,
     isOn: source.enabled,
     rows: rowsOf(looks, nowMs, fromMs),
@@ -117,10 +117,10 @@ function laneOf(source: SourceView, view: ExplainView, nowMs: number, fromMs: nu
     state: source.state,
     result: source.result,
   };
-  return { ...lane, knot: knotOf(lane) };
+  return { ...lane, status: statusOf(lane) };
 }
 
-function knotOf(lane: Omit<Lane, "knot">): Knot {
+function statusOf(lane: Omit<Lane, "status">): StepStatus {
   if (!lane.isOn) return "not-used";
   if (lane.here > 0) return "done";
   if (lane.askingSinceMs !== null) return "trying";
@@ -158,7 +158,7 @@ function end(attempt: AttemptView): End {
       return "now";
     case "found":
     case "published":
-      return "knot";
+      return "dot";
     case "nothing":
     case "skipped":
       return attempt.peer === null ? "bar" : "ring";

@@ -4,7 +4,7 @@ export type Paced = { (): void; cancel: () => void };
 
 /**
  * Runs `work` at most once in `everyMs`, and once more after the last call. If it returns a promise, the next
- * run also waits for that, so that a slow line does not fill up with the same question.
+ * run also waits for that, so that a slow link does not fill up with the same question.
  */
 export function paced(everyMs: number, work: () => unknown): Paced {
   let turn: { timer?: ReturnType<typeof setTimeout>; waits: number } | null = null;

@@ -163,13 +163,13 @@ export const privateEn = {
     unused: "Not used yet",
     usedBy: (names: readonly string[]) => `Used by ${names.join(", ")}`,
     over: "No longer valid",
-    takeBack: "Revoke",
-    takenBack: "Revoked",
+    revoke: "Revoke",
+    revoked: "Revoked",
     done: "Done",
     mustBeHere: "A member must be online when it is used.",
     onlyNamed: "Keep kukuri running until it is used.",
     notMade: (why: string) => `Could not make the invite: ${why}`,
-    notTakenBack: "Could not revoke the invite",
+    notRevoked: "Could not revoke the invite",
   },
 
   // Why this device cannot invite or remove.
@@ -384,11 +384,11 @@ export const privateEn = {
     removed: (who: string, whom: string) => `${who} removed ${whom}.`,
     invited: (who: string, isOnce: boolean) =>
       isOnce ? `${who} made an invite for one person.` : `${who} made an invite for anyone.`,
-    tookBack: (who: string, whose: string | null) =>
+    revokedOne: (who: string, whose: string | null) =>
       whose === null ? `${who} revoked an invite.` : `${who} revoked an invite from ${whose}.`,
     inviteUsed: (whose: string) => `An invite from ${whose} was used.`,
     refused: (who: string) => `${who} tried to join, and was not let in.`,
-    tookBackAll: (who: string) => `${who} revoked all invites.`,
+    revokedAll: (who: string) => `${who} revoked all invites.`,
     joined: (who: string, by: string | null) =>
       by === null ? `${who} joined.` : `${who} joined with an invite from ${by}.`,
     addedDevice: (who: string) => `${who} added a device.`,

@@ -145,13 +145,13 @@ export const privateJa: PrivateText = {
     unused: "まだ使われていません",
     usedBy: (names) => `${names.map(san).join("、")}が使いました`,
     over: "この招待はもう使えません",
-    takeBack: "取り消す",
-    takenBack: "取り消しました",
+    revoke: "取り消す",
+    revoked: "取り消しました",
     done: "完了",
     mustBeHere: "メンバーの誰かがオンラインのときに使えます。",
     onlyNamed: "使われるまで kukuri を起動したままにしてください。",
     notMade: (why) => `招待を作れませんでした：${why}`,
-    notTakenBack: "取り消せませんでした",
+    notRevoked: "取り消せませんでした",
   },
 
   access: {
@@ -360,13 +360,13 @@ export const privateJa: PrivateText = {
       isOnce
         ? `${san(who)}が一人用の招待を作りました。`
         : `${san(who)}が誰でも使える招待を作りました。`,
-    tookBack: (who, whose) =>
+    revokedOne: (who, whose) =>
       whose === null
         ? `${san(who)}が招待を取り消しました。`
         : `${san(who)}が ${san(whose)}の招待を取り消しました。`,
     inviteUsed: (whose) => `${san(whose)}の招待が使われました。`,
     refused: (who) => `${san(who)}が参加しようとしましたが、認められませんでした。`,
-    tookBackAll: (who) => `${san(who)}がすべての招待を取り消しました。`,
+    revokedAll: (who) => `${san(who)}がすべての招待を取り消しました。`,
     joined: (who, by) =>
       by === null
         ? `${san(who)}が参加しました。`

@@ -21,7 +21,7 @@ export const readingEn = {
   sentFiles: (n: number): string =>
     n === 1 ? "Sent you a photo or file" : "Sent you photos or files",
   wantsToTalk: "Message request",
-  firstLines: "First messages",
+  firstMessages: "First messages",
   opensLater: (name: string) =>
     `You can write now. The direct message starts when you and ${name} are online at the same time.`,
   onlyYouTwo: (name: string) => `Only you and ${name} can read this.`,

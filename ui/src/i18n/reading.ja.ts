@@ -18,7 +18,7 @@ export const readingJa: typeof readingEn = {
     "非公開トピックとダイレクトメッセージで、ここで読んだことを相手に知らせます。オフにすると、相手の既読も表示されません。",
   sentFiles: () => "写真またはファイルが届いています",
   wantsToTalk: "メッセージリクエストが届いています",
-  firstLines: "最初のメッセージ",
+  firstMessages: "最初のメッセージ",
   opensLater: (name) =>
     `メッセージは今から書けます。${name} さんと同時にオンラインになると、ダイレクトメッセージが始まります。`,
   onlyYouTwo: (name) => `読めるのは、あなたと ${name} さんだけです。`,

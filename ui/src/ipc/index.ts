@@ -143,7 +143,7 @@ export const takeLink = () => call("take_link", {});
 export const acceptInvite = (ticket: string) => call("topic.accept", { ticket, local_name: null });
 export const invites = (topic: TopicId) => call("topic.invites", { topic: ref(topic), all: true });
 /** Null revokes all. */
-export const takeBackInvite = (topic: TopicId, invite: string | null) =>
+export const revokeInvite = (topic: TopicId, invite: string | null) =>
   call("topic.revoke", { topic: ref(topic), invite, since: null });
 export const members = (topic: TopicId) => call("topic.members", { topic: ref(topic) });
 export const topicLog = (topic: TopicId) => call("topic.log", { topic: ref(topic) });

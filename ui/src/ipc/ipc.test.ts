@@ -21,7 +21,7 @@ function sources(folder: string): string[] {
   });
 }
 
-describe("the door to Rust", () => {
+describe("the calls to Rust", () => {
   it("is the only place that knows Tauri", () => {
     const known = sources(SRC).filter(
       (path) => !path.endsWith(".test.ts") && /["']@tauri-apps\//.test(readFileSync(path, "utf8")),

@@ -29,7 +29,7 @@ function show(text: string): void {
   document.querySelector("p")?.replaceChildren(text);
 }
 
-/** The app takes minutes on a slow line. */
+/** The app takes minutes on a slow link. */
 function showProgress(): void {
   const bar = document.querySelector("progress");
   if (bar === null) return;

@@ -1,5 +1,5 @@
 // The connection to the node. A dead socket can look open, so the worker dials anew when nothing at all
-// arrives. Its patience grows with the round trip: a slow line is no dead one.
+// arrives. Its patience grows with the round trip: a slow link is no dead one.
 import init, { bind, type Endpoint, publicRelays, type Stream } from "tunnel-module";
 import { fileOf } from "./build";
 import { type Answer, exchange, type Question, whole } from "./http";

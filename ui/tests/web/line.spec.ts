@@ -1,4 +1,4 @@
-// A slow line is only slow: the page blames nobody, comes to rest, and carries posts both ways.
+// A slow link is only slow: the page blames nobody, comes to rest, and carries posts both ways.
 import type { Page } from "@playwright/test";
 import { TEST_TIMEOUT_MS } from "../../src/testing/deadline";
 import { killWorker } from "./anywhere";

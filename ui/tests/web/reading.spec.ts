@@ -124,7 +124,7 @@ test("a first message of a fellow member stands in the list", async ({ page, nod
   // It can be read also while nobody is there to let Ken in.
   await mika.stop();
   await first.tap();
-  await expect(page.locator(".first-lines .post-text")).toHaveText("What shall we give Yui?");
+  await expect(page.locator(".first-messages .post-text")).toHaveText("What shall we give Yui?");
   await mika.start();
   await expect(postTexts(page)).toHaveText(["What shall we give Yui?"]);
 });
@@ -141,7 +141,7 @@ test("first messages are read and answered while their sender is away", async ({
   await mika.stop();
 
   await request.tap();
-  const lines = page.locator(".first-lines .post-text");
+  const lines = page.locator(".first-messages .post-text");
   await expect(lines).toHaveText(["Are you well?", "Dinner on Sunday?"]);
   await expect(page).not.toHaveTitle(/^\(\d+\) /);
   await composer(page).fill("Yes, at six.");

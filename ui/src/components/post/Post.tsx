@@ -23,7 +23,7 @@ import { useNicknames } from "../../stores/people/contacts";
 import { useHasSheets } from "../../stores/app/device";
 import { addChange } from "../../stores/writing/changes";
 import { useEdits } from "../../stores/writing/edits";
-import { showPostById } from "../../stores/posts/places";
+import { showPostById } from "../../stores/posts/navigation";
 import { useSettings } from "../../stores/app/settings";
 import { useIsReadOnly, useTopics } from "../../stores/topics/topics";
 import { Avatar } from "../Avatar";
@@ -67,7 +67,7 @@ export type PostProps = {
   /** False if another post of its group shows the same mark. */
   hasMark?: boolean;
   /** Words below a bubble about who has it. */
-  deliveryNote?: string | null;
+  deliveryRemark?: string | null;
   isActive?: boolean;
   /** Another author in the list has this name. */
   isNamesake?: boolean;
@@ -142,7 +142,7 @@ export const Post = memo(function Post(props: PostProps) {
     const isOn = !hasOwnReaction(post.reactions, content);
     addChange({ topic, post: id, author: own.pubkey }, { kind: "react", content, isOn });
   };
-  const note = waitsForNode ? t.outbox.waiting : props.deliveryNote;
+  const note = waitsForNode ? t.outbox.waiting : props.deliveryRemark;
   const wishes = {
     onReply: () => {
       props.onReply(post);

@@ -7,7 +7,7 @@ import { plainText } from "../../domain/segments";
 import { moment } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import type { PostView, QuoteView } from "../../ipc/bindings";
-import { showInPlace } from "../../stores/posts/places";
+import { showInContext } from "../../stores/posts/navigation";
 import { useTopics } from "../../stores/topics/topics";
 import { Avatar } from "../Avatar";
 import { FilesLine } from "../files/PostFiles";
@@ -91,7 +91,7 @@ export function Quoted({ topic, from, post, isFixed = false }: QuotedProps) {
       className="quote"
       title={t.showInTimeline}
       onClick={() => {
-        showInPlace(topic, post);
+        showInContext(topic, post);
       }}
     >
       {inside}

@@ -1,5 +1,5 @@
 // Who has an own post: a ring waits, a ring with a dot is in the mailbox, a ring with a check has reached
-// somebody, a filled knot everybody.
+// somebody, a filled circle everybody.
 import { markOf, type Mark } from "../../domain/delivery";
 import { useLanguage, useText, type Text } from "../../i18n";
 import { withUnconfirmed } from "../../i18n/unconfirmed";

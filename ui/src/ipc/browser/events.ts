@@ -3,7 +3,7 @@
 import type { NewsBatch } from "../bindings";
 import { confirmEvents, sessionResultOf } from "./http";
 import { isTunnel } from "./node";
-import { hasArrivedWithin, noteAnswer, noteSilence, reach } from "./reach";
+import { hasArrivedWithin, recordAnswer, recordSilence, reach } from "./reach";
 import { messageParser } from "./sse";
 import { dropToken, session, sessionHeaders } from "./token";
 import { fetchNode } from "./tunnel";
@@ -65,7 +65,7 @@ export function openEventStream(): EventStream {
         markOpened();
         for (const listener of listeners) listener(batch);
       }
-      if (failures === 0) noteAnswer();
+      if (failures === 0) recordAnswer();
       if (lastId !== null && performance.now() - confirmedAt >= CONFIRM_MS) {
         confirmedAt = performance.now();
         confirmEvents(lastId);
@@ -107,7 +107,7 @@ export function openEventStream(): EventStream {
     failures += 1;
     // Tabs that lost the node together do not come back together.
     pause = setTimeout(() => void connect(), pauseMs * (0.5 + Math.random() / 2));
-    if (wasSilent ? !hasArrivedWithin(patienceMs - SLACK_MS) : !wasCut) noteSilence(missedAt);
+    if (wasSilent ? !hasArrivedWithin(patienceMs - SLACK_MS) : !wasCut) recordSilence(missedAt);
   };
 
   const reconnect = () => void connect();

@@ -14,7 +14,7 @@ import {
   unreachable,
 } from "./errors";
 import { isTunnel } from "./node";
-import { isLost, noteAnswer, noteArrival, noteSilence, otherNode } from "./reach";
+import { isLost, recordAnswer, recordArrival, recordSilence, otherNode } from "./reach";
 import { dropToken, session, sessionHeaders } from "./token";
 import { fetchNode } from "./tunnel";
 
@@ -73,10 +73,10 @@ export function sessionResultOf(status: number, text: string): unknown {
     // A node that is too busy has carried nothing out, and takes the request later.
     if (status === 429 || status === 401) throw unreachable();
     const result = resultOf(status, text);
-    noteAnswer();
+    recordAnswer();
     return result;
   } catch (thrown) {
-    if (!isUnreachable(thrown)) noteAnswer();
+    if (!isUnreachable(thrown)) recordAnswer();
     throw thrown;
   }
 }
@@ -101,7 +101,7 @@ async function exchange(
     const headers = { ...question.headers, ...sessionHeaders() };
     const answer = await fetchNode(path, { ...question, headers, signal: stop.signal });
     heardAt = performance.now();
-    if (answer.ok) noteArrival();
+    if (answer.ok) recordArrival();
     return [answer.status, await answer.text()];
   } catch {
     return [0, ""];
@@ -137,7 +137,7 @@ export async function askNode(path: string, question: Question, patienceMs = ANS
     } catch (thrown) {
       if (!isUnreachable(thrown)) throw thrown;
       if (isLost() || tries === REPEAT_AFTER_MS.length) {
-        noteSilence();
+        recordSilence();
         throw thrown;
       }
     }

@@ -21,22 +21,22 @@ export const isLost = (): boolean => reach.getState().lostAt !== null;
 
 export const lastHeardAt = (): number | null => heardAt;
 
-/** Notes a sign of life that is no whole answer: the head of one, or a picture. */
-export function noteArrival(): void {
+/** Records a sign of life that is no whole answer: the head of one, or a picture. */
+export function recordArrival(): void {
   arrivedAt = performance.now();
 }
 
 /** Whether anything has come from the node within this time. */
 export const hasArrivedWithin = (ms: number): boolean => performance.now() - arrivedAt < ms;
 
-export function noteAnswer(): void {
-  noteArrival();
+export function recordAnswer(): void {
+  recordArrival();
   heardAt = Date.now();
   otherNode.setState(false);
   if (isLost()) reach.setState({ lostAt: null });
 }
 
 /** A hidden page concludes nothing: phones cut its connections. */
-export function noteSilence(since = Date.now()): void {
+export function recordSilence(since = Date.now()): void {
   if (!isLost() && !document.hidden) reach.setState({ lostAt: since, heardAt });
 }

@@ -23,7 +23,7 @@ const hasOthers = (world: World, topic: string) =>
   membersOf(world, topic).some(({ author }) => author.pubkey !== world.own.pubkey);
 
 /** A change in a topic without a connected member waits to be heard. */
-export function noteChange(world: World, topic: string): void {
+export function recordChange(world: World, topic: string): void {
   if (world.topics.get(topic)?.neighbours === 0) world.unheard.set(topic, null);
 }
 
@@ -66,7 +66,7 @@ export function leavingAnswers(world: World): Answers {
     "topic.leave": ({ topic }) => {
       const view = world.topics.get(topic) ?? fail("not_joined", `not in the topic ${topic}`);
       if (view.visibility === "private") {
-        noteChange(world, topic);
+        recordChange(world, topic);
         world.left.set(topic, { ...view, standing: "left" });
       }
       world.topics.delete(topic);

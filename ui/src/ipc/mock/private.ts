@@ -14,7 +14,7 @@ import type {
   TopicView,
 } from "../bindings";
 import type { Calls } from "../transport";
-import { noteChange } from "./leaving";
+import { recordChange } from "./leaving";
 import { AYA, KEN, MIKA, MINATO, OWN_DEVICE, PEERS, TOMO } from "./people";
 import { made, nextId } from "./posts";
 import { fail, topicOf, type World } from "./world";
@@ -304,7 +304,7 @@ export function privateAnswers(world: World): Answers {
         label,
         is_closed: false,
       });
-      noteChange(world, topic);
+      recordChange(world, topic);
       const has_meeting_place = !world.isOffline;
       return { ticket: ticketFor(id), id, once, expires_at, words: WORDS, has_meeting_place };
     },
@@ -369,7 +369,7 @@ export function privateAnswers(world: World): Answers {
       roster.left = left.filter((one) => one !== gone);
       for (const one of roster.invites) one.is_closed = true;
       write(topic, { what: "removed", member: gone });
-      noteChange(world, topic);
+      recordChange(world, topic);
       const { at } = write(topic, { what: "new_secret" });
       const connected = peersIn(roster).map((peer) => peer.id);
       for (const one of roster.members.flatMap((other) => other.devices)) {

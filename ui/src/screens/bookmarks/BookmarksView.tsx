@@ -11,8 +11,8 @@ import { isolated, nameOf } from "../../domain/names";
 import { dayName, dayOf } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import type { AuthorView, BookmarkView, PostView } from "../../ipc/bindings";
-import { placeOf, removeBookmark, useBookmarks } from "../../stores/posts/bookmarks";
-import { openThread, showInPlace } from "../../stores/posts/places";
+import { itemKeyOf, removeBookmark, useBookmarks } from "../../stores/posts/bookmarks";
+import { openThread, showInContext } from "../../stores/posts/navigation";
 import { useSettings } from "../../stores/app/settings";
 import { useTopics } from "../../stores/topics/topics";
 import { NodeNotice } from "../browsers/NodeNotice";
@@ -50,7 +50,7 @@ export function BookmarksView({ own }: { own: AuthorView }) {
     if (item === undefined) return;
     if (key === "Delete") remove(target, item);
     else if (item.post === null || !isJoined(item.topic_id)) return;
-    else if (key === "Enter") showInPlace(item.topic_id, item.post);
+    else if (key === "Enter") showInContext(item.topic_id, item.post);
     else if (!singleKeys || !isSelectedByKeys()) return;
     else if (key === "b") remove(target, item);
     else if (key === "e") setPickingId(item.id);
@@ -84,7 +84,7 @@ export function BookmarksView({ own }: { own: AuthorView }) {
               const isNewDay =
                 dayOf(at) !== dayOf(above === undefined ? now : Date.parse(above.at));
               return (
-                <li key={placeOf(item)}>
+                <li key={itemKeyOf(item)}>
                   {isNewDay ? (
                     <Divider>{t.bookmarks.keptOn(dayName(at, now, language))}</Divider>
                   ) : null}
@@ -105,7 +105,7 @@ export function BookmarksView({ own }: { own: AuthorView }) {
                         onPick={setPickingId}
                         onReply={open}
                         onOpen={open}
-                        {...(isJoined(item.topic_id) ? { onPlace: showInPlace } : {})}
+                        {...(isJoined(item.topic_id) ? { onPlace: showInContext } : {})}
                       />
                     )}
                     <IconButton

@@ -3,7 +3,7 @@ import { useState } from "react";
 import { Button } from "../../components/Button";
 import { copyText } from "../../components/clipboard";
 import { Field } from "../../components/Field";
-import { KnotSign } from "../../components/signs/KnotSign";
+import { StatusIcon } from "../../components/signs/StatusIcon";
 import { isIos } from "../../domain/agent";
 import { fragmentOf, parseLink, type SignInLink } from "../../domain/sign-in-link";
 import { useText } from "../../i18n";
@@ -103,7 +103,7 @@ function Dialling({ code }: { code: string }) {
     return (
       <Gate title={browsers.signIn.title}>
         <p className="gate-waits" role="status">
-          <KnotSign kind="waiting" />
+          <StatusIcon kind="waiting" />
           {browsers.signIn.waits}
         </p>
       </Gate>

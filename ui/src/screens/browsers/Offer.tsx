@@ -4,7 +4,7 @@ import { Copy, Smartphone } from "lucide-react";
 import { Button } from "../../components/Button";
 import { copyText } from "../../components/clipboard";
 import { Notice } from "../../components/Notice";
-import { KnotSign } from "../../components/signs/KnotSign";
+import { StatusIcon } from "../../components/signs/StatusIcon";
 import { QrCode } from "../../components/signs/QrCode";
 import { isolated } from "../../domain/names";
 import { useLanguage, useText } from "../../i18n";
@@ -118,7 +118,7 @@ function Validity({ offer }: { offer: BrowserOffer }) {
   useEffect(() => copy.current?.focus({ preventScroll: true }), []);
   return (
     <div className="offer-foot">
-      <KnotSign kind="waiting" size={14} />
+      <StatusIcon kind="waiting" size={14} />
       <p className="grow" role="status">
         {t.worksFor(minutes)}
       </p>

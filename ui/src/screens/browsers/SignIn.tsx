@@ -3,7 +3,7 @@ import { useState } from "react";
 import { useStore } from "zustand";
 import { Button } from "../../components/Button";
 import { Field } from "../../components/Field";
-import { KnotSign } from "../../components/signs/KnotSign";
+import { StatusIcon } from "../../components/signs/StatusIcon";
 import { useLanguage, useText, type Text } from "../../i18n";
 import { reasonOf } from "../../i18n/errors";
 import type { AppError } from "../../ipc/bindings";
@@ -19,7 +19,7 @@ export function Words({ words }: { words: string }) {
       <p>{t.compare}</p>
       <SafetyWords words={words} />
       <p className="gate-waits" role="status">
-        <KnotSign kind="waiting" />
+        <StatusIcon kind="waiting" />
         {t.waits}
       </p>
     </Gate>

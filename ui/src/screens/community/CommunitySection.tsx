@@ -23,7 +23,7 @@ import * as ipc from "../../ipc";
 import type { AuthorView, CommunityView, TopicView } from "../../ipc/bindings";
 import { showPerson } from "../../stores/posts/actions";
 import { useCommunity } from "../../stores/topics/community";
-import { showInPlace } from "../../stores/posts/places";
+import { showInContext } from "../../stores/posts/navigation";
 import { useTimeline } from "../../stores/posts/timeline";
 import { useView, type Overlay } from "../../stores/app/view";
 import { Link } from "../panel/PanelLinks";
@@ -113,7 +113,7 @@ function Founded({ topic, community, isFounder }: FoundedProps) {
               type="button"
               className="row"
               onClick={() => {
-                showInPlace(topic, post);
+                showInContext(topic, post);
               }}
             >
               <PinnedLine post={post} />

@@ -144,8 +144,8 @@ function Newcomers({ topic, role }: ListProps) {
 function useSteadyOrder<T>(items: T[] | null, keyOf: (item: T) => string): T[] | undefined {
   const [places] = useState(() => new Map<string, number>());
   for (const key of items?.map(keyOf) ?? []) if (!places.has(key)) places.set(key, places.size);
-  const placeOf = (item: T) => places.get(keyOf(item)) ?? 0;
-  return items?.slice().sort((a, b) => placeOf(a) - placeOf(b));
+  const positionOf = (item: T) => places.get(keyOf(item)) ?? 0;
+  return items?.slice().sort((a, b) => positionOf(a) - positionOf(b));
 }
 
 function Hidden({ topic, role }: ListProps) {

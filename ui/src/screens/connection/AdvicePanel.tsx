@@ -4,8 +4,8 @@ import { Copy, X } from "lucide-react";
 import { Button, IconButton } from "../../components/Button";
 import { copyText } from "../../components/clipboard";
 import { ErrorNotice } from "../../components/Notice";
-import { KnotSign } from "../../components/signs/KnotSign";
-import type { Knot } from "../../domain/lanes";
+import { StatusIcon } from "../../components/signs/StatusIcon";
+import type { StepStatus } from "../../domain/lanes";
 import { isolated, originalTitleOf, titleOf } from "../../domain/names";
 import { reportOf } from "../../domain/report";
 import { fullTime } from "../../domain/time";
@@ -77,7 +77,7 @@ export function AdvicePanel({ topic, onClose }: { topic: TopicView; onClose: () 
   );
 }
 
-const KNOTS: Record<CheckResult, Knot> = {
+const STATUSES: Record<CheckResult, StepStatus> = {
   ok: "done",
   warn: "trying",
   fails: "broken",
@@ -119,7 +119,7 @@ function Device() {
             className="check"
             title={checkedAt === null ? undefined : fullTime(checkedAt, language)}
           >
-            <KnotSign kind={KNOTS[one.result]} />
+            <StatusIcon kind={STATUSES[one.result]} />
             <span className="check-name">{t.checkNames[one.name]}</span>
             <span className="hidden-text">{t.checkResults[one.result]}</span>
             <span className="check-detail">{findingOf(one, language)}</span>

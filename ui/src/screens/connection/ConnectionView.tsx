@@ -3,7 +3,7 @@ import { useEffect, useState } from "react";
 import { RefreshCw } from "lucide-react";
 import { Button, FoldButton } from "../../components/Button";
 import { ErrorNotice, Notice } from "../../components/Notice";
-import { KnotSign } from "../../components/signs/KnotSign";
+import { StatusIcon } from "../../components/signs/StatusIcon";
 import { headcountOf, type Headcount } from "../../domain/headcount";
 import { lanesOf, tookOf } from "../../domain/lanes";
 import { isolated, nameOf, shortId } from "../../domain/names";
@@ -153,7 +153,7 @@ function Lanes({ axis, isAlone, explain, isOpen, onToggle }: LanesProps) {
     <>
       <LaneList axis={axis} isAlone={isAlone} />
       <p className="after-that">
-        <KnotSign kind="waiting" />
+        <StatusIcon kind="waiting" />
         <span>
           <strong>{t.afterThat}</strong> {t.afterThatText}
         </span>

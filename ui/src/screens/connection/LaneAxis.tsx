@@ -6,13 +6,13 @@ type AxisProps = { lane: Lane; axis: Lanes; isOver: boolean };
 const WIDTH = 320;
 const ROW = 11;
 
-export const placeOf = (at: number, axis: Pick<Lanes, "fromMs" | "toMs">) =>
+export const positionOf = (at: number, axis: Pick<Lanes, "fromMs" | "toMs">) =>
   6 + ((at - axis.fromMs) / (axis.toMs - axis.fromMs)) * (WIDTH - 12);
 
 export function LaneAxis({ lane, axis, isOver }: AxisProps) {
   const height = Math.max(28, lane.rows.length * ROW + 17);
   const top = lane.rows.length <= 1 ? height / 2 : 14;
-  const now = placeOf(axis.nowMs, axis);
+  const now = positionOf(axis.nowMs, axis);
   return (
     <svg
       className="axis"
@@ -33,8 +33,8 @@ export function LaneAxis({ lane, axis, isOver }: AxisProps) {
           <OneThread
             key={`${String(row)} ${String(thread.from)}`}
             thread={thread}
-            x1={placeOf(thread.from, axis)}
-            x2={placeOf(Math.max(thread.to, thread.from), axis)}
+            x1={positionOf(thread.from, axis)}
+            x2={positionOf(Math.max(thread.to, thread.from), axis)}
             y={top + row * ROW}
           />
         )),
@@ -57,7 +57,7 @@ function OneThread({ thread, x1, x2, y }: OneThreadProps) {
         <path d={`M${String(to)} ${String(y - 5)}V${String(y + 5)}`} />
       ) : (
         <circle
-          className={thread.end === "knot" ? "thread-begin" : "thread-ring"}
+          className={thread.end === "dot" ? "thread-begin" : "thread-ring"}
           cx={to}
           cy={y}
           r="3.4"

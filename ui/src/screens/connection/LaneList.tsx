@@ -1,7 +1,7 @@
 // The ways of finding people, one lane each on a shared axis, and the same as a table.
 import { useState } from "react";
 import { FoldButton } from "../../components/Button";
-import { KnotSign } from "../../components/signs/KnotSign";
+import { StatusIcon } from "../../components/signs/StatusIcon";
 import type { Lane, Lanes } from "../../domain/lanes";
 import { nowName, tickName, ticks } from "../../domain/lanes";
 import { nameOf, shortId } from "../../domain/names";
@@ -11,7 +11,7 @@ import { detailOf } from "../../i18n/findings";
 import * as ipc from "../../ipc";
 import type { AttemptView, PeerView } from "../../ipc/bindings";
 import { useView } from "../../stores/app/view";
-import { LaneAxis, placeOf } from "./LaneAxis";
+import { LaneAxis, positionOf } from "./LaneAxis";
 import { wordsOf } from "./sentences";
 
 /** Labels nearer than this to "now" are left out. */
@@ -19,13 +19,13 @@ const LABEL_PX = 46;
 
 export function LaneList({ axis, isAlone }: { axis: Lanes; isAlone: boolean }) {
   const t = useText();
-  const now = placeOf(axis.nowMs, axis);
+  const now = positionOf(axis.nowMs, axis);
   return (
     <div className="lanes">
       <div className="lane-scale" aria-hidden="true">
         <div className="lane-scale-axis">
           {ticks(axis.fromMs, axis.toMs)
-            .map((at) => ({ at, x: placeOf(at, axis) }))
+            .map((at) => ({ at, x: positionOf(at, axis) }))
             .filter(({ x }) => x < 330 && (!isAlone || Math.abs(x - now) >= LABEL_PX))
             .map(({ at, x }) => (
               <span key={at} style={{ left: `${String(x)}px` }}>
@@ -59,7 +59,7 @@ function OneLane({ lane, axis, isAlone }: { lane: Lane; axis: Lanes; isAlone: bo
         className="lane-head"
         style={{ minHeight: `${String(Math.max(32, lane.rows.length * 11 + 17))}px` }}
       >
-        <KnotSign kind={lane.knot} />
+        <StatusIcon kind={lane.status} />
         <h3 className="lane-name" title={lane.source === "dht" ? t.dhtMeans : undefined}>
           {t.lanes[lane.source]}
         </h3>

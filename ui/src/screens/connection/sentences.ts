@@ -44,7 +44,7 @@ function chipOf(lane: Lane, isAlone: boolean, t: Text): Words["chip"] {
     const isUnset = lane.source === "bootstrap" || lane.source === "manual";
     return { text: isUnset ? t.chips.unused : t.chips.off, tone: "neutral" };
   }
-  switch (lane.knot) {
+  switch (lane.status) {
     case "done":
       return { text: t.chips.found(lane.here), tone: "accent" };
     case "trying":
@@ -105,8 +105,8 @@ function dhtFacts(lane: Lane, t: Text): string[] {
 /** The sentence of a lane where nothing has come of anything. */
 function quiet(lane: Lane, isAlone: boolean, t: Text): string {
   if (lane.source === "mdns") return t.lane.mdnsSilent;
-  if (lane.source === "known" && lane.knot !== "trying") return t.lane.knownNone;
-  if (lane.knot === "waiting") {
+  if (lane.source === "known" && lane.status !== "trying") return t.lane.knownNone;
+  if (lane.status === "waiting") {
     if (lane.source === "bootstrap") return isAlone ? t.lane.waits : t.lane.notNeeded;
     return t.lane.notTried;
   }
@@ -121,7 +121,7 @@ function hintsOf(lane: Lane, t: Text): string[] {
       lane.publishedMs === null ? t.lane.notPublished : t.lane.published(seconds(lane.publishedMs)),
     ];
   }
-  return lane.knot === "broken" ? [t.lane.switchedOff] : [];
+  return lane.status === "broken" ? [t.lane.switchedOff] : [];
 }
 
 function remedyOf(lane: Lane, t: Text): Words["remedy"] {
@@ -136,7 +136,7 @@ function remedyOf(lane: Lane, t: Text): Words["remedy"] {
       return { text: t.remedies.address, group: "finding" };
     case "dht":
       if (!lane.isOn) return off;
-      return lane.knot === "broken" ? { text: t.remedies.network, group: "network" } : null;
+      return lane.status === "broken" ? { text: t.remedies.network, group: "network" } : null;
     case "known":
       return lane.isOn ? null : off;
     case "ticket":

@@ -4,7 +4,7 @@ import { Plus, Search, X } from "lucide-react";
 import { Button, IconButton } from "../../components/Button";
 import { isComposing, moveFocus } from "../../components/focus";
 import { ErrorNotice } from "../../components/Notice";
-import { KnotSign } from "../../components/signs/KnotSign";
+import { StatusIcon } from "../../components/signs/StatusIcon";
 import {
   beginningsOf,
   isGoneAt,
@@ -190,7 +190,7 @@ export function EntriesView({ topic, own }: { topic: TopicView; own: AuthorView 
         </span>
         {topic.in_step.length === 0 ? null : (
           <span className="entries-same">
-            <KnotSign kind="done" />
+            <StatusIcon kind="done" />
             {t.entries.sameAs(topic.in_step.length)}
           </span>
         )}

@@ -6,7 +6,7 @@ import { Button, IconButton } from "../../components/Button";
 import { copyText } from "../../components/clipboard";
 import { ErrorNotice } from "../../components/Notice";
 import { Name } from "../../components/Name";
-import { KnotSign } from "../../components/signs/KnotSign";
+import { StatusIcon } from "../../components/signs/StatusIcon";
 import { Strand } from "../../components/signs/Strand";
 import { bytesOf, bytesSaid, visibleKey } from "../../domain/entry";
 import { sizeOf } from "../../domain/files";
@@ -220,7 +220,7 @@ function Write({ write, greater, own }: WriteProps) {
     : t.entries.arrived(moment(Date.parse(write.received_at), language));
   return (
     <li className={fate === null ? "write" : "write write-lost"}>
-      <KnotSign kind={fate === null ? "done" : fate.isClose ? "not-found" : "waiting"} />
+      <StatusIcon kind={fate === null ? "done" : fate.isClose ? "not-found" : "waiting"} />
       <div className="grow">
         <div className="write-head">
           <Avatar pubkey={write.author.pubkey} size={16} />

@@ -8,7 +8,7 @@ import { FileName } from "../../components/files/FileName";
 import { isTyping, moveFocus } from "../../components/focus";
 import { Name } from "../../components/Name";
 import { bytesSaid, isGoneAt, visibleKey, type EntryRow } from "../../domain/entry";
-import { placeOf } from "../../domain/entries";
+import { positionOf } from "../../domain/entries";
 import { langOf } from "../../domain/language";
 import { isolated } from "../../domain/names";
 import { fullTime } from "../../domain/time";
@@ -78,7 +78,7 @@ export function EntryTable(props: TableProps) {
   useLayoutEffect(() => {
     const element = scroller.current;
     if (element === null || top.current === null) return;
-    const wanted = placeOf(rows, top.current.key).at * rowHeight() + top.current.offset;
+    const wanted = positionOf(rows, top.current.key).at * rowHeight() + top.current.offset;
     if (Math.abs(wanted - element.scrollTop) >= 1) element.scrollTop = wanted;
   }, [rows]);
   useEffect(() => {
@@ -88,12 +88,12 @@ export function EntryTable(props: TableProps) {
     };
   }, [leave]);
 
-  const held = active !== null && placeOf(rows, active).isHeld ? active : (rows[0]?.key ?? null);
+  const held = active !== null && positionOf(rows, active).isHeld ? active : (rows[0]?.key ?? null);
   const focus = (index: number) => {
     const row = rows[Math.min(Math.max(index, 0), rows.length - 1)];
     if (row === undefined) return;
     setActive(row.key);
-    virtualizer.scrollToIndex(placeOf(rows, row.key).at, { align: "auto" });
+    virtualizer.scrollToIndex(positionOf(rows, row.key).at, { align: "auto" });
     let tries = 0;
     const reach = () => {
       const found = [...(scroller.current?.querySelectorAll<HTMLElement>(".entry-row") ?? [])];
@@ -109,7 +109,7 @@ export function EntryTable(props: TableProps) {
   const onKeyDown = (event: React.KeyboardEvent) => {
     if (event.ctrlKey || event.metaKey || event.altKey || isTyping(event.target)) return;
     if (held === null) return;
-    const at = placeOf(rows, held).at;
+    const at = positionOf(rows, held).at;
     const moves: Record<string, number> = {
       ArrowDown: at + 1,
       ArrowUp: at - 1,

@@ -53,7 +53,7 @@ export function WriteLanes({ lanes }: { lanes: Lanes }) {
           {marks.map(({ revision, lane, at, until, nextLane }) => {
             const end = until === null ? WIDTH - 4 : x(until);
             return (
-              <g key={revision} className={until === null ? "thread-knot" : ""}>
+              <g key={revision} className={until === null ? "thread-current" : ""}>
                 <path d={`M${String(x(at))} ${String(y(lane))}H${String(end)}`} />
                 {nextLane === null ? (
                   <path d={`M${String(end)} ${String(y(lane) - 5)}v10`} />

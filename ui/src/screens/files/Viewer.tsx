@@ -44,7 +44,7 @@ import { useIsTouch } from "../../stores/app/device";
 import { useDrafts } from "../../stores/writing/drafts";
 import { saveFile, useAvailability } from "../../stores/files/files";
 import { useGallery } from "../../stores/files/gallery";
-import { showInPlace } from "../../stores/posts/places";
+import { showInContext } from "../../stores/posts/navigation";
 import { useIsReadOnly } from "../../stores/topics/topics";
 import { ARROWS } from "./arrows";
 import { TouchStage } from "./TouchStage";
@@ -64,7 +64,7 @@ export const showPostItem = (topic: string, post: PostView, t: Text): MenuItem =
   label: t.showInTimeline,
   icon: <MessageSquare size={16} strokeWidth={1.75} aria-hidden="true" />,
   run: () => {
-    showInPlace(topic, post);
+    showInContext(topic, post);
   },
 });
 
@@ -190,7 +190,7 @@ export function Viewer({ topic, first, walks, onClose }: ViewerProps) {
             label={text.replyTo}
             onClick={() => {
               useDrafts.getState().setTarget({ topic, root: null }, post);
-              showInPlace(topic, post);
+              showInContext(topic, post);
             }}
           >
             <Reply {...ICON} />

@@ -41,7 +41,7 @@ export function Answer({ topic: id, post, me, onClose }: AnswerProps) {
       }}
     >
       <Composer
-        place={{ topic: id, root: post.reply?.root ?? post.event.id }}
+        destination={{ topic: id, root: post.reply?.root ?? post.event.id }}
         replyTo={post.event.id}
         placeholder={t.replyToName(isolated(nameOf(post.author)))}
         note={`${isolated(topic === undefined ? "" : titleOf(topic))}${t.between}${readers}`}

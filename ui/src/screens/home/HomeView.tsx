@@ -18,10 +18,10 @@ import type { AuthorView, PostView, TopicView } from "../../ipc/bindings";
 import { toggleBookmark } from "../../stores/posts/bookmarks";
 import { useDeletions } from "../../stores/writing/deletions";
 import { isInHome, MANY, merged, useHome, type HomePost } from "../../stores/posts/home";
-import { openThread, showInPlace } from "../../stores/posts/places";
+import { openThread, showInContext } from "../../stores/posts/navigation";
 import { useSearch } from "../../stores/posts/search";
 import { useSettings } from "../../stores/app/settings";
-import { useShelf } from "../../stores/topics/shelf";
+import { useArrangement } from "../../stores/topics/arrangement";
 import { useTopics } from "../../stores/topics/topics";
 import { useView } from "../../stores/app/view";
 import { NodeNotice } from "../browsers/NodeNotice";
@@ -46,7 +46,7 @@ export function HomeView({ own }: { own: AuthorView }) {
   const { open, leave, more } = useHome.getState();
   const topics = useTopics((store) => store.topics);
   const areTopicsKnown = useTopics((store) => store.isLoaded);
-  const muted = useShelf((store) => store.muted);
+  const muted = useArrangement((store) => store.muted);
   const pending = useDeletions((store) => store.pending);
   const singleKeys = useSettings((store) => store.settings.single_keys);
   const isInboxOpen = useView((store) => store.isInboxOpen);
@@ -207,7 +207,7 @@ export function HomeView({ own }: { own: AuthorView }) {
                         onPick={setPickingId}
                         onReply={answer}
                         onOpen={openAny}
-                        onPlace={showInPlace}
+                        onPlace={showInContext}
                       />
                       {answered === line.post.event.id ? (
                         <Answer

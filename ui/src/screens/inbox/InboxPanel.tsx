@@ -21,12 +21,12 @@ import { useIsPhone } from "../../stores/app/device";
 import {
   countNew,
   isOfFilter,
-  placeOf,
+  itemKeyOf,
   useInbox,
   type InboxFilter,
 } from "../../stores/posts/inbox";
 import { useJoins } from "../../stores/private/joins";
-import { openThread, showInPlace } from "../../stores/posts/places";
+import { openThread, showInContext } from "../../stores/posts/navigation";
 import { useRequests } from "../../stores/private/requests";
 import { useView } from "../../stores/app/view";
 import { NodeNotice } from "../browsers/NodeNotice";
@@ -114,7 +114,7 @@ export function InboxPanel({ onClose }: { onClose: () => void }) {
             const above = shown[index - 1];
             const isNewDay = dayOf(at) !== dayOf(above === undefined ? now : Date.parse(above.at));
             return (
-              <li key={"post" in item ? placeOf(item) : item.id}>
+              <li key={"post" in item ? itemKeyOf(item) : item.id}>
                 {isNewDay ? <p className="inbox-day">{dayName(at, now, language)}</p> : null}
                 {"post" in item ? (
                   <Item item={item} isNew={item.is_new} />
@@ -165,7 +165,7 @@ function Item({ item, isNew }: { item: InboxItemView; isNew: boolean }) {
       className="inbox-item"
       onClick={() => {
         read();
-        showInPlace(topic, post);
+        showInContext(topic, post);
       }}
       onKeyDown={(event) => {
         if (event.ctrlKey || event.metaKey || event.altKey || !isChosenByKeys()) return;

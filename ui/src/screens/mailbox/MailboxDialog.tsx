@@ -5,7 +5,7 @@ import { Button } from "../../components/Button";
 import { Dialog } from "../../components/Dialog";
 import { moveFocus } from "../../components/focus";
 import { ErrorNotice, Notice } from "../../components/Notice";
-import { KnotSign } from "../../components/signs/KnotSign";
+import { StatusIcon } from "../../components/signs/StatusIcon";
 import { Told } from "../../components/Told";
 import { useAsking } from "../../components/useAsking";
 import { usePoll } from "../../components/usePoll";
@@ -132,7 +132,7 @@ export function MailboxDialog({ topic, onClose }: { topic: TopicView; onClose: (
         <div role="status">
           {isTrying ? (
             <p ref={reveal} className="heard">
-              <KnotSign kind="trying" />
+              <StatusIcon kind="trying" />
               {p.trying}
             </p>
           ) : null}
@@ -203,7 +203,7 @@ function Summary({ mailbox }: { mailbox: MailboxView }) {
       )}
       {mailbox.waiting === 0 ? null : (
         <p className="heard">
-          <KnotSign kind="trying" />
+          <StatusIcon kind="trying" />
           {p.waiting(mailbox.waiting)}
         </p>
       )}

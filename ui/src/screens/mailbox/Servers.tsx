@@ -2,15 +2,15 @@
 import { useId, useState } from "react";
 import { Button, FoldButton } from "../../components/Button";
 import { Field } from "../../components/Field";
-import { KnotSign } from "../../components/signs/KnotSign";
-import type { Knot } from "../../domain/lanes";
+import { StatusIcon } from "../../components/signs/StatusIcon";
+import type { StepStatus } from "../../domain/lanes";
 import { hostOf } from "../../domain/mailbox";
 import { moment } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import type { MailboxRelay, MailboxRelayState, RelayError, UnfitRelay } from "../../ipc/bindings";
 import { errorText } from "./sentences";
 
-const KNOTS: Record<MailboxRelayState, Knot> = {
+const STATUSES: Record<MailboxRelayState, StepStatus> = {
   idle: "waiting",
   reading: "trying",
   sending: "trying",
@@ -52,7 +52,7 @@ function Server({ relay, onRemove }: { relay: MailboxRelay; onRemove: () => void
   ];
   return (
     <li>
-      <KnotSign kind={KNOTS[state] ?? "waiting"} />
+      <StatusIcon kind={STATUSES[state] ?? "waiting"} />
       <div className="grow">
         <p id={hostId} className="mailbox-host">
           {host}
@@ -88,7 +88,7 @@ export function Unfit({ relays }: { relays: readonly UnfitRelay[] }) {
       <ul className="mailbox-servers" aria-label={p.unfit}>
         {relays.map(({ url, error }) => (
           <li key={url}>
-            <KnotSign kind="not-used" />
+            <StatusIcon kind="not-used" />
             <div className="grow">
               <p className="mailbox-host">{hostOf(url)}</p>
               <Failure error={error} />

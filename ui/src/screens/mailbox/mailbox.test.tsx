@@ -242,7 +242,7 @@ it("a first line gets the dot once it is in the mailbox", async () => {
   const at = new Date().toISOString();
   const line = { id: null, author: ken, at, text: "hi", files: 0, is_cut: false, is_new: false };
   const talk = { with: ken, has_come: null, is_over: false, words: null };
-  const dot = () => document.querySelector(".first-lines .reach-dot");
+  const dot = () => document.querySelector(".first-messages .reach-dot");
   changeTopic(mock, KEN_TALK, { standing: "waiting", talk: { ...talk, lines: [line] } });
   screen.getByText("hi");
   expect(dot()).toBeNull();

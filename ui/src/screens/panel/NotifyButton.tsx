@@ -8,19 +8,20 @@ import { useText } from "../../i18n";
 import type { NotifyLevel, TopicView } from "../../ipc/bindings";
 import { useIsPhone } from "../../stores/app/device";
 import { muteTopic, notifyLevelOf, setNotifyLevel } from "../../stores/topics/preferences";
-import { useShelf } from "../../stores/topics/shelf";
+import { useArrangement } from "../../stores/topics/arrangement";
 
 const LEVELS: readonly NotifyLevel[] = ["all", "mine", "none"];
 
 async function choose(topic: string, level: NotifyLevel): Promise<void> {
   await setNotifyLevel(topic, level);
   // A muted topic never notifies.
-  if (level !== "none" && useShelf.getState().muted.includes(topic)) await muteTopic(topic, false);
+  if (level !== "none" && useArrangement.getState().muted.includes(topic))
+    await muteTopic(topic, false);
 }
 
 export function NotifyButton({ topic }: { topic: TopicView }) {
   const t = useText();
-  const level = useShelf((shelf) => notifyLevelOf(topic, shelf));
+  const level = useArrangement((arrangement) => notifyLevelOf(topic, arrangement));
   const [menuAt, setMenuAt] = useState<Point | null>(null);
   const Icon = level === "none" ? BellOff : Bell;
   const isPhone = useIsPhone();

@@ -84,11 +84,11 @@ function toldOf(
     case "invited":
       return p.invited(who, entry.once);
     case "withdrew": {
-      if (entry.invite === null) return p.tookBackAll(who);
+      if (entry.invite === null) return p.revokedAll(who);
       const maker = makerOf(entry.invite);
       if (entry.is_used) return p.inviteUsed(called(maker, t));
       const isOther = maker !== null && maker.pubkey !== entry.by?.pubkey;
-      return p.tookBack(who, isOther ? called(maker, t) : null);
+      return p.revokedOne(who, isOther ? called(maker, t) : null);
     }
     case "joined": {
       if (entry.is_refused) return p.refused(who);

@@ -3,7 +3,7 @@ import { useRef } from "react";
 import { Button } from "../../components/Button";
 import { Composer } from "../../components/Composer";
 import { useRead } from "../../components/useRead";
-import { linesOf, withPosts } from "../../domain/first-lines";
+import { firstMessagesOf, withPosts } from "../../domain/first-messages";
 import { needsOneMeeting } from "../../domain/mailbox";
 import { isolated, titleOf } from "../../domain/names";
 import { useText } from "../../i18n";
@@ -11,10 +11,10 @@ import * as ipc from "../../ipc";
 import type { TalkView, TopicView } from "../../ipc/bindings";
 import { useTopics } from "../../stores/topics/topics";
 import { useView } from "../../stores/app/view";
-import { FirstLines } from "./FirstLines";
+import { FirstMessages } from "./FirstMessages";
 import { HoldNotice } from "./HoldNotice";
 
-/** The newest posts that are shown among the lines. */
+/** The newest posts that are shown among the first messages. */
 const POSTS_SHOWN = 200;
 const NO_NAMES: readonly string[] = [];
 const NO_KEYS: ReadonlyMap<string, string> = new Map();
@@ -44,14 +44,14 @@ export function EarlyTalk({ topic, talk }: { topic: TopicView; talk: TalkView })
           </Button>
         ) : null}
       </div>
-      <FirstLines
+      <FirstMessages
         topic={topic}
-        lines={withPosts(linesOf(topic), value?.posts ?? [])}
+        messages={withPosts(firstMessagesOf(topic), value?.posts ?? [])}
         onChanged={() => void reload()}
       />
       <HoldNotice talk={talk} />
       <Composer
-        place={{ topic: id, root: null }}
+        destination={{ topic: id, root: null }}
         replyTo={null}
         placeholder={t.conversation.writeToPerson(name)}
         note={t.reading.onlyYouTwo(name)}

@@ -1,6 +1,6 @@
 // Whether another member has heard of this device's latest removal, invite or leave.
 import { Notice } from "../../components/Notice";
-import { KnotSign } from "../../components/signs/KnotSign";
+import { StatusIcon } from "../../components/signs/StatusIcon";
 import { usePoll } from "../../components/usePoll";
 import { useRead } from "../../components/useRead";
 import { useText } from "../../i18n";
@@ -44,7 +44,7 @@ export function HeardLine({ view }: { view: HeardView }) {
   if (!view.heard && !view.has_others) return null;
   return (
     <p className="heard" role="status">
-      <KnotSign kind={view.heard ? "done" : "trying"} />
+      <StatusIcon kind={view.heard ? "done" : "trying"} />
       {sentence}
     </p>
   );

@@ -1,4 +1,4 @@
-// The invites of a private topic, and who used them. An open one can be taken back.
+// The invites of a private topic, and who used them. An open one can be revoked.
 import { useState } from "react";
 import { UserPlus } from "lucide-react";
 import { Avatar } from "../../components/Avatar";
@@ -26,8 +26,8 @@ export function InvitesDialog({ topic, onClose }: { topic: string; onClose: () =
   const closed = [...(roster?.closedInvites ?? [])].sort((a, b) => b.at.localeCompare(a.at));
   const [limit, setLimit] = useState(CLOSED_SHOWN);
   const [error, setError] = useState<AppError | null>(null);
-  const takeBack = async (id: string) => {
-    setError(await useRoster.getState().change(topic, () => ipc.takeBackInvite(topic, id)));
+  const revoke = async (id: string) => {
+    setError(await useRoster.getState().change(topic, () => ipc.revokeInvite(topic, id)));
   };
   return (
     <Dialog
@@ -52,16 +52,16 @@ export function InvitesDialog({ topic, onClose }: { topic: string; onClose: () =
       {invites.length === 0 ? <p className="dialog-text">{p.open.none}</p> : null}
       <ul className="invites">
         {invites.map((invite) => (
-          <OneInvite key={invite.id} invite={invite} onTakeBack={() => void takeBack(invite.id)} />
+          <OneInvite key={invite.id} invite={invite} onRevoke={() => void revoke(invite.id)} />
         ))}
       </ul>
-      {error === null ? null : <ErrorNotice error={error} title={p.invite.notTakenBack} />}
+      {error === null ? null : <ErrorNotice error={error} title={p.invite.notRevoked} />}
       {closed.length === 0 ? null : (
         <>
           <h3 className="setting-label dialog-note">{p.open.closed}</h3>
           <ul className="invites">
             {closed.slice(0, limit).map((invite) => (
-              <OneInvite key={invite.id} invite={invite} onTakeBack={null} />
+              <OneInvite key={invite.id} invite={invite} onRevoke={null} />
             ))}
           </ul>
         </>
@@ -81,9 +81,9 @@ export function InvitesDialog({ topic, onClose }: { topic: string; onClose: () =
   );
 }
 
-type OneInviteProps = { invite: InviteView; onTakeBack: (() => void) | null };
+type OneInviteProps = { invite: InviteView; onRevoke: (() => void) | null };
 
-function OneInvite({ invite, onTakeBack }: OneInviteProps) {
+function OneInvite({ invite, onRevoke }: OneInviteProps) {
   const t = useText();
   const language = useLanguage();
   const p = t.private;
@@ -112,14 +112,14 @@ function OneInvite({ invite, onTakeBack }: OneInviteProps) {
           </p>
         )}
       </div>
-      {onTakeBack === null ? null : (
+      {onRevoke === null ? null : (
         <Button
           look="danger"
           size="small"
-          aria-label={`${p.invite.takeBack}: ${label ?? whom}`}
-          onClick={onTakeBack}
+          aria-label={`${p.invite.revoke}: ${label ?? whom}`}
+          onClick={onRevoke}
         >
-          {p.invite.takeBack}
+          {p.invite.revoke}
         </Button>
       )}
     </li>

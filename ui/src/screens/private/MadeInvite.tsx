@@ -6,7 +6,7 @@ import { Details } from "../../components/Details";
 import { Dialog } from "../../components/Dialog";
 import { ErrorNotice, Notice } from "../../components/Notice";
 import { canShare, share } from "../../components/share";
-import { KnotSign } from "../../components/signs/KnotSign";
+import { StatusIcon } from "../../components/signs/StatusIcon";
 import { QrCode } from "../../components/signs/QrCode";
 import { useAsking } from "../../components/useAsking";
 import { isArrival } from "../../domain/changes";
@@ -45,8 +45,8 @@ export function MadeInvite({ topic, invite, message, hasCode, onClose }: MadeInv
   const { isOver, sentence } = useStanding(topic.id, invite);
   const heard = useHeard(topic.id, isOver ? null : invite.id);
   const { error, ask } = useAsking();
-  const takeBack = () =>
-    useRoster.getState().change(topic.id, () => ipc.takeBackInvite(topic.id, invite.id));
+  const revoke = () =>
+    useRoster.getState().change(topic.id, () => ipc.revokeInvite(topic.id, invite.id));
   return (
     <Dialog
       title={<InviteTitle topic={topic} />}
@@ -54,12 +54,12 @@ export function MadeInvite({ topic, invite, message, hasCode, onClose }: MadeInv
       footer={
         <>
           <span className="invite-state grow" role="status">
-            <KnotSign kind={isOver ? "done" : "waiting"} />
+            <StatusIcon kind={isOver ? "done" : "waiting"} />
             {sentence}
           </span>
           {isOver ? null : (
-            <Button look="danger" onClick={() => void ask(takeBack)}>
-              {p.takeBack}
+            <Button look="danger" onClick={() => void ask(revoke)}>
+              {p.revoke}
             </Button>
           )}
           <Button onClick={onClose}>{p.done}</Button>
@@ -100,7 +100,7 @@ export function MadeInvite({ topic, invite, message, hasCode, onClose }: MadeInv
             </Details>
           </>
         )}
-        {error === null ? null : <ErrorNotice error={error} title={p.notTakenBack} />}
+        {error === null ? null : <ErrorNotice error={error} title={p.notRevoked} />}
       </div>
     </Dialog>
   );
@@ -153,8 +153,8 @@ function useStanding(topic: string, made: TicketView): { isOver: boolean; senten
   // The log that says of it may not be here yet.
   const isKnown = roster.log.some((entry) => entry.id === made.id);
   if (isOpen || !isKnown) return { isOver: false, sentence: p.unused };
-  const isTakenBack = roster.log.some(
+  const isRevoked = roster.log.some(
     (entry) => entry.what === "withdrew" && entry.invite === made.id,
   );
-  return { isOver: true, sentence: isTakenBack ? p.takenBack : p.over };
+  return { isOver: true, sentence: isRevoked ? p.revoked : p.over };
 }

@@ -4,7 +4,7 @@ import { useEffect, useRef, useState } from "react";
 import { Button } from "../../components/Button";
 import { Dialog } from "../../components/Dialog";
 import { Notice } from "../../components/Notice";
-import { KnotSign } from "../../components/signs/KnotSign";
+import { StatusIcon } from "../../components/signs/StatusIcon";
 import { keysAfter } from "../../domain/changes";
 import { paced, type Paced } from "../../domain/pace";
 import { clockWithSeconds, moment } from "../../domain/time";
@@ -92,7 +92,7 @@ export function RemovedDialog({ topic, id, ended, onClose }: RemovedProps) {
           const seen = device.lastSeen;
           return (
             <li key={device.id} className={hasKey ? "keyed-has" : undefined}>
-              <KnotSign kind={hasKey ? "done" : "waiting"} />
+              <StatusIcon kind={hasKey ? "done" : "waiting"} />
               <span className="ellipsis grow">{device.isOwn ? p.own(whose) : whose}</span>
               <span className="person-how">
                 {hasKey && device.keySince !== null

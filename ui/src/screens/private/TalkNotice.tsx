@@ -2,12 +2,12 @@
 // why own posts wait, and the lines whose posts have not arrived.
 import { Button } from "../../components/Button";
 import { Notice } from "../../components/Notice";
-import { linesOf } from "../../domain/first-lines";
+import { firstMessagesOf } from "../../domain/first-messages";
 import { isolated, nameOf } from "../../domain/names";
 import { useText } from "../../i18n";
 import type { TalkView, TopicView } from "../../ipc/bindings";
 import { asksToRestart, talkTo, useRequests } from "../../stores/private/requests";
-import { FirstLines } from "./FirstLines";
+import { FirstMessages } from "./FirstMessages";
 import { HoldNotice } from "./HoldNotice";
 import { SafetyWords } from "./SafetyWords";
 
@@ -17,7 +17,7 @@ export function TalkNotice({ topic, talk }: { topic: TopicView; talk: TalkView }
       <Standing talk={talk} />
       <RestartNotice talk={talk} />
       <HoldNotice talk={talk} />
-      <FirstLines topic={topic} lines={linesOf(topic)} />
+      <FirstMessages topic={topic} messages={firstMessagesOf(topic)} />
     </>
   );
 }

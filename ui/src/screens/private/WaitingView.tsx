@@ -2,7 +2,7 @@
 import { useEffect } from "react";
 import { KeyRound } from "lucide-react";
 import { Button } from "../../components/Button";
-import { isAnsweredEarly, linesOf } from "../../domain/first-lines";
+import { isAnsweredEarly, firstMessagesOf } from "../../domain/first-messages";
 import { isNotes } from "../../domain/names";
 import { useText, type Text } from "../../i18n";
 import type { TopicView } from "../../ipc/bindings";
@@ -12,7 +12,7 @@ import { useMembers } from "../../stores/people/members";
 import { useView } from "../../stores/app/view";
 import { CauseNotice } from "../connection/CauseNotice";
 import { EarlyTalk } from "./EarlyTalk";
-import { FirstLines } from "./FirstLines";
+import { FirstMessages } from "./FirstMessages";
 
 export function WaitingView({ topic }: { topic: TopicView }) {
   const t = useText();
@@ -26,7 +26,7 @@ export function WaitingView({ topic }: { topic: TopicView }) {
   }
   return (
     <section className="empty" aria-label={t.timeline}>
-      <FirstLines topic={topic} lines={linesOf(topic)} />
+      <FirstMessages topic={topic} messages={firstMessagesOf(topic)} />
       <KeyRound size={24} strokeWidth={1.75} aria-hidden="true" />
       <p className="heading" role="status">
         {sentence}

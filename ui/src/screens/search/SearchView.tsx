@@ -20,7 +20,7 @@ import { useLanguage, useText } from "../../i18n";
 import type { FoundView } from "../../ipc/bindings";
 import { useIsPhone } from "../../stores/app/device";
 import { goBack } from "../../stores/app/history";
-import { showInPlace } from "../../stores/posts/places";
+import { showInContext } from "../../stores/posts/navigation";
 import { useSearch } from "../../stores/posts/search";
 import { useTopics, useTopicName } from "../../stores/topics/topics";
 import { useView } from "../../stores/app/view";
@@ -30,7 +30,7 @@ import { BackButton } from "../shell/ListButton";
 /** Opens the conversation at the post. It stays chosen for a return to the results. */
 function open(found: FoundView): void {
   useSearch.getState().choose(found.event.id);
-  showInPlace(found.topic_id, found);
+  showInContext(found.topic_id, found);
 }
 
 export function SearchView() {

@@ -5,7 +5,7 @@ import { Copy, Plus } from "lucide-react";
 import { Button } from "../../components/Button";
 import { copyText } from "../../components/clipboard";
 import { ErrorNotice, Notice } from "../../components/Notice";
-import { KnotSign } from "../../components/signs/KnotSign";
+import { StatusIcon } from "../../components/signs/StatusIcon";
 import { QrCode } from "../../components/signs/QrCode";
 import { useAsking } from "../../components/useAsking";
 import { useOperation } from "../../components/useOperation";
@@ -137,7 +137,7 @@ function Offer({ offer, kind, onCancel }: OfferProps) {
         <Notice kind="warn">{p.becomesYou}</Notice>
         <p className="help">{p.endsWhen}</p>
         <div className="pairing-foot">
-          <KnotSign kind="waiting" size={12} />
+          <StatusIcon kind="waiting" size={12} />
           <p className="help grow" role="status">
             {p.waits(minutes)}
           </p>

@@ -20,7 +20,7 @@ import { DeclineBackups } from "./AutoBackups";
 import { Line, opening, type Action } from "./ChecklistRow";
 import { MailboxRisk } from "./MailboxRisk";
 import { Remade } from "./Remake";
-import { knotOf, sentenceOf, TopicLine } from "./TopicLine";
+import { statusOf, sentenceOf, TopicLine } from "./TopicLine";
 
 /** The heading, which gets the focus after a removal. */
 export const CHECKLIST_ID = "checklist-title";
@@ -50,7 +50,7 @@ export function Checklist() {
         {unpaired.map((peer) => (
           <Line
             key={peer}
-            knot="waiting"
+            status="waiting"
             name={ownDeviceName(peer, view, t)}
             actions={actionsOfUnpaired(peer, view, t)}
           >
@@ -65,7 +65,7 @@ export function Checklist() {
           its.map((line) => (
             <Line
               key={line.topic_id}
-              knot={knotOf(line)}
+              status={statusOf(line)}
               name={isolated(title(line.topic))}
               actions={[]}
               note={<MailboxRisk line={line} />}
@@ -99,7 +99,9 @@ function FinishedRemakes({ lines }: { lines: readonly ChecklistLine[] }) {
     if (old === undefined || remade === undefined) return [];
     if (lines.some((line) => line.topic_id === old)) return [];
     const step = <Remade old={old} remade={{ ...remade, missing: [], is_finished: true }} />;
-    return <Line key={old} knot="done" name={isolated(titleOf(topic))} actions={[]} step={step} />;
+    return (
+      <Line key={old} status="done" name={isolated(titleOf(topic))} actions={[]} step={step} />
+    );
   });
 }
 
@@ -121,7 +123,7 @@ function BackupLine({ isDone }: { isDone: boolean }) {
       )}
     </>
   );
-  return <Line knot={isDone ? "done" : "waiting"} name={p.backup} actions={[]} step={step} />;
+  return <Line status={isDone ? "done" : "waiting"} name={p.backup} actions={[]} step={step} />;
 }
 
 function actionsOfUnpaired(peer: string, view: OwnDevicesView, t: Text): Action[] {

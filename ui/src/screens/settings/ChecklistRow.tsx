@@ -1,9 +1,9 @@
-// One line of the checklist: its knot, its name, what it says, and its buttons.
+// One line of the checklist: its status, its name, what it says, and its buttons.
 import { useId, type ReactNode } from "react";
 import { Button } from "../../components/Button";
 import { Notice } from "../../components/Notice";
-import { KnotSign } from "../../components/signs/KnotSign";
-import type { Knot } from "../../domain/lanes";
+import { StatusIcon } from "../../components/signs/StatusIcon";
+import type { StepStatus } from "../../domain/lanes";
 import { isolated, nameOf, shortNpub } from "../../domain/names";
 import { useText } from "../../i18n";
 import type { AuthorView } from "../../ipc/bindings";
@@ -12,7 +12,7 @@ import { useView, type Overlay } from "../../stores/app/view";
 export type Action = { label: string; run: () => void };
 
 type LineProps = {
-  knot: Knot;
+  status: StepStatus;
   name: string;
   actions: readonly Action[];
   /** Stands in place of the sentence. */
@@ -24,13 +24,13 @@ type LineProps = {
   children?: ReactNode;
 };
 
-export function Line({ knot, name, actions, step, note, newcomers = [], children }: LineProps) {
+export function Line({ status, name, actions, step, note, newcomers = [], children }: LineProps) {
   const p = useText().devices.checklist;
   const withKey = (one: AuthorView) => `${isolated(nameOf(one))} (${shortNpub(one.npub)})`;
   const nameId = useId();
   return (
     <li>
-      <KnotSign kind={knot} />
+      <StatusIcon kind={status} />
       <div className="grow">
         <p id={nameId} className="device-name">
           {name}

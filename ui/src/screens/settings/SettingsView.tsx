@@ -17,7 +17,7 @@ import { useIsPhone, useIsTouch } from "../../stores/app/device";
 import { TEXT_SIZES, useSettings } from "../../stores/app/settings";
 import { notifyLevelOf, setNotifyLevel } from "../../stores/topics/preferences";
 import { usePresence } from "../../stores/people/presence";
-import { useShelf } from "../../stores/topics/shelf";
+import { useArrangement } from "../../stores/topics/arrangement";
 import { useTopics } from "../../stores/topics/topics";
 import { useView, type SettingsGroup } from "../../stores/app/view";
 import { NodeNotice } from "../browsers/NodeNotice";
@@ -454,14 +454,14 @@ const NOTICES = ["all", "mine", "none"] as const;
 function TopicNotices({ isOn }: { isOn: boolean }) {
   const t = useText();
   const topics = useTopics((store) => store.topics);
-  const shelf = useShelf();
+  const arrangement = useArrangement();
   return (
     <div className="setting">
       <h3 className="setting-label">{t.notices.title}</h3>
       <p className="help">{t.notices.help}</p>
       <ul className="notices">
         {topics.map((topic) => {
-          const isMuted = shelf.muted.includes(topic.id);
+          const isMuted = arrangement.muted.includes(topic.id);
           return (
             <li key={topic.id}>
               <TopicIcon topic={topic} size={16} />
@@ -471,7 +471,7 @@ function TopicNotices({ isOn }: { isOn: boolean }) {
                 className="input"
                 aria-label={t.notices.of(isolated(titleOf(topic)))}
                 disabled={!isOn || isMuted}
-                value={notifyLevelOf(topic, shelf)}
+                value={notifyLevelOf(topic, arrangement)}
                 onChange={(event) => {
                   const chosen = NOTICES.find((one) => one === event.target.value);
                   if (chosen !== undefined) void setNotifyLevel(topic.id, chosen);

@@ -2,7 +2,7 @@
 import { Button } from "../../components/Button";
 import { ErrorNotice } from "../../components/Notice";
 import { useAsking } from "../../components/useAsking";
-import type { Knot } from "../../domain/lanes";
+import type { StepStatus } from "../../domain/lanes";
 import { isNotes, isolated, nameOf } from "../../domain/names";
 import { useText, type Text } from "../../i18n";
 import * as ipc from "../../ipc";
@@ -48,7 +48,7 @@ export function TopicLine({ line, mayTalkAnew }: TopicLineProps) {
     (replacement?.what === "remake" ? replacement.remade?.topic : undefined) ?? line.topic;
   return (
     <Line
-      knot={knotOf(line)}
+      status={statusOf(line)}
       name={isolated(title(name))}
       actions={actions}
       note={<MailboxRisk line={line} />}
@@ -72,7 +72,7 @@ function Revoke({ topic, invites }: { topic: string; invites: OpenInvites }) {
   const p = useText().devices.checklist.invites;
   const { isBusy, error, ask } = useAsking();
   const revoke = async () => {
-    const failed = await useRoster.getState().change(topic, () => ipc.takeBackInvite(topic, null));
+    const failed = await useRoster.getState().change(topic, () => ipc.revokeInvite(topic, null));
     await useDevices.getState().load();
     return failed;
   };
@@ -92,7 +92,12 @@ function Revoke({ topic, invites }: { topic: string; invites: OpenInvites }) {
   );
 }
 
-export function knotOf({ cure, unheard, newcomers = [], open_invites }: ChecklistLine): Knot {
+export function statusOf({
+  cure,
+  unheard,
+  newcomers = [],
+  open_invites,
+}: ChecklistLine): StepStatus {
   if (cure.what === "shut_out") return unheard.length + newcomers.length === 0 ? "done" : "trying";
   return cure.what === "keep_running" && open_invites === undefined ? "trying" : "waiting";
 }

@@ -8,7 +8,7 @@ import { useText } from "../../i18n";
 import type { TopicView } from "../../ipc/bindings";
 import { useIsPhone } from "../../stores/app/device";
 import { goBack } from "../../stores/app/history";
-import { useShelf } from "../../stores/topics/shelf";
+import { useArrangement } from "../../stores/topics/arrangement";
 import { useTopics } from "../../stores/topics/topics";
 import { useView } from "../../stores/app/view";
 
@@ -18,7 +18,7 @@ const unreadIn = (topics: readonly TopicView[]) =>
 export function ListButton() {
   const t = useText();
   const shown = useView((store) => (store.screen === "topic" ? store.topic : null));
-  const muted = useShelf((store) => store.muted);
+  const muted = useArrangement((store) => store.muted);
   const topics = useTopics((store) => store.topics);
   const others = topics.filter(({ id }) => id !== shown && !muted.includes(id));
   // Conversations are counted. Public topics only show a dot.

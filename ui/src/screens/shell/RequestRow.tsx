@@ -1,7 +1,7 @@
 // A request to talk from somebody whom the user knows, in the list. It looks like the talk, and a tap accepts it.
 import { Face } from "../../components/Face";
 import { NameKey } from "../../components/Name";
-import { unreadOf } from "../../domain/first-lines";
+import { unreadOf } from "../../domain/first-messages";
 import { langOf } from "../../domain/language";
 import { listTime } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";

@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from "react";
 import { Button } from "../../components/Button";
 import { focusComposer } from "../../components/focus";
 import { Toasts } from "../../components/Toasts";
-import { isAnsweredEarly } from "../../domain/first-lines";
+import { isAnsweredEarly } from "../../domain/first-messages";
 import { groupOf } from "../../domain/groups";
 import { useText } from "../../i18n";
 import type { StatusView, TopicView } from "../../ipc/bindings";

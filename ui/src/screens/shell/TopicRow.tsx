@@ -7,7 +7,7 @@ import { DeliveryMark } from "../../components/signs/DeliveryMark";
 import { TopicIcon } from "../../components/signs/TopicIcon";
 import { TopicPicture } from "../../components/TopicPicture";
 import { badge } from "../../domain/count";
-import { linesOf, unreadIn } from "../../domain/first-lines";
+import { firstMessagesOf, unreadIn } from "../../domain/first-messages";
 import { groupOf, isConversation } from "../../domain/groups";
 import { langOf } from "../../domain/language";
 import { isNotes, isolated, nameOf, titleOf } from "../../domain/names";
@@ -21,11 +21,11 @@ import { useIsPhone } from "../../stores/app/device";
 import { inviterOf } from "../../stores/private/inviters";
 import { useMentions } from "../../stores/posts/mentions";
 import { useTyping } from "../../stores/people/presence";
-import { useShelf } from "../../stores/topics/shelf";
+import { useArrangement } from "../../stores/topics/arrangement";
 import { useView } from "../../stores/app/view";
 import { rowMenu } from "./topicMenu";
 import { useToday } from "./useToday";
-import { useWaiting, WaitingLine, WaitingSign } from "./WaitingLine";
+import { useWaiting, UnsentPreview, WaitingSign } from "./UnsentPreview";
 
 const SIGN = { size: 12, strokeWidth: 2 } as const;
 
@@ -35,8 +35,8 @@ export const TopicRow = memo(function TopicRow({ topic, isChosen }: TopicRowProp
   const t = useText();
   const { id } = topic;
   const unread = unreadIn(topic);
-  const isPinned = useShelf((store) => store.pinned.includes(id));
-  const isMuted = useShelf((store) => store.muted.includes(id));
+  const isPinned = useArrangement((store) => store.pinned.includes(id));
+  const isMuted = useArrangement((store) => store.muted.includes(id));
   const mentions = useMentions((store) => (isMuted ? 0 : (store.byTopic[id]?.length ?? 0)));
   const [menuAt, setMenuAt] = useState<Point | null>(null);
   const row = useRef<HTMLButtonElement>(null);
@@ -127,7 +127,7 @@ function Conversation({ topic, signs, count }: BodyProps) {
   const waiting = useWaiting(topic);
   const isOwnLast =
     waiting === undefined &&
-    linesOf(topic).length === 0 &&
+    firstMessagesOf(topic).length === 0 &&
     last !== undefined &&
     last.event.pubkey === own &&
     !isNotes(topic);
@@ -151,7 +151,7 @@ function Conversation({ topic, signs, count }: BodyProps) {
             <LastLine topic={topic} isOwn={isOwnLast} />
           ) : (
             <>
-              <WaitingLine message={waiting} />
+              <UnsentPreview message={waiting} />
               <WaitingSign message={waiting} />
             </>
           )}
@@ -171,7 +171,7 @@ function LastLine({ topic, isOwn }: { topic: TopicView; isOwn: boolean }) {
   const isOnScreen = useView((store) => store.screen === "topic" && store.topic === topic.id);
   const typist = isOnScreen ? undefined : typing[0];
   const { last_post: post, talk } = topic;
-  const line = linesOf(topic).findLast((one) => one.at > (topic.last_post_at ?? ""));
+  const line = firstMessagesOf(topic).findLast((one) => one.at > (topic.last_post_at ?? ""));
   const by = isOwn ? p.you : post && talk === undefined ? isolated(nameOf(post.author)) : null;
   const author = line === undefined ? by : null;
   const text = line?.text ?? (post === undefined ? "" : oneLineOf(post, files.counted));

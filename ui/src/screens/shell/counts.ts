@@ -1,11 +1,11 @@
 // The numbers beside the inbox and the list.
-import { unreadIn, unreadOf } from "../../domain/first-lines";
+import { unreadIn, unreadOf } from "../../domain/first-messages";
 import { countNews, useCommunities } from "../../stores/topics/community";
 import { countNew, useInbox } from "../../stores/posts/inbox";
 import { useMentions } from "../../stores/posts/mentions";
 import { notifyLevelOf } from "../../stores/topics/preferences";
 import { useListedRequests, useRequests } from "../../stores/private/requests";
-import { useShelf } from "../../stores/topics/shelf";
+import { useArrangement } from "../../stores/topics/arrangement";
 import { useTopics } from "../../stores/topics/topics";
 
 /** Open requests of known people that only the inbox shows. */
@@ -20,12 +20,12 @@ export const useInboxCount = (): number =>
 
 /** The unread posts that notify, and the first messages. */
 export function useListCount(): number {
-  const shelf = useShelf();
+  const arrangement = useArrangement();
   const mentions = useMentions((store) => store.byTopic);
   const posts = useTopics(({ topics }) =>
     topics.reduce((sum, topic) => {
       const counts = { all: unreadIn(topic), mine: mentions[topic.id]?.length ?? 0, none: 0 };
-      return sum + counts[notifyLevelOf(topic, shelf)];
+      return sum + counts[notifyLevelOf(topic, arrangement)];
     }, 0),
   );
   return useListedRequests().reduce((sum, one) => sum + unreadOf(one), posts);

@@ -26,7 +26,7 @@ import type { TopicView } from "../../ipc/bindings";
 import { markTopicRead } from "../../stores/posts/actions";
 import { isTouch } from "../../stores/app/device";
 import { muteTopic } from "../../stores/topics/preferences";
-import { isMovable, moved, useShelf } from "../../stores/topics/shelf";
+import { isMovable, moved, useArrangement } from "../../stores/topics/arrangement";
 import { useTopics } from "../../stores/topics/topics";
 import { useView, type Overlay } from "../../stores/app/view";
 
@@ -79,26 +79,26 @@ export function headerMenu(topic: TopicView, t: Text): MenuItem[] {
 
 function move(topic: TopicView, by: number): void {
   const { topics } = useTopics.getState();
-  const shelf = useShelf.getState();
+  const arrangement = useArrangement.getState();
   const isBeside = (other: TopicView) => groupOf(other) === groupOf(topic);
   const idsOf = (some: readonly TopicView[]) => some.map((one) => one.id);
-  const beside = moved(idsOf(topics.filter(isBeside)), topic.id, by, shelf.pinned);
-  shelf.setOrder([...beside, ...idsOf(topics.filter((other) => !isBeside(other)))]);
+  const beside = moved(idsOf(topics.filter(isBeside)), topic.id, by, arrangement.pinned);
+  arrangement.setOrder([...beside, ...idsOf(topics.filter((other) => !isBeside(other)))]);
 }
 
 export function rowMenu(topic: TopicView, t: Text): MenuItem[] {
   const { id } = topic;
-  const shelf = useShelf.getState();
-  const [isPinned, isMuted] = [shelf.pinned.includes(id), shelf.muted.includes(id)];
+  const arrangement = useArrangement.getState();
+  const [isPinned, isMuted] = [arrangement.pinned.includes(id), arrangement.muted.includes(id)];
   const items = [
     item("pin", isPinned ? t.unpin : t.pin, isPinned ? PinOff : Pin, () => {
-      shelf.pin(id, !isPinned);
+      arrangement.pin(id, !isPinned);
     }),
   ];
   if (topic.unread > 0) {
     items.push(item("read", t.reading.markRead, CheckCheck, () => void markTopicRead(id)));
   }
-  if (isMovable(topic, shelf)) {
+  if (isMovable(topic, arrangement)) {
     items.push(
       item("up", t.moveUp, ArrowUp, () => {
         move(topic, -1);

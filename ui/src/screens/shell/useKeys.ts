@@ -17,7 +17,7 @@ import * as ipc from "../../ipc";
 import { activeComposer, attachChosen } from "../../stores/files/attachments";
 import { useEntry } from "../../stores/entries/entry";
 import { useSearch } from "../../stores/posts/search";
-import { useShelf } from "../../stores/topics/shelf";
+import { useArrangement } from "../../stores/topics/arrangement";
 import { TEXT_SIZES, useSettings } from "../../stores/app/settings";
 import { useThread } from "../../stores/posts/thread";
 import { useTopics } from "../../stores/topics/topics";
@@ -215,7 +215,7 @@ function withAlt(event: KeyboardEvent): boolean {
 
 function moveTopic(by: number, isUnreadOnly: boolean): boolean {
   const { topics } = useTopics.getState();
-  const { muted } = useShelf.getState();
+  const { muted } = useArrangement.getState();
   const { topic, openTopic } = useView.getState();
   const at = topics.findIndex((one) => one.id === topic);
   for (let step = 1; step <= topics.length; step += 1) {

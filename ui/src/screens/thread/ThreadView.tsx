@@ -179,7 +179,7 @@ export function ThreadView({ own, isBackShown, onClose }: ThreadProps) {
       {target === null || isReadOnly || isEarlier(target) ? null : (
         <Composer
           key={root}
-          place={{ topic, root }}
+          destination={{ topic, root }}
           replyTo={target.event.id}
           placeholder={t.replyToName(isolated(nameOf(target.author)))}
           note={readers}

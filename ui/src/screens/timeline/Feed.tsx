@@ -24,7 +24,7 @@ import { newestOf } from "../../domain/unread";
 import { reachesNewest } from "../../domain/window";
 import { useLanguage, useText } from "../../i18n";
 import type { PostView } from "../../ipc/bindings";
-import { showPostById } from "../../stores/posts/places";
+import { showPostById } from "../../stores/posts/navigation";
 import { useTimeline, type Divider, type Timeline } from "../../stores/posts/timeline";
 import { postsOnScreen } from "./onScreen";
 import { Row, type RowProps } from "./Row";
@@ -60,7 +60,7 @@ type FeedProps = Pick<
 > & {
   look: Look;
   /** Words below some of the user's posts, by their ids. */
-  deliveryNotes: ReadonlyMap<string, string>;
+  deliveryRemarks: ReadonlyMap<string, string>;
   /** Changes of the members of a private topic, oldest first. */
   changes: readonly Change[];
   topic: string;
@@ -474,7 +474,7 @@ export function Feed(props: FeedProps) {
                   look={look}
                   heldParent={lacksParent ? posts[indexOf(post.reply?.parent)] : undefined}
                   hasMark={showsMark(post, neighbour)}
-                  deliveryNote={props.deliveryNotes.get(id) ?? null}
+                  deliveryRemark={props.deliveryRemarks.get(id) ?? null}
                   day={isNewDay ? dayLabel(writtenAt(post)) : null}
                   news={divider?.before === id ? newsLabel(divider) : null}
                   isContinued={isContinued}

@@ -8,7 +8,7 @@ import { oneLineOf } from "../../domain/post";
 import { useLanguage, useText } from "../../i18n";
 import type { PostView } from "../../ipc/bindings";
 import { usePins, watchPins } from "../../stores/posts/pins";
-import { showInPlace } from "../../stores/posts/places";
+import { showInContext } from "../../stores/posts/navigation";
 
 export function PinnedBar({ topic }: { topic: string }) {
   const p = useText().messages.pins;
@@ -28,7 +28,7 @@ export function PinnedBar({ topic }: { topic: string }) {
         type="button"
         className="pinned-post grow"
         onClick={() => {
-          showInPlace(topic, post);
+          showInContext(topic, post);
           setShownId(posts[at + 1]?.event.id);
         }}
       >
@@ -57,7 +57,7 @@ export function PinnedBar({ topic }: { topic: string }) {
                 key: one.event.id,
                 label: <PinnedLine post={one} />,
                 run: () => {
-                  showInPlace(topic, one);
+                  showInContext(topic, one);
                   setShownId(one.event.id);
                 },
               }))}

@@ -153,24 +153,24 @@ export function TimelineView({ topic, own }: TimelineProps) {
     [hasNewest, posts, own.pubkey],
   );
   const language = useLanguage();
-  const deliveryNotes = new Map<string, string>();
+  const deliveryRemarks = new Map<string, string>();
   if (topic.talk?.is_over === false && !isNotes(topic)) {
     const { arrived, waiting } = unanswered;
     if (arrived !== null) {
       const { delivery } = posts.findLast((post) => post.event.id === arrived) ?? {};
       const claim = t.conversation.personHasIt(isolated(title));
       const since = delivery?.files_unconfirmed_since;
-      deliveryNotes.set(arrived, withUnconfirmed(claim, since, t, language));
+      deliveryRemarks.set(arrived, withUnconfirmed(claim, since, t, language));
     }
-    if (waiting !== null) deliveryNotes.set(waiting, t.conversation.waitsFor(isolated(title)));
+    if (waiting !== null) deliveryRemarks.set(waiting, t.conversation.waitsFor(isolated(title)));
   }
   const { note, noteWithFiles } = t.mailbox.delivery;
-  if (unanswered.inMailbox !== null) deliveryNotes.set(unanswered.inMailbox, note);
+  if (unanswered.inMailbox !== null) deliveryRemarks.set(unanswered.inMailbox, note);
   const withFiles = posts.findLast(leavesFilesBehind);
-  if (withFiles !== undefined) deliveryNotes.set(withFiles.event.id, noteWithFiles);
+  if (withFiles !== undefined) deliveryRemarks.set(withFiles.event.id, noteWithFiles);
   const marks = readMarks.filter((mark) => members?.has(mark.person) === true);
   for (const [post, count] of readersOf(posts, own.pubkey, marks)) {
-    deliveryNotes.set(post, isTalk ? t.reading.read : t.reading.readBy(count));
+    deliveryRemarks.set(post, isTalk ? t.reading.read : t.reading.readBy(count));
   }
   // With somebody online, absence is not why a post waits. Nor is it in a topic without other members.
   const others =
@@ -277,7 +277,7 @@ export function TimelineView({ topic, own }: TimelineProps) {
             members={members}
             changes={changes}
             look={isTalk ? "talk" : isPrivate ? "bubble" : "row"}
-            deliveryNotes={deliveryNotes}
+            deliveryRemarks={deliveryRemarks}
             pending={pending}
             pickingId={pickingId}
             onPick={setPickingId}
@@ -297,7 +297,7 @@ export function TimelineView({ topic, own }: TimelineProps) {
         <Replaced topic={id} replaced={topic.replaced} />
       ) : hasComposer ? (
         <Composer
-          place={{ topic: id, root: null }}
+          destination={{ topic: id, root: null }}
           replyTo={null}
           placeholder={
             isNotes(topic)

@@ -2,7 +2,7 @@
 // and the read marks of the inbox. It is repeated until it has succeeded once.
 import * as ipc from "../../ipc";
 import { markUnsaved, useDrafts } from "../writing/drafts";
-import { useShelf } from "../topics/shelf";
+import { useArrangement } from "../topics/arrangement";
 import { isStrings, isTexts, keep, kept } from "./storage";
 import { useTopics } from "../topics/topics";
 
@@ -38,7 +38,7 @@ export function handOver(): Promise<boolean> {
 
 async function run(): Promise<void> {
   // Read before the first request: the user's later choices follow the handover.
-  const { muted, notices } = useShelf.getState();
+  const { muted, notices } = useArrangement.getState();
   /** Entries that the other devices did not get. They override what these say. */
   const unshared = kept("untold", isTexts, {});
   for (const key of Object.keys(unshared)) {

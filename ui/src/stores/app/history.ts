@@ -3,7 +3,7 @@
 import { flushSync } from "react-dom";
 import { addressOf, extended, LIST, parseAddress, type Page } from "../../domain/route";
 import { isPhone } from "./device";
-import { showPostById } from "../posts/places";
+import { showPostById } from "../posts/navigation";
 import { useThread } from "../posts/thread";
 import { useView, WIDE } from "./view";
 

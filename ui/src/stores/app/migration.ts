@@ -1,7 +1,7 @@
 // Rewrites what earlier releases stored under topic names, so that it is stored under topic ids.
 import type { TopicView } from "../../ipc/bindings";
 import { useDrafts } from "../writing/drafts";
-import { useShelf } from "../topics/shelf";
+import { useArrangement } from "../topics/arrangement";
 import { keep, kept } from "./storage";
 
 const isRecord = (value: unknown): value is Record<string, unknown> =>
@@ -30,7 +30,7 @@ export function migrateNamesToIds(topics: readonly TopicView[]): void {
     );
 
   useDrafts.setState(({ texts }) => ({ texts: rekeyed(texts) }));
-  useShelf.setState(({ pinned, muted, order, notices = {} }) => ({
+  useArrangement.setState(({ pinned, muted, order, notices = {} }) => ({
     pinned: listed(pinned),
     muted: listed(muted),
     order: listed(order),

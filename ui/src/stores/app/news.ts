@@ -17,7 +17,7 @@ import { useContacts } from "../people/contacts";
 import { isPhone } from "./device";
 import { useDevices } from "../devices/devices";
 import { saveDrafts } from "../writing/drafts";
-import { noteOwnPosts } from "../writing/outbox";
+import { recordOwnPosts } from "../writing/outbox";
 import { useEntries } from "../entries/entries";
 import { useEntry } from "../entries/entry";
 import { applyProgress, refreshFiles } from "../files/files";
@@ -37,7 +37,7 @@ import { partsOf, type NewsParts, type TopicNews } from "./news-parts";
 import { knowNotes } from "../topics/notes";
 import { usePhotos } from "../people/photos";
 import { usePins } from "../posts/pins";
-import { showPostById } from "../posts/places";
+import { showPostById } from "../posts/navigation";
 import { loadPreferences } from "../topics/preferences";
 import { applyOperations } from "../devices/operations";
 import { usePresence } from "../people/presence";
@@ -189,7 +189,7 @@ export function applyBatch(batch: NewsBatch): void {
       useRoom.getState().refresh();
     }
     collectStale(topic, news);
-    noteOwnPosts(topic, news.posts);
+    recordOwnPosts(topic, news.posts);
     // A pin may come before its post.
     if (topic === usePins.getState().topic && news.changed.size + news.posts.length > 0) {
       usePins.getState().refresh();

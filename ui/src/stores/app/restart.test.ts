@@ -18,7 +18,7 @@ async function start(transport = mock.transport) {
     ...(await import("../topics/preferences")),
     ...(await import("../posts/seen")),
     ...(await import("../writing/sending")),
-    ...(await import("../topics/shelf")),
+    ...(await import("../topics/arrangement")),
     ...(await import("./view")),
   };
 }
@@ -55,16 +55,16 @@ it("loads what is muted from the node, and follows its changes", async () => {
   const topic = topicId("rust-jp");
   await (await start()).muteTopic(topic, true);
   localStorage.clear();
-  const { useShelf, muteTopic } = await start();
+  const { useArrangement, muteTopic } = await start();
   await vi.advanceTimersByTimeAsync(2000);
-  expect(useShelf.getState().muted).toEqual([topic]);
+  expect(useArrangement.getState().muted).toEqual([topic]);
   mock.failNext("topic.set_preferences", "disk_full");
   await muteTopic(topic, false);
-  expect(useShelf.getState().muted).toEqual([topic]);
+  expect(useArrangement.getState().muted).toEqual([topic]);
   mock.world.preferences.clear();
   mock.tell({ topic: null, type: "read", changed: "preferences" });
   await vi.advanceTimersByTimeAsync(0);
-  expect(useShelf.getState().muted).toEqual([]);
+  expect(useArrangement.getState().muted).toEqual([]);
 });
 
 it("hands the storage of an earlier release to the node, once", async () => {
@@ -84,9 +84,9 @@ it("hands the storage of an earlier release to the node, once", async () => {
 
   // The node of an earlier release lacks the methods.
   mock.failNext("inbox.mark_read", "request");
-  const { useShelf } = await start();
+  const { useArrangement } = await start();
   await vi.advanceTimersByTimeAsync(1000);
-  expect(useShelf.getState().muted).toEqual([rust, mesh]);
+  expect(useArrangement.getState().muted).toEqual([rust, mesh]);
   for (let starts = 0; starts < 2; starts += 1) {
     await start();
     await vi.advanceTimersByTimeAsync(3000);
@@ -123,10 +123,10 @@ it("keeps what an earlier release stored under the names of topics", async () =>
   await start();
   // By the next start the name is another one.
   mock.world.topics.set("rust-jp", topicOf("rust-jp", { name: "renamed" }));
-  const { useView, useDrafts, useShelf, seenOf } = await start();
+  const { useView, useDrafts, useArrangement, seenOf } = await start();
   expect(useView.getState().topic).toBe(id);
   expect(useDrafts.getState().texts).toEqual({ [id]: "a post", [`${id}\n${root}`]: "an answer" });
-  expect(useShelf.getState()).toMatchObject({
+  expect(useArrangement.getState()).toMatchObject({
     pinned: [id],
     muted: [id],
     order: [id],

@@ -1,6 +1,6 @@
 // What the page does while its node cannot be reached, and when it is back.
 import { paced } from "../../domain/pace";
-import { isLost, noteArrival, reach } from "../../ipc/browser/reach";
+import { isLost, recordArrival, reach } from "../../ipc/browser/reach";
 import { useApp } from "../app/app";
 import { useLink } from "../app/link";
 import { useMembers } from "../people/members";
@@ -27,7 +27,7 @@ export function watchAbsence(): void {
   });
   const loaded = loadKept();
   setTimeout(() => useApp.getState().state.stage === "starting" && showKept(), SLOW_START_MS);
-  onPictureLoad(noteArrival);
+  onPictureLoad(recordArrival);
   useApp.subscribe(({ state, isKept }, before) => {
     if (state.stage === "blocked" && state.error.code === "closed") void loaded.then(showKept);
     else if (state.stage === "ready" && before.isKept && !isKept) {

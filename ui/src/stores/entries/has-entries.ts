@@ -6,7 +6,7 @@ type HasEntriesStore = {
   /** By topic id. */
   byTopic: Readonly<Record<string, boolean>>;
   load: (topic: string) => Promise<void>;
-  /** Notes that an entry was written. */
+  /** Records that an entry was written. */
   note: (topic: string) => void;
 };
 

@@ -421,7 +421,7 @@ export async function attachPasted(draft: string, pasted: readonly File[]): Prom
 }
 
 /** Makes a composer the one that takes a drop, or with `isOpen` false strikes it off. */
-export function noteComposer(key: string, isOpen: boolean): void {
+export function registerComposer(key: string, isOpen: boolean): void {
   const others = get().composers.filter((one) => one !== key);
   set({ composers: isOpen ? [...others, key] : others });
 }

@@ -87,7 +87,7 @@ function lookAtCollected(): void {
   }
 }
 
-/** Notes that a file is in view, until the returned function is called. */
+/** Records that a file is in view, until the returned function is called. */
 export function watchFile(topic: TopicId, file: FileView): () => void {
   const place = { topic, file };
   inView.add(place);

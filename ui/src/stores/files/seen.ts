@@ -1,4 +1,4 @@
-// The previews that a browser has shown of its kept posts. They are there without the node, and a slow line
+// The previews that a browser has shown of its kept posts. They are there without the node, and a slow link
 // need not carry them again. browser/kept.ts says which ones belong here; in the window there are none.
 import { useEffect, useState } from "react";
 import { isStrings, keep, kept } from "../app/storage";

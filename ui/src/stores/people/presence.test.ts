@@ -5,7 +5,7 @@ import { topicId } from "../../ipc/mock";
 import { KEN, MIKA, MINATO } from "../../ipc/mock/people";
 import { setAway, setTyping } from "../../ipc/mock/presence";
 import { argsOf, freshMock } from "../../testing/app";
-import { noteTyping, usePresence } from "./presence";
+import { reportTyping, usePresence } from "./presence";
 import { useTopics } from "../topics/topics";
 
 const PRIVATE = "kobo homelab";
@@ -48,7 +48,7 @@ it("keeps what has not changed, so that it is not drawn again", async () => {
 it("reports a key at most twice a second, and an emptied field once", async () => {
   const mock = await start();
   for (const text of ["", "h", "he", "hel", "hell", "hello", "", " "]) {
-    noteTyping(topicId(PRIVATE), text);
+    reportTyping(topicId(PRIVATE), text);
     await vi.advanceTimersByTimeAsync(150);
   }
   expect(argsOf(mock, "typing")).toEqual(
@@ -58,9 +58,9 @@ it("reports a key at most twice a second, and an emptied field once", async () =
 
 it("reports nothing in a public topic, or with the setting off", async () => {
   const mock = await start();
-  noteTyping(topicId("mesh-lab"), "h");
+  reportTyping(topicId("mesh-lab"), "h");
   await usePresence.getState().setSharesTyping(false);
-  noteTyping(topicId(PRIVATE), "h");
+  reportTyping(topicId(PRIVATE), "h");
   expect(argsOf(mock, "typing")).toEqual([]);
 });
 

@@ -134,11 +134,11 @@ export const useLastSeen = (pubkey: string): number | null =>
 export const useTyping = (topic: string): readonly AuthorView[] =>
   usePresence((store) => store.typing[topic] ?? NOBODY);
 
-/** The reports that the node has not answered. On a slow line, further keys add none. */
+/** The reports that the node has not answered. On a slow link, further keys add none. */
 let unanswered = 0;
 
 /** Reports that the user changed the composer's text. An empty text ends the typing at once. */
-export function noteTyping(topic: string, text: string): void {
+export function reportTyping(topic: string, text: string): void {
   const { sharesTyping, reported } = usePresence.getState();
   const view = useTopics.getState().topics.find((one) => one.id === topic);
   if (sharesTyping !== true || view?.visibility !== "private") return;

@@ -18,7 +18,7 @@ type BookmarkStore = {
   more: () => Promise<void>;
 };
 
-export const placeOf = ({ topic_id, id }: BookmarkView): string => `${topic_id} ${id}`;
+export const itemKeyOf = ({ topic_id, id }: BookmarkView): string => `${topic_id} ${id}`;
 
 export const useBookmarks = create<BookmarkStore>((set, get) => {
   const load = async () => {
@@ -39,7 +39,7 @@ export const useBookmarks = create<BookmarkStore>((set, get) => {
     refresh: paced(REFRESH_MS, load),
     more: async () => {
       try {
-        const page = await withOlder(() => get().items, placeOf, ipc.bookmarks);
+        const page = await withOlder(() => get().items, itemKeyOf, ipc.bookmarks);
         if (page !== null) set({ ...page, error: null });
       } catch (thrown) {
         set({ error: ipc.errorOf(thrown) });

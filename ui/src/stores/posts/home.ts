@@ -7,7 +7,7 @@ import { withCopies, withNames, without, withStates } from "../../domain/window"
 import * as ipc from "../../ipc";
 import type { AppError, PostView, TopicView } from "../../ipc/bindings";
 import type { TopicNews } from "../app/news-parts";
-import { useShelf } from "../topics/shelf";
+import { useArrangement } from "../topics/arrangement";
 import { keep, kept } from "../app/storage";
 import { listening } from "../app/told";
 import { useTopics } from "../topics/topics";
@@ -132,7 +132,7 @@ export const useHome = create<HomeStore>((set, get) => {
     open: () => {
       set({ seenAt: kept<number | null>("home", isTime, null), limit: PAGE });
       return during(async () => {
-        const { muted } = useShelf.getState();
+        const { muted } = useArrangement.getState();
         const topics = useTopics.getState().topics.filter((topic) => isInHome(topic, muted));
         const read = await Promise.all(
           topics.filter((topic) => topic.unread <= MANY).map((topic) => first(topic.id)),

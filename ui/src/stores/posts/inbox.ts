@@ -29,7 +29,7 @@ type InboxStore = {
 };
 
 /** Its place in the list: all reactions to one post have one. */
-export const placeOf = ({ topic_id, reason, post }: InboxItemView): string =>
+export const itemKeyOf = ({ topic_id, reason, post }: InboxItemView): string =>
   [topic_id, post.event.id, reason === "reaction" ? "reactions" : "post"].join(" ");
 
 /** Unread count. Reactions do not count. */
@@ -44,9 +44,9 @@ function joined(
   first: readonly InboxItemView[],
   others: readonly InboxItemView[],
 ): readonly InboxItemView[] {
-  const places = new Set(first.map(placeOf));
+  const places = new Set(first.map(itemKeyOf));
   const last = first.at(-1)?.at ?? "";
-  return [...first, ...others.filter((item) => item.at <= last && !places.has(placeOf(item)))];
+  return [...first, ...others.filter((item) => item.at <= last && !places.has(itemKeyOf(item)))];
 }
 
 export const useInbox = create<InboxStore>((set, get) => {
@@ -88,7 +88,7 @@ export const useInbox = create<InboxStore>((set, get) => {
     refresh: paced(REFRESH_MS, load),
     more: async () => {
       try {
-        const page = await withOlder(() => get().items, placeOf, ipc.inbox);
+        const page = await withOlder(() => get().items, itemKeyOf, ipc.inbox);
         if (page !== null) set({ ...page, error: null });
       } catch (thrown) {
         set({ error: ipc.errorOf(thrown) });

@@ -17,7 +17,7 @@ type MentionsStore = {
   /** The part of `byTopic` that arrived behind the read mark. Only `setLate` removes these. */
   late: Readonly<Record<string, readonly string[]>>;
   setLate: (topic: string, ids: readonly string[]) => void;
-  /** Notes those of the posts that are new. */
+  /** Records those of the posts that are new. */
   note: (topic: string, posts: readonly PostView[]) => void;
   read: (topic: string) => void;
   forget: (topic: string, ids: readonly string[]) => void;

@@ -9,14 +9,14 @@ type Page<T> = { items: readonly T[]; hasMore: boolean };
  * left out. */
 export async function withOlder<T extends Item>(
   list: () => readonly T[],
-  placeOf: (item: T) => string,
+  positionOf: (item: T) => string,
   read: (page: { limit: number; before: number }) => Promise<readonly T[]>,
 ): Promise<Page<T> | null> {
   const last = list().at(-1);
   if (last === undefined) return null;
   const older = await read({ limit: PAGE, before: Date.parse(last.at) + 1 });
   const held = list();
-  const places = new Set(held.map(placeOf));
-  const fresh = older.filter((item) => !places.has(placeOf(item)));
+  const places = new Set(held.map(positionOf));
+  const fresh = older.filter((item) => !places.has(positionOf(item)));
   return { items: [...held, ...fresh], hasMore: older.length >= PAGE && fresh.length > 0 };
 }

@@ -92,7 +92,11 @@ export async function declineRequest({ id }: RequestView): Promise<void> {
 }
 
 /** Edits an own message of a talk that has not opened, or with null deletes it. Returns whether it did. */
-export async function changeLine(topic: string, id: string, text: string | null): Promise<boolean> {
+export async function changeFirstMessage(
+  topic: string,
+  id: string,
+  text: string | null,
+): Promise<boolean> {
   try {
     await (text === null ? ipc.deleteEvent(topic, id) : ipc.editPost(topic, id, text));
     return true;

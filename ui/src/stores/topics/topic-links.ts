@@ -4,7 +4,7 @@ import type { Text } from "../../i18n/en";
 import * as ipc from "../../ipc";
 import type { AuthorView, TopicId, TopicView } from "../../ipc/bindings";
 import { normalized } from "./joining";
-import { showPostById } from "../posts/places";
+import { showPostById } from "../posts/navigation";
 import { useToasts, whileIn } from "../app/toasts";
 import { useTopics } from "./topics";
 import { useView, whenNoDialogIsOpen } from "../app/view";

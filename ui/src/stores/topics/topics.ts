@@ -11,7 +11,7 @@ import { rememberInviter } from "../private/inviters";
 import { readInTopic } from "../posts/inbox";
 import { useLeft, useLeftTopic } from "./left";
 import { forgetReadMentions, useMentions } from "../posts/mentions";
-import { arranged, useShelf } from "./shelf";
+import { arranged, useArrangement } from "./arrangement";
 import { useUnheard } from "../private/unheard";
 
 const REFRESH_MS = 1000;
@@ -57,7 +57,11 @@ const lastPostTimes = (topics: readonly TopicView[]): ReadonlyMap<TopicId, numbe
   new Map(topics.map(({ id, last_post_at: at }) => [id, at === null ? 0 : Date.parse(at)]));
 
 const sorted = (topics: readonly TopicView[]): TopicView[] =>
-  arranged(topics, useShelf.getState(), useTopics.getState().heldTimes ?? lastPostTimes(topics));
+  arranged(
+    topics,
+    useArrangement.getState(),
+    useTopics.getState().heldTimes ?? lastPostTimes(topics),
+  );
 
 export const useTopics = create<TopicsStore>((set, get) => {
   const load = async () => {
@@ -164,7 +168,7 @@ export const useTopics = create<TopicsStore>((set, get) => {
   };
 });
 
-useShelf.subscribe(() => {
+useArrangement.subscribe(() => {
   useTopics.setState(({ topics }) => ({ topics: sorted(topics) }));
 });
 

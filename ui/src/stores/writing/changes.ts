@@ -11,14 +11,7 @@ import { forget, keepAnyway } from "../app/storage";
 import { useToasts } from "../app/toasts";
 import { showCopies } from "../posts/copies";
 import { reopenEdit, useEdits } from "./edits";
-import {
-  CHANGE_PREFIX,
-  pauseAfter,
-  placeBehind,
-  readChanges,
-  type Act,
-  type Change,
-} from "./outbox";
+import { CHANGE_PREFIX, pauseAfter, keyBehind, readChanges, type Act, type Change } from "./outbox";
 
 type Sender = {
   /** Whose changes are sent. Null until the node has started. */
@@ -46,7 +39,7 @@ export function addChange(
   act: Act,
   mayBeDone = false,
 ): void {
-  const change = { ...target, ...placeBehind(CHANGE_PREFIX, readChanges().at(-1)), act };
+  const change = { ...target, ...keyBehind(CHANGE_PREFIX, readChanges().at(-1)), act };
   const replaced = readChanges().filter((one) => subjectOf(one) === subjectOf(change));
   // One that was tried may still be on its way, and must not come last.
   for (const one of replaced) if (!one.mayBeDone) forget(one.key);

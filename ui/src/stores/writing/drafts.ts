@@ -6,7 +6,7 @@ import type { PostView, FoundSecret, TopicId } from "../../ipc/bindings";
 import { isStrings, isTexts, keep, kept } from "../app/storage";
 import { useTopics } from "../topics/topics";
 
-export type Place = { topic: TopicId; root: string | null };
+export type Destination = { topic: TopicId; root: string | null };
 
 /** A text with a secret, held back until the user decides. */
 export type Question = { secret: FoundSecret; text: string; heldAt: "paste" | "send" };
@@ -28,25 +28,26 @@ type DraftStore = {
   questions: ByDraft<Question>;
   /** The secret that the user agreed to have in the next post. */
   allowed: ByDraft<string>;
-  write: (place: Place, text: string) => void;
+  write: (destination: Destination, text: string) => void;
   /** Loads the node's draft, which another device may have changed. */
   look: (key: string) => Promise<void>;
   /** Takes a pasted secret out of the draft again, and asks about it. */
-  checkPasted: (place: Place, text: string) => Promise<void>;
+  checkPasted: (destination: Destination, text: string) => Promise<void>;
   /** Ends the question. `allowed` may be posted without another one. */
-  answer: (place: Place, allowed: string | null) => void;
-  setTarget: (place: Place, post: PostView | null) => void;
+  answer: (destination: Destination, allowed: string | null) => void;
+  setTarget: (destination: Destination, post: PostView | null) => void;
   /** Like `setTarget`, by the post's id. */
-  answerTo: (place: Place, id: string) => Promise<void>;
+  answerTo: (destination: Destination, id: string) => Promise<void>;
   /** Empties a draft that has become a message. */
-  clear: (place: Place) => void;
+  clear: (destination: Destination) => void;
   /** Drops the drafts of a topic that was erased. */
   forget: (topic: TopicId) => void;
 };
 
-export const draftKey = ({ topic, root }: Place) => (root === null ? topic : `${topic}\n${root}`);
+export const draftKey = ({ topic, root }: Destination) =>
+  root === null ? topic : `${topic}\n${root}`;
 
-function placeOf(key: string): Place {
+function destinationOf(key: string): Destination {
   const [topic = "", root = null] = key.split("\n");
   return { topic, root };
 }
@@ -69,13 +70,13 @@ export const useDrafts = create<DraftStore>((set, get) => ({
   targets: {},
   questions: {},
   allowed: {},
-  write: (place, text) => {
-    const key = draftKey(place);
+  write: (destination, text) => {
+    const key = draftKey(destination);
     set({ texts: withText(get().texts, key, text) });
     markUnsaved(key);
   },
   look: async (key) => {
-    const { topic, root } = placeOf(key);
+    const { topic, root } = destinationOf(key);
     const answered = get().answers[key];
     if (answered !== undefined && !(key in get().targets))
       void get().answerTo({ topic, root }, answered);
@@ -88,47 +89,47 @@ export const useDrafts = create<DraftStore>((set, get) => ({
     if (text === null) markUnsaved(key);
     else set({ texts: withText(get().texts, key, text) });
   },
-  checkPasted: async (place, pasted) => {
-    const key = draftKey(place);
+  checkPasted: async (destination, pasted) => {
+    const key = draftKey(destination);
     // A text field turns every line end into "\n".
     const text = pasted.replace(/\r\n?/g, "\n");
     // After a failure here, sending still checks.
     const secret = await ipc.findSecret(text).catch(() => null);
     const draft = get().texts[key] ?? "";
     if (secret === null || !draft.includes(text)) return;
-    get().write(place, draft.replace(text, ""));
+    get().write(destination, draft.replace(text, ""));
     ask(key, { secret, text, heldAt: "paste" });
   },
-  answer: (place, text) => {
-    const key = draftKey(place);
+  answer: (destination, text) => {
+    const key = draftKey(destination);
     const { questions, allowed } = get();
     set({
       questions: without(questions, key),
       allowed: text === null ? allowed : { ...allowed, [key]: text },
     });
   },
-  setTarget: (place, post) => {
-    const key = draftKey(place);
+  setTarget: (destination, post) => {
+    const key = draftKey(destination);
     const [answers, targets] = [without(get().answers, key), without(get().targets, key)];
     if (post === null) set({ answers, targets });
     else
       set({ answers: { ...answers, [key]: post.event.id }, targets: { ...targets, [key]: post } });
   },
-  answerTo: async (place, id) => {
-    const key = draftKey(place);
+  answerTo: async (destination, id) => {
+    const key = draftKey(destination);
     set({ answers: { ...get().answers, [key]: id }, targets: without(get().targets, key) });
     // After a failure it is still a reply, without the quote.
-    const [post] = await ipc.readSome(place.topic, [id]).catch(() => []);
-    if (post !== undefined && get().answers[key] === id) get().setTarget(place, post);
+    const [post] = await ipc.readSome(destination.topic, [id]).catch(() => []);
+    if (post !== undefined && get().answers[key] === id) get().setTarget(destination, post);
   },
-  clear: (place) => {
-    const key = draftKey(place);
+  clear: (destination) => {
+    const key = draftKey(destination);
     set({ questions: without(get().questions, key), allowed: without(get().allowed, key) });
-    get().setTarget(place, null);
-    get().write(place, "");
+    get().setTarget(destination, null);
+    get().write(destination, "");
   },
   forget: (topic) => {
-    const isOther = (key: string) => placeOf(key).topic !== topic;
+    const isOther = (key: string) => destinationOf(key).topic !== topic;
     const others = <T>(all: ByDraft<T>) =>
       Object.fromEntries(Object.entries(all).filter(([key]) => isOther(key)));
     const { texts, answers, targets, unsaved } = get();
@@ -162,7 +163,7 @@ export const saveDrafts = (): Promise<void> => (saving = saving.then(save));
 
 async function save(): Promise<void> {
   for (const key of useDrafts.getState().unsaved) {
-    const { topic, root } = placeOf(key);
+    const { topic, root } = destinationOf(key);
     const isJoined = useTopics.getState().topics.some(({ id }) => id === topic);
     const current = () => useDrafts.getState().texts[key] ?? "";
     const text = current();

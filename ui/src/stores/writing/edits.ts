@@ -4,7 +4,7 @@ import { create } from "zustand";
 import { textOf } from "../../domain/post";
 import type { Text } from "../../i18n/en";
 import type { AppError, PostView, FoundSecret } from "../../ipc/bindings";
-import { showPostById } from "../posts/places";
+import { showPostById } from "../posts/navigation";
 import { useToasts } from "../app/toasts";
 import { useView } from "../app/view";
 

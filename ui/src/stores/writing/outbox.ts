@@ -16,10 +16,10 @@ import {
   useAttachments,
   type Attachment,
 } from "../files/attachments";
-import { draftKey, useDrafts, type Place } from "./drafts";
+import { draftKey, useDrafts, type Destination } from "./drafts";
 import { forget, keepAnyway, keptUnder, storageKey } from "../app/storage";
 
-export type Message = Place & {
+export type Message = Destination & {
   /** Its key in the storage, and the owner of its files. Messages leave in the order of their keys. */
   key: string;
   /** The id of its request, by which the node knows a repetition. */
@@ -119,7 +119,7 @@ export function readChanges(): readonly Change[] {
 }
 
 /** The key, the id and the time for something new, which sorts behind `last`. */
-export function placeBehind(prefix: string, last: { key: string } | undefined) {
+export function keyBehind(prefix: string, last: { key: string } | undefined) {
   const id = newId();
   const at = Date.now();
   // The clock may have been set back.
@@ -148,7 +148,7 @@ export function addMessage(
   content: Pick<Message, "topic" | "root" | "replyTo" | "text" | "allowed">,
   attach: (key: string) => void,
 ): void {
-  const { key, id, at } = placeBehind(MESSAGE_PREFIX, readOutbox().at(-1));
+  const { key, id, at } = keyBehind(MESSAGE_PREFIX, readOutbox().at(-1));
   attach(key);
   keepAnyway(key, { ...content, key, id, at, hasFiles: attachmentsOf(key).length > 0 });
   readOutbox();
@@ -161,8 +161,8 @@ export function changeMessage(key: string, change: Partial<Message>): void {
   readOutbox();
 }
 
-/** Notes the messages whose posts have overtaken their answers, so that none shows twice. */
-export function noteOwnPosts(topic: TopicId, posts: readonly PostView[]): void {
+/** Records the messages whose posts have overtaken their answers, so that none shows twice. */
+export function recordOwnPosts(topic: TopicId, posts: readonly PostView[]): void {
   for (const { key, text, tried, ...message } of useOutbox.getState().messages) {
     const isIt = (post: PostView) =>
       post.delivery !== undefined &&
@@ -197,21 +197,24 @@ export function cancelMessages(messages: readonly Message[]): void {
 }
 
 /** The composer that shows a message: its own, or else that of its topic. */
-export const placeShowing = ({ topic, root }: Place, composers: readonly string[]): Place => ({
+export const destinationShowing = (
+  { topic, root }: Destination,
+  composers: readonly string[],
+): Destination => ({
   topic,
   root: composers.includes(draftKey({ topic, root })) ? root : null,
 });
 
 /** Puts messages back into a draft, before what was typed since. */
-export function editMessages(wanted: readonly Message[], place: Place): void {
+export function editMessages(wanted: readonly Message[], destination: Destination): void {
   const messages = stillWaiting(wanted);
-  const draft = draftKey(place);
+  const draft = draftKey(destination);
   const { texts, write, answerTo } = useDrafts.getState();
   const lines = [...messages.map(({ text }) => text), texts[draft] ?? ""];
-  write(place, lines.filter((text) => text !== "").join("\n"));
+  write(destination, lines.filter((text) => text !== "").join("\n"));
   setAttachments(draft, [...messages.flatMap(removeMessage), ...attachmentsOf(draft)]);
   const replyTo = messages[0]?.replyTo ?? null;
-  if (place.root === null && replyTo !== null) void answerTo(place, replyTo);
+  if (destination.root === null && replyTo !== null) void answerTo(destination, replyTo);
   void prepareDraft(draft);
 }
 

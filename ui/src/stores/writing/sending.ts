@@ -21,7 +21,7 @@ import {
   type Attachment,
 } from "../files/attachments";
 import { sendChanges } from "./changes";
-import { ask, draftKey, useDrafts, type Place } from "./drafts";
+import { ask, draftKey, useDrafts, type Destination } from "./drafts";
 import { noNews } from "../app/news-parts";
 import {
   addMessage,
@@ -30,7 +30,7 @@ import {
   enqueue,
   messageAt,
   pauseAfter,
-  placeShowing,
+  destinationShowing,
   readOutbox,
   removeMessage,
   useOutbox,
@@ -55,17 +55,17 @@ const lastPosts = new Map<TopicId, string>();
 const slow = new Set<string>();
 
 /** Makes the whole draft a message, which answers its target or else `replyTo`. False if it is empty. */
-export function sendDraft(place: Place, replyTo: string | null): boolean {
-  const draft = draftKey(place);
+export function sendDraft(destination: Destination, replyTo: string | null): boolean {
+  const draft = draftKey(destination);
   const { texts, answers, allowed, clear } = useDrafts.getState();
   const [text, files] = [texts[draft] ?? "", attachmentsOf(draft)];
   if (text.trim() === "" && files.length === 0) return false;
   const content = { text, replyTo: answers[draft] ?? replyTo, allowed: allowed[draft] ?? "" };
-  addMessage({ ...place, ...content }, (key) => {
+  addMessage({ ...destination, ...content }, (key) => {
     if (files.length > 0) setAttachments(key, files);
     setAttachments(draft, null);
   });
-  clear(place);
+  clear(destination);
   sendOutbox();
   return true;
 }
@@ -244,8 +244,8 @@ const withFollowers = (first: Message) =>
     .filter((one) => one.key === first.key || one.tried === undefined);
 
 /** Tells of a message that did not leave, unless a composer on screen shows it. */
-function tellUnseen(place: Place, error: AppError | null): void {
-  if (useAttachments.getState().composers.includes(draftKey(place))) return;
+function tellUnseen(destination: Destination, error: AppError | null): void {
+  if (useAttachments.getState().composers.includes(draftKey(destination))) return;
   useToasts
     .getState()
     .show({ kind: "error", key: "not-sent", text: (t) => t.outbox.failed, error });
@@ -253,16 +253,16 @@ function tellUnseen(place: Place, error: AppError | null): void {
 
 function refuse(message: Message, error: AppError): void {
   for (const { key } of withFollowers(message)) changeMessage(key, { error, tried: undefined });
-  tellUnseen(placeShowing(message, useAttachments.getState().composers), error);
+  tellUnseen(destinationShowing(message, useAttachments.getState().composers), error);
 }
 
 /** Makes a message a draft again, where the user is asked about its secret or a file's location. */
 function holdBack(message: Message, secret: FoundSecret | null): void {
-  const place = placeShowing(message, useAttachments.getState().composers);
+  const destination = destinationShowing(message, useAttachments.getState().composers);
   const undecided = attachmentsOf(message.key).find(needsConsent);
   changeMessage(message.key, { tried: undefined });
-  editMessages(withFollowers(message), place);
-  if (secret !== null) ask(draftKey(place), { secret, text: message.text, heldAt: "send" });
-  else if (undecided !== undefined) chooseTile(draftKey(place), undecided.id);
-  tellUnseen(place, null);
+  editMessages(withFollowers(message), destination);
+  if (secret !== null) ask(draftKey(destination), { secret, text: message.text, heldAt: "send" });
+  else if (undecided !== undefined) chooseTile(draftKey(destination), undecided.id);
+  tellUnseen(destination, null);
 }

@@ -1,6 +1,6 @@
 // What the list says of a topic in which a message waits, or was not sent.
 import { CircleAlert } from "lucide-react";
-import { KnotSign } from "../../components/signs/KnotSign";
+import { StatusIcon } from "../../components/signs/StatusIcon";
 import { countOf } from "../../domain/files";
 import { useText } from "../../i18n";
 import type { TopicView } from "../../ipc/bindings";
@@ -20,12 +20,16 @@ export function WaitingSign({ message }: { message: Message }) {
   const isRefused = message.error !== undefined;
   return (
     <span className="row-waiting" role="img" aria-label={isRefused ? t.notSent : t.waiting}>
-      {isRefused ? <CircleAlert size={14} strokeWidth={2} /> : <KnotSign kind="trying" size={14} />}
+      {isRefused ? (
+        <CircleAlert size={14} strokeWidth={2} />
+      ) : (
+        <StatusIcon kind="trying" size={14} />
+      )}
     </span>
   );
 }
 
-export function WaitingLine({ message }: { message: Message }) {
+export function UnsentPreview({ message }: { message: Message }) {
   const t = useText();
   const files = useAttachments((store) => store.files[message.key] ?? NO_ATTACHMENTS);
   const count = countOf(

@@ -5,7 +5,7 @@ import { groupOf, GROUPS, isConversation, type Grouped } from "../../domain/grou
 import type { NotifyLevel } from "../../ipc/bindings";
 import { isStrings, keep, kept } from "../app/storage";
 
-export type Shelf = {
+export type Arrangement = {
   pinned: readonly string[];
   muted: readonly string[];
   /** Topics that were moved, as they stand; the others follow by name. */
@@ -14,12 +14,12 @@ export type Shelf = {
   notices?: Readonly<Record<string, NotifyLevel>>;
 };
 
-type ShelfStore = Shelf & {
+type ArrangementStore = Arrangement & {
   pin: (topic: string, isPinned: boolean) => void;
   setOrder: (order: readonly string[]) => void;
 };
 
-const isShelf = (value: unknown): value is Shelf =>
+const isArrangement = (value: unknown): value is Arrangement =>
   typeof value === "object" &&
   value !== null &&
   ["pinned", "muted", "order"].every((part) => isStrings((value as Record<string, unknown>)[part]));
@@ -30,8 +30,8 @@ export const changed = (ids: readonly string[], id: string, isIn: boolean) => {
   return isIn ? [...others, id] : others;
 };
 
-export const useShelf = create<ShelfStore>((set, get) => ({
-  ...kept("shelf", isShelf, { pinned: [], muted: [], order: [] }),
+export const useArrangement = create<ArrangementStore>((set, get) => ({
+  ...kept("shelf", isArrangement, { pinned: [], muted: [], order: [] }),
   pin: (topic, isPinned) => {
     set({ pinned: changed(get().pinned, topic, isPinned) });
   },
@@ -40,7 +40,7 @@ export const useShelf = create<ShelfStore>((set, get) => ({
   },
 }));
 
-useShelf.subscribe(({ pinned, muted, order, notices = {} }) => {
+useArrangement.subscribe(({ pinned, muted, order, notices = {} }) => {
   keep("shelf", { pinned, muted, order, notices });
 });
 
@@ -49,7 +49,7 @@ const byName = new Intl.Collator("ja", { numeric: true });
 type Arranged = Grouped & { id: string; name: string };
 
 /** Whether the user chooses its place. Conversations that are not pinned follow their last post. */
-export const isMovable = (topic: Arranged, { pinned }: Pick<Shelf, "pinned">): boolean =>
+export const isMovable = (topic: Arranged, { pinned }: Pick<Arrangement, "pinned">): boolean =>
   !isConversation(topic) || pinned.includes(topic.id);
 
 /**
@@ -58,16 +58,16 @@ export const isMovable = (topic: Arranged, { pinned }: Pick<Shelf, "pinned">): b
  */
 export function arranged<T extends Arranged>(
   topics: readonly T[],
-  shelf: Shelf,
+  arrangement: Arrangement,
   lastPostAt: ReadonlyMap<string, number> = new Map(),
 ): T[] {
   const rank = (topic: T) => {
-    if (!isMovable(topic, shelf)) return -(lastPostAt.get(topic.id) ?? 0);
-    const at = shelf.order.indexOf(topic.id);
-    return at === -1 ? shelf.order.length : at;
+    if (!isMovable(topic, arrangement)) return -(lastPostAt.get(topic.id) ?? 0);
+    const at = arrangement.order.indexOf(topic.id);
+    return at === -1 ? arrangement.order.length : at;
   };
   const part = (topic: T) =>
-    GROUPS.indexOf(groupOf(topic)) * 2 + (shelf.pinned.includes(topic.id) ? 0 : 1);
+    GROUPS.indexOf(groupOf(topic)) * 2 + (arrangement.pinned.includes(topic.id) ? 0 : 1);
   return [...topics].sort(
     (a, b) => part(a) - part(b) || rank(a) - rank(b) || byName.compare(a.name, b.name),
   );

@@ -1,10 +1,10 @@
-// Goes to the place of a post: in the timeline of its topic, or in its thread.
+// Goes to a post: in the timeline of its topic, or in its thread.
 import type { PostView } from "../../ipc/bindings";
 import { useThread } from "./thread";
 import { useTimeline } from "./timeline";
 import { useView } from "../app/view";
 
-export function showInPlace(topic: string, post: PostView): void {
+export function showInContext(topic: string, post: PostView): void {
   showPostById(topic, post.event.id);
 }
 

@@ -1,10 +1,10 @@
-// How far something got, as a knot. Decoration for the words beside it.
-import type { Knot } from "../../domain/lanes";
+// How far something got, as an icon. Decoration for the words beside it.
+import type { StepStatus } from "../../domain/lanes";
 
-export function KnotSign({ kind, size = 16 }: { kind: Knot; size?: number }) {
+export function StatusIcon({ kind, size = 16 }: { kind: StepStatus; size?: number }) {
   return (
     <svg
-      className={`knot knot-${kind}`}
+      className={`status-icon status-icon-${kind}`}
       width={size}
       height={size}
       viewBox="0 0 16 16"
@@ -12,14 +12,14 @@ export function KnotSign({ kind, size = 16 }: { kind: Knot; size?: number }) {
     >
       {kind === "done" ? (
         <>
-          <circle className="knot-full" cx="8" cy="8" r="7" />
-          <path className="knot-check" d="M5 8.2l2.1 2.1L11.2 6" />
+          <circle className="status-icon-full" cx="8" cy="8" r="7" />
+          <path className="status-icon-check" d="M5 8.2l2.1 2.1L11.2 6" />
         </>
       ) : null}
       {kind === "trying" ? (
         <>
-          <circle className="knot-dashes" cx="8" cy="8" r="6.2" strokeDasharray="3 1.87" />
-          <circle className="knot-dot" cx="8" cy="8" r="2.2" />
+          <circle className="status-icon-dashes" cx="8" cy="8" r="6.2" strokeDasharray="3 1.87" />
+          <circle className="status-icon-dot" cx="8" cy="8" r="2.2" />
         </>
       ) : null}
       {kind === "waiting" ? <circle cx="8" cy="8" r="6.2" /> : null}

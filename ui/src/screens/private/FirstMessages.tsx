@@ -2,7 +2,7 @@
 import { useEffect, useState } from "react";
 import { Button } from "../../components/Button";
 import { ReachSign } from "../../components/signs/DeliveryMark";
-import { linesOf } from "../../domain/first-lines";
+import { firstMessagesOf } from "../../domain/first-messages";
 import { langOf } from "../../domain/language";
 import { nameOf } from "../../domain/names";
 import { clock, dayOf, shortDay } from "../../domain/time";
@@ -12,25 +12,29 @@ import type { FirstLine, TopicView } from "../../ipc/bindings";
 import { useOwn } from "../../stores/app/app";
 import { useAttention } from "../../stores/app/attention";
 import { useIsPhone } from "../../stores/app/device";
-import { changeLine } from "../../stores/private/requests";
+import { changeFirstMessage } from "../../stores/private/requests";
 import { useView } from "../../stores/app/view";
 import { useToday } from "../shell/useToday";
 
-type FirstLinesProps = { topic: TopicView; lines: readonly FirstLine[]; onChanged?: () => void };
+type FirstMessagesProps = {
+  topic: TopicView;
+  messages: readonly FirstLine[];
+  onChanged?: () => void;
+};
 
-export function FirstLines({ topic, lines, onChanged }: FirstLinesProps) {
+export function FirstMessages({ topic, messages, onChanged }: FirstMessagesProps) {
   const t = useText();
   useMarkSeen(topic);
-  if (lines.length === 0) return null;
+  if (messages.length === 0) return null;
   return (
-    <div className="first-lines">
-      <ol aria-label={t.reading.firstLines} aria-live="polite">
-        {lines.map((line) => (
-          <Line
-            key={`${line.author.pubkey} ${line.at}`}
-            line={line}
+    <div className="first-messages">
+      <ol aria-label={t.reading.firstMessages} aria-live="polite">
+        {messages.map((message) => (
+          <OneMessage
+            key={`${message.author.pubkey} ${message.at}`}
+            message={message}
             onChange={async (id, text) => {
-              const isChanged = await changeLine(topic.id, id, text);
+              const isChanged = await changeFirstMessage(topic.id, id, text);
               onChanged?.();
               return isChanged;
             }}
@@ -41,13 +45,13 @@ export function FirstLines({ topic, lines, onChanged }: FirstLinesProps) {
   );
 }
 
-/** Tells the node that the lines were seen, while somebody is at the screen and nothing covers them. */
+/** Tells the node that the messages were seen, while somebody is at the screen and nothing covers them. */
 function useMarkSeen(topic: TopicView): void {
   const isAttending = useAttention((store) => store.isAttending);
   const isCovered = useView((view) => view.isPanelOpen || view.isInboxOpen);
   const isPhone = useIsPhone();
   const isSeen = isAttending && !(isPhone && isCovered);
-  const newest = linesOf(topic).findLast((line) => line.is_new)?.at;
+  const newest = firstMessagesOf(topic).findLast((message) => message.is_new)?.at;
   useEffect(() => {
     if (!isSeen || newest === undefined) return;
     // After a failure they only stay unread.
@@ -55,20 +59,20 @@ function useMarkSeen(topic: TopicView): void {
   }, [topic.id, isSeen, newest]);
 }
 
-type LineProps = {
-  line: FirstLine;
-  /** Edits the line, or with null deletes it. Returns whether it did. */
+type OneMessageProps = {
+  message: FirstLine;
+  /** Edits the message, or with null deletes it. Returns whether it did. */
   onChange: (id: string, text: string | null) => Promise<boolean>;
 };
 
-function Line({ line, onChange }: LineProps) {
+function OneMessage({ message, onChange }: OneMessageProps) {
   const t = useText();
   const language = useLanguage();
   const today = useToday();
-  const isOwn = useOwn()?.pubkey === line.author.pubkey;
+  const isOwn = useOwn()?.pubkey === message.author.pubkey;
   const [edited, setEdited] = useState<string | null>(null);
-  const { id, text, files } = line;
-  const at = Date.parse(line.at);
+  const { id, text, files } = message;
+  const at = Date.parse(message.at);
   const day = dayOf(at) === dayOf(today) ? "" : `${shortDay(at, today, language)} `;
   if (id !== null && edited !== null) {
     const save = async () => {
@@ -96,21 +100,21 @@ function Line({ line, onChange }: LineProps) {
   return (
     <li className={isOwn ? "post-own" : undefined}>
       <div className="bubble selectable">
-        <span className="hidden-text">{isOwn ? t.frame.you : nameOf(line.author)}</span>
+        <span className="hidden-text">{isOwn ? t.frame.you : nameOf(message.author)}</span>
         <p className="post-text" dir="auto" lang={langOf(text, language)}>
           {text}
         </p>
-        {line.is_cut ? <span className="help">{t.reading.restFollows}</span> : null}
+        {message.is_cut ? <span className="help">{t.reading.restFollows}</span> : null}
         {files > 0 ? <span className="help">{t.reading.filesFollow}</span> : null}
         <span className="stamp help">
-          <time dateTime={line.at}>{day + clock(at, language)}</time>
-          {line.is_in_mailbox === true ? (
+          <time dateTime={message.at}>{day + clock(at, language)}</time>
+          {message.is_in_mailbox === true ? (
             <ReachSign reach="mailbox" label={t.mailbox.delivery.mark} />
           ) : null}
         </span>
       </div>
       {id === null || !isOwn ? null : (
-        <p className="line-actions">
+        <p className="first-message-actions">
           <Button size="small" look="quiet" onClick={() => setEdited(text)}>
             {t.editPost}
           </Button>
