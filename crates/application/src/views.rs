@@ -390,10 +390,14 @@ pub struct PostView {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub hidden_by: Option<AuthorView>,
-    /// The topic in which it was written, if the user has moved here from that one. It can only be read.
+    /// The recreated topic or earlier talk in which it was written, if it is not this one. It can only be read.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub earlier_topic_id: Option<TopicId>,
+    /// Whether it is an earlier post of this device that nobody has confirmed. It no longer travels.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
+    pub is_undelivered: bool,
 }
 
 /// What a reply shows of the post that it replies to.
@@ -507,6 +511,7 @@ impl PostView {
             role: None,
             hidden_by: None,
             earlier_topic_id: None,
+            is_undelivered: false,
         }
     }
 

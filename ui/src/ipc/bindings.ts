@@ -1525,8 +1525,10 @@ export type FoundView = {
   role?: CircleRole;
   /** The host who hid it, or its author. */
   hidden_by?: AuthorView;
-  /** The topic in which it was written, if the user has moved here from that one. It can only be read. */
+  /** The recreated topic or earlier talk in which it was written, if it is not this one. It can only be read. */
   earlier_topic_id?: TopicId;
+  /** Whether it is an earlier post of this device that nobody has confirmed. It no longer travels. */
+  is_undelivered?: boolean;
 };
 
 /** Somebody else who has posted their link in a topic, or has welcomed the reader there. */
@@ -2068,8 +2070,10 @@ export type NodeEvent = {
     role?: CircleRole;
     /** The host who hid it, or its author. */
     hidden_by?: AuthorView;
-    /** The topic in which it was written, if the user has moved here from that one. It can only be read. */
+    /** The recreated topic or earlier talk in which it was written, if it is not this one. It can only be read. */
     earlier_topic_id?: TopicId;
+    /** Whether it is an earlier post of this device that nobody has confirmed. It no longer travels. */
+    is_undelivered?: boolean;
   }
   | {
     "type": "post_changed";
@@ -2555,8 +2559,10 @@ export type PostView = {
   role?: CircleRole;
   /** The host who hid it, or its author. */
   hidden_by?: AuthorView;
-  /** The topic in which it was written, if the user has moved here from that one. It can only be read. */
+  /** The recreated topic or earlier talk in which it was written, if it is not this one. It can only be read. */
   earlier_topic_id?: TopicId;
+  /** Whether it is an earlier post of this device that nobody has confirmed. It no longer travels. */
+  is_undelivered?: boolean;
 };
 
 /** Posts of a topic, newest first. */
@@ -3392,7 +3398,7 @@ export type TalkView = {
   has_come: boolean | null;
   /** Whether either has left it, or somebody else has used its ticket. `talk` then founds a new one. */
   is_over: boolean;
-  /** Whether it is over because they have lost every device that was in it. A thief may still read it. */
+  /** Whether it is over because they have lost every device that was in it. Meeting a restored one undoes that. */
   has_lost_device?: boolean;
   /** The safety words of the request, until the other has come. They see them if the two had a talk. */
   words: string | null;

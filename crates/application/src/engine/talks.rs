@@ -42,6 +42,14 @@ pub(crate) async fn all_talks(store: &dyn EntryStore) -> Result<Vec<Talk>, Store
     LocalReader::new(store).list_values(TALK).await
 }
 
+/// The talk that a topic is.
+pub(crate) async fn find_talk(
+    store: &dyn EntryStore,
+    topic: TopicId,
+) -> Result<Option<Talk>, StoreError> {
+    LocalReader::new(store).get(TALK.join(topic)).await
+}
+
 /// Which of two people's topics stays if each has asked the other: that of the lower key. Both come to the
 /// same answer.
 pub(crate) fn stays_mine(me: AuthorId, other: AuthorId) -> bool {

@@ -48,7 +48,7 @@ pub(crate) struct Source {
     pub(crate) topic: TopicId,
     pub(crate) circle: Option<Arc<Circle>>,
     pub(crate) scope: Scope,
-    /// The private topics from which the user has moved to it.
+    /// The private topics from which the user has moved to it, or the earlier talks with the same person.
     pub(crate) earlier: Vec<TopicId>,
 }
 

@@ -209,7 +209,7 @@ pub struct TalkView {
     /// Whether either has left it, or somebody else has used its ticket. `talk` then founds a new one.
     #[serde(default)]
     pub is_over: bool,
-    /// Whether it is over because they have lost every device that was in it. A thief may still read it.
+    /// Whether it is over because they have lost every device that was in it. Meeting a restored one undoes that.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub has_lost_device: bool,

@@ -600,6 +600,7 @@ fn full_post() -> PostView {
         files: vec![files::picture()],
         external_files: vec!["a url".to_owned()],
         earlier_topic_id: Some(TopicId([4; 32])),
+        is_undelivered: true,
         ..bare_post()
     }
 }

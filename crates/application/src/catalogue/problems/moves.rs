@@ -34,8 +34,8 @@ problems! {
             "この招待は、#{topic} へ移動する前のトピックのものです",
             remedy = MoveRemedy::MoveBack { topic: topic.clone() };
         EarlierPost => Refused,
-            "this message is from before the topic was recreated, and can only be read",
-            "このメッセージはトピックを作り直す前のものなので、読むことしかできません";
+            "this message is from an earlier topic or direct message, and can only be read",
+            "このメッセージは以前のトピックやダイレクトメッセージのものなので、読むことしかできません";
     }
 }
 

@@ -13,7 +13,7 @@ use crate::{
         context::{Local, Stored},
         scope::Source,
     },
-    views::{FileView, ParentState, ParentView, PostView, TopicView},
+    views::{DeliveryView, FileView, ParentState, ParentView, PostView, Reach, TopicView},
 };
 
 /// How many of a topic's newest posts are searched for one that is not deleted.
@@ -25,10 +25,12 @@ impl Local {
         for view in views {
             if view.visibility == Visibility::Private && view.posts > 0 {
                 let mut source = Source::single(view.id);
-                if view.replaces.is_some() {
+                let mut last = self.stored().find_last_post(&source).await?;
+                if last.is_none() {
                     source.earlier = self.stored().list_earlier_topics(view.id).await?;
+                    last = self.stored().find_last_post(&source).await?;
                 }
-                view.last_post = self.stored().find_last_post(&source).await?.map(Box::new);
+                view.last_post = last.map(Box::new);
                 if let Some(post) = view.last_post.as_deref_mut() {
                     self.complete_views(&source, vec![post]).await?;
                 }
@@ -96,13 +98,25 @@ impl Local {
             let topic = post.earlier_topic_id.unwrap_or(topic);
             Box::pin(stored.add_small_copies(topic, post)).await?;
         }
-        posts.retain(|post| post.earlier_topic_id.is_none());
-        let me = stored.profile.author;
-        let own = posts.iter().filter(|post| post.author.pubkey == me);
-        let own = Vec::from_iter(own.map(|post| post.event.clone()));
-        let delivered = self.deliveries().of(topic, own).await?;
-        for post in posts {
-            post.delivery = delivered.get(&post.event.id()).copied();
+        posts.retain(|post| post.author.pubkey == stored.profile.author);
+        let deliveries = self.deliveries();
+        for holder in [topic].iter().chain(&source.earlier) {
+            let is_held = |post: &PostView| post.earlier_topic_id.unwrap_or(topic) == *holder;
+            let own = posts.iter().filter(|post| is_held(post));
+            let own = Vec::from_iter(own.map(|post| post.event.clone()));
+            let delivered = deliveries.of(*holder, own).await?;
+            for post in posts.iter_mut().filter(|post| is_held(post)) {
+                let delivery = delivered.get(&post.event.id()).copied();
+                if *holder == topic {
+                    post.delivery = delivery;
+                } else {
+                    // An earlier post no longer travels, so it must not look as if it waited.
+                    let is_missed =
+                        |it: DeliveryView| it.reach == Reach::Waiting && it.people != Some(0);
+                    post.is_undelivered =
+                        post.deleted_at.is_none() && delivery.is_some_and(is_missed);
+                }
+            }
         }
         Ok(())
     }

@@ -4,6 +4,7 @@ use kukuri_domain::{TopicId, topic::Visibility};
 
 use crate::{
     Failure,
+    engine::talks::all_talks,
     use_cases::{
         context::Stored,
         recovery::notices::{Notices, Offer},
@@ -27,20 +28,36 @@ impl Stored {
             if view.replaces.is_none() {
                 continue;
             }
-            for earlier in self.list_earlier_topics(view.id).await? {
-                let summary = self.store.summary(earlier, self.profile.author).await?;
-                view.posts += summary.posts;
-                view.last_post_at = view.last_post_at.max(summary.last_post_at);
-            }
+            let earlier = self.list_earlier_topics(view.id).await?;
+            self.count_earlier(view, earlier).await?;
         }
         Ok(())
     }
 
-    /// The topics whose posts are shown among those of `topic`.
+    /// Adds the posts of its earlier topics to the counts of a view.
+    pub(crate) async fn count_earlier(
+        &self,
+        view: &mut TopicView,
+        earlier: Vec<TopicId>,
+    ) -> Result<(), Failure> {
+        for topic in earlier {
+            let summary = self.store.summary(topic, self.profile.author).await?;
+            view.posts += summary.posts;
+            view.last_post_at = view.last_post_at.max(summary.last_post_at);
+        }
+        Ok(())
+    }
+
+    /// The topics whose posts are shown among those of `topic`, newest first: those from which the user has moved,
+    /// or the earlier talks with the same person.
     pub(crate) async fn list_earlier_topics(
         &self,
         topic: TopicId,
     ) -> Result<Vec<TopicId>, Failure> {
+        if let Some(talk) = self.find_talk(topic).await? {
+            let talks = all_talks(self.store.as_ref()).await?;
+            return Box::pin(self.list_earlier_talks(&talk, &talks)).await;
+        }
         if !self.notices().has_offer(topic).await? {
             return Ok(Vec::new());
         }

@@ -24,7 +24,7 @@ use crate::{
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Phase {
     /// Either person has left it, somebody else has used its ticket, this device was not let in, or the other
-    /// person has lost every device that is in.
+    /// person has lost every device that is in. The last ends when a device that they have restored comes in.
     Over,
     /// This person founded it, and the other has not joined.
     Unanswered,

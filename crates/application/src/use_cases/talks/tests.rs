@@ -255,7 +255,7 @@ async fn check_one_talk(ann: &Person, bob: &Person) {
     assert_eq!(at_ann.name.as_str(), "@bob");
     let posted = ann.client.post(&at_ann.name, "hello").await;
     posted.expect("posted");
-    let has_post = async || (bob.texts("@ann").await == ["hello"]).then_some(());
+    let has_post = async || (bob.texts("@ann").await.first()? == "hello").then_some(());
     eventually("bob reads it", has_post).await;
     assert_eq!(bob.requests().await, []);
 }
@@ -309,6 +309,10 @@ async fn if_both_ask_at_the_same_time_they_have_one_talk_with_all_posts() {
     for (person, name) in [(&ann, "@bob"), (&bob, "@ann")] {
         let has_both = async || (person.texts(name).await.len() == 2).then_some(());
         eventually("both posts are there", has_both).await;
+        sleep(SETTLE).await;
+        let mut texts = person.texts(name).await;
+        texts.sort();
+        assert_eq!(texts, ["from ann", "from bob"], "no copy shows twice");
         let talks = person.talks().await.into_iter();
         assert_eq!(Vec::from_iter(talks.map(|talk| talk.id)), [stays]);
         assert_eq!(person.requests().await, []);

@@ -1,5 +1,6 @@
-//! What a talk adds to the view of its topic: the other person, the first messages, and where it stands.
+//! What a talk adds to the view of its topic: the other person, the first messages, the earlier talks, and where it stands.
 
+mod earlier;
 mod first_messages;
 
 use kukuri_domain::TopicId;
@@ -51,7 +52,7 @@ impl Running {
 }
 
 impl Stored {
-    /// Adds the other person to the view of each talk.
+    /// Adds the other person to the view of each talk, and counts the posts of the earlier talks with them.
     pub(crate) async fn add_talks(&self, topics: &mut [TopicView]) -> Result<(), Failure> {
         let talks = all_talks(self.store.as_ref()).await?;
         let messages = list_received(self.store.as_ref()).await?;
@@ -69,6 +70,8 @@ impl Stored {
                     lines: Box::pin(self.list_first_messages(&messages, talk)).await?,
                     hold: None,
                 });
+                let earlier = Box::pin(self.list_earlier_talks(talk, &talks)).await?;
+                self.count_earlier(topic, earlier).await?;
             }
         }
         Ok(())

@@ -3,13 +3,18 @@
 use kukuri_domain::TopicRef;
 
 use super::{losses::WIPED, *};
-use crate::views::TopicView;
+use crate::views::{TalkView, TopicView};
 
 impl Device {
     async fn talk_with(&self, other: &Self) -> TopicView {
         let talk = self.client.talk(other.client.author()).await;
         sleep(OUTAGE).await;
         talk.expect("opened")
+    }
+
+    async fn talk_view(&self, talk: &str) -> TalkView {
+        let topic = self.client.topic(name(talk)).await.expect("joined");
+        topic.talk.expect("a talk")
     }
 
     async fn note(&self, text: &str) {
@@ -88,6 +93,97 @@ async fn a_talk_whose_other_device_is_lost_says_so_and_is_quiet_once_it_is_begun
     let new = ken.talk_with(&oma).await;
     assert_eq!(oma.talk_with(&ken).await.id, new.id);
     assert_eq!(oma.client.unheard().await.expect("listed"), []);
+}
+
+/// Oma's disk dies, and she restores a backup that has her talk with Mika. Mika hears of that through Ken, and each
+/// of the two writes once more. Returns Mika, and Oma's new device, which have not met.
+async fn restore_oma() -> (Device, Device) {
+    let mika = Device::first().await;
+    let laptop = mika.neighbour().await;
+    let ken = mika.neighbour().await;
+    for (device, name) in [(&mika, "mika"), (&laptop, "oma")] {
+        device.client.set_profile(name, None).await.expect("named");
+    }
+    mika.invite(&laptop, "family").await;
+    mika.invite(&ken, "family").await;
+    sleep(OUTAGE).await;
+    mika.talk_with(&laptop).await;
+    laptop.talk_with(&mika).await;
+    mika.post("@oma", "hello").await;
+    sleep(OUTAGE).await;
+    laptop.post("@mika", "hello, dear").await;
+    sleep(OUTAGE).await;
+    let backup = laptop.back_up().await;
+    let mika = mika.stop();
+
+    let oma = laptop.replace_after(&backup, WIPED).await;
+    drop(laptop);
+    sleep(CATCH_UP_WITHIN).await;
+    oma.post("@mika", "my disk died").await;
+    let oma_peer = oma.peer();
+    let oma = oma.stop();
+    let mika = Device::start(mika, &ken.hub, &ken.link).await;
+    sleep(CATCH_UP_WITHIN).await;
+    mika.post("@oma", "are you there?").await;
+    let talk = mika.talk_view("@oma").await;
+    assert!(talk.is_over && talk.has_lost_device);
+
+    ken.hub.set_connected(mika.peer(), oma_peer, false);
+    let oma = Device::start(oma, &ken.hub, &ken.link).await;
+    (mika, oma)
+}
+
+#[tokio::test(start_paused = true)]
+async fn one_meeting_brings_a_restored_device_back_into_its_talk() {
+    let (mika, oma) = restore_oma().await;
+    mika.set_connected(&oma, true);
+    sleep(CATCH_UP_WITHIN).await;
+    let talk = mika.talk_view("@oma").await;
+    assert!(!talk.is_over && !talk.has_lost_device);
+    let all = ["hello", "hello, dear", "my disk died", "are you there?"];
+    assert_eq!(mika.texts("@oma").await, all);
+    assert_eq!(oma.texts("@mika").await, all);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_talk_that_is_begun_again_shows_the_earlier_one_and_what_was_not_delivered() {
+    let (mika, oma) = restore_oma().await;
+    let old = mika.client.topic(name("@oma")).await.expect("joined").id;
+    let new = mika.talk_with(&oma).await;
+    assert_eq!(new.posts, 3);
+    mika.set_connected(&oma, true);
+    sleep(CATCH_UP_WITHIN).await;
+    assert_eq!(oma.talk_with(&mika).await.id, new.id);
+    let listed = oma.client.topics().await.expect("listed");
+    let listed = listed.into_iter().find(|topic| topic.id == new.id);
+    let last = listed.expect("joined").last_post.expect("an earlier post");
+    assert_eq!(last.text(), "my disk died");
+    mika.post("@oma", "again").await;
+    sleep(OUTAGE).await;
+
+    for (device, talk, missed) in [
+        (&mika, "@oma", "are you there?"),
+        (&oma, "@mika", "my disk died"),
+    ] {
+        let page = device.client.read(ReadQuery::newest(name(talk), 9)).await;
+        let posts = page.expect("read").posts;
+        let shown = posts.iter().rev();
+        let shown = shown.map(|post| (post.text(), post.earlier_topic_id, post.is_undelivered));
+        assert_eq!(
+            Vec::from_iter(shown),
+            [
+                ("hello", Some(old), false),
+                ("hello, dear", Some(old), false),
+                (missed, Some(old), true),
+                ("again", None, false),
+            ]
+        );
+        let deleted = device.client.delete(name(talk), posts[1].event.id()).await;
+        assert_eq!(deleted.expect_err("read-only").code, Code::Refused);
+    }
+
+    mika.profile.book().erase(old).await.expect("erased");
+    assert_eq!(mika.texts("@oma").await, ["again"]);
 }
 
 #[tokio::test(start_paused = true)]

@@ -7,7 +7,7 @@ use kukuri_domain::{AuthorId, TopicId};
 use crate::{
     Failure,
     engine::talks::{
-        Talk, all_talks,
+        Talk, find_talk,
         first_messages::{self, MESSAGES_MAX, Message, ReceivedMessages, post_at},
         unsent::unsent_in,
     },
@@ -149,8 +149,7 @@ impl Stored {
     }
 
     pub(crate) async fn find_talk(&self, topic: TopicId) -> Result<Option<Talk>, Failure> {
-        let talks = all_talks(self.store.as_ref()).await?;
-        Ok(talks.into_iter().find(|talk| talk.topic == topic))
+        Ok(find_talk(self.store.as_ref(), topic).await?)
     }
 
     async fn build_message_view(

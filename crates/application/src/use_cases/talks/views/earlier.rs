@@ -1,0 +1,81 @@
+//! The earlier talks with a person, whose posts the present one shows above its own.
+//!
+//! Follows from what this device has stored, so each device shows those that it has. Must never list a talk whose
+//! posts were copied into another that is shown.
+
+use std::cmp::Reverse;
+
+use kukuri_domain::TopicId;
+
+use crate::{
+    Failure,
+    engine::talks::{Talk, first_messages::post_at},
+    ports::Page,
+    use_cases::context::Stored,
+};
+
+/// How many of a talk's newest posts are searched for one that is not deleted.
+const NEWEST_POSTS_MAX: u32 = 32;
+
+impl Stored {
+    /// The talks with the same person that were left and not erased, newest first. Notes to self have none: they
+    /// are copied.
+    pub(crate) async fn list_earlier_talks(
+        &self,
+        talk: &Talk,
+        talks: &[Talk],
+    ) -> Result<Vec<TopicId>, Failure> {
+        let me = self.profile.author;
+        let mut left = Vec::new();
+        for other in talks.iter().filter(|other| other.person == talk.person) {
+            // Until they are copied, the posts of `moved_from` show as first messages.
+            let is_shown = other.topic == talk.topic || talk.moved_from == Some(other.topic);
+            if !is_shown && self.book.joined_topic(other.topic).await?.is_none() {
+                let summary = self.store.summary(other.topic, me).await?;
+                left.extend(summary.last_post_at.map(|at| (at, summary.posts, other)));
+            }
+        }
+        if left.is_empty()
+            || talk.person == me
+            || self.book.joined_topic(talk.topic).await?.is_none()
+        {
+            return Ok(Vec::new());
+        }
+        // This puts the talk with the copies before the one with the originals.
+        left.sort_by_key(|(last_post_at, posts, _)| Reverse((*last_post_at, *posts)));
+        let mut shown = vec![talk.topic];
+        for (_, _, other) in left {
+            if !self.is_copied(other, &shown).await? {
+                shown.push(other.topic);
+            }
+        }
+        Ok(shown.split_off(1))
+    }
+
+    /// Whether only the user wrote in a talk, and one of `shown` has the posts. A copy has the time of its original.
+    async fn is_copied(&self, talk: &Talk, shown: &[TopicId]) -> Result<bool, Failure> {
+        let store = self.store.as_ref();
+        let me = self.profile.author;
+        let by = |author, limit| Page {
+            author: Some(author),
+            ..Page::newest(limit)
+        };
+        let theirs = store.posts(talk.topic, by(talk.person, 1), me).await?;
+        if !theirs.is_empty() {
+            return Ok(false);
+        }
+        let own = store
+            .posts(talk.topic, by(me, NEWEST_POSTS_MAX), me)
+            .await?;
+        let Some(newest) = own.iter().find(|post| post.deleted_at.is_none()) else {
+            return Ok(false);
+        };
+        for topic in shown {
+            let copy = post_at(store, me, *topic, me, newest.event.order().at()).await?;
+            if copy.is_some() {
+                return Ok(true);
+            }
+        }
+        Ok(false)
+    }
+}
