@@ -156,6 +156,10 @@ impl<Tz: TimeZone> Render<Tz> {
         let (shown, left_out) = self.text_of(post, whom, content, columns);
         let shown = match delivery.filter(|_| post.author.pubkey == self.own) {
             Some(delivery) => with_state(&shown, &mark_of_post(&post.event, delivery), columns),
+            None if post.is_undelivered => {
+                let mark = say!("not delivered", "届いていません");
+                with_state(&shown, &mark, columns)
+            }
             None => shown,
         };
         self.with_details(post, shown, left_out, columns)

@@ -13,6 +13,10 @@ const openLines = ({ lines, elsewhere }: ChecklistView): ChecklistLine[] =>
 export const hasChecklist = ({ removed, unpaired, elsewhere }: ChecklistView): boolean =>
   removed.length + unpaired.length + elsewhere.length > 0;
 
+/** Whether the user has said of each removed device that nobody can get into it. */
+export const areWiped = ({ removed }: ChecklistView): boolean =>
+  removed.length > 0 && removed.every((one) => one.is_wiped);
+
 const backupSteps = (list: ChecklistView): number =>
   hasChecklist(list) && list.is_backed_up === false ? 1 : 0;
 

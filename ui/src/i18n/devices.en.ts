@@ -128,7 +128,8 @@ export const devicesEn = {
     newcomers: (people: readonly string[]) =>
       `${all(people)} joined after the theft by an earlier invite, and may be the thief. Ask by voice, or have them removed.`,
     backedUp: "A backup has your keys.",
-    backUp: "No backup has all your keys. After a theft, choose a new passphrase.",
+    backUp: "No backup has all your keys.",
+    newPassphrase: "After a theft, choose a new passphrase.",
     toBackup: "Set up backups",
     talkAnew: "Leave and start again",
     found: "Make a new topic",
@@ -144,7 +145,7 @@ export const devicesEn = {
   stillIn: {
     sign: (topic: string) => `A removed device can still read ${topic}`,
     text: (name: string, other: string) =>
-      `${name} removed a device in ${other}, but it can still read here. Tell them, and write nothing secret until it is removed here too.`,
+      `${name} removed a device in ${other}, but it can still read here. Tell them, and write nothing secret until it is removed here too. After a restore, it may be enough to run kukuri at the same time as they do.`,
   },
   sent: {
     sign: (name: string) => `Your request to ${name} was not delivered`,

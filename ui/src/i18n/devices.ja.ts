@@ -123,8 +123,8 @@ export const devicesJa: typeof devicesEn = {
     newcomers: (people) =>
       `${people.join("、")} が、盗難のあとに以前の招待で参加しました。盗んだ人かもしれません。本人の声で確かめるか、外してもらってください。`,
     backedUp: "鍵はバックアップに入っています。",
-    backUp:
-      "バックアップに入っていない鍵があります。盗難のあとは、新しいパスフレーズにしてください。",
+    backUp: "バックアップに入っていない鍵があります。",
+    newPassphrase: "盗難のあとは、新しいパスフレーズにしてください。",
     toBackup: "バックアップを設定",
     talkAnew: "退出して新しく始める",
     found: "新しいトピックを作る",
@@ -140,7 +140,7 @@ export const devicesJa: typeof devicesEn = {
   stillIn: {
     sign: (topic) => `外されたデバイスが ${topic} をまだ読めます`,
     text: (name, other) =>
-      `${politely([name])}が ${other} で外したデバイスは、ここをまだ読めます。本人に伝え、ここでも外されるまで秘密のことは書かないでください。`,
+      `${politely([name])}が ${other} で外したデバイスは、ここをまだ読めます。本人に伝え、ここでも外されるまで秘密のことは書かないでください。復元した後なら、本人と同時に kukuri を動かすだけで済むこともあります。`,
   },
   sent: {
     sign: (name) => `${politely([name])}へのリクエストは届きませんでした`,

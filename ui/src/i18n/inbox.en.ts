@@ -39,7 +39,7 @@ export const inboxEn = {
   /** Follows a name. */
   asksAnew: "wants to restart your direct message",
   anewMeans: (name: string) =>
-    `Somebody who stole ${name}’s device could ask this, too. Compare these words by voice first. You then leave the old direct message, which stays readable.`,
+    `Anybody who has one of ${name}’s devices could ask this, too. Compare these words by voice first. The new direct message then shows the earlier messages, read-only.`,
   beginAnew: "The words match",
   answerFirst: (name: string) =>
     `${name} wants to restart your direct message. Answer that in the inbox first.`,
@@ -48,7 +48,12 @@ export const inboxEn = {
   talkRestarts: (name: string) =>
     `${name} wants to restart this direct message, and may never get what you write here. Answer in your inbox first.`,
   talkIsLost: (name: string) =>
-    `${name} has lost the device that was in this direct message. What you write here does not reach them, and a thief may read it.`,
+    `${name} has removed the device that was in this direct message. Run kukuri at the same time as ${name}: a device restored from a backup then comes back in, and gets your messages. Until then the old device could read them, so write nothing secret.`,
+  ifNoMeeting: "If that does not help, start a new one. It shows these messages too.",
+  meetFirst: (name: string) =>
+    `${name} has removed a device. Read the notice in your direct message first.`,
+  waitsForDevice: "Waiting for their new device",
+  undelivered: "Not delivered, as far as this device knows. Forward it to send it again.",
   newTalk: "Start a new direct message",
   readWords: (name: string) => `If ${name} asks for the safety words, read these by voice:`,
   bothIn: (topic: string) =>

@@ -16,6 +16,7 @@ use kukuri_terminal::{
     console::Console,
     language::say,
     references::{author_of, parse_id},
+    render,
 };
 use kukuri_wiring::Access;
 use tokio::time::{Instant, timeout_at};
@@ -34,19 +35,8 @@ pub async fn talk(args: &ProfileArgs, who: &str, is_agreed: bool) -> Result<(), 
         if !is_agreed {
             confirm_new_talk(client, console, &person).await?;
         }
-        let before = client.topics().await?;
         let mut events = client.subscribe_all().await?;
         let talk = client.talk(person.pubkey).await?;
-        let is_lost = |old: &TopicView| {
-            let its = old.talk.as_ref();
-            its.is_some_and(|it| it.with.pubkey == person.pubkey && it.has_lost_device)
-        };
-        if before.iter().any(is_lost) {
-            console.remark(&say!(
-                "They have lost the device that was in your direct message, and have not got what you wrote there since.",
-                "相手はダイレクトメッセージに入っていたデバイスをなくしたため、その後に書いたものは届いていません。"
-            ));
-        }
         let mut talk = wait_for_others(access, console, talk, &mut events).await?;
         // A device that this person has lost may have answered the request already.
         if talk.talk.as_ref().is_some_and(|talk| talk.is_over) {
@@ -62,7 +52,8 @@ pub async fn talk(args: &ProfileArgs, who: &str, is_agreed: bool) -> Result<(), 
     .await
 }
 
-/// Asks first if `talk` would accept a request to begin anew: the user may only mean to open the old talk.
+/// Asks first if `talk` would accept a request to begin anew, or give up a talk that one meeting may mend: the user
+/// may only mean to open the old talk.
 async fn confirm_new_talk(
     client: &Client,
     console: Console,
@@ -70,10 +61,11 @@ async fn confirm_new_talk(
 ) -> Result<(), Failure> {
     let requests = client.requests().await?.into_iter();
     let mut theirs = requests.filter(|request| request.by.pubkey == person.pubkey);
-    let Some(words) = theirs.find_map(|request| request.anew_words) else {
-        return Ok(());
+    let warning = match theirs.find_map(|request| request.anew_words) {
+        Some(words) => console.render(client.author()).begins_anew(person, &words),
+        None if has_lost_device(client, person).await? => render::talk_lost(person),
+        None => return Ok(()),
     };
-    let warning = console.render(client.author()).begins_anew(person, &words);
     if !has_terminal() {
         console.remark(&warning);
         return Ok(());
@@ -96,6 +88,14 @@ async fn confirm_new_talk(
         );
         Err(Failure::new(Code::NotConfirmed, message))
     }
+}
+
+/// Whether the person has lost the devices of each talk with them.
+async fn has_lost_device(client: &Client, person: &AuthorView) -> Result<bool, Failure> {
+    let topics = client.topics().await?;
+    let talks = topics.iter().filter_map(|topic| topic.talk.as_ref());
+    let theirs = Vec::from_iter(talks.filter(|talk| talk.with.pubkey == person.pubkey));
+    Ok(!theirs.is_empty() && theirs.iter().all(|talk| talk.has_lost_device))
 }
 
 /// `kukuri topic accept --request`

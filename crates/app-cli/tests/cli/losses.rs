@@ -287,10 +287,10 @@ fn slow_one_command_begins_a_talk_anew_that_is_newer_than_the_backup() {
     let ken = Home::new();
     with_backup(&ken, &["restore", "--lost", "all"], &laptop);
     let _ken = up(&ken);
-    until("her talk is over", || {
+    until("her talk waits for him", || {
         ok(&oma, &["topic", "list"])
             .out
-            .contains("direct message is over")
+            .contains("waits for ken's new device")
     });
     until("he finds her old request", || is_asked(&ken));
     says(&ken, &["talk", "mika"]).check(0, &["begins a new direct message"]);

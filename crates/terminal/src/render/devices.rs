@@ -56,8 +56,8 @@ pub fn checklist_warning(own: &OwnDevicesView) -> Option<String> {
 /// The warning of a device that another member removed, and that can still read a topic.
 pub fn still_in(view: &StillInView) -> String {
     say!(
-        "#{topic}: {person} removed the device {device} in #{other}, but it can still read here. Tell them, and write nothing secret until it is removed here too",
-        "#{topic}: {person} が #{other} で外したデバイス {device} は、ここをまだ読めます。本人に伝え、ここでも外されるまで秘密のことは書かないでください",
+        "#{topic}: {person} removed the device {device} in #{other}, but it can still read here. Tell them, and write nothing secret until it is removed here too. After a restore, it may be enough to run kukuri at the same time as they do",
+        "#{topic}: {person} が #{other} で外したデバイス {device} は、ここをまだ読めます。本人に伝え、ここでも外されるまで秘密のことは書かないでください。復元した後なら、本人と同時に kukuri を動かすだけで済むこともあります",
         topic = view.topic,
         person = person_name(&view.person),
         device = view.peer_id.short(),
@@ -132,8 +132,8 @@ pub fn device_removed(
     parts.extend(checklist(own).or_else(|| {
         (!at_risk.is_empty()).then(|| {
             say!(
-                "A thief could still read {topics}: ask an admin there to remove you and invite you again",
-                "盗んだ人はまだ {topics} を読めるおそれがあります。管理者に頼んで、あなたをいったん外し、もう一度招待してもらってください",
+                "Whoever has the device could still read {topics}: ask an admin there to remove you and invite you again",
+                "そのデバイスを持っている人は、まだ {topics} を読めるおそれがあります。管理者に頼んで、あなたをいったん外し、もう一度招待してもらってください",
                 topics = named(&at_risk)
             )
         })
@@ -205,6 +205,8 @@ fn checklist(own: &OwnDevicesView) -> Option<String> {
             devices = removed.join(", ")
         )
     }];
+    let are_wiped = !list.removed.is_empty() && list.removed.iter().all(|one| one.is_wiped);
+    let show_line = |line: &ChecklistLine| checklist_line(line, are_wiped);
     let name_of = |peer: PeerId| {
         let known = own.devices.iter().find(|device| device.peer_id == peer);
         device_name(peer, known.and_then(|device| device.name.as_deref()))
@@ -217,14 +219,14 @@ fn checklist(own: &OwnDevicesView) -> Option<String> {
         );
         lines.push(format!("[ ] {step}"));
     }
-    lines.extend(list.lines.iter().map(checklist_line));
+    lines.extend(list.lines.iter().map(show_line));
     for paired in &list.elsewhere {
         lines.push(say!(
             "Only {device} knows these topics. Take the steps on that device:",
             "次のトピックは {device} だけが知っています。そのデバイスで作業してください:",
             device = name_of(paired.peer_id)
         ));
-        lines.extend(paired.lines.iter().map(checklist_line));
+        lines.extend(paired.lines.iter().map(show_line));
     }
     if lines.len() == 1 && list.is_backed_up != Some(false) {
         lines.push(say!(
@@ -232,7 +234,10 @@ fn checklist(own: &OwnDevicesView) -> Option<String> {
             "非公開トピックに残っている作業はありません。"
         ));
     }
-    lines.extend(list.is_backed_up.map(backup_line));
+    lines.extend(
+        list.is_backed_up
+            .map(|is_done| backup_line(is_done, are_wiped)),
+    );
     if !list.open_requests.is_empty() {
         let senders = Vec::from_iter(list.open_requests.iter().map(|sender| sender.short()));
         lines.push(say!(
@@ -251,11 +256,17 @@ fn checklist(own: &OwnDevicesView) -> Option<String> {
     Some(lines.join("\n"))
 }
 
-fn backup_line(is_backed_up: bool) -> String {
+fn backup_line(is_backed_up: bool, are_wiped: bool) -> String {
     if is_backed_up {
         return say!(
             "[x] a backup has your keys",
             "[x] 鍵はバックアップに入っています"
+        );
+    }
+    if are_wiped {
+        return say!(
+            "[ ] back up your keys: kukuri backup --auto FOLDER",
+            "[ ] 鍵をバックアップしてください: kukuri backup --auto FOLDER"
         );
     }
     say!(
@@ -323,14 +334,15 @@ fn cure(line: &ChecklistLine) -> String {
     }
 }
 
-fn checklist_line(line: &ChecklistLine) -> String {
+/// `are_wiped` says that nobody can get into any of the removed devices.
+fn checklist_line(line: &ChecklistLine, are_wiped: bool) -> String {
     let mark = match line.state() {
         LineState::Open => ' ',
         LineState::Partly => '~',
         LineState::Done => 'x',
     };
     let mut step = format!("[{mark}] {}: {}", text::with_sign(&line.topic), cure(line));
-    if line.has_mailbox && line.state() != LineState::Done {
+    if line.has_mailbox && !are_wiped && line.state() != LineState::Done {
         step = say!(
             "{step}\n    This topic has a mailbox: until this line is done, a thief may read there without being online with anybody",
             "{step}\n    このトピックにはメールボックスがあります。この項目が終わるまで、盗んだ人は誰とも同時にオンラインにならずに読めるおそれがあります",
@@ -469,7 +481,7 @@ mod tests {
         let shown = |heard: &[&str], unheard: &[&str]| {
             let mut line = after_removal(Cure::ShutOut).checklist.lines.remove(0);
             (line.heard, line.unheard) = (named(heard), named(unheard));
-            checklist_line(&line)
+            checklist_line(&line, false)
         };
         assert_eq!(
             shown(&["ken", "jun"], &[]),
@@ -479,6 +491,19 @@ mod tests {
             shown(&["ken"], &["baba"]),
             "[~] #family: shut out for ken; baba has not heard"
         );
+    }
+
+    #[test]
+    fn only_a_device_that_was_not_wiped_has_a_thief() {
+        for is_wiped in [true, false] {
+            let mut own = after_removal(Cure::KeepRunning);
+            own.checklist.removed[0].is_wiped = is_wiped;
+            own.checklist.lines[0].has_mailbox = true;
+            own.checklist.is_backed_up = Some(false);
+            let shown = checklist(&own).expect("a device was removed");
+            assert!(shown.contains("[ ] back up your keys"), "{shown}");
+            assert_eq!(shown.contains("thief"), !is_wiped, "{shown}");
+        }
     }
 
     #[test]

@@ -171,12 +171,12 @@ impl<Tz: TimeZone> Render<Tz> {
     /// What it means that somebody asks for a second talk.
     pub fn begins_anew(&self, by: &AuthorView, words: &str) -> String {
         say!(
-            "{who} wants to restart your direct message. Somebody who stole their device could ask this too.\n\
+            "{who} wants to restart your direct message. Anybody who has one of their devices could ask this too.\n\
              Ask {who} for the safety words by another way: {words}\n\
-             If you accept, you leave the old direct message, and can still read it.",
-            "{who} さんから、ダイレクトメッセージをやり直すリクエスト。デバイスを盗んだ人も同じリクエストを送れます。\n\
+             If you accept, the new direct message shows the earlier messages, read-only.",
+            "{who} さんから、ダイレクトメッセージをやり直すリクエスト。本人のデバイスを持っていれば、誰でも同じリクエストを送れます。\n\
              別の手段で {who} さんに照合ワードを確かめてください: {words}\n\
-             受けると前のダイレクトメッセージから退出します。これまでの内容は引き続き読めます。",
+             受けると新しいダイレクトメッセージが始まり、これまでのメッセージもそこで読めます。",
             who = self.name_within(by, super::PERSON_COLUMNS),
             words = super::safety_words(words)
         )
@@ -305,6 +305,9 @@ pub(super) fn name_of_talk(topic: &TopicView) -> Option<String> {
 /// How to go on after a talk that is over.
 pub(super) fn after_talk(topic: &TopicView) -> Option<String> {
     let talk = topic.talk.as_ref().filter(|talk| talk.is_over)?;
+    if talk.has_lost_device {
+        return Some(waits_for_new_device(&talk.with));
+    }
     Some(say!(
         "this direct message is over; begin a new one: kukuri talk {who}",
         "このダイレクトメッセージは終わりました。新しく始める: kukuri talk {who}",
@@ -321,6 +324,9 @@ pub(super) fn new_lines(topic: &TopicView) -> u64 {
 /// That a talk is over, or for whom it waits.
 pub(super) fn talk_state(topic: &TopicView) -> Option<String> {
     let talk = topic.talk.as_ref()?;
+    if talk.has_lost_device {
+        return Some(waits_for_new_device(&talk.with));
+    }
     if talk.is_over {
         return Some(say!("direct message is over", "ダイレクトメッセージは終了"));
     }
@@ -329,11 +335,21 @@ pub(super) fn talk_state(topic: &TopicView) -> Option<String> {
     (talk.has_come == Some(false)).then(|| say!("waits for {who}", "{who} さん待ち", who = who))
 }
 
-/// The warning in a talk whose other person has lost their devices.
+fn waits_for_new_device(with: &AuthorView) -> String {
+    say!(
+        "waits for {who}'s new device",
+        "{who} さんの新しいデバイス待ち",
+        who = super::devices::person_name(with)
+    )
+}
+
+/// The warning in a talk whose other person has lost their devices. No log says whether those were wiped.
 pub fn talk_lost(with: &AuthorView) -> String {
     say!(
-        "{who} has lost the device that was in this direct message. What you write there does not reach them, and a thief may read it. Begin anew: kukuri talk {key}",
-        "{who} さんは、このダイレクトメッセージに入っていたデバイスをなくしました。ここに書いても届かず、盗んだ人に読まれるおそれがあります。始め直すには: kukuri talk {key}",
+        "{who} has removed the device that was in this direct message. Run kukuri at the same time as {who}: a device restored from a backup then comes back in, and gets your messages. Until then the old device could read them, so write nothing secret.\n\
+         If that does not help, begin a new direct message: kukuri talk {key}",
+        "{who} さんは、このダイレクトメッセージに入っていたデバイスを外しました。{who} さんと同時に kukuri を動かしてください。バックアップから復元したデバイスなら、それでここに戻り、メッセージも届きます。それまでは古いデバイスから読めるため、秘密のことは書かないでください。\n\
+         それでも戻らないときは、新しいダイレクトメッセージを始めてください: kukuri talk {key}",
         who = super::devices::person_name(with),
         key = with.pubkey.short()
     )
@@ -413,5 +429,32 @@ mod tests {
             Some("direct message is over")
         );
         assert!(after_talk(&talk(true)).is_some_and(|line| line.ends_with("talk 7e7e7e7e")));
+    }
+
+    #[test]
+    fn a_talk_with_a_lost_device_advises_the_meeting_first() {
+        let lost = TopicView {
+            talk: Some(TalkView {
+                with: ken(),
+                has_come: Some(true),
+                is_over: true,
+                has_lost_device: true,
+                words: None,
+                message: None,
+                lines: Vec::new(),
+                hold: None,
+            }),
+            ..topic()
+        };
+        for state in [talk_state(&lost), after_talk(&lost)] {
+            assert_eq!(state.as_deref(), Some("waits for ken's new device"));
+        }
+        let shown = talk_lost(&ken());
+        let (first, second) = shown.split_once('\n').expect("two steps");
+        assert!(first.contains("at the same time as ken") && !first.contains("kukuri talk"));
+        assert!(second.ends_with("kukuri talk 7e7e7e7e"), "{shown}");
+        assert!(!shown.contains("thief"), "{shown}");
+        let shown = crate::language::in_japanese(|| talk_lost(&ken()));
+        assert!(shown.contains("同時に") && !shown.contains('盗'), "{shown}");
     }
 }

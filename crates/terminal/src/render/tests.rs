@@ -109,6 +109,16 @@ fn a_post_has_local_time_name_and_text() {
 }
 
 #[test]
+fn an_earlier_post_that_nobody_has_confirmed_says_so() {
+    let post = PostView {
+        is_undelivered: true,
+        ..post(1, "are you there", NOW)
+    };
+    let shown = render(0).post(&post, None, 80);
+    assert!(shown.contains("not delivered"), "{shown}");
+}
+
+#[test]
 fn a_file_on_another_server_is_named_so_below_the_text() {
     let url = "https://a.example/heron.jpg";
     let shown = |text: &str| {

@@ -142,7 +142,8 @@ export const Post = memo(function Post(props: PostProps) {
     const isOn = !hasOwnReaction(post.reactions, content);
     addChange({ topic, post: id, author: own.pubkey }, { kind: "react", content, isOn });
   };
-  const note = waitsForNode ? t.outbox.waiting : props.deliveryRemark;
+  const deliveryRemark = post.is_undelivered === true ? t.inbox.undelivered : props.deliveryRemark;
+  const note = waitsForNode ? t.outbox.waiting : deliveryRemark;
   const wishes = {
     onReply: () => {
       props.onReply(post);

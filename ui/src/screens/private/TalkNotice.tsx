@@ -1,12 +1,12 @@
-// Above the posts of a talk: that it is over, or its safety words, folded, while the other has not come. Then
-// why own posts wait, and the lines whose posts have not arrived.
+// Above the posts of a talk: that it is over or needs a meeting, or its safety words, folded, while the other
+// has not come. Then why own posts wait, and the lines whose posts have not arrived.
 import { Button } from "../../components/Button";
 import { Notice } from "../../components/Notice";
 import { firstMessagesOf } from "../../domain/first-messages";
 import { isolated, nameOf } from "../../domain/names";
 import { useText } from "../../i18n";
 import type { TalkView, TopicView } from "../../ipc/bindings";
-import { asksToRestart, talkTo, useRequests } from "../../stores/private/requests";
+import { asksToRestart, restartTalk, useRequests } from "../../stores/private/requests";
 import { FirstMessages } from "./FirstMessages";
 import { HoldNotice } from "./HoldNotice";
 import { SafetyWords } from "./SafetyWords";
@@ -37,7 +37,7 @@ function RestartNotice({ talk }: { talk: TalkView }) {
 function Standing({ talk }: { talk: TalkView }) {
   const { inbox: p, private: t } = useText();
   const again = (
-    <Button size="small" onClick={() => void talkTo(talk.with)}>
+    <Button size="small" onClick={() => void restartTalk(talk.with)}>
       {p.newTalk}
     </Button>
   );
@@ -46,7 +46,9 @@ function Standing({ talk }: { talk: TalkView }) {
     <div className="timeline-notice">
       {talk.is_over ? (
         <Notice kind="warn" actions={again}>
-          {talk.has_lost_device === true ? p.talkIsLost(isolated(nameOf(talk.with))) : p.talkIsOver}
+          {talk.has_lost_device === true
+            ? `${p.talkIsLost(isolated(nameOf(talk.with)))} ${p.ifNoMeeting}`
+            : p.talkIsOver}
         </Notice>
       ) : (
         <details className="talk-words">

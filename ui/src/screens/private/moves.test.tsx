@@ -1,12 +1,13 @@
 // A recreated topic on the page. `tests/web/moves.spec.ts` has the move itself.
 import { act, fireEvent, screen, waitFor, within } from "@testing-library/react";
-import { expect, it } from "vitest";
+import { expect, it, vi } from "vitest";
+import * as ipc from "../../ipc";
 import type { TopicView } from "../../ipc/bindings";
 import { topicId, type Mock } from "../../ipc/mock";
 import { FAMILY, KEN_TALK } from "../../ipc/mock/family";
 import { KEN } from "../../ipc/mock/people";
 import { ANEW } from "../../ipc/mock/talks";
-import { useRequests } from "../../stores/private/requests";
+import { talkTo, useRequests } from "../../stores/private/requests";
 import { useTopics } from "../../stores/topics/topics";
 import { useView } from "../../stores/app/view";
 import { answerWith, argsOf, composer, openFamily, topics } from "../../testing/app";
@@ -127,12 +128,28 @@ it("earlier posts can only be read, also by keys", async () => {
   expect(menu).not.toMatch(/Reply|React|Edit|Delete|Pin|Quote/);
 });
 
-it("a talk says that the other's device is lost", async () => {
-  const { mock } = await openFamily(KEN_TALK);
+it("a talk whose other device is lost advises a meeting, and starts again only by its button", async () => {
+  const { mock, user } = await openFamily(KEN_TALK);
   const talk = { with: KEN, has_come: true, is_over: true, has_lost_device: true, words: null };
   change(mock, KEN_TALK, { talk });
-  screen.getByText(/has lost the device that was in this direct message/);
-  screen.getByRole("button", { name: "Start a new direct message" });
+  screen.getByText(/Run kukuri at the same time.*If that does not help/);
+  expect(document.body).not.toHaveTextContent(/thief|has ended/);
+  const commands = vi.spyOn(ipc, "talk");
+  act(() => useView.getState().openTopic(topicId(FAMILY)));
+  await act(() => talkTo(KEN));
+  expect(useView.getState().topic).toBe(topicId(KEN_TALK));
+  expect(commands).not.toHaveBeenCalled();
+  await user.click(await screen.findByRole("button", { name: "Start a new direct message" }));
+  await waitFor(() => expect(commands).toHaveBeenCalledWith(KEN.pubkey));
+});
+
+it("an earlier message that was not delivered says so", async () => {
+  await openFamily(KEN_TALK, {}, ({ posts }) => {
+    const all = posts.get(KEN_TALK) ?? [];
+    for (const post of all) post.earlier_topic_id = OTHER;
+    Object.assign(all.at(-1) ?? {}, { is_undelivered: true });
+  });
+  expect(await screen.findAllByText(/^Not delivered/)).toHaveLength(1);
 });
 
 it("a talk warns while the other asks to restart it", async () => {

@@ -4,7 +4,7 @@ import { Button } from "../../components/Button";
 import { moveFocus } from "../../components/focus";
 import { Told } from "../../components/Told";
 import { useRead } from "../../components/useRead";
-import { hasChecklist, mayTalkAnew, openSteps } from "../../domain/checklist";
+import { areWiped, hasChecklist, mayTalkAnew, openSteps } from "../../domain/checklist";
 import { predecessorOf } from "../../domain/moves";
 import { isolated, nameOf, titleOf } from "../../domain/names";
 import { useText, type Text } from "../../i18n";
@@ -75,7 +75,9 @@ export function Checklist() {
             </Line>
           )),
         )}
-        {is_backed_up === undefined ? null : <BackupLine isDone={is_backed_up} />}
+        {is_backed_up === undefined ? null : (
+          <BackupLine isDone={is_backed_up} isWiped={areWiped(view.checklist)} />
+        )}
       </ul>
       {open_requests.length === 0 ? null : <OpenRequests senders={open_requests} />}
       <p className="help">{p.unseen}</p>
@@ -105,14 +107,17 @@ function FinishedRemakes({ lines }: { lines: readonly ChecklistLine[] }) {
   });
 }
 
-function BackupLine({ isDone }: { isDone: boolean }) {
+function BackupLine({ isDone, isWiped }: { isDone: boolean; isWiped: boolean }) {
   const p = useText().devices;
   const setUp = () => {
     useBackups.getState().setChoosing(true);
   };
   const step = (
     <>
-      <p className="checklist-cure">{isDone ? p.checklist.backedUp : p.checklist.backUp}</p>
+      <p className="checklist-cure">
+        {isDone ? p.checklist.backedUp : p.checklist.backUp}
+        {isDone || isWiped ? null : ` ${p.checklist.newPassphrase}`}
+      </p>
       {isDone ? null : (
         <div className="device-buttons">
           <Button size="small" onClick={setUp}>

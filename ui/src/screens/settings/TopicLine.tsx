@@ -8,7 +8,7 @@ import { useText, type Text } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { AuthorId, AuthorView, ChecklistLine, OpenInvites } from "../../ipc/bindings";
 import { useDevices } from "../../stores/devices/devices";
-import { talkTo } from "../../stores/private/requests";
+import { restartTalk } from "../../stores/private/requests";
 import { useRoster } from "../../stores/private/roster";
 import { useTitles, useTopics } from "../../stores/topics/topics";
 import { useView } from "../../stores/app/view";
@@ -31,7 +31,7 @@ export function TopicLine({ line, mayTalkAnew }: TopicLineProps) {
     const { author } = await ipc.profile(person);
     const failed = await useTopics.getState().leave(topic);
     if (failed !== null && failed.code !== "not_joined") throw new ipc.CommandFailed(failed);
-    await talkTo(author);
+    await restartTalk(author);
     await useDevices.getState().load();
   };
   const actions = keepsCure(line) ? actionsOf(line, t) : [];

@@ -52,6 +52,16 @@ it("an open line names its mailbox, and claims a pause only if there is one", as
   await checklist.findByText(/a thief can read there.*puts no messages/);
 });
 
+it("a wiped device has no thief", async () => {
+  const lines = [{ ...LINE, has_mailbox: true }];
+  const { mock, checklist, show } = await openChecklist({ lines, is_backed_up: false });
+  checklist.getByText(/After a theft/);
+  const removed = mock.world.checklist.removed.map((one) => ({ ...one, is_wiped: true }));
+  await show({ lines, removed });
+  checklist.getByText("No backup has all your keys.");
+  expect(checklist.queryAllByText(/thief|theft/)).toEqual([]);
+});
+
 it("open invites are revoked in one step, or by whom the line names", async () => {
   const open_invites = { count: 2, can_revoke: true, admins: [KEN] };
   const { mock, checklist, show, press } = await openChecklist({

@@ -44,6 +44,7 @@ export function WhoIsOnline({ topic }: { topic: TopicView }) {
 /** The node knows whether somebody is online only while both are in the talk. */
 function InTalk({ topic, talk }: { topic: TopicView; talk: TalkView }) {
   const t = useText();
+  if (talk.has_lost_device === true && isMember(topic)) return t.inbox.waitsForDevice;
   if (talk.is_over || !isMember(topic)) return t.frame.talkEnded;
   if (isNotes(topic)) return t.messages.notes.readers;
   if (talk.has_come === false) return t.frame.notOpened;

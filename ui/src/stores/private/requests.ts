@@ -120,11 +120,38 @@ export async function talkTo(person: AuthorView): Promise<void> {
   if (await mayTalkTo(person)) await openTalk(person);
 }
 
+/** Starts a new talk in place of one that is over, although a meeting might mend that. */
+export async function restartTalk(person: AuthorView): Promise<void> {
+  if (await hasNoRestartRequest(person)) await openTalk(person);
+}
+
+/**
+ * Checks that asking the node for a person's talk gives up no earlier one. If their device is lost, that talk opens
+ * instead: its notice advises a meeting first.
+ */
+export async function mayTalkTo(person: AuthorView): Promise<boolean> {
+  if (!(await hasNoRestartRequest(person))) return false;
+  const theirs = useTopics
+    .getState()
+    .topics.filter(({ talk }) => talk?.with.pubkey === person.pubkey);
+  const [lost] = theirs;
+  if (lost === undefined || theirs.some(({ talk }) => talk?.has_lost_device !== true)) return true;
+  useView.getState().setOverlay(null);
+  useView.getState().openTopic(lost.id);
+  useToasts.getState().show({
+    kind: "trying",
+    text: (t) => t.inbox.meetFirst(isolated(nameOf(person))),
+    key: "talk",
+    lasts: () => useView.getState().topic === lost.id,
+  });
+  return false;
+}
+
 /**
  * Checks that a person does not want to begin anew. If they do, the inbox opens: the node would accept that, and
  * the user must compare the words first.
  */
-export async function mayTalkTo(person: AuthorView): Promise<boolean> {
+async function hasNoRestartRequest(person: AuthorView): Promise<boolean> {
   const name = isolated(nameOf(person));
   const { show } = useToasts.getState();
   let requests: readonly RequestView[];
