@@ -54,6 +54,11 @@ impl Entry<'_> {
     pub fn is_live(&self, now: UnixMs) -> bool {
         self.value.is_some() && self.expires_at.is_none_or(|at| at > now)
     }
+
+    /// Whether a node wrote it by itself, to delete a value that had expired. It repeats that value's expiration.
+    pub fn is_expiry(&self) -> bool {
+        self.value.is_none() && self.expires_at.is_some()
+    }
 }
 
 /// Until when a write belongs to the sync set that another one, `by`, comes next after in rank.

@@ -76,6 +76,7 @@ mod tests {
             entries::PAGE,
             entries::OF_KEYS,
             entries::WRITES,
+            entries::OWN_WRITES,
             entries::EXPIRED,
             entries::CLOCK,
             log::DATED_AHEAD,

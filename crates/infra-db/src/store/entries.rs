@@ -49,6 +49,27 @@ pub(super) const WRITES: &str = "
     ORDER BY w.ms DESC, w.counter DESC, w.author DESC, w.id DESC
     LIMIT ?3";
 
+/// Rows of `events` are numbered as they are stored, and `VACUUM` keeps their order.
+const LAST_ARRIVED: &str = "
+    SELECT e.*, o.sent_to, o.held_by
+    FROM (
+        SELECT s.rowid AS arrival, row_number() OVER (PARTITION BY w.author ORDER BY s.rowid DESC) AS age
+        FROM entry_writes w CROSS JOIN events s ON s.id = w.id
+        WHERE w.topic = ?1 AND w.key = ?2
+    ) a
+    CROSS JOIN events e ON e.rowid = a.arrival
+    LEFT JOIN own_events o ON o.topic = ?1 AND o.id = e.id
+    WHERE a.age <= ?3
+    ORDER BY a.arrival";
+
+pub(super) const OWN_WRITES: &str = "
+    SELECT e.*
+    FROM entry_writes w
+    CROSS JOIN own_events o ON o.topic = w.topic AND o.id = w.id
+    CROSS JOIN events e ON e.id = w.id
+    WHERE w.topic = ?1 AND w.key = ?2
+    ORDER BY w.ms DESC, w.counter DESC, w.author DESC, w.id DESC";
+
 pub(super) const EXPIRED: &str = "
     SELECT e.* FROM entries n CROSS JOIN events e ON e.id = n.id
     WHERE n.topic = ?1 AND n.expires_at <= ?3 AND NOT n.is_deleted AND e.author = ?2
@@ -95,6 +116,32 @@ impl EntryStore for Database {
     ) -> Result<Vec<StoredEntry>, StoreError> {
         self.read(move |conn| writes(conn, topic, &key, limit))
             .await
+    }
+
+    async fn last_arrived_writes(
+        &self,
+        topic: TopicId,
+        key: EntryKey,
+        limit: u32,
+    ) -> Result<Vec<StoredEntry>, StoreError> {
+        self.read(move |conn| {
+            let values = params![topic.0, key.as_str().as_bytes(), limit];
+            named(conn, sql::rows(conn, LAST_ARRIVED, values, stored_event)?)
+        })
+        .await
+    }
+
+    async fn own_writes(
+        &self,
+        topic: TopicId,
+        keys: Vec<EntryKey>,
+    ) -> Result<Vec<SignedEvent>, StoreError> {
+        self.read(move |conn| {
+            let writes = BTreeSet::from_iter(keys).into_iter();
+            let writes = writes.filter_map(|key| own_write(conn, topic, &key).transpose());
+            writes.collect()
+        })
+        .await
     }
 
     async fn expired_entries(
@@ -167,6 +214,21 @@ fn writes(
 ) -> rusqlite::Result<Vec<StoredEntry>> {
     let values = params![topic.0, key.as_str().as_bytes(), limit];
     named(conn, sql::rows(conn, WRITES, values, stored_event)?)
+}
+
+fn own_write(
+    conn: &Connection,
+    topic: TopicId,
+    key: &EntryKey,
+) -> rusqlite::Result<Option<SignedEvent>> {
+    let mut statement = conn.prepare_cached(OWN_WRITES)?;
+    for write in statement.query_map(params![topic.0, key.as_str().as_bytes()], signed_event)? {
+        let write = write?;
+        if write.entry().is_some_and(|entry| !entry.is_expiry()) {
+            return Ok(Some(write));
+        }
+    }
+    Ok(None)
 }
 
 fn read_clock(conn: &Connection, topic: TopicId) -> rusqlite::Result<Hlc> {

@@ -48,6 +48,29 @@ pub trait EntryStore: Send + Sync {
         limit: u32,
     ) -> Result<Vec<StoredEntry>, StoreError>;
 
+    /// The writes to a key that arrived last, up to `limit` of each author, winning or not, in the order of their
+    /// arrival. Nobody can push another author's write out, and no stated time counts.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn last_arrived_writes(
+        &self,
+        topic: TopicId,
+        key: EntryKey,
+        limit: u32,
+    ) -> Result<Vec<StoredEntry>, StoreError>;
+
+    /// For each of the keys, the greatest write that was made on this device, winning or not. It passes over the
+    /// [deletions of expired values](kukuri_domain::entry::Entry::is_expiry).
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn own_writes(
+        &self,
+        topic: TopicId,
+        keys: Vec<EntryKey>,
+    ) -> Result<Vec<SignedEvent>, StoreError>;
+
     /// Up to `limit` winning writes of an author whose values have expired by `at`, sorted by key.
     ///
     /// # Errors

@@ -6,8 +6,8 @@
 use std::{future::Future, ops::Deref, slice::from_ref};
 
 use kukuri_domain::{
-    EntryKey, EntryValue, EventId, Hlc, PeerId, UnixMs, VerifiedEvent, entry::LOST_KEPT_MS,
-    event::Draft,
+    EntryKey, EntryValue, EventId, Hlc, PeerId, SignedEvent, UnixMs, VerifiedEvent,
+    entry::LOST_KEPT_MS, event::Draft,
 };
 use rand::{SeedableRng as _, rngs::StdRng, seq::SliceRandom as _};
 
@@ -88,10 +88,53 @@ where
     a_deletion_by_nip_09_ends_no_entry(&*make().await).await;
     deleted_and_expired_ones_are_not_listed(&*make().await).await;
     expired_values_are_found_by_their_author(&*make().await).await;
+    writes_are_found_by_their_arrival(&*make().await).await;
+    own_writes_are_found_although_they_have_lost(&*make().await).await;
     lists_are_in_the_order_of_bytes(&*make().await).await;
     many_at_once_are_merged(&*make().await).await;
     entries_of_topics_are_apart(&*make().await).await;
     what_a_wrong_clock_wrote_can_be_taken_out(&make).await;
+}
+
+async fn writes_are_found_by_their_arrival(store: &impl EventStore) {
+    // Each states an earlier time than the one before it.
+    let authors = [1, 2, 2, 2];
+    let writes = authors.into_iter().zip([9, 8, 7, 6]);
+    let writes = Vec::from_iter(writes.map(|(author, ms)| write(author, "k", Some(b"v"), (ms, 0))));
+    for event in &writes {
+        put(store, TOPIC, from_ref(event), Origin::Peer).await;
+    }
+    put(
+        store,
+        TOPIC,
+        &[write(1, "other", None, (1, 0))],
+        Origin::Peer,
+    )
+    .await;
+    let last = store.last_arrived_writes(TOPIC, key("k"), 2).await;
+    assert_eq!(
+        revisions(&last.expect("last_arrived_writes")),
+        [0, 2, 3].map(|at| writes[at].id())
+    );
+}
+
+async fn own_writes_are_found_although_they_have_lost(store: &impl EventStore) {
+    let own = [
+        write(1, "a", Some(b"first"), (1, 0)),
+        write(1, "a", Some(b"last"), (2, 0)),
+        expiring(1, "a", None, (4, 0), Some(BASE)),
+        write(1, "b", None, (1, 0)),
+        write(1, "unasked", Some(b"v"), (1, 0)),
+    ];
+    put(store, TOPIC, &own, Origin::Local).await;
+    // The same author has written these on another device.
+    let others = ["a", "c"].map(|name| write(1, name, Some(b"theirs"), (5, 0)));
+    put(store, TOPIC, &others, Origin::Peer).await;
+    let found = store
+        .own_writes(TOPIC, ["a", "b", "c"].map(key).into())
+        .await;
+    let found = Vec::from_iter(found.expect("own_writes").iter().map(SignedEvent::id));
+    assert_eq!(found, [own[1].id(), own[3].id()]);
 }
 
 async fn nothing_was_written(store: &impl EventStore) {

@@ -42,6 +42,43 @@ impl EntryStore for MemoryStore {
         self.read_all(|state| state.entry_writes(topic, &key, limit))
     }
 
+    async fn last_arrived_writes(
+        &self,
+        topic: TopicId,
+        key: EntryKey,
+        limit: u32,
+    ) -> Result<Vec<StoredEntry>, StoreError> {
+        self.read_all(|state| {
+            let writes = state.writes(topic).into_iter();
+            let mut rows =
+                Vec::from_iter(writes.filter(|((it, _), _)| *it == key).map(|(_, row)| row));
+            rows.sort_by_key(|row| Reverse(row.arrived));
+            let mut counts: BTreeMap<AuthorId, u32> = BTreeMap::new();
+            rows.retain(|row| {
+                let count = counts.entry(row.event.author()).or_default();
+                *count += 1;
+                *count <= limit
+            });
+            Vec::from_iter(rows.into_iter().rev().map(|row| state.entry(row)))
+        })
+    }
+
+    async fn own_writes(
+        &self,
+        topic: TopicId,
+        keys: Vec<EntryKey>,
+    ) -> Result<Vec<SignedEvent>, StoreError> {
+        let is_chosen = |row: &Row| row.event.entry().is_some_and(|entry| !entry.is_expiry());
+        self.read_all(|state| {
+            let writes = state.writes(topic).into_iter();
+            let own = writes.filter(|((key, _), row)| {
+                keys.contains(key) && row.own.is_some() && is_chosen(row)
+            });
+            let greatest = BTreeMap::from_iter(own.map(|((key, _), row)| (key, row.event.clone())));
+            Vec::from_iter(greatest.into_values())
+        })
+    }
+
     async fn expired_entries(
         &self,
         topic: TopicId,
