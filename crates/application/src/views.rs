@@ -93,7 +93,7 @@ pub use members::{
     MemberView, MemberWarning, MembersView, OwnedTopicView, RemovalView, Role, TicketPreview,
     TicketView,
 };
-pub use moves::{MoveOfferView, MoveState, ReplacedView, ReplacesView};
+pub use moves::{MoveOfferView, MoveState, ReplacedView, ReplacesView, UnconfirmedMessage};
 pub use new_keys::{JoinedView, KeyRequestView, RemadeView, Replacement};
 pub use operations::{
     OperationKind, OperationResult, OperationView, PairingOffer, ProgressView, Step,
@@ -398,6 +398,11 @@ pub struct PostView {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_undelivered: bool,
+    /// Whether a thief may have written or edited it: it has the name of an owner who has recreated the topic, and came
+    /// after her report. Never show it as the reader's own. A `post` event does not have it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
+    pub is_doubtful: bool,
 }
 
 /// What a reply shows of the post that it replies to.
@@ -512,6 +517,7 @@ impl PostView {
             hidden_by: None,
             earlier_topic_id: None,
             is_undelivered: false,
+            is_doubtful: false,
         }
     }
 

@@ -89,6 +89,10 @@ safeguards! {
     AvoidStolenTopics,
     /// Nothing is written into a topic that its owner has recreated, until the user moves or stays.
     WarnInReplacedTopics,
+    /// Nothing that is sealed to an identity goes through a topic in which a thief of either person may read.
+    GateSealedEvents,
+    /// The owner copies only what her device had when she reported the theft, or wrote itself.
+    CopyOnlyWhatWasHere,
     /// A device shows the open lines of its paired devices.
     ShareOpenLines,
     /// A member warns of a device that was removed in one topic and has a place in another.

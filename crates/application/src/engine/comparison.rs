@@ -45,6 +45,13 @@ fn cut_after(now: UnixMs) -> UnixMs {
 }
 
 impl TopicHandle {
+    /// When a comparison since the start has last found a member with the same set.
+    pub(crate) async fn last_in_sync(&self) -> Option<UnixMs> {
+        // A topic that has ended compares nothing.
+        let evidence = self.snapshot(false).await.ok()?.evidence;
+        evidence.values().map(|(agreement, _)| agreement.last).max()
+    }
+
     /// The members who hold what this device holds now, and the others who once did.
     pub(super) async fn compared_members(
         &self,

@@ -166,14 +166,24 @@ impl TopicHandle {
     }
 
     /// Repeats writes of another topic here, as this author's and with their own clocks. So a copy loses against
-    /// whatever was written here since.
+    /// whatever was written here since. A value that has expired becomes a deletion.
     pub(crate) async fn copy_entries(&self, writes: &[SignedEvent]) -> Result<(), PostError> {
         let _one_at_a_time = self.entry_writing.lock().await;
+        let now = self.ports.clock.now().unix;
         let copy = |write: &SignedEvent| {
             let entry = write.entry()?;
-            let value = entry.value.as_ref();
+            let tag = self.keys.tag();
             let clock = entry.rank.clock;
-            let draft = Draft::entry(self.keys.tag(), &entry.key, value, clock, entry.expires_at);
+            if !entry.is_live(now) {
+                return Some(Draft::entry(tag, &entry.key, None, clock, None));
+            }
+            let draft = Draft::entry(
+                tag,
+                &entry.key,
+                entry.value.as_ref(),
+                clock,
+                entry.expires_at,
+            );
             Some(draft.holding(write.files().first()))
         };
         let drafts = writes.iter().filter_map(copy).collect();
@@ -222,7 +232,8 @@ impl TopicHandle {
 
     /// Writes an own value once more after an early write has replaced it. This member refused that
     /// write, `id`, at `since`, and has taken it now. A value that this author wrote before `since`
-    /// stays replaced. Each member upholds only own values, so that it happens once. A deletion is
+    /// stays replaced. Each device upholds only its own values, so that it happens once,
+    /// and never for a thief. A deletion is
     /// a value, too.
     pub(super) async fn uphold_entry(
         &self,
@@ -232,14 +243,16 @@ impl TopicHandle {
     ) -> Result<(), PostError> {
         let _one_at_a_time = self.entry_writing.lock().await;
         let members = self.mend(self.ports.clock.now().unix).await?;
-        let writes = self.ports.store.entry_writes(self.keys.id, key, 2).await?;
+        let store = &self.ports.store;
+        let written_here = store.own_writes(self.keys.id, vec![key.clone()]).await?;
+        let writes = store.entry_writes(self.keys.id, key, 2).await?;
         let [early, own] = writes.as_slice() else {
             return Ok(());
         };
         let (Some(early), Some(value)) = (early.event.entry(), own.event.entry()) else {
             return Ok(());
         };
-        let is_own = own.event.author() == self.ports.identity.author();
+        let is_own = written_here.contains(&own.event);
         if early.rank.id != id || !is_own || value.rank.clock.at() < since {
             return Ok(());
         }

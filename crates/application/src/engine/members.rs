@@ -28,8 +28,9 @@ struct Keys<'a> {
     people: HashMap<SignerKey, (AuthorId, PeerId)>,
     devices: HashMap<DeviceId, PeerId>,
     invites: HashMap<InviteKey, EventId>,
-    founder: Option<AuthorId>,
-    /// The `Admin` that named the founder, and the key that it named.
+    /// The people who have entered by the owner key.
+    owners: BTreeSet<AuthorId>,
+    /// The `Admin` that named the founder, and the key that it named, unless several have entered by the owner key.
     founding: Option<(EventId, SignerKey)>,
     /// The statements that do not count.
     void: BTreeSet<EventId>,
@@ -44,7 +45,7 @@ impl<'a> Keys<'a> {
             people: HashMap::new(),
             devices: HashMap::new(),
             invites: HashMap::new(),
-            founder: None,
+            owners: BTreeSet::new(),
             founding: None,
             void: roster.log.as_ref().map(Log::void).unwrap_or_default(),
             admitted: roster
@@ -80,23 +81,18 @@ impl<'a> Keys<'a> {
                 _ => {}
             }
         }
-        // The first one whom the owner key named founded the topic. An owner who came back has the
-        // statements in another order, so the time decides among those that build on nothing else.
-        let namings = keys
-            .statements()
-            .filter_map(|statement| match statement.act() {
-                Act::Admin(member) => Some((statement, SignerKey(member.0))),
-                _ => None,
-            });
-        let depth = |id: EventId| roster.log.as_ref().and_then(|log| log.depth(id));
-        let first =
-            namings.min_by_key(|(naming, _)| (depth(naming.id()), keys.written_at(naming.id())));
-        if let Some((naming, member)) = first
-            && let Some(founder) = keys.people.get(&member).copied()
-        {
-            keys.founder = Some(founder.0);
-            keys.founding = Some((naming.id(), member));
-            keys.people.insert(naming.by(), founder);
+        let entries = roster.owner_entries();
+        let people = entries
+            .iter()
+            .filter_map(|(_, key)| keys.people.get(&SignerKey(key.0)));
+        let people = Vec::from_iter(people.copied());
+        keys.owners = people.iter().map(|(person, _)| *person).collect();
+        if let [(naming, key)] = entries[..] {
+            keys.founding = Some((naming.id(), SignerKey(key.0)));
+        }
+        // Among several people, nothing tells who has signed with the owner key.
+        if keys.owners.len() == 1 {
+            keys.people.insert(entries[0].0.by(), people[0]);
         }
         keys
     }
@@ -152,7 +148,7 @@ pub fn members(roster: &Roster) -> MembersView {
         for person in &member.people {
             let role = if !member.is_admin {
                 Role::Member
-            } else if keys.founder == Some(*person) {
+            } else if keys.owners.contains(person) {
                 Role::Owner
             } else {
                 Role::Admin
@@ -192,24 +188,26 @@ pub fn members(roster: &Roster) -> MembersView {
     }
 }
 
-/// The person who founded the topic, also if they are no longer in.
-pub(crate) fn founder(roster: &Roster) -> Option<AuthorId> {
-    Keys::of(roster).founder
+/// The people who have entered by the owner key, also if they are no longer in: the founder, and whoever came by the
+/// owner's file. The set only grows.
+pub(crate) fn owners(roster: &Roster) -> BTreeSet<AuthorId> {
+    Keys::of(roster).owners
 }
 
-/// When each person first joined, by their own clock, and by which invite.
-pub(crate) fn first_joins(roster: &Roster) -> BTreeMap<AuthorId, (UnixMs, InviteKey)> {
+/// The invite by which each person first joined.
+pub(crate) fn first_invites(roster: &Roster) -> BTreeMap<AuthorId, InviteKey> {
     let keys = Keys::of(roster);
-    let mut joins = BTreeMap::new();
+    let mut invites = BTreeMap::new();
     for statement in keys.statements() {
         if let Act::Join(join) = statement.act()
             && keys.admitted.contains(&statement.by())
         {
-            let joined = (keys.written_at(statement.id()), join.claim.invite);
-            joins.entry(join.claim.person).or_insert(joined);
+            invites
+                .entry(join.claim.person)
+                .or_insert(join.claim.invite);
         }
     }
-    joins
+    invites
 }
 
 /// The endpoints that each person has or had in the topic.

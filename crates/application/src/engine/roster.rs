@@ -25,6 +25,8 @@ pub struct Roster {
     pub standing: Standing,
     /// Whether this device is in. It may check another ticket meanwhile, and then stands as waiting.
     pub is_in: bool,
+    /// Who made the invite by which this device waits to be let in.
+    pub inviter: Option<AuthorId>,
     /// Whether this device has the key of its member, and so can bring devices and put them out.
     pub has_member_key: bool,
     /// All member keys on this device, also those that are out or have left.
@@ -73,6 +75,7 @@ impl Default for Roster {
             state: State::default(),
             standing: Standing::Out,
             is_in: false,
+            inviter: None,
             has_member_key: false,
             member_keys: Vec::new(),
             has_owner_key: false,
@@ -173,6 +176,7 @@ impl Roster {
             state: membership.state().clone(),
             standing: membership.standing(),
             is_in: membership.is_in(),
+            inviter: membership.awaited_inviter(),
             has_member_key: membership.has_member_key(),
             member_keys: membership.member_keys().into_iter().collect(),
             has_owner_key: membership.has_owner_key(),
@@ -224,6 +228,21 @@ impl Roster {
         let mut people = self.people();
         people.remove(&person);
         people
+    }
+
+    /// The member keys that have entered by the owner key, each with the `Admin` that names it and builds on no other
+    /// change. The founder's is one of them. Only stated times could tell which, and a thief chooses his.
+    pub(crate) fn owner_entries(&self) -> Vec<(&Statement, MemberKey)> {
+        let Some(log) = &self.log else {
+            return Vec::new();
+        };
+        let entries = log
+            .statements()
+            .filter_map(|statement| match statement.act() {
+                Act::Admin(key) if log.depth(statement.id()) == Some(1) => Some((statement, *key)),
+                _ => None,
+            });
+        entries.collect()
     }
 
     fn with_keys(mut self, names: impl Iterator<Item = GroupSecretName>) -> Self {

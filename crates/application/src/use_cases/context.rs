@@ -215,6 +215,12 @@ impl Running {
                 .follow_moves()
                 .instrument(error_span!("moves")),
         );
+        tasks.spawn(
+            recovery
+                .clone()
+                .follow_notices()
+                .instrument(error_span!("moves")),
+        );
         let talks = Talks::new(
             engine.clone(),
             ports.clone(),

@@ -61,9 +61,9 @@ pub(crate) struct Recreation {
     pub(crate) people: BTreeSet<AuthorId>,
     /// Those for whom the user does not wait.
     pub(crate) skipped: BTreeSet<AuthorId>,
-    /// When the user reported the theft that it answers.
+    /// Those who had joined the old topic when the user reported the theft, as far as this device knew.
     #[serde(default)]
-    pub(crate) stolen_at: Option<UnixMs>,
+    pub(crate) known: BTreeSet<AuthorId>,
 }
 
 /// The state of one devices' topic.

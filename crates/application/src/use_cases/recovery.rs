@@ -1,15 +1,20 @@
 //! What happens after a device is lost or stolen (ADR 0060, ADR 0076).
 //!
-//! 1. The user removes the device. `devices` puts it out of every topic, and ends the sync with it.
+//! **What a thief can write may stop a node. It never makes one go on, and never puts anything into the new topic.**
+//! He chooses the author and the time of what he writes, so neither counts.
+//!
+//! 1. The user removes the device. This one records what it has (`report`), and `devices` puts the lost one out of
+//!    every topic.
 //! 2. The `checklist` says what each topic needs, and who has heard. Other people's nodes notice where the device is
 //!    `still_in`.
 //! 3. The device on which the user reported the theft replaces the stolen member keys (`new_keys`).
-//! 4. If the thief has a topic's owner key, the owner *recreates* the topic (`recreating`), with its values and its
-//!    photo (`copying`).
-//! 5. The old topic gets a notice, and the new one an offer (`notices`).
-//! 6. Each member *moves* to the new topic, or stays (`moving`).
+//! 4. If the thief has a topic's owner key, the owner *recreates* the topic (`recreating`), with what she had at the
+//!    report (`copying`).
+//! 5. The old topic gets a notice, and the new one an offer (`notices`). Each device keeps the notice (`record`).
+//! 6. Each member *moves* to the new topic and brings their own values, or stays (`moving`).
 //!
-//! Meanwhile the other use cases ask where a thief can read (`thefts`, `mailbox_holds`), and show a move (`views`).
+//! Meanwhile the other use cases ask where a thief can read (`thefts`): the `gate` for what is sealed to an identity,
+//! and the `mailbox_holds` for posts.
 
 mod checklist;
 mod copying;
@@ -17,7 +22,9 @@ mod mailbox_holds;
 mod moving;
 mod new_keys;
 mod notices;
+mod record;
 mod recreating;
+mod report;
 mod requests;
 mod still_in;
 #[cfg(test)]
@@ -38,6 +45,7 @@ use crate::{
 };
 pub(crate) use mailbox_holds::{MailboxHolds, is_warning};
 use notices::Notices;
+pub(crate) use report::Reports;
 pub(crate) use thefts::Thefts;
 
 /// Recovers from the loss of a device, this person's or another member's. Cheap to clone.
@@ -81,6 +89,11 @@ impl Recovery {
         peer_id: PeerId,
         loss: Loss,
     ) -> Result<DeviceRemovedView, Failure> {
+        if !loss.is_wiped {
+            self.reports()
+                .record_theft(&self.devices.find_at(peer_id).await?)
+                .await?;
+        }
         let removed = self.devices.remove(peer_id, loss).await?;
         // The node may end with this request.
         Box::pin(self.follow_checklist()).await?;
@@ -94,6 +107,15 @@ impl Recovery {
             tracing::info!(why = %failure.in_one_line(), "failed to follow the checklist");
         }
         self.try_to_replace_keys().await && followed.is_ok()
+    }
+
+    fn reports(&self) -> Reports<'_> {
+        Reports {
+            store: self.ports.store.as_ref(),
+            book: self.ports.book.as_ref(),
+            me: self.ports.identity.author(),
+            now: self.ports.clock.now().unix,
+        }
     }
 
     pub(crate) fn notices(&self) -> Notices<'_> {

@@ -35,6 +35,12 @@ impl Local {
         let stored = self.stored();
         let (_, source) = stored.resolve_source(topic, Scope::Plain).await?;
         let order = stored.find_order(&source, up_to).await?;
+        for earlier in &source.earlier {
+            stored
+                .store
+                .mark_read(*earlier, order, seen.clone())
+                .await?;
+        }
         // A topic that was left can still be read.
         if let Some(node) = self.running()
             && let Some(topic) = node.engine.topic(&source.topic)
@@ -43,7 +49,7 @@ impl Local {
             topic.mark_read(order, seen).await?;
             return node.share_read_marks(&topic, order, late).await;
         }
-        for id in source.topics() {
+        for id in [source.shown()].into_iter().chain(source.other()) {
             stored.store.mark_read(id, order, seen.clone()).await?;
         }
         Ok(())
@@ -143,7 +149,15 @@ impl Stored {
             }
             match choices.notifying(&topic) {
                 NotifyLevel::All => {
-                    posts += self.summarise_shown(&sources[&topic.id]).await?.unread
+                    let source = &sources[&topic.id];
+                    posts += self.summarise_shown(source).await?.unread;
+                    for earlier in &source.earlier {
+                        posts += self
+                            .store
+                            .summary(*earlier, self.profile.author)
+                            .await?
+                            .unread;
+                    }
                 }
                 NotifyLevel::Mine => on_mentions.push(topic),
                 NotifyLevel::None => {}
@@ -183,7 +197,12 @@ impl Stored {
         let me = self.profile.author;
         let has_history = !store.posts(source.shown(), page, me).await?.is_empty();
         let marks = store.read_marks().await?;
-        Ok(has_history && marks.iter().all(|(id, _)| *id != joined.id))
+        // The marks of the earlier topics say what was read.
+        Ok(
+            has_history
+                && source.earlier.is_empty()
+                && marks.iter().all(|(id, _)| *id != joined.id),
+        )
     }
 }
 

@@ -1,9 +1,9 @@
 //! A private topic that takes the place of another.
 
-use kukuri_domain::{TopicId, TopicName};
+use kukuri_domain::{EventId, TopicId, TopicName, UnixMs};
 use serde::{Deserialize, Serialize};
 
-use super::AuthorView;
+use super::{AuthorView, json};
 
 /// The warning in a topic whose owner has recreated it. Nothing can be written there until the user moves or stays.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -17,6 +17,10 @@ pub struct ReplacedView {
     pub new_topic_id: Option<TopicId>,
     /// Whether the user has moved. The founder's node runs the old topic until everybody has come.
     pub has_moved: bool,
+    /// A topic to which the owner has invited this person, and that has not let them in yet.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub waits_for: Option<TopicName>,
 }
 
 /// The topic whose place a new one takes.
@@ -29,6 +33,14 @@ pub struct ReplacesView {
     pub topic_id: TopicId,
     /// What the user has chosen.
     pub state: MoveState,
+    /// From when on earlier messages may be missing, if this device has moved without a sync after the notice.
+    #[serde(
+        default,
+        with = "json::time_option",
+        skip_serializing_if = "Option::is_none"
+    )]
+    #[cfg_attr(feature = "typescript", ts(optional, type = "string"))]
+    pub missing_since: Option<UnixMs>,
 }
 
 /// The user's answer to the offer of a move.
@@ -61,7 +73,24 @@ pub struct MoveOfferView {
     /// The safety words of the invite by which this person joined, to be compared with the owner by voice. `None` for
     /// the owner herself.
     pub words: Option<String>,
-    /// The texts of own posts and the keys of own entries in the old topic that no other member has confirmed, newest
-    /// first. After the move they are never sent.
+    /// The texts of those `messages` that nobody has confirmed.
     pub unconfirmed: Vec<String>,
+    /// This device's messages of the last 90 days in the old topic that a member has not confirmed, newest first. After
+    /// the move they travel only if the user forwards them.
+    #[serde(default)]
+    pub messages: Vec<UnconfirmedMessage>,
+}
+
+/// An own message in the old topic that somebody may lack.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct UnconfirmedMessage {
+    /// The post.
+    pub id: EventId,
+    /// Its present text.
+    pub text: String,
+    /// The members who have not confirmed it.
+    pub lacking: Vec<AuthorView>,
+    /// Whether any member has.
+    pub is_confirmed_by_any: bool,
 }

@@ -47,7 +47,7 @@ pub struct RemadeView {
     /// Whether the old topic has stopped on this device, so that nothing is left to do.
     #[serde(default)]
     pub is_finished: bool,
-    /// Those of the missing who joined the old topic after the theft. The thief may have invited them.
+    /// Those of the missing whom this device did not know when the theft was reported. The thief may have invited them.
     #[serde(default)]
     pub newcomers: Vec<AuthorView>,
     /// Only from `topic.remake`: those who have come, each with the words that they compare before they move.

@@ -243,6 +243,11 @@ impl Entering {
 }
 
 impl Membership {
+    /// Who made the ticket by which this device waits to be let in, by the ticket's word.
+    pub fn awaited_inviter(&self) -> Option<AuthorId> {
+        Some(self.entering.waiting()?.ticket.as_ref()?.inviter)
+    }
+
     /// What peers answer while this device waits to be let in; `None` if none does. A refusal is that of
     /// a peer from the rendezvous point. It ends no wait, because anybody may be listed.
     pub fn put_off_as(&self) -> Option<Standing> {

@@ -15,6 +15,11 @@ problems! {
             "#{topic} は所有者が作り直しました。元のトピックに書いたものは、盗んだ人に読まれるおそれがあります",
             remedy = MoveRemedy::AskOwnerOrStay { topic: topic.clone() },
             note = ("nothing was written", "何も書き込んでいません");
+        NotLetInYet { topic: TopicName, new: TopicName } => NotConfirmed,
+            "the owner has recreated #{topic}, and a thief may read what you write in the old one. You have accepted the invite to #{new}, and wait to be let in",
+            "#{topic} は所有者が作り直しました。元のトピックに書いたものは、盗んだ人に読まれるおそれがあります。#{new} への招待は受け済みで、参加の許可を待っています",
+            remedy = MoveRemedy::WaitOrStay { topic: topic.clone() },
+            note = ("nothing was written", "何も書き込んでいません");
         NoMoveOffered { topic: TopicName } => NotFound,
             "none of your topics replaces #{topic}, and it replaces none of them",
             "#{topic} の移動先も移動元も、参加しているトピックの中にありません",
@@ -48,6 +53,9 @@ remedies! {
         AskOwnerOrStay { topic: TopicName } =>
             "ask the owner for an invite outside kukuri. To write here all the same, choose to stay",
             "kukuri 以外の方法で所有者に招待を頼んでください。それでもここに書くなら、留まることを選んでください";
+        WaitOrStay { topic: TopicName } =>
+            "keep kukuri running until the owner's runs too. To write here all the same, choose to stay",
+            "所有者の kukuri が動くまで、こちらも動かしておいてください。それでもここに書くなら、留まることを選んでください";
         AcceptInviteFirst =>
             "accept the owner's invite to the new topic first",
             "先に、所有者から届いた新しいトピックへの招待を受けてください";

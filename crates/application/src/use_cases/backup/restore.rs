@@ -30,6 +30,7 @@ use crate::{
         keys::{import_identity, of_setup, random_secret},
         operations::Progress,
         profile::{FileCensus, ProfileFiles, SavedKeys, StagedDatabase},
+        recovery::Reports,
     },
     views::{AuthorView, BackupView, EarlierDeviceView, Loss, OpenedBackupView, RestoredView},
 };
@@ -275,6 +276,17 @@ impl Restore {
             self.store.end_history(topic.id, now.unix).await?;
         }
         let lost = Vec::from_iter(lost.iter().map(|one| (one.device, one.peer_id)));
+        if !loss.is_wiped {
+            let reports = Reports {
+                store: self.store.as_ref(),
+                book: self.book.as_ref(),
+                me: self.author,
+                now: now.unix,
+            };
+            reports
+                .record_theft(&lost.iter().map(|(device, _)| *device).collect())
+                .await?;
+        }
         record_lost(self.book.as_ref(), &lost, loss, now.unix).await?;
         let lost: BTreeSet<DeviceId> = lost.into_iter().map(|(device, _)| device).collect();
         for group in self.book.groups().await? {

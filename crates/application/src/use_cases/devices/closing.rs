@@ -82,11 +82,11 @@ pub(super) fn review(record: &mut Record, evidence: &Evidence<'_>) -> Doubts {
 
 fn record_kinds(record: &mut Record, evidence: &Evidence<'_>) {
     let Evidence { me, id, shared, .. } = *evidence;
-    let founder = shared.founder().map(|key| key.made_by);
+    let founders = BTreeSet::from_iter(shared.owners().map(|key| key.made_by));
     if !record.topics.contains_key(&id) {
         // An earlier release stated no kinds, and gave the key to no device that it paired.
         let earlier = shared.removals().map(|(_, put_out)| put_out.device);
-        let earlier = earlier.filter(|device| Some(*device) != founder);
+        let earlier = earlier.filter(|device| !founders.contains(device));
         let earlier = earlier.filter(|device| !record.removed.contains_key(device));
         let kinds = earlier
             .map(|device| (device, DeviceKind::Limited))
@@ -94,7 +94,7 @@ fn record_kinds(record: &mut Record, evidence: &Evidence<'_>) {
         record.topic_mut(id).kinds = kinds;
     }
     let topic = record.topic_mut(id);
-    if let Some(founder) = founder {
+    for founder in founders {
         topic.kinds.entry(founder).or_insert(DeviceKind::Full);
     }
     if evidence.is_full {
@@ -192,7 +192,7 @@ mod tests {
         record.switch_to(SHARED);
         Case {
             record,
-            shared: all.clone().with(|key| key.is_founder = true),
+            shared: all.clone().with(|key| key.is_owner = true),
             family: all,
             is_full: true,
             kind,

@@ -47,12 +47,11 @@ pub(crate) fn had_owner_key(
     own: &OwnKeys,
     is_here: bool,
 ) -> bool {
-    let founder = own.founder();
     let Some(loss) = removal.loss else {
-        return founder.is_some_and(|key| key.made_by == device);
+        return own.owners().any(|key| key.made_by == device);
     };
     let mut keys = own.keys.values();
     loss.had_owner_keys
-        && (founder.is_some() || is_here)
+        && (own.is_owner() || is_here)
         && keys.any(|key| is_from_before(record, key, device, removal))
 }

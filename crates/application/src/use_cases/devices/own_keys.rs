@@ -14,6 +14,8 @@ use crate::engine::Roster;
 #[derive(Debug, Clone, Default)]
 pub(crate) struct OwnKeys {
     pub(crate) keys: BTreeMap<MemberKey, OwnKey>,
+    /// Whether another person has entered by the owner key.
+    has_other_owner: bool,
 }
 
 #[derive(Debug, Clone)]
@@ -22,8 +24,8 @@ pub(crate) struct OwnKey {
     /// The device that joined with it.
     pub(crate) made_by: DeviceId,
     pub(crate) made_at: UnixMs,
-    /// Whether it founded the topic.
-    pub(crate) is_founder: bool,
+    /// Whether it has entered by the owner key: it founded the topic, or came by the owner's file.
+    pub(crate) is_owner: bool,
     /// Whether it is a member. A key that has left still is, until an admin removes it.
     pub(crate) is_in: bool,
     pub(crate) is_admin: bool,
@@ -52,7 +54,7 @@ impl OwnKeys {
     pub(crate) fn of(roster: &Roster, person: AuthorId) -> Self {
         let mut keys: BTreeMap<MemberKey, OwnKey> = BTreeMap::new();
         let Some(log) = &roster.log else {
-            return Self { keys };
+            return Self::default();
         };
         let written_at = |id: EventId| roster.written_at.get(&id).copied().unwrap_or_default();
         // A key's `Join` precedes its other statements.
@@ -75,16 +77,7 @@ impl OwnKeys {
                 _ => {}
             }
         }
-        // The owner key names the founder before anybody else.
-        let namings = log
-            .statements()
-            .filter_map(|statement| match statement.act() {
-                Act::Admin(key) => {
-                    Some((log.depth(statement.id()), written_at(statement.id()), *key))
-                }
-                _ => None,
-            });
-        let founder = namings.min().map(|(_, _, key)| key);
+        let owners = BTreeSet::from_iter(roster.owner_entries().into_iter().map(|(_, key)| key));
         let departures = if keys.values().any(|key| !key.device_removals.is_empty()) {
             log.departures()
         } else {
@@ -94,7 +87,7 @@ impl OwnKeys {
             let member = roster.state.members.get(id);
             key.is_in = member.is_some();
             key.is_admin = member.is_some_and(|member| member.is_admin);
-            key.is_founder = founder == Some(*id);
+            key.is_owner = owners.contains(id);
             key.has_left = departures.contains_key(id);
             let places = roster
                 .state
@@ -103,7 +96,10 @@ impl OwnKeys {
                 .filter(|place| place.member == *id);
             key.places = places.map(|place| place.device).collect();
         }
-        Self { keys }
+        Self {
+            has_other_owner: owners.iter().any(|key| !keys.contains_key(key)),
+            keys,
+        }
     }
 
     /// When a key first added the device.
@@ -137,9 +133,19 @@ impl OwnKeys {
         })
     }
 
-    /// The key that founded the topic, if it is this person's.
-    pub(crate) fn founder(&self) -> Option<&OwnKey> {
-        self.keys.values().find(|key| key.is_founder)
+    /// This person's keys that have entered by the owner key. Any of them may have founded the topic.
+    pub(crate) fn owners(&self) -> impl Iterator<Item = &OwnKey> {
+        self.keys.values().filter(|key| key.is_owner)
+    }
+
+    /// Whether this person has entered by the owner key.
+    pub(crate) fn is_owner(&self) -> bool {
+        self.owners().next().is_some()
+    }
+
+    /// Whether a key of this person has founded the topic for certain, and is of that kind.
+    pub(crate) fn is_founded_by(&self, is_of_kind: impl Fn(&OwnKey) -> bool) -> bool {
+        self.is_owner() && !self.has_other_owner && self.owners().all(is_of_kind)
     }
 }
 
@@ -150,7 +156,7 @@ impl OwnKey {
             id,
             made_by: device,
             made_at: added.at,
-            is_founder: false,
+            is_owner: false,
             is_in: true,
             is_admin: false,
             has_left: false,
@@ -191,6 +197,7 @@ pub(crate) mod examples {
         let ids = (0..=u8::MAX).map(|n| MemberKey([n; 32]));
         OwnKeys {
             keys: ids.zip(keys).collect(),
+            has_other_owner: false,
         }
     }
 

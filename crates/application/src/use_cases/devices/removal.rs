@@ -16,6 +16,13 @@ use crate::{
 };
 
 impl Devices {
+    /// The devices that [`remove`](Self::remove) would remove.
+    pub(crate) async fn find_at(&self, peer_id: PeerId) -> Result<BTreeSet<DeviceId>, Failure> {
+        let _one_at_a_time = self.placing.lock().await;
+        let reviewed = self.review(&BTreeSet::new()).await?;
+        Ok(BTreeSet::from_iter(devices_at(&reviewed, peer_id)))
+    }
+
     /// Puts a device out of every private topic, now and later. For a removed device it only records the
     /// user's new answers.
     pub(crate) async fn remove(
@@ -113,5 +120,5 @@ fn may_be_a_copy(reviewed: &Reviewed, shared: &PrivateTopic, device: DeviceId) -
     let appeared_at = added.map(|added| added.at).min();
     !record.removed.contains_key(&device)
         && record.kinds_of(device).next().is_none()
-        && appeared_at >= shared.own.founder().map(|key| key.made_at)
+        && appeared_at >= shared.own.owners().map(|key| key.made_at).min()
 }

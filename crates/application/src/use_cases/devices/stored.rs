@@ -129,8 +129,7 @@ pub(crate) async fn missing_keys(
         let usable = own.keys.iter().filter(|(_, key)| key.is_usable());
         let usable: BTreeSet<_> = usable.map(|(id, _)| GroupSecretName::Member(*id)).collect();
         let lacks_member = !usable.is_empty() && usable.is_disjoint(&held);
-        let lacks_owner =
-            !is_talk && own.founder().is_some() && !held.contains(&GroupSecretName::Owner);
+        let lacks_owner = !is_talk && own.is_owner() && !held.contains(&GroupSecretName::Owner);
         for (key, lacks) in [
             (KeyKind::Member, lacks_member),
             (KeyKind::Owner, lacks_owner),

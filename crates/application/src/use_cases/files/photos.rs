@@ -151,26 +151,19 @@ impl Files {
         self.publish_with(id, prepared, publish).await
     }
 
-    /// Gives a topic that has never had a photo the latest one of the topic `from` that `counts`, by its author and the
-    /// time of its arrival.
+    /// Gives a topic that has never had a photo this one of the topic `from`.
     pub(crate) async fn copy_topic_photo(
         &self,
         from: TopicId,
+        photo: &SignedEvent,
         to: &TopicHandle,
-        counts: &(dyn Fn(AuthorId, UnixMs) -> bool + Sync),
     ) -> Result<(), Failure> {
         let _one_at_a_time = self.publishing_photos.lock().await;
-        let mut events = self.ports.store.photo_events().await?;
-        events.retain(|(_, event)| event.photo_of() == Some(PhotoOf::Topic));
-        if events.iter().any(|(topic, _)| *topic == to.keys().id) {
-            return Ok(());
-        }
-        let ids = events.iter().filter(|(topic, _)| *topic == from);
-        let ids = ids.map(|(_, event)| event.id()).collect();
-        let mut earlier = self.ports.store.get(from, ids).await?;
-        earlier.retain(|stored| counts(stored.event.author(), stored.received_at));
-        let latest = earlier.iter().max_by_key(|stored| stored.event.order());
-        let Some(file) = latest.and_then(|stored| stored.event.files().pop()) else {
+        let mut events = self.ports.store.photo_events().await?.into_iter();
+        let has_had_one = events.any(|(topic, event)| {
+            topic == to.keys().id && event.photo_of() == Some(PhotoOf::Topic)
+        });
+        let Some(file) = photo.files().pop().filter(|_| !has_had_one) else {
             return Ok(());
         };
         let source = FileKey {

@@ -115,11 +115,13 @@ impl Jobs {
             bytes_max: MAILBOX_BYTES_MAX,
         };
         let mut events = store.own_events(topic, query(false)).await?;
+        let mut notices = Box::pin(self.holds.list_notices(topic)).await?;
+        events.retain(|event| !notices.contains(event));
         let mut small_copies = store.own_events(topic, query(true)).await?;
         let orphans = self.find_orphans(topic, &small_copies).await?;
         small_copies.retain(|copy| !orphans.contains(&copy.id()));
         let mut unwanted = held;
-        for event in events.iter().chain(&small_copies) {
+        for event in notices.iter().chain(&events).chain(&small_copies) {
             unwanted.remove(&event.id());
         }
         let ended = &self.find_ended(topic, unwanted).await? | &orphans;
@@ -139,8 +141,9 @@ impl Jobs {
             events.retain(is_warning);
             small_copies.clear();
         }
+        notices.append(&mut events);
         let snapshot = Snapshot {
-            events,
+            events: notices,
             small_copies,
             ended,
             receipts,

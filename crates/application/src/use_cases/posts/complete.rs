@@ -77,6 +77,7 @@ impl Local {
         let topic = source.topic;
         stored.add_roles(source, &mut posts).await?;
         stored.add_parents(source, &mut posts).await?;
+        Box::pin(stored.mark_doubtful(topic, &mut posts)).await?;
         let mut files: BTreeMap<TopicId, Vec<&mut FileView>> = BTreeMap::new();
         for post in &mut posts {
             let of_topic = files

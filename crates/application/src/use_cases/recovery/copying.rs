@@ -1,130 +1,141 @@
-//! Brings the entries and the photo of a topic into the one that replaces it, as they were before the theft.
+//! Brings values and the photo from an old topic into the recreated one.
 //!
-//! The thief signs as the founder, and chooses the time of what he writes. So of her own events only those count that
-//! this device had when she reported the theft. Must never overwrite what was written in the new topic.
+//! Each device brings what was written on it, and the owner's also what it had at her `report`. Must never ask which
+//! write wins in the old topic, because the thief decides that, and never overwrite what the new topic has got since.
 
 use std::collections::BTreeMap;
 
-use kukuri_domain::{AuthorId, EntryKey, SignedEvent, UnixMs};
+use kukuri_domain::{EntryKey, SignedEvent, TopicId, event::PhotoOf, mailbox::PROPOSAL_KEY};
+use kukuri_protocol::safeguard::Safeguard;
 
-use super::{Recovery, recreating::Recreated};
+use super::{Recovery, report::Report};
 use crate::{
     Failure,
     engine::{
-        members,
+        TopicHandle,
         reserved_keys::{NOTICE_KEY, OFFER_KEY},
     },
-    ports::{FileKey, StoredEntry},
-    views::Role,
+    ports::FileKey,
 };
 
 /// Keys that are read and written at once.
-const KEYS_PER_BATCH: usize = 256;
-
-/// The writes to one key that are searched for one that the thief cannot have made.
-const WRITES_MAX: u32 = 1_000;
+pub(super) const KEYS_PER_BATCH: usize = 256;
 
 impl Recovery {
-    /// Copies what the new topic lacks. Returns the keys whose last write may be the thief's.
-    pub(super) async fn copy_values(
+    /// Copies what this device wrote, and what it had at the report.
+    pub(super) async fn copy_reported(
         &self,
-        recreated: &Recreated,
-    ) -> Result<Vec<EntryKey>, Failure> {
-        let mut keys = self.ports.store.entry_keys(recreated.old_id).await?;
-        keys.retain(|key| ![OFFER_KEY, NOTICE_KEY].contains(&key.as_str()));
-        let mut doubtful = Vec::new();
-        for batch in keys.chunks(KEYS_PER_BATCH) {
-            let mut writes = Vec::new();
-            for last in self
-                .ports
-                .store
-                .entries_of(recreated.old_id, batch.to_vec())
-                .await?
-            {
-                if self.is_trusted(recreated, last.event.author(), last.received_at) {
-                    writes.push(last.event);
-                } else if let Some(key) = last.event.entry().map(|entry| entry.key) {
-                    writes.extend(self.find_trusted_write(recreated, key.clone()).await?);
-                    doubtful.push(key);
-                }
-            }
-            self.copy_writes(recreated, batch, writes).await?;
+        old: TopicId,
+        new: &TopicHandle,
+        report: &Report,
+    ) -> Result<(), Failure> {
+        let store = &self.ports.store;
+        self.bring_own_values(old, new).await?;
+        for ids in report.writes.chunks(KEYS_PER_BATCH) {
+            let writes = store.get(old, ids.to_vec()).await?.into_iter();
+            self.copy_writes(old, new, writes.map(|it| it.event).collect())
+                .await?;
         }
-        self.copy_photo(recreated).await?;
-        doubtful.sort();
-        Ok(doubtful)
-    }
-
-    fn is_trusted(&self, recreated: &Recreated, author: AuthorId, received_at: UnixMs) -> bool {
-        if author == self.ports.identity.author() {
-            return recreated
-                .stolen_at
-                .is_none_or(|stolen_at| received_at <= stolen_at);
+        if !Safeguard::CopyOnlyWhatWasHere.is_on() {
+            let winners = store.entries_of(old, store.entry_keys(old).await?).await?;
+            self.copy_writes(old, new, winners.into_iter().map(|it| it.event).collect())
+                .await?;
         }
-        !recreated.newcomers.contains(&author)
-    }
-
-    async fn find_trusted_write(
-        &self,
-        recreated: &Recreated,
-        key: EntryKey,
-    ) -> Result<Option<SignedEvent>, Failure> {
-        let writes = self
-            .ports
-            .store
-            .entry_writes(recreated.old_id, key, WRITES_MAX)
+        let Some(files) = &self.files else {
+            return Ok(());
+        };
+        let mut photos = store.photo_events().await?;
+        photos.retain(|(of, event)| *of == old && event.photo_of() == Some(PhotoOf::Topic));
+        // Only an event that was written here has receipts.
+        let own = store
+            .receipts(old, photos.iter().map(|(_, it)| it.id()).collect(), 1)
             .await?;
-        let is_trusted =
-            |it: &StoredEntry| self.is_trusted(recreated, it.event.author(), it.received_at);
-        Ok(writes.into_iter().find(is_trusted).map(|write| write.event))
+        let photos = photos.into_iter().map(|(_, event)| event);
+        let photos =
+            photos.filter(|it| report.photos.contains(&it.id()) || own.contains_key(&it.id()));
+        match photos.max_by_key(SignedEvent::order) {
+            Some(photo) => Box::pin(files.copy_topic_photo(old, &photo, new)).await,
+            None => Ok(()),
+        }
     }
 
-    /// Copies those of the `writes` to these `keys` that change something in the new topic.
+    /// Copies this device's last write of each key.
+    pub(super) async fn bring_own_values(
+        &self,
+        old: TopicId,
+        new: &TopicHandle,
+    ) -> Result<(), Failure> {
+        let store = &self.ports.store;
+        for keys in store.entry_keys(old).await?.chunks(KEYS_PER_BATCH) {
+            self.copy_writes(old, new, store.own_writes(old, keys.to_vec()).await?)
+                .await?;
+        }
+        Ok(())
+    }
+
+    /// The first `limit` keys whose last change in the old topic the new one lacks.
+    pub(super) async fn list_changed_keys(
+        &self,
+        old: TopicId,
+        new: TopicId,
+        limit: usize,
+    ) -> Result<Vec<EntryKey>, Failure> {
+        let store = &self.ports.store;
+        let mut changed = Vec::new();
+        for keys in store.entry_keys(old).await?.chunks(KEYS_PER_BATCH) {
+            if changed.len() >= limit {
+                break;
+            }
+            let winners = store.entries_of(old, keys.to_vec()).await?.into_iter();
+            let lacking = self
+                .find_lacking(new, winners.map(|it| it.event).collect())
+                .await?;
+            changed.extend(lacking.iter().filter_map(|write| Some(write.entry()?.key)));
+        }
+        changed.sort();
+        changed.truncate(limit);
+        Ok(changed)
+    }
+
+    /// Deletions are copied too. Otherwise another device would bring back the value that it wrote before.
     async fn copy_writes(
         &self,
-        recreated: &Recreated,
-        keys: &[EntryKey],
-        mut writes: Vec<SignedEvent>,
+        old: TopicId,
+        new: &TopicHandle,
+        writes: Vec<SignedEvent>,
     ) -> Result<(), Failure> {
-        let new = recreated.new.keys().id;
-        let there = self.ports.store.entries_of(new, keys.to_vec()).await?;
-        let there = there.iter().filter_map(|stored| stored.event.entry());
-        let clocks = BTreeMap::from_iter(there.map(|entry| (entry.key, entry.rank.clock)));
-        let now = self.ports.clock.now().unix;
-        writes.retain(|write| {
-            write
-                .entry()
-                .is_some_and(|entry| match clocks.get(&entry.key) {
-                    Some(clock) => *clock < entry.rank.clock,
-                    None => entry.is_live(now),
-                })
-        });
+        let new_id = new.keys().id;
+        let writes = self.find_lacking(new_id, writes).await?;
         if let Some(files) = &self.files {
             for file in writes.iter().flat_map(SignedEvent::files) {
                 let from = FileKey {
-                    topic: recreated.old_id,
+                    topic: old,
                     file: file.id,
                 };
-                files.library().share(from, new).await?;
+                files.library().share(from, new_id).await?;
             }
         }
-        Ok(recreated.new.copy_entries(&writes).await?)
+        Ok(new.copy_entries(&writes).await?)
     }
 
-    async fn copy_photo(&self, recreated: &Recreated) -> Result<(), Failure> {
-        let (Some(files), Some(roster)) =
-            (&self.files, self.engine.roster(recreated.old_id).await?)
-        else {
-            return Ok(());
-        };
-        let members = members::members(&roster).members;
-        let is_admin = |author: AuthorId| {
-            let mut admins = members.iter().filter(|member| member.role != Role::Member);
-            author == self.ports.identity.author() || admins.any(|it| it.author.pubkey == author)
-        };
-        let counts = |author, received_at| {
-            is_admin(author) && self.is_trusted(recreated, author, received_at)
-        };
-        Box::pin(files.copy_topic_photo(recreated.old_id, &recreated.new, &counts)).await
+    /// Those of the writes that belong into the new topic, and for whose key it has none as great.
+    async fn find_lacking(
+        &self,
+        new: TopicId,
+        mut writes: Vec<SignedEvent>,
+    ) -> Result<Vec<SignedEvent>, Failure> {
+        let keys = writes.iter().filter_map(|write| Some(write.entry()?.key));
+        let there = self.ports.store.entries_of(new, keys.collect()).await?;
+        let there = there.iter().filter_map(|stored| stored.event.entry());
+        let clocks = BTreeMap::from_iter(there.map(|entry| (entry.key, entry.rank.clock)));
+        writes.retain(|write| {
+            write.entry().is_some_and(|entry| {
+                ![NOTICE_KEY, OFFER_KEY, PROPOSAL_KEY].contains(&entry.key.as_str())
+                    && clocks
+                        .get(&entry.key)
+                        .is_none_or(|clock| *clock < entry.rank.clock)
+            })
+        });
+        Ok(writes)
     }
 }

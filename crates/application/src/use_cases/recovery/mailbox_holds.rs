@@ -6,7 +6,10 @@
 use std::{collections::BTreeSet, sync::Arc, time::Duration};
 
 use futures_util::FutureExt as _;
-use kukuri_domain::{SignedEvent, TopicId, roster::KEY_REQUEST_KIND};
+use kukuri_domain::{
+    SignedEvent, TopicId, limits::PARCEL_EVENTS_BYTES_MAX, mailbox::packed_len,
+    roster::KEY_REQUEST_KIND,
+};
 use kukuri_protocol::safeguard::Safeguard;
 use tokio::{
     sync::{Mutex, Notify},
@@ -14,14 +17,13 @@ use tokio::{
 };
 
 use super::Recovery;
-use crate::{
-    Failure,
-    engine::{reserved_keys::NOTICE_KEY, talks::all_talks},
-    views::TopicEvent,
-};
+use crate::{Failure, views::TopicEvent};
 
 /// How long an answer is used again while no log changes. All topics ask together after a start.
 const REUSE: Duration = Duration::from_secs(1);
+
+/// The notices of other devices that go into a mailbox: those that arrived last.
+const NOTICES_MAX: usize = 4;
 
 pub(crate) struct MailboxHolds {
     recovery: Recovery,
@@ -29,13 +31,9 @@ pub(crate) struct MailboxHolds {
     last: Mutex<Option<(Instant, BTreeSet<TopicId>)>>,
 }
 
-/// Whether an event goes into the mailbox in spite of a lost device, because it helps to shut that out: the
-/// request for a new key, and the notice that the topic was recreated.
+/// Whether an own event goes into the mailbox in spite of a lost device, because it helps to shut that out.
 pub(crate) fn is_warning(event: &SignedEvent) -> bool {
     event.kind() == KEY_REQUEST_KIND
-        || event
-            .entry()
-            .is_some_and(|entry| entry.key.as_str() == NOTICE_KEY)
 }
 
 impl MailboxHolds {
@@ -71,23 +69,36 @@ impl MailboxHolds {
                 .iter()
                 .map(|it| it.topic_id),
         );
-        lost.extend(self.find_talks().await?);
+        let talks = self.recovery.list_talks_with_lost_device().await?;
+        lost.extend(talks.iter().map(|talk| talk.topic));
         *last = Some((at, lost.clone()));
         Ok(lost)
     }
 
-    /// The talks in which a device has a place that the other person removed in a topic that is gone.
-    async fn find_talks(&self) -> Result<Vec<TopicId>, Failure> {
-        let mut talks = all_talks(self.recovery.ports.store.as_ref()).await?;
-        talks.retain(|talk| {
-            let places = self
-                .recovery
-                .engine
-                .topic(&talk.topic)
-                .and_then(|it| Some(it.group()?.endpoints()));
-            places.is_some_and(|places| !places.is_disjoint(&talk.lost))
-        });
-        Ok(talks.iter().map(|talk| talk.topic).collect())
+    /// The notices that go into a topic's mailbox, whoever wrote them and whatever has overwritten them.
+    pub(crate) async fn list_notices(&self, topic: TopicId) -> Result<Vec<SignedEvent>, Failure> {
+        let notices = self.recovery.notices();
+        let last = notices
+            .list(topic)
+            .await?
+            .into_iter()
+            .rev()
+            .take(NOTICES_MAX);
+        let mut ids = BTreeSet::from_iter(last.map(|notice| notice.event));
+        if ids.is_empty() {
+            return Ok(Vec::new());
+        }
+        ids.extend(notices.find_own(topic).await?.map(|own| own.id()));
+        let live = self
+            .recovery
+            .ports
+            .store
+            .get_live(topic, Vec::from_iter(ids))
+            .await?;
+        let events = live.into_iter().map(|stored| stored.event);
+        Ok(events
+            .filter(|event| packed_len(event) <= PARCEL_EVENTS_BYTES_MAX)
+            .collect())
     }
 
     /// Whether the owner has recreated a topic after a theft, and the user has not chosen to stay.

@@ -1,7 +1,7 @@
 //! Moves a person from a private topic to the recreated one, on all their devices (ADR 0076).
 //!
 //! The new topic gets the name, the nickname and the settings, and the old one is renamed and stopped. Must never
-//! move anybody but the founder unasked, and never leave the old topic: a thief can offer a move too, and it has to
+//! move anybody but the owner unasked, and never leave the old topic: a thief can offer a move too, and it has to
 //! be undone without an invite.
 
 use std::{collections::BTreeMap, sync::Arc, time::Duration};
@@ -9,7 +9,7 @@ use std::{collections::BTreeMap, sync::Arc, time::Duration};
 use kukuri_domain::{TopicId, TopicName, limits::TOPIC_NAME_CHARS_MAX, topic::Visibility};
 use tokio::{sync::Notify, time::sleep};
 
-use super::{Recovery, notices::Offer};
+use super::{Recovery, notices::Offer, record::TopicRecord, recreating::is_in};
 use crate::{
     Failure,
     catalogue::problems::MoveProblem,
@@ -30,18 +30,27 @@ const OLD_SUFFIX: &str = "-old";
 /// The least time between two passes. Each write to an entry of any topic asks for one.
 const PAUSE: Duration = Duration::from_millis(500);
 
+/// The time between two passes while values wait for a sync, of which no event tells.
+const RETRY: Duration = Duration::from_secs(5);
+
 impl Recovery {
     /// Follows the moves that the user makes on any device, until the future is dropped.
     pub(crate) async fn follow_moves(self) {
         let changed = Arc::new(Notify::new());
         self.engine.notify_on(may_change_moves, &changed);
-        let mut carried = BTreeMap::new();
         loop {
-            if let Err(failure) = Box::pin(self.carry_out_moves(&mut carried)).await {
-                tracing::info!(why = %failure.in_one_line(), "failed to move to a new topic");
-            }
+            let has_values_due = Box::pin(self.carry_out_moves())
+                .await
+                .unwrap_or_else(|failure| {
+                    tracing::info!(why = %failure.in_one_line(), "failed to move to a new topic");
+                    true
+                });
             sleep(PAUSE).await;
-            changed.notified().await;
+            tokio::select! {
+                biased;
+                () = changed.notified() => {}
+                () = sleep(RETRY), if has_values_due => {}
+            }
         }
     }
 
@@ -49,7 +58,10 @@ impl Recovery {
     pub(crate) async fn accept_move(&self, offer: &Offer) -> Result<(), Failure> {
         let _one_at_a_time = self.moving.lock().await;
         self.begin_move(offer.old.id, offer.new.id, false).await?;
-        Ok(self.engine.stop(offer.old.id).await?)
+        self.stop_old_topic(offer.old.id).await?;
+        self.bring_values(offer.old.id, offer.new.id)
+            .await
+            .map(drop)
     }
 
     /// Undoes the move into `new`, and dismisses its offer. Returns the old topic.
@@ -134,35 +146,71 @@ impl Recovery {
         self.hand_over_settings(old, new).await
     }
 
-    /// Carries out what the user has chosen on another device. `carried` is the state of
-    /// [`serve_old_topic`](Self::serve_old_topic).
-    async fn carry_out_moves(&self, carried: &mut BTreeMap<TopicId, u64>) -> Result<(), Failure> {
+    /// Carries out what the user has chosen on another device, and what is left of a move here. Returns whether values
+    /// still wait for a sync.
+    async fn carry_out_moves(&self) -> Result<bool, Failure> {
         let _one_at_a_time = self.moving.lock().await;
         let moves = self.list_moves().await?;
-        if moves.0.is_empty() {
-            return Ok(());
-        }
-        self.engine.all_topics().await;
+        let mut has_values_due = false;
         for (new, moved) in &moves.0 {
+            self.engine.all_topics().await;
             let old = moved.old;
             if moved.is_undone {
                 let is_stopped = self.engine.stopped(old).await? == Some(Stopped::Moved);
                 if is_stopped && moves.moved_to(old).is_none() {
                     self.restart_old(*new, moved).await?;
                 }
-            } else if self.engine.topic(&old).is_some() {
-                match self.find_recreated(old).await? {
-                    Some(recreated) => Box::pin(self.serve_old_topic(&recreated, carried)).await?,
-                    None => {
-                        self.copy_mailbox(old, *new).await?;
-                        self.give_names(*new, moved).await?;
-                        self.copy_notify_level(old, *new).await?;
-                        self.engine.stop(old).await?;
-                    }
-                }
+                continue;
             }
+            if self.engine.topic(&old).is_some() {
+                if let Some(recreated) = self.find_recreated(old).await? {
+                    Box::pin(self.stop_if_complete(&recreated)).await?;
+                    continue;
+                }
+                self.copy_mailbox(old, *new).await?;
+                self.give_names(*new, moved).await?;
+                self.copy_notify_level(old, *new).await?;
+                self.stop_old_topic(old).await?;
+            }
+            has_values_due |= self.bring_values(old, *new).await?;
         }
-        Ok(())
+        Ok(has_values_due)
+    }
+
+    /// Records what this device has to bring and what it may lack, and stops the topic.
+    async fn stop_old_topic(&self, old: TopicId) -> Result<(), Failure> {
+        if let Some((topic, joined)) = self
+            .engine
+            .topic(&old)
+            .zip(self.ports.book.joined_topic(old).await?)
+        {
+            self.update_record(&topic, |record| record.record_move(joined.joined_at))
+                .await?;
+        }
+        Ok(self.engine.stop(old).await?)
+    }
+
+    /// Brings this device's values once it was in sync in the new topic. Before that, a value that is outdated there
+    /// would count for a moment, and a bot would run it. Returns whether they wait for that.
+    async fn bring_values(&self, old: TopicId, new: TopicId) -> Result<bool, Failure> {
+        let book = self.ports.book.as_ref();
+        let mut record = TopicRecord::load(book, old).await?;
+        let Some(new) = self
+            .engine
+            .topic(&new)
+            .filter(|new| record.has_values_due && is_in(new))
+        else {
+            return Ok(false);
+        };
+        if new.last_in_sync().await.is_none() {
+            return Ok(true);
+        }
+        Box::pin(self.bring_own_values(old, &new)).await?;
+        record.has_values_due = false;
+        if let Some(old) = book.group(old).await? {
+            record.store(book, old.group).await?;
+        }
+        Ok(false)
     }
 
     /// Starts the old topic again, and gives both topics the names that they had.
@@ -288,7 +336,7 @@ fn with_old_suffix(name: &TopicName) -> TopicName {
     TopicName::kept(&(stem + OLD_SUFFIX)).expect("the start of a name and a word are a name")
 }
 
-/// Whether an event may bring a move of another device, a member whom the founder awaits, or an entry to carry.
+/// Whether an event may bring a move of another device, or a member whom the owner awaits.
 fn may_change_moves(_: &TopicName, event: &TopicEvent) -> bool {
     matches!(
         event,

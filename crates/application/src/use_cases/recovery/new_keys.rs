@@ -3,13 +3,13 @@
 //! Decides from the logs each time, so a restart loses nothing. Must never act on a removal that it only
 //! read in a log: two devices would remove each other's new keys.
 
-use kukuri_domain::{AuthorId, DeviceId, UnixMs, roster::KeyRequest};
+use kukuri_domain::{AuthorId, DeviceId, SignedEvent, UnixMs, roster::KeyRequest, topic::GroupId};
 use kukuri_protocol::membership::Command;
 
 use super::Recovery;
 use crate::{
     Failure,
-    engine::{members::members, talks::all_talks},
+    engine::{Roster, members::members, talks::all_talks},
     use_cases::{
         device_record::{Record, SentRequest},
         devices::{
@@ -183,7 +183,7 @@ fn is_reported_here(record: &Record, topic: &PrivateTopic) -> bool {
 fn case(record: &Record, topic: &PrivateTopic, is_talk: bool, me: AuthorId) -> Option<Case> {
     let PrivateTopic { own, roster, .. } = topic;
     // A talk's owner key is in every backup of its founder and in no file, so any full device may have it.
-    let is_own_talk = is_talk && (own.founder().is_some() || roster.has_owner_key);
+    let is_own_talk = is_talk && (own.is_owner() || roster.has_owner_key);
     if topic.is_of_devices() || is_own_talk {
         return None;
     }
@@ -200,7 +200,7 @@ fn case(record: &Record, topic: &PrivateTopic, is_talk: bool, me: AuthorId) -> O
     if has_owner_key {
         return Some(Case::Return);
     }
-    if own.founder().is_some() {
+    if own.is_owner() {
         return Some(Case::FetchOwnerKey);
     }
     let least = if keys().any(|key| key.is_admin) {
@@ -212,4 +212,11 @@ fn case(record: &Record, topic: &PrivateTopic, is_talk: bool, me: AuthorId) -> O
     let people = people.filter(|member| member.role <= least && member.author.pubkey != me);
     let people: Vec<AuthorId> = people.map(|member| member.author.pubkey).collect();
     (roster.is_in && !people.is_empty()).then_some(Case::Request(people))
+}
+
+/// The request in an event, unless it was confirmed or has ended.
+pub(super) fn open_request(event: &SignedEvent, roster: &Roster) -> Option<KeyRequest> {
+    let log = roster.log.as_ref()?;
+    let group = GroupId(log.statements().next()?.id().0);
+    KeyRequest::read(event, group).filter(|request| request.is_open(log, &roster.state))
 }

@@ -1,35 +1,49 @@
 //! The two entries by which members learn that a private topic was recreated (ADR 0076).
 //!
-//! The new topic has the *offer*, which names the old one, and the old topic has the *notice*. Both count only from
-//! the old topic's founder. Her thief has her identity, so neither proves that the new topic is hers: only its safety
-//! words do. Must never let a later write withdraw a notice.
+//! The new topic has the *offer*, which names the old one, and the old topic has the *notice*. Both count from
+//! everybody who has entered by the owner key. A thief can write them too, so a notice only stops a node, and only the
+//! safety words prove that a new topic is the owner's. Must never let anything but the user end a notice.
+
+use std::collections::BTreeSet;
 
 use kukuri_domain::{AuthorId, EntryKey, EventId, SignedEvent, TopicId, UnixMs, topic::Visibility};
+use serde::{Deserialize, Serialize};
 
+use super::record::TopicRecord;
 use crate::{
     engine::{
         Roster, members,
         reserved_keys::{NOTICE_KEY, OFFER_KEY},
         topic_names::is_talk_name,
     },
-    ports::{EntryStore, JoinedTopic, StoreError, TopicBook},
+    ports::{EntryStore, JoinedTopic, StoreError, StoredEntry, TopicBook},
 };
 
 /// The value of the notice. Only earlier releases show it, among the entries.
-pub(crate) const NOTICE_VALUE: &str = "this topic was recreated";
+const NOTICE_VALUE: &str = "this topic was recreated";
 
-/// The writes to one of the two keys that are searched for the founder's.
-const WRITES_MAX: u32 = 1_000;
+/// Stands between that and the time at which the owner reported the theft, in seconds.
+const REPORTED: &str = "; reported at ";
+
+/// The writes of one author to one of the two keys that count: those that arrived last.
+const WRITES_MAX: u32 = 16;
+
+/// The notices that a device keeps of one topic: those that arrived last.
+const NOTICES_MAX: usize = 64;
 
 /// An offer or a notice.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Claim {
     pub(crate) event: EventId,
-    /// The founder of the old topic.
+    /// An owner of the old topic.
     pub(crate) by: AuthorId,
+    /// When it was stored here.
+    pub(super) received_at: UnixMs,
+    /// When its author reported the theft, by its own word.
+    reported_at: Option<UnixMs>,
 }
 
-/// A joined topic that claims to replace another joined one.
+/// A joined topic that claims to be the recreation of another joined one.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Offer {
     pub(crate) old: JoinedTopic,
@@ -44,24 +58,34 @@ pub(crate) struct Notices<'a> {
     pub(crate) book: &'a dyn TopicBook,
 }
 
+/// Whether a topic is private, and neither a talk nor the devices' topic.
+pub(super) fn can_be_recreated(topic: &JoinedTopic) -> bool {
+    topic.visibility == Visibility::Private
+        && !topic.name.is_of_devices()
+        && !is_talk_name(&topic.name)
+}
+
+/// The value of a notice.
+pub(super) fn notice_value(reported_at: UnixMs) -> String {
+    format!("{NOTICE_VALUE}{REPORTED}{}", reported_at.secs())
+}
+
 impl Notices<'_> {
     /// The offers among the joined topics.
     pub(crate) async fn list_offers(&self) -> Result<Vec<Offer>, StoreError> {
         let mut joined = self.book.list_joined().await?;
-        joined.retain(|topic| {
-            topic.visibility == Visibility::Private
-                && !topic.name.is_of_devices()
-                && !is_talk_name(&topic.name)
-        });
+        joined.retain(can_be_recreated);
         let mut offers = Vec::new();
         for new in &joined {
             for write in self.writes(new.id, OFFER_KEY).await? {
-                let named = named_topic(&write).filter(|id| *id != new.id);
+                let named = named_topic(&write.event).filter(|id| *id != new.id);
                 let Some(old) = joined.iter().find(|old| Some(old.id) == named) else {
                     continue;
                 };
-                let by = Some(write.author());
-                if self.founder(old.id).await? == by && self.founder(new.id).await? == by {
+                let by = write.event.author();
+                if self.owners(old.id).await?.contains(&by)
+                    && self.owners(new.id).await?.contains(&by)
+                {
                     offers.push(Offer {
                         old: old.clone(),
                         new: new.clone(),
@@ -74,56 +98,110 @@ impl Notices<'_> {
         Ok(offers)
     }
 
-    /// The notice in a topic.
-    pub(crate) async fn notice(&self, topic: TopicId) -> Result<Option<Claim>, StoreError> {
-        let writes = self.writes(topic, NOTICE_KEY).await?;
-        if writes.is_empty() {
-            return Ok(None);
+    /// The notices in a topic, in the order of their arrival: those in its record, and those that came since.
+    pub(crate) async fn list(&self, topic: TopicId) -> Result<Vec<Claim>, StoreError> {
+        let mut notices = TopicRecord::load(self.book, topic).await?.notices;
+        let mut writes = self.writes(topic, NOTICE_KEY).await?;
+        // Reading a log is slow.
+        if writes.iter().all(|write| has(&notices, write)) {
+            return Ok(notices);
         }
-        let founder = self.founder(topic).await?;
-        let hers = writes.iter().find(|write| Some(write.author()) == founder);
-        Ok(hers.map(Claim::of))
+        let owners = self.owners(topic).await?;
+        writes.retain(|write| owners.contains(&write.event.author()));
+        notices.retain(|known| writes.iter().all(|write| write.event.id() != known.event));
+        notices.extend(writes.iter().map(Claim::of));
+        Ok(notices.split_off(notices.len().saturating_sub(NOTICES_MAX)))
     }
 
-    /// The notice in a topic, and those of the `offers` that would replace it.
+    /// Those of the `offers` that name a topic, and its notices.
     pub(crate) async fn claims_on(
         &self,
         topic: TopicId,
         offers: &[Offer],
     ) -> Result<Vec<Claim>, StoreError> {
         let offers = offers.iter().filter(|offer| offer.old.id == topic);
-        let notice = self.notice(topic).await?;
-        Ok(offers.map(|offer| offer.claim).chain(notice).collect())
+        Ok(offers
+            .map(|offer| offer.claim)
+            .chain(self.list(topic).await?)
+            .collect())
     }
 
     /// Whether anybody has written an offer into a topic. Few have one, and this is quick.
     pub(crate) async fn has_offer(&self, topic: TopicId) -> Result<bool, StoreError> {
-        Ok(!self.writes(topic, OFFER_KEY).await?.is_empty())
+        Ok(!self
+            .store
+            .entries_of(topic, vec![key(OFFER_KEY)])
+            .await?
+            .is_empty())
     }
 
-    async fn writes(&self, topic: TopicId, key: &str) -> Result<Vec<SignedEvent>, StoreError> {
-        let key = EntryKey::new(key).map_err(|error| StoreError::Other(error.into()))?;
-        let writes = self.store.entry_writes(topic, key, WRITES_MAX).await?;
-        Ok(writes.into_iter().map(|write| write.event).collect())
+    /// The last notice that this device has written into a topic.
+    pub(super) async fn find_own(&self, topic: TopicId) -> Result<Option<SignedEvent>, StoreError> {
+        Ok(self
+            .store
+            .own_writes(topic, vec![key(NOTICE_KEY)])
+            .await?
+            .pop())
     }
 
-    async fn founder(&self, topic: TopicId) -> Result<Option<AuthorId>, StoreError> {
+    /// Whether a later write has taken the key from a notice.
+    pub(super) async fn has_lost(
+        &self,
+        topic: TopicId,
+        notice: &SignedEvent,
+    ) -> Result<bool, StoreError> {
+        let winners = self.store.entries_of(topic, vec![key(NOTICE_KEY)]).await?;
+        Ok(winners.iter().all(|winner| winner.event != *notice))
+    }
+
+    async fn writes(&self, topic: TopicId, name: &str) -> Result<Vec<StoredEntry>, StoreError> {
+        self.store
+            .last_arrived_writes(topic, key(name), WRITES_MAX)
+            .await
+    }
+
+    async fn owners(&self, topic: TopicId) -> Result<BTreeSet<AuthorId>, StoreError> {
         let group = self.book.group(topic).await?;
         let roster = group.and_then(|group| Roster::stored(group, UnixMs::default()));
-        Ok(roster.as_ref().and_then(members::founder))
+        Ok(roster.as_ref().map(members::owners).unwrap_or_default())
     }
 }
 
 impl Claim {
-    fn of(write: &SignedEvent) -> Self {
+    fn of(write: &StoredEntry) -> Self {
+        let reported_at = text_of(&write.event).and_then(|text| {
+            let secs: u64 = text.split_once(REPORTED)?.1.parse().ok()?;
+            Some(UnixMs(secs.saturating_mul(1_000)))
+        });
         Self {
-            event: write.id(),
-            by: write.author(),
+            event: write.event.id(),
+            by: write.event.author(),
+            received_at: write.received_at,
+            reported_at,
         }
+    }
+
+    /// From when on a thief may have written as its author. A stated time only makes that earlier.
+    pub(super) fn doubts_since(&self) -> UnixMs {
+        self.reported_at
+            .map_or(self.received_at, |at| at.min(self.received_at))
     }
 }
 
+fn has(notices: &[Claim], write: &StoredEntry) -> bool {
+    notices
+        .iter()
+        .any(|notice| notice.event == write.event.id())
+}
+
+fn key(name: &str) -> EntryKey {
+    EntryKey::new(name).expect("the reserved keys are keys")
+}
+
+fn text_of(write: &SignedEvent) -> Option<String> {
+    String::from_utf8(write.entry()?.value?.as_bytes().to_vec()).ok()
+}
+
 fn named_topic(offer: &SignedEvent) -> Option<TopicId> {
-    let value = offer.entry()?.value?;
-    str::from_utf8(value.as_bytes()).ok()?.parse().ok()
+    text_of(offer)?.parse().ok()
 }

@@ -3,23 +3,29 @@
 //! Members who have moved no longer run the old topic. So the owner's node does, and brings the notice to the others.
 //! Must never send a ticket through a topic: the thief has the identity, and would open it.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
-use kukuri_domain::{AuthorId, EntryKey, TopicId, TopicName, UnixMs};
+use kukuri_domain::{AuthorId, SignedEvent, TopicId, TopicName, mailbox::PROPOSAL_KEY};
 
-use super::{Recovery, notices::NOTICE_VALUE};
+use super::{Recovery, notices::notice_value};
 use crate::{
     Failure,
     catalogue::{Language, Words},
     engine::{
-        TopicHandle,
-        members::{self, first_joins},
+        EntryWrite, TopicHandle, members,
         reserved_keys::{NOTICE_KEY, OFFER_KEY},
         topic_names::Naming,
     },
-    use_cases::{device_record::Recreation, preferences::write},
+    use_cases::{
+        device_record::Recreation,
+        mailbox_record::CHOICES,
+        preferences::{json, write},
+    },
     views::Standing,
 };
+
+/// The age at which a notice that has lost its key is written again, in milliseconds. It leaves the sync set at 30 days.
+const NOTICE_REPEAT_MS: u64 = 21 * 24 * 60 * 60_000;
 
 /// A topic that was recreated.
 pub(crate) struct Recreated {
@@ -30,9 +36,7 @@ pub(crate) struct Recreated {
     pub(crate) missing: Vec<AuthorId>,
     /// Whether nobody is missing, as far as this device can know. One from a backup may know no member yet.
     pub(crate) is_complete: bool,
-    /// When the user reported the theft that it answers.
-    pub(crate) stolen_at: Option<UnixMs>,
-    /// The people who joined the old topic after that. The thief may have invited them.
+    /// Those of the missing whom this device did not know at the report. The thief may have invited them.
     pub(crate) newcomers: BTreeSet<AuthorId>,
 }
 
@@ -50,7 +54,7 @@ impl Recovery {
         }
         let roster = self.engine.roster(old_id).await?.unwrap_or_default();
         let people = roster.others(self.ports.identity.author());
-        let stolen_at = self.last_theft_in(&roster).await?;
+        let known = self.reports().find_or_make(old_id, &roster).await?.people;
         let naming = Naming::Like(name.clone());
         let new = Box::pin(self.engine.found_as(&name, naming)).await?;
         let new = new.keys().id;
@@ -66,7 +70,7 @@ impl Recovery {
                 new,
                 people,
                 skipped: BTreeSet::new(),
-                stolen_at,
+                known,
             };
             record.recreations.insert(old_id, recreation);
         });
@@ -116,12 +120,6 @@ impl Recovery {
         people.extend(recreation.people);
         let knows_members = !people.is_empty() || came.len() > 1 || !old.is_unanswered;
         people.retain(|person| !came.contains(person) && !recreation.skipped.contains(person));
-        let is_late = |at: UnixMs| {
-            recreation
-                .stolen_at
-                .is_some_and(|stolen| at.secs() > stolen.secs())
-        };
-        let joins = first_joins(&old).into_iter();
         let mut names = self.ports.book.private_names().await?.into_iter();
         let latest = names.rfind(|(id, _)| *id == old_id);
         Ok(Some(Recreated {
@@ -129,42 +127,38 @@ impl Recovery {
             old_name: latest.map_or(recreation.old_name, |(_, name)| name),
             new,
             is_complete: people.is_empty() && knows_members,
+            newcomers: &people - &recreation.known,
             missing: people.into_iter().collect(),
-            stolen_at: recreation.stolen_at,
-            newcomers: joins
-                .filter(|(_, (at, _))| is_late(*at))
-                .map(|(person, _)| person)
-                .collect(),
         }))
     }
 
-    /// Lets a topic that was recreated take the old one's place. Does nothing unless this person has founded that
-    /// one, and nothing twice. Returns the keys of the entries whose last change was not carried over.
+    /// Fills the new topic, tells the members, and moves the user. Does nothing unless this person has entered the old
+    /// topic by the owner key, and nothing twice.
     pub(crate) async fn announce(
         &self,
         recreated: &Recreated,
         keeps_names: bool,
         language: Language,
-    ) -> Result<Vec<EntryKey>, Failure> {
+    ) -> Result<(), Failure> {
         let _one_at_a_time = self.moving.lock().await;
         let old = recreated.old_id;
-        let new = recreated.new.keys().id;
-        let founder = self
-            .engine
-            .roster(old)
-            .await?
-            .as_ref()
-            .and_then(members::founder);
-        if founder != Some(self.ports.identity.author()) {
-            return Ok(Vec::new());
+        let new = &recreated.new;
+        let roster = self.engine.roster(old).await?.unwrap_or_default();
+        if !members::owners(&roster).contains(&self.ports.identity.author()) {
+            return Ok(());
         }
-        let doubtful = Box::pin(self.copy_values(recreated)).await?;
-        if !self.notices().has_offer(new).await? {
-            let offer = write(OFFER_KEY, Some(old.to_string()))?;
-            recreated.new.write_entries(vec![offer]).await?;
+        let report = self.reports().find_or_make(old, &roster).await?;
+        // The offer is written last, so it says that the copy is complete.
+        let is_first = !self.notices().has_offer(new.keys().id).await?;
+        if is_first {
+            Box::pin(self.copy_reported(old, new, &report)).await?;
+            let mut writes = Vec::from_iter(self.propose_own_relays(old).await?);
+            writes.push(write(OFFER_KEY, Some(old.to_string()))?);
+            new.write_entries(writes).await?;
         }
+        // A notice that is there may be the thief's, and members may have chosen to stay in spite of it.
         if let Some(topic) = self.engine.topic(&old).filter(is_in)
-            && self.notices().notice(old).await?.is_none()
+            && (is_first || self.notices().find_own(old).await?.is_none())
         {
             let Words { en, ja } = notice_text();
             let text = match language {
@@ -172,14 +166,61 @@ impl Recovery {
                 Language::Japanese => ja,
             };
             topic.post(&text).await?;
-            let notice = write(NOTICE_KEY, Some(NOTICE_VALUE.to_owned()))?;
-            topic.write_entries(vec![notice]).await?;
+            let value = notice_value(report.at.unwrap_or(self.ports.clock.now().unix));
+            topic
+                .write_entries(vec![write(NOTICE_KEY, Some(value))?])
+                .await?;
         }
-        if !self.list_moves().await?.0.contains_key(&new) {
-            self.begin_move(old, new, keeps_names).await?;
+        if !self.list_moves().await?.0.contains_key(&new.keys().id) {
+            self.begin_move(old, new.keys().id, keeps_names).await?;
         }
-        self.stop_if_complete(recreated).await?;
-        Ok(doubtful)
+        self.stop_if_complete(recreated).await
+    }
+
+    /// The write that proposes the relays which this device uses for the old topic. That topic's proposal may be the
+    /// thief's.
+    async fn propose_own_relays(&self, old: TopicId) -> Result<Option<EntryWrite>, Failure> {
+        let relays = self
+            .ports
+            .book
+            .record(CHOICES)
+            .await?
+            .unwrap_or_default()
+            .relays_of(old);
+        if relays.is_empty() {
+            return Ok(None);
+        }
+        write(PROPOSAL_KEY, Some(json(&relays)?)).map(Some)
+    }
+
+    /// Writes this device's notice again if it has lost its key and will soon leave the sync set. A member who is away
+    /// would never get it.
+    pub(super) async fn repeat_lost_notice(&self, old: &TopicHandle) -> Result<(), Failure> {
+        let id = old.keys().id;
+        let notices = self.notices();
+        if !is_in(old) || self.find_recreated(id).await?.is_none() {
+            return Ok(());
+        }
+        let now = self.ports.clock.now().unix;
+        let own = notices.find_own(id).await?;
+        if let Some(own) = &own
+            && (own.order().at().is_within(NOTICE_REPEAT_MS, now)
+                || !notices.has_lost(id, own).await?)
+        {
+            return Ok(());
+        }
+        if self.list_moves().await?.moved_to(id).is_some() {
+            let earlier = own
+                .as_ref()
+                .and_then(SignedEvent::entry)
+                .and_then(|entry| entry.value);
+            let value = earlier.map_or(notice_value(now), |value| {
+                String::from_utf8_lossy(value.as_bytes()).into_owned()
+            });
+            old.write_entries(vec![write(NOTICE_KEY, Some(value))?])
+                .await?;
+        }
+        Ok(())
     }
 
     /// Stops the old topic if nobody is missing any more.
@@ -188,31 +229,16 @@ impl Recovery {
         self.stop_if_complete(recreated).await
     }
 
-    /// Carries over what the old topic has got since the last pass, and stops it when everybody has come. `carried` has
-    /// the number of events that each old topic had then.
-    pub(super) async fn serve_old_topic(
-        &self,
-        recreated: &Recreated,
-        carried: &mut BTreeMap<TopicId, u64>,
-    ) -> Result<(), Failure> {
-        let count = self.ports.store.count(recreated.old_id).await?;
-        if carried.get(&recreated.old_id) != Some(&count) {
-            Box::pin(self.copy_values(recreated)).await?;
-            carried.insert(recreated.old_id, count);
-        }
-        self.stop_if_complete(recreated).await
-    }
-
     /// A device that could leave no notice is not in the old topic, and does not know who has joined since. The topic
     /// then keeps its line, which asks the user to tell the members.
-    async fn stop_if_complete(&self, recreated: &Recreated) -> Result<(), Failure> {
+    pub(super) async fn stop_if_complete(&self, recreated: &Recreated) -> Result<(), Failure> {
         if recreated.is_complete
             && self
                 .list_moves()
                 .await?
                 .moved_to(recreated.old_id)
                 .is_some()
-            && self.notices().notice(recreated.old_id).await?.is_some()
+            && self.notices().find_own(recreated.old_id).await?.is_some()
         {
             self.engine.stop(recreated.old_id).await?;
         }
@@ -220,7 +246,7 @@ impl Recovery {
     }
 }
 
-fn is_in(topic: &TopicHandle) -> bool {
+pub(super) fn is_in(topic: &TopicHandle) -> bool {
     topic
         .group()
         .is_some_and(|group| group.standing() == Standing::In)
@@ -228,7 +254,7 @@ fn is_in(topic: &TopicHandle) -> bool {
 
 /// The post beside the notice, which notifies and which earlier releases show. After the move it stands among the
 /// earlier posts, so it must be true there too.
-fn notice_text() -> Words {
+pub(super) fn notice_text() -> Words {
     Words::new(
         "The keys of this topic are no longer safe, so I have recreated it. Others may be able to read the old one. If you \
          have not joined the new one yet, write nothing more, and ask me for an invite outside kukuri.",

@@ -2,16 +2,22 @@
 
 use std::collections::BTreeSet;
 
-use kukuri_domain::{TopicId, UnixMs};
+use kukuri_domain::{AuthorId, DeviceId, TopicId};
 use kukuri_protocol::safeguard::Safeguard;
 
 use super::{Recovery, still_in::still_in};
 use crate::{
     Failure,
-    engine::Roster,
-    use_cases::devices::{
-        lost_keys::{had_key, had_owner_key, is_exposed},
-        own_keys::OwnKeys,
+    engine::{
+        Roster,
+        talks::{Talk, all_talks},
+    },
+    use_cases::{
+        device_record::Record,
+        devices::{
+            lost_keys::{had_key, had_owner_key, is_exposed},
+            own_keys::OwnKeys,
+        },
     },
     views::StillInView,
 };
@@ -73,17 +79,17 @@ impl Recovery {
         Ok(thefts)
     }
 
-    /// When the user last reported a theft that gave away a key of this topic, if it has not been replaced.
-    pub(super) async fn last_theft_in(&self, roster: &Roster) -> Result<Option<UnixMs>, Failure> {
-        let record = self.devices.record().await?;
-        let own = OwnKeys::of(roster, self.ports.identity.author());
-        let thefts = record.removed.iter().filter(|(device, removal)| {
-            let mut keys = own.keys.values();
-            !removal.is_wiped()
-                && (had_owner_key(&record, **device, removal, &own, roster.has_owner_key)
-                    || keys.any(|key| key.is_in && had_key(&record, **device, removal, key)))
+    /// The talks in which a device has a place that the other person removed in a topic that is gone.
+    pub(super) async fn list_talks_with_lost_device(&self) -> Result<Vec<Talk>, Failure> {
+        let mut talks = all_talks(self.ports.store.as_ref()).await?;
+        talks.retain(|talk| {
+            let places = self
+                .engine
+                .topic(&talk.topic)
+                .and_then(|it| Some(it.group()?.endpoints()));
+            places.is_some_and(|places| !places.is_disjoint(&talk.lost))
         });
-        Ok(thefts.map(|(_, removal)| removal.at).max())
+        Ok(talks)
     }
 
     /// The devices that other people have removed in one topic, and that still have a place in another.
@@ -93,4 +99,16 @@ impl Recovery {
             self.ports.identity.author(),
         )
     }
+}
+
+/// The stolen devices that had a key of a topic which has not been replaced.
+pub(super) fn open_thefts(record: &Record, roster: &Roster, me: AuthorId) -> BTreeSet<DeviceId> {
+    let own = OwnKeys::of(roster, me);
+    let thefts = record.removed.iter().filter(|(device, removal)| {
+        let mut keys = own.keys.values();
+        !removal.is_wiped()
+            && (had_owner_key(record, **device, removal, &own, roster.has_owner_key)
+                || keys.any(|key| key.is_in && had_key(record, **device, removal, key)))
+    });
+    thefts.map(|(device, _)| *device).collect()
 }

@@ -1,15 +1,23 @@
 //! What a move adds to the views of topics, and which earlier topics have posts to show.
 
-use kukuri_domain::{TopicId, topic::Visibility};
+use std::collections::BTreeSet;
+
+use kukuri_domain::{TopicId, TopicName, topic::Visibility};
 
 use crate::{
     Failure,
-    engine::talks::all_talks,
+    catalogue::Words,
+    engine::{Roster, talks::all_talks},
+    ports::founded_name,
     use_cases::{
-        context::Stored,
-        recovery::notices::{Notices, Offer},
+        context::{Profile, Stored},
+        recovery::{
+            notices::{Claim, Notices, Offer, can_be_recreated},
+            record::TopicRecord,
+            recreating::notice_text,
+        },
     },
-    views::{MoveState, ReplacedView, ReplacesView, TopicView},
+    views::{MoveState, PostView, ReplacedView, ReplacesView, TopicView},
 };
 
 impl Stored {
@@ -43,6 +51,7 @@ impl Stored {
         for topic in earlier {
             let summary = self.store.summary(topic, self.profile.author).await?;
             view.posts += summary.posts;
+            view.unread += summary.unread;
             view.last_post_at = view.last_post_at.max(summary.last_post_at);
         }
         Ok(())
@@ -96,12 +105,70 @@ impl Stored {
                 .find(|offer| offer.claim == *claim)
                 .map(|offer| offer.new.clone()),
         };
+        let waits_for = match new {
+            Some(_) => None,
+            None => self.find_awaited_topic(&claims).await?,
+        };
         Ok(Some(ReplacedView {
+            waits_for,
             by: self.get_author(claim.by).await?,
             new_topic_id: new.as_ref().map(|new| new.id),
             new_topic: new.map(|new| new.name),
             has_moved: moved_to.is_some(),
         }))
+    }
+
+    /// The topic that has yet to let this device in, by an invite of one of the authors of these claims.
+    async fn find_awaited_topic(&self, claims: &[Claim]) -> Result<Option<TopicName>, Failure> {
+        let Profile {
+            author, peer_id, ..
+        } = self.profile;
+        for group in self.book.groups().await? {
+            // Reading a log is slow, and such a topic has none yet.
+            if founded_name(&group).is_none()
+                && let Some(joined) = self.book.joined_topic(group.group.local_id()).await?
+                && can_be_recreated(&joined)
+                && let Some(roster) = Roster::of_locked(author, peer_id, group, self.now())
+                && claims.iter().any(|claim| Some(claim.by) == roster.inviter)
+            {
+                return Ok(Some(joined.name));
+            }
+        }
+        Ok(None)
+    }
+
+    /// Marks the posts that a thief may have written or edited in an owner's name.
+    pub(crate) async fn mark_doubtful(
+        &self,
+        topic: TopicId,
+        posts: &mut [&mut PostView],
+    ) -> Result<(), Failure> {
+        let holder = |post: &PostView| post.earlier_topic_id.unwrap_or(topic);
+        for old in BTreeSet::from_iter(posts.iter().map(|post| holder(post))) {
+            let mut notices = self.notices().list(old).await?;
+            if !notices.is_empty() && old == topic {
+                let dismissed = self.preferences().await?.dismissed().await?;
+                notices.retain(|notice| !dismissed.contains(&notice.event));
+            }
+            if notices.is_empty() {
+                continue;
+            }
+            let ids = posts.iter().map(|post| post.event.id()).collect();
+            // Only an event that was written here has receipts.
+            let own = self.store.receipts(old, ids, 1).await?;
+            let Words { en, ja } = notice_text();
+            for post in posts.iter_mut().filter(|post| holder(post) == old) {
+                let is_harmless = own.contains_key(&post.event.id())
+                    || [&*en, &*ja].contains(&post.event.content());
+                let came_at = (!is_harmless).then(|| post.received_at.max(post.event.order().at()));
+                let changed_at = came_at.max(post.edited.as_ref().map(|edit| edit.at));
+                let mut theirs = notices
+                    .iter()
+                    .filter(|notice| notice.by == post.author.pubkey);
+                post.is_doubtful = theirs.any(|notice| changed_at >= Some(notice.doubts_since()));
+            }
+        }
+        Ok(())
     }
 
     async fn find_old_topic(
@@ -118,6 +185,9 @@ impl Stored {
                 topic: moved.after.old.clone(),
                 topic_id: moved.old,
                 state: MoveState::Moved,
+                missing_since: TopicRecord::load(self.book.as_ref(), moved.old)
+                    .await?
+                    .missing_since,
             }));
         }
         let Some(offer) = offers.iter().find(|offer| offer.new.id == new) else {
@@ -127,6 +197,7 @@ impl Stored {
         Ok(Some(ReplacesView {
             topic: offer.old.name.clone(),
             topic_id: offer.old.id,
+            missing_since: None,
             state: if is_declined {
                 MoveState::Declined
             } else {

@@ -26,13 +26,8 @@ impl Talks {
                 continue;
             }
             let founded = book.group(id).await?.as_ref().and_then(founded_name);
-            let founder = self
-                .engine
-                .roster(id)
-                .await?
-                .as_ref()
-                .and_then(members::founder);
-            if founded.as_ref() != Some(&name) || founder == Some(self.me()) {
+            let roster = self.engine.roster(id).await?.unwrap_or_default();
+            if founded.as_ref() != Some(&name) || members::owners(&roster).contains(&self.me()) {
                 continue;
             }
             let naming = Naming::of_group(None, &name)?;

@@ -115,7 +115,7 @@ mod tests {
     }
 
     fn founder(key: &mut OwnKey) {
-        (key.is_admin, key.is_founder) = (true, true);
+        (key.is_admin, key.is_owner) = (true, true);
     }
 
     fn removed(key: &mut OwnKey) {

@@ -43,14 +43,15 @@ pub(super) async fn await_witnesses(
 /// Whether the topic needs a line. It needs none for a device that never knew it, or if it cannot have
 /// another member.
 pub(super) fn has_line(record: &Record, topic: &PrivateTopic, me: DeviceId) -> bool {
-    let founder = topic.own.founder();
     let mut statements = topic.roster.log.iter().flat_map(Log::statements);
     // The founding device has no older log than the others, and a limited device cannot invite.
-    let is_alone = founder.is_some_and(|key| key.made_by == me)
+    let is_alone = topic.own.is_founded_by(|key| key.made_by == me)
         && topic.own.keys.len() == 1
         && !statements.any(|one| matches!(one.act(), Act::Invite { .. }));
     let matters = |(device, removal): (&DeviceId, &Removal)| {
-        let is_newer = founder.is_some_and(|key| !is_from_before(record, key, *device, removal));
+        let is_newer = topic
+            .own
+            .is_founded_by(|key| !is_from_before(record, key, *device, removal));
         let may_know = !is_newer || topic.own.added(*device).is_some();
         let is_settled =
             is_alone && is_powerless(record, *device, removal) && !topic.own.has_place(*device);

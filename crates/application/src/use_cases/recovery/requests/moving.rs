@@ -10,7 +10,7 @@ use crate::{
     catalogue::problems::{MoveProblem, TalkProblem},
     engine::{
         TopicHandle,
-        members::first_joins,
+        members::first_invites,
         topic_names::{is_talk_name, notes_name},
     },
     ports::JoinedTopic,
@@ -29,8 +29,8 @@ impl Running {
         let me = self.stored.profile.author;
         let topic = self.resolve_handle(&by_id(new.id)).await?;
         let roster = self.engine.roster(new.id).await?.unwrap_or_default();
-        let words = match first_joins(&roster).get(&me).filter(|_| claim.by != me) {
-            Some((_, invite)) => Some(
+        let words = match first_invites(&roster).get(&me).filter(|_| claim.by != me) {
+            Some(invite) => Some(
                 self.stored
                     .safety_words
                     .get(topic.keys().group, *invite)
@@ -38,6 +38,7 @@ impl Running {
             ),
             None => None,
         };
+        let messages = Box::pin(self.list_unconfirmed(old.id)).await?;
         Ok(MoveOfferView {
             topic: new.name,
             topic_id: new.id,
@@ -45,7 +46,12 @@ impl Running {
             old_topic_id: old.id,
             by: self.stored.get_author(claim.by).await?,
             words,
-            unconfirmed: Box::pin(self.list_unconfirmed(old.id)).await?,
+            unconfirmed: messages
+                .iter()
+                .filter(|it| !it.is_confirmed_by_any)
+                .map(|it| it.text.clone())
+                .collect(),
+            messages,
         })
     }
 
@@ -111,11 +117,15 @@ impl Running {
         }
         let offers = self.stored.notices().list_offers().await?;
         let warning = Box::pin(self.stored.find_warning(handle.keys().id, &offers)).await?;
-        match warning.map(|warning| warning.new_topic) {
-            None => Ok(handle),
-            Some(Some(new)) => Err(MoveProblem::NotMoved { topic, new }.into()),
-            Some(None) => Err(MoveProblem::NotInvitedAnew { topic }.into()),
-        }
+        let Some(warning) = warning else {
+            return Ok(handle);
+        };
+        let problem = match (warning.new_topic, warning.waits_for) {
+            (Some(new), _) => MoveProblem::NotMoved { topic, new },
+            (None, Some(new)) => MoveProblem::NotLetInYet { topic, new },
+            (None, None) => MoveProblem::NotInvitedAnew { topic },
+        };
+        Err(problem.into())
     }
 
     /// Refuses a ticket for a topic from which the user has moved. The node would stop it again.

@@ -4,9 +4,9 @@
 //! member says them.
 
 use kukuri_domain::{
-    AuthorId, SignedEvent, TopicRef,
+    AuthorId, TopicRef,
     roster::{KeyRequest, TypedWords},
-    topic::{GroupId, Visibility},
+    topic::Visibility,
 };
 use kukuri_protocol::{membership::Command, safeguard::Safeguard};
 
@@ -17,7 +17,7 @@ use crate::{
     use_cases::{
         context::{Local, Running},
         lookup::rosters::group_of,
-        recovery::new_keys::{Case, Exposed},
+        recovery::new_keys::{Case, Exposed, open_request},
     },
     views::{ChecklistLine, ChecklistView, Cure, KeyRequestView, Replacement},
 };
@@ -145,12 +145,6 @@ impl Running {
 
 fn offers_recreating(line: &ChecklistLine) -> bool {
     line.cure == Cure::FoundAnew || line.replacement == Some(Replacement::FetchOwnerKey)
-}
-
-fn open_request(event: &SignedEvent, roster: &Roster) -> Option<KeyRequest> {
-    let log = roster.log.as_ref()?;
-    let group = GroupId(log.statements().next()?.id().0);
-    KeyRequest::read(event, group).filter(|request| request.is_open(log, &roster.state))
 }
 
 /// The members whose requests are for `me`: an admin confirms plain members, and the owner admins too.

@@ -10,7 +10,7 @@ use crate::{
     },
     engine::{
         TopicHandle,
-        members::first_joins,
+        members::first_invites,
         talks::all_talks,
         topic_names::{check_group_name, check_name},
     },
@@ -45,14 +45,22 @@ impl Running {
         let name = name.unwrap_or_else(|| old.name.clone());
         [&old.name, &name].into_iter().try_for_each(check_name)?;
         let recovery = self.recovery.clone();
-        let (recreated, mut doubtful_entries) = apart(async move {
+        let recreated = apart(async move {
             let recreated = recovery.found_again(old.id, old.name, name).await?;
             let language = language.unwrap_or(Language::English);
-            let doubtful = recovery.announce(&recreated, keeps_names, language).await?;
-            Ok((recreated, doubtful))
+            recovery.announce(&recreated, keeps_names, language).await?;
+            Ok(recreated)
         })
         .await?;
-        doubtful_entries.truncate(DOUBTFUL_ENTRIES_MAX);
+        let new = recreated.new.keys().id;
+        let mut doubtful_entries = Vec::new();
+        // Only an owner has copied anything.
+        if self.recovery.notices().has_offer(new).await? {
+            let changed =
+                self.recovery
+                    .list_changed_keys(recreated.old_id, new, DOUBTFUL_ENTRIES_MAX);
+            doubtful_entries = changed.await?;
+        }
         Ok(RemadeView {
             joined: self.list_joined_members(&recreated.new).await?,
             doubtful_entries,
@@ -125,7 +133,7 @@ impl Running {
         let roster = self.engine.roster(new.keys().id).await?.unwrap_or_default();
         let others = roster.others(self.stored.profile.author);
         let mut joined = Vec::new();
-        for (person, (_, invite)) in first_joins(&roster) {
+        for (person, invite) in first_invites(&roster) {
             if others.contains(&person) {
                 joined.push(JoinedView {
                     person: self.stored.get_author(person).await?,

@@ -1,0 +1,149 @@
+//! What this device had of its person's own topics when the user reported a theft.
+//!
+//! The thief signs as the owner, lets in profiles of his own, and chooses every time. He cannot change what had
+//! arrived before. So a recreated topic gets only that, and must never get more because of an author or a time.
+
+use std::collections::BTreeSet;
+
+use kukuri_domain::{AuthorId, DeviceId, EventId, TopicId, UnixMs, event::PhotoOf};
+use kukuri_protocol::json::record_key;
+use serde::{Deserialize, Serialize};
+
+use super::{copying::KEYS_PER_BATCH, notices::can_be_recreated, thefts::open_thefts};
+use crate::{
+    Failure,
+    engine::{Roster, members},
+    ports::{EventStore, RecordKey, TopicBook},
+    use_cases::device_record::Record,
+    views::Role,
+};
+
+/// Before the topic. Expendable: without it the owner copies only what this device wrote.
+const KEY: RecordKey<Report> = record_key("recovery/report/").expendable();
+
+/// One topic at the first report of the thefts that are still open.
+#[derive(Debug, Default, Serialize, Deserialize)]
+pub(super) struct Report {
+    /// The stolen devices that it holds for. Empty if the user recreated the topic without reporting any.
+    devices: BTreeSet<DeviceId>,
+    /// When it was made. Only screens use that.
+    pub(super) at: Option<UnixMs>,
+    /// The winning write of each key, deletions too.
+    pub(super) writes: Vec<EventId>,
+    /// The photos that admins had set.
+    pub(super) photos: BTreeSet<EventId>,
+    /// Everybody who had joined.
+    pub(super) people: BTreeSet<AuthorId>,
+}
+
+/// Makes and finds reports. It needs no node.
+#[derive(Clone, Copy)]
+pub(crate) struct Reports<'a> {
+    pub(crate) store: &'a dyn EventStore,
+    pub(crate) book: &'a dyn TopicBook,
+    pub(crate) me: AuthorId,
+    pub(crate) now: UnixMs,
+}
+
+impl Reports<'_> {
+    /// Records what each own topic holds. Call it before the theft of these devices is recorded.
+    pub(crate) async fn record_theft(&self, devices: &BTreeSet<DeviceId>) -> Result<(), Failure> {
+        if devices.is_empty() {
+            return Ok(());
+        }
+        for topic in self.book.list_joined().await? {
+            let Some(roster) = self
+                .find_own_topic(topic.id)
+                .await?
+                .filter(|_| can_be_recreated(&topic))
+            else {
+                continue;
+            };
+            // An earlier thief may have written since his own report.
+            let mut report = match self.find_for_open_thefts(topic.id, &roster).await? {
+                Some(earlier) => earlier,
+                None => self.make(topic.id, &roster).await?,
+            };
+            report.devices.extend(devices);
+            self.book
+                .set_record(KEY.join(topic.id), Some(&report))
+                .await?;
+        }
+        Ok(())
+    }
+
+    /// The report by which a topic is recreated. If no theft is known, the first call is the report.
+    pub(super) async fn find_or_make(
+        &self,
+        topic: TopicId,
+        roster: &Roster,
+    ) -> Result<Report, Failure> {
+        if let Some(report) = self.find_for_open_thefts(topic, roster).await? {
+            return Ok(report);
+        }
+        let stored = self.book.record(KEY.join(topic)).await?;
+        if let Some(report) = stored.filter(|report| report.devices.is_empty()) {
+            return Ok(report);
+        }
+        let report = self.make(topic, roster).await?;
+        self.book.set_record(KEY.join(topic), Some(&report)).await?;
+        Ok(report)
+    }
+
+    /// `None` if no thief has a key of the topic. It is empty if the theft was reported elsewhere, or before this
+    /// device had the topic.
+    async fn find_for_open_thefts(
+        &self,
+        topic: TopicId,
+        roster: &Roster,
+    ) -> Result<Option<Report>, Failure> {
+        let thefts = open_thefts(&Record::load(self.book).await?, roster, self.me);
+        if thefts.is_empty() {
+            return Ok(None);
+        }
+        let stored = self.book.record(KEY.join(topic)).await?;
+        Ok(Some(
+            stored
+                .filter(|report| !report.devices.is_disjoint(&thefts))
+                .unwrap_or_default(),
+        ))
+    }
+
+    /// The log of a topic that this person has entered by the owner key.
+    async fn find_own_topic(&self, topic: TopicId) -> Result<Option<Roster>, Failure> {
+        let roster = self
+            .book
+            .group(topic)
+            .await?
+            .and_then(|it| Roster::stored(it, self.now));
+        Ok(roster.filter(|roster| members::owners(roster).contains(&self.me)))
+    }
+
+    async fn make(&self, topic: TopicId, roster: &Roster) -> Result<Report, Failure> {
+        let mut writes = Vec::new();
+        for keys in self.store.entry_keys(topic).await?.chunks(KEYS_PER_BATCH) {
+            let winners = self.store.entries_of(topic, keys.to_vec()).await?;
+            writes.extend(winners.iter().map(|winner| winner.event.id()));
+        }
+        let mut admins = members::owners(roster);
+        let members = members::members(roster).members.into_iter();
+        admins.extend(
+            members
+                .filter(|it| it.role != Role::Member)
+                .map(|it| it.author.pubkey),
+        );
+        let mut photos = self.store.photo_events().await?;
+        photos.retain(|(of, event)| {
+            *of == topic
+                && event.photo_of() == Some(PhotoOf::Topic)
+                && admins.contains(&event.author())
+        });
+        Ok(Report {
+            devices: BTreeSet::new(),
+            at: Some(self.now),
+            writes,
+            photos: photos.iter().map(|(_, event)| event.id()).collect(),
+            people: members::first_invites(roster).into_keys().collect(),
+        })
+    }
+}
