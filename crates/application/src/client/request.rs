@@ -274,7 +274,8 @@ requests! {
     "topic.rename" [] TopicRename { topic: TopicRef, name: TopicName } -> TopicView,
     pub fn rename = local.node()?.rename_topic(&topic, name);
 
-    /// Founds a private topic and invites everybody who is in `from`, but those `without`.
+    /// Founds a private topic and invites everybody who is in `from`, but those `without`. `through_public` is
+    /// as in `talk`.
     ///
     /// # Errors
     /// [`Code::NotFound`] if nobody else is known there; those of
@@ -285,8 +286,9 @@ requests! {
         #[serde(default)] without: Vec<AuthorId>,
         #[serde(default)] local_name: Option<TopicName>,
         #[serde(default)] spelling: Option<String>,
+        #[serde(default)] through_public: bool,
     } -> FoundedView,
-    pub fn create_from = local.node()?.create_from(name, &from, &without, local_name, spelling.as_deref());
+    pub fn create_from_with = local.node()?.create_from(name, &from, &without, local_name, spelling.as_deref(), through_public);
 
     /// What a ticket claims, and its safety words. Nothing is sent, and nothing changes.
     ///
@@ -322,8 +324,8 @@ requests! {
     /// Sends a person a request to join a private topic, through a talk or a topic that both share.
     ///
     /// # Errors
-    /// [`Code::NotFound`] if they share none; [`Code::Refused`] for a member, a talk, and who may not
-    /// invite; [`Code::NotPrivate`], [`Code::NotJoined`], [`Code::NoNode`].
+    /// [`Code::NotFound`] if they share none; [`Code::Refused`] for a member, a talk, who may not
+    /// invite, and if a thief may read each of those topics; [`Code::NotPrivate`], [`Code::NotJoined`], [`Code::NoNode`].
     "topic.invite_person" [Window, Browser] TopicInvitePerson { topic: TopicRef, person: AuthorId } -> InvitedView,
     pub fn invite_person = local.node()?.invite_person(&topic, person);
 
@@ -679,13 +681,14 @@ requests! {
 
     /// The private topic of two with a person. If there is none yet, it is founded, and the other one is
     /// asked through a topic that both share; or their request is accepted. With the own key it is the notes
-    /// to oneself.
+    /// to oneself. The request waits while a thief may read each private topic that the two share. After a theft,
+    /// it goes through a public topic only with `through_public`.
     ///
     /// # Errors
-    /// [`Code::NotFound`] if they share no topic, [`Code::Refused`]
+    /// [`Code::NotConfirmed`] if it needs that, [`Code::NotFound`] if they share no topic, [`Code::Refused`]
     /// for too many requests, [`Code::NoNode`], and those of the disk.
-    "talk" [Window, Browser] Talk { person: AuthorId } -> TopicView,
-    pub fn talk = local.node()?.open_talk(person);
+    "talk" [Window, Browser] Talk { person: AuthorId, #[serde(default)] through_public: bool } -> TopicView,
+    pub fn talk_with = local.node()?.open_talk(person, through_public);
 
     /// Records that the user has seen the lines of a talk that were written up to this time.
     ///

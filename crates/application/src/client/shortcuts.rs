@@ -1,6 +1,6 @@
 //! Requests of the table with their usual parameters.
 
-use kukuri_domain::{EventId, TopicName, TopicRef, UnixMs};
+use kukuri_domain::{AuthorId, EventId, TopicName, TopicRef, UnixMs};
 use zeroize::Zeroizing;
 
 use super::{Client, Pending};
@@ -13,7 +13,9 @@ use crate::{
         entries::{EntryForm, check_count},
         posts::read::ReadQuery,
     },
-    views::{EntryView, InviteView, PeerView, PostView, SyncView, TicketView, TopicView},
+    views::{
+        EntryView, FoundedView, InviteView, PeerView, PostView, SyncView, TicketView, TopicView,
+    },
 };
 
 impl Client {
@@ -40,6 +42,29 @@ impl Client {
     /// Those of [`create_as`](Self::create_as).
     pub fn create_private(&self, name: TopicName) -> Pending<'_, TopicView> {
         self.create_as(name, None, None)
+    }
+
+    /// [`create_from_with`](Self::create_from_with) without a yes to public topics after a theft.
+    ///
+    /// # Errors
+    /// Those of [`create_from_with`](Self::create_from_with).
+    pub fn create_from(
+        &self,
+        name: TopicName,
+        from: impl Into<TopicRef>,
+        without: Vec<AuthorId>,
+        local_name: Option<TopicName>,
+        spelling: Option<&str>,
+    ) -> Pending<'_, FoundedView> {
+        self.create_from_with(name, from, without, local_name, spelling, false)
+    }
+
+    /// [`talk_with`](Self::talk_with) without a yes to public topics after a theft.
+    ///
+    /// # Errors
+    /// Those of [`talk_with`](Self::talk_with).
+    pub fn talk(&self, person: AuthorId) -> Pending<'_, TopicView> {
+        self.talk_with(person, false)
     }
 
     /// [`accept_as`](Self::accept_as) under the default name.

@@ -18,6 +18,7 @@
 
 mod checklist;
 mod copying;
+mod gate;
 mod mailbox_holds;
 mod moving;
 mod new_keys;
@@ -43,6 +44,7 @@ use crate::{
     use_cases::{devices::Devices, files::Files},
     views::{DeviceRemovedView, Loss},
 };
+pub(crate) use gate::Gate;
 pub(crate) use mailbox_holds::{MailboxHolds, is_warning};
 use notices::Notices;
 pub(crate) use report::Reports;
@@ -118,7 +120,7 @@ impl Recovery {
         }
     }
 
-    pub(crate) fn notices(&self) -> Notices<'_> {
+    fn notices(&self) -> Notices<'_> {
         Notices {
             store: self.ports.store.as_ref(),
             book: self.ports.book.as_ref(),

@@ -40,7 +40,7 @@ use crate::{
     use_cases::{files::Library, recovery::Recovery},
     views::Standing,
 };
-use carriers::Carriers;
+use carriers::{Carrier, Carriers, Route};
 use joined::{JoinedTalk, Phase, Reaction};
 
 const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
@@ -78,7 +78,11 @@ impl Talks {
     /// Returns the talk with a person. Accepts their request if they have none, or if they want to begin
     /// anew. Otherwise founds a talk and sends them a request, unless there is one that is not over.
     /// The talk with oneself is the notes.
-    pub(crate) async fn open(&self, person: AuthorId) -> Result<TopicHandle, Failure> {
+    pub(crate) async fn open(
+        &self,
+        person: AuthorId,
+        through_public: bool,
+    ) -> Result<TopicHandle, Failure> {
         let _one_at_a_time = self.opening.lock().await;
         self.engine.all_topics().await;
         Box::pin(self.resume_talks_with(person)).await?;
@@ -107,10 +111,18 @@ impl Talks {
         }
         match joined.split_first() {
             Some((current, others)) if current.phase != Phase::Over => {
-                Box::pin(self.go_on(current, others)).await?;
+                Box::pin(self.go_on(current, others, through_public)).await?;
                 Ok(current.topic.clone())
             }
-            _ => Box::pin(self.found_talk(person, &joined)).await,
+            _ => {
+                let through = self
+                    .carriers()
+                    .await?
+                    .route_to(person)
+                    .await?
+                    .choose(through_public)?;
+                Box::pin(self.found_talk(person, &joined, &through)).await
+            }
         }
     }
 
@@ -180,17 +192,23 @@ impl Talks {
 
     /// Repeats the request of a talk that the other has not joined, or else leaves the talks that it has
     /// replaced. Two devices of one person may each have founded one.
-    async fn go_on(&self, current: &JoinedTalk, others: &[JoinedTalk]) -> Result<(), Failure> {
+    async fn go_on(
+        &self,
+        current: &JoinedTalk,
+        others: &[JoinedTalk],
+        through_public: bool,
+    ) -> Result<(), Failure> {
         let me = self.ports.network.local_peer();
         match current.phase {
             Phase::Unanswered if current.is_request_due(me) => {
                 let person = current.talk.person;
-                let through = self.carriers().await?.for_talk(person).await?;
-                if through.is_empty() {
+                let route = self.carriers().await?.route_to(person).await?;
+                if matches!(route, Route::None) {
                     tracing::info!(topic = %current.topic.keys().id.short(), "no shared topic is left for a request");
                     return Ok(());
                 }
-                self.send_request(person, &current.topic, &through).await?;
+                self.send_request(person, &current.topic, &route.choose(through_public)?)
+                    .await?;
                 self.record_request(&current.talk).await
             }
             Phase::Live => {
@@ -213,11 +231,8 @@ impl Talks {
         &self,
         person: AuthorId,
         over: &[JoinedTalk],
+        through: &[Carrier],
     ) -> Result<TopicHandle, Failure> {
-        let through = self.carriers().await?.for_talk(person).await?;
-        if through.is_empty() {
-            return Err(TalkProblem::NoSharedTopic.into());
-        }
         let talks = all_talks(self.ports.store.as_ref()).await?;
         let now = self.now();
         let asked = talks.iter().filter_map(|talk| talk.asked_at);
@@ -240,7 +255,7 @@ impl Talks {
         };
         let sending = async {
             self.local().store_talk(&talk).await?;
-            self.send_request(person, &topic, &through).await
+            self.send_request(person, &topic, through).await
         };
         if let Err(failure) = Box::pin(sending).await {
             // Show no talk that the other person will never hear of. If it stays, the next call asks.

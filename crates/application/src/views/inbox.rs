@@ -196,6 +196,10 @@ pub struct SentRequestView {
     pub through: Vec<TopicId>,
     /// Whether the node has stopped sending it: after 90 days, or because it has no way to.
     pub is_undelivered: bool,
+    /// Whether that is because a thief may read each topic that the two share. It leaves by itself when one is safe.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
+    pub waits_for_safe_topic: bool,
 }
 
 /// The other one in a private topic of two.

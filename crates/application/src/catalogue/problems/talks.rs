@@ -11,6 +11,16 @@ problems! {
             "you share no topic with this person, so your request cannot reach them",
             "この人と共通のトピックがないため、リクエストを届けられません",
             remedy = TalkRemedy::SendTicket;
+        NoSafeTopic { topic: TopicName } => Refused,
+            "after the loss of a device, a thief may read each topic that you share with this person, and would open your invite to #{topic}",
+            "デバイスの紛失のため、この人と共通のトピックはどれも盗んだ人に読まれるおそれがあり、#{topic} への招待も開かれてしまいます",
+            remedy = TalkRemedy::CopyInvite { topic: topic.clone() },
+            note = ("nothing was sent", "何も送っていません");
+        OnlyPublicAfterTheft => NotConfirmed,
+            "the request would go through a public topic, where whoever has the stolen device can open it and come in",
+            "リクエストは公開トピックを通ることになり、盗まれたデバイスを持つ人が開いて入り込むおそれがあります",
+            remedy = TalkRemedy::SendTicketOrAgree,
+            note = ("nothing was sent", "何も送っていません");
         TooManyRequests { limit: usize } => Refused,
             "you have asked {limit} people today",
             "今日はすでに {limit} 人にリクエストを送っています",
@@ -57,6 +67,12 @@ remedies! {
         SendTicket =>
             "make a private topic and send them an invite",
             "非公開トピックを作り、招待を送ってください";
+        CopyInvite { topic: TopicName } =>
+            "copy an invite, and send it outside kukuri",
+            "招待をコピーして、kukuri 以外の方法で送ってください";
+        SendTicketOrAgree =>
+            "make a private topic and send the invite outside kukuri, or agree to the public way",
+            "非公開トピックを作って招待を kukuri 以外の方法で送るか、公開トピックを通すことに同意してください";
         AskTomorrow => "ask again tomorrow", "明日もう一度試してください";
         OpenInbox => "see which there are", "受信箱を確かめてください";
         AskToBeInvited => "ask this person to invite you again", "もう一度招待してもらってください";

@@ -49,6 +49,28 @@ pub(crate) struct SentRequest {
 }
 
 impl SentRequest {
+    /// A request without a ticket, because a thief may read each topic that could carry it.
+    pub(crate) fn waiting(topic: TopicId, to: AuthorId, from: PeerId, first_at: UnixMs) -> Self {
+        Self {
+            topic,
+            to,
+            from,
+            invite: InviteKey([0; 32]),
+            until: UnixMs(0),
+            events: Vec::new(),
+            is_private: true,
+            devices: BTreeSet::new(),
+            first_at,
+            given_up_at: None,
+            is_held: true,
+        }
+    }
+
+    /// Whether it is [`waiting`](Self::waiting).
+    pub(crate) fn waits_for_safe_topic(&self) -> bool {
+        self.until == UnixMs(0) && self.given_up_at.is_none()
+    }
+
     /// From when it counts as not delivered.
     pub(crate) fn fails_at(&self) -> UnixMs {
         let latest = UnixMs(self.first_at.0.saturating_add(RESENT_MS));

@@ -1,7 +1,8 @@
 //! The shared topics that carry a request to a person.
 //!
 //! Must never choose a public topic if the two share a private one: a removed device keeps the person's
-//! identity and can open their requests, but gets no new events of a private topic.
+//! identity and can open their requests, but gets no new events of a private topic. Must never choose one that
+//! the [`Gate`] has closed.
 
 use std::{collections::BTreeSet, sync::Arc};
 
@@ -10,9 +11,10 @@ use kukuri_protocol::safeguard::Safeguard;
 
 use crate::{
     Failure,
+    catalogue::problems::TalkProblem,
     engine::{Engine, Ports, TopicHandle, members, talks::all_talks},
     ports::EventStore,
-    use_cases::recovery::Recovery,
+    use_cases::recovery::{Gate, Recovery},
     views::Standing,
 };
 
@@ -23,6 +25,32 @@ const CARRIERS_MAX: usize = 3;
 pub(super) struct Carriers {
     store: Arc<dyn EventStore>,
     topics: Vec<Carrier>,
+    gate: Gate,
+}
+
+/// The way of a request to a person.
+pub(super) enum Route {
+    /// These topics carry it.
+    Through(Vec<Carrier>),
+    /// The two share private topics, and a thief may read each.
+    Closed,
+    /// They share only public topics, where a thief of one of them reads. That needs the user's yes.
+    Exposed(Vec<Carrier>),
+    /// They share no topic.
+    None,
+}
+
+impl Route {
+    /// The carriers of a request that the user makes now. It waits if there are none.
+    pub(super) fn choose(self, through_public: bool) -> Result<Vec<Carrier>, TalkProblem> {
+        match self {
+            Self::Through(carriers) => Ok(carriers),
+            Self::Exposed(carriers) if through_public => Ok(carriers),
+            Self::Exposed(_) => Err(TalkProblem::OnlyPublicAfterTheft),
+            Self::Closed => Ok(Vec::new()),
+            Self::None => Err(TalkProblem::NoSharedTopic),
+        }
+    }
 }
 
 /// A topic that can carry a request.
@@ -33,8 +61,6 @@ pub(super) struct Carrier {
     pub(super) members: Option<Vec<AuthorId>>,
     /// The authors of the connected peers.
     pub(super) connected: BTreeSet<AuthorId>,
-    /// Whether its owner says that another topic replaces it. A thief may then read it.
-    pub(super) is_recreated: bool,
     /// The endpoints that have a place or are connected, each with its person.
     devices: Vec<(AuthorId, PeerId)>,
 }
@@ -57,7 +83,6 @@ impl Carrier {
             topic,
             members: members.map(|all| all.iter().map(|member| member.author.pubkey).collect()),
             connected,
-            is_recreated: false,
             devices,
         })
     }
@@ -84,8 +109,6 @@ impl Carriers {
         recovery: &Recovery,
     ) -> Result<Self, Failure> {
         let store = ports.store.clone();
-        let notices = recovery.notices();
-        let offers = notices.list_offers().await?;
         let talks = all_talks(store.as_ref()).await?;
         let mut topics = Vec::new();
         for topic in engine.all_topics().await {
@@ -93,66 +116,98 @@ impl Carriers {
             let group = topic.group();
             let is_in = group.is_none_or(|group| group.standing() == Standing::In);
             if is_in && !is_talk && !topic.keys().is_of_devices() {
-                let is_recreated = group.is_some()
-                    && !notices
-                        .claims_on(topic.keys().id, &offers)
-                        .await?
-                        .is_empty();
-                let carrier = engine.skip_ended(Carrier::read(topic).await)?;
-                topics.extend(carrier.map(|carrier| Carrier {
-                    is_recreated,
-                    ..carrier
-                }));
+                topics.extend(engine.skip_ended(Carrier::read(topic).await)?);
             }
         }
-        Ok(Self { store, topics })
+        let gate = Box::pin(recovery.read_gate()).await?;
+        Ok(Self {
+            store,
+            topics,
+            gate,
+        })
     }
 
-    /// The carriers of a request to talk. Empty if the two share no topic.
-    pub(super) async fn for_talk(&self, person: AuthorId) -> Result<Vec<Carrier>, Failure> {
+    /// The way of a request through any topic that the two share.
+    pub(super) async fn route_to(&self, person: AuthorId) -> Result<Route, Failure> {
+        if let Some(route) = self.private_route_to(person) {
+            return Ok(route);
+        }
+        let mut shared = Vec::new();
+        for carrier in &self.topics {
+            if self.was_seen(carrier, person).await? {
+                shared.push(carrier);
+            }
+        }
+        Ok(self.public_route(best(shared, person), person))
+    }
+
+    /// The way of an invite to somebody who is known from the topic `from`.
+    pub(super) fn route_from(&self, person: AuthorId, from: &Carrier) -> Route {
+        if from.members.is_none() {
+            let private = self.private_route_to(person);
+            return private.unwrap_or_else(|| self.public_route(vec![from.clone()], person));
+        }
+        if self.is_open(from, person) {
+            return Route::Through(vec![from.clone()]);
+        }
+        self.private_route_to(person).unwrap_or(Route::Closed)
+    }
+
+    /// The way through the private topics that the two share. `None` if there are none.
+    pub(super) fn private_route_to(&self, person: AuthorId) -> Option<Route> {
         let mut shared = self.private(person);
         if shared.is_empty() {
-            for carrier in &self.topics {
-                if self.was_seen(carrier, person).await? {
-                    shared.push(carrier);
-                }
-            }
+            return None;
         }
-        Ok(best(shared, person))
-    }
-
-    /// The carriers of a talk's first lines: those of a request to talk, if they are private.
-    pub(super) fn private_for_talk(&self, person: AuthorId) -> Vec<Carrier> {
-        best(self.private(person), person)
-    }
-
-    /// The carriers of an invite to somebody who is known from the topic `from`.
-    pub(super) fn for_invite(&self, person: AuthorId, from: &Carrier) -> Vec<Carrier> {
-        let private = self.private(person);
-        if from.members.is_some() || private.is_empty() {
-            vec![from.clone()]
+        shared.retain(|carrier| self.is_open(carrier, person));
+        Some(if shared.is_empty() {
+            Route::Closed
         } else {
-            best(private, person)
+            Route::Through(best(shared, person))
+        })
+    }
+
+    /// The carriers of a talk's first messages. With `is_empty` they have no text, and may pass a thief.
+    pub(super) fn for_first_messages(&self, person: AuthorId, is_empty: bool) -> Vec<Carrier> {
+        match self.private_route_to(person) {
+            Some(Route::Through(carriers)) => carriers,
+            _ if is_empty => best(self.private(person), person),
+            _ => Vec::new(),
         }
     }
 
-    /// Whether the person would send a request through this topic, by the same rule.
+    /// Whether the person would send a request through this topic, by the same rule. Otherwise it may be a thief's.
     pub(super) fn is_expected(&self, person: AuthorId, through: TopicId) -> bool {
         let private = self.private(person);
-        private.is_empty() || private.iter().any(|one| one.topic.keys().id == through)
+        if private.is_empty() {
+            return self.gate.is_open_in_public(person);
+        }
+        private
+            .iter()
+            .any(|one| one.topic.keys().id == through && self.is_open(one, person))
     }
 
-    /// The private topics that the person shares, which exclude all others as carriers. A replaced one counts only
-    /// if there is no other.
-    pub(super) fn private(&self, person: AuthorId) -> Vec<&Carrier> {
-        let shared = self.topics.iter().filter(|one| one.has_member(person));
-        let shared = shared.filter(|_| Safeguard::PrivateRequests.is_on());
-        let (replaced, current): (Vec<_>, Vec<_>) = shared.partition(|one| one.is_recreated);
-        if current.is_empty() {
-            replaced
+    /// Whether a private topic may carry something for the person.
+    pub(super) fn is_open(&self, carrier: &Carrier, person: AuthorId) -> bool {
+        self.gate.is_open(carrier.topic.keys().id, person)
+    }
+
+    fn public_route(&self, carriers: Vec<Carrier>, person: AuthorId) -> Route {
+        if carriers.is_empty() {
+            Route::None
+        } else if self.gate.is_open_in_public(person) {
+            Route::Through(carriers)
         } else {
-            current
+            Route::Exposed(carriers)
         }
+    }
+
+    /// The private topics that the person shares, which exclude all others as carriers.
+    fn private(&self, person: AuthorId) -> Vec<&Carrier> {
+        let shared = self.topics.iter().filter(|one| one.has_member(person));
+        shared
+            .filter(|_| Safeguard::PrivateRequests.is_on())
+            .collect()
     }
 
     async fn was_seen(&self, carrier: &Carrier, person: AuthorId) -> Result<bool, Failure> {

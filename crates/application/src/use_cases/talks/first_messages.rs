@@ -12,6 +12,7 @@ use tokio::{sync::Notify, time::sleep};
 use super::{JoinedTalk, Talks};
 use crate::{
     Failure,
+    engine::requests::all_sent,
     engine::talks::{
         Talk,
         first_messages::{MESSAGES_MAX, Message, ReceivedMessages, Sealed, list_received, post_at},
@@ -110,7 +111,13 @@ impl Talks {
             return Ok(None);
         }
         if joined.request_ends_at.is_none() {
-            return Ok(Some(Hold::RequestEnded));
+            let mut sent = all_sent(self.ports.store.as_ref()).await?.into_iter();
+            let waits = sent.any(|it| it.topic == joined.talk.topic && it.waits_for_safe_topic());
+            return Ok(Some(if waits {
+                Hold::LostDevice
+            } else {
+                Hold::RequestEnded
+            }));
         }
         let is_over_limit =
             messages.len() > MESSAGES_MAX || !messages.iter().all(Message::is_whole);
@@ -248,7 +255,10 @@ impl Talks {
     ) -> Result<Vec<(TopicId, EventId)>, Failure> {
         let talk = &joined.talk;
         let text = json(messages)?;
-        let carriers = self.carriers().await?.private_for_talk(talk.person);
+        let carriers = self
+            .carriers()
+            .await?
+            .for_first_messages(talk.person, messages.messages().is_empty());
         let mut routes = Vec::new();
         for carrier in &carriers {
             carrier.topic.look_at();

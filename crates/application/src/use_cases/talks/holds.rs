@@ -5,7 +5,7 @@
 
 use kukuri_domain::AuthorId;
 
-use super::Talks;
+use super::{Talks, carriers::Route};
 use crate::{
     Failure,
     engine::{Roster, members},
@@ -28,13 +28,13 @@ impl Talks {
         if shared.iter().any(|roster| is_either_out(roster, person)) {
             return Ok(Some(Hold::Removed));
         }
-        let carriers = self.carriers().await?.private_for_talk(person);
-        if carriers.is_empty() {
-            return Ok(Some(Hold::NoPrivateTopic));
+        match self.carriers().await?.private_route_to(person) {
+            None => return Ok(Some(Hold::NoPrivateTopic)),
+            Some(Route::Closed) => return Ok(Some(Hold::LostDevice)),
+            Some(_) => {}
         }
         let checklist = Box::pin(self.recovery.checklist()).await?;
         let is_lost = checklist.warns()
-            || carriers.iter().any(|carrier| carrier.is_recreated)
             || checklist
                 .still_in
                 .iter()

@@ -10,7 +10,11 @@ use kukuri_domain::{
 };
 use kukuri_protocol::membership::{Command, Done};
 
-use super::{Talks, carriers::Carrier, joined::Phase};
+use super::{
+    Talks,
+    carriers::{Carrier, Route},
+    joined::Phase,
+};
 use crate::{
     Failure,
     catalogue::problems::TalkProblem,
@@ -19,6 +23,7 @@ use crate::{
         topic_names::Naming,
     },
     use_cases::devices::Devices,
+    views::TopicEvent,
 };
 
 /// The authors of this many newest events count as a public topic's members.
@@ -33,6 +38,7 @@ impl Talks {
         naming: Naming,
         from: TopicHandle,
         without: &[AuthorId],
+        through_public: bool,
     ) -> Result<(TopicHandle, Vec<(AuthorId, bool)>), Failure> {
         let from = Carrier::read(from).await?;
         let mut people = self.people_of(&from).await?;
@@ -43,11 +49,17 @@ impl Talks {
             return Err(TalkProblem::NobodyToInvite { topic }.into());
         }
         let carriers = self.carriers().await?;
+        let mut routes = Vec::new();
+        for person in people {
+            routes.push((
+                person,
+                carriers.route_from(person, &from).choose(through_public)?,
+            ));
+        }
         let topic = Box::pin(self.engine.found_as(name, naming)).await?;
         share_places(&self.recovery.devices).await;
         let mut invited = Vec::new();
-        for person in people {
-            let through = carriers.for_invite(person, &from);
+        for (person, through) in routes {
             self.send_ticket(person, &topic, &through, self.now())
                 .await?;
             let is_here = through.iter().any(|one| one.connected.contains(&person));
@@ -76,20 +88,27 @@ impl Talks {
             }
             .into());
         }
-        let through = self.carriers_of_invite(person).await?;
+        let through = match self.route_of_invite(person).await? {
+            Route::Through(carriers) => carriers,
+            Route::Closed | Route::Exposed(_) => {
+                return Err(TalkProblem::NoSafeTopic {
+                    topic: topic.name(),
+                }
+                .into());
+            }
+            Route::None => return Err(TalkProblem::NoSharedTopic.into()),
+        };
         self.send_request(person, topic, &through).await?;
         Ok(through.iter().any(|one| one.connected.contains(&person)))
     }
 
     /// The talk with `person`, or else the topics that both share.
-    pub(super) async fn carriers_of_invite(
-        &self,
-        person: AuthorId,
-    ) -> Result<Vec<Carrier>, Failure> {
+    pub(super) async fn route_of_invite(&self, person: AuthorId) -> Result<Route, Failure> {
+        let carriers = self.carriers().await?;
         let talk = self.joined_with(person).await?.into_iter().next();
         match talk.filter(|talk| talk.phase == Phase::Live) {
-            Some(talk) => Ok(vec![Carrier::read(talk.topic).await?]),
-            None => self.carriers().await?.for_talk(person).await,
+            Some(talk) => Ok(carriers.route_from(person, &Carrier::read(talk.topic).await?)),
+            None => carriers.route_to(person).await,
         }
     }
 
@@ -104,8 +123,8 @@ impl Talks {
         self.send_ticket(person, topic, through, self.now()).await
     }
 
-    /// Makes a ticket for one person, and sends it through each carrier. Fails only if it sent nothing.
-    /// `first_at` is when the user asked for it.
+    /// Makes a ticket for one person, and sends it through each carrier. Without one the request waits for a
+    /// safe topic. Fails only if it sent nothing. `first_at` is when the user asked for it.
     pub(super) async fn send_ticket(
         &self,
         person: AuthorId,
@@ -113,7 +132,14 @@ impl Talks {
         through: &[Carrier],
         first_at: UnixMs,
     ) -> Result<(), Failure> {
-        let (first, others) = through.split_first().ok_or(TalkProblem::NoSharedTopic)?;
+        let Some((first, others)) = through.split_first() else {
+            let from = self.ports.network.local_peer();
+            let waiting = SentRequest::waiting(topic.keys().id, person, from, first_at);
+            self.local().store_sent(&waiting).await?;
+            // This wakes `resending`.
+            topic.announce(TopicEvent::TopicJoined);
+            return Ok(());
+        };
         let group = topic.group().ok_or_else(Failure::closed)?;
         let until = UnixMs(self.now().0 + INVITATION_MS);
         let invite = Command::Invite {

@@ -4,14 +4,12 @@
 
 use std::collections::BTreeSet;
 
-use kukuri_domain::AuthorId;
-
-use super::{Talks, joined::Phase};
+use super::{Talks, carriers::Route, joined::Phase};
 use crate::{
     Failure,
     engine::talks::{Talk, all_talks},
     use_cases::recovery::Thefts,
-    views::{Changed, ChecklistView, Cure, LineState, NodeEvent},
+    views::{Changed, Cure, NodeEvent},
 };
 
 impl Talks {
@@ -57,29 +55,15 @@ impl Talks {
             if with == self.me() || is_replaceable || !is_wanted {
                 continue;
             }
-            if !thefts.is_clock_behind && self.has_safe_way_to(with, &checklist).await? {
-                Box::pin(self.found_talk(with, &joined)).await?;
+            // The stolen talk keeps its line until the request can leave.
+            if let Some(Route::Through(through)) = self.carriers().await?.private_route_to(with)
+                && !thefts.is_clock_behind
+            {
+                Box::pin(self.found_talk(with, &joined, &through)).await?;
             } else {
                 is_waiting = true;
             }
         }
         Ok(is_waiting)
-    }
-
-    /// Whether the two share a private topic, and the thief is shut out of each that could carry a request.
-    async fn has_safe_way_to(
-        &self,
-        person: AuthorId,
-        checklist: &ChecklistView,
-    ) -> Result<bool, Failure> {
-        let carriers = self.carriers().await?;
-        let shared = carriers.private(person);
-        let mut lines = checklist.lines.iter();
-        let is_unsafe = lines.any(|line| {
-            line.state() != LineState::Done
-                && shared.iter().any(|it| it.topic.keys().id == line.topic_id)
-        });
-        let is_current = shared.first().is_some_and(|carrier| !carrier.is_recreated);
-        Ok(checklist.unpaired.is_empty() && is_current && !is_unsafe)
     }
 }

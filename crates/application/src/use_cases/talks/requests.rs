@@ -26,9 +26,13 @@ use crate::{
 };
 
 impl Running {
-    pub(crate) async fn open_talk(&self, person: AuthorId) -> Result<TopicView, Failure> {
+    pub(crate) async fn open_talk(
+        &self,
+        person: AuthorId,
+        through_public: bool,
+    ) -> Result<TopicView, Failure> {
         let talks = self.talks.clone();
-        let topic = apart(async move { talks.open(person).await }).await?;
+        let topic = apart(async move { talks.open(person, through_public).await }).await?;
         self.build_topic_view(&topic).await
     }
 
@@ -57,6 +61,7 @@ impl Running {
         without: &[AuthorId],
         local_name: Option<TopicName>,
         spelling: Option<&str>,
+        through_public: bool,
     ) -> Result<FoundedView, Failure> {
         let naming = naming(&name, local_name)?;
         let from = self.resolve_writable(from).await?;
@@ -64,7 +69,7 @@ impl Running {
         let without = without.to_vec();
         let founded_as = name.clone();
         let founded = apart(async move {
-            let founded = talks.found_from(&founded_as, naming, from, &without);
+            let founded = talks.found_from(&founded_as, naming, from, &without, through_public);
             founded.await
         });
         let (topic, people) = founded.await?;
@@ -116,6 +121,8 @@ impl Stored {
                     is_talk: talks.iter().any(|talk| talk.topic == topic.id),
                     through: sent.events.iter().map(|(through, _)| *through).collect(),
                     is_undelivered: sent.is_held || sent.fails_at() <= self.now(),
+                    waits_for_safe_topic: sent.waits_for_safe_topic()
+                        && self.now() < sent.fails_at(),
                 });
             }
         }

@@ -16,7 +16,7 @@ use kukuri_domain::{
 use kukuri_protocol::safeguard::Safeguard;
 use tokio::{sync::Notify, time::sleep};
 
-use super::{DAY_MS, Talks, joined::Phase};
+use super::{DAY_MS, Talks, carriers::Route, joined::Phase};
 use crate::{
     Failure,
     engine::{
@@ -32,6 +32,9 @@ const DEBOUNCE: Duration = Duration::from_secs(2);
 
 /// The longest time between two reviews while a request waits. Timers stand still while a machine sleeps.
 const REVIEW_EVERY: Duration = Duration::from_secs(60 * 60);
+
+/// The same while a request waits for a safe topic. No event says that a member has heard of a removal.
+const SAFE_TOPIC_RETRY: Duration = Duration::from_secs(60);
 
 impl Talks {
     /// Follows the sent requests, until the future is dropped.
@@ -82,7 +85,12 @@ impl Talks {
             let now = self.now();
             if now < sent.fails_at() {
                 let left = sent.until.0.checked_sub(now.0).filter(|ms| *ms > 0);
-                waits.push(left.map_or(REVIEW_EVERY, Duration::from_millis));
+                let ended = if sent.waits_for_safe_topic() {
+                    SAFE_TOPIC_RETRY
+                } else {
+                    REVIEW_EVERY
+                };
+                waits.push(left.map_or(ended, Duration::from_millis));
             }
         }
         outcome?;
@@ -118,7 +126,7 @@ impl Talks {
                 .get(&place.member)
                 .is_some_and(|it| it.is_admin)
         });
-        if !has_other_admin || roster.has_compared {
+        if !has_other_admin || roster.has_compared || sent.waits_for_safe_topic() {
             return self.send_again(sent, topic).await;
         }
         // That admin may be gone for good, so the user is told.
@@ -193,9 +201,16 @@ impl Talks {
                 return Ok(self.local().change_sent(sent, None).await?);
             }
         }
-        let mut through = match talk {
-            Some(_) => self.carriers().await?.for_talk(sent.to).await?,
-            None => self.carriers_of_invite(sent.to).await?,
+        let route = match talk {
+            Some(_) => self.carriers().await?.route_to(sent.to).await?,
+            None => self.route_of_invite(sent.to).await?,
+        };
+        let mut through = match route {
+            Route::Through(carriers) => carriers,
+            // It waits on while the two share nothing, as between an old topic and the recreated one.
+            _ if sent.waits_for_safe_topic() => return Ok(()),
+            Route::Closed => return self.send_ticket(sent.to, topic, &[], sent.first_at).await,
+            Route::Exposed(_) | Route::None => Vec::new(),
         };
         through.retain(|carrier| carrier.members.is_some() || !sent.is_private);
         if through.is_empty() {
