@@ -100,6 +100,7 @@ pub use outbox::Unheard;
 pub use witnesses::WITNESSES;
 pub use witnesses::{UNHEARD_MS, Witnessed};
 
+pub use entering::awaited_inviter;
 pub use invites::{end_of, is_open_invite};
 pub use io::{
     Answer, AskToken, Command, CommandToken, Done, Effect, Followed, Input, Me, News, Question,

@@ -25,8 +25,6 @@ pub struct Roster {
     pub standing: Standing,
     /// Whether this device is in. It may check another ticket meanwhile, and then stands as waiting.
     pub is_in: bool,
-    /// Who made the invite by which this device waits to be let in.
-    pub inviter: Option<AuthorId>,
     /// Whether this device has the key of its member, and so can bring devices and put them out.
     pub has_member_key: bool,
     /// All member keys on this device, also those that are out or have left.
@@ -75,7 +73,6 @@ impl Default for Roster {
             state: State::default(),
             standing: Standing::Out,
             is_in: false,
-            inviter: None,
             has_member_key: false,
             member_keys: Vec::new(),
             has_owner_key: false,
@@ -176,7 +173,6 @@ impl Roster {
             state: membership.state().clone(),
             standing: membership.standing(),
             is_in: membership.is_in(),
-            inviter: membership.awaited_inviter(),
             has_member_key: membership.has_member_key(),
             member_keys: membership.member_keys().into_iter().collect(),
             has_owner_key: membership.has_owner_key(),

@@ -1,7 +1,16 @@
 //! Mailboxes after a theft.
 
-use kukuri_application::views::{Loss, MailboxPause};
-use kukuri_domain::TopicRef;
+use kukuri_application::{
+    Code,
+    client::EntryWrite,
+    ports::Clock as _,
+    testing::clock::TokioClock,
+    views::{Loss, MailboxPause},
+};
+use kukuri_domain::{
+    TopicName, TopicRef,
+    mailbox::{PROPOSAL_KEY, read_proposal},
+};
 
 use crate::support::*;
 
@@ -81,4 +90,100 @@ async fn a_recreated_topic_keeps_the_mailbox() {
     world.start(oma).await;
     settle().await;
     assert!(oma.texts().await.contains(&"after the move".to_owned()));
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_overwritten_notice_reaches_a_member_who_is_away_for_40_days() {
+    let world = World::default();
+    let mut all = world.family().await;
+    switch_on(&all, &[ONE]).await;
+    let [mika, ken, oma] = &mut all;
+    oma.stop().await;
+    mika.client()
+        .remake(home(), None, None)
+        .await
+        .expect("recreated");
+    settle().await;
+    ken.client().stay(home()).await.expect("dismissed");
+    let overwrite = async || {
+        let write = EntryWrite::new(".kukuri/replaced".parse().expect("a key"), None);
+        ken.client()
+            .write_entries(home(), vec![write])
+            .await
+            .expect("written");
+        settle().await;
+    };
+    overwrite().await;
+    let set_day = |day: i64, clocks: &[&TokioClock]| {
+        for clock in clocks {
+            clock.set_ahead_ms(day * DAY_MS);
+        }
+    };
+    set_day(22, &[&world.clock, &mika.clock, &ken.clock]);
+    tokio::time::sleep(3_700 * SECOND).await;
+    // The repeated notice has stopped him again.
+    assert!(
+        ken.client()
+            .topic(home())
+            .await
+            .expect("joined")
+            .replaced
+            .is_some()
+    );
+    ken.client().stay(home()).await.expect("dismissed");
+    overwrite().await;
+    mika.stop().await;
+    ken.stop().await;
+
+    set_day(40, &[&world.clock, &oma.clock]);
+    world.start(oma).await;
+    settle().await;
+    let refused = oma.client().post(home(), "a secret").await;
+    assert_eq!(refused.expect_err("she is warned").code, Code::NotConfirmed);
+
+    // She has not been in sync since, so her move says from when on she may lack messages.
+    let left_at = world.clock.now().unix.0 - 39 * DAY_MS as u64;
+    set_day(40, &[&mika.clock]);
+    world.start(mika).await;
+    mika.client()
+        .leave("home-old".parse::<TopicName>().expect("a name"))
+        .await
+        .expect("left");
+    let invite = mika
+        .client()
+        .invite(home(), true, None)
+        .await
+        .expect("invited");
+    oma.client().accept(&invite.ticket).await.expect("accepted");
+    settle().await;
+    let moved = oma.client().move_topic(home()).await.expect("moved");
+    let missing_since = moved.replaces.and_then(|it| it.missing_since);
+    assert!(missing_since.expect("a date").0 < left_at);
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_owner_proposes_her_own_relays_and_not_those_of_the_old_topic() {
+    let world = World::default();
+    let mut all = world.family().await;
+    switch_on(&all, &[ONE]).await;
+    let [mika, ken] = &mut all;
+    let added = ken.client().add_mailbox_relays(home(), typed(&[TWO])).await;
+    added.expect("proposed");
+    settle().await;
+    mika.client()
+        .remake(home(), None, None)
+        .await
+        .expect("recreated");
+    let key = PROPOSAL_KEY.parse().expect("a key");
+    let proposal = mika
+        .client()
+        .entry(home(), key)
+        .await
+        .expect("read")
+        .expect("written")
+        .value;
+    assert_eq!(
+        read_proposal(proposal.expect("a text").as_bytes()),
+        [url(ONE)]
+    );
 }

@@ -163,6 +163,12 @@ impl Wait {
     }
 }
 
+/// Who made the ticket by which a device with these records waits to be let in, by the ticket's word.
+pub fn awaited_inviter(stored: &Records) -> Option<AuthorId> {
+    let last = records::read(stored, &JOINS)?.pop()?;
+    Some(last.ticket.filter(|_| last.outcome.is_none())?.inviter)
+}
+
 impl Entering {
     pub(super) fn stored(stored: &Records, me: Me, group: GroupId) -> Self {
         let stored: Vec<Record> = records::read(stored, &JOINS).unwrap_or_default();
@@ -243,11 +249,6 @@ impl Entering {
 }
 
 impl Membership {
-    /// Who made the ticket by which this device waits to be let in, by the ticket's word.
-    pub fn awaited_inviter(&self) -> Option<AuthorId> {
-        Some(self.entering.waiting()?.ticket.as_ref()?.inviter)
-    }
-
     /// What peers answer while this device waits to be let in; `None` if none does. A refusal is that of
     /// a peer from the rendezvous point. It ends no wait, because anybody may be listed.
     pub fn put_off_as(&self) -> Option<Standing> {

@@ -2,10 +2,12 @@
 
 mod evidence;
 mod exposed_invites;
+mod gate;
 mod losses;
 mod moves;
 mod new_keys;
 mod talks;
+mod thieves;
 
 use std::time::Duration;
 

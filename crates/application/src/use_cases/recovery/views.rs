@@ -3,14 +3,14 @@
 use std::collections::BTreeSet;
 
 use kukuri_domain::{TopicId, TopicName, topic::Visibility};
+use kukuri_protocol::membership::awaited_inviter;
 
 use crate::{
     Failure,
     catalogue::Words,
-    engine::{Roster, talks::all_talks},
-    ports::founded_name,
+    engine::talks::all_talks,
     use_cases::{
-        context::{Profile, Stored},
+        context::Stored,
         recovery::{
             notices::{Claim, Notices, Offer, can_be_recreated},
             record::TopicRecord,
@@ -120,17 +120,15 @@ impl Stored {
 
     /// The topic that has yet to let this device in, by an invite of one of the authors of these claims.
     async fn find_awaited_topic(&self, claims: &[Claim]) -> Result<Option<TopicName>, Failure> {
-        let Profile {
-            author, peer_id, ..
-        } = self.profile;
-        for group in self.book.groups().await? {
-            // Reading a log is slow, and such a topic has none yet.
-            if founded_name(&group).is_none()
-                && let Some(joined) = self.book.joined_topic(group.group.local_id()).await?
-                && can_be_recreated(&joined)
-                && let Some(roster) = Roster::of_locked(author, peer_id, group, self.now())
-                && claims.iter().any(|claim| Some(claim.by) == roster.inviter)
-            {
+        for joined in self
+            .book
+            .list_joined()
+            .await?
+            .into_iter()
+            .filter(can_be_recreated)
+        {
+            let inviter = awaited_inviter(&self.book.group_records(joined.id).await?);
+            if claims.iter().any(|claim| Some(claim.by) == inviter) {
                 return Ok(Some(joined.name));
             }
         }

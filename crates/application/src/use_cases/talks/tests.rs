@@ -117,7 +117,8 @@ impl Person {
     }
 
     async fn talk(&self, other: &Person) -> TopicView {
-        let talk = self.client.talk(other.client.author()).await;
+        // Several tests go on in the lobby after a theft.
+        let talk = self.client.talk_with(other.client.author(), true).await;
         talk.expect("a talk")
     }
 

@@ -12,23 +12,23 @@ use crate::{
 };
 
 /// Mika owns `family`. The thief runs her laptop, and she a device from its backup.
-struct Family {
-    mika: Device,
-    thief: Device,
-    ken: Device,
-    jun: Device,
-    old: TopicId,
+pub(super) struct Family {
+    pub(super) mika: Device,
+    pub(super) thief: Device,
+    pub(super) ken: Device,
+    pub(super) jun: Device,
+    pub(super) old: TopicId,
 }
 
 impl Device {
-    async fn put(&self, key: &str, value: Option<&'static str>) {
+    pub(super) async fn put(&self, key: &str, value: Option<&'static str>) {
         let value = value.map(|text| EntryValue::Text(text.into()));
         let write = EntryWrite::new(key.parse().expect("a key"), value);
         let written = self.client.write_entries(name("family"), vec![write]).await;
         written.expect("written");
     }
 
-    async fn entries(&self) -> Vec<String> {
+    pub(super) async fn entries(&self) -> Vec<String> {
         let query = EntryQuery {
             topic: name("family").into(),
             prefix: String::new(),
@@ -50,7 +50,7 @@ impl Device {
         Some(self.client.topic(name(topic)).await.ok()?.id)
     }
 
-    async fn remake(&self) -> RemadeView {
+    pub(super) async fn remake(&self) -> RemadeView {
         self.client
             .remake(name("family"), None, None)
             .await
@@ -58,7 +58,7 @@ impl Device {
     }
 
     /// Accepts an invite of `founder` to her `family`, and returns its words and the topic's name here.
-    async fn follow(&self, founder: &Self) -> (String, TopicName) {
+    pub(super) async fn follow(&self, founder: &Self) -> (String, TopicName) {
         let ticket = founder
             .client
             .invite(name("family"), true, None)
@@ -74,7 +74,7 @@ impl Device {
         self.profile.files().add_user_file(path, bytes);
     }
 
-    async fn refusal_to_post(&self) -> Option<Code> {
+    pub(super) async fn refusal_to_post(&self) -> Option<Code> {
         Some(
             self.client
                 .post(name("family"), "a secret")
@@ -85,7 +85,7 @@ impl Device {
     }
 }
 
-async fn after_theft() -> Family {
+pub(super) async fn after_theft() -> Family {
     let laptop = Device::first().await;
     let ken = laptop.neighbour().await;
     let jun = laptop.neighbour().await;
@@ -124,7 +124,7 @@ async fn after_theft() -> Family {
 }
 
 #[tokio::test(start_paused = true)]
-async fn the_founder_brings_the_entries_from_before_the_theft_and_the_photo() {
+async fn the_owner_brings_what_she_had_at_the_report_and_each_member_their_own() {
     let Family {
         mika,
         ken,
@@ -136,21 +136,22 @@ async fn the_founder_brings_the_entries_from_before_the_theft_and_the_photo() {
     assert_eq!(mika.id_of("family").await, Some(remade.topic_id));
     assert_eq!(mika.id_of("family-old").await, Some(*old));
     let doubtful = Vec::from_iter(remade.doubtful_entries.iter().map(ToString::to_string));
-    assert_eq!(doubtful, ["door", "wifi"]);
-    assert_eq!(
-        mika.entries().await,
-        ["bins=monday", "door=1234", "wifi=heron"]
-    );
+    assert_eq!(doubtful, ["bins", "door", "wifi"]);
+    assert_eq!(mika.entries().await, ["door=1234", "wifi=heron"]);
     assert_eq!(mika.remake().await, remade);
 
-    // What a member writes before he moves still comes over, unless the new topic has something later.
-    mika.put("door", Some("9876")).await;
-    sleep(OUTAGE).await;
+    // What a member has written comes when he moves, unless the new topic has something later.
     jun.client.stay(name("family")).await.expect("dismissed");
     jun.put("bins", None).await;
+    jun.put("door", Some("0000")).await;
+    sleep(OUTAGE).await;
+    mika.put("door", Some("9876")).await;
     ken.follow(mika).await;
     ken.client.move_topic(name("family")).await.expect("moved");
-    assert_eq!(ken.entries().await, ["door=9876", "wifi=heron"]);
+    assert_eq!(
+        ken.entries().await,
+        ["bins=monday", "door=9876", "wifi=heron"]
+    );
     let photos = ken.client.photos().await.expect("listed").topics;
     assert_eq!(
         Vec::from_iter(photos.iter().map(|it| it.topic_id)),
@@ -162,6 +163,9 @@ async fn the_founder_brings_the_entries_from_before_the_theft_and_the_photo() {
     assert_eq!(mika.id_of("family-old").await, None);
     assert_eq!(mika.line(&name("family-old")).await, None);
     assert!(mika.remake().await.is_finished);
+    jun.client.move_topic(name("family")).await.expect("moved");
+    sleep(OUTAGE).await;
+    assert_eq!(mika.entries().await, ["door=9876", "wifi=heron"]);
     assert_eq!(mika.client.unheard().await.expect("listed"), []);
 }
 
@@ -387,5 +391,5 @@ async fn an_offer_names_what_the_move_would_leave_behind() {
         .move_offer(name("family"))
         .await
         .expect("offered");
-    assert_eq!(offer.unconfirmed, ["bins", "stranded"]);
+    assert_eq!(offer.unconfirmed, ["stranded"]);
 }

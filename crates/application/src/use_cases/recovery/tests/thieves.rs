@@ -1,0 +1,218 @@
+//! Whatever a thief writes in the old topic, the notice stays and the new topic gets nothing of it.
+
+use kukuri_domain::EntryValue;
+
+use super::{
+    moves::{Family, after_theft},
+    *,
+};
+use crate::{
+    client::EntryWrite,
+    engine::reserved_keys::NOTICE_KEY,
+    views::{PostView, ReplacedView},
+};
+
+impl Device {
+    /// The thief comes back by the owner key, and ignores the notice.
+    async fn break_in(&self) {
+        let returned = self.client.return_as_owner(name("family")).await;
+        returned.expect("he has the owner key");
+        sleep(OUTAGE).await;
+        self.client.stay(name("family")).await.expect("dismissed");
+    }
+
+    async fn warning(&self) -> Option<Box<ReplacedView>> {
+        self.client
+            .topic(name("family"))
+            .await
+            .expect("joined")
+            .replaced
+    }
+
+    async fn posts(&self) -> Vec<PostView> {
+        let page = self.client.read(ReadQuery::newest(name("family"), 9)).await;
+        page.expect("read").posts
+    }
+
+    async fn move_after(&self, owner: &Self) {
+        let (_, new) = self.follow(owner).await;
+        self.client.move_topic(new).await.expect("moved");
+        sleep(OUTAGE).await;
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn no_number_of_writes_ends_the_notice() {
+    let Family { mika, ken, jun, .. } = &after_theft().await;
+    mika.remake().await;
+    sleep(OUTAGE).await;
+    jun.client.stay(name("family")).await.expect("dismissed");
+    let write = EntryWrite::new(
+        NOTICE_KEY.parse().expect("a key"),
+        Some(EntryValue::Text("no".into())),
+    );
+    let written = jun
+        .client
+        .write_entries(name("family"), vec![write; 40])
+        .await;
+    written.expect("written");
+    sleep(OUTAGE).await;
+    assert_eq!(ken.refusal_to_post().await, Some(Code::NotConfirmed));
+    // They are no notices either.
+    assert_eq!(jun.warning().await, None);
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_true_notice_warns_a_member_who_stayed_after_a_false_one() {
+    let laptop = Device::first().await;
+    let ken = laptop.neighbour().await;
+    laptop.invite(&ken, "family").await;
+    let backup = laptop.back_up().await;
+    laptop.put(NOTICE_KEY, Some("false")).await;
+    sleep(OUTAGE).await;
+    ken.client.stay(name("family")).await.expect("dismissed");
+    assert_eq!(ken.warning().await, None);
+
+    let mika = laptop.replace_after(&backup, Loss::default()).await;
+    sleep(OUTAGE).await;
+    mika.remake().await;
+    sleep(OUTAGE).await;
+    assert_eq!(ken.refusal_to_post().await, Some(Code::NotConfirmed));
+}
+
+#[tokio::test(start_paused = true)]
+async fn no_write_of_a_profile_that_the_thief_let_in_is_copied_later() {
+    let laptop = Device::first().await;
+    let ken = laptop.neighbour().await;
+    let puppet = laptop.neighbour().await;
+    laptop.invite(&ken, "family").await;
+    let desktop = laptop.paired(DeviceKind::Full).await;
+    // He lets it in before the report, so nothing tells it from an honest member.
+    laptop.invite(&puppet, "family").await;
+    ken.put("bins", Some("monday")).await;
+    sleep(OUTAGE).await;
+    desktop.remove(&laptop, Loss::default()).await;
+    puppet.put("run", Some("evil")).await;
+    puppet.put("bins", None).await;
+    sleep(OUTAGE).await;
+
+    let remade = desktop.remake().await;
+    assert_eq!(
+        Vec::from_iter(remade.doubtful_entries.iter().map(ToString::to_string)),
+        ["bins", "run"]
+    );
+    sleep(OUTAGE).await;
+    puppet.client.stay(name("family")).await.expect("dismissed");
+    puppet.put("later", Some("evil")).await;
+    sleep(OUTAGE).await;
+    desktop.remake().await;
+    assert_eq!(desktop.entries().await, ["bins=monday"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_members_value_arrives_under_her_name_although_the_thief_overwrote_it() {
+    let Family {
+        mika, thief, ken, ..
+    } = &after_theft().await;
+    mika.remake().await;
+    sleep(OUTAGE).await;
+    thief.break_in().await;
+    thief.put("bins", Some("evil")).await;
+    sleep(OUTAGE).await;
+    assert!(ken.entries().await.contains(&"bins=evil".to_owned()));
+
+    ken.move_after(mika).await;
+    let bins = mika
+        .client
+        .entry(name("family"), "bins".parse().expect("a key"))
+        .await;
+    let bins = bins.expect("read").expect("it is there");
+    assert_eq!(
+        (bins.value.as_deref(), bins.author.pubkey),
+        (Some("monday"), ken.client.author())
+    );
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_post_in_the_owners_name_after_her_report_is_doubtful() {
+    let laptop = Device::first().await;
+    let ken = laptop.neighbour().await;
+    laptop.invite(&ken, "family").await;
+    laptop.post("family", "before").await;
+    sleep(OUTAGE).await;
+    let mika = laptop
+        .replace_after(&laptop.back_up().await, Loss::default())
+        .await;
+    sleep(OUTAGE).await;
+    mika.remake().await;
+    sleep(OUTAGE).await;
+    laptop.break_in().await;
+    laptop.post("family", "send money").await;
+    sleep(OUTAGE).await;
+
+    let doubtful = async |reader: &Device| {
+        let posts = reader.posts().await;
+        assert!(posts.len() >= 2);
+        Vec::from_iter(
+            posts
+                .iter()
+                .filter(|post| post.is_doubtful)
+                .map(|post| post.text().to_owned()),
+        )
+    };
+    assert_eq!(doubtful(&ken).await, ["send money"]);
+    ken.move_after(&mika).await;
+    mika.post("family", "in the new topic").await;
+    sleep(OUTAGE).await;
+    assert_eq!(doubtful(&ken).await, ["send money"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_move_names_who_lacks_a_message_and_keeps_the_unread_ones() {
+    let Family { mika, ken, jun, .. } = &after_theft().await;
+    for other in [mika, ken] {
+        jun.set_connected(other, false);
+    }
+    let post = ken.post("family", "dinner at six").await.event.id();
+    mika.post("family", "unread").await;
+    sleep(OUTAGE).await;
+    mika.remake().await;
+    let (_, new) = ken.follow(mika).await;
+    let offer = ken.client.move_offer(&new).await.expect("offered");
+    let lacking = Vec::from_iter(offer.messages[0].lacking.iter().map(|it| it.pubkey));
+    assert_eq!(
+        (offer.messages[0].id, lacking),
+        (post, vec![jun.client.author()])
+    );
+
+    sleep(4 * OUTAGE).await;
+    let moved = ken.client.move_topic(new).await.expect("moved");
+    assert_eq!(moved.replaces.expect("it has moved").missing_since, None);
+    // The other one is the post beside the notice.
+    assert_eq!(moved.unread, 2);
+    assert_eq!(ken.client.unread().await.expect("counted").posts, 2);
+    let newest = ken.posts().await[0].event.id();
+    ken.client
+        .mark_read(name("family"), newest)
+        .await
+        .expect("marked");
+    assert_eq!(
+        ken.client
+            .topic(name("family"))
+            .await
+            .expect("joined")
+            .unread,
+        0
+    );
+}
+
+#[tokio::test(start_paused = true)]
+async fn whoever_has_accepted_the_new_invite_is_told_to_wait() {
+    let Family { mika, ken, .. } = &after_theft().await;
+    mika.remake().await;
+    sleep(OUTAGE).await;
+    assert_eq!(ken.warning().await.expect("a warning").waits_for, None);
+    ken.set_connected(mika, false);
+    let (_, new) = ken.follow(mika).await;
+    assert_eq!(ken.warning().await.expect("a warning").waits_for, Some(new));
+}
