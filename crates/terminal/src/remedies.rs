@@ -122,7 +122,7 @@ fn backup(remedy: &BackupRemedy) -> Spelling {
         ),
         RestoreIntoNewProfile => run("--profile NAME restore FILE"),
         SwitchOnAgain => run("backup --auto FOLDER"),
-        NameOneBackup | MakeRoomForBackups => Plain,
+        NameOneBackup | MakeRoomForBackups | ReplaceLink => Plain,
         MountDisk | NameFolderElsewhere | NameFileOrPipe | MakeRoomForCopy | UseAnotherDisk
         | UseAnotherCopy | CopyAgain | MakeRoomAndRestore => Plain,
     }

@@ -264,3 +264,37 @@ fn slow_status_and_doctor_warn_of_a_missing_backup_until_the_user_wants_none() {
     ok(&home, &["backup", "--no-reminders"]);
     assert_eq!(warnings(), [false, false]);
 }
+
+#[cfg(unix)]
+#[test]
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_backup_follows_the_link_that_the_user_names_and_none_below_it() {
+    use std::os::unix::fs::symlink;
+
+    let mika = named("mika");
+    create(&mika, "family");
+    attach(&mika, "film.bin", &noise(70_000));
+    let disk = mika.beside("disk");
+    fs::create_dir(mika.beside("mounted")).expect("made");
+    symlink(mika.beside("mounted"), &disk).expect("linked");
+    let folder = path_of(&switch_on(&mika)["auto"]["folder"]);
+    let file = files_in(&folder).into_keys().next().expect("one is sealed");
+    let inner = file.parent().expect("a folder").to_owned();
+    fs::remove_file(&file).expect("removed");
+    // It looks like the remains of a crash, which a backup deletes.
+    let bait = inner.join(".kukuri-bait.part");
+
+    let outside = mika.beside("outside");
+    for link in [inner.clone(), folder.join("files"), folder.clone()] {
+        fs::write(&bait, "another's").expect("written");
+        fs::rename(&link, &outside).expect("moved");
+        symlink(&outside, &link).expect("linked");
+        let said = sealed(&mika, &["backup", "--auto", text(&disk)]);
+        said.check(9, &[&format!("{} is a link", text(&link))]);
+        assert!(bait.exists() && !file.exists(), "{}", text(&link));
+        fs::remove_file(&link).expect("removed");
+        fs::rename(&outside, &link).expect("moved");
+    }
+    switch_on(&mika);
+    assert!(file.exists() && !bait.exists());
+}

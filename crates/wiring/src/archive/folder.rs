@@ -2,7 +2,7 @@
 //!
 //! Must never create the folder of the device while it writes: where a disk is not mounted, that would
 //! fill another one. Must never delete a file whose name kukuri has not chosen, nor open a link or a pipe
-//! that has such a name.
+//! that has such a name. Must never write or delete through a link below the folder that the user has named.
 
 use std::{
     fs::{self, DirBuilder, File},
@@ -170,6 +170,7 @@ impl BackupFolders for Folders {
             _ => format!("{FOLDER_PREFIX}{device}-{number}"),
         });
         let failed = |error: io::Error| not_written(&folder, &error);
+        refuse_link(&folder)?;
         make_folder(&folder).map_err(failed)?;
         StagedFile::create_in_place(folder.join(LOCK)).map_err(failed)?;
         let whole = std::path::absolute(&folder).map_err(failed)?;
@@ -192,6 +193,7 @@ impl BackupFolders for Folders {
 
     fn open(&self, folder: &str, key: &BackupKey) -> Result<Box<dyn BackupFolder>, Failure> {
         let path = PathBuf::from(folder);
+        refuse_link(&path)?;
         check_folder(&path)?;
         Ok(Box::new(OpenFolder {
             home: self.0.home.clone(),
@@ -213,6 +215,16 @@ struct OpenFolder {
 }
 
 impl OpenFolder {
+    /// The path of a sealed file, if no folder on the way is a link. A backup takes long, so each write and each
+    /// deletion looks again.
+    fn checked_path_of(&self, file: FileId) -> Result<PathBuf, Failure> {
+        let path = self.files.path_of(file);
+        refuse_link(&self.path)?;
+        refuse_link(&self.files.path)?;
+        path.parent().map_or(Ok(()), refuse_link)?;
+        Ok(path)
+    }
+
     fn open_lock(&self) -> io::Result<File> {
         let path = self.path.join(LOCK);
         if is_regular_file(&path) {
@@ -282,12 +294,17 @@ impl BackupFolder for OpenFolder {
     }
 
     fn remove_archive(&self, name: &str) -> Result<(), Failure> {
+        refuse_link(&self.path)?;
         let path = self.path.join(name);
         fs::remove_file(&path).map_err(|error| not_written(&path, &error))
     }
 
     fn has_file(&self, file: FileId, packed_bytes: u64) -> bool {
-        let found = self.files.path_of(file).symlink_metadata();
+        // Writing it will name the link.
+        let Ok(path) = self.checked_path_of(file) else {
+            return false;
+        };
+        let found = path.symlink_metadata();
         found.is_ok_and(|found| found.is_file() && found.len() == sealed_file_bytes(packed_bytes))
     }
 
@@ -297,7 +314,7 @@ impl BackupFolder for OpenFolder {
         (mut packed, bytes): (&mut dyn Read, u64),
         on_bytes: OnBytes<'_>,
     ) -> Result<(), Failure> {
-        let path = self.files.path_of(file);
+        let path = self.checked_path_of(file)?;
         let mut write = || -> Result<(), BackupError> {
             make_folder(&self.files.path)?;
             path.parent().map_or(Ok(()), make_folder)?;
@@ -317,7 +334,7 @@ impl BackupFolder for OpenFolder {
     }
 
     fn remove_file(&self, file: FileId) -> Result<(), Failure> {
-        let path = self.files.path_of(file);
+        let path = self.checked_path_of(file)?;
         remove_if_there(&path).map_err(|error| not_written(&path, &error))
     }
 }
@@ -341,14 +358,17 @@ impl FilesBeside {
         self.path.join(&name[..FOLDER_DIGITS]).join(&name)
     }
 
+    /// The folders of sealed files. It passes over links, which must not keep the keys from being saved.
     fn folders(&self) -> io::Result<Vec<PathBuf>> {
-        if !self.path.exists() {
+        if self.path.is_symlink() || !self.path.exists() {
             return Ok(Vec::new());
         }
         let names = names_in(&self.path)?.into_iter();
         let names = names.filter(|name| is_hex(name, FOLDER_DIGITS));
         let paths = names.map(|name| self.path.join(name));
-        Ok(paths.filter(|path| path.is_dir()).collect())
+        Ok(paths
+            .filter(|path| !path.is_symlink() && path.is_dir())
+            .collect())
     }
 }
 
@@ -387,6 +407,15 @@ fn check_folder(path: &Path) -> Result<(), Failure> {
     } else {
         Err(BackupProblem::NoBackupFolder { folder }.into())
     }
+}
+
+/// Fails for a symbolic link, also one that leads nowhere, and on Windows for a junction.
+pub(super) fn refuse_link(path: &Path) -> Result<(), Failure> {
+    if path.is_symlink() {
+        let path = path.display().to_string();
+        return Err(BackupProblem::LinkInBackupFolder { path }.into());
+    }
+    Ok(())
 }
 
 /// Makes one folder unless it exists, and none above it.

@@ -22,7 +22,7 @@ use kukuri_infra_keyring::{
 };
 use kukuri_node::{Failure, Home};
 
-use super::not_opened;
+use super::{folder::refuse_link, not_opened};
 use crate::{
     keys,
     user_file::{self, StagedFile, not_written},
@@ -126,6 +126,9 @@ impl ArchiveWriter for BackupOutput {
                 ),
             )
         })?;
+        if let (Some(_), Some(folder)) = (&self.key, self.path.parent()) {
+            refuse_link(folder)?;
+        }
         let output = if self.key.is_some() {
             StagedFile::create_in_place(self.path.clone()).map(Output::File)
         } else if user_file::is_stream(&self.path) {

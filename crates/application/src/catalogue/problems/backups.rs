@@ -55,6 +55,10 @@ problems! {
             "{folder} is in the profile's own folder",
             "{folder} はプロファイル自身のフォルダーの中にあります",
             remedy = BackupRemedy::NameFolderElsewhere;
+        LinkInBackupFolder { path: String } => Refused,
+            "{path} is a link, and backups follow none inside their folder",
+            "{path} はリンクです。バックアップ用フォルダーの中のリンクはたどりません",
+            remedy = BackupRemedy::ReplaceLink;
         TooManyBackupFolders { folder: String } => Usage,
             "{folder} holds too many backups of this device under other passphrases",
             "{folder} には、ほかのパスフレーズで作ったこのデバイスのバックアップが多すぎます",
@@ -155,6 +159,9 @@ remedies! {
             "connect and mount the disk, or name a folder that exists",
             "ディスクをつないでマウントするか、存在するフォルダーを指定してください";
         NameFolderElsewhere => "name a folder on another disk", "別のディスクのフォルダーを指定してください";
+        ReplaceLink =>
+            "put a real folder in its place, or switch automatic backups on with another folder",
+            "リンクを実際のフォルダーに置き換えるか、別のフォルダーで自動バックアップをオンにしてください";
         SwitchOnAgain => "switch automatic backups on again", "自動バックアップをもう一度オンにしてください";
         NameBackup => "name a backup of kukuri", "kukuri のバックアップのファイルを指定してください";
         NameOneBackup => "name one of them", "どれか一つを指定してください";
