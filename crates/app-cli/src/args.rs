@@ -392,8 +392,8 @@ pub enum Command {
         #[arg(long)]
         requests: bool,
         #[arg(help = pick(
-            "Decline a request: at least the first 8 digits of its id. The sender is not told",
-            "リクエストを「いまはしない」にする。ID の先頭 8 桁以上を指定。相手には伝わらない",
+            "Decline a request: at least the first 8 digits of its id. The sender is not told, and further ones are hidden for 30 days",
+            "リクエストを「いまはしない」にする。ID の先頭 8 桁以上を指定。相手には伝わらず、以後のリクエストは 30 日間表示されない",
         ))]
         #[arg(long, value_name = "ID", conflicts_with_all = ["requests", "limit"])]
         not_now: Option<String>,

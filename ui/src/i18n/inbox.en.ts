@@ -65,6 +65,11 @@ export const inboxEn = {
   accept: "Accept",
   join: "Join",
   notNow: "Not now",
+  hides: {
+    all: "Their requests and invites are then hidden for 30 days.",
+    invites: "Their further invites to topics are then hidden for 30 days.",
+    one: "Only this request is then hidden.",
+  },
   notTold: (name: string) => `${name} is not told.`,
   strangers: (n: number) =>
     n === 1

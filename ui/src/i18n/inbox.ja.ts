@@ -60,6 +60,11 @@ export const inboxJa: typeof inboxEn = {
   accept: "承諾",
   join: "参加",
   notNow: "今はしない",
+  hides: {
+    all: "この人からのリクエストと招待は、30 日間表示されなくなります。",
+    invites: "この人からの新しい招待は、30 日間表示されなくなります。",
+    one: "非表示になるのは、このリクエストだけです。",
+  },
   notTold: () => "相手には伝わりません。",
   strangers: (n) => `ほかに、やり取りしたことのない人から ${grouped(n)} 件のリクエストがあります。`,
   notAnswered: "リクエストに応答できませんでした。",

@@ -128,7 +128,7 @@ pub async fn decline(args: &ProfileArgs, request: &str) -> Result<(), Failure> {
         let declined = requests.iter().find(|request| request.id == id);
         let told = serde_json::json!({ "declined": id });
         console.answer(&told, |_| {
-            declined.map_or_else(String::new, |request| render.declined(&request.by))
+            declined.map_or_else(String::new, |request| render.declined(request))
         })
     })
     .await

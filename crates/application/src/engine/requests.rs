@@ -21,8 +21,8 @@ pub(crate) use taking::all_received;
 
 const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
 
-/// For how long nobody is shown again who was declined.
-const DECLINED_MS: u64 = 30 * DAY_MS;
+/// For how long a declined request hides further ones.
+pub(crate) const DECLINED_MS: u64 = 30 * DAY_MS;
 
 /// An invite to a private topic that somebody sent to this person alone.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -94,6 +94,41 @@ impl ReceivedRequest {
     fn is_disowned(&self, talks: &[Talk]) -> bool {
         matches!(self.answer, Some(Answer::Declined(_))) && self.begins_anew(talks)
     }
+
+    /// When it was declined, if that still counts.
+    pub(crate) fn declined_at(&self, now: UnixMs) -> Option<UnixMs> {
+        match self.answer {
+            Some(Answer::Declined(at)) if at.0.saturating_add(DECLINED_MS) > now.0 => Some(at),
+            _ => None,
+        }
+    }
+
+    /// Whether it is a no to the person: a declined request for a talk with somebody with whom the user has none.
+    /// Once they have one, the user has changed their mind, or a thief may have asked.
+    pub(crate) fn refuses(&self, person: AuthorId, talks: &[Talk], now: UnixMs) -> bool {
+        self.by == person
+            && self.is_talk()
+            && self.declined_at(now).is_some()
+            && talks.iter().all(|talk| talk.person != person)
+    }
+
+    /// Whether it was declined, and so hides another request of its sender.
+    ///
+    /// A no to the person hides all. A no to a topic hides only further topics: whoever does not join her
+    /// mother's club still wants her messages.
+    fn hides(&self, other: &Self, talks: &[Talk], now: UnixMs) -> bool {
+        let is_alike = self.group == other.group || !(self.is_talk() || other.is_talk());
+        self.refuses(other.by, talks, now)
+            || (self.by == other.by && is_alike && self.declined_at(now).is_some())
+    }
+
+    /// Whether a no hides it although it was kept: it came earlier, or before this device heard of the no. An
+    /// invite that stood beside a declined one stays.
+    pub(crate) fn is_hidden(&self, all: &[Self], talks: &[Talk], now: UnixMs) -> bool {
+        all.iter().any(|no| {
+            no.hides(self, talks, now) && (no.is_talk() || no.declined_at(now) < Some(self.at))
+        })
+    }
 }
 
 /// The newest request of a person to talk, answered or not. It replaces their earlier ones.
@@ -121,15 +156,12 @@ enum Verdict {
 }
 
 /// What is done with an invite, beside those that were kept.
-fn judge(kept: &[ReceivedRequest], new: &ReceivedRequest, now: UnixMs) -> Verdict {
+fn judge(kept: &[ReceivedRequest], new: &ReceivedRequest, talks: &[Talk], now: UnixMs) -> Verdict {
     let is_same = |one: &&ReceivedRequest| one.by == new.by && one.group == new.group;
     let of_author = || kept.iter().filter(|one| one.by == new.by);
-    let is_declined = |one: &ReceivedRequest| match one.answer {
-        Some(Answer::Declined(at)) => at.0.saturating_add(DECLINED_MS) > now.0,
-        _ => false,
-    };
-    if kept.iter().any(|one| one.id == new.id)
-        || of_author().any(|one| one.is_talk() == new.is_talk() && is_declined(one))
+    if kept
+        .iter()
+        .any(|one| one.id == new.id || one.hides(new, talks, now))
     {
         return Verdict::Ignore;
     }
@@ -159,6 +191,11 @@ mod tests {
     use super::*;
 
     const NOW: UnixMs = UnixMs(1_800_000_000_000);
+
+    /// For somebody without talks.
+    fn judge(kept: &[ReceivedRequest], new: &ReceivedRequest, now: UnixMs) -> Verdict {
+        super::judge(kept, new, &[], now)
+    }
 
     fn invite(n: u8, by: u8) -> ReceivedRequest {
         ReceivedRequest {
@@ -208,13 +245,46 @@ mod tests {
         assert_eq!(judge(&kept, &other, NOW), Verdict::Ignore);
         let later = UnixMs(NOW.0 + DECLINED_MS);
         assert_eq!(judge(&kept, &other, later), Verdict::Keep);
-        // An invite to a topic of several is another matter, and so is somebody else.
+        // The name of a topic is his text too.
         let family = ReceivedRequest {
             name: "family".parse().expect("a name"),
             ..other
         };
-        assert_eq!(judge(&kept, &family, NOW), Verdict::Keep);
+        assert_eq!(judge(&kept, &family, NOW), Verdict::Ignore);
+        assert_eq!(judge(&kept, &family, later), Verdict::Keep);
         assert_eq!(judge(&kept, &invite(2, 2), NOW), Verdict::Keep);
+
+        // With a talk, the no hides only the repeats of that request.
+        let talks = [Talk {
+            topic: TopicId([9; 32]),
+            person: family.by,
+            asked_at: None,
+            moved_from: None,
+            lost: BTreeSet::new(),
+        }];
+        let repeat = ReceivedRequest {
+            id: EventId([3; 32]),
+            ..invite(1, 1)
+        };
+        assert_eq!(super::judge(&kept, &family, &talks, NOW), Verdict::Keep);
+        assert_eq!(super::judge(&kept, &repeat, &talks, NOW), Verdict::Ignore);
+    }
+
+    #[test]
+    fn a_declined_invite_hides_later_invites_and_no_request_for_a_talk() {
+        let to_club = |n: u8, at: u64| ReceivedRequest {
+            name: "club".parse().expect("a name"),
+            at: UnixMs(at),
+            ..invite(n, 1)
+        };
+        let kept = [ReceivedRequest {
+            answer: Some(Answer::Declined(NOW)),
+            ..to_club(1, NOW.0 - 1)
+        }];
+        assert_eq!(judge(&kept, &to_club(2, NOW.0), NOW), Verdict::Ignore);
+        assert_eq!(judge(&kept, &invite(2, 1), NOW), Verdict::Keep);
+        assert!(!to_club(2, NOW.0 - 1).is_hidden(&kept, &[], NOW));
+        assert!(to_club(2, NOW.0 + 1).is_hidden(&kept, &[], NOW));
     }
 
     #[test]

@@ -339,6 +339,10 @@ impl Devices {
         writes.extend(self.merge_readings(&entries, shared).await?);
         writes.extend(self.merge_bookmarks(&entries.bookmarks, shared).await?);
         writes.extend(self.merge_declined(&entries.declined).await?);
+        writes.extend(
+            self.merge_declined_requests(&entries.declined_requests)
+                .await?,
+        );
         let now: BTreeSet<String> = local.keys().map(Item::short).collect();
         if before != Some(&now) {
             writes.push(write(&format!("{LAST}{me}"), Some(json(&now)?))?);

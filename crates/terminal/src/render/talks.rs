@@ -141,11 +141,29 @@ impl<Tz: TimeZone> Render<Tz> {
     }
 
     /// `kukuri inbox --not-now`
-    pub fn declined(&self, by: &AuthorView) -> String {
+    pub fn declined(&self, request: &RequestView) -> String {
+        let who = self.name_within(&request.by, super::PERSON_COLUMNS);
+        let hidden = if request.anew_words.is_some() {
+            say!(
+                "only this request is hidden, because a thief may have sent it",
+                "デバイスを盗んだ人が送った可能性があるため、このリクエストだけを非表示にします"
+            )
+        } else if request.invited_to.is_some() {
+            say!(
+                "their further invites to topics are hidden for 30 days",
+                "この人からの新しいトピックへの招待は、30 日間表示されません"
+            )
+        } else {
+            say!(
+                "their requests and invites are hidden for 30 days, unless you begin a direct message with them",
+                "この人からのリクエストと招待は、あなたからダイレクトメッセージを始めない限り、30 日間表示されません"
+            )
+        };
         say!(
-            "not now; {who} is not told",
-            "いまはしません。{who} さんには伝わりません",
-            who = self.name_within(by, super::PERSON_COLUMNS)
+            "not now; {who} is not told\n{hidden}",
+            "いまはしません。{who} さんには伝わりません\n{hidden}",
+            who = who,
+            hidden = hidden
         )
     }
 

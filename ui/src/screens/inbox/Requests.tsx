@@ -69,6 +69,7 @@ function Request({ request }: { request: RequestView }) {
             t.inbox.toTopic(isolated(invited_to), isThroughTalk ? null : isolated(topic)),
             t.inbox.join,
           ];
+  const hides = anew_words !== null ? "one" : invited_to === null ? "all" : "invites";
   const accept = anew_words === null ? acceptRequest : acceptAnew;
   return (
     <li className="inbox-item inbox-request">
@@ -95,7 +96,9 @@ function Request({ request }: { request: RequestView }) {
           <Button size="small" look="quiet" onClick={() => void declineRequest(request)}>
             {t.inbox.notNow}
           </Button>
-          <span className="inbox-quiet">{t.inbox.notTold(name)}</span>
+          <span className="inbox-quiet">
+            {t.inbox.notTold(name)} {t.inbox.hides[hides]}
+          </span>
         </p>
       </div>
       <span className="inbox-new" role="img" aria-label={t.inbox.isNew} />

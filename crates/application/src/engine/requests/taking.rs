@@ -62,7 +62,7 @@ impl LocalEntries {
             || self.has_written_with(topic.id, by, now).await?;
         let talks = all_talks(self.store.as_ref()).await?;
         kept.retain(|one| one.group == received.group || !one.is_disowned(&talks));
-        let verdict = judge(&kept, &received, now);
+        let verdict = judge(&kept, &received, &talks, now);
         if verdict != Verdict::Ignore {
             self.store_received(&received).await?;
         }

@@ -12,7 +12,11 @@ use kukuri_domain::{
 
 use crate::{
     Failure,
-    engine::welcomes::{Welcome, all_welcomes},
+    engine::{
+        requests::all_received,
+        talks::all_talks,
+        welcomes::{Welcome, all_welcomes},
+    },
     ports::circles::Founders,
     use_cases::context::Stored,
     views::FounderView,
@@ -54,7 +58,16 @@ impl Stored {
         Ok(founders)
     }
 
-    /// The welcomes in topics where the user follows nobody, without those of muted and earlier founders.
+    /// Whether the user has lately declined a direct message with this person.
+    async fn has_refused(&self, person: AuthorId) -> Result<bool, Failure> {
+        let received = all_received(self.store.as_ref()).await?;
+        let talks = all_talks(self.store.as_ref()).await?;
+        Ok(received
+            .iter()
+            .any(|one| one.refuses(person, &talks, self.now())))
+    }
+
+    /// The welcomes in topics where the user follows nobody, without those of muted, declined and earlier founders.
     pub(super) async fn list_offers(&self) -> Result<Vec<Welcome>, Failure> {
         let mut offers = Vec::new();
         for welcome in all_welcomes(self.store.as_ref()).await? {
@@ -62,6 +75,7 @@ impl Stored {
             if followed.chosen.is_none()
                 && !followed.earlier.contains(&welcome.founder)
                 && !self.store.muted().await?.contains(&welcome.founder)
+                && !self.has_refused(welcome.founder).await?
             {
                 offers.push(welcome);
             }

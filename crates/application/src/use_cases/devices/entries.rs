@@ -22,6 +22,7 @@ use super::{
 };
 use crate::{
     Failure,
+    engine::requests::ReceivedRequest,
     ports::{BookmarkRecord, EntryPage, Reading, StoredEntry},
     views::DeviceKind,
 };
@@ -41,6 +42,9 @@ pub(super) const BOOKMARK: &str = "bookmark/";
 /// Key prefix of a declined request. The id of its event follows.
 pub(super) const DECLINED: &str = "declined/";
 
+/// Key prefix of a declined request in whole, for devices that never got it. The id of its event follows.
+pub(super) const DECLINED_REQUEST: &str = "declined-request/";
+
 const ENTRIES_PER_PAGE: u32 = 500;
 
 /// The parsed entries of the devices' topic.
@@ -59,6 +63,8 @@ pub(crate) struct Entries {
     pub(super) last: BTreeMap<DeviceId, BTreeSet<String>>,
     /// Requests that were declined, and when.
     pub(super) declined: BTreeMap<EventId, UnixMs>,
+    /// The same requests in whole, for as long as they hide others.
+    pub(super) declined_requests: BTreeMap<EventId, ReceivedRequest>,
     /// The member keys of other topics, sealed for the full devices.
     pub(super) member_keys: BTreeMap<MemberKey, SealedKey>,
     /// This topic's member key, sealed for each device that was paired as full.
@@ -130,6 +136,9 @@ impl Devices {
                     all.last.insert(device, last);
                 } else if let Some((request, at)) = parse_entry(DECLINED, &entry.key, value) {
                     all.declined.insert(request, at);
+                } else if let Some((id, request)) = parse_entry(DECLINED_REQUEST, &entry.key, value)
+                {
+                    all.declined_requests.insert(id, request);
                 } else if let Some((member, key)) = parse_entry(MEMBER, &entry.key, value) {
                     all.member_keys.insert(member, key);
                 } else if let Some((device, key)) = parse_entry(KEY, &entry.key, value) {

@@ -6,12 +6,16 @@ use std::collections::BTreeMap;
 
 use kukuri_domain::{EventId, TopicId, UnixMs};
 
-use super::{Devices, PrivateTopic, bookmarks, entries::DECLINED, json, write};
+use super::{
+    Devices, PrivateTopic, bookmarks,
+    entries::{DECLINED, DECLINED_REQUEST},
+    json, write,
+};
 use crate::{
     Failure,
     engine::{
         EntryWrite,
-        requests::{Answer, all_received},
+        requests::{Answer, DECLINED_MS, ReceivedRequest, all_received},
     },
     ports::BookmarkRecord,
 };
@@ -66,6 +70,53 @@ impl Devices {
                     });
                 }
                 _ => {}
+            }
+        }
+        Ok(writes)
+    }
+
+    /// Takes over each no of another device, also to a request that never came here or has ended. Returns the
+    /// writes for those said here. Earlier releases know only [`merge_declined`](Self::merge_declined).
+    pub(super) async fn merge_declined_requests(
+        &self,
+        theirs: &BTreeMap<EventId, ReceivedRequest>,
+    ) -> Result<Vec<EntryWrite>, Failure> {
+        let now = self.ports.clock.now().unix;
+        let ours = all_received(self.ports.store.as_ref()).await?;
+        for declined in theirs.values() {
+            let Some(at) = declined.declined_at(now).map(|at| at.min(now)) else {
+                continue;
+            };
+            // Its ticket may not be here, so it counts as ended.
+            let ended = ReceivedRequest {
+                until: UnixMs(0),
+                ..declined.clone()
+            };
+            let own = ours
+                .iter()
+                .find(|own| own.by == declined.by && own.group == declined.group);
+            if own.is_none_or(|own| own.answer.is_none()) {
+                let request = own.unwrap_or(&ended);
+                self.engine
+                    .local()
+                    .answer(request, Answer::Declined(at))
+                    .await?;
+            }
+        }
+        let mut writes = Vec::new();
+        for request in &ours {
+            let mut known = theirs.values();
+            let is_known = known.any(|it| it.by == request.by && it.group == request.group);
+            if let Some(at) = request.declined_at(now)
+                && !is_known
+            {
+                writes.push(EntryWrite {
+                    ttl_ms: Some(at.min(now).0 + DECLINED_MS - now.0),
+                    ..write(
+                        &format!("{DECLINED_REQUEST}{}", request.id),
+                        Some(json(request)?),
+                    )?
+                });
             }
         }
         Ok(writes)

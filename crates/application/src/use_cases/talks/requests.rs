@@ -1,6 +1,6 @@
 //! Talks between two people, and the requests that others sent through shared topics.
 //!
-//! Owns the views of the requests. Must never show a request from a muted author.
+//! Owns the views of the requests. Must never show a request from a muted author, or one that a no hides.
 
 mod first_messages;
 
@@ -146,7 +146,8 @@ impl Stored {
             };
             let newest = newest_request(&all, &talks, received.by, now);
             let is_replaced = received.is_talk() && newest != Some(received);
-            if is_replaced || muted.contains(&received.by) {
+            if is_replaced || muted.contains(&received.by) || received.is_hidden(&all, &talks, now)
+            {
                 continue;
             }
             let anew_words = match received.invite {

@@ -291,6 +291,67 @@ async fn a_request_names_nobody_and_leads_to_one_talk() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn a_declined_person_reaches_no_device_with_an_invite_until_the_two_talk() {
+    let hub = Hub::new();
+    let (ann, bob) = two(&hub).await;
+    share_family(&ann, &bob).await;
+    let invite_to = async |words: &str| {
+        ann.client
+            .create_private(name(words))
+            .await
+            .expect("founded");
+        let invited = ann.client.invite_person(name(words), bob.client.author());
+        invited.await.expect("invited");
+        sleep(SETTLE).await;
+    };
+    ann.talk(&bob).await;
+    let request = bob.request().await;
+    invite_to("before").await;
+    assert_eq!(bob.requests().await.len(), 2);
+    bob.client
+        .decline_request(request.id)
+        .await
+        .expect("declined");
+    invite_to("after").await;
+    assert_eq!(bob.requests().await, []);
+    let laptop = bob.pair(&hub, &ann).await;
+    invite_to("later").await;
+    assert_eq!(laptop.requests().await, []);
+
+    bob.talk(&ann).await;
+    sleep(SETTLE).await;
+    invite_to("welcome").await;
+    let requests = bob.requests().await;
+    assert!(
+        requests
+            .iter()
+            .any(|it| it.invited_to == Some(name("welcome")))
+    );
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_no_reaches_a_device_that_never_got_the_request() {
+    let hub = Hub::new();
+    let (ann, bob, clock) = two_with_clock(&hub).await;
+    bob.talk(&ann).await;
+    let request = ann.request().await;
+    ann.client
+        .decline_request(request.id)
+        .await
+        .expect("declined");
+    clock.set_ahead_ms(i64::try_from(kukuri_domain::limits::INVITATION_MS).expect("days") + 60_000);
+    let laptop = ann.pair(&hub, &bob).await;
+    let received = crate::engine::requests::all_received(laptop.profile.store().as_ref()).await;
+    let received = received.expect("read");
+    let now = laptop.client.now();
+    assert!(
+        received
+            .iter()
+            .any(|it| it.refuses(bob.client.author(), &[], now))
+    );
+}
+
+#[tokio::test(start_paused = true)]
 async fn if_both_ask_at_the_same_time_they_have_one_talk_with_all_posts() {
     let hub = Hub::new();
     let (ann, bob) = two(&hub).await;
