@@ -86,7 +86,8 @@ pub use kukuri_protocol::{
     session::{Arrival, Counters, FlowView, StalledView},
 };
 pub use mailbox::{
-    MailboxFailure, MailboxProposal, MailboxRelay, MailboxView, SwitchedOnView, UnfitRelay,
+    MailboxChangeView, MailboxFailure, MailboxProposal, MailboxRelay, MailboxView, SwitchedOnView,
+    UnfitRelay,
 };
 pub use members::{
     Access, DeviceView, HeardView, InviteView, LogEntryView, LogView, LogWhat, MemberChange,

@@ -170,6 +170,7 @@ impl Types {
         types.visit::<LogView>();
         types.visit::<Loss>();
         types.visit::<MembersView>();
+        types.visit::<kukuri_application::views::MailboxChangeView>();
         types.visit::<kukuri_application::views::MailboxView>();
         types.visit::<kukuri_application::views::MoveOfferView>();
         types.visit::<kukuri_application::views::SwitchedOnView>();

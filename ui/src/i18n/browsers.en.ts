@@ -44,6 +44,20 @@ export const browsersEn = {
     `${name} (${key}) joined ${topic} by an invite made there`,
   openInLeft: (name: string, topic: string) =>
     `${name} made an invite to ${topic}, which you are no longer in. This device cannot revoke it, or see who has used it. Tell an admin there.`,
+  mailbox: {
+    changed: (name: string, topic: string) =>
+      `${name} changed the mailbox of ${topic}. Direct messages that use its servers changed with it.`,
+    switchedOff: "Switched it off.",
+    dropped: (hosts: string) => `Removed ${hosts}.`,
+    added: (hosts: string) => `Added ${hosts}.`,
+    declined: (hosts: string) => `Said no to ${hosts}.`,
+    proposed: (hosts: string) => `Suggested ${hosts} to the members.`,
+    withdrew: "Withdrew your suggestion to the members.",
+    tellMembers: "Members who accepted its suggestion keep those servers until they remove them.",
+    undo: "Undo",
+    undoOf: (topic: string) => `Undo the changes to the mailbox of ${topic}`,
+    undone: (topic: string) => `The browser's changes to the mailbox of ${topic} are undone.`,
+  },
   closeInvites: (n: number) => `Also revoke ${invites(n)} made there`,
   signOutAll: "Sign out all and switch off",
   signOutAllAsk: "Each browser then needs a new code.",

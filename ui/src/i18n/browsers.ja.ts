@@ -43,6 +43,20 @@ export const browsersJa: typeof browsersEn = {
   newcomer: (name, key, topic) => `${name}（${key}）がそこで作成した招待で ${topic} に参加しました`,
   openInLeft: (name, topic) =>
     `${name} で ${topic} への招待が作られましたが、あなたはもうそのトピックにいません。このデバイスでは取り消せず、誰が使ったかもわかりません。管理者に伝えてください。`,
+  mailbox: {
+    changed: (name, topic) =>
+      `${name} で ${topic} のメールボックスが変更されました。同じサーバーを使うダイレクトメッセージにも反映されています。`,
+    switchedOff: "オフにしました。",
+    dropped: (hosts) => `${hosts} を外しました。`,
+    added: (hosts) => `${hosts} を追加しました。`,
+    declined: (hosts) => `${hosts} を使わない設定にしました。`,
+    proposed: (hosts) => `${hosts} をメンバーに提案しました。`,
+    withdrew: "メンバーへの提案を取り下げました。",
+    tellMembers: "この提案を受け入れたメンバーは、自分で外すまでそのサーバーを使い続けます。",
+    undo: "元に戻す",
+    undoOf: (topic) => `${topic} のメールボックスの変更を元に戻す`,
+    undone: (topic) => `ブラウザーによる ${topic} のメールボックスの変更を元に戻しました。`,
+  },
   closeInvites: (n) => `そこで作成した有効な招待 ${String(n)} 件も取り消す`,
   signOutAll: "すべてサインアウトして無効にする",
   signOutAllAsk: "もう一度使うには、ブラウザーごとに新しいコードが必要です。",

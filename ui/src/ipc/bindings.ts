@@ -237,7 +237,7 @@ export type BrowserSession = {
   relay_bytes_max: number | null;
 };
 
-/** A browser that is signed in, or whose invites still matter. */
+/** A browser that is signed in, or whose invites or changes to mailboxes still matter. */
 export type BrowserView = {
   /** Its id. */
   id: string;
@@ -261,7 +261,9 @@ export type BrowserView = {
   open_in_left?: Array<TopicName>;
   /** Who has joined by its invites. */
   newcomers: Array<NewcomerView>;
-  /** Whether its session has ended. It is listed while it has open invites or newcomers. */
+  /** What it has changed of mailboxes, by topic. Absent if there is nothing. */
+  mailboxes?: Array<MailboxChangeView>;
+  /** Whether its session has ended. It is listed while it has open invites, newcomers or changed mailboxes. */
   is_signed_out: boolean;
   /** Whether it reaches the node from anywhere, through the tunnel. */
   is_anywhere: boolean;
@@ -1823,6 +1825,27 @@ export type Loss = {
   is_wiped: boolean;
   /** The person's owner keys were on it. */
   had_owner_keys: boolean;
+};
+
+/**
+ * What a browser has changed of a topic's mailbox, and nobody has changed since. Talks that inherit the relays
+ * have changed with it.
+ */
+export type MailboxChangeView = {
+  /** The topic. */
+  topic: TopicName;
+  /** Its id. */
+  topic_id: TopicId;
+  /** The relays that it added or accepted. */
+  added: Array<RelayUrl>;
+  /** The relays that it dropped. */
+  dropped: Array<RelayUrl>;
+  /** The other relays that it said no to. */
+  declined: Array<RelayUrl>;
+  /** Whether it switched the mailbox off. */
+  is_switched_off: boolean;
+  /** The proposal that it wrote to the members. Empty if it withdrew one. */
+  proposed: Array<RelayUrl> | null;
 };
 
 /** A failure of a relay. */
@@ -3960,6 +3983,11 @@ export type Requests = {
    * switches it off. The node then tries once to erase its parcels there.
    */
   "mailbox.drop": { args: { topic: TopicRef; relays: Array<string> }; result: MailboxView };
+  /**
+   * Reverts what the browser with this id has changed of a topic's mailbox, and returns that. What was changed
+   * elsewhere since stays.
+   */
+  "mailbox.revert": { args: { topic: TopicRef; browser: string }; result: MailboxChangeView };
   /** The mailbox of a private topic on this device. */
   "mailbox.show": { args: { topic: TopicRef }; result: MailboxView };
   /** The relays of the setting `mailbox.suggested`, in the order in which they are tried. It contacts none. */
@@ -4032,7 +4060,7 @@ export type Requests = {
   "receipts": { args: { topic: TopicRef; id: EventId }; result: ReceiptsView };
   /** Joins the topic to which a request invites. */
   "request.accept": { args: { id: EventId; local_name: TopicName | null }; result: TopicView };
-  /** Declines a request. The sender is not told. */
+  /** Declines a request, which hides further ones of its sender for 30 days. The sender is not told. */
   "request.decline": { args: { id: EventId }; result: null };
   /**
    * The requests of others that wait for an answer: those of people whom one knows first, each the newest
@@ -4263,6 +4291,7 @@ export const METHODS: readonly string[] = [
   "mailbox.add",
   "mailbox.answer",
   "mailbox.drop",
+  "mailbox.revert",
   "mailbox.show",
   "mailbox.suggested",
   "mark_read",

@@ -174,6 +174,8 @@ export const answerMailbox = (topic: TopicId, accept: boolean, relays: string[])
 /** Without relays it switches the mailbox off. */
 export const dropRelays = (topic: TopicId, relays: string[]) =>
   call("mailbox.drop", { topic: ref(topic), relays });
+export const revertMailbox = (topic: TopicId, browser: string) =>
+  call("mailbox.revert", { topic: ref(topic), browser });
 export const readPosts = (query: ReadQuery) => call("read", { ...query, topic: ref(query.topic) });
 export const readFrom = (topic: TopicId, id: string, limit: number) =>
   call("read.from", { topic: ref(topic), id, limit });

@@ -10,7 +10,7 @@ use super::{
 
 /// What `kukuri topic mailbox` takes.
 #[derive(Debug, Args)]
-#[command(group(ArgGroup::new("change").args(["urls", "on", "accept", "decline", "drop", "off"])))]
+#[command(group(ArgGroup::new("change").args(["urls", "on", "accept", "decline", "drop", "off", "revert"])))]
 pub struct MailboxArgs {
     #[arg(help = shared::topic())]
     pub topic: String,
@@ -48,8 +48,14 @@ pub struct MailboxArgs {
     #[arg(long = "undo", alias = "off")]
     pub off: bool,
     #[arg(help = pick(
-        "Do not ask whether to contact the servers of --on",
-        "--on のサーバーに接続してよいかを尋ねない",
+        "Undo what the browser with this id has changed here; `kukuri web remove` prints the command",
+        "この識別子のブラウザーによる変更を元に戻す。コマンドは `kukuri web remove` が表示する",
+    ))]
+    #[arg(long, value_name = "BROWSER")]
+    pub revert: Option<String>,
+    #[arg(help = pick(
+        "Do not ask whether to contact the servers of --on or --accept",
+        "--on や --accept のサーバーに接続してよいかを尋ねない",
     ))]
     #[arg(long)]
     pub yes: bool,

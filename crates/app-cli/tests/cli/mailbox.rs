@@ -86,6 +86,7 @@ fn a_mailbox_is_off_at_first_and_wrong_input_leaves_it_so() {
         ("@me --on", 9, "cannot have a mailbox"),
         ("family --accept", 8, "topic mailbox family --on"),
         ("family --decline", 8, "no member has suggested"),
+        ("family --revert 0badf00d", 8, "no change left"),
         ("family --drop one.example", 8, "does not use"),
     ] {
         let args = Vec::from_iter(["topic", "mailbox"].into_iter().chain(line.split(' ')));
@@ -176,6 +177,12 @@ fn slow_a_failing_mailbox_server_is_named_wherever_it_matters_and_never_in_a_rep
     let accepted = ok(&ken, &["topic", "mailbox", "family", "--accept"]).out;
     assert!(accepted.contains("the mailbox is on"), "{accepted}");
     assert!(
+        accepted.contains("accepted: ws://relay.local/hidden"),
+        "{accepted}"
+    );
+    let again = json_of(&ken, &["topic", "mailbox", "family", "--accept"]);
+    assert_eq!(again["accepted"], json!(["ws://relay.local/hidden"]));
+    assert!(
         accepted.contains("--drop ws://relay.local/hidden"),
         "{accepted}"
     );
@@ -223,4 +230,46 @@ fn slow_a_failing_mailbox_server_is_named_wherever_it_matters_and_never_in_a_rep
     let off = ok(&ken, &["topic", "mailbox", "family", "--off"]).out;
     assert!(off.starts_with("#family: the mailbox is off"), "{off}");
     assert!(!ok(&ken, &["status"]).out.contains("mailbox"));
+}
+
+#[cfg(unix)]
+#[test]
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_accepting_a_mailbox_asks_and_takes_only_the_servers_that_it_has_shown() {
+    let ken = ken_with_proposal("ws://one.local/hidden");
+    let _node = up(&ken);
+    let ask = |url: &str| {
+        let mut terminal =
+            Terminal::start(&mut ken.kukuri(&["topic", "mailbox", "family", "--accept"]));
+        terminal.wait_for(url);
+        terminal.wait_for("[y/N]");
+        terminal
+    };
+    let mut terminal = ask("ws://one.local/hidden");
+    terminal.press("n\n");
+    assert_eq!(terminal.end(), Some(9));
+
+    let mut terminal = ask("ws://one.local/hidden");
+    let other = json!(["ws://two.local"]).to_string();
+    ok(
+        &ken,
+        &[
+            "kv",
+            "put",
+            "family",
+            ".kukuri/mailbox",
+            &other,
+            "--wait",
+            "0",
+        ],
+    );
+    terminal.press("y\n");
+    terminal.wait_for("other servers are suggested");
+    assert_eq!(terminal.end(), Some(9));
+    assert_eq!(mailbox(&ken)["relays"], json!([]));
+
+    let mut terminal = ask("ws://two.local");
+    terminal.press("y\n");
+    assert_eq!(terminal.end(), Some(0));
+    assert_eq!(mailbox(&ken)["relays"][0]["url"], "ws://two.local");
 }

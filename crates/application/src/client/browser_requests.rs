@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use futures_util::future::BoxFuture;
-use kukuri_domain::{EventId, TopicRef};
+use kukuri_domain::{EventId, TopicRef, mailbox::PROPOSAL_KEY};
 use kukuri_protocol::membership::Command;
 use serde_json::{Value, json};
 use tracing::{Instrument as _, error_span};
@@ -95,7 +95,7 @@ impl Client {
         Box::pin(async move { self.sessions()?.test_push(browser).await })
     }
 
-    /// Ends a session at the browser's own wish. It stays listed with its invites: a thief may wish that.
+    /// Ends a session at the browser's own wish. It stays listed with what it has done: a thief may wish that.
     ///
     /// # Errors
     /// [`Code::DiskFull`] and its kin.
@@ -155,7 +155,7 @@ impl Client {
                         files,
                     },
                 ) => return self.post_once(key, &topic, &text, reply_to, files).await,
-                (_, request) => Box::pin(self.call_recording_invites(browser, request)),
+                (_, request) => Box::pin(self.call_recording(browser, request)),
             };
             match key {
                 Some(key) => self.sessions()?.once(key, work).await,
@@ -201,6 +201,43 @@ impl Client {
             };
             let mut posts = self.posts(by_id(entry.topic), vec![entry.event]).await?;
             Ok(posts.pop())
+        })
+    }
+
+    /// Makes a request so that what outlasts the session is recorded: changes of mailboxes, and invites.
+    async fn call_recording(
+        &self,
+        browser: &BrowserId,
+        request: Request,
+    ) -> Result<Value, Failure> {
+        let node = || self.local()?.node();
+        let by = Some(browser);
+        let span = error_span!("request", method = %request.method());
+        Ok(match request {
+            Request::MailboxAdd { topic, relays } => {
+                let adding = Box::pin(node()?.add_relays(&topic, &relays, by));
+                json!(adding.instrument(span).await?)
+            }
+            Request::MailboxAnswer {
+                topic,
+                accept,
+                relays,
+            } => {
+                let answering = Box::pin(node()?.answer_proposal(&topic, accept, &relays, by));
+                json!(answering.instrument(span).await?)
+            }
+            Request::MailboxDrop { topic, relays } => {
+                let dropping = Box::pin(node()?.drop_relays(&topic, &relays, by));
+                json!(dropping.instrument(span).await?)
+            }
+            // That would be a proposal of which nothing is recorded.
+            Request::KvWrite { writes, .. }
+                if writes.iter().any(|it| it.key.as_str() == PROPOSAL_KEY) =>
+            {
+                let method = format!("kv.write {PROPOSAL_KEY}");
+                return Err(BrowserProblem::MethodNotForBrowser { method }.into());
+            }
+            request => self.call_recording_invites(browser, request).await?,
         })
     }
 

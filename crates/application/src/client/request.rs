@@ -44,12 +44,13 @@ use crate::{
         ExplainView, FileDetails, FileProgress, FileTotal, FileUsage, ForgottenView, FoundView,
         FoundedView, FounderView, HeardView, HiddenView, InboxItemView, InspectedFile, InviteView,
         InvitedView, KeptFiles, KeyRequestView, LeavePreview, LeftTopicView, LinkPreview, LogView,
-        Loss, MailboxView, MembersView, MoveOfferView, NameMark, NotificationView, NotifyLevel,
-        OfferState, OperationResult, OperationView, OwnDevicesView, OwnedTopicView, PairingOffer,
-        PeerView, PersonView, PhotosView, PlayableFile, PostView, PresenceView, ProfileView,
-        PushObservation, ReceiptsView, RemadeView, RemovalView, RequestView, SentRequestView,
-        SentView, SmallCopyView, StatusView, SwitchedOnView, SyncView, TicketPreview, TicketView,
-        TopicPreferences, TopicView, UnreadView, WaitingView, WebObservation, WebReach,
+        Loss, MailboxChangeView, MailboxView, MembersView, MoveOfferView, NameMark,
+        NotificationView, NotifyLevel, OfferState, OperationResult, OperationView, OwnDevicesView,
+        OwnedTopicView, PairingOffer, PeerView, PersonView, PhotosView, PlayableFile, PostView,
+        PresenceView, ProfileView, PushObservation, ReceiptsView, RemadeView, RemovalView,
+        RequestView, SentRequestView, SentView, SmallCopyView, StatusView, SwitchedOnView,
+        SyncView, TicketPreview, TicketView, TopicPreferences, TopicView, UnreadView, WaitingView,
+        WebObservation, WebReach,
     },
 };
 
@@ -215,7 +216,7 @@ requests! {
         topic: TopicRef,
         #[serde(default)] relays: Vec<String>,
     } -> SwitchedOnView,
-    pub fn add_mailbox_relays = local.node()?.add_relays(&topic, &relays);
+    pub fn add_mailbox_relays = local.node()?.add_relays(&topic, &relays, None);
 
     /// Accepts or declines the relays that a member proposes. `relays` are those that the user was shown; without
     /// any, it answers the present proposal.
@@ -228,7 +229,7 @@ requests! {
         accept: bool,
         #[serde(default)] relays: Vec<String>,
     } -> MailboxView,
-    pub fn answer_mailbox = local.node()?.answer_proposal(&topic, accept, &relays);
+    pub fn answer_mailbox = local.node()?.answer_proposal(&topic, accept, &relays, None);
 
     /// Takes relays from a topic's mailbox and from the talks that have them through it, or without `relays`
     /// switches it off. The node then tries once to erase its parcels there.
@@ -240,7 +241,16 @@ requests! {
         topic: TopicRef,
         #[serde(default)] relays: Vec<String>,
     } -> MailboxView,
-    pub fn drop_mailbox_relays = local.node()?.drop_relays(&topic, &relays);
+    pub fn drop_mailbox_relays = local.node()?.drop_relays(&topic, &relays, None);
+
+    /// Reverts what the browser with this id has changed of a topic's mailbox, and returns that. What was changed
+    /// elsewhere since stays.
+    ///
+    /// # Errors
+    /// [`Code::NotFound`] if no such change is left; [`Code::Refused`] if the relays would be too many;
+    /// [`Code::NotJoined`], [`Code::NoNode`].
+    "mailbox.revert" [Window] MailboxRevert { topic: TopicRef, browser: String } -> MailboxChangeView,
+    pub fn revert_mailbox = local.node()?.revert_mailbox(&topic, &browser);
 
     /// Waits at most `timeout_ms` until the topic's relays are read and have its posts and removals, or have
     /// failed. A topic without a mailbox answers at once. It also works in a topic that was just left.
@@ -723,7 +733,7 @@ requests! {
     } -> TopicView,
     pub fn accept_request = local.node()?.accept_request(id, local_name);
 
-    /// Declines a request. The sender is not told.
+    /// Declines a request, which hides further ones of its sender for 30 days. The sender is not told.
     ///
     /// # Errors
     /// Those of [`accept_request`](Self::accept_request).

@@ -217,6 +217,12 @@ pub async fn contract(store: &dyn BrowserStore) {
         last_used_at: UnixMs(4),
         tunnel_until: Some(UnixMs(5)),
         invites: vec![(TopicId([5; 32]), EventId([6; 32]))],
+        mailboxes: vec![crate::use_cases::browsers::MailboxChanges::of_proposal(
+            kukuri_domain::topic::GroupId([5; 32]),
+            Vec::new(),
+            vec!["wss://one.example".parse().expect("a URL")],
+        )],
+        revertible_until: Some(UnixMs(6)),
         journal: vec![JournalEntry {
             request: "7".to_owned(),
             topic: TopicId([8; 32]),

@@ -4,6 +4,7 @@
 //! configuration names it, a browser is signed in, or a code is open. Browsers and codes from anywhere
 //! open the tunnel instead. Must never keep a cookie or a token on the disk, only their hashes.
 
+mod mailboxes;
 mod offers;
 mod ports;
 mod push;
@@ -27,6 +28,7 @@ use tokio::{
     time::sleep,
 };
 
+pub use crate::use_cases::mailbox_record::MailboxChanges;
 use crate::{
     Failure,
     catalogue::problems::BrowserProblem,
@@ -63,6 +65,8 @@ pub(crate) struct Browsers {
     is_serving: OnceLock<()>,
     /// Read from the store at the first use.
     state: Mutex<Option<State>>,
+    /// Held from recording a change of a mailbox until it is made. Taken before `state`.
+    changing_mailbox: Mutex<()>,
     /// Signals each change of the records or the offers.
     changes: watch::Sender<()>,
 }
@@ -82,6 +86,7 @@ impl Browsers {
             clock,
             is_serving: OnceLock::new(),
             state: Mutex::default(),
+            changing_mailbox: Mutex::default(),
             changes: watch::Sender::new(()),
         }
     }
@@ -214,7 +219,9 @@ impl Browsers {
         let mut records = state.records.clone();
         let result = change(&mut records)?;
         let now = self.clock.now().unix;
-        records.retain(|record| record.is_known() || record.awaits_removal(now));
+        records.retain(|record| {
+            record.is_known() || record.awaits_removal(now) || record.is_revertible(now)
+        });
         self.services.store.save(&records).await?;
         state.records = records;
         self.changes.send_replace(());

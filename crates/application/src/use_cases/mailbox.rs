@@ -1,9 +1,11 @@
 //! The mailboxes of private topics: posts wait, sealed, at Nostr relays (ADR 0093).
 //!
 //! This file follows the user's choices and the topics. `driver` carries out what `protocol::mailbox` decides,
-//! with `jobs` for the store and the log and `parcels` for the keys. `trial` tries a new relay.
+//! with `jobs` for the store and the log and `parcels` for the keys. `trial` tries a new relay, and
+//! `changing` stores a choice.
 //! Must never contact a relay that the user has not chosen or accepted.
 
+mod changing;
 mod driver;
 mod jobs;
 mod parcels;
@@ -148,13 +150,6 @@ impl Mailboxes {
     /// Ends the pauses of failed relays.
     pub(crate) async fn try_again(&self) {
         self.send(Request::TryAgain).await;
-    }
-
-    /// Changes the user's choices, and acts on them.
-    async fn change<R>(&self, change: impl FnOnce(&mut Choices) -> R) -> Result<R, Failure> {
-        let outcome = self.ports.book.update_record(CHOICES, change).await?;
-        self.review().await?;
-        Ok(outcome)
     }
 
     async fn follow(self, changed: Arc<Notify>) {

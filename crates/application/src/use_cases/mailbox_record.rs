@@ -4,6 +4,8 @@
 //! write there. Must never let a proposal take a relay away. A thief could otherwise lead members away from the
 //! relays that will carry his removal.
 
+mod changes;
+
 use std::collections::{BTreeMap, BTreeSet};
 
 use kukuri_domain::{
@@ -20,6 +22,8 @@ use crate::{
     catalogue::problems::MailboxProblem,
     ports::{EventStore, RecordKey},
 };
+
+pub use changes::MailboxChanges;
 
 /// The user's choices.
 pub(crate) const CHOICES: RecordKey<Choices> = record_key("mailbox/choices");

@@ -5,7 +5,7 @@ use std::{fmt, net::SocketAddr};
 use kukuri_domain::{TopicName, UnixMs};
 use serde::{Deserialize, Serialize};
 
-use super::{AuthorView, json};
+use super::{AuthorView, MailboxChangeView, json};
 use crate::catalogue::{Language, Words};
 
 /// The id of a signed-in browser. It is no secret.
@@ -85,7 +85,7 @@ pub enum OfferState {
     Ended,
 }
 
-/// A browser that is signed in, or whose invites still matter.
+/// A browser that is signed in, or whose invites or changes to mailboxes still matter.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct BrowserView {
@@ -120,7 +120,14 @@ pub struct BrowserView {
     /// Who has joined by its invites.
     #[serde(default)]
     pub newcomers: Vec<NewcomerView>,
-    /// Whether its session has ended. It is listed while it has open invites or newcomers.
+    /// What it has changed of mailboxes, by topic. Absent if there is nothing.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(
+        feature = "typescript",
+        ts(as = "Option<Vec<MailboxChangeView>>", optional)
+    )]
+    pub mailboxes: Vec<MailboxChangeView>,
+    /// Whether its session has ended. It is listed while it has open invites, newcomers or changed mailboxes.
     #[serde(default)]
     pub is_signed_out: bool,
     /// Whether it reaches the node from anywhere, through the tunnel.

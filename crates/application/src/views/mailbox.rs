@@ -1,6 +1,6 @@
 //! The mailbox of a private topic.
 
-use kukuri_domain::{UnixMs, mailbox::RelayUrl};
+use kukuri_domain::{TopicId, TopicName, UnixMs, mailbox::RelayUrl};
 use serde::{Deserialize, Serialize};
 
 use super::{AuthorView, MailboxPause, MailboxRelayState, json};
@@ -78,6 +78,27 @@ pub struct MailboxProposal {
     pub by: AuthorView,
     /// The relays.
     pub relays: Vec<RelayUrl>,
+}
+
+/// What a browser has changed of a topic's mailbox, and nobody has changed since. Talks that inherit the relays
+/// have changed with it.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct MailboxChangeView {
+    /// The topic.
+    pub topic: TopicName,
+    /// Its id.
+    pub topic_id: TopicId,
+    /// The relays that it added or accepted.
+    pub added: Vec<RelayUrl>,
+    /// The relays that it dropped.
+    pub dropped: Vec<RelayUrl>,
+    /// The other relays that it said no to.
+    pub declined: Vec<RelayUrl>,
+    /// Whether it switched the mailbox off.
+    pub is_switched_off: bool,
+    /// The proposal that it wrote to the members. Empty if it withdrew one.
+    pub proposed: Option<Vec<RelayUrl>>,
 }
 
 /// A mailbox after relays were added.

@@ -3,7 +3,10 @@
 use kukuri_application::views::{BrowserOffer, BrowserView, BrowsersView};
 use kukuri_domain::UnixMs;
 
-use super::figures::{duration, table};
+use super::{
+    figures::{duration, table},
+    mailbox::changed_by_browser,
+};
 use crate::{
     language::{chosen, say},
     text,
@@ -171,6 +174,9 @@ pub fn browsers(list: &BrowsersView, now: UnixMs) -> String {
         }
         lines.extend(newcomers(browser));
         lines.extend(open_in_left(browser));
+        if browser.is_signed_out {
+            lines.extend(mailbox_changes(browser));
+        }
     }
     lines.push(port);
     lines.join("\n")
@@ -207,6 +213,12 @@ fn open_in_left(browser: &BrowserView) -> impl Iterator<Item = String> {
             topic = topic
         )
     })
+}
+
+/// What this browser has changed of each mailbox.
+fn mailbox_changes(browser: &BrowserView) -> impl Iterator<Item = String> {
+    let changes = browser.mailboxes.iter();
+    changes.map(move |change| changed_by_browser(&browser.name, &browser.id.0, change))
 }
 
 /// The warning of `up` and `web add`.
@@ -248,6 +260,7 @@ pub fn browsers_removed(
         ));
     }
     lines.extend(removed.iter().flat_map(open_in_left));
+    lines.extend(removed.iter().flat_map(mailbox_changes));
     if codes > 0 {
         lines.push(say!(
             "unused codes that have ended now: {count}",

@@ -1,7 +1,7 @@
 //! The mailbox of a private topic: its servers, its proposal, and what keeps posts out of it.
 //!
-//! Must never show a server's own words unescaped. Only the mailbox's own page shows the path of a URL, which may
-//! be a secret of the members.
+//! Must never show a server's own words unescaped. Only the mailbox's own command shows the path of a URL, which
+//! may be a secret of the members.
 
 #[cfg(test)]
 mod tests;
@@ -11,7 +11,10 @@ use std::collections::BTreeMap;
 use kukuri_application::{
     catalogue::findings::explain_pause,
     ports::RelayError,
-    views::{MailboxProposal, MailboxRelay, MailboxRelayState, MailboxView, TopicView, UnfitRelay},
+    views::{
+        MailboxChangeView, MailboxProposal, MailboxRelay, MailboxRelayState, MailboxView,
+        TopicView, UnfitRelay,
+    },
 };
 use kukuri_domain::{UnixMs, limits::PARCEL_EVENTS_BYTES_MAX, mailbox::RelayUrl};
 use kukuri_node::size::size_text;
@@ -123,6 +126,94 @@ pub fn consent(relays: &[RelayUrl]) -> String {
         servers = hosts(relays),
         warning = warning()
     )
+}
+
+/// What `--accept` shows before it asks.
+pub fn proposed_servers(relays: &[RelayUrl]) -> String {
+    let head = say!(
+        "These servers are suggested now:",
+        "現在提案されているサーバー:"
+    );
+    let urls = relays.iter().map(|url| format!("  {url}"));
+    Vec::from_iter([head].into_iter().chain(urls).chain([warning()])).join("\n")
+}
+
+/// The servers that `--accept` has accepted.
+pub fn accepted(relays: &[RelayUrl]) -> String {
+    say!(
+        "accepted: {urls}",
+        "受け入れたサーバー: {urls}",
+        urls = Vec::from_iter(relays.iter().map(RelayUrl::as_str)).join(" ")
+    )
+}
+
+/// What a browser has changed of a mailbox, with the command that undoes it. That holds only ids, so no name and
+/// no URL reaches a shell.
+pub fn changed_by_browser(name: &str, browser: &str, change: &MailboxChangeView) -> String {
+    let head = say!(
+        "\"{name}\" changed the mailbox of #{topic}:",
+        "「{name}」で #{topic} のメールボックスが変更されました:",
+        name = text::one_line(name),
+        topic = column(&change.topic, change.topic_id)
+    );
+    let undo = say!(
+        "to undo that, also in the direct messages that use these servers: kukuri topic mailbox id:{topic} --revert {browser}",
+        "元に戻すには（同じサーバーを使うダイレクトメッセージも戻ります）: kukuri topic mailbox id:{topic} --revert {browser}",
+        topic = change.topic_id.short(),
+        browser = literal(browser).unwrap_or_else(|| "BROWSER".to_owned())
+    );
+    Vec::from_iter([head].into_iter().chain(list_changes(change)).chain([undo])).join("\n  ")
+}
+
+/// `kukuri topic mailbox --revert`
+pub fn reverted(change: &MailboxChangeView) -> String {
+    let head = say!(
+        "#{topic}: these changes of the browser are undone:",
+        "#{topic}: ブラウザーによる次の変更を元に戻しました:",
+        topic = column(&change.topic, change.topic_id)
+    );
+    let last = change.proposed.iter().filter(|it| !it.is_empty()).map(|_| {
+        say!(
+            "members who have accepted that suggestion keep its servers until they drop them; tell them",
+            "この提案を受け入れたメンバーは、自分で外すまでそのサーバーを使い続けます。メンバーに伝えてください"
+        )
+    });
+    Vec::from_iter([head].into_iter().chain(list_changes(change)).chain(last)).join("\n  ")
+}
+
+fn list_changes(change: &MailboxChangeView) -> Vec<String> {
+    let named = |relays: &[RelayUrl]| (!relays.is_empty()).then(|| hosts(relays));
+    let all = [
+        change
+            .is_switched_off
+            .then(|| say!("switched it off", "オフにしました")),
+        named(&change.dropped)
+            .map(|it| say!("dropped {servers}", "{servers} を外しました", servers = it)),
+        named(&change.added)
+            .map(|it| say!("added {servers}", "{servers} を追加しました", servers = it)),
+        named(&change.declined).map(|it| {
+            say!(
+                "said no to {servers}",
+                "{servers} を使わない設定にしました",
+                servers = it
+            )
+        }),
+        change
+            .proposed
+            .as_deref()
+            .map(|relays| match named(relays) {
+                Some(it) => say!(
+                    "suggested {servers} to the members",
+                    "{servers} をメンバーに提案しました",
+                    servers = it
+                ),
+                None => say!(
+                    "withdrew your suggestion to the members",
+                    "メンバーへの提案を取り下げました"
+                ),
+            }),
+    ];
+    all.into_iter().flatten().collect()
 }
 
 /// The line while servers are tried.

@@ -344,6 +344,7 @@ export function answersOf(world: World): Answers {
     "mailbox.add": noServers,
     "mailbox.answer": noServers,
     "mailbox.drop": noServers,
+    "mailbox.revert": noServers,
     "pin.list": () => [],
     "pin.set": () => null,
     "bookmark.add": ({ topic: name, id }) => {

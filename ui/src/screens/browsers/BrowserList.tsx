@@ -1,4 +1,4 @@
-// The browsers, each with Rename and Sign out. A signed-out one is listed for its invites.
+// The browsers, each with Rename and Sign out. A signed-out one is listed for what it has done.
 import { useRef, useState } from "react";
 import { Smartphone } from "lucide-react";
 import { Button } from "../../components/Button";

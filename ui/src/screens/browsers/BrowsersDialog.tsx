@@ -13,6 +13,7 @@ import { useSettings } from "../../stores/app/settings";
 import { Switch } from "../settings/fields";
 import { AppAddress } from "./AppAddress";
 import { BrowserList, OpenInLeft, SignOutQuestion } from "./BrowserList";
+import { MailboxChanges } from "./MailboxChanges";
 import { Offer, Question } from "./Offer";
 import { useOffer } from "./useOffer";
 
@@ -32,6 +33,13 @@ export function BrowsersDialog({ onClose }: { onClose: () => void }) {
     const browser = await ipc.removeBrowser(id, closesInvites);
     setRemoved((earlier) => [...earlier.filter((one) => one.id !== id), browser]);
   };
+  // A thief may have signed the browser out himself.
+  const signedOut = [
+    ...browsers.filter(
+      ({ id, is_signed_out }) => is_signed_out && removed.every((one) => one.id !== id),
+    ),
+    ...removed,
+  ];
   const endAll = (closesInvites: boolean) =>
     ask(async () => {
       await answer(false);
@@ -108,6 +116,9 @@ export function BrowsersDialog({ onClose }: { onClose: () => void }) {
             <BrowserList browsers={browsers} onChanged={load} onRemove={remove} />
             {removed.map((browser) => (
               <OpenInLeft key={browser.id} browser={browser} />
+            ))}
+            {signedOut.map((browser) => (
+              <MailboxChanges key={browser.id} browser={browser} />
             ))}
           </>
         )}

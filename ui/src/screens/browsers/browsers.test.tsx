@@ -2,7 +2,7 @@
 import { render, screen, waitFor } from "@testing-library/react";
 import { userEvent } from "@testing-library/user-event";
 import { StrictMode } from "react";
-import { expect, it } from "vitest";
+import { expect, it, vi } from "vitest";
 import { connect } from "../../ipc";
 import type { OfferState } from "../../ipc/bindings";
 import { KEN } from "../../ipc/mock/people";
@@ -100,6 +100,34 @@ it("says which invites of a removed browser it cannot revoke", async () => {
   expect(await screen.findByRole("alert")).toHaveTextContent(
     /invite to .family., which you are no/,
   );
+});
+
+it("names what a removed browser changed of a mailbox, and undoes it", async () => {
+  const { mock, press } = await openDialog();
+  const old = (await mock.transport.call("web.list", {})).browsers.at(-1);
+  if (old === undefined) throw new Error("the mock has no browser");
+  const change = {
+    topic: "family",
+    topic_id: "ab".repeat(32),
+    added: ["wss://evil.example/secret"],
+    dropped: ["wss://one.example"],
+    declined: [],
+    is_switched_off: false,
+    proposed: ["wss://evil.example/secret"],
+  };
+  const revert = vi.fn(() => change);
+  answerWith(mock, {
+    "web.remove": () => ({ ...old, mailboxes: [change] }),
+    "mailbox.revert": revert,
+  });
+  await press(/Sign out .Old phone/);
+  await press("Sign out");
+  expect(await screen.findByRole("alert")).toHaveTextContent(
+    /mailbox of .family.*Removed .one.example..*Added .evil.example.\.Suggested/,
+  );
+  await press(/Undo the changes/);
+  await screen.findByText(/are undone/);
+  expect(revert.mock.calls).toEqual([[{ topic: `id:${change.topic_id}`, browser: old.id }]]);
 });
 
 it("signs out all and ends the code", async () => {

@@ -8,7 +8,11 @@ use kukuri_application::{
     catalogue::problems::MailboxProblem,
     views::{MailboxView, TopicView},
 };
-use kukuri_domain::{TopicRef, mailbox::RelayUrl, words};
+use kukuri_domain::{
+    EntryKey, TopicRef,
+    mailbox::{PROPOSAL_KEY, RelayUrl, read_proposal},
+    words,
+};
 use kukuri_node::{Client, Code, Failure};
 use kukuri_terminal::{
     asking::{ask, has_terminal, is_yes},
@@ -29,6 +33,9 @@ use crate::{
 /// Runs the command.
 pub(super) async fn run(args: &ProfileArgs, options: &MailboxArgs) -> Result<(), Failure> {
     let topic: TopicRef = options.topic.parse()?;
+    if let Some(browser) = &options.revert {
+        return revert(args, &topic, browser).await;
+    }
     let added = parse_urls(&options.urls)?;
     let dropped = parse_urls(&options.drop)?;
     let adds = options.on || !added.is_empty();
@@ -47,8 +54,24 @@ pub(super) async fn run(args: &ProfileArgs, options: &MailboxArgs) -> Result<(),
         } else if drops {
             target.drop_relays(&dropped).await
         } else {
-            target.answer(options.accept).await
+            target.answer(options.accept, options.yes).await
         }
+    })
+    .await
+}
+
+/// Reverts the changes of a browser. The topic may have been left, while talks still use its relays.
+async fn revert(args: &ProfileArgs, topic: &TopicRef, browser: &str) -> Result<(), Failure> {
+    with_node(args, async |access, console| {
+        let client = access.client();
+        let reverted = client.revert_mailbox(topic.clone(), browser).await?;
+        let is_concerned =
+            |topic: &TopicView| topic.id == reverted.topic_id || topic.talk.is_some();
+        let flushing = mailbox::flush_topics(client, FLUSH_WITHIN, is_concerned);
+        waiting::announced(console, waiting_for_servers(FLUSH_WITHIN), flushing).await;
+        console.answer(&json!({ "reverted": reverted }), |_| {
+            lines::reverted(&reverted)
+        })
     })
     .await
 }
@@ -143,20 +166,60 @@ impl<'a> Target<'a> {
         Ok(synced.iter().any(|it| it.complete))
     }
 
-    async fn answer(&self, is_accepted: bool) -> Result<(), Failure> {
-        let before = &self.before;
-        let proposal = before.proposal.as_ref().or(before.declined.as_ref());
-        let seen = proposal.map_or(&[][..], |proposal| &proposal.relays);
-        if is_accepted && !seen.is_empty() {
-            self.console.remark(&lines::consent(seen));
+    /// Answers for the relays that it names, and never for others that are proposed meanwhile.
+    async fn answer(&self, is_accepted: bool, is_agreed: bool) -> Result<(), Failure> {
+        let seen = self.list_proposed().await?;
+        if is_accepted {
+            self.confirm_proposed(&seen, is_agreed).await?;
         }
         self.client
-            .answer_mailbox(self.topic.clone(), is_accepted, to_texts(seen))
+            .answer_mailbox(self.topic.clone(), is_accepted, to_texts(&seen))
             .await?;
-        if is_accepted {
-            self.flush().await?;
+        if !is_accepted {
+            return self.show(json!({}), None).await;
         }
-        self.show(json!({}), None).await
+        self.flush().await?;
+        self.show(json!({ "accepted": seen }), Some(lines::accepted(&seen)))
+            .await
+    }
+
+    /// The relays that an answer is about. Never empty: the node would then take whatever is proposed by then.
+    async fn list_proposed(&self) -> Result<Vec<RelayUrl>, Failure> {
+        let before = &self.before;
+        if let Some(proposal) = before.proposal.as_ref().or(before.declined.as_ref()) {
+            return Ok(proposal.relays.clone());
+        }
+        // The view lacks a proposal that is answered, and in use at least in part.
+        let key = EntryKey::new(PROPOSAL_KEY).map_err(Failure::unexpected)?;
+        let entry = self.client.entry(self.topic.clone(), key).await?;
+        let value = entry.and_then(|entry| entry.value).unwrap_or_default();
+        let relays = read_proposal(value.as_bytes());
+        if relays.is_empty() {
+            let topic = self.client.topic(&self.topic).await?.name;
+            return Err(MailboxProblem::NoMailboxProposal { topic }.into());
+        }
+        Ok(relays)
+    }
+
+    /// Names the proposed relays, and asks on a terminal whether to use them.
+    async fn confirm_proposed(&self, relays: &[RelayUrl], is_agreed: bool) -> Result<(), Failure> {
+        if is_agreed || self.console.is_json || !has_terminal() {
+            self.console.remark(&lines::consent(relays));
+            return Ok(());
+        }
+        aside(&lines::proposed_servers(relays));
+        let question = say!(
+            "Use these servers? [y/N] ",
+            "これらのサーバーを使いますか？ [y/N] "
+        );
+        if is_yes(&ask(question).await?) {
+            return Ok(());
+        }
+        let message = words!(
+            "the mailbox stays as it was",
+            "メールボックスは変更していません"
+        );
+        Err(Failure::new(Code::NotConfirmed, message))
     }
 
     /// Drops typed relays, or without any all.

@@ -44,6 +44,9 @@ problems! {
             "#{topic} で提案されているサーバーが変わりました",
             remedy = MailboxRemedy::ShowMailbox { topic: topic.clone() },
             note = ("nothing was changed", "何も変更していません");
+        NothingToRevert => NotFound,
+            "this mailbox has no change left that a browser with this id has made",
+            "このメールボックスには、この識別子のブラウザーによる変更は残っていません";
         RelayNotUsed { topic: TopicName, relay: String } => NotFound,
             "the mailbox of #{topic} does not use {relay}",
             "#{topic} のメールボックスは {relay} を使っていません",

@@ -10,6 +10,7 @@ use thiserror::Error;
 use crate::{
     Failure,
     catalogue::problems::BrowserProblem,
+    use_cases::mailbox_record::MailboxChanges,
     views::{BrowserId, PushForm, PushOutcome, WebObservation, WebReach},
 };
 
@@ -37,6 +38,12 @@ pub struct BrowserRecord {
     pub tunnel_until: Option<UnixMs>,
     /// The invites that it made.
     pub invites: Vec<(TopicId, EventId)>,
+    /// What it changed of mailboxes, by topic.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub mailboxes: Vec<MailboxChanges>,
+    /// Until when these changes can be reverted, once the user has removed it from the list.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub revertible_until: Option<UnixMs>,
     /// Its latest posts, oldest first.
     pub journal: Vec<JournalEntry>,
     /// Where it gets notifications while its page is closed.
@@ -47,14 +54,19 @@ pub struct BrowserRecord {
 }
 
 impl BrowserRecord {
-    /// Whether it has a session. One without is kept for its invites, and has no hashes.
+    /// Whether it has a session. One without is kept for what it has done, and has no hashes.
     pub fn is_signed_in(&self) -> bool {
         !self.cookie_hash.is_empty()
     }
 
-    /// Whether the user can name it. Any other record only keeps the tunnel open.
+    /// Whether the user can name it. Any other record only keeps the tunnel open, or changes revertible.
     pub(super) fn is_known(&self) -> bool {
-        self.is_signed_in() || !self.invites.is_empty()
+        let has_changes = !self.mailboxes.is_empty() && self.revertible_until.is_none();
+        self.is_signed_in() || !self.invites.is_empty() || has_changes
+    }
+
+    pub(super) fn is_revertible(&self, now: UnixMs) -> bool {
+        !self.mailboxes.is_empty() && self.revertible_until.is_none_or(|end| now < end)
     }
 
     pub(super) fn awaits_removal(&self, now: UnixMs) -> bool {

@@ -32,9 +32,13 @@ impl Local {
         let mut list = self.stored().browsers()?.list().await?;
         for browser in &mut list.browsers {
             self.fill_invites(browser).await?;
+            browser.mailboxes = self.stored().show_mailbox_changes(&browser.id).await?;
         }
         let has_traces = |it: &BrowserView| {
-            it.open_invites > 0 || !it.newcomers.is_empty() || !it.open_in_left.is_empty()
+            it.open_invites > 0
+                || !it.newcomers.is_empty()
+                || !it.open_in_left.is_empty()
+                || !it.mailboxes.is_empty()
         };
         list.browsers
             .retain(|it| !it.is_signed_out || has_traces(it));
@@ -44,6 +48,7 @@ impl Local {
     pub(crate) async fn show_browser(&self, browser: &str) -> Result<BrowserView, Failure> {
         let mut view = self.stored().browsers()?.find(browser).await?;
         self.fill_invites(&mut view).await?;
+        view.mailboxes = self.stored().show_mailbox_changes(&view.id).await?;
         Ok(view)
     }
 
@@ -69,6 +74,7 @@ impl Local {
         let closes = close_invites && !invites.is_empty();
         let node = closes.then(|| self.node()).transpose()?;
         browsers.sign_out(&view.id).await?;
+        view.mailboxes = self.stored().show_mailbox_changes(&view.id).await?;
         let known = view.newcomers.len();
         if let Some(node) = node {
             // One topic that refuses must not leave the invites of the others open.
@@ -95,8 +101,10 @@ impl Local {
             // They may also have told it that it is out.
             view.open_in_left = after.open_in_left;
         }
-        // An invite that this device cannot close keeps the browser listed, until the user removes it again.
-        let is_told = view.open_in_left.is_empty() || view.is_signed_out;
+        // An invite that this device cannot close, or a changed mailbox, keeps the browser listed until the user
+        // removes it again.
+        let is_told =
+            (view.open_in_left.is_empty() && view.mailboxes.is_empty()) || view.is_signed_out;
         if (closes || view.open_invites == 0) && view.newcomers.len() <= known && is_told {
             browsers.forget(&view.id).await?;
         }

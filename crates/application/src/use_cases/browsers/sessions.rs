@@ -99,6 +99,7 @@ impl State {
             open_invites: record.invites.len(),
             open_in_left: Vec::new(),
             newcomers: Vec::new(),
+            mailboxes: Vec::new(),
             is_signed_out: !record.is_signed_in(),
             is_anywhere: record.reach == WebReach::Anywhere,
         }
@@ -194,8 +195,9 @@ impl Browsers {
         self.update(&mut *self.state().await?, rename).await
     }
 
-    /// Ends a session and its streams. The record stays if the browser has made invites.
+    /// Ends a session and its streams. The record stays if the browser has made invites or changed mailboxes.
     pub(crate) async fn sign_out(&self, browser: &BrowserId) -> Result<(), Failure> {
+        let _no_change_under_way = self.changing_mailbox.lock().await;
         let mut state = self.state().await?;
         let end = UnixMs(self.clock.now().unix.0 + REMOVAL_MS);
         let sign_out = |records: &mut Vec<BrowserRecord>| {
@@ -220,12 +222,14 @@ impl Browsers {
         Ok(())
     }
 
-    /// Forgets a browser that is signed out.
+    /// Forgets a browser that is signed out. Its changes to mailboxes stay revertible for a while.
     pub(crate) async fn forget(&self, browser: &BrowserId) -> Result<(), Failure> {
+        let end = UnixMs(self.clock.now().unix.0 + REMOVAL_MS);
         let forget = |records: &mut Vec<BrowserRecord>| {
             let record = records.iter_mut().find(|record| record.id == *browser);
             if let Some(record) = record.filter(|record| !record.is_signed_in()) {
                 record.invites.clear();
+                record.revertible_until = Some(end);
             }
             Ok(())
         };

@@ -251,6 +251,8 @@ impl Browsers {
             last_used_at: now,
             tunnel_until: None,
             invites: Vec::new(),
+            mailboxes: Vec::new(),
+            revertible_until: None,
             journal: Vec::new(),
             push: None,
             last_push: None,

@@ -1,5 +1,7 @@
 //! Browsers at whole nodes on fake ports.
 
+mod mailboxes;
+
 use std::sync::atomic::Ordering;
 
 use futures_util::FutureExt as _;

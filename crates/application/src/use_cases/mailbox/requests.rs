@@ -6,7 +6,7 @@ use futures_util::future::join_all;
 use kukuri_domain::{
     TopicId, TopicName, TopicRef,
     limits::PROPOSED_RELAYS_MAX,
-    mailbox::{PROPOSAL_KEY, RelayUrl},
+    mailbox::RelayUrl,
     topic::{GroupId, Visibility},
 };
 use kukuri_protocol::{membership::Refused, safeguard::Safeguard};
@@ -19,9 +19,8 @@ use crate::{
     use_cases::{
         context::{Local, Running, Stored},
         mailbox_record::{Choices, find_proposal},
-        preferences::{json, write},
     },
-    views::{Changed, MailboxView, NodeEvent, Standing, SwitchedOnView, UnfitRelay},
+    views::{BrowserId, Changed, MailboxView, NodeEvent, Standing, SwitchedOnView, UnfitRelay},
 };
 
 /// A topic that can have a mailbox.
@@ -52,6 +51,7 @@ impl Running {
         &self,
         topic: &TopicRef,
         typed: &[String],
+        by: Option<&BrowserId>,
     ) -> Result<SwitchedOnView, Failure> {
         let typed = parse_relays(typed)?;
         let target = self.resolve_mailbox(topic).await?;
@@ -63,9 +63,11 @@ impl Running {
             _ => return Err(GroupError::from(Refused::NotAMember).into()),
         }
         if typed.is_empty() && target.is_talk {
-            mailboxes
-                .change(|choices| choices.allow_inheriting(group))
-                .await?;
+            let allow = |choices: &mut Choices| {
+                choices.allow_inheriting(group);
+                Ok(())
+            };
+            self.change_choices(by, group, allow).await?;
         }
         let choices = self.stored.load_choices().await?;
         let used = choices.relays_of(id);
@@ -86,16 +88,15 @@ impl Running {
             Vec::new()
         };
         if !added.is_empty() {
-            mailboxes
-                .change(|choices| choices.add(group, &added))
-                .await??;
+            self.change_choices(by, group, |choices| choices.add(group, &added))
+                .await?;
             let others = used.into_iter().filter(|relay| !added.contains(relay));
             let proposed = added
                 .iter()
                 .cloned()
                 .chain(others)
                 .take(PROPOSED_RELAYS_MAX);
-            self.propose(&target.topic, proposed.collect()).await?;
+            self.propose(by, &target.topic, proposed.collect()).await?;
         }
         let mailbox = self.announce_mailbox(id).await?;
         Ok(SwitchedOnView { mailbox, unfit })
@@ -107,6 +108,7 @@ impl Running {
         topic: &TopicRef,
         is_accepted: bool,
         seen: &[String],
+        by: Option<&BrowserId>,
     ) -> Result<MailboxView, Failure> {
         let seen = parse_relays(seen)?;
         let Target { topic, group, .. } = self.resolve_mailbox(topic).await?;
@@ -129,7 +131,11 @@ impl Running {
                 .relays
                 .iter()
                 .filter(|relay| !choices.has_answered(id, relay));
-            let candidates = [seen, open.cloned().collect(), proposal.relays.clone()];
+            let candidates = [
+                seen.clone(),
+                open.cloned().collect(),
+                proposal.relays.clone(),
+            ];
             let relays = candidates
                 .into_iter()
                 .find(|relays| !relays.is_empty())
@@ -143,7 +149,7 @@ impl Running {
             }
             choices.add(group, &relays)
         };
-        self.mailboxes()?.change(answer).await??;
+        self.change_choices(by, group, answer).await?;
         self.announce_mailbox(id).await
     }
 
@@ -152,6 +158,7 @@ impl Running {
         &self,
         topic: &TopicRef,
         typed: &[String],
+        by: Option<&BrowserId>,
     ) -> Result<MailboxView, Failure> {
         let typed = BTreeSet::from_iter(parse_relays(typed)?);
         let Target { topic, group, .. } = self.resolve_mailbox(topic).await?;
@@ -173,16 +180,10 @@ impl Running {
             } else {
                 choices.drop_relays(group, &typed);
             }
-            choices.relays_of(id)
+            Ok(())
         };
-        let used = self.mailboxes()?.change(drop).await?;
-        let is_in = topic
-            .group()
-            .is_some_and(|it| it.standing() == Standing::In);
-        if let Some(mut own) = proposal.filter(|it| is_in && it.by == self.stored.profile.author) {
-            own.relays.retain(|relay| used.contains(relay));
-            self.propose(&topic, own.relays).await?;
-        }
+        self.change_choices(by, group, drop).await?;
+        self.trim_proposal(by, &topic, None).await?;
         self.announce_mailbox(id).await
     }
 
@@ -209,7 +210,7 @@ impl Running {
         }
     }
 
-    fn mailboxes(&self) -> Result<&Mailboxes, Failure> {
+    pub(super) fn mailboxes(&self) -> Result<&Mailboxes, Failure> {
         self.stored.mailboxes.as_ref().ok_or_else(Failure::no_node)
     }
 
@@ -228,20 +229,8 @@ impl Running {
         })
     }
 
-    /// Writes the proposal unless it is that already. Without relays, deletes it.
-    async fn propose(&self, topic: &TopicHandle, relays: Vec<RelayUrl>) -> Result<(), Failure> {
-        let current = self.stored.find_members_proposal(topic.keys().id).await?;
-        if current.map(|it| it.relays).unwrap_or_default() != relays {
-            let value = (!relays.is_empty()).then(|| json(&relays)).transpose()?;
-            topic
-                .write_entries(vec![write(PROPOSAL_KEY, value)?])
-                .await?;
-        }
-        Ok(())
-    }
-
     /// Makes other screens read the topics again, and returns the mailbox.
-    async fn announce_mailbox(&self, topic: TopicId) -> Result<MailboxView, Failure> {
+    pub(super) async fn announce_mailbox(&self, topic: TopicId) -> Result<MailboxView, Failure> {
         self.engine.broadcast(NodeEvent::changed(Changed::Names));
         self.stored.load_mailbox(topic).await
     }

@@ -216,3 +216,32 @@ fn only_a_talk_with_a_mailbox_that_has_not_opened_asks_for_one_meeting() {
     assert_eq!(said(&mailbox, Standing::In), None);
     assert_eq!(said(&MailboxView::default(), Standing::Waiting), None);
 }
+
+#[test]
+fn the_command_that_undoes_a_browsers_change_holds_only_ids() {
+    let evil = ready("wss://evil.example/secret").url;
+    let change = MailboxChangeView {
+        topic: "a;b".parse().expect("a name"),
+        topic_id: kukuri_domain::TopicId([0xab; 32]),
+        added: vec![evil.clone()],
+        dropped: vec![ready("wss://one.example").url],
+        declined: Vec::new(),
+        is_switched_off: false,
+        proposed: Some(vec![evil]),
+    };
+    let said = changed_by_browser("phone", "0badf00d", &change);
+    let lines = Vec::from_iter(said.lines().map(str::trim));
+    assert_eq!(
+        lines[1..4],
+        [
+            "dropped one.example",
+            "added evil.example",
+            "suggested evil.example to the members"
+        ]
+    );
+    let command = format!(
+        ": kukuri topic mailbox id:{} --revert 0badf00d",
+        change.topic_id.short()
+    );
+    assert!(said.ends_with(&command), "{said}");
+}
