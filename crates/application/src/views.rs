@@ -57,8 +57,8 @@ pub use browsers::{
     PushObservation, PushOutcome, SiteObservation, WebObservation, WebReach,
 };
 pub use checklist::{
-    ChecklistLine, ChecklistView, Cure, LineState, OpenInvites, PairedLinesView, RemovedDeviceView,
-    StillInView,
+    ChecklistLine, ChecklistView, Cure, DisputeView, LineState, OpenInvites, PairedLinesView,
+    RemovedDeviceView, StillInView,
 };
 pub use checks::{CheckName, CheckResult, CheckView, ChecksView};
 pub use community::{

@@ -22,6 +22,7 @@ mod calling;
 mod closing;
 mod comeback;
 mod commands;
+mod crossing;
 mod dismissal;
 mod entering;
 mod entropy;

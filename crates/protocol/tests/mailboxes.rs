@@ -117,7 +117,7 @@ impl Node {
                 self.opened += parcels.len();
                 TopicInput::Opened(vec![None; parcels.len()])
             }
-            Job::Merge(_) | Job::Take(_) => TopicInput::Stored,
+            Job::Merge { .. } | Job::Take(_) => TopicInput::Stored,
             Job::Load(_) => {
                 let wanted = self.wanted[&group.0[0]].iter().cloned();
                 let (statements, events): (Vec<_>, _) = wanted.partition(SignedEvent::is_statement);

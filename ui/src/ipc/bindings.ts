@@ -365,6 +365,10 @@ export type ChecklistView = {
   elsewhere: Array<PairedLinesView>;
   /** Devices that other people removed in one topic, and that still have a place in another. */
   still_in: Array<StillInView>;
+  /** The people whose devices disagree about who is in a topic. */
+  disputes?: Array<DisputeView>;
+  /** Whether this device is out of a topic by a removal that crossed another. It then needs a new invite. */
+  is_locked_out?: boolean;
   /** The last line: whether a backup of this device has its keys. Absent if the user wants none, or there is no key. */
   is_backed_up?: boolean;
 };
@@ -685,6 +689,24 @@ export type DismissalView = {
   changes: Array<RoleChange>;
   /** How many posts are shown again, or hidden again. */
   posts: number;
+};
+
+/** Two removals of a person's devices that crossed, and what came in that only one of them knew. */
+export type DisputeView = {
+  /** The topic. */
+  topic: TopicName;
+  /** Its id. */
+  topic_id: TopicId;
+  /** Whose devices were removed. */
+  person: AuthorView;
+  /** Whether that is the user. */
+  is_own: boolean;
+  /** The devices that came in. */
+  devices: Array<PeerId>;
+  /** The other people who came in. */
+  people: Array<AuthorView>;
+  /** Names the warning for `topic.all_clear`. It changes with the warning. */
+  code: string;
 };
 
 /** A file of a draft. */
@@ -1969,6 +1991,8 @@ export type MembersView = {
   loss_warnings?: Array<MemberWarning>;
   /** Those who left and were not removed. Their member key is still in, so an admin can remove them. */
   left: Array<AuthorView>;
+  /** Those of `left` whose devices removed each other. An admin must remove them and invite them again. */
+  locked_out?: Array<AuthorView>;
   /** What this device may do; `None` from a node of an earlier release. */
   access: Access | null;
 };
@@ -4105,6 +4129,8 @@ export type Requests = {
   "topic.accept": { args: { ticket: string; local_name: TopicName | null }; result: TopicView };
   /** Names an admin of a private topic. */
   "topic.admin": { args: { topic: TopicRef; person: AuthorId }; result: null };
+  /** Ends the warning of crossed removals that has this `code`, on all devices. What comes later warns again. */
+  "topic.all_clear": { args: { topic: TopicRef; code: string }; result: null };
   /**
    * Confirms the request of `person` that has these safety words: lets their new member key in, closes
    * all invites, and removes their other keys. Only the owner key confirms an admin.
@@ -4332,6 +4358,7 @@ export const METHODS: readonly string[] = [
   "ticket.preview",
   "topic.accept",
   "topic.admin",
+  "topic.all_clear",
   "topic.confirm",
   "topic.create",
   "topic.erase",
@@ -4492,6 +4519,7 @@ export const BROWSER_METHODS: readonly string[] = [
   "thread",
   "ticket.preview",
   "topic.accept",
+  "topic.all_clear",
   "topic.confirm",
   "topic.create",
   "topic.heard",

@@ -379,6 +379,13 @@ requests! {
     "topic.members" [Window, Browser] TopicMembers { topic: TopicRef } -> MembersView,
     pub fn members = local.list_members(&topic);
 
+    /// Ends the warning of crossed removals that has this `code`, on all devices. What comes later warns again.
+    ///
+    /// # Errors
+    /// [`Code::NotFound`] if the warning has ended or changed; [`Code::NotJoined`], [`Code::NoNode`].
+    "topic.all_clear" [Window, Browser] TopicAllClear { topic: TopicRef, code: String } -> (),
+    pub fn give_all_clear = local.node()?.give_all_clear(&topic, &code);
+
     /// Removes somebody from a private topic and closes all its invites. The others get a new secret.
     /// With `since`, what they did as an admin after that statement is void.
     ///

@@ -179,13 +179,28 @@ pub fn members(roster: &Roster) -> MembersView {
         .into_values()
         .partition(|member| member.devices.is_empty());
     members.sort_by_key(|member| (member.role, member.since, member.author.pubkey));
+    let left = Vec::from_iter(left.into_iter().map(|member| member.author));
     MembersView {
         members,
         warnings: warnings(&keys),
         loss_warnings: warnings_of_loss(roster).collect(),
-        left: left.into_iter().map(|member| member.author).collect(),
+        locked_out: list_locked_out(roster, &left),
+        left,
         access: None,
     }
+}
+
+/// Those of the people without a device who have a key that has not left: its removals crossed.
+fn list_locked_out(roster: &Roster, left: &[AuthorView]) -> Vec<AuthorView> {
+    let Some(log) = roster.log.as_ref().filter(|_| !left.is_empty()) else {
+        return Vec::new();
+    };
+    let departures = log.departures();
+    let is_locked_out = |author: &&AuthorView| {
+        let mut keys = roster.state.members.iter();
+        keys.any(|(key, it)| it.people.contains(&author.pubkey) && !departures.contains_key(key))
+    };
+    left.iter().filter(is_locked_out).cloned().collect()
 }
 
 /// The people who have entered by the owner key, also if they are no longer in: the founder, and whoever came by the

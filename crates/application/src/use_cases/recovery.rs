@@ -6,7 +6,7 @@
 //! 1. The user removes the device. This one records what it has (`report`), and `devices` puts the lost one out of
 //!    every topic.
 //! 2. The `checklist` says what each topic needs, and who has heard. Other people's nodes notice where the device is
-//!    `still_in`.
+//!    `still_in`, and where its removal has crossed another (`disputes`).
 //! 3. The device on which the user reported the theft replaces the stolen member keys (`new_keys`).
 //! 4. If the thief has a topic's owner key, the owner *recreates* the topic (`recreating`), with what she had at the
 //!    report (`copying`).
@@ -18,6 +18,7 @@
 
 mod checklist;
 mod copying;
+mod disputes;
 mod gate;
 mod mailbox_holds;
 mod moving;
@@ -45,7 +46,7 @@ use crate::{
     views::{DeviceRemovedView, Loss},
 };
 pub(crate) use gate::Gate;
-pub(crate) use mailbox_holds::{MailboxHolds, is_warning};
+pub(crate) use mailbox_holds::{MailboxHolds, is_notice, is_warning};
 use notices::Notices;
 pub(crate) use report::Reports;
 pub(crate) use thefts::Thefts;

@@ -23,6 +23,14 @@ pub struct ChecklistView {
     /// Devices that other people removed in one topic, and that still have a place in another.
     #[serde(default)]
     pub still_in: Vec<StillInView>,
+    /// The people whose devices disagree about who is in a topic.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<DisputeView>>", optional))]
+    pub disputes: Vec<DisputeView>,
+    /// Whether this device is out of a topic by a removal that crossed another. It then needs a new invite.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
+    pub is_locked_out: bool,
     /// The last line: whether a backup of this device has its keys. Absent if the user wants none, or there is no key.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
@@ -72,6 +80,26 @@ pub struct StillInView {
     pub peer_id: PeerId,
     /// A topic in which it was removed.
     pub removed_in: TopicName,
+}
+
+/// Two removals of a person's devices that crossed, and what came in that only one of them knew.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct DisputeView {
+    /// The topic.
+    pub topic: TopicName,
+    /// Its id.
+    pub topic_id: TopicId,
+    /// Whose devices were removed.
+    pub person: AuthorView,
+    /// Whether that is the user.
+    pub is_own: bool,
+    /// The devices that came in.
+    pub devices: Vec<PeerId>,
+    /// The other people who came in.
+    pub people: Vec<AuthorView>,
+    /// Names the warning for `topic.all_clear`. It changes with the warning.
+    pub code: String,
 }
 
 /// A device that was removed.

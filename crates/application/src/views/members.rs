@@ -54,6 +54,10 @@ pub struct MembersView {
     /// Those who left and were not removed. Their member key is still in, so an admin can remove them.
     #[serde(default)]
     pub left: Vec<AuthorView>,
+    /// Those of `left` whose devices removed each other. An admin must remove them and invite them again.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<AuthorView>>", optional))]
+    pub locked_out: Vec<AuthorView>,
     /// What this device may do; `None` from a node of an earlier release.
     #[serde(default)]
     pub access: Option<Access>,

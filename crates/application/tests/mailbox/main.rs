@@ -4,6 +4,7 @@
 
 mod choices;
 mod clocks;
+mod crossings;
 mod delivery;
 mod losses;
 mod relays;

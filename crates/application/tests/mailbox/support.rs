@@ -9,6 +9,7 @@ use kukuri_application::{
     keys::open_or_create_keys,
     mailbox::{MailboxServices, open_parcel},
     operations::Progress,
+    pairing::{accept, parse_ticket},
     ports::{Clock as _, Identity as _, RelayError, TopicBook as _},
     testing::{
         clock::TokioClock,
@@ -18,7 +19,7 @@ use kukuri_application::{
         profile::{FakeArchives, FakeNode, FakeProfile},
         vault::FakeIdentity,
     },
-    views::{DeliveryView, Loss, MailboxView, Standing},
+    views::{DeliveryView, DeviceKind, Loss, MailboxView, Standing},
 };
 use kukuri_domain::{
     AuthorId, DeviceId, EventId, SignedEvent, TopicName, TopicRef, UnixMs,
@@ -90,7 +91,7 @@ impl Default for World {
 
 impl World {
     /// Somebody with a clock of their own, which shows the true time.
-    fn new_person(&self) -> Person {
+    pub fn new_person(&self) -> Person {
         let clock = Arc::new(TokioClock::new(self.clock.now().unix));
         Person {
             profile: FakeProfile::with_clock(clock.clone()),
@@ -107,18 +108,13 @@ impl World {
         for person in &mut all {
             self.start(person).await;
         }
-        let founder = all[0].client();
-        founder.create_private(home()).await.expect("founded");
+        all[0]
+            .client()
+            .create_private(home())
+            .await
+            .expect("founded");
         for member in &all[1..] {
-            let invite = founder.invite(home(), true, None).await.expect("invited");
-            member
-                .client()
-                .accept(&invite.ticket)
-                .await
-                .expect("accepted");
-            settle().await;
-            let topic = member.client().topic(home()).await.expect("joined");
-            assert_eq!(topic.standing, Some(Standing::In));
+            admit(&all[0], member).await;
         }
         all
     }
@@ -138,6 +134,43 @@ impl World {
             relays: Arc::new(self.relays.clone()),
             suggested: self.suggested.clone(),
         });
+        self.start_node(person).await;
+    }
+
+    /// Runs a node that neither reads nor writes any mailbox.
+    pub async fn start_without_relays(&self, person: &mut Person) {
+        person.profile.mailbox = None;
+        self.start_node(person).await;
+    }
+
+    /// Pairs a full device with `host`, and starts it with relays if that has them.
+    pub async fn pair(&self, host: &Person) -> Person {
+        let mut guest = self.new_person();
+        let offer = host.client().start_pairing(Some(DeviceKind::Full)).await;
+        let ticket = parse_ticket(
+            &offer.expect("offered").ticket,
+            &host.link,
+            host.client().now(),
+        );
+        let ticket = ticket.expect("a ticket");
+        let clock = guest.clock.as_ref();
+        let progress = Progress::default();
+        let accepted = accept(
+            &guest.profile,
+            Replace::Never,
+            &host.link,
+            &ticket,
+            clock,
+            &progress,
+        );
+        accepted.await.expect("paired");
+        guest.profile.mailbox.clone_from(&host.profile.mailbox);
+        self.start_node(&mut guest).await;
+        sleep(120 * SECOND).await;
+        guest
+    }
+
+    async fn start_node(&self, person: &mut Person) {
         let node = person.profile.start(&self.hub, &person.link).await;
         self.hub.reopen(node.client.peer_id());
         person.author = node.client.author();
@@ -189,6 +222,19 @@ impl World {
         person.stop().await;
         outcome
     }
+}
+
+/// Brings somebody into `home` by an invite.
+pub async fn admit(admin: &Person, member: &Person) {
+    let invite = admin.client().invite(home(), true, None).await;
+    let accepted = member
+        .client()
+        .accept(&invite.expect("invited").ticket)
+        .await;
+    accepted.expect("accepted");
+    settle().await;
+    let topic = member.client().topic(home()).await.expect("joined");
+    assert_eq!(topic.standing, Some(Standing::In));
 }
 
 /// The first adds the relays, and the others accept.
@@ -246,6 +292,11 @@ impl Person {
 
     pub async fn mailbox(&self) -> MailboxView {
         self.client().mailbox(home()).await.expect("shown")
+    }
+
+    pub async fn device(&self) -> DeviceId {
+        let own = self.client().own_devices().await.expect("listed").devices;
+        own.iter().find(|it| it.is_this).expect("this one").device
     }
 
     /// What this person's device key opens of these parcels, in any of their topics.

@@ -111,7 +111,12 @@ pub enum Job {
     /// Check the signatures of these parcels, and open those that are for this device.
     Open(Vec<SignedEvent>),
     /// Give the statements of these writers to the membership, and wait until they are stored and in force.
-    Merge(BTreeMap<DeviceId, Vec<SignedEvent>>),
+    Merge {
+        /// The new statements in the parcels of each.
+        statements: BTreeMap<DeviceId, Vec<SignedEvent>>,
+        /// The writes to entries there. If two remove each other, no [`Job::Take`] brings their notices.
+        writes: BTreeMap<DeviceId, Vec<SignedEvent>>,
+    },
     /// Make a [`Snapshot`]. The own parcels hold these events.
     Load(BTreeSet<EventId>),
     /// Store the rest of what parcels have brought.

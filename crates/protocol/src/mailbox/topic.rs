@@ -366,7 +366,11 @@ impl Topic {
         }
         let statements = self.statements_at(&ripe);
         if !statements.is_empty() {
-            return Some((Running::Merge(ripe), Job::Merge(statements)));
+            let writes = statements
+                .keys()
+                .map(|writer| (*writer, self.writes_at(&ripe, *writer)))
+                .collect();
+            return Some((Running::Merge(ripe), Job::Merge { statements, writes }));
         }
         self.mark_merged(&ripe);
         for (url, replica) in &mut self.replicas {
@@ -460,6 +464,17 @@ impl Topic {
             !statements.is_empty()
         });
         by_writer
+    }
+
+    /// The writes to entries that wait at these relays in the parcels of a device.
+    fn writes_at(&self, relays: &[RelayUrl], device: DeviceId) -> Vec<SignedEvent> {
+        let waiting = relays.iter().flat_map(|url| &self.replicas[url].waiting);
+        waiting
+            .filter(|((writer, _), _)| self.addresses.get(writer) == Some(&device))
+            .flat_map(|(_, parcel)| &parcel.contents.events)
+            .filter(|event| event.entry().is_some())
+            .cloned()
+            .collect()
     }
 
     fn new_statements<'a>(

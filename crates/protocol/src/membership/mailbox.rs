@@ -11,7 +11,7 @@ use kukuri_domain::{
     roster::{Act, EpochSecret, Log, State, Statement},
 };
 
-use super::{Done, Membership, Way};
+use super::{Done, Membership, Way, crossing::Crossings};
 use crate::safeguard::Safeguard;
 
 /// A private topic's log as its mailbox sees it.
@@ -35,6 +35,8 @@ pub struct Members {
     pub is_in: bool,
     /// See [`Membership::is_unanswered`].
     pub is_unanswered: bool,
+    /// The writers who remove each other in the statements that were just taken.
+    pub crossed_writers: BTreeSet<DeviceId>,
 }
 
 /// A device that has a place.
@@ -53,21 +55,29 @@ impl Membership {
         secrets: Vec<(EventId, EpochSecret)>,
         now: Now,
     ) -> Done {
-        self.hear_writers(statements);
+        let crossed_writers = self.hear_writers(statements);
         for (epoch, secret) in secrets {
             if self.is_in() && !self.secrets.contains_key(&epoch) {
                 self.told_secret(epoch, secret);
             }
         }
-        Done::Members(Box::new(self.members(now)))
+        Done::Members(Box::new(Members {
+            crossed_writers,
+            ..self.members(now)
+        }))
     }
 
     /// Takes the statements of the writers who stay, and then those of each other writer who still has a place,
     /// such as one who leaves. So a removed device adds nothing in the read that brings its removal: it could
     /// bring a new identity by an invite that has ended.
-    fn hear_writers(&mut self, mut statements: BTreeMap<DeviceId, Vec<VerifiedEvent>>) {
+    ///
+    /// The removals of writers who remove each other come before both. Returns those writers.
+    fn hear_writers(
+        &mut self,
+        mut statements: BTreeMap<DeviceId, Vec<VerifiedEvent>>,
+    ) -> BTreeSet<DeviceId> {
         let Some(log) = self.log.as_ref().filter(|_| !statements.is_empty()) else {
-            return;
+            return BTreeSet::new();
         };
         let has_place =
             |state: &State, writer: &DeviceId| state.places.iter().any(|it| it.device == *writer);
@@ -75,14 +85,20 @@ impl Membership {
         let all = statements.values().flatten();
         joined.add_all(all.filter_map(|event| Statement::read(event, self.group).ok()));
         let state = joined.state();
+        let crossings = Crossings::find(&statements, &self.state, &joined, &state);
+        let all = statements.values().flatten();
+        let mut events =
+            Vec::from_iter(all.filter(|it| crossings.heard.contains(&it.id())).cloned());
+        statements.retain(|writer, _| !crossings.removed.contains(writer));
         let staying = statements.extract_if(.., |writer, _| has_place(&state, writer));
-        let events = staying.flat_map(|(_, events)| events).collect();
+        events.extend(staying.flat_map(|(_, events)| events));
         self.hear(None, Way::Stream, events);
         for (writer, events) in statements {
             if has_place(&self.state, &writer) {
                 self.hear(None, Way::Stream, events);
             }
         }
+        crossings.writers
     }
 
     /// The log as the mailbox sees it. It may hold statements that are not stored yet.
@@ -109,6 +125,7 @@ impl Membership {
             secret: best.and_then(|epoch| Some((epoch, self.secrets.get(&epoch)?.clone()))),
             is_in: self.is_in(),
             is_unanswered: self.is_unanswered(now.unix),
+            crossed_writers: BTreeSet::new(),
         }
     }
 

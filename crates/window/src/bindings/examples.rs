@@ -287,6 +287,16 @@ fn devices() -> OwnDevicesView {
                 peer_id: PeerId([7; 32]),
                 removed_in: "family".parse().expect("a name"),
             }],
+            disputes: vec![kukuri_application::views::DisputeView {
+                topic: "lobby".parse().expect("a name"),
+                topic_id: TopicId([3; 32]),
+                person: author(None),
+                is_own: false,
+                devices: vec![PeerId([8; 32])],
+                people: vec![author(None)],
+                code: "3f3f3f3f3f3f3f3f".to_owned(),
+            }],
+            is_locked_out: true,
             is_backed_up: Some(false),
         },
     }
@@ -700,6 +710,7 @@ fn members() -> MembersView {
     };
     MembersView {
         left: vec![author(None)],
+        locked_out: vec![author(None)],
         access: Some(Access::KeyElsewhere),
         warnings: vec![
             MemberWarning::OverQuota {

@@ -23,6 +23,7 @@ export type Roster = {
   members: MemberView[];
   warnings?: MemberWarning[];
   left?: AuthorView[];
+  lockedOut?: AuthorView[];
   /** In place of what follows from the role. */
   access?: Access;
   invites: InviteView[];
@@ -246,6 +247,7 @@ type PrivateCommands =
   | "topic.remove"
   | "topic.admin"
   | "topic.key_requests"
+  | "topic.all_clear"
   | "topic.confirm"
   | "topic.remake"
   | "topic.skip"
@@ -355,6 +357,7 @@ export function privateAnswers(world: World): Answers {
       members: structuredClone(world.rosters.get(topic)?.members ?? []),
       warnings: world.rosters.get(topic)?.warnings ?? [],
       left: [...(world.rosters.get(topic)?.left ?? [])],
+      locked_out: [...(world.rosters.get(topic)?.lockedOut ?? [])],
       access: accessTo(topic),
     }),
     "topic.log": ({ topic }) => ({ log: structuredClone(of(topic).log) }),
@@ -367,6 +370,7 @@ export function privateAnswers(world: World): Answers {
       if (gone === undefined) fail("not_found", "this person is not in the topic");
       roster.members = roster.members.filter((one) => one.author !== gone);
       roster.left = left.filter((one) => one !== gone);
+      roster.lockedOut = (roster.lockedOut ?? []).filter((one) => one !== gone);
       for (const one of roster.invites) one.is_closed = true;
       write(topic, { what: "removed", member: gone });
       recordChange(world, topic);
@@ -380,6 +384,12 @@ export function privateAnswers(world: World): Answers {
       return null;
     },
     "topic.key_requests": () => [],
+    "topic.all_clear": ({ code }) => {
+      const disputes = world.checklist.disputes ?? [];
+      if (!disputes.some((one) => one.code === code)) fail("not_found", "no warning has that code");
+      world.checklist.disputes = disputes.filter((one) => one.code !== code);
+      return null;
+    },
     "topic.confirm": () => null,
     "topic.remake": () => fail("refused", "the mock makes no topic anew"),
     "topic.skip": () => fail("not_found", "the topic was not made anew"),

@@ -61,6 +61,9 @@ problems! {
         StatementNotSigned => Signing, "the key could not sign", "鍵で署名できませんでした";
         JoinNotSigned => Signing, "your key could not sign", "あなたの鍵で署名できませんでした";
 
+        NoSuchDispute => NotFound,
+            "no warning of this topic has that code; it has ended, or more has come in since",
+            "このトピックに、そのコードの警告はありません。すでに解除されたか、その後に内容が変わっています";
         NoKeyRequest => NotFound,
             "no request of this person for a new key is waiting here",
             "この人からの新しい鍵のリクエストは、ここには届いていないか、すでに確認済みです",

@@ -23,7 +23,7 @@ use crate::{
     ports::{Identity, OwnEvents, StoreError},
     use_cases::{
         mailbox_record::{CHOICES, OUTCOMES, TopicChoice},
-        recovery::{MailboxHolds, is_warning},
+        recovery::{MailboxHolds, is_notice, is_warning},
         talks::Talks,
     },
     views::{Changed, NodeEvent, TopicEvent},
@@ -53,12 +53,9 @@ impl Jobs {
         let topic = group.local_id();
         let outcome = match job {
             Job::Open(parcels) => Ok((self.open(group, parcels).await, None)),
-            Job::Merge(statements) => {
-                let merged = self.engine.take_statements(topic, statements, Vec::new());
-                merged
-                    .await
-                    .map(|_| (TopicInput::Stored, None))
-                    .map_err(Failure::from)
+            Job::Merge { statements, writes } => {
+                let merged = self.merge(topic, statements, writes).await;
+                merged.map(|()| (TopicInput::Stored, None))
             }
             Job::Load(held) => {
                 let loaded = self.load(topic, held).await;
@@ -84,6 +81,25 @@ impl Jobs {
             tokio::task::yield_now().await;
         }
         TopicInput::Opened(opened)
+    }
+
+    /// Takes the statements, and the notices of writers who remove each other: one of them may be the owner.
+    async fn merge(
+        &self,
+        id: TopicId,
+        statements: BTreeMap<DeviceId, Vec<SignedEvent>>,
+        mut writes: BTreeMap<DeviceId, Vec<SignedEvent>>,
+    ) -> Result<(), Failure> {
+        let members = self
+            .engine
+            .take_statements(id, statements, Vec::new())
+            .await?;
+        writes.retain(|writer, _| members.crossed_writers.contains(writer));
+        let notices = Vec::from_iter(writes.into_values().flatten().filter(is_notice));
+        if let Some(topic) = self.engine.topic(&id).filter(|_| !notices.is_empty()) {
+            topic.take_events(notices).await?;
+        }
+        Ok(())
     }
 
     async fn take(&self, id: TopicId, mail: Mail) -> Result<TopicInput, Failure> {

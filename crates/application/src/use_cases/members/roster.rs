@@ -51,7 +51,7 @@ impl Local {
         }
         let mut names = NameCache::of(self.stored());
         let members = view.members.iter_mut().map(|member| &mut member.author);
-        for author in members.chain(&mut view.left) {
+        for author in members.chain(&mut view.left).chain(&mut view.locked_out) {
             names.fill(author).await?;
         }
         for warning in view.warnings.iter_mut().chain(&mut view.loss_warnings) {

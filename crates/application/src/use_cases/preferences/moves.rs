@@ -1,4 +1,4 @@
-//! The topics from which the user has moved to new ones, and the offers and notices that they have dismissed.
+//! The topics from which the user has moved to new ones, and the warnings that they have dismissed.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,7 +11,7 @@ use crate::{Failure, engine::TopicHandle};
 /// The prefix of a shared [`Move`], before the id of the new topic.
 pub(super) const MOVE: &str = "move/";
 
-/// The prefix of a dismissal, before the id of the offer's or the notice's event.
+/// The prefix of a dismissal, before the id of an offer, a notice or a statement of a dispute.
 pub(super) const STAY: &str = "stay/";
 
 /// A move to a new topic, which every device of the person carries out.
@@ -69,7 +69,7 @@ impl Reader<'_> {
         Ok(MoveList(entries.filter_map(parse).collect()))
     }
 
-    /// The offers and notices in spite of which the user stays in a topic.
+    /// The offers and notices in spite of which the user stays in a topic, and the statements of an all-clear.
     pub(crate) async fn dismissed(&self) -> Result<BTreeSet<EventId>, Failure> {
         let keys = self.current(STAY).await?.into_keys();
         Ok(keys.filter_map(|key| key.parse().ok()).collect())

@@ -482,7 +482,7 @@ async fn no_request_of_the_window_reaches_the_topic_of_the_devices() {
         {
             let mut params = json!({
                 "topic": "lobby", "key": "inbox", "text": "x", "content": "+", "name": "x", "limit": 1,
-                "is_typing": true, "words": "x", "until": 1, "accept": true,
+                "is_typing": true, "words": "x", "code": "x", "until": 1, "accept": true,
                 "id": other, "up_to": other, "person": other, "ids": [], "writes": [{ "key": "inbox" }],
                 "file": format!("{other}-1"), "files": [], "is_kept": true,
                 "into": "lobby", "is_pinned": true,

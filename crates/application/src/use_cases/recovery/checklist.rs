@@ -13,7 +13,7 @@ use std::collections::BTreeSet;
 
 use kukuri_domain::AuthorId;
 
-use super::{Recovery, still_in::still_in};
+use super::{Recovery, disputes::is_locked_out, still_in::still_in};
 use crate::{
     Failure,
     engine::{requests::all_received, talks::all_talks},
@@ -43,7 +43,13 @@ impl Recovery {
             }
             None => self.own_checklist(&record, &topics).await?,
         };
-        checklist.still_in = still_in(&topics, self.ports.identity.author());
+        let me = self.ports.identity.author();
+        checklist.still_in = still_in(&topics, me);
+        let disputes = self.list_disputes_in(&topics).await?;
+        checklist.disputes = disputes.iter().map(|it| it.view(me)).collect();
+        checklist.is_locked_out = topics
+            .iter()
+            .any(|topic| is_locked_out(topic, self.devices.me()));
         Ok(checklist)
     }
 

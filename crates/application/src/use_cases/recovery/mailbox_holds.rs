@@ -17,7 +17,7 @@ use tokio::{
 };
 
 use super::Recovery;
-use crate::{Failure, views::TopicEvent};
+use crate::{Failure, engine::reserved_keys::NOTICE_KEY, views::TopicEvent};
 
 /// How long an answer is used again while no log changes. All topics ask together after a start.
 const REUSE: Duration = Duration::from_secs(1);
@@ -34,6 +34,13 @@ pub(crate) struct MailboxHolds {
 /// Whether an own event goes into the mailbox in spite of a lost device, because it helps to shut that out.
 pub(crate) fn is_warning(event: &SignedEvent) -> bool {
     event.kind() == KEY_REQUEST_KIND
+}
+
+/// Whether an event writes the notice that the topic was recreated, whoever its author is.
+pub(crate) fn is_notice(event: &SignedEvent) -> bool {
+    event
+        .entry()
+        .is_some_and(|entry| entry.key.as_str() == NOTICE_KEY)
 }
 
 impl MailboxHolds {
@@ -69,6 +76,8 @@ impl MailboxHolds {
                 .iter()
                 .map(|it| it.topic_id),
         );
+        let disputes = Box::pin(self.recovery.list_disputes()).await?;
+        lost.extend(disputes.iter().map(|it| it.topic));
         let talks = self.recovery.list_talks_with_lost_device().await?;
         lost.extend(talks.iter().map(|talk| talk.topic));
         *last = Some((at, lost.clone()));

@@ -5,7 +5,11 @@ use std::collections::BTreeSet;
 use kukuri_domain::{AuthorId, DeviceId, TopicId};
 use kukuri_protocol::safeguard::Safeguard;
 
-use super::{Recovery, still_in::still_in};
+use super::{
+    Recovery,
+    disputes::{Dispute, find_disputes},
+    still_in::still_in,
+};
 use crate::{
     Failure,
     engine::{
@@ -15,6 +19,7 @@ use crate::{
     use_cases::{
         device_record::Record,
         devices::{
+            PrivateTopic,
             lost_keys::{had_key, had_owner_key, is_exposed},
             own_keys::OwnKeys,
         },
@@ -90,6 +95,20 @@ impl Recovery {
             places.is_some_and(|places| !places.is_disjoint(&talk.lost))
         });
         Ok(talks)
+    }
+
+    /// The disputed keys in the running topics, except those for which the user has given an all-clear.
+    pub(crate) async fn list_disputes(&self) -> Result<Vec<Dispute>, Failure> {
+        self.list_disputes_in(&self.devices.private_topics().await)
+            .await
+    }
+
+    pub(super) async fn list_disputes_in(
+        &self,
+        topics: &[PrivateTopic],
+    ) -> Result<Vec<Dispute>, Failure> {
+        let dismissed = self.devices.preferences.reader().await?.dismissed().await?;
+        Ok(find_disputes(topics, &dismissed))
     }
 
     /// The devices that other people have removed in one topic, and that still have a place in another.

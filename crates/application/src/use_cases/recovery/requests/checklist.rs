@@ -50,7 +50,9 @@ impl Running {
             members.chain(&mut line.newcomers).chain(admins)
         });
         let owners = list.still_in.iter_mut().map(|device| &mut device.person);
-        let people = Vec::from_iter(hearers.chain(owners));
+        let disputes = list.disputes.iter_mut();
+        let disputed = disputes.flat_map(|it| it.people.iter_mut().chain([&mut it.person]));
+        let people = Vec::from_iter(hearers.chain(owners).chain(disputed));
         let mut names = NameCache::of(&self.stored);
         for person in people {
             names.fill(person).await?;

@@ -1,0 +1,164 @@
+//! Member keys whose devices removed devices without knowing of each other, while something else came in.
+//!
+//! A thief may have paired a further device, or let in a profile, before he removed his victim's device. An honest
+//! restore from a backup that is older than the last removal leaves the same log, so the user can give an all-clear.
+//! Pure. Must never let an all-clear cover a statement that the user was not shown.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kukuri_domain::{
+    AuthorId, DeviceId, EventId, PeerId, TopicId, TopicName,
+    roster::{Act, Log, MemberKey},
+};
+
+use crate::{
+    use_cases::devices::PrivateTopic,
+    views::{AuthorView, DisputeView},
+};
+
+/// The length of a dispute's code. Nobody can try out statements until another dispute has the same.
+const CODE_BYTES: usize = 8;
+
+/// A person's disputed member key in one topic.
+///
+/// A key is disputed if two of its `RemoveDevice`s name different devices, neither knows the other, and one knows a
+/// `Device` or `Join` that the other does not. It stays so until it is removed.
+#[derive(Debug)]
+pub(crate) struct Dispute {
+    pub(crate) topic: TopicId,
+    pub(crate) person: AuthorId,
+    name: TopicName,
+    /// The removals and the arrivals. An all-clear dismisses each.
+    pub(super) statements: BTreeSet<EventId>,
+    /// The devices that came in, except those with which `people` did.
+    devices: BTreeSet<PeerId>,
+    /// The other people who came in.
+    people: BTreeSet<AuthorId>,
+}
+
+/// Two `RemoveDevice`s of one key that name different devices, and of which neither knows the other.
+struct Crossing {
+    removals: [EventId; 2],
+    devices: [DeviceId; 2],
+    /// The `Device`s and `Join`s that only one of them knows.
+    arrivals: BTreeSet<EventId>,
+}
+
+impl Dispute {
+    fn new(topic: &PrivateTopic, log: &Log, person: AuthorId, ids: BTreeSet<EventId>) -> Self {
+        let mut devices = BTreeSet::new();
+        let mut people = BTreeSet::new();
+        for statement in ids.iter().filter_map(|id| log.get(*id)) {
+            match statement.act() {
+                Act::Join(join) if join.claim.person != person => people.insert(join.claim.person),
+                Act::Join(join) => devices.insert(join.claim.endpoint),
+                Act::Device { endpoint, .. } => devices.insert(*endpoint),
+                _ => continue,
+            };
+        }
+        Self {
+            topic: topic.id(),
+            person,
+            name: topic.topic.name(),
+            statements: ids,
+            devices,
+            people,
+        }
+    }
+
+    /// Names the dispute as it is now. Any further statement changes it.
+    pub(super) fn code(&self) -> String {
+        let mut hasher = blake3::Hasher::new();
+        for id in &self.statements {
+            hasher.update(&id.0);
+        }
+        data_encoding::HEXLOWER.encode(&hasher.finalize().as_bytes()[..CODE_BYTES])
+    }
+
+    /// The warning, without the names of people.
+    pub(super) fn view(&self, me: AuthorId) -> DisputeView {
+        DisputeView {
+            topic: self.name.clone(),
+            topic_id: self.topic,
+            person: self.person.into(),
+            is_own: self.person == me,
+            devices: self.devices.iter().copied().collect(),
+            people: self.people.iter().copied().map(AuthorView::from).collect(),
+            code: self.code(),
+        }
+    }
+}
+
+/// The disputes in the topics that this device is in, without the crossings that are `dismissed` whole.
+pub(super) fn find_disputes(
+    topics: &[PrivateTopic],
+    dismissed: &BTreeSet<EventId>,
+) -> Vec<Dispute> {
+    let mut disputes = Vec::new();
+    for topic in topics.iter().filter(|it| it.is_in() && !it.is_of_devices()) {
+        let Some(log) = &topic.roster.log else {
+            continue;
+        };
+        let mut open: BTreeMap<AuthorId, BTreeSet<EventId>> = BTreeMap::new();
+        for (key, member) in &topic.roster.state.members {
+            for crossing in list_crossings(log, *key) {
+                let ids = &crossing.arrivals | &BTreeSet::from(crossing.removals);
+                if crossing.arrivals.is_empty() || ids.is_subset(dismissed) {
+                    continue;
+                }
+                for person in &member.people {
+                    open.entry(*person).or_default().extend(&ids);
+                }
+            }
+        }
+        let open = open.into_iter();
+        disputes.extend(open.map(|(person, ids)| Dispute::new(topic, log, person, ids)));
+    }
+    disputes
+}
+
+/// Whether `device` is out of a topic by a crossing after which no known device of the person can add it again.
+pub(super) fn is_locked_out(topic: &PrivateTopic, device: DeviceId) -> bool {
+    let roster = &topic.roster;
+    let is_out = !topic.is_in() && !topic.is_of_devices();
+    let Some(log) = roster.log.as_ref().filter(|_| is_out) else {
+        return false;
+    };
+    let mut keys = topic.own.keys.values().filter(|key| !key.has_left);
+    keys.any(|key| {
+        list_crossings(log, key.id).iter().any(|crossing| {
+            crossing.devices.contains(&device)
+                && (key.places.is_empty() || !crossing.arrivals.is_empty())
+        })
+    })
+}
+
+fn list_crossings(log: &Log, key: MemberKey) -> Vec<Crossing> {
+    let removals = Vec::from_iter(log.statements().filter_map(|one| match one.act() {
+        Act::RemoveDevice(device) if one.by().0 == key.0 => Some((one.id(), *device)),
+        _ => None,
+    }));
+    let mut crossings = Vec::new();
+    if removals.len() < 2 {
+        return crossings;
+    }
+    let is_arrival = |id: &&EventId| {
+        log.get(**id)
+            .is_some_and(|one| matches!(one.act(), Act::Join(_) | Act::Device { .. }))
+    };
+    let histories = Vec::from_iter(removals.iter().map(|(id, _)| log.history(*id)));
+    // Parents come first, so only the later of two can know the other.
+    for (at, (later, later_device)) in removals.iter().enumerate() {
+        for ((earlier, earlier_device), history) in removals[..at].iter().zip(&histories) {
+            if earlier_device != later_device && !histories[at].contains(earlier) {
+                let known_to_one = history.symmetric_difference(&histories[at]);
+                crossings.push(Crossing {
+                    removals: [*earlier, *later],
+                    devices: [*earlier_device, *later_device],
+                    arrivals: known_to_one.filter(is_arrival).copied().collect(),
+                });
+            }
+        }
+    }
+    crossings
+}
