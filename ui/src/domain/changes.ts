@@ -21,8 +21,11 @@ export const isFounding = (entry: LogEntryView): boolean =>
 export const isArrival = (entry: LogEntryView): entry is LogEntryView & { what: "joined" } =>
   entry.what === "joined" && !entry.is_refused;
 
-/** The entries by which somebody put out the last of their own devices. */
-export function departures(log: readonly LogEntryView[]): ReadonlySet<string> {
+/** The entries by which somebody put out the last of their own devices. Who is `lockedOut` has not left. */
+export function departures(
+  log: readonly LogEntryView[],
+  lockedOut: readonly AuthorView[] = [],
+): ReadonlySet<string> {
   const devices = new Map<string, Set<string>>();
   const left = new Set<string>();
   for (const entry of log) {
@@ -34,15 +37,20 @@ export function departures(log: readonly LogEntryView[]): ReadonlySet<string> {
     else if (entry.what === "added_device") own.add(entry.peer_id);
     else if (entry.what === "removed") own.clear();
     else if (entry.what === "put_out_device" && entry.peer_id !== null) {
-      if (own.delete(entry.peer_id) && own.size === 0) left.add(entry.id);
+      const isLast = own.delete(entry.peer_id) && own.size === 0;
+      if (isLast && !lockedOut.some(({ pubkey }) => pubkey === who)) left.add(entry.id);
     }
   }
   return left;
 }
 
 /** In the order of the log, whatever the clocks of its authors said. */
-export function changesOf(log: readonly LogEntryView[], now: number): Change[] {
-  const left = departures(log);
+export function changesOf(
+  log: readonly LogEntryView[],
+  now: number,
+  lockedOut: readonly AuthorView[] = [],
+): Change[] {
+  const left = departures(log, lockedOut);
   const changes: Change[] = [];
   let latest = 0;
   for (const entry of log) {

@@ -48,6 +48,8 @@ export const devicesEn = {
     "Your devices no longer share topics and settings, because one with your keys was removed. If you have others, pair each of them again.",
   isRemoved:
     "This device was removed. New messages of private topics no longer reach it. To use it again, erase its profile and add it as a new device.",
+  isLockedOut:
+    "This device was removed while it removed another of yours. Keep its profile. In each private topic that it is out of, ask an admin by voice to remove you and invite you again.",
   removedSign: "This device was removed",
   chooseThere:
     "On a new device, choose “I already use kukuri on another device”. On one that already has your account, choose “Pair this device again” on this page.",
@@ -142,6 +144,18 @@ export const devicesEn = {
     phone:
       "If your phone was signed in there, sign out in its settings. What you write on it goes to that device.",
   },
+  dispute: {
+    sign: (topic: string) => `Check who can read ${topic}`,
+    text: (name: string, arrivals: readonly string[]) =>
+      `Two devices of ${name} each removed a device without knowing of the other's removal. Only one of them knew that these came in: ${arrivals.join(", ")}. Ask ${name} by voice whether that is right, and write nothing secret until then. If not, an admin must remove ${name} and anybody unknown, and invite ${name} again.`,
+    own: (arrivals: readonly string[]) =>
+      `Two of your devices each removed a device without knowing of the other's removal. Only one of them knew that these came in: ${arrivals.join(", ")}. If you do not know them, tell an admin by voice, and write nothing secret.`,
+    device: (digits: string) => `the device ${digits}`,
+    allClear: "All is well",
+    failed: "The warning could not be ended",
+  },
+  removedEachOther: (name: string) =>
+    `The devices of ${name} removed each other, so none is in. An admin must remove ${name}, and then invite them again.`,
   stillIn: {
     sign: (topic: string) => `A removed device can still read ${topic}`,
     text: (name: string, other: string) =>

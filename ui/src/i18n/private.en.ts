@@ -71,6 +71,9 @@ export const privateEn = {
   roles: { owner: "owner", admin: "admin", member: "member" },
   departed: "Left",
   departedMeans: "They could still come back until an admin removes them.",
+  lockedOut: "Locked out",
+  lockedOutMeans:
+    "Their devices removed each other. An admin must remove them, and then invite them again.",
   lastHere: (device: string, at: Moment | null) =>
     at === null ? device : `${device}, last here ${at.isToday ? `at ${at.clock}` : `on ${at.day}`}`,
   getsKey: "Gets the update when it is back online.",

@@ -58,6 +58,9 @@ export const privateJa: PrivateText = {
   roles: { owner: "所有者", admin: "管理者", member: "メンバー" },
   departed: "退出済み",
   departedMeans: "管理者が外すまでは、戻れる可能性があります。",
+  lockedOut: "締め出し中",
+  lockedOutMeans:
+    "この人のデバイスが互いを外しました。管理者がいったん外してから、招待し直す必要があります。",
   lastHere: (device, at) => (at === null ? device : `${device}・最終接続 ${since(at)}`),
   getsKey: "オンラインに戻ると反映されます。",
   changes: "メンバーの履歴",

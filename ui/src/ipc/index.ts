@@ -157,6 +157,8 @@ export const remakeTopic = (topic: TopicId, language: Language) =>
 export const moveOffer = (topic: TopicId) => call("topic.move_offer", { topic: ref(topic) });
 export const moveToTopic = (topic: TopicId) => call("topic.move", { topic: ref(topic) });
 export const undoMove = (topic: TopicId) => call("topic.undo_move", { topic: ref(topic) });
+export const giveAllClear = (topic: TopicId, code: string) =>
+  call("topic.all_clear", { topic: ref(topic), code });
 export const stayInTopic = (topic: TopicId) => call("topic.stay", { topic: ref(topic) });
 export const skipMember = (topic: TopicId, person: string) =>
   call("topic.skip", { topic: ref(topic), person });

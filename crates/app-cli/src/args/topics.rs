@@ -230,6 +230,12 @@ pub enum TopicCommand {
     Members {
         #[arg(help = shared::topic())]
         topic: String,
+        #[arg(help = pick(
+            "End the warning with this code, after the person has told you by voice that all is well",
+            "問題がないと本人の声で確かめた後で、このコードの警告を解除する",
+        ))]
+        #[arg(long, value_name = "CODE")]
+        all_clear: Option<String>,
     },
     #[command(about = pick(
         "Show or change the mailbox, in which messages wait until the members are online",
@@ -654,6 +660,7 @@ const MEMBERS_EXAMPLES: AfterHelp = AfterHelp(&[Examples(&[
     "kukuri topic create family",
     "kukuri topic members family",
     "kukuri topic members family --json",
+    "kukuri topic members family --all-clear 3f3f3f3f3f3f3f3f",
 ])]);
 
 const REMOVE_EXAMPLES: AfterHelp = AfterHelp(&[

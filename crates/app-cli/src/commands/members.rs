@@ -274,7 +274,10 @@ pub(super) async fn members(args: &ProfileArgs, name: &str) -> Result<(), Failur
         let members = client.members(topic).await?;
         let render = console.render(client.author());
         console.answer(&members, |view| render.members(view, client.now()))?;
-        if !members.left.is_empty() {
+        for person in &members.locked_out {
+            console.remark(&render::locked_out(person));
+        }
+        if members.left.len() > members.locked_out.len() {
             console.remark(&say!(
                 "Somebody who has left can return with a backup. An admin ends that: kukuri topic remove TOPIC PERSON",
                 "退出した人は、バックアップを使って戻れることがあります。管理者が外すと戻れなくなります: kukuri topic remove トピック 相手"
@@ -284,9 +287,12 @@ pub(super) async fn members(args: &ProfileArgs, name: &str) -> Result<(), Failur
             console.remark(&render.member_warning(warning));
         }
         let view = client.readable_topic(topic).await?;
-        let still_in = client.own_devices().await?.checklist.still_in;
-        for device in still_in.iter().filter(|device| device.topic_id == view.id) {
+        let checklist = client.own_devices().await?.checklist;
+        for device in checklist.still_in.iter().filter(|device| device.topic_id == view.id) {
             console.remark(&render::still_in(device));
+        }
+        for dispute in checklist.disputes.iter().filter(|dispute| dispute.topic_id == view.id) {
+            console.remark(&render::dispute(dispute));
         }
         // Everybody else has no such key, and two people need no admin.
         if view.talk.is_none() && view.standing != Some(Standing::Left) && client.owner_key(topic).await.is_ok() {
@@ -296,6 +302,24 @@ pub(super) async fn members(args: &ProfileArgs, name: &str) -> Result<(), Failur
             }
         }
         Ok(())
+    })
+    .await
+}
+
+/// `kukuri topic members --all-clear`
+pub(super) async fn give_all_clear(
+    args: &ProfileArgs,
+    topic: &str,
+    code: &str,
+) -> Result<(), Failure> {
+    with_topic(args, topic, async |access, console, topic| {
+        access.client().give_all_clear(topic, code).await?;
+        console.answer(&json!({ "all_clear": true }), |_| {
+            say!(
+                "the warning has ended, on all your devices",
+                "あなたのすべてのデバイスで、警告を解除しました"
+            )
+        })
     })
     .await
 }

@@ -82,6 +82,7 @@ pub async fn show_status(
     if let Ok(own) = client.own_devices().await {
         lines.extend(render::checklist_warning(&own));
         lines.extend(own.checklist.still_in.iter().map(render::still_in));
+        lines.extend(own.checklist.disputes.iter().map(render::dispute));
         if let (Ok(None), Ok(last)) = (&backups, client.last_backup().await)
             && unsaved.is_empty()
             && !automatic.is_declined()

@@ -62,7 +62,10 @@ pub async fn run(args: &ProfileArgs, command: &TopicCommand) -> Result<(), Failu
         TopicCommand::Invites { topic, all, .. } => {
             members::invites::list(args, topic.as_deref().unwrap_or_default(), *all).await
         }
-        TopicCommand::Members { topic } => members::members(args, topic).await,
+        TopicCommand::Members { topic, all_clear } => match all_clear {
+            Some(code) => members::give_all_clear(args, topic, code).await,
+            None => members::members(args, topic).await,
+        },
         TopicCommand::Mailbox(options) => mailbox::run(args, options).await,
         TopicCommand::Remove(options) => members::remove(args, options).await,
         TopicCommand::Confirm(options) => members::new_keys::confirm(args, options).await,

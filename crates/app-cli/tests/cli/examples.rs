@@ -27,7 +27,7 @@ use crate::{
 };
 
 /// Commands that are not run here, by a part of them, and why.
-const NOT_HERE: [(&str, &str); 36] = [
+const NOT_HERE: [(&str, &str); 37] = [
     ("mailbox family --on", "it asks public servers"),
     ("wss://", "it calls another machine"),
     ("mailbox family --accept", "it needs another member"),
@@ -59,6 +59,7 @@ const NOT_HERE: [(&str, &str); 36] = [
     ("family.invite", "it needs somebody who invites"),
     ("topic remove team", "it needs another member"),
     ("topic confirm team", "it needs another member"),
+    ("--all-clear", "it needs another member"),
     ("--skip ken", "it needs another member"),
     ("device add", "it waits for another device"),
     ("web --open", "it starts a browser"),

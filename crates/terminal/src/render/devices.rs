@@ -1,8 +1,8 @@
 //! The devices of the person whose profile this is.
 
 use kukuri_application::views::{
-    AuthorView, ChecklistLine, Cure, DeviceKind, DeviceRemovedView, LineState, OpenInvites,
-    OwnDeviceView, OwnDevicesView, StillInView,
+    AuthorView, ChecklistLine, Cure, DeviceKind, DeviceRemovedView, DisputeView, LineState,
+    OpenInvites, OwnDeviceView, OwnDevicesView, StillInView,
 };
 use kukuri_domain::{PeerId, UnixMs};
 
@@ -23,8 +23,8 @@ pub fn device_name(peer: PeerId, name: Option<&str>) -> String {
 /// `kukuri device list`
 pub fn own_devices(own: &OwnDevicesView, now: UnixMs) -> String {
     let mut parts = Vec::new();
-    if own.is_removed {
-        parts.push(this_is_removed());
+    if own.is_removed || own.checklist.is_locked_out {
+        parts.push(this_is_removed(own));
     } else if own.devices.is_empty() {
         parts.push(say!(
             "you are in no private topic, so no device of yours is known to others",
@@ -37,13 +37,14 @@ pub fn own_devices(own: &OwnDevicesView, now: UnixMs) -> String {
     parts.extend(closed_sync(own));
     parts.extend(checklist(own));
     parts.extend(own.checklist.still_in.iter().map(still_in));
+    parts.extend(own.checklist.disputes.iter().map(dispute));
     parts.join("\n\n")
 }
 
 /// The warning of `kukuri status`, while a removal leaves something to do.
 pub fn checklist_warning(own: &OwnDevicesView) -> Option<String> {
-    if own.is_removed {
-        return Some(this_is_removed());
+    if own.is_removed || own.checklist.is_locked_out {
+        return Some(this_is_removed(own));
     }
     own.checklist.warns().then(|| {
         say!(
@@ -62,6 +63,54 @@ pub fn still_in(view: &StillInView) -> String {
         person = person_name(&view.person),
         device = view.peer_id.short(),
         other = view.removed_in
+    )
+}
+
+/// The warning of removals that crossed, with the command that ends it.
+pub fn dispute(view: &DisputeView) -> String {
+    let devices = view.devices.iter().map(|peer| {
+        say!(
+            "the device {device}",
+            "デバイス {device}",
+            device = peer.short()
+        )
+    });
+    let arrivals = Vec::from_iter(devices.chain(view.people.iter().map(person_name)));
+    let person = person_name(&view.person);
+    let advice = if view.is_own {
+        say!(
+            "These were your devices. If you do not know what came in, tell an admin by voice, and write nothing secret.",
+            "この 2 台はあなたのデバイスです。加わったものに心当たりがなければ、管理者に電話か対面で伝え、秘密のことは書かないでください。"
+        )
+    } else {
+        say!(
+            "Ask {person} by voice whether that is right, and write nothing secret until then. If not, an admin must remove {person} and anybody unknown, and invite {person} again.",
+            "心当たりがあるか本人（{person}）に電話か対面で確かめ、それまでは秘密のことを書かないでください。心当たりがなければ、管理者が本人と知らない人を外し、本人を招待し直す必要があります。",
+            person = person
+        )
+    };
+    let warning = say!(
+        "#{topic}: two devices of {person} each removed a device without knowing of the other's removal. Only one of them knew that these came in: {arrivals}",
+        "#{topic}: {person} の 2 台のデバイスが、行き違いでそれぞれデバイスを外しました。その片方しか知らないうちに加わったもの: {arrivals}",
+        topic = view.topic,
+        person = person,
+        arrivals = arrivals.join(", ")
+    );
+    let all_clear = say!(
+        "If all is well: kukuri topic members id:{id} --all-clear {code}",
+        "問題がなければ: kukuri topic members id:{id} --all-clear {code}",
+        id = view.topic_id.short(),
+        code = text::one_line(&view.code)
+    );
+    [warning, advice, all_clear].join("\n")
+}
+
+/// What members read of somebody whose devices removed each other.
+pub fn locked_out(person: &AuthorView) -> String {
+    say!(
+        "The devices of {person} removed each other, so none is in. An admin must remove {person}, and then invite them again.",
+        "{person} のデバイスが互いを外したため、どれも参加していません。管理者が {person} をいったん外してから、招待し直す必要があります。",
+        person = person_name(person)
     )
 }
 
@@ -169,7 +218,13 @@ fn device_table(devices: &[OwnDeviceView], now: UnixMs) -> String {
     table(&rows)
 }
 
-fn this_is_removed() -> String {
+fn this_is_removed(own: &OwnDevicesView) -> String {
+    if own.checklist.is_locked_out {
+        return say!(
+            "this device was removed while it removed another of yours. Keep this profile. In each private topic that it is out of, ask an admin by voice to remove you and invite you again",
+            "このデバイスは、あなたの別のデバイスを外すのと行き違いに外されました。プロファイルは消さないでください。入れなくなった非公開トピックごとに、管理者に電話か対面で、あなたをいったん外して招待し直すよう頼んでください"
+        );
+    }
     say!(
         "another device of yours has removed this one; to use it again, run 'kukuri erase' here and add it again",
         "このデバイスは、あなたの別のデバイスから外されました。また使うには、ここで kukuri erase を実行してから追加し直してください"
@@ -446,6 +501,17 @@ mod tests {
     use kukuri_domain::TopicId;
 
     use super::*;
+
+    #[test]
+    fn a_device_that_is_locked_out_is_not_told_to_erase() {
+        let mut own = after_removal(Cure::AskAdmin);
+        own.is_removed = true;
+        let advice = |own: &OwnDevicesView| checklist_warning(own).expect("a warning");
+        assert!(advice(&own).contains("kukuri erase"));
+        own.checklist.is_locked_out = true;
+        assert!(!advice(&own).contains("erase"));
+        assert!(advice(&own).contains("invite you again"));
+    }
 
     fn after_removal(cure: Cure) -> OwnDevicesView {
         let own = serde_json::json!({ "devices": [], "topics": 1, "can_add": true });

@@ -198,7 +198,11 @@ impl<Tz: TimeZone> Render<Tz> {
         rows.extend(view.left.iter().map(|author| {
             [
                 self.who(author),
-                say!("has left", "退出済み"),
+                if view.locked_out.contains(author) {
+                    say!("locked out", "締め出し中")
+                } else {
+                    say!("has left", "退出済み")
+                },
                 none(),
                 "0".to_owned(),
                 none(),

@@ -50,21 +50,28 @@ export function Members({ topic, own }: { topic: TopicView; own: AuthorView }) {
           ))}
         </ul>
       </section>
-      <Departed topic={topic.id} />
+      <Departed topic={topic.id} kind="lockedOut" />
+      <Departed topic={topic.id} kind="departed" />
     </>
   );
 }
 
-/** Those who left, and whose member key is still in. */
-function Departed({ topic }: { topic: string }) {
+/** Those who left or are locked out, and whose member key is still in. */
+function Departed({ topic, kind }: { topic: string; kind: "departed" | "lockedOut" }) {
   const t = useText();
   const roster = useRosterOf(topic);
-  if (roster === undefined || roster.left.length === 0) return null;
+  if (roster === undefined) return null;
+  const { left, lockedOut } = roster;
+  const people =
+    kind === "lockedOut"
+      ? lockedOut
+      : left.filter((one) => !lockedOut.some(({ pubkey }) => pubkey === one.pubkey));
+  if (people.length === 0) return null;
   return (
     <section className="members-group">
-      <h3 className="section-title">{t.private.departed}</h3>
+      <h3 className="section-title">{t.private[kind]}</h3>
       <ul>
-        {roster.left.map((author) => (
+        {people.map((author) => (
           <li key={author.pubkey} className="member">
             <Avatar pubkey={author.pubkey} size={32} />
             <span className="member-head grow">
@@ -84,7 +91,7 @@ function Departed({ topic }: { topic: string }) {
           </li>
         ))}
       </ul>
-      <p className="member-note">{t.private.departedMeans}</p>
+      <p className="member-note">{t.private[`${kind}Means`]}</p>
     </section>
   );
 }

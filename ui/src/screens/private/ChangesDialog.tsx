@@ -16,9 +16,10 @@ const SHOWN = 100;
 export function ChangesDialog({ topic, onClose }: { topic: string; onClose: () => void }) {
   const t = useText();
   const language = useLanguage();
-  const log = useRosterOf(topic)?.log ?? [];
+  const roster = useRosterOf(topic);
+  const log = roster?.log ?? [];
   const [limit, setLimit] = useState(SHOWN);
-  const left = departures(log);
+  const left = departures(log, roster?.lockedOut);
   const entries = log.filter((entry) => !isFounding(entry)).reverse();
   const now = Date.now();
   return (

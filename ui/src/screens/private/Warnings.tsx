@@ -10,6 +10,8 @@ import { useDevices } from "../../stores/devices/devices";
 import { useRosterOf } from "../../stores/private/roster";
 import { useUndelivered } from "../../stores/private/undelivered";
 import { useView } from "../../stores/app/view";
+import { useTopics } from "../../stores/topics/topics";
+import { Dispute } from "./Dispute";
 import { called } from "./usePersons";
 
 export function Warnings({ topic }: { topic: string }) {
@@ -18,8 +20,16 @@ export function Warnings({ topic }: { topic: string }) {
   const isHere = (one: { topic_id: string }) => one.topic_id === topic;
   const devices = useDevices(({ view }) => view?.checklist.still_in) ?? [];
   const requests = useUndelivered((store) => store.requests);
+  const disputes = useDevices(({ view }) => view?.checklist.disputes) ?? [];
+  const roster = useRosterOf(topic);
+  // A direct message has no admin to ask, and says itself that it is over.
+  const isTalk = useTopics(({ topics }) =>
+    topics.some((one) => one.id === topic && one.talk !== undefined),
+  );
+  const lockedOut = isTalk ? [] : (roster?.lockedOut ?? []);
   const texts = [
-    ...(useRosterOf(topic)?.warnings ?? []).map((warning) => textOf(warning, t)),
+    ...(roster?.warnings ?? []).map((warning) => textOf(warning, t)),
+    ...lockedOut.map((person) => t.devices.removedEachOther(called(person, t))),
     ...devices
       .filter(isHere)
       .map(({ person, removed_in }) => stillIn.text(called(person, t), isolated(removed_in))),
@@ -36,13 +46,21 @@ export function Warnings({ topic }: { topic: string }) {
       {t.private.return.alone.open}
     </Button>
   ) : null;
-  return [...new Set(texts)].map((text) => (
+  const notices = [...new Set(texts)].map((text) => (
     <div key={text} className="timeline-notice">
       <Notice kind="warn" actions={text === returnWaits ? endWait : null}>
         <Told text={text} />
       </Notice>
     </div>
   ));
+  return (
+    <>
+      {disputes.filter(isHere).map((dispute) => (
+        <Dispute key={dispute.person.pubkey} dispute={dispute} />
+      ))}
+      {notices}
+    </>
+  );
 }
 
 function textOf(warning: MemberWarning, t: Text): string {

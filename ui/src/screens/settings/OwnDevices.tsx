@@ -40,7 +40,11 @@ export function OwnDevices() {
       {error === null ? null : <ErrorNotice error={error} title={p.notListed} />}
       {view === null ? null : (
         <>
-          {view.is_removed ? <Notice kind="warn">{p.isRemoved}</Notice> : null}
+          {view.checklist.is_locked_out === true ? (
+            <Notice kind="warn">{p.isLockedOut}</Notice>
+          ) : view.is_removed ? (
+            <Notice kind="warn">{p.isRemoved}</Notice>
+          ) : null}
           {view.is_closed && !view.is_removed ? <Notice kind="warn">{p.isClosed}</Notice> : null}
           {view.devices.length < 2 ? <p className="setting-none">{p.only}</p> : null}
           <ul>

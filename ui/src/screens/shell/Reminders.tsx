@@ -32,7 +32,7 @@ export function Reminders() {
   usePoll(topics.length > 0, isConnected ? ASK_SOON_MS : ASK_MS, useUnheard.getState().refresh);
   const steps = view === null ? 0 : urgentSteps(view.checklist);
   const aboutDevices =
-    view?.is_removed === true
+    view?.is_removed === true || view?.checklist.is_locked_out === true
       ? t.devices.removedSign
       : steps > 0
         ? t.devices.checklist.sign(steps)
@@ -76,6 +76,7 @@ export function Reminders() {
 function TopicWarnings() {
   const p = useText().devices;
   const device = useDevices(({ view }) => view?.checklist.still_in[0]);
+  const dispute = useDevices(({ view }) => view?.checklist.disputes?.[0]);
   const request = useUndelivered((store) => store.requests[0]);
   const warning = (topic: string, text: string) => (
     <button
@@ -92,6 +93,7 @@ function TopicWarnings() {
   return (
     <>
       {device && warning(device.topic_id, p.stillIn.sign(isolated(device.topic)))}
+      {dispute && warning(dispute.topic_id, p.dispute.sign(isolated(dispute.topic)))}
       {request && warning(request.topic_id, p.sent.sign(isolated(nameOf(request.to))))}
     </>
   );

@@ -86,9 +86,10 @@ export function TimelineView({ topic, own }: TimelineProps) {
   const isTalk = topic.talk !== undefined;
   const title = titleOf(topic);
   const log = isTalk ? undefined : roster?.log;
+  const lockedOut = roster?.lockedOut;
   const changes = useMemo(
-    () => (log === undefined ? NO_CHANGES : changesOf(log, Date.now())),
-    [log],
+    () => (log === undefined ? NO_CHANGES : changesOf(log, Date.now(), lockedOut)),
+    [log, lockedOut],
   );
   const inTopic = roster?.members;
   const members = useMemo(

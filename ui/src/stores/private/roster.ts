@@ -24,6 +24,8 @@ export type Roster = {
   warnings: readonly MemberWarning[];
   /** Those who left, and whose member key an admin can still remove. */
   left: readonly AuthorView[];
+  /** Those of them whose devices removed each other. */
+  lockedOut: readonly AuthorView[];
   /** What this device may do; null if the node does not say. */
   access: Access | null;
   /** The open invites. */
@@ -48,6 +50,7 @@ const NOBODY: Roster = {
   members: [],
   warnings: [],
   left: [],
+  lockedOut: [],
   access: null,
   invites: [],
   closedInvites: [],
@@ -68,6 +71,7 @@ export const useRoster = create<RosterStore>((set, get) => {
         members: keptIfSame(before.members, members),
         warnings: keptIfSame(before.warnings, warnings),
         left: keptIfSame(before.left, left),
+        lockedOut: keptIfSame(before.lockedOut, view.locked_out ?? []),
         access,
         invites: keptIfSame(
           before.invites,
