@@ -129,6 +129,8 @@ export const devicesEn = {
     },
     newcomers: (people: readonly string[]) =>
       `${all(people)} joined after the theft by an earlier invite, and may be the thief. Ask by voice, or have them removed.`,
+    unknown: (people: readonly string[]) =>
+      `This device did not know ${all(people)} when you reported the theft. Make sure that you do.`,
     backedUp: "A backup has your keys.",
     backUp: "No backup has all your keys.",
     newPassphrase: "After a theft, choose a new passphrase.",

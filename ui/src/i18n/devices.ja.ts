@@ -124,6 +124,8 @@ export const devicesJa: typeof devicesEn = {
     },
     newcomers: (people) =>
       `${people.join("、")} が、盗難のあとに以前の招待で参加しました。盗んだ人かもしれません。本人の声で確かめるか、外してもらってください。`,
+    unknown: (people) =>
+      `盗難を報告した時点で、このデバイスは ${people.join("、")} を知りませんでした。知っている人か確かめてください。`,
     backedUp: "鍵はバックアップに入っています。",
     backUp: "バックアップに入っていない鍵があります。",
     newPassphrase: "盗難のあとは、新しいパスフレーズにしてください。",

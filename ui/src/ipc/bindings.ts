@@ -347,6 +347,7 @@ export type ChecklistLine = {
   open_invites?: OpenInvites;
   /** The members who have joined since the theft by such an invite. They are no witnesses. */
   newcomers?: Array<AuthorView>;
+  unknown?: Array<AuthorView>;
   /** Whether the line is open and the topic has a mailbox. A thief can then read without meeting a member. */
   has_mailbox?: boolean;
 };

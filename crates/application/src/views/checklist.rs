@@ -149,6 +149,11 @@ pub struct ChecklistLine {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<AuthorView>>", optional))]
     pub newcomers: Vec<AuthorView>,
+    /// For 30 days, the other members whom this device did not know at the report. Only their own clock says that they
+    /// joined before it.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<AuthorView>>", optional))]
+    pub unknown: Vec<AuthorView>,
     /// Whether the line is open and the topic has a mailbox. A thief can then read without meeting a member.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
@@ -180,6 +185,7 @@ impl ChecklistLine {
             replacement: None,
             open_invites: None,
             newcomers: Vec::new(),
+            unknown: Vec::new(),
             has_mailbox: false,
         }
     }

@@ -404,13 +404,21 @@ fn checklist_line(line: &ChecklistLine, are_wiped: bool) -> String {
             step = step
         );
     }
-    if line.newcomers.is_empty() {
-        return step;
-    }
     let with_key = |person: &AuthorView| match &person.name {
         Some(name) => format!("{} ({})", text::one_line(name), person.pubkey.short()),
         None => person.pubkey.short(),
     };
+    if !line.unknown.is_empty() {
+        step = say!(
+            "{step}\n    This device did not know them when you reported the theft, so make sure that you do: {people}",
+            "{step}\n    盗難を報告した時点でこのデバイスが知らなかった人がいます。知っている人か確かめてください: {people}",
+            step = step,
+            people = Vec::from_iter(line.unknown.iter().map(with_key)).join(", ")
+        );
+    }
+    if line.newcomers.is_empty() {
+        return step;
+    }
     say!(
         "{step}\n    Joined since the theft by an earlier invite, and may be the thief: {people}. Ask them by voice, or have them removed",
         "{step}\n    盗難の後に以前の招待で参加した人がいます。盗んだ人かもしれません: {people}。本人の声で確かめるか、外してもらってください",

@@ -70,6 +70,7 @@ export function Checklist() {
               actions={[]}
               note={<MailboxRisk line={line} />}
               newcomers={line.newcomers}
+              unknown={line.unknown}
             >
               {p.elsewhere(ownDeviceName(peer_id, view, t))} {sentenceOf(line, t)}
             </Line>

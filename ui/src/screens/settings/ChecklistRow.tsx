@@ -21,10 +21,21 @@ type LineProps = {
   note?: ReactNode;
   /** Who has joined since the theft. */
   newcomers?: readonly AuthorView[] | undefined;
+  /** Whom this device did not know at the report. */
+  unknown?: readonly AuthorView[] | undefined;
   children?: ReactNode;
 };
 
-export function Line({ status, name, actions, step, note, newcomers = [], children }: LineProps) {
+export function Line({
+  status,
+  name,
+  actions,
+  step,
+  note,
+  newcomers = [],
+  unknown = [],
+  children,
+}: LineProps) {
   const p = useText().devices.checklist;
   const withKey = (one: AuthorView) => `${isolated(nameOf(one))} (${shortNpub(one.npub)})`;
   const nameId = useId();
@@ -39,6 +50,9 @@ export function Line({ status, name, actions, step, note, newcomers = [], childr
         {note}
         {newcomers.length === 0 ? null : (
           <Notice kind="warn">{p.newcomers(newcomers.map(withKey))}</Notice>
+        )}
+        {unknown.length === 0 ? null : (
+          <p className="checklist-cure">{p.unknown(unknown.map(withKey))}</p>
         )}
         {actions.length === 0 ? null : (
           <div className="device-buttons">

@@ -53,6 +53,7 @@ export function TopicLine({ line, mayTalkAnew }: TopicLineProps) {
       actions={actions}
       note={<MailboxRisk line={line} />}
       newcomers={line.newcomers}
+      unknown={line.unknown}
       step={
         <>
           {replacement === undefined ? (

@@ -60,6 +60,12 @@ impl Recovery {
                 .iter()
                 .map(|it| (it.topic_id, it.person.pubkey)),
         );
+        gate.exposed.extend(
+            checklist
+                .disputes
+                .iter()
+                .map(|it| (it.topic_id, it.person.pubkey)),
+        );
         let talks = self.list_talks_with_lost_device().await?;
         gate.exposed
             .extend(talks.iter().map(|talk| (talk.topic, talk.person)));

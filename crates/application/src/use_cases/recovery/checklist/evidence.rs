@@ -80,10 +80,18 @@ pub(super) fn add_evidence(
         .copied()
         .map(AuthorView::from)
         .collect();
+    let removed_at = last_removal(record.removed.values());
+    if !is_long_ago(removed_at, roster.at) {
+        line.unknown = exposed
+            .unknown
+            .iter()
+            .copied()
+            .map(AuthorView::from)
+            .collect();
+    }
     if line.cure != Cure::ShutOut || !Safeguard::TickOnEvidence.is_on() {
         return;
     }
-    let removed_at = last_removal(record.removed.values());
     let witnessed = &roster.witnessed;
     let others = &roster.others(me) - &exposed.newcomers;
     let mut heard: BTreeSet<AuthorId> = BTreeSet::new();

@@ -3,7 +3,7 @@
 //! An invite may stand in a post or a note that the stolen device has read. Pure. Must never count an invite as
 //! closed while no other member has heard of that.
 
-use std::collections::{BTreeSet, HashMap};
+use std::collections::{BTreeMap, BTreeSet, HashMap};
 
 use kukuri_domain::{
     AuthorId, DeviceId, EventId, UnixMs,
@@ -28,6 +28,9 @@ pub(super) struct ExposedInvites {
     pub(super) has_unheard_revocation: bool,
     /// The members who have joined by such an invite since the theft. Any of them may be the thief.
     pub(super) newcomers: BTreeSet<AuthorId>,
+    /// The other members whom the removal did not know. They state an earlier time, as the thief can. A device from
+    /// a backup does not know all who joined before, so the user is told and the line stays as it is.
+    pub(super) unknown: BTreeSet<AuthorId>,
 }
 
 /// The report of one theft, as a log has it.
@@ -54,8 +57,15 @@ impl ExposedInvites {
                 removals: removals_of(own, *device),
             };
             exposed.add_invites(&theft);
-            exposed.newcomers.extend(theft.newcomers(me));
+            for (person, joined_at) in theft.list_unknown(me) {
+                if joined_at.secs() >= theft.at.secs() {
+                    exposed.newcomers.insert(person);
+                } else if !theft.removals.is_empty() {
+                    exposed.unknown.insert(person);
+                }
+            }
         }
+        exposed.unknown = &exposed.unknown - &exposed.newcomers;
         exposed
     }
 
@@ -95,13 +105,14 @@ impl Theft<'_> {
         !self.removals.iter().any(|removal| known.contains(removal))
     }
 
-    /// The members who first joined after the report, by an invite from before it.
-    fn newcomers(&self, me: AuthorId) -> BTreeSet<AuthorId> {
+    /// The members whom the removal did not know, and who came by an invite that the thief may have read or made.
+    /// Each has the time that their `Join` states.
+    fn list_unknown(&self, me: AuthorId) -> BTreeMap<AuthorId, UnixMs> {
         let known = self.removals.iter().flat_map(|id| self.log.history(*id));
         let known = BTreeSet::from_iter(known);
         let mut invites = HashMap::new();
         let mut seen = BTreeSet::from([me]);
-        let mut newcomers = BTreeSet::new();
+        let mut unknown = BTreeMap::new();
         for statement in self.log.statements() {
             let id = statement.id();
             match statement.act() {
@@ -109,20 +120,17 @@ impl Theft<'_> {
                     invites.entry(*key).or_insert(id);
                 }
                 Act::Join(join) if seen.insert(join.claim.person) => {
-                    // A device from a backup does not know all who joined before.
-                    let is_late = self.written_at(id).secs() >= self.at.secs();
                     let invite = invites.get(&join.claim.invite);
-                    if is_late
-                        && !known.contains(&id)
-                        && invite.is_some_and(|it| self.may_have_read(*it))
-                    {
-                        newcomers.insert(join.claim.person);
+                    if !known.contains(&id) && invite.is_some_and(|it| self.may_have_read(*it)) {
+                        unknown.insert(join.claim.person, self.written_at(id));
                     }
                 }
                 _ => {}
             }
         }
-        &newcomers & &self.roster.people()
+        let people = self.roster.people();
+        unknown.retain(|person, _| people.contains(person));
+        unknown
     }
 
     fn written_at(&self, id: EventId) -> UnixMs {

@@ -1,10 +1,15 @@
 //! After a theft a line stays open while an earlier invite is.
 
+use std::sync::Arc;
+
 use super::{
     losses::{STOLEN, WIPED},
     *,
 };
-use crate::views::{AuthorView, ChecklistLine, LineState};
+use crate::{
+    testing::clock::TokioClock,
+    views::{AuthorView, ChecklistLine, LineState},
+};
 
 /// Mika owns `family`, in which an invite is open. Ken is a member.
 async fn family() -> (Device, Device, String) {
@@ -93,4 +98,21 @@ async fn whoever_joins_by_an_earlier_invite_is_named_and_is_no_witness() {
         .remove_member(name("family"), thief.client.author(), None);
     removed.await.expect("removed");
     assert_eq!(mika.settled_line().await.state(), LineState::Done);
+}
+
+#[tokio::test(start_paused = true)]
+async fn whoever_joins_after_the_report_is_named_although_his_clock_is_behind() {
+    let (mika, _ken, ticket) = family().await;
+    mika.lose_phone(STOLEN).await;
+    let clock = TokioClock::new(mika.client.now());
+    clock.set_ahead_ms(-5 * 60_000);
+    let thief = Device::start(
+        FakeProfile::with_clock(Arc::new(clock)),
+        &mika.hub,
+        &mika.link,
+    )
+    .await;
+    thief.client.accept(&ticket).await.expect("accepted");
+    let line = mika.settled_line().await;
+    assert_eq!(keys(&line.unknown), [thief.client.author()]);
 }
