@@ -44,7 +44,7 @@ const GROUP_MS = 5 * 60_000;
 /** Whether a post continues the one above it: same author, within 5 minutes. */
 export function continues(post: PostView, above: PostView | undefined): boolean {
   if (above === undefined || above.event.pubkey !== post.event.pubkey) return false;
-  if (above.deleted_at !== null) return false;
+  if (above.deleted_at !== null || above.is_doubtful !== post.is_doubtful) return false;
   return writtenAt(post) - writtenAt(above) < GROUP_MS;
 }
 

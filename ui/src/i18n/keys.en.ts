@@ -21,9 +21,10 @@ export const keysEn = {
     copy: (name: string) => `Copy the invite for ${name}`,
     skip: (name: string) => `Continue without ${name}`,
     newcomer: (name: string, key: string) =>
-      `${name} (${key}) joined after the theft, and may be the thief.`,
+      `This device did not know ${name} (${key}) when you reported the theft. They may have joined after your backup, or be the thief. Ask by voice.`,
     joined: (name: string) => `${name} has joined, and needs these words to move:`,
-    doubtful: "The last change of these entries may be the thief’s, and is not in the new topic:",
+    doubtful:
+      "These entries have changed since you reported the theft, perhaps by the thief, and that change is not in the new topic. A member’s own change comes when they move.",
     showOld: "Show the old entries",
     complete: "Recreated. It waits for nobody, and the old topic has stopped.",
     nobodyKnown:

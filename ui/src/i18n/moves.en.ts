@@ -3,6 +3,8 @@ export const movesEn = {
   recreated: (name: string) =>
     `${name} has recreated this topic. A thief may read what you write here.`,
   askForInvite: (name: string) => `Ask ${name} for an invite outside kukuri.`,
+  waitsToBeLetIn: (name: string) =>
+    `You have accepted the invite, and wait to be let in. Keep kukuri running until ${name}’s runs too.`,
   hasMoved: "This is the old topic. It only runs until everybody has come to the new one.",
   hasStopped: "This is the old topic. It has stopped.",
   openNew: "Open the new topic",
@@ -15,7 +17,27 @@ export const movesEn = {
   compare: (name: string) =>
     `A thief can write as ${name} too. Move only if ${name} has told you these words by voice.`,
   leftBehind: (count: number) =>
-    `Nobody has confirmed ${count} of your messages and values in the old topic. Write them again after the move. The newest:`,
+    `Some members may lack ${count === 1 ? "a message" : `${count} messages`} of yours, and the move does not bring ${count === 1 ? "it" : "them"}:`,
+  lacking: (names: readonly string[]) => `not confirmed by ${names.join(", ")}`,
+  forward: "Forward them into the new topic. Whoever has them already sees them twice.",
+  notForwarded: (count: number) =>
+    `Could not forward ${count} of your messages. They are among the earlier ones.`,
+  missing: (date: string) => `Earlier messages from ${date} on may be missing`,
+  doubtful: "May be the thief’s: it came after the theft was reported",
+  doubtfulName: (name: string) => `${name} (may be the thief)`,
+  noSafeTopic: (name: string) =>
+    `A thief may read every topic that you share with ${name}, so send this invite outside kukuri.`,
+  requestWaits: {
+    sign: (name: string) => `Your request to ${name} waits`,
+    text: (name: string) =>
+      `Your request to ${name} waits, because a thief may read every topic that you two share. It leaves by itself when one is safe.`,
+  },
+  throughPublic: {
+    title: "Send the request through a public topic?",
+    risk: (name: string) =>
+      `You share no private topic with ${name}. In a public one, whoever has the stolen device can open the request and come in. It is safer to make a private topic, and send its invite outside kukuri.`,
+    send: "Send anyway",
+  },
   done: "You have moved to the new topic.",
   undo: {
     link: "Undo the move",

@@ -1554,6 +1554,11 @@ export type FoundView = {
   earlier_topic_id?: TopicId;
   /** Whether it is an earlier post of this device that nobody has confirmed. It no longer travels. */
   is_undelivered?: boolean;
+  /**
+   * Whether a thief may have written or edited it: it has the name of an owner who has recreated the topic, and came
+   * after her report. Never show it as the reader's own. A `post` event does not have it.
+   */
+  is_doubtful?: boolean;
 };
 
 /** Somebody else who has posted their link in a topic, or has welcomed the reader there. */
@@ -2023,11 +2028,13 @@ export type MoveOfferView = {
    * the owner herself.
    */
   words: string | null;
-  /**
-   * The texts of own posts and the keys of own entries in the old topic that no other member has confirmed, newest
-   * first. After the move they are never sent.
-   */
+  /** The texts of those `messages` that nobody has confirmed. */
   unconfirmed: Array<string>;
+  /**
+   * This device's messages of the last 90 days in the old topic that a member has not confirmed, newest first. After
+   * the move they travel only if the user forwards them.
+   */
+  messages: Array<UnconfirmedMessage>;
 };
 
 /** The user's answer to the offer of a move. */
@@ -2122,6 +2129,11 @@ export type NodeEvent = {
     earlier_topic_id?: TopicId;
     /** Whether it is an earlier post of this device that nobody has confirmed. It no longer travels. */
     is_undelivered?: boolean;
+    /**
+     * Whether a thief may have written or edited it: it has the name of an owner who has recreated the topic, and came
+     * after her report. Never show it as the reader's own. A `post` event does not have it.
+     */
+    is_doubtful?: boolean;
   }
   | {
     "type": "post_changed";
@@ -2611,6 +2623,11 @@ export type PostView = {
   earlier_topic_id?: TopicId;
   /** Whether it is an earlier post of this device that nobody has confirmed. It no longer travels. */
   is_undelivered?: boolean;
+  /**
+   * Whether a thief may have written or edited it: it has the name of an owner who has recreated the topic, and came
+   * after her report. Never show it as the reader's own. A `post` event does not have it.
+   */
+  is_doubtful?: boolean;
 };
 
 /** Posts of a topic, newest first. */
@@ -3017,7 +3034,7 @@ export type RemadeView = {
   old_topic_id: TopicId | null;
   /** Whether the old topic has stopped on this device, so that nothing is left to do. */
   is_finished: boolean;
-  /** Those of the missing who joined the old topic after the theft. The thief may have invited them. */
+  /** Those of the missing whom this device did not know when the theft was reported. The thief may have invited them. */
   newcomers: Array<AuthorView>;
   /** Only from `topic.remake`: those who have come, each with the words that they compare before they move. */
   joined: Array<JoinedView>;
@@ -3047,6 +3064,8 @@ export type ReplacedView = {
   new_topic_id: TopicId | null;
   /** Whether the user has moved. The founder's node runs the old topic until everybody has come. */
   has_moved: boolean;
+  /** A topic to which the owner has invited this person, and that has not let them in yet. */
+  waits_for?: TopicName;
 };
 
 /** How this device replaces a stolen key in one topic. It spares the user the steps of the line's cure. */
@@ -3080,6 +3099,8 @@ export type ReplacesView = {
   topic_id: TopicId;
   /** What the user has chosen. */
   state: MoveState;
+  /** From when on earlier messages may be missing, if this device has moved without a sync after the notice. */
+  missing_since?: string;
 };
 
 /** The answers in a thread, without deleted ones and those of muted authors. */
@@ -3155,6 +3176,8 @@ export type SentRequestView = {
   through: Array<TopicId>;
   /** Whether the node has stopped sending it: after 90 days, or because it has no way to. */
   is_undelivered: boolean;
+  /** Whether that is because a thief may read each topic that the two share. It leaves by itself when one is safe. */
+  waits_for_safe_topic?: boolean;
 };
 
 /** An own event that is shown with another one, or takes it back: a reaction, an edit or a deletion. */
@@ -3653,6 +3676,18 @@ export type TypingView = {
   author: AuthorView;
 };
 
+/** An own message in the old topic that somebody may lack. */
+export type UnconfirmedMessage = {
+  /** The post. */
+  id: EventId;
+  /** Its present text. */
+  text: string;
+  /** The members who have not confirmed it. */
+  lacking: Array<AuthorView>;
+  /** Whether any member has. */
+  is_confirmed_by_any: boolean;
+};
+
 /** A relay that has failed the trial. */
 export type UnfitRelay = {
   /** Its URL. */
@@ -4111,9 +4146,10 @@ export type Requests = {
   /**
    * The private topic of two with a person. If there is none yet, it is founded, and the other one is
    * asked through a topic that both share; or their request is accepted. With the own key it is the notes
-   * to oneself.
+   * to oneself. The request waits while a thief may read each private topic that the two share. After a theft,
+   * it goes through a public topic only with `through_public`.
    */
-  "talk": { args: { person: AuthorId }; result: TopicView };
+  "talk": { args: { person: AuthorId; through_public: boolean }; result: TopicView };
   /** Notes that the user has seen the lines of a talk that were written up to this time. */
   "talk.seen": { args: { topic: TopicRef; until: UnixMs }; result: null };
   /**

@@ -154,7 +154,11 @@ export const confirmKey = (topic: TopicId, person: string, words: string) =>
   call("topic.confirm", { topic: ref(topic), person, words });
 export const remakeTopic = (topic: TopicId, language: Language) =>
   call("topic.remake", { topic: ref(topic), name: null, language });
-export const moveOffer = (topic: TopicId) => call("topic.move_offer", { topic: ref(topic) });
+/** The node of an earlier release has no `messages`. */
+export const moveOffer = async (topic: TopicId) => {
+  const none = { messages: [] };
+  return { ...none, ...(await call("topic.move_offer", { topic: ref(topic) })) };
+};
 export const moveToTopic = (topic: TopicId) => call("topic.move", { topic: ref(topic) });
 export const undoMove = (topic: TopicId) => call("topic.undo_move", { topic: ref(topic) });
 export const giveAllClear = (topic: TopicId, code: string) =>
@@ -209,7 +213,8 @@ export const deleteAtClose = (topic: TopicId, id: string, is_pending: boolean) =
   call("delete_at_close", { topic: ref(topic), id, is_pending });
 export const search = (query: FindQuery) =>
   call("search", { ...query, topic: refOrAll(query.topic) });
-export const talk = (person: string) => call("talk", { person });
+export const talk = (person: string, through_public = false) =>
+  call("talk", { person, through_public });
 export const markLinesSeen = (topic: TopicId, until: number) =>
   call("talk.seen", { topic: ref(topic), until });
 export const requests = () => call("request.list", {});

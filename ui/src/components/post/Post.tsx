@@ -10,7 +10,7 @@ import {
 } from "react";
 import { Bookmark, MessagesSquare, Reply } from "lucide-react";
 import { boxOf, filesOf, isPicture, urlsOf } from "../../domain/files";
-import { isEarlier } from "../../domain/moves";
+import { isEarlier, isOwnPost } from "../../domain/moves";
 import { isNotes, isolated, nameOf } from "../../domain/names";
 import { parentFrom, textOf, writtenAt } from "../../domain/post";
 import { contentFor, hasOwnReaction } from "../../domain/reactions";
@@ -35,6 +35,7 @@ import { Name } from "../Name";
 import { deliveryWords } from "../signs/DeliveryMark";
 import { TopicName } from "../TopicName";
 import { AuthorKey } from "./AuthorKey";
+import { Doubtful } from "./Doubtful";
 import { PostContent } from "./PostContent";
 import { itemsOf, NOTHING_UNDER, type Under } from "./postMenu";
 import { PostTools } from "./PostTools";
@@ -112,15 +113,15 @@ export const Post = memo(function Post(props: PostProps) {
   const [menu, setMenu] = useState<{ at: Point; under: Under } | null>(null);
   const [receiptsAt, setReceiptsAt] = useState<Element | null>(null);
   const [isFirstTextShown, setFirstTextShown] = useState(false);
-  const { id, pubkey } = post.event;
+  const { id } = post.event;
   const edit = useEdits((store) => (store.edit?.id === id ? store.edit : null));
   const isTopicReadOnly = useIsReadOnly(topic);
   const isReadOnly = isTopicReadOnly || isEarlier(post);
-  const isOwn = pubkey === own.pubkey;
+  const isOwn = isOwnPost(post, own.pubkey);
   const isDeleted = post.deleted_at !== null;
   const isHidden = post.hidden_by !== undefined && !isOwn;
   const isBubble = look !== "row";
-  const delivery = isDeleted ? undefined : post.delivery;
+  const delivery = isDeleted || post.is_doubtful === true ? undefined : post.delivery;
   const hasReplies = post.replies.count > 0 && look !== "talk";
   const classes = {
     post: true,
@@ -304,6 +305,7 @@ export const Post = memo(function Post(props: PostProps) {
       ) : null}
       <div className="post-body">
         {hasSide && !isContinued ? <Head {...props} stamp={isBubble ? null : stamp} /> : null}
+        <Doubtful post={post} />
         {isBubble ? (
           <div className="bubble-line">
             <div {...bubbleOf(post, edit !== null || isFirstTextShown)}>{content}</div>

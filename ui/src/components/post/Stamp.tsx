@@ -23,7 +23,7 @@ export function Stamp(props: StampProps) {
   const language = useLanguage();
   const at = writtenAt(post);
   const isDeleted = post.deleted_at !== null;
-  const { delivery } = post;
+  const delivery = post.is_doubtful === true ? undefined : post.delivery;
   const time = (
     <time
       dateTime={new Date(at).toISOString()}

@@ -14,6 +14,7 @@ import { useInView } from "../../components/useInView";
 import { isPicture, postFilesOf, type PostFile } from "../../domain/files";
 import { writtenAt } from "../../domain/post";
 import { dayOf, grouped, monthName } from "../../domain/time";
+import { isOwnPost } from "../../domain/moves";
 import { useLanguage, useText } from "../../i18n";
 import { useGallery } from "../../stores/files/gallery";
 import { useView } from "../../stores/app/view";
@@ -94,7 +95,7 @@ export function Gallery({ topic, own, onBack }: GalleryProps) {
                     <FileCard
                       topic={topic}
                       file={item.file}
-                      isOwn={item.post.event.pubkey === own}
+                      isOwn={isOwnPost(item.post, own)}
                       items={[showPostItem(topic, item.post, text)]}
                     />
                   </li>

@@ -6,6 +6,7 @@ import { Avatar } from "../../components/Avatar";
 import { Button, IconButton } from "../../components/Button";
 import { isChosenByKeys, isSelectedByKeys } from "../../components/focus";
 import { Name } from "../../components/Name";
+import { Doubtful } from "../../components/post/Doubtful";
 import { ErrorNotice } from "../../components/Notice";
 import { TopicName } from "../../components/TopicName";
 import { langOf } from "../../domain/language";
@@ -187,6 +188,7 @@ function Item({ item, isNew }: { item: InboxItemView; isNew: boolean }) {
           <time dateTime={item.at}>{clock(at, language)}</time>
         </span>
         <TopicName id={topic} name={item.topic} />
+        <Doubtful post={post} />
         <span className="inbox-text" dir="auto" lang={langOf(text, language)}>
           {text}
         </span>

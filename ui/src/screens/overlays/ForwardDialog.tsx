@@ -18,7 +18,7 @@ import * as ipc from "../../ipc";
 import type { AuthorView, FileView, PostView, TopicView } from "../../ipc/bindings";
 import { useOwn } from "../../stores/app/app";
 import { knownPeople, useContacts, useHasNamesake } from "../../stores/people/contacts";
-import { mayTalkTo } from "../../stores/private/requests";
+import { mayTalkTo, requestTalk } from "../../stores/private/requests";
 import { isTouch } from "../../stores/app/device";
 import { availabilityOf, fetchFile, useFiles } from "../../stores/files/files";
 import { enqueue } from "../../stores/writing/outbox";
@@ -31,10 +31,10 @@ export type Target = { name: string } & ({ topic: string } | { person: AuthorVie
 
 const keyOf = (target: Target) => ("topic" in target ? target.topic : target.person.pubkey);
 
-/** The target's topic, which is begun if need be. Null if the user must answer that person first. */
+/** The target's topic, which is begun if need be. Null if the user must answer that person or a question first. */
 export async function topicOf(target: Target): Promise<string | null> {
   if ("topic" in target) return target.topic;
-  return (await mayTalkTo(target.person)) ? (await ipc.talk(target.person.pubkey)).id : null;
+  return (await mayTalkTo(target.person)) ? ((await requestTalk(target.person))?.id ?? null) : null;
 }
 
 type Consent = { to_public: boolean; with_location: boolean };

@@ -26,6 +26,7 @@ import {
   ReturnAloneDialog,
   ReturnDialog,
 } from "../private/StepDialog";
+import { ThroughPublicDialog } from "../private/ThroughPublicDialog";
 import { ClosingDialog } from "../settings/ClosingDialog";
 import { RemoveDeviceDialog, RenameDeviceDialog } from "../settings/DeviceDialogs";
 import { EraseProfileDialog, PairAgainDialog } from "../settings/ThisDevice";
@@ -80,6 +81,8 @@ export function Overlays() {
       return <ReturnAloneDialog topic={overlay.topic} onClose={close} />;
     case "move":
       return <MoveDialog key={overlay.topic} topic={overlay.topic} onClose={close} />;
+    case "through-public":
+      return <ThroughPublicDialog person={overlay.person} onClose={close} />;
     case "undo-move":
       return <UndoMoveDialog topic={overlay.topic} onClose={close} />;
     case "confirm-key":

@@ -18,18 +18,20 @@ import { useHindrance } from "../private/useHindrance";
 
 const ICON = { size: 18, strokeWidth: 1.75, "aria-hidden": true } as const;
 
+type Made = { invite: TicketView; hasCode: boolean; reason: string | null };
+
 export function InviteCard({ topic }: { topic: TopicView }) {
   const t = useText();
   const language = useLanguage();
   const why = useHindrance(topic);
   const messageOf = useInviteMessage(topic);
-  const [made, setMade] = useState<{ invite: TicketView; hasCode: boolean } | null>(null);
+  const [made, setMade] = useState<Made | null>(null);
   const { isBusy, error, ask } = useAsking({ keepsError: true });
-  const make = (hasCode: boolean) =>
+  const make = (hasCode: boolean, reason: string | null = null) =>
     useRoster.getState().change(topic.id, async () => {
       const invite = await ipc.makeInvite(topic.id, true, SPANS.day, null);
-      setMade({ invite, hasCode });
-      if (!hasCode && canShare()) void share(messageOf(invite.ticket));
+      setMade({ invite, hasCode, reason });
+      if (!hasCode && reason === null && canShare()) void share(messageOf(invite.ticket));
     });
   return (
     <section className="members-group">
@@ -37,7 +39,10 @@ export function InviteCard({ topic }: { topic: TopicView }) {
       {why === null ? (
         <div className="invite-card">
           <p className="help">{t.private.invite.warning}</p>
-          <InviteKnown topic={topic.id} />
+          <InviteKnown
+            topic={topic.id}
+            onNoSafeTopic={(name) => void ask(() => make(false, t.moves.noSafeTopic(name)))}
+          />
           <div className="invite-ways" aria-busy={isBusy}>
             <Button
               look="main"

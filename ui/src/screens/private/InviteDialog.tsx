@@ -32,16 +32,22 @@ export function InviteDialog({ topic, onClose }: { topic: TopicView; onClose: ()
   const [choice, setChoice] = useState<Choice>({ isOnce: true, span: "day", label: "" });
   const [invite, setInvite] = useState<TicketView | null>(null);
   const { isBusy, error, ask } = useAsking();
-  const make = () =>
+  const [reason, setReason] = useState<string | null>(null);
+  const makeFor = (name: string | null) =>
     void ask(() =>
       useRoster.getState().change(topic.id, async () => {
         const label = choice.label.trim() === "" ? null : choice.label.trim();
-        setInvite(await ipc.makeInvite(topic.id, choice.isOnce, SPANS[choice.span], label));
+        const isOnce = choice.isOnce || name !== null;
+        setReason(name === null ? null : t.moves.noSafeTopic(name));
+        setInvite(await ipc.makeInvite(topic.id, isOnce, SPANS[choice.span], label));
       }),
     );
+  const make = () => {
+    makeFor(null);
+  };
   if (invite !== null) {
     const message = messageOf(invite.ticket);
-    return <MadeInvite {...{ topic, invite, message, onClose }} hasCode />;
+    return <MadeInvite {...{ topic, invite, message, reason, onClose }} hasCode />;
   }
   const footer =
     why === null ? (
@@ -60,7 +66,7 @@ export function InviteDialog({ topic, onClose }: { topic: TopicView; onClose: ()
     <Dialog isNarrow title={<InviteTitle topic={topic} />} onClose={onClose} footer={footer}>
       {why === null ? (
         <>
-          <InviteKnown topic={topic.id} />
+          <InviteKnown topic={topic.id} onNoSafeTopic={makeFor} />
           <p className="dialog-text">{choice.isOnce ? p.warning : p.warningMany}</p>
           <Details label={p.options}>
             <Options choice={choice} setChoice={setChoice} onEnter={make} />

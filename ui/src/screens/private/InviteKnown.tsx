@@ -15,8 +15,14 @@ import { useIsPhone } from "../../stores/app/device";
 import { useRoster, useRosterOf } from "../../stores/private/roster";
 import { useUnheard } from "../../stores/private/unheard";
 
+type InviteKnownProps = {
+  topic: string;
+  /** Called with the name of a person to whom an invite can only be sent outside kukuri. */
+  onNoSafeTopic: (name: string) => void;
+};
+
 /** Draws nothing if everybody whom the user knows is a member already. */
-export function InviteKnown({ topic }: { topic: string }) {
+export function InviteKnown({ topic, onNoSafeTopic }: InviteKnownProps) {
   const p = useText().frame.known;
   const contacts = useContacts((store) => store.contacts);
   const members = useRosterOf(topic)?.members;
@@ -32,14 +38,14 @@ export function InviteKnown({ topic }: { topic: string }) {
       <p className="help">{p.help}</p>
       <ul>
         {people.map((contact) => (
-          <Known key={contact.author.pubkey} topic={topic} contact={contact} />
+          <Known key={contact.author.pubkey} {...{ topic, contact, onNoSafeTopic }} />
         ))}
       </ul>
     </section>
   );
 }
 
-function Known({ topic, contact }: { topic: string; contact: ContactView }) {
+function Known({ topic, contact, onNoSafeTopic }: InviteKnownProps & { contact: ContactView }) {
   const t = useText();
   const p = t.frame.known;
   const { author } = contact;
@@ -48,7 +54,13 @@ function Known({ topic, contact }: { topic: string; contact: ContactView }) {
   const [isInvited, setInvited] = useState(false);
   const isPhone = useIsPhone();
   const invite = async () => {
-    await ipc.invitePerson(topic, author.pubkey);
+    try {
+      await ipc.invitePerson(topic, author.pubkey);
+    } catch (thrown) {
+      if (ipc.errorOf(thrown).remedy?.kind !== "copy_invite") throw thrown;
+      onNoSafeTopic(name);
+      return;
+    }
     setInvited(true);
     useRoster.getState().refresh();
     useUnheard.getState().refresh();

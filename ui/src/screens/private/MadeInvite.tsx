@@ -35,11 +35,13 @@ type MadeInviteProps = {
   invite: TicketView;
   /** What is shared or copied. */
   message: string;
+  /** Why the user got this in place of a request. */
+  reason?: string | null;
   hasCode: boolean;
   onClose: () => void;
 };
 
-export function MadeInvite({ topic, invite, message, hasCode, onClose }: MadeInviteProps) {
+export function MadeInvite({ topic, invite, message, reason, hasCode, onClose }: MadeInviteProps) {
   const p = useText().private.invite;
   const end = moment(Date.parse(invite.expires_at ?? ""), Date.now(), useLanguage());
   const { isOver, sentence } = useStanding(topic.id, invite);
@@ -66,6 +68,7 @@ export function MadeInvite({ topic, invite, message, hasCode, onClose }: MadeInv
         </>
       }
     >
+      {reason == null ? null : <p className="dialog-text">{reason}</p>}
       <div className="invite-made">
         {hasCode && !isOver ? <QrCode text={invite.ticket} /> : null}
         <h3 className="setting-label">{p.words}</h3>

@@ -1,15 +1,18 @@
 // The questions before a move to a recreated topic, and before its undoing. `topic` is the new one.
+import { useState } from "react";
 import { History, Phone, TriangleAlert, Undo2 } from "lucide-react";
 import { Button } from "../../components/Button";
 import { Dialog } from "../../components/Dialog";
 import { ErrorNotice } from "../../components/Notice";
+import { Tick } from "../../components/Tick";
 import { useAsking } from "../../components/useAsking";
 import { useRead } from "../../components/useRead";
 import { isolated, nameOf } from "../../domain/names";
 import { useText, type Text } from "../../i18n";
 import * as ipc from "../../ipc";
-import type { AppError, TopicView } from "../../ipc/bindings";
+import type { AppError, MoveOfferView, TopicView } from "../../ipc/bindings";
 import { useToasts } from "../../stores/app/toasts";
+import { forwardUnconfirmed } from "../../stores/private/moves";
 import { useTopic, useTopicName, useTopics } from "../../stores/topics/topics";
 import { useView } from "../../stores/app/view";
 import { Fact } from "./RemoveDialog";
@@ -25,18 +28,43 @@ function arrive(answer: TopicView | AppError, done?: (t: Text) => string): AppEr
   return null;
 }
 
-const QUOTED_MAX = 5;
-const QUOTE_CHARS = 40;
+type LeftBehindProps = {
+  offer: MoveOfferView;
+  forwards: boolean;
+  onForwards: (forwards: boolean) => void;
+};
 
-/** The user's messages and values that the move leaves behind. */
-function LeftBehind({ texts }: { texts: readonly string[] }) {
+/** The user's messages that the move may keep from somebody. */
+function LeftBehind({ offer, forwards, onForwards }: LeftBehindProps) {
   const p = useText().moves;
-  if (texts.length === 0) return null;
-  const quotes = texts.slice(0, QUOTED_MAX).map((text) => {
-    const start = Array.from(text).slice(0, QUOTE_CHARS).join("");
-    return `“${isolated(start === text ? text : `${start}…`)}”`;
-  });
-  return <Fact icon={TriangleAlert}>{[p.leftBehind(texts.length), ...quotes].join(" ")}</Fact>;
+  const canForward = offer.messages.length > 0;
+  // The node of an earlier release has only the texts.
+  const messages = canForward
+    ? offer.messages
+    : offer.unconfirmed.map((text) => ({ text, lacking: [] }));
+  if (messages.length === 0) return null;
+  return (
+    <section className="left-behind">
+      <p id="left-behind">{p.leftBehind(messages.length)}</p>
+      <ul aria-labelledby="left-behind" tabIndex={0}>
+        {messages.map(({ text, lacking }, index) => (
+          <li key={index}>
+            <p className="ellipsis" dir="auto">
+              {text}
+            </p>
+            {lacking.length === 0 ? null : (
+              <p className="help">{p.lacking(lacking.map((one) => isolated(nameOf(one))))}</p>
+            )}
+          </li>
+        ))}
+      </ul>
+      {canForward ? (
+        <Tick isOn={forwards} onChange={onForwards}>
+          {p.forward}
+        </Tick>
+      ) : null}
+    </section>
+  );
 }
 
 /** No button has the first focus: the dialog may open by itself while the user types. */
@@ -45,7 +73,12 @@ export function MoveDialog({ topic, onClose }: MoveProps) {
   const { value: offer, error: unread } = useRead(ipc.moveOffer, [topic]);
   const { isBusy, error, ask } = useAsking();
   const oldName = isolated(useTopicName(useTopic(topic)?.replaces?.topic_id ?? topic));
-  const move = async () => arrive(await useTopics.getState().move(topic), (t) => t.moves.done);
+  const [forwards, setForwards] = useState(false);
+  const move = async () => {
+    const failed = arrive(await useTopics.getState().move(topic), (t) => t.moves.done);
+    if (failed === null && forwards && offer !== null) await forwardUnconfirmed(offer);
+    return failed;
+  };
   const stay = async () => arrive(await useTopics.getState().stay(topic));
   const failure = error ?? unread;
   const name = offer === null ? "" : isolated(nameOf(offer.by));
@@ -71,10 +104,10 @@ export function MoveDialog({ topic, onClose }: MoveProps) {
         <>
           <ul className="facts-list">
             <Fact icon={History}>{p.does(name, oldName)}</Fact>
-            <LeftBehind texts={offer.unconfirmed} />
             {offer.words === null ? null : <Fact icon={Phone}>{p.compare(name)}</Fact>}
           </ul>
           {offer.words === null ? null : <SafetyWords words={offer.words} />}
+          <LeftBehind offer={offer} forwards={forwards} onForwards={setForwards} />
         </>
       )}
       {failure === null ? null : <ErrorNotice error={failure} />}

@@ -66,7 +66,7 @@ function Removal({ topic, person, persons, hindrance, onClose }: RemovalProps) {
   const inviter = invitedBy(author.pubkey, roster?.log ?? []);
   const since = moment(person.since, Date.now(), language).date;
   const owner = persons.find((one) => one.role === "owner");
-  const isOwner = owner?.author.pubkey === own?.pubkey;
+  const isOwner = persons.some((one) => one.role === "owner" && one.author.pubkey === own?.pubkey);
   const needsOwner = person.role !== "member" && !isOwner;
   const whyNot = needsOwner
     ? p.isAdmin(name, owner === undefined ? null : called(owner.author, t))

@@ -15,6 +15,7 @@ export function Replaced({ topic, replaced }: { topic: string; replaced: Replace
   const { isBusy, error, ask } = useAsking();
   const name = isolated(nameOf(replaced.by));
   const next = replaced.new_topic_id;
+  const isWaiting = replaced.waits_for !== undefined;
   const goOn = () => {
     const { setOverlay } = useView.getState();
     setOverlay(next === null ? { kind: "join", as: "invite" } : { kind: "move", topic: next });
@@ -27,11 +28,13 @@ export function Replaced({ topic, replaced }: { topic: string; replaced: Replace
     <div className="timeline-over timeline-replaced" data-arrows="4">
       <Notice kind="warn">
         <p>{p.recreated(name)}</p>
-        {next === null ? <p>{p.askForInvite(name)}</p> : null}
+        {next === null ? <p>{(isWaiting ? p.waitsToBeLetIn : p.askForInvite)(name)}</p> : null}
         <div className="notice-actions">
-          <Button size="small" look="main" onClick={goOn}>
-            {next === null ? t.private.add.invite : p.move}
-          </Button>
+          {isWaiting ? null : (
+            <Button size="small" look="main" onClick={goOn}>
+              {next === null ? t.private.add.invite : p.move}
+            </Button>
+          )}
           <Button size="small" aria-busy={isBusy} onClick={() => void ask(stay)}>
             {p.stay}
           </Button>

@@ -92,7 +92,7 @@ export function AdminDialog({ topic, pubkey, onClose }: AdminProps) {
   const persons = usePersons(topic);
   const person = persons.find((one) => one.author.pubkey === pubkey);
   const owner = persons.find((one) => one.role === "owner");
-  const isOwner = owner !== undefined && owner.author.pubkey === own?.pubkey;
+  const isOwner = persons.some((one) => one.role === "owner" && one.author.pubkey === own?.pubkey);
   if (person === undefined) return null;
   const name = isolated(nameOf(person.author));
   const needsOwner = p.needsOwner(owner === undefined ? null : called(owner.author, t));

@@ -2,7 +2,7 @@
 import { Button } from "../../components/Button";
 import { Notice } from "../../components/Notice";
 import { Told } from "../../components/Told";
-import { isolated } from "../../domain/names";
+import { isolated, nameOf } from "../../domain/names";
 import { useText, type Text } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { MemberWarning } from "../../ipc/bindings";
@@ -35,7 +35,11 @@ export function Warnings({ topic }: { topic: string }) {
       .map(({ person, removed_in }) => stillIn.text(called(person, t), isolated(removed_in))),
     ...requests
       .filter(isHere)
-      .map(({ to, is_talk }) => sent[is_talk ? "talkFailed" : "inviteFailed"](called(to, t))),
+      .map(({ to, is_talk, waits_for_safe_topic }) =>
+        waits_for_safe_topic === true
+          ? t.moves.requestWaits.text(isolated(nameOf(to)))
+          : sent[is_talk ? "talkFailed" : "inviteFailed"](called(to, t)),
+      ),
   ];
   const { returnWaits } = t.private.warnings;
   const open = () => {

@@ -1,14 +1,18 @@
 // A recreated topic on the page. `tests/web/moves.spec.ts` has the move itself.
 import { act, fireEvent, screen, waitFor, within } from "@testing-library/react";
 import { expect, it, vi } from "vitest";
+import { compared } from "../../domain/post";
 import * as ipc from "../../ipc";
 import type { TopicView } from "../../ipc/bindings";
 import { topicId, type Mock } from "../../ipc/mock";
 import { FAMILY, KEN_TALK } from "../../ipc/mock/family";
+import { mockError } from "../../ipc/mock/errors";
 import { KEN } from "../../ipc/mock/people";
 import { ANEW } from "../../ipc/mock/talks";
 import { talkTo, useRequests } from "../../stores/private/requests";
+import { useUndelivered } from "../../stores/private/undelivered";
 import { useTopics } from "../../stores/topics/topics";
+import { applyBatch } from "../../stores/app/news";
 import { useView } from "../../stores/app/view";
 import { answerWith, argsOf, composer, openFamily, topics } from "../../testing/app";
 
@@ -89,13 +93,18 @@ it("an offer is asked once, in place of a new name, and Enter does not answer it
   const topic_id = topicId(FAMILY);
   const offer = { topic: FAMILY, topic_id, old_topic: CIRCLE, old_topic_id: OTHER, by: KEN };
   const unconfirmed = ["dinner at six"];
-  answerWith(mock, { "topic.move_offer": () => ({ ...offer, words: WORDS, unconfirmed }) });
+  answerWith(mock, {
+    "topic.move_offer": () => ({ ...offer, words: WORDS, unconfirmed, messages: [] }),
+  });
   act(() => {
     useView.getState().setOverlay({ kind: "rename", topic: topic_id, taken: CIRCLE });
   });
   change(mock, FAMILY, { replaces: { topic: CIRCLE, topic_id: OTHER, state: "offered" } });
   await screen.findByText(/told you these words by voice/);
-  screen.getByText(/Nobody has confirmed 1 of your messages.*dinner at six/);
+  expect(screen.getByRole("list", { name: /may lack a message/ })).toHaveTextContent(
+    "dinner at six",
+  );
+  expect(screen.queryByRole("checkbox")).toBeNull();
   expect(screen.getByRole("dialog").querySelector(".safety-words")).toHaveTextContent(WORDS);
   await user.keyboard("{Enter}");
   expect(mock.calls.filter(({ name }) => /^topic.(move|stay)$/.test(name))).toEqual([]);
@@ -157,4 +166,108 @@ it("a talk warns while the other asks to restart it", async () => {
   expect(screen.queryByText(/may never get what you write/)).toBeNull();
   act(() => useRequests.setState({ requests: [{ ...ANEW, by: KEN }] }));
   screen.getByText(/may never get what you write/);
+});
+
+it("a member who waits to be let in is not sent for another invite", async () => {
+  const { mock } = await openFamily();
+  change(mock, FAMILY, { replaced: { ...REPLACED, waits_for: "family-2" } });
+  screen.getByText(/wait to be let in/);
+  expect(document.body).not.toHaveTextContent(/for an invite outside|Use an invite/);
+});
+
+it.each([
+  [true, ["older", "newer"]],
+  [false, []],
+])("a move forwards the listed messages only after a tick (%s)", async (ticks, ids) => {
+  const { mock, user } = await openFamily();
+  const topic_id = topicId(FAMILY);
+  const message = { lacking: [KEN], is_confirmed_by_any: true };
+  const messages = ["newer", "older"].map((id) => ({ ...message, id, text: id }));
+  const offer = { topic: FAMILY, topic_id, old_topic: CIRCLE, old_topic_id: OTHER, by: KEN };
+  const forward = vi.fn();
+  answerWith(mock, {
+    "topic.move_offer": () => ({ ...offer, words: null, unconfirmed: [], messages }),
+    "topic.move": vi.fn().mockReturnValue(mock.world.topics.get(FAMILY)),
+    forward,
+  });
+  change(mock, FAMILY, { replaces: { topic: CIRCLE, topic_id: OTHER, state: "offered" } });
+  expect(await screen.findAllByText(/not confirmed by .Ken/)).toHaveLength(2);
+  if (ticks) await user.click(screen.getByRole("checkbox", { name: /Forward them/ }));
+  await user.click(within(screen.getByRole("dialog")).getByRole("button", { name: "Move" }));
+  await screen.findByText("You have moved to the new topic.");
+  const sent = ids.map((id) => [{ id, topic: `id:${OTHER}`, into: `id:${topic_id}` }]);
+  await waitFor(() => expect(forward.mock.calls).toMatchObject(sent));
+});
+
+it("a post that may be the thief's is marked, and is nobody's own", async () => {
+  await openFamily(FAMILY, {}, ({ posts }) => {
+    for (const post of posts.get(FAMILY) ?? []) post.is_doubtful = true;
+  });
+  const articles = await screen.findAllByRole("article");
+  expect(screen.getAllByText(/^May be the thief’s/)).toHaveLength(articles.length);
+  expect(document.querySelector(".post-own")).toBeNull();
+});
+
+it("a live post in the name of an owner who has recreated the topic is marked at once", async () => {
+  const { mock } = await openFamily();
+  change(mock, FAMILY, { replaced: REPLACED });
+  const last = mock.world.posts.get(FAMILY)?.find(({ event }) => event.pubkey === KEN.pubkey);
+  if (last === undefined) throw new Error("Ken has no post");
+  const created_at = Math.floor(Date.now() / 1000);
+  const event = { ...last.event, id: "f".repeat(64), created_at, tags: [] };
+  const place = { topic: FAMILY, topic_id: topicId(FAMILY) };
+  act(() => {
+    applyBatch({ events: [{ ...last, ...place, event, type: "post", arrival: "live" }] });
+  });
+  screen.getByText(/^May be the thief’s/);
+});
+
+it("the line about missing messages stands above the first new one", async () => {
+  const { mock } = await openFamily(FAMILY, {}, ({ posts }) => {
+    const all = posts.get(FAMILY)?.toSorted(compared) ?? [];
+    for (const post of all.slice(0, -1)) post.earlier_topic_id = OTHER;
+  });
+  const missing_since = "2026-05-02T12:00:00Z";
+  const replaces = { topic: CIRCLE, topic_id: OTHER, state: "moved", missing_since } as const;
+  change(mock, FAMILY, { replaces });
+  await waitFor(() => {
+    const line = screen.getByText(/^Earlier messages from 2 May.* may be missing/);
+    expect(Array.from(document.querySelectorAll(".feed-row")).at(-1)).toContainElement(line);
+  });
+});
+
+/** Refuses a request as the node does, with this remedy. */
+function refuse(kind: string): never {
+  const error = mockError("refused", "refused");
+  throw Object.assign(new Error(), error, { remedy: { ...error.problem, kind } });
+}
+
+it("a request goes through a public topic only after a yes", async () => {
+  const { mock, user } = await openFamily();
+  const talk = vi.fn().mockImplementationOnce(() => refuse("send_ticket_or_agree"));
+  talk.mockReturnValue(mock.world.topics.get(KEN_TALK));
+  answerWith(mock, { talk });
+  await act(() => talkTo(KEN));
+  await user.click(await screen.findByRole("button", { name: "Send anyway" }));
+  await waitFor(() => expect(useView.getState().topic).toBe(topicId(KEN_TALK)));
+  expect(talk.mock.calls).toMatchObject([[{ through_public: false }], [{ through_public: true }]]);
+});
+
+it("without a safe topic, Invite leads to an invite to copy", async () => {
+  const { mock, user } = await openFamily(CIRCLE);
+  answerWith(mock, { "topic.invite_person": () => refuse("copy_invite") });
+  act(() => useView.getState().setOverlay({ kind: "invite", topic: OTHER }));
+  await user.click(await screen.findByRole("button", { name: /^Invite .Grandpa/ }));
+  await screen.findByText(/share with .Grandpa., so send this invite outside kukuri/);
+  expect(argsOf(mock, "topic.invite")).toMatchObject([{ once: true }]);
+});
+
+it("a request that waits for a safe topic has not failed", async () => {
+  const { mock } = await openFamily(KEN_TALK);
+  const request = { to: KEN, topic: KEN_TALK, topic_id: topicId(KEN_TALK), is_talk: true };
+  const sent = [{ ...request, through: [], is_undelivered: true, waits_for_safe_topic: true }];
+  answerWith(mock, { "request.sent": () => sent });
+  await act(() => useUndelivered.getState().load());
+  expect(document.body).toHaveTextContent(/It leaves by itself/);
+  expect(document.body).not.toHaveTextContent(/not delivered/);
 });

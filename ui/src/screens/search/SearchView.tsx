@@ -9,6 +9,7 @@ import { Name } from "../../components/Name";
 import { ErrorNotice } from "../../components/Notice";
 import { FilesLine } from "../../components/files/PostFiles";
 import { AuthorKey } from "../../components/post/AuthorKey";
+import { Doubtful } from "../../components/post/Doubtful";
 import { TopicIcon } from "../../components/signs/TopicIcon";
 import { TopicName } from "../../components/TopicName";
 import { excerptOf } from "../../domain/excerpt";
@@ -205,6 +206,7 @@ const Found = memo(function Found({ found, isChosen }: FoundProps) {
             <TopicName id={found.topic_id} name={found.topic} />
             <time dateTime={new Date(at).toISOString()}>{when}</time>
           </span>
+          <Doubtful post={found} />
           <span className="found-text" dir="auto" lang={langOf(textOf(found), language)}>
             {excerptOf(textOf(found), found.matches).map((part, index) =>
               part.isMatch ? (

@@ -178,7 +178,7 @@ describe("the checklist", () => {
     });
     expect(mock.calls.filter(({ name }) => name === "topic.leave" || name === "talk")).toEqual([
       { name: "topic.leave", args: { topic: talk.name } },
-      { name: "talk", args: { person: LEA.pubkey } },
+      { name: "talk", args: { person: LEA.pubkey, through_public: false } },
     ]);
   });
 });

@@ -108,7 +108,7 @@ it("recreating makes the invites, but none for a newcomer", async () => {
   await checklist.findByRole("button", { name: /^Copy the invite for .Ken/ });
   expect(argsOf(mock, "topic.invite")).toHaveLength(1);
   checklist.getByRole("button", { name: /^Make an invite for .L/ });
-  checklist.getByText(/joined after the theft, and may be the thief/);
+  checklist.getByText(/did not know .* when you reported the theft/);
   expect(checklist.getByText(/has joined/).nextElementSibling).toHaveTextContent(WORDS);
   checklist.getByTitle("door");
   await show({ lines: lineWith({ ...remade, missing: [], is_finished: true }) });

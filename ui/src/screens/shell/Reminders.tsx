@@ -74,10 +74,11 @@ export function Reminders() {
 
 /** Leads to the topics that have a warning about a removed device or a request. */
 function TopicWarnings() {
-  const p = useText().devices;
+  const { devices: p, moves } = useText();
   const device = useDevices(({ view }) => view?.checklist.still_in[0]);
   const dispute = useDevices(({ view }) => view?.checklist.disputes?.[0]);
   const request = useUndelivered((store) => store.requests[0]);
+  const { sign } = request?.waits_for_safe_topic === true ? moves.requestWaits : p.sent;
   const warning = (topic: string, text: string) => (
     <button
       type="button"
@@ -94,7 +95,7 @@ function TopicWarnings() {
     <>
       {device && warning(device.topic_id, p.stillIn.sign(isolated(device.topic)))}
       {dispute && warning(dispute.topic_id, p.dispute.sign(isolated(dispute.topic)))}
-      {request && warning(request.topic_id, p.sent.sign(isolated(nameOf(request.to))))}
+      {request && warning(request.topic_id, sign(isolated(nameOf(request.to))))}
     </>
   );
 }

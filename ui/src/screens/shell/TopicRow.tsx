@@ -10,6 +10,7 @@ import { badge } from "../../domain/count";
 import { firstMessagesOf, unreadIn } from "../../domain/first-messages";
 import { groupOf, isConversation } from "../../domain/groups";
 import { langOf } from "../../domain/language";
+import { isOwnPost } from "../../domain/moves";
 import { isNotes, isolated, nameOf, titleOf } from "../../domain/names";
 import { oneLineOf } from "../../domain/post";
 import { listTime } from "../../domain/time";
@@ -129,7 +130,7 @@ function Conversation({ topic, signs, count }: BodyProps) {
     waiting === undefined &&
     firstMessagesOf(topic).length === 0 &&
     last !== undefined &&
-    last.event.pubkey === own &&
+    isOwnPost(last, own) &&
     !isNotes(topic);
   return (
     <>
@@ -164,7 +165,7 @@ function Conversation({ topic, signs, count }: BodyProps) {
 
 /** The newest post, or who is typing. Screen readers always get the post. */
 function LastLine({ topic, isOwn }: { topic: TopicView; isOwn: boolean }) {
-  const { frame: p, files } = useText();
+  const { frame: p, files, moves } = useText();
   const language = useLanguage();
   const typing = useTyping(topic.id);
   // The conversation on screen has its own line for that.
@@ -173,7 +174,8 @@ function LastLine({ topic, isOwn }: { topic: TopicView; isOwn: boolean }) {
   const { last_post: post, talk } = topic;
   const line = firstMessagesOf(topic).findLast((one) => one.at > (topic.last_post_at ?? ""));
   const by = isOwn ? p.you : post && talk === undefined ? isolated(nameOf(post.author)) : null;
-  const author = line === undefined ? by : null;
+  const marked = by !== null && post?.is_doubtful === true ? moves.doubtfulName(by) : by;
+  const author = line === undefined ? marked : null;
   const text = line?.text ?? (post === undefined ? "" : oneLineOf(post, files.counted));
   return (
     <>

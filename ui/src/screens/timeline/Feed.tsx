@@ -17,6 +17,7 @@ import type { Look } from "../../components/post/Post";
 import { scrollBy } from "../../components/scroll";
 import { placed, type Around, type Change } from "../../domain/changes";
 import { showsMark } from "../../domain/delivery";
+import { isEarlier } from "../../domain/moves";
 import { isolated } from "../../domain/names";
 import { continues, estimatedHeight, isGone, writtenAt } from "../../domain/post";
 import { clock, dayName, dayOf, shortDay } from "../../domain/time";
@@ -27,6 +28,7 @@ import type { PostView } from "../../ipc/bindings";
 import { showPostById } from "../../stores/posts/navigation";
 import { useTimeline, type Divider, type Timeline } from "../../stores/posts/timeline";
 import { postsOnScreen } from "./onScreen";
+import { MissingLine } from "./MissingLine";
 import { Row, type RowProps } from "./Row";
 import { usePlayedRow } from "./usePlayedRow";
 import { useTopicName } from "../../stores/topics/topics";
@@ -66,6 +68,8 @@ type FeedProps = Pick<
   topic: string;
   /** What was posted before is not kept on this device. */
   keptSince: string | null;
+  /** From when on posts from before a move may be missing. */
+  missingSince: string | undefined;
   timeline: Timeline;
   pending: ReadonlySet<string>;
   pickingId: string | null;
@@ -445,6 +449,9 @@ export function Feed(props: FeedProps) {
             const towardsTime = isBubble ? (isFollowed ? 1 : null) : isContinued ? -1 : null;
             const neighbour = towardsTime === null ? undefined : posts[item.index + towardsTime];
             const { id } = post.event;
+            const above = posts[item.index - 1];
+            const isFirstNew =
+              !isEarlier(post) && (above === undefined ? !held.hasOlder : isEarlier(above));
             const lacksParent = post.reply !== null && post.parent === undefined;
             const around = quiet.get(id);
             const isQuietActive =
@@ -457,6 +464,9 @@ export function Feed(props: FeedProps) {
                 data-index={item.index}
                 className="feed-row"
               >
+                {isFirstNew && props.missingSince !== undefined ? (
+                  <MissingLine since={props.missingSince} />
+                ) : null}
                 {item.index === 0 && !held.hasOlder && props.keptSince !== null ? (
                   <p className="feed-beginning">
                     {t.keptSince(shortDay(Date.parse(props.keptSince), now, language))}

@@ -10,7 +10,7 @@ import { leavesFilesBehind, readersOf, unansweredIn } from "../../domain/deliver
 import { filesOf } from "../../domain/files";
 import { isMember } from "../../domain/groups";
 import { needsOneMeeting } from "../../domain/mailbox";
-import { isEarlier, successorOf } from "../../domain/moves";
+import { isEarlier, isOwnPost, successorOf } from "../../domain/moves";
 import { isNotes, isolated, titleOf } from "../../domain/names";
 import { isDatedAhead, newestOf, unreadAfterMark } from "../../domain/unread";
 import { reachesNewest } from "../../domain/window";
@@ -50,6 +50,7 @@ import { Feed, type FeedHandle } from "./Feed";
 import { LateLine } from "./LateLine";
 import { useMe, usePeople } from "./people";
 import { PinnedBar } from "./PinnedBar";
+import { MissingLine } from "./MissingLine";
 import { Placeholders } from "./Placeholders";
 import { StatusLine } from "./StatusLine";
 import { useMarkRead } from "./useMarkRead";
@@ -81,6 +82,7 @@ export function TimelineView({ topic, own }: TimelineProps) {
   const isPrivate = topic.visibility === "private";
   const isIn = !isPrivate || isMember(topic);
   const movedTo = useTopics(({ topics }) => successorOf(topics, id)?.id);
+  const missingSince = topic.replaces?.missing_since;
   const hasComposer = isIn && movedTo === undefined && topic.replaced === undefined;
   const awaitsMeeting = useTopics(({ topics }) => needsOneMeeting(topic, topics));
   const isTalk = topic.talk !== undefined;
@@ -218,7 +220,7 @@ export function TimelineView({ topic, own }: TimelineProps) {
   };
   const onUp = () => {
     const last = posts.findLast(
-      (post) => post.event.pubkey === own.pubkey && post.deleted_at === null && !isEarlier(post),
+      (post) => isOwnPost(post, own.pubkey) && post.deleted_at === null && !isEarlier(post),
     );
     if (last === undefined) return;
     feed.current?.focusPost(last.event.id);
@@ -271,6 +273,7 @@ export function TimelineView({ topic, own }: TimelineProps) {
           <Feed
             topic={id}
             keptSince={topic.complete_since}
+            missingSince={missingSince}
             timeline={timeline}
             own={me}
             names={people.names}
@@ -291,6 +294,9 @@ export function TimelineView({ topic, own }: TimelineProps) {
           <Announcer name={title} posts={announced} />
         </>
       )}
+      {timeline?.isLoaded === true && posts.every(isEarlier) ? (
+        <MissingLine since={missingSince} />
+      ) : null}
       {hasComposer ? null : <StrandedPosts topic={id} />}
       {movedTo !== undefined ? (
         <MovedAway to={movedTo} isRunning={topic.state !== null} />

@@ -112,7 +112,7 @@ export async function begin(
   // The timeline comes first.
   stopWatching ??= watchFounders();
   stopWatchingLate ??= watchLateMentions();
-  stopWatchingMoves ??= watchMoves();
+  stopWatchingMoves ??= watchMoves(own);
   useMembers.getState().refresh();
   useContacts.getState().refresh();
   usePresence.getState().refresh();
@@ -155,6 +155,15 @@ function withTopicId(event: NodeEvent): NodeEvent {
   return { ...event, topic_id: topic?.id ?? event.topic };
 }
 
+/** An event does not say whether a thief may have written its post. It counts as such until it is read again. */
+function withDoubt(event: NodeEvent): NodeEvent {
+  if (event.type !== "post" || event.arrival === "local") return event;
+  const topic = useTopics.getState().topics.find(({ id }) => id === event.topic_id);
+  return topic?.replaced?.by.pubkey === event.event.pubkey
+    ? { ...event, is_doubtful: true }
+    : event;
+}
+
 export function applyBatch(batch: NewsBatch): void {
   applyOperations(batch);
   if (batch.is_over === true) {
@@ -171,7 +180,7 @@ export function applyBatch(batch: NewsBatch): void {
       showPostById(topic_id, id);
     });
   }
-  const parts = partsOf({ ...batch, events: batch.events.map(withTopicId) });
+  const parts = partsOf({ ...batch, events: batch.events.map(withTopicId).map(withDoubt) });
   useTimeline.getState().apply(parts.byTopic);
   useThread.getState().apply(parts.byTopic);
   useHome.getState().apply(parts.byTopic);

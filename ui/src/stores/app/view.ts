@@ -57,6 +57,8 @@ export type Overlay =
   | { kind: "leave"; topic: TopicId }
   /** With `taken` if the topic is new, and the user has another one of that name. */
   | { kind: "rename"; topic: TopicId; taken?: string }
+  /** Asks whether a request to talk may go through a public topic after a theft. */
+  | { kind: "through-public"; person: AuthorView }
   | { kind: "rename-person"; author: AuthorView }
   /** Deletes a private topic that this device is not in. */
   | { kind: "erase"; topic: TopicId }

@@ -26,3 +26,8 @@ export function seenOf(topic: string): Seen | null {
 export function rememberSeen(topic: string, seen: Seen): void {
   keep("seen", { ...kept<AllSeen>("seen", isAllSeen, {}), [topic]: seen });
 }
+
+export function forgetSeen(topic: string): void {
+  const { [topic]: _forgotten, ...others } = kept<AllSeen>("seen", isAllSeen, {});
+  keep("seen", others);
+}

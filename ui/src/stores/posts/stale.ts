@@ -39,8 +39,9 @@ export function collectStale(topic: string, news: TopicNews): void {
   const { changed, states, files, hasOtherMembers } = news;
   if (changed.size + states.size + files.size + news.posts.length === 0 && !hasOtherMembers) return;
   const arrived = new Set(news.posts.map((post) => post.event.id));
-  const isStale = ({ event: { id }, reply, quote, delivery }: PostView) =>
+  const isStale = ({ event: { id }, reply, quote, delivery, is_doubtful }: PostView) =>
     changed.has(id) ||
+    (is_doubtful === true && arrived.has(id)) ||
     states.has(id) ||
     (quote !== null && changed.has(quote.id)) ||
     (reply !== null &&

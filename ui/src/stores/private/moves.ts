@@ -1,17 +1,22 @@
 // Keeps the screen in step with moves to recreated topics, on whichever device the user makes them. Must never
 // move the user unasked: a thief can offer a move too.
 import { predecessorOf, successorOf } from "../../domain/moves";
-import type { TopicId, TopicView } from "../../ipc/bindings";
+import { unreadAfterMark } from "../../domain/unread";
+import * as ipc from "../../ipc";
+import type { AppError, MoveOfferView, TopicId, TopicView } from "../../ipc/bindings";
 import { newId } from "../../ipc/id";
 import { useGallery } from "../files/gallery";
 import { usePins } from "../posts/pins";
+import { forgetSeen } from "../posts/seen";
+import { useThread } from "../posts/thread";
 import { useTimeline } from "../posts/timeline";
 import { useTopics } from "../topics/topics";
+import { useToasts } from "../app/toasts";
 import { useView } from "../app/view";
 import { changeMessage, useOutbox } from "../writing/outbox";
 
 /** Follows moves and their offers, until the returned function is called. */
-export function watchMoves(): () => void {
+export function watchMoves(own: string): () => void {
   const asked = new Set<TopicId>();
   const askOnce = () => {
     const { screen, topic: shown, overlay, setOverlay } = useView.getState();
@@ -25,7 +30,8 @@ export function watchMoves(): () => void {
   };
   const stopTopics = useTopics.subscribe(({ topics }, before) => {
     if (topics === before.topics) return;
-    reloadMoved(topics, before.topics);
+    reloadMoved(topics, before.topics, own);
+    reloadDoubted(topics, before.topics);
     leaveStopped(topics, before.topics);
     bringRefused();
     askOnce();
@@ -40,6 +46,25 @@ export function watchMoves(): () => void {
   };
 }
 
+/** Forwards the offer's messages into the new topic, oldest first. One that fails does not keep the others back. */
+export async function forwardUnconfirmed(offer: MoveOfferView): Promise<void> {
+  const options = { file: null, to_public: false, with_location: false };
+  const errors: AppError[] = [];
+  for (const { id } of offer.messages.toReversed()) {
+    try {
+      await ipc.forward(offer.old_topic_id, id, offer.topic_id, options);
+    } catch (thrown) {
+      const error = ipc.errorOf(thrown);
+      if (error.problem.kind !== "post_deleted") errors.push(error);
+    }
+  }
+  const [error] = errors;
+  if (error === undefined) return;
+  useToasts
+    .getState()
+    .show({ kind: "error", text: (t) => t.moves.notForwarded(errors.length), error });
+}
+
 /** Messages that the old topic has refused go to the composer of the new one. They still wait for the user. */
 function bringRefused(): void {
   const { topics } = useTopics.getState();
@@ -52,14 +77,34 @@ function bringRefused(): void {
 }
 
 /** A move brings the earlier posts into a topic, and its undoing takes them away. */
-function reloadMoved(topics: readonly TopicView[], before: readonly TopicView[]): void {
+function reloadMoved(
+  topics: readonly TopicView[],
+  before: readonly TopicView[],
+  own: string,
+): void {
   const earlier = new Map(before.map((topic) => [topic.id, predecessorOf(topic)]));
   for (const topic of topics) {
     if (!earlier.has(topic.id) || earlier.get(topic.id) === predecessorOf(topic)) continue;
-    const { opened, recheck } = useTimeline.getState();
-    if (opened.includes(topic.id)) void recheck(topic.id);
+    const { opened, open, recheck } = useTimeline.getState();
+    // Unread earlier posts stand above what was seen of the new topic.
+    const unread = predecessorOf(topic) === undefined ? 0 : unreadAfterMark(topic);
+    if (unread > 0) forgetSeen(topic.id);
+    if (opened.includes(topic.id)) {
+      void recheck(topic.id).then(() => (unread > 0 ? open(topic.id, unread, own) : undefined));
+    }
     if (useGallery.getState().topic === topic.id) useGallery.getState().reload();
     usePins.getState().refresh();
+  }
+}
+
+/** The owner's notice marks posts that are on screen already, and the choice to stay clears them. */
+function reloadDoubted(topics: readonly TopicView[], before: readonly TopicView[]): void {
+  const { opened, recheck } = useTimeline.getState();
+  for (const { id, replaced } of topics) {
+    const known = before.find((one) => one.id === id);
+    if (known === undefined || known.replaced?.by.pubkey === replaced?.by.pubkey) continue;
+    if (opened.includes(id)) void recheck(id);
+    if (useThread.getState().topic === id) void useThread.getState().reload();
   }
 }
 

@@ -8,6 +8,7 @@ import * as ipc from "../../ipc";
 import type { AuthorView, RequestView, TopicView } from "../../ipc/bindings";
 import { useContacts } from "../people/contacts";
 import { rememberInviter } from "./inviters";
+import { useUndelivered } from "./undelivered";
 import { openAdded } from "../topics/joining";
 import { useToasts } from "../app/toasts";
 import { useTopics } from "../topics/topics";
@@ -174,12 +175,33 @@ async function hasNoRestartRequest(person: AuthorView): Promise<boolean> {
   return false;
 }
 
+/** Asks the node for a person's talk. Null if the user is first asked about the way through a public topic. */
+export async function requestTalk(person: AuthorView): Promise<TopicView | null> {
+  try {
+    const talk = await ipc.talk(person.pubkey);
+    void useUndelivered.getState().load();
+    return talk;
+  } catch (thrown) {
+    if (ipc.errorOf(thrown).remedy?.kind !== "send_ticket_or_agree") throw thrown;
+    useView.getState().setOverlay({ kind: "through-public", person });
+    return null;
+  }
+}
+
+/** Opens a talk after the user's yes to that way. */
+export async function talkThroughPublic(person: AuthorView): Promise<void> {
+  const talk = await ipc.talk(person.pubkey, true);
+  useView.getState().setOverlay(null);
+  opened(talk);
+}
+
 /** Returns whether the talk is open. */
 async function openTalk(person: AuthorView): Promise<boolean> {
   const name = isolated(nameOf(person));
   try {
-    opened(await ipc.talk(person.pubkey));
-    return true;
+    const talk = await requestTalk(person);
+    if (talk !== null) opened(talk);
+    return talk !== null;
   } catch (thrown) {
     useToasts.getState().show({
       kind: "error",

@@ -1,4 +1,4 @@
-// The user's requests and personal invites that the node has stopped sending.
+// The user's requests and personal invites that the node does not send: they have failed, or wait for a safe topic.
 import { create } from "zustand";
 import { paced, type Paced } from "../../domain/pace";
 import { keptIfSame } from "../../domain/same";
@@ -8,7 +8,11 @@ import type { SentRequestView } from "../../ipc/bindings";
 /** A request takes weeks to fail. */
 const REFRESH_MS = 60_000;
 
-type UndeliveredStore = { requests: readonly SentRequestView[]; refresh: Paced };
+type UndeliveredStore = {
+  requests: readonly SentRequestView[];
+  load: () => Promise<void>;
+  refresh: Paced;
+};
 
 export const useUndelivered = create<UndeliveredStore>((set, get) => {
   const load = async () => {
@@ -19,5 +23,5 @@ export const useUndelivered = create<UndeliveredStore>((set, get) => {
       // A node of an earlier release cannot tell.
     }
   };
-  return { requests: [], refresh: paced(REFRESH_MS, load) };
+  return { requests: [], load, refresh: paced(REFRESH_MS, load) };
 });
