@@ -412,6 +412,8 @@ pub enum Command {
         ))]
         #[arg(long)]
         yes: bool,
+        #[arg(long, help = shared::through_public())]
+        through_public: bool,
     },
     #[command(about = pick(
         "Bookmark a message; without one, list your bookmarks",

@@ -233,7 +233,11 @@ async fn run(cli: Cli) -> Result<(), Failure> {
         Command::Inbox {
             limit, requests, ..
         } => inbox::inbox(args, limit, requests).await,
-        Command::Talk { person, yes } => commands::talks::talk(args, &person, yes).await,
+        Command::Talk {
+            person,
+            yes,
+            through_public,
+        } => commands::talks::talk(args, &person, yes, through_public).await,
         Command::Bookmark(options) => bookmarks::run(args, &options).await,
         Command::Profile { author } => people::profile(args, author.as_deref()).await,
         Command::Mute {

@@ -39,7 +39,7 @@ use crate::{
     key_requests::KeyRequests,
     language::{self, say},
     quoting::argument,
-    references::{learn, with_quote},
+    references::{learn, read_again},
     render::{self, Layout, Render, Rest, Seen},
     screen::Typed,
     stopping::StopGuard,
@@ -418,7 +418,7 @@ impl Chat {
                     self.arrivals.add(post, Instant::now());
                 } else {
                     let topic = &self.topic;
-                    let post = with_quote(&self.client, topic, post).await;
+                    let post = read_again(&self.client, topic, post).await;
                     learn(&self.client, topic, [&post], &mut self.render).await?;
                     self.show_post(&post);
                 }

@@ -88,15 +88,18 @@ impl PostName {
     }
 }
 
-/// A post that came just now, with what it quotes.
-pub async fn with_quote(client: &Client, topic: impl Into<TopicRef>, post: PostView) -> PostView {
-    let is_whole = post.quote.as_ref().is_none_or(|quote| quote.post.is_some());
-    if is_whole {
-        return post;
-    }
-    // What cannot be read is shown as missing.
+/// A post that came just now, with what its event lacks: what it quotes, and whether a thief may have written it.
+pub async fn read_again(client: &Client, topic: impl Into<TopicRef>, post: PostView) -> PostView {
+    // A quote that cannot be read is shown as missing.
     let read = client.posts(topic, vec![post.event.id()]).await;
-    read.ok().and_then(|mut read| read.pop()).unwrap_or(post)
+    let Some(read) = read.ok().and_then(|mut read| read.pop()) else {
+        return post;
+    };
+    PostView {
+        quote: read.quote,
+        is_doubtful: read.is_doubtful,
+        ..post
+    }
 }
 
 /// Records who wrote these posts and those that they answer, and which came after a removal.

@@ -337,6 +337,8 @@ fn talk(remedy: &TalkRemedy) -> Spelling {
     match remedy {
         BeginTalk => run("talk PERSON"),
         SendTicket => run("topic create NAME"),
+        CopyInvite { topic } => Run(format!("topic invite {}", argument(topic))),
+        SendTicketOrAgree => Append(" with --through-public", ": --through-public"),
         OpenInbox => run("inbox"),
         ListDevices => run("device list"),
         UseAnotherDevice => Instead(
@@ -361,7 +363,9 @@ fn moves(remedy: &MoveRemedy) -> Spelling {
     use MoveRemedy::*;
     match remedy {
         Move { topic } => Run(format!("topic move {}", argument(topic))),
-        AskOwnerOrStay { topic } => Run(format!("topic move {} --stay", argument(topic))),
+        AskOwnerOrStay { topic } | WaitOrStay { topic } => {
+            Run(format!("topic move {} --stay", argument(topic)))
+        }
         MoveBack { topic } => Run(format!("topic move {} --undo", argument(topic))),
         AcceptInviteFirst => run("topic accept"),
         NameNewTopic => run("topic move NEW"),

@@ -76,7 +76,10 @@ pub use members::{
     alone, explain, fetched, looking, peer_author, peer_joined, peer_known, peer_left, peers,
     progress,
 };
-pub use moves::{left_behind, move_later, move_offer, moved, moved_back, replaced, stayed};
+pub use moves::{
+    follower_warning, forward_later, forwarded, left_behind, move_later, move_offer, moved,
+    moved_back, replaced, stayed,
+};
 pub use new_keys::{key_request, remade};
 pub use people::person;
 pub use private::{
@@ -85,7 +88,7 @@ pub use private::{
 pub use rescue::rescued;
 pub use safety_words::safety_words;
 pub use seen::Seen;
-pub use sent::{not_delivered, still_waits};
+pub use sent::{not_delivered, still_waits, waits_for_safe_topic};
 pub use standing::{
     begin_of, earlier_posts, identity_intro, joined, name_with_kind, newest_posts, node_status,
     other_copy, status, storage, topic, topic_intro, topics, up_intro,
@@ -154,7 +157,7 @@ impl<Tz: TimeZone> Render<Tz> {
             None => post.text(),
         };
         let (shown, left_out) = self.text_of(post, whom, content, columns);
-        let shown = match delivery.filter(|_| post.author.pubkey == self.own) {
+        let shown = match delivery.filter(|_| post.author.pubkey == self.own && !post.is_doubtful) {
             Some(delivery) => with_state(&shown, &mark_of_post(&post.event, delivery), columns),
             None if post.is_undelivered => {
                 let mark = say!("not delivered", "届いていません");
@@ -178,6 +181,15 @@ impl<Tz: TimeZone> Render<Tz> {
         self.name_within(author, NAME_COLUMNS)
     }
 
+    /// The name beside a post. One that a thief may have written is never the reader's own.
+    fn writer_of(&self, post: &PostView) -> String {
+        if post.is_doubtful {
+            self.chosen_name_within(&post.author, NAME_COLUMNS)
+        } else {
+            self.name_of(&post.author)
+        }
+    }
+
     /// What stands for a member in a sentence; `None` has not proved whose it is.
     pub fn person(&self, author: Option<&AuthorView>) -> String {
         match author {
@@ -190,10 +202,15 @@ impl<Tz: TimeZone> Render<Tz> {
     }
 
     fn name_within(&self, author: &AuthorView, columns: usize) -> String {
-        let you = say!("you", "自分");
         if author.pubkey == self.own {
-            return you;
+            say!("you", "自分")
+        } else {
+            self.chosen_name_within(author, columns)
         }
+    }
+
+    fn chosen_name_within(&self, author: &AuthorView, columns: usize) -> String {
+        let you = say!("you", "自分");
         let key = author.pubkey.short();
         let Some(name) = author.name.as_deref().map(text::one_line) else {
             return key;
@@ -219,7 +236,7 @@ impl<Tz: TimeZone> Render<Tz> {
         columns: usize,
     ) -> (String, usize) {
         let head = self.head(post);
-        let name = text::padded(&self.name_of(&post.author), NAME_COLUMNS);
+        let name = text::padded(&self.writer_of(post), NAME_COLUMNS);
         let begin = text::width(&head) + 2 + text::width(&name) + 2;
         let whom_columns = text::width(&screen::without_colours(whom));
         let place = layout::TextArea {
@@ -261,6 +278,9 @@ impl<Tz: TimeZone> Render<Tz> {
                 shown.push_str(&self.dim(&format!("{}{row}", " ".repeat(indent))));
             }
         };
+        if post.is_doubtful {
+            add(moves::doubtful());
+        }
         for line in self.quoted(post) {
             add(line);
         }

@@ -29,3 +29,10 @@ pub(super) fn wait() -> &'static str {
         "ノードが動いていないとき、受け取る相手を待つ秒数",
     )
 }
+
+pub(super) fn through_public() -> &'static str {
+    pick(
+        "After a theft, agree that the request goes through a public topic, where the thief can open it",
+        "盗難のあとでも、リクエストが公開トピックを通ることに同意する。盗んだ人に開かれるおそれがある",
+    )
+}

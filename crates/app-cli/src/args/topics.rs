@@ -179,6 +179,8 @@ pub enum TopicCommand {
         ))]
         #[arg(long, value_name = "PERSON", requires = "from")]
         without: Vec<String>,
+        #[arg(long, requires = "from", help = shared::through_public())]
+        through_public: bool,
         #[arg(help = pick(
             "Your own name for the topic; by default its name, with a number if you have another \
              of that name",
@@ -483,6 +485,12 @@ pub struct MoveArgs {
     ))]
     #[arg(long)]
     pub yes: bool,
+    #[arg(help = pick(
+        "Forward your messages that a member has not confirmed into the new topic",
+        "メンバーの受け取りを確認できていない自分のメッセージを、新しいトピックに転送する",
+    ))]
+    #[arg(long, conflicts_with_all = ["undo", "stay"])]
+    pub forward: bool,
     #[arg(help = pick("Go back to the old topic", "元のトピックに戻る"))]
     #[arg(long, conflicts_with = "yes")]
     pub undo: bool,

@@ -4,11 +4,12 @@
 
 mod cursor_file;
 mod program;
+mod recreation;
 
-use std::{future::pending, time::Duration};
+use std::{cell::Cell, convert::Infallible, future::pending, rc::Rc, time::Duration};
 
-use kukuri_application::views::{NamedTopic, TopicEvent};
-use kukuri_domain::{TopicRef, topic::Visibility};
+use kukuri_application::views::NamedTopic;
+use kukuri_domain::TopicId;
 use kukuri_node::{Client, Code, Failure};
 use kukuri_terminal::{
     console::{Console, aside},
@@ -27,19 +28,32 @@ use crate::{
 };
 
 pub(super) use cursor_file::Position;
+pub(super) use recreation::Recreation;
 
 /// How long a program may go on after Ctrl-C or a signal. The node needs the rest of the time to stop.
 const PROGRAM_GRACE: Duration = Duration::from_secs(2);
 
-/// The name that a follower was given has passed to another topic, as after a move to a recreated one.
-pub(super) struct Moved;
+/// Why a follower does not go on as it is.
+pub(super) enum Halt {
+    /// The name that it was given has passed to another topic, as after a move to a recreated one.
+    Moved,
+    /// Its program was held, and the user has chosen to stay in the old topic.
+    Stayed,
+    Failed(Failure),
+}
+
+impl From<Failure> for Halt {
+    fn from(failure: Failure) -> Self {
+        Self::Failed(failure)
+    }
+}
 
 /// Runs `follow` with one node after the other, until it fails for another reason than a lost node. It is cancelled
-/// when `kukuri up` asks for the profile, and runs again after [`Moved`], so it keeps its state outside.
+/// when `kukuri up` asks for the profile, and runs again after a [`Halt`], so it keeps its state outside.
 pub(super) async fn run<P: Position>(
     args: &ProfileArgs,
     options: &FollowArgs,
-    mut follow: impl AsyncFnMut(&Client, &mut Outlet<P>) -> Result<Moved, Failure>,
+    mut follow: impl AsyncFnMut(&Client, &mut Outlet<P>) -> Result<Infallible, Halt>,
 ) -> Result<(), Failure> {
     let console = Console::of_process(args.json);
     let mut outlet = Outlet::open(args, options, console)?;
@@ -64,11 +78,18 @@ pub(super) async fn run<P: Position>(
                 node.join_noted_topics().await?;
             }
             loop {
-                let Moved = follow(access.client(), &mut outlet).await?;
-                console.remark(&say!(
-                    "another topic has this name now; going on there",
-                    "この名前は別のトピックに引き継がれました。そちらで続けます"
-                ));
+                let Err(halt) = follow(access.client(), &mut outlet).await;
+                console.remark(&match halt {
+                    Halt::Moved => say!(
+                        "another topic has this name now; going on there",
+                        "この名前は別のトピックに引き継がれました。そちらで続けます"
+                    ),
+                    Halt::Stayed => say!(
+                        "you stay in the old topic; going on with what was held back",
+                        "元のトピックに留まるため、保留していたものから続けます"
+                    ),
+                    Halt::Failed(failure) => return Err(failure),
+                });
             }
         };
         let ended: Option<Result<(), Failure>> = tokio::select! {
@@ -98,27 +119,6 @@ pub(super) async fn run<P: Position>(
             // The profile is free all the same.
             aside(&failure.message);
         }
-    }
-}
-
-/// Whether `wanted` means another topic than `followed` after this event. A thief may still write in the old one.
-pub(super) async fn has_moved(
-    client: &Client,
-    wanted: &TopicRef,
-    followed: &NamedTopic,
-    event: &TopicEvent,
-) -> Result<bool, Failure> {
-    if !matches!(
-        event,
-        TopicEvent::TopicJoined | TopicEvent::TopicLeft | TopicEvent::Resync
-    ) {
-        return Ok(false);
-    }
-    match client.topic(wanted).await {
-        // After a leave, the name may mean a public topic, where anybody can write.
-        Ok(view) => Ok(view.id != followed.id && view.visibility == Visibility::Private),
-        Err(failure) if matches!(failure.code, Code::NotJoined | Code::Ambiguous) => Ok(false),
-        Err(failure) => Err(failure),
     }
 }
 
@@ -161,6 +161,8 @@ pub(super) struct Outlet<P> {
     cursor: Option<CursorFile<P>>,
     /// The position to record if the running program succeeds.
     pending: Option<P>,
+    /// The recreated topic of which the user was warned.
+    warned_of: Rc<Cell<Option<TopicId>>>,
 }
 
 impl<P: Position> Outlet<P> {
@@ -171,6 +173,7 @@ impl<P: Position> Outlet<P> {
             program: None,
             cursor: None,
             pending: None,
+            warned_of: Rc::default(),
         }
     }
 

@@ -35,6 +35,9 @@ pub async fn inbox(args: &ProfileArgs, limit: u32, requests_only: bool) -> Resul
             // The node of an earlier release knows no founders.
             client.community_news().await.unwrap_or_default()
         };
+        for sent in super::talks::list_waiting(client, None).await {
+            console.remark(&kukuri_terminal::render::waits_for_safe_topic(&sent));
+        }
         if items.is_empty() && requests.is_empty() && news.is_empty() {
             console.remark(&say!(
                 "nothing for you yet; mentions, replies, reactions and requests come here",

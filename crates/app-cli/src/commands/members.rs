@@ -78,6 +78,7 @@ pub(super) async fn create_from(
     from: &str,
     without: &[String],
     local_name: Option<TopicName>,
+    mut through_public: bool,
 ) -> Result<(), Failure> {
     let spelling = Some(name);
     let name = name.parse::<TopicName>()?;
@@ -89,13 +90,23 @@ pub(super) async fn create_from(
         }
         waiting::until_connected(access, console, from).await;
         let asked = local_name.clone().unwrap_or_else(|| name.clone());
-        let founded = client
-            .create_from(name, from, left_out, local_name, spelling)
-            .await?;
+        let create = async |through_public| {
+            let created = client.create_from_with(
+                name.clone(),
+                from,
+                left_out.clone(),
+                local_name.clone(),
+                spelling,
+                through_public,
+            );
+            created.await
+        };
+        let founded = super::talks::ask_before_public(&mut through_public, create).await?;
+        let held = super::talks::list_waiting(client, Some(founded.topic.id)).await;
         remark_on_number(console, &asked, &founded.topic);
         waiting::until_own_device_has(access, console, (&founded.topic.named()).into()).await;
         let render = console.render(client.author());
-        console.answer(&founded, |founded| render.founded(founded))
+        console.answer(&founded, |founded| render.founded(founded, &held))
     })
     .await
 }
@@ -152,9 +163,13 @@ pub(super) async fn accept(
         }
         let members = client.members(&id).await?.members;
         let own = console.render(client.author());
-        match moves::offer_move(client, console, &view, !options.yes).await? {
+        match moves::offer_move(access, console, &view, !options.yes).await? {
             Some(moved) => console.answer(&moved, |moved| {
-                format!("{}\n{}", own.entered(moved, &members), render::moved(moved))
+                format!(
+                    "{}\n{}",
+                    own.entered(moved, &members),
+                    moves::describe(&own, moved)
+                )
             }),
             None => console.answer(&view, |view| own.entered(view, &members)),
         }

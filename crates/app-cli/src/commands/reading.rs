@@ -240,6 +240,11 @@ async fn show_page(
         show_posts(client, console, &page.earlier, no_messages, render)?;
         console.remark(&render::newest_posts());
     }
+    if let Some((above, warning)) = render.gap_in(&page.topic, &posts, query.limit) {
+        show_posts(client, console, &posts[..above], &mut messages, render)?;
+        console.remark(&warning);
+        posts.drain(..above);
+    }
     show_posts(client, console, &posts, &mut messages, render)?;
     if let Some(hold) = messages.take_hold(&page.topic) {
         console.remark(&render::hold(hold));

@@ -5,10 +5,10 @@
 use std::time::Duration;
 
 use kukuri_application::{
-    catalogue::problems::TalkRemedy,
-    views::{AuthorView, RequestView, Standing, TopicEvent, TopicView},
+    catalogue::problems::{Problem, TalkProblem, TalkRemedy},
+    views::{AuthorView, RequestView, SentRequestView, Standing, TopicEvent, TopicView},
 };
-use kukuri_domain::{EventId, EventRef, TopicName, TopicRef, words};
+use kukuri_domain::{EventId, EventRef, TopicId, TopicName, TopicRef, words};
 use kukuri_node::{Client, Code, Failure, client::NodeEvents};
 use kukuri_terminal::{
     asking::{ask, has_terminal, is_yes},
@@ -28,7 +28,12 @@ use crate::args::ProfileArgs;
 const LET_IN_WITHIN: Duration = Duration::from_secs(10);
 
 /// `kukuri talk`
-pub async fn talk(args: &ProfileArgs, who: &str, is_agreed: bool) -> Result<(), Failure> {
+pub async fn talk(
+    args: &ProfileArgs,
+    who: &str,
+    is_agreed: bool,
+    mut through_public: bool,
+) -> Result<(), Failure> {
     with_requests(args, async |access, console| {
         let client = access.client();
         let person = person_of(client, who).await?;
@@ -36,7 +41,8 @@ pub async fn talk(args: &ProfileArgs, who: &str, is_agreed: bool) -> Result<(), 
             confirm_new_talk(client, console, &person).await?;
         }
         let mut events = client.subscribe_all().await?;
-        let talk = client.talk(person.pubkey).await?;
+        let open = async |through_public| client.talk_with(person.pubkey, through_public).await;
+        let talk = ask_before_public(&mut through_public, &open).await?;
         let mut talk = wait_for_others(access, console, talk, &mut events).await?;
         // A device that this person has lost may have answered the request already.
         if talk.talk.as_ref().is_some_and(|talk| talk.is_over) {
@@ -44,12 +50,42 @@ pub async fn talk(args: &ProfileArgs, who: &str, is_agreed: bool) -> Result<(), 
                 "Their request no longer works, so kukuri begins a new direct message.",
                 "相手のリクエストはもう使えないため、新しいダイレクトメッセージを始めます。"
             ));
-            let new = client.talk(person.pubkey).await?;
+            let new = ask_before_public(&mut through_public, &open).await?;
             talk = wait_for_others(access, console, new, &mut events).await?;
         }
         show(client, console, &talk).await
     })
     .await
+}
+
+/// Calls `send`, and again with the user's yes if its request can only go through a public topic after a theft.
+pub(super) async fn ask_before_public<T>(
+    through_public: &mut bool,
+    send: impl AsyncFn(bool) -> Result<T, Failure>,
+) -> Result<T, Failure> {
+    let needs_yes = Problem::from(TalkProblem::OnlyPublicAfterTheft);
+    let refusal = match send(*through_public).await {
+        Err(failure) if failure.problem.as_deref() == Some(&needs_yes) && has_terminal() => failure,
+        sent => return sent,
+    };
+    let question = say!(
+        "The request would go through a public topic, where whoever has the stolen device can open it and come in.\nSend it all the same? [y/N] ",
+        "リクエストは公開トピックを通ることになり、盗まれたデバイスを持つ人が開いて入り込むおそれがあります。\nそれでも送りますか？ [y/N] "
+    );
+    *through_public = is_yes(&ask(question).await?);
+    if *through_public {
+        send(true).await
+    } else {
+        Err(refusal)
+    }
+}
+
+/// The requests that wait for a topic which no thief reads: all, or those that invite to one topic.
+pub(super) async fn list_waiting(client: &Client, to: Option<TopicId>) -> Vec<SentRequestView> {
+    // The node of an earlier release lists none.
+    let mut sent = client.sent_requests().await.unwrap_or_default();
+    sent.retain(|it| it.waits_for_safe_topic && to.is_none_or(|id| id == it.topic_id));
+    sent
 }
 
 /// Asks first if `talk` would accept a request to begin anew, or give up a talk that one meeting may mend: the user
@@ -160,7 +196,12 @@ async fn wait_for_others(
     }
     if access.own_node().is_some() {
         let person = topic.talk.as_ref().map(|talk| talk.with.pubkey);
-        waiting::until_held(access.client(), console, &topic.name, person, events).await;
+        if list_waiting(access.client(), Some(topic.id))
+            .await
+            .is_empty()
+        {
+            waiting::until_held(access.client(), console, &topic.name, person, events).await;
+        }
         waiting::until_own_device_has(access, console, id).await;
     }
     Ok(topic)
@@ -173,7 +214,8 @@ async fn show(client: &Client, console: Console, topic: &TopicView) -> Result<()
     }
     let render = console.render(client.author());
     let warnings = coming_back::warnings(client, topic).await;
-    console.answer(topic, |topic| render.talk(topic, &warnings))
+    let waiting = list_waiting(client, Some(topic.id)).await;
+    console.answer(topic, |topic| render.talk(topic, &warnings, &waiting))
 }
 
 async fn wait_to_be_let_in(

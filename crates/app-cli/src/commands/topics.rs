@@ -41,8 +41,19 @@ pub async fn run(args: &ProfileArgs, command: &TopicCommand) -> Result<(), Failu
             from: Some(from),
             without,
             local_name,
+            through_public,
             ..
-        } => members::create_from(args, name, from, without, parsed(local_name)?).await,
+        } => {
+            members::create_from(
+                args,
+                name,
+                from,
+                without,
+                parsed(local_name)?,
+                *through_public,
+            )
+            .await
+        }
         TopicCommand::Create {
             name, local_name, ..
         } => members::create(args, name, parsed(local_name)?).await,

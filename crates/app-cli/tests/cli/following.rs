@@ -6,7 +6,7 @@ use rustix::process::Signal;
 use serde_json::{Value, json};
 
 use crate::{
-    family::{member, named, ok, owner, up_near, up_with},
+    family::{accept, id_of, member, named, ok, owner, up_near, up_with},
     program::{Home, Running, json_of, run, says, through_shell, until, up},
 };
 
@@ -216,6 +216,86 @@ fn slow_followers_go_on_in_a_recreated_topic() {
     let mut resumed = Running::start(&mut command(&mika, words));
     let line = next_line(&mut resumed, "entry");
     assert_eq!([&line["key"], &line["outcome"]], ["door", "deleted"]);
+}
+
+const BOTS: [&str; 2] = [
+    "kv watch family --cursor values --exec cat",
+    "read family --follow --cursor posts --exec cat",
+];
+
+/// Ken's two bots have run once. Then the owner recreates the topic and stays in the old one, as a thief would, and
+/// writes there while Ken is away. Returns Ken, the invite, and what has to keep running.
+fn after_a_notice() -> (Home, String, (Home, Running)) {
+    let (mika, node) = owner();
+    let ken = member(&mika, "ken");
+    // The old topic runs on while Baba has not come.
+    let _baba = member(&mika, "baba");
+    let old = id_of(&json_of(&mika, &["status"])["topics"][0]);
+    let kens_node = up(&ken);
+    let [mut values, posts] = BOTS.map(|words| start(&ken, words));
+    write(&mika, "kv put family door copied");
+    values.wait_for("copied");
+    // The next run shows that the first one is recorded.
+    write(&mika, "kv put family last 1");
+    values.wait_for("\"last\"");
+    for running in [values, posts, kens_node] {
+        running.stop();
+    }
+    let remade = ok(&mika, &["topic", "remake", "family"]).out;
+    let (_, for_ken) = remade.split_once("for ken").expect("his invite");
+    let invite = for_ken.lines().find(|line| line.starts_with("kukuri1"));
+    ok(&mika, &["topic", "move", &old, "--stay"]);
+    write(&mika, &format!("kv put {old} order held-back"));
+    write(&mika, &format!("post {old} held-back"));
+    ok(&ken, &["sync"]);
+    (ken, invite.expect("an invite").to_owned(), (mika, node))
+}
+
+/// Starts a bot, and waits until it says that it holds.
+fn start_held(home: &Home, words: &str) -> Running {
+    let mut command = through_shell(&command(home, words), "exec \"$0\" \"$@\" 2>&1");
+    let mut bot = Running::start(command.current_dir(home.beside("")));
+    bot.wait_for("topic move family --stay");
+    bot
+}
+
+#[test]
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_bots_run_what_they_held_only_when_the_user_stays() {
+    let (ken, _, _mika) = after_a_notice();
+    let _ken = up(&ken);
+    let plain = start_held(&ken, "kv watch family");
+    for words in BOTS {
+        assert!(!start_held(&ken, words).stop().out.contains("held-back"));
+    }
+    let bots = BOTS.map(|words| start_held(&ken, words));
+    ok(&ken, &["topic", "move", "family", "--stay"]);
+    for mut bot in bots {
+        bot.wait_for("you stay in the old topic");
+        bot.wait_for("held-back");
+        assert_eq!(bot.stop().out.matches("has recreated it").count(), 1);
+    }
+    assert!(!plain.stop().out.contains("The program"));
+}
+
+#[test]
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_after_a_move_bots_run_neither_what_they_held_nor_a_copy() {
+    let (ken, invite, (mika, _mika)) = after_a_notice();
+    let _ken = up(&ken);
+    let bots = BOTS.map(|words| start_held(&ken, words));
+    accept(&ken, &invite, &[]).check(0, &[]);
+    ok(&ken, &["topic", "move", "family", "--yes"]);
+    write(&mika, "kv put family wifi afterwards");
+    write(&mika, "post family afterwards");
+    for mut bot in bots {
+        bot.wait_for("afterwards");
+        let out = bot.stop().out;
+        assert!(
+            !out.contains("held-back") && !out.contains("copied"),
+            "{out}"
+        );
+    }
 }
 
 #[test]

@@ -4,8 +4,8 @@ use serde_json::{Value, json};
 
 use crate::{
     family::{
-        accept, create, member, members, ok, owner, pair_with, standing, texts, ticket, topics,
-        up_near, with_backup,
+        accept, create, member, members, named, ok, owner, pair_with, standing, texts, ticket,
+        topics, up_near, with_backup,
     },
     program::{Home, Running, json_of, says, until, up},
 };
@@ -293,6 +293,79 @@ fn slow_one_command_begins_a_talk_anew_that_is_newer_than_the_backup() {
             .contains("waits for ken's new device")
     });
     until("he finds her old request", || is_asked(&ken));
-    says(&ken, &["talk", "mika"]).check(0, &["begins a new direct message"]);
+    let asked = says(&ken, &["talk", "mika"]);
+    asked.check(0, &["begins a new direct message"]);
+    assert!(asked.out.contains("leaves by itself"), "{asked:?}");
+
+    // The thief reads #family until she has confirmed his new key.
+    until("she is told", || {
+        ok(&oma, &["status"]).out.contains("ken lost a device")
+    });
+    let lines = devices(&ken)["checklist"]["lines"].take();
+    let mut lines = lines.as_array().expect("a list").iter();
+    let line = lines
+        .find(|line| line["topic"] == "family")
+        .expect("a line");
+    let words = line["replacement"]["words"].as_str().expect("five words");
+    ok(&oma, &["topic", "confirm", "family", "ken", words]);
     until("she is asked", || is_asked(&oma));
+}
+
+#[test]
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_move_forwards_messages_only_with_its_flag() {
+    let (mika, _mika) = owner();
+    let [ken, jun, _baba] = ["ken", "jun", "baba"].map(|name| member(&mika, name));
+    for (home, name) in [(&ken, "ken"), (&jun, "jun")] {
+        for n in [1, 2] {
+            ok(home, &["post", "family", &format!("{name} {n}")]);
+        }
+    }
+    let remade = ok(&mika, &["topic", "remake", "family"]).out;
+    let move_over = |home, name: &str, flags: &[&str]| {
+        let (_, theirs) = remade.split_once(&format!("for {name}")).expect("named");
+        let invite = theirs.lines().find(|line| line.starts_with("kukuri1"));
+        accept(home, invite.expect("an invite"), &[]).check(0, &[]);
+        ok(
+            home,
+            &[&["topic", "move", "family", "--yes"], flags].concat(),
+        )
+    };
+    move_over(&jun, "jun", &[]).check(0, &["jun 1", "baba", "kukuri forward family ID"]);
+    move_over(&ken, "ken", &["--forward"]);
+    let new_texts = || {
+        let page = json_of(&mika, &["read", "family"]);
+        let posts = page["posts"].as_array().expect("a list").iter().rev();
+        let new = posts.filter(|post| post.get("earlier_topic_id").is_none());
+        Vec::from_iter(new.map(|post| post["text"].clone()))
+    };
+    until("Mika has Ken's two", || new_texts() == ["ken 1", "ken 2"]);
+}
+
+#[test]
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_after_a_theft_a_public_topic_carries_a_request_only_with_its_flag() {
+    let [laptop, eri] = ["mika", "eri"].map(named);
+    for home in [&laptop, &eri] {
+        ok(home, &["topic", "join", "lobby"]);
+    }
+    with_backup(&laptop, &["backup"], &laptop);
+    let mika = Home::new();
+    with_backup(&mika, &["restore", "--lost", "all"], &laptop);
+    let _eri = up(&eri);
+    let _mika = up_near(&mika, &eri);
+    ok(&eri, &["post", "lobby", "hello"]);
+    until("Mika knows her", || {
+        ok(&mika, &["read", "lobby"]).out.contains("eri")
+    });
+
+    let create = ["topic", "create", "club", "--from", "lobby"];
+    for args in [&["talk", "eri", "--yes"][..], &create] {
+        let refused = says(&mika, args);
+        assert!(
+            refused.code != Some(0) && refused.err.contains("--through-public"),
+            "{refused:?}"
+        );
+        ok(&mika, &[args, &["--through-public"]].concat());
+    }
 }

@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use kukuri_application::{
     ports::PostState,
-    views::{DeliveryView, PostView},
+    views::{DeliveryView, PostView, TopicView},
 };
 use kukuri_domain::{EventId, SignedEvent};
 use kukuri_node::{Failure, client::ReadQuery};
@@ -36,6 +36,9 @@ impl Chat {
             self.remark(&remark);
         }
         if is_newcomer {
+            if let Some(warning) = self.render.missing_messages(&page.topic) {
+                self.remark(&warning);
+            }
             for post in page.posts {
                 self.arrivals.add(post, Instant::now());
             }
@@ -48,7 +51,7 @@ impl Chat {
             // `/older` goes on from the page.
             self.oldest = None;
         }
-        self.show_newest(page.posts).await
+        self.show_newest(page.posts, Some(&page.topic)).await
     }
 
     /// Events were skipped: shows the posts that came with them, and tells what changed about the
@@ -60,17 +63,28 @@ impl Chat {
             self.record_change(post.event.id());
             self.record_state(post.event.id(), post.state).await;
         }
-        self.show_newest(posts).await
+        self.show_newest(posts, None).await
     }
 
-    async fn show_newest(&mut self, mut posts: Vec<PostView>) -> Result<(), Failure> {
+    /// With the `topic`, it also says where a move may have left messages behind.
+    async fn show_newest(
+        &mut self,
+        mut posts: Vec<PostView>,
+        topic: Option<&TopicView>,
+    ) -> Result<(), Failure> {
         posts.reverse();
         if posts.len() >= HISTORY_SHOWN as usize
             && let Some(first) = posts.first()
         {
             self.arrivals.page_begins(first.event.order());
         }
-        self.show_page(&posts).await
+        let gap = topic.and_then(|topic| self.render.gap_in(topic, &posts, HISTORY_SHOWN));
+        let Some((above, warning)) = gap else {
+            return self.show_page(&posts).await;
+        };
+        self.show_page(&posts[..above]).await?;
+        self.remark(&warning);
+        self.show_page(&posts[above..]).await
     }
 
     pub(super) async fn show_page(&mut self, posts: &[PostView]) -> Result<(), Failure> {

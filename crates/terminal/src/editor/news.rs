@@ -13,7 +13,12 @@ use kukuri_application::views::{NamedTopic, TopicEvent};
 use kukuri_node::{Client, Failure};
 use tokio::{sync::watch, time::sleep};
 
-use crate::{failure::in_one_line, language::say, references::learn, render::Render};
+use crate::{
+    failure::in_one_line,
+    language::say,
+    references::{learn, read_again},
+    render::Render,
+};
 
 /// When it is tried again after the terminal took no more.
 const RETRY: Duration = Duration::from_millis(100);
@@ -58,7 +63,11 @@ async fn follow(
     let mut events = client.subscribe(topic).await?;
     while let Some(event) = events.next().await {
         let lines = match event {
-            TopicEvent::Post { post, .. } if post.author.pubkey != render.own => {
+            TopicEvent::Post { post, .. } => {
+                let post = read_again(client, topic, post).await;
+                if post.author.pubkey == render.own && !post.is_doubtful {
+                    continue;
+                }
                 learn(client, topic, [&post], render).await?;
                 render.post(&post, None, columns)
             }

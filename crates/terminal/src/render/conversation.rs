@@ -117,7 +117,7 @@ impl<Tz: TimeZone> Render<Tz> {
     /// The author gave a post that stands further up another text.
     pub fn edited_since(&self, post: &PostView, columns: usize) -> String {
         let id = self.seen.id_of(post.event.id());
-        let name = self.name_of(&post.author);
+        let name = self.writer_of(post);
         let head = say!(
             "{id}  {name} edited this message: ",
             "{id}  {name} がこのメッセージを編集しました: ",
@@ -125,7 +125,12 @@ impl<Tz: TimeZone> Render<Tz> {
             name = name
         );
         let text = text::one_line(post.text().trim_start());
-        text::shortened(&format!("{head}{text}"), columns.max(text::width(&head)))
+        let line = text::shortened(&format!("{head}{text}"), columns.max(text::width(&head)));
+        if post.is_doubtful {
+            format!("{line}\n{ANSWER_INDENT}{}", super::moves::doubtful())
+        } else {
+            line
+        }
     }
 
     /// What others say about a post that stands further up.
@@ -135,7 +140,7 @@ impl<Tz: TimeZone> Render<Tz> {
             said => said.join(" · "),
         };
         let head = format!("{}  {said}", self.seen.id_of(post.event.id()));
-        let name = self.name_of(&post.author);
+        let name = self.writer_of(post);
         let begin = text::one_line(gist(post).trim_start());
         let line = format!("{head}  ← {name}: {begin}");
         self.dim(&text::shortened(&line, columns.max(text::width(&head))))
@@ -144,7 +149,7 @@ impl<Tz: TimeZone> Render<Tz> {
     /// A post that stands further up was taken back.
     pub fn deleted_since(&self, post: &PostView) -> String {
         let id = self.seen.id_of(post.event.id());
-        let name = self.name_of(&post.author);
+        let name = self.writer_of(post);
         self.dim(&say!(
             "{id}  {name} deleted this message",
             "{id}  {name} がこのメッセージを削除しました",

@@ -264,7 +264,7 @@ impl<Tz: TimeZone> Render<Tz> {
                     format!("{}/{}", self.seen.id_of(post.event.id()), file.n),
                     text::one_line(&file.name),
                     size_text(file.size),
-                    self.name_of(&post.author),
+                    self.writer_of(post),
                     state_or_absent(file),
                     with_doubt(
                         file.availability.held_by.to_string(),

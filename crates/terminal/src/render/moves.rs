@@ -1,22 +1,86 @@
 //! A private topic that takes the place of another: the warning, the question, and the answers.
 
-use kukuri_application::views::{MoveOfferView, TopicView};
+use chrono::TimeZone;
+use kukuri_application::views::{MoveOfferView, PostView, TopicView};
 
-use super::{devices::person_name, safety_words};
+use super::{
+    Render, counted,
+    devices::{people, person_name},
+    safety_words,
+};
 use crate::{language::say, quoting::argument, text};
 
 /// Unconfirmed messages that are quoted before a move.
-const QUOTED_MAX: usize = 5;
+const QUOTED_MAX: usize = 20;
 
 /// Columns of each quote.
 const QUOTE_COLUMNS: usize = 70;
+
+impl<Tz: TimeZone> Render<Tz> {
+    /// The warning that a move may have left messages behind.
+    pub fn missing_messages(&self, topic: &TopicView) -> Option<String> {
+        Some(say!(
+            "earlier messages from {date} on may be missing",
+            "{date} 以降に元のトピックに書かれたメッセージは、欠けているかもしれません",
+            date = self.date(topic.replaces.as_ref()?.missing_since?)?
+        ))
+    }
+
+    /// That warning, and how many of a page's `posts`, oldest first, stand above it. `None` if the new messages begin
+    /// on an older page.
+    pub fn gap_in(
+        &self,
+        topic: &TopicView,
+        posts: &[PostView],
+        limit: u32,
+    ) -> Option<(usize, String)> {
+        let earlier = posts.iter().take_while(|it| it.earlier_topic_id.is_some());
+        let above = earlier.count();
+        let warning = self.missing_messages(topic)?;
+        (above > 0 || posts.len() < limit as usize).then_some((above, warning))
+    }
+}
+
+/// The mark of a post that a thief may have written or edited.
+pub(super) fn doubtful() -> String {
+    say!(
+        "may be the thief's: it came after the theft was reported",
+        "盗難の報告より後に届いたため、盗んだ人が書いたものかもしれません"
+    )
+}
+
+/// The warning of `read --follow` and `kv watch` in a topic that its owner has recreated.
+pub fn follower_warning(topic: &TopicView, runs_program: bool) -> Option<String> {
+    let has_moved = topic.replaced.as_ref()?.has_moved;
+    let mut lines = vec![replaced(topic).unwrap_or_else(|| {
+        say!(
+            "#{topic} is the old topic of a move, and a thief may write there.",
+            "#{topic} は移動前のトピックで、盗んだ人が書き込むおそれがあります。",
+            topic = topic.name
+        )
+    })];
+    if runs_program {
+        lines.push(say!(
+            "The program gets nothing more from it, because the thief could give it orders.",
+            "盗んだ人に操作されないよう、このトピックの内容はプログラムに渡さず保留します。"
+        ));
+    }
+    if !has_moved {
+        lines.push(say!(
+            "To go on there all the same: kukuri topic move {topic} --stay",
+            "それでも元のトピックで続けるには: kukuri topic move {topic} --stay",
+            topic = argument(&topic.name)
+        ));
+    }
+    Some(lines.join("\n"))
+}
 
 /// The warning of a topic that its owner has recreated.
 pub fn replaced(topic: &TopicView) -> Option<String> {
     let replaced = topic.replaced.as_ref().filter(|it| !it.has_moved)?;
     let who = person_name(&replaced.by);
-    Some(match &replaced.new_topic {
-        Some(new) => say!(
+    Some(match (&replaced.new_topic, &replaced.waits_for) {
+        (Some(new), _) => say!(
             "#{topic}: {who} has recreated it as #{new}, and a thief may read the old one. Move: kukuri topic move {argument}",
             "#{topic}: {who} さんが #{new} として作り直しました。元のトピックは盗んだ人に読まれるおそれがあります。移動するには: kukuri topic move {argument}",
             topic = topic.name,
@@ -24,7 +88,14 @@ pub fn replaced(topic: &TopicView) -> Option<String> {
             new = new,
             argument = argument(new)
         ),
-        None => say!(
+        (None, Some(new)) => say!(
+            "#{topic}: {who} has recreated it, and a thief may read the old one. You have accepted the invite to #{new}, and wait to be let in. Keep your node running: kukuri up",
+            "#{topic}: {who} さんが作り直しました。元のトピックは盗んだ人に読まれるおそれがあります。#{new} への招待は受け済みで、参加の許可を待っています。ノードを動かしておいてください: kukuri up",
+            topic = topic.name,
+            who = who,
+            new = new
+        ),
+        (None, None) => say!(
             "#{topic}: {who} has recreated it, and a thief may read the old one. Ask for an invite outside kukuri, then: kukuri topic accept",
             "#{topic}: {who} さんが作り直しました。元のトピックは盗んだ人に読まれるおそれがあります。kukuri 以外の方法で招待をもらってください: kukuri topic accept",
             topic = topic.name,
@@ -59,21 +130,57 @@ pub fn move_offer(offer: &MoveOfferView) -> String {
     )
 }
 
-/// The warning about own messages and values that a move leaves behind.
+/// The own messages that a move may keep from somebody.
 pub fn left_behind(offer: &MoveOfferView) -> Option<String> {
-    if offer.unconfirmed.is_empty() {
+    let quote = |text: &str| text::shortened(&text::one_line(text), QUOTE_COLUMNS);
+    let mut quotes = Vec::from_iter(offer.messages.iter().map(|message| {
+        say!(
+            "{id}  {text}  (not confirmed by {people})",
+            "{id}  {text}（未確認: {people}）",
+            id = message.id.short(),
+            text = quote(&message.text),
+            people = people(&message.lacking)
+        )
+    }));
+    if quotes.is_empty() {
+        // The node of an earlier release has only these.
+        quotes.extend(offer.unconfirmed.iter().map(|text| quote(text)));
+    }
+    if quotes.is_empty() {
         return None;
     }
     let mut lines = vec![say!(
-        "Nobody has confirmed {count} of your messages and values in the old topic. Write them again after the move. The newest:",
-        "元のトピックに書いたメッセージと値のうち {count} 件は、誰も受け取りを確認していません。移動後にもう一度書いてください。新しい順:",
-        count = offer.unconfirmed.len()
+        "Some members may lack {posts} of yours in the old topic, and the move does not bring them. Newest first:",
+        "元のトピックに書いた{posts}は、一部のメンバーに届いていないかもしれません。移動しても引き継がれません。新しい順:",
+        posts = counted::posts(quotes.len() as u64)
     )];
-    for quoted in offer.unconfirmed.iter().take(QUOTED_MAX) {
-        let quoted = text::shortened(&text::one_line(quoted), QUOTE_COLUMNS);
-        lines.push(format!("  {quoted}"));
+    lines.extend(quotes.iter().take(QUOTED_MAX).map(|it| format!("  {it}")));
+    if quotes.len() > QUOTED_MAX {
+        lines.push(say!(
+            "  and {n} more",
+            "  ほか {n} 件",
+            n = quotes.len() - QUOTED_MAX
+        ));
     }
     Some(lines.join("\n"))
+}
+
+/// How to forward a message after the move.
+pub fn forward_later(new: &TopicView) -> String {
+    say!(
+        "No message was forwarded. To forward one: kukuri forward {topic} ID {topic}",
+        "メッセージは転送していません。転送するには: kukuri forward {topic} ID {topic}",
+        topic = argument(&new.name)
+    )
+}
+
+/// How many messages were forwarded with a move.
+pub fn forwarded(count: usize) -> String {
+    say!(
+        "forwarded {posts}",
+        "{posts}を転送しました",
+        posts = counted::posts(count as u64)
+    )
 }
 
 /// How to move later.

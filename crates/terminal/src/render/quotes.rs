@@ -35,7 +35,7 @@ impl<Tz: TimeZone> Render<Tz> {
     }
 
     fn lines_of(&self, quote: &QuoteView, inner: &PostView) -> Vec<String> {
-        let name = self.name_of(&inner.author);
+        let name = self.writer_of(inner);
         let head = match &quote.from {
             Some(topic) => format!("{name} #{topic}"),
             None => name,

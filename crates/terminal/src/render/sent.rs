@@ -5,8 +5,11 @@ use kukuri_application::views::SentRequestView;
 use super::devices::person_name;
 use crate::{language::say, quoting::argument};
 
-/// The warning of `kukuri status` for a request that the node sends no more.
+/// The warning of `kukuri status` for a request that the node does not send.
 pub fn not_delivered(sent: &SentRequestView) -> String {
+    if sent.waits_for_safe_topic {
+        return waits_for_safe_topic(sent);
+    }
     let person = person_name(&sent.to);
     let key = sent.to.pubkey.npub();
     if sent.is_talk {
@@ -21,6 +24,26 @@ pub fn not_delivered(sent: &SentRequestView) -> String {
         say!(
             "the invite of {person} to #{topic} was not delivered. Send them one outside kukuri instead: kukuri topic invite {name}; or revoke it: kukuri topic invites {name} --all",
             "{person} への #{topic} の招待は届きませんでした。kukuri 以外の方法で招待を渡すには: kukuri topic invite {name}、取り消すには: kukuri topic invites {name} --all",
+            person = person,
+            topic = sent.topic,
+            name = argument(&sent.topic)
+        )
+    }
+}
+
+/// Why a request has not left yet.
+pub fn waits_for_safe_topic(sent: &SentRequestView) -> String {
+    let person = person_name(&sent.to);
+    if sent.is_talk {
+        say!(
+            "your request for a direct message with {person} waits, because a thief may read every topic that you two share. It leaves by itself when one is safe",
+            "{person} さんと共通のトピックはどれも盗んだ人に読まれるおそれがあるため、ダイレクトメッセージのリクエストは待機しています。安全なトピックができしだい、自動で送られます",
+            person = person
+        )
+    } else {
+        say!(
+            "the invite of {person} to #{topic} waits, because a thief may read every topic that you two share. It leaves by itself when one is safe. Or send one outside kukuri: kukuri topic invite {name}",
+            "{person} さんと共通のトピックはどれも盗んだ人に読まれるおそれがあるため、#{topic} への招待は待機しています。安全なトピックができしだい、自動で送られます。kukuri 以外の方法で招待を渡すには: kukuri topic invite {name}",
             person = person,
             topic = sent.topic,
             name = argument(&sent.topic)

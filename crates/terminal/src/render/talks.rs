@@ -4,7 +4,8 @@
 
 use chrono::TimeZone;
 use kukuri_application::views::{
-    AuthorView, FirstLine, FoundedView, Hold, MemberWarning, RequestView, Standing, TopicView,
+    AuthorView, FirstLine, FoundedView, Hold, MemberWarning, RequestView, SentRequestView,
+    Standing, TopicView,
 };
 use kukuri_domain::EventId;
 
@@ -66,8 +67,14 @@ impl<Tz: TimeZone> Render<Tz> {
         format!("{}  {name}  {}", self.dim(&head), laid.text)
     }
 
-    /// `kukuri talk`, `kukuri topic accept --request`. `warnings` are those of the topic's members.
-    pub fn talk(&self, topic: &TopicView, warnings: &[MemberWarning]) -> String {
+    /// `kukuri talk`, `kukuri topic accept --request`. `warnings` are those of the topic's members, and `waiting` is its
+    /// request if that waits for a safe topic.
+    pub fn talk(
+        &self,
+        topic: &TopicView,
+        warnings: &[MemberWarning],
+        waiting: &[SentRequestView],
+    ) -> String {
         let name = &topic.name;
         let Some(talk) = &topic.talk else {
             return match topic.standing {
@@ -92,6 +99,7 @@ impl<Tz: TimeZone> Render<Tz> {
                 "自分用のメモです。書くには: kukuri note TEXT"
             ),
             _ if talk.has_lost_device => talk_lost(&talk.with),
+            _ if !waiting.is_empty() => super::waits_for_safe_topic(&waiting[0]),
             (Some(Standing::Waiting), _) => say!(
                 "{who} lets you in as soon as both of your nodes run; keep yours running: kukuri up\n\
                  You can start writing: kukuri join {argument}",
@@ -242,10 +250,12 @@ impl<Tz: TimeZone> Render<Tz> {
         format!("{}\n  {answers}", parts.collect::<Vec<_>>().join("\n"))
     }
 
-    /// `kukuri topic create --from`
-    pub fn founded(&self, founded: &FoundedView) -> String {
+    /// `kukuri topic create --from`. `waiting` are the invites that wait for a safe topic.
+    pub fn founded(&self, founded: &FoundedView, waiting: &[SentRequestView]) -> String {
         let names = |is_here: bool| {
             let people = founded.invited.iter().filter(|one| one.is_here == is_here);
+            let people =
+                people.filter(|one| waiting.iter().all(|it| it.to.pubkey != one.author.pubkey));
             let names = people.map(|one| self.name_within(&one.author, super::PERSON_COLUMNS));
             names.collect::<Vec<_>>().join(", ")
         };
@@ -266,6 +276,7 @@ impl<Tz: TimeZone> Render<Tz> {
                 people = away
             ));
         }
+        lines.extend(waiting.iter().map(super::waits_for_safe_topic));
         lines.join("\n")
     }
 }

@@ -1,6 +1,7 @@
 //! The lines of the chat, as they are read.
 
 mod members;
+mod moves;
 mod standing;
 
 use chrono::FixedOffset;

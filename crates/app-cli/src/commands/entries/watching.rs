@@ -5,6 +5,7 @@
 
 use std::{
     collections::{BTreeMap, BTreeSet},
+    convert::Infallible,
     time::Duration,
 };
 
@@ -12,7 +13,11 @@ use kukuri_application::{
     ports::PostState,
     views::{EntryView, NodeEvent, Outcome, TopicEvent},
 };
-use kukuri_domain::{AuthorId, EntryKey, EventId, Hlc, TopicRef, UnixMs, entry::EntryRank};
+use kukuri_domain::{
+    AuthorId, EntryKey, EventId, Hlc, TopicRef, UnixMs,
+    entry::EntryRank,
+    file::{FileHasher, Sha256Hash},
+};
 use kukuri_node::{Failure, client::Scope};
 use kukuri_terminal::{
     language::say,
@@ -25,7 +30,7 @@ use tokio::time::sleep;
 use super::KvTopic;
 use crate::{
     args::{FollowArgs, ProfileArgs, WatchArgs},
-    commands::following::{self, Moved, Outlet, Position},
+    commands::following::{self, Halt, Outlet, Position, Recreation},
 };
 
 /// Longest sleep until a time to live ends: the machine may sleep, and its clock be set.
@@ -64,7 +69,10 @@ impl KvTopic<'_> {
         let mut outlet = Outlet::printing(self.console);
         let by_id = TopicRef::from(&self.topic);
         let ended = tokio::select! {
-            ended = self.follow(&by_id, &mut watch, &mut outlet, wanted.current) => ended.map(|Moved| ()),
+            ended = self.follow(&by_id, &mut watch, &mut outlet, wanted.current) => match ended {
+                Err(Halt::Failed(failure)) => Err(failure),
+                Err(Halt::Moved | Halt::Stayed) => Ok(()),
+            },
             () = self.console.reader_gone() => Err(Failure::output_gone()),
         };
         if self.client.is_lost() {
@@ -79,8 +87,11 @@ impl KvTopic<'_> {
         watch: &mut Watch,
         outlet: &mut Outlet<Known>,
         tells_current: bool,
-    ) -> Result<Moved, Failure> {
+    ) -> Result<Infallible, Halt> {
+        let view = self.client.topic(&self.topic).await?;
+        let recreation = &Recreation::of(self.client, wanted, &view, outlet);
         let mut watcher = Watcher {
+            recreation,
             kv: self,
             render: self.render(&[]).await,
             watch,
@@ -92,13 +103,14 @@ impl KvTopic<'_> {
         if !watcher.watch.has_begun {
             watcher.begin(tells_current).await?;
         }
-        watcher.follow(wanted).await
+        recreation.warn_during(watcher.follow()).await
     }
 }
 
 /// A watch with its present node.
 struct Watcher<'a> {
     kv: &'a KvTopic<'a>,
+    recreation: &'a Recreation<'a>,
     render: Render<chrono::Local>,
     watch: &'a mut Watch,
     outlet: &'a mut Outlet<Known>,
@@ -106,7 +118,7 @@ struct Watcher<'a> {
 
 impl Watcher<'_> {
     /// Takes what the last run knew, or else the present values.
-    async fn begin(&mut self, tells_current: bool) -> Result<(), Failure> {
+    async fn begin(&mut self, tells_current: bool) -> Result<(), Halt> {
         let kv = self.kv;
         let prefix = self.watch.prefix.clone();
         let saved = self.outlet.load(&kv.topic)?;
@@ -126,18 +138,22 @@ impl Watcher<'_> {
         self.save()?;
         self.watch.has_begun = true;
         if is_first && tells_current {
+            let mut told = Ok(());
             let tell = async |page: Vec<EntryView>| {
                 for entry in page {
-                    self.tell(entry).await?;
+                    if told.is_ok() {
+                        told = self.tell(entry).await;
+                    }
                 }
                 Ok(())
             };
             kv.each_page(&prefix, tell).await?;
+            told?;
         }
         Ok(())
     }
 
-    async fn follow(&mut self, wanted: &TopicRef) -> Result<Moved, Failure> {
+    async fn follow(&mut self) -> Result<Infallible, Halt> {
         let kv = self.kv;
         let mut events = kv.client.subscribe(&kv.topic).await?;
         // What was written before the subscription.
@@ -158,10 +174,8 @@ impl Watcher<'_> {
                     continue;
                 }
             };
-            if let Some(event) = &event
-                && following::has_moved(kv.client, wanted, &kv.topic, event).await?
-            {
-                return Ok(Moved);
+            if let Some(event) = &event {
+                self.recreation.check_move(event).await?;
             }
             match event {
                 Some(TopicEvent::Entry { entry }) if self.watch.is_wanted(&entry.key) => {
@@ -180,11 +194,11 @@ impl Watcher<'_> {
                 None => break,
             }
         }
-        Err(following::topic_left(&kv.topic))
+        Err(following::topic_left(&kv.topic).into())
     }
 
     /// Reads everything that is watched, and tells of the news in the order of their arrival.
-    async fn catch_up(&mut self) -> Result<(), Failure> {
+    async fn catch_up(&mut self) -> Result<(), Halt> {
         let kv = self.kv;
         let mut gone = self.watch.live_keys();
         let mut news = Vec::new();
@@ -215,7 +229,7 @@ impl Watcher<'_> {
     }
 
     /// Tells of the values whose time is over.
-    async fn end_what_is_over(&mut self) -> Result<(), Failure> {
+    async fn end_what_is_over(&mut self) -> Result<(), Halt> {
         let kv = self.kv;
         let now = kv.client.now();
         for key in self.watch.take_ended(now) {
@@ -234,8 +248,9 @@ impl Watcher<'_> {
     }
 
     /// Prints a write or hands it to the program, if it is news.
-    async fn tell(&mut self, mut entry: EntryView) -> Result<(), Failure> {
+    async fn tell(&mut self, mut entry: EntryView) -> Result<(), Halt> {
         let kv = self.kv;
+        self.watch.adopt_copy(&entry);
         // The key may have changed again while the program was busy.
         if self.outlet.runs_program() && self.watch.is_news(&entry) {
             let present = kv.client.entry(&kv.topic, entry.key.clone()).await?;
@@ -249,7 +264,7 @@ impl Watcher<'_> {
     }
 
     /// Reports a value as deleted that the store lacks without a deletion, as a recreated topic may.
-    async fn tell_missing(&mut self, key: &EntryKey) -> Result<(), Failure> {
+    async fn tell_missing(&mut self, key: &EntryKey) -> Result<(), Halt> {
         let Some(last) = self.watch.known.get(key) else {
             return Ok(());
         };
@@ -263,8 +278,9 @@ impl Watcher<'_> {
     }
 
     /// Gives a change to the outlet, and records what is known of its key afterwards.
-    async fn hand(&mut self, entry: EntryView, known: Known) -> Result<(), Failure> {
+    async fn hand(&mut self, entry: EntryView, known: Known) -> Result<(), Halt> {
         let kv = self.kv;
+        self.recreation.hold_program().await?;
         if self.outlet.takes_json() {
             let mut line = json!(NodeEvent::of(kv.topic.clone(), TopicEvent::Entry { entry }));
             line["id"] = json!(known.revision);
@@ -311,6 +327,9 @@ struct Known {
     revision: EventId,
     is_live: bool,
     end: Option<UnixMs>,
+    /// The hash of its value. The cursor of an earlier release has none.
+    #[serde(default)]
+    digest: Option<Sha256Hash>,
 }
 
 impl Position for Known {
@@ -327,6 +346,7 @@ impl Known {
             revision: entry.revision,
             is_live,
             end: entry.expires_at.filter(|_| is_live),
+            digest: digest_of(entry),
         }
     }
 
@@ -357,6 +377,17 @@ impl Known {
     }
 }
 
+fn digest_of(entry: &EntryView) -> Option<Sha256Hash> {
+    let file = entry.file.as_ref().map(|file| file.id);
+    let mut hasher = FileHasher::default();
+    hasher.update(
+        json!([entry.value, entry.value_base64, file])
+            .to_string()
+            .as_bytes(),
+    );
+    hasher.finish().map(|digest| digest.sha256)
+}
+
 impl Watch {
     fn new(prefix: String) -> Self {
         Self {
@@ -379,9 +410,25 @@ impl Watch {
         }
     }
 
-    /// The same for a write that the store says counts now. A greater one that is known has then left the store, as
+    /// Takes a write for the known one if it repeats its clock and its value, as the copy in a recreated topic does.
+    fn adopt_copy(&mut self, entry: &EntryView) {
+        if let Some(known) = self.known.get_mut(&entry.key)
+            && known.clock == entry.clock
+            && known.revision != entry.revision
+            && known.is_live == (entry.outcome == Outcome::Won)
+            && known
+                .digest
+                .is_none_or(|digest| Some(digest) == digest_of(entry))
+        {
+            known.author = entry.author.pubkey;
+            known.revision = entry.revision;
+        }
+    }
+
+    /// Like [`is_news`](Self::is_news), for a write that the store says counts now. A greater one that is known has then left the store, as
     /// one from a clock that was ahead does, and must not hide the later writes.
     fn differs_from(&mut self, present: &EntryView) -> bool {
+        self.adopt_copy(present);
         if let Some(known) = self.known.get_mut(&present.key)
             && known.rank() > present.rank()
         {
@@ -540,6 +587,24 @@ mod tests {
         assert!(!watch.is_news(&present), "as an event, it is only late");
         assert!(watch.differs_from(&present) && watch.take(&present));
         assert!(!watch.differs_from(&present));
+    }
+
+    #[test]
+    fn a_copy_is_no_news_but_another_value_with_its_clock_is() {
+        let first = write("a", 5, Outcome::Won, None);
+        for author in [0, 2] {
+            for (value, is_news) in [("5", false), ("other", true)] {
+                let mut watch = Watch::default();
+                watch.take(&first);
+                let copy = EntryView {
+                    value: Some(value.to_owned()),
+                    revision: EventId([2; 32]),
+                    author: AuthorId([author; 32]).into(),
+                    ..first.clone()
+                };
+                assert_eq!(watch.differs_from(&copy), is_news, "{value} by {author}");
+            }
+        }
     }
 
     #[test]

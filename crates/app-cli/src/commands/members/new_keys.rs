@@ -145,8 +145,8 @@ fn ticket_for(person: &AuthorView, ticket: &TicketView, remade: &RemadeView) -> 
         return text;
     }
     say!(
-        "warning: the next person joined after the theft, and may be the thief\n{text}",
-        "警告: 次の人は盗難の後に参加しました。盗んだ人かもしれません\n{text}",
+        "warning: this device did not know the next person when you reported the theft. They may have joined after your backup, or be the thief; ask by voice\n{text}",
+        "警告: 盗難を報告した時点で、このデバイスは次の人を知りませんでした。バックアップの後に参加した人かもしれませんが、盗んだ人のおそれもあります。本人の声で確かめてください\n{text}",
         text = text
     )
 }
@@ -163,8 +163,8 @@ fn joined(member: &JoinedView) -> String {
 fn doubtful_entries(old: &TopicName, keys: &[EntryKey]) -> String {
     let keys = Vec::from_iter(keys.iter().map(|key| text::one_line(key.as_str())));
     say!(
-        "These entries were changed later, perhaps by the thief, and that change is not in the new topic: {keys}\nTo see it: kukuri kv history {old} KEY",
-        "次のエントリーは後から変更されています。盗んだ人の変更かもしれないため、新しいトピックには引き継いでいません: {keys}\n確かめるには: kukuri kv history {old} KEY",
+        "These entries have changed since you reported the theft, perhaps by the thief, and that change is not in the new topic. A member's own change comes when they move: {keys}\nTo see it: kukuri kv history {old} KEY",
+        "次のエントリーは盗難の報告より後に変更されています。盗んだ人の変更かもしれないため、新しいトピックには引き継いでいません。メンバー本人による変更は、その人が移動すると届きます: {keys}\n確かめるには: kukuri kv history {old} KEY",
         keys = keys.join(", "),
         old = argument(old)
     )

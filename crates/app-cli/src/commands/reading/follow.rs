@@ -3,6 +3,8 @@
 //! An event only wakes the follower, which then reads the posts behind its cursor. So it loses none to a full queue
 //! or a restart, and gets each as it is now. Must never run the program for a post that a person would not see.
 
+use std::convert::Infallible;
+
 use chrono::Local;
 use kukuri_application::views::{Arrival, NamedTopic, NodeEvent, PostView, TopicEvent, TopicView};
 use kukuri_domain::{EventId, circle::CircleRole};
@@ -12,7 +14,7 @@ use kukuri_node::{
 };
 use kukuri_terminal::{
     language::say,
-    references::{learn, with_quote},
+    references::{learn, read_again},
     render::Render,
 };
 use serde_json::{Value, json};
@@ -20,7 +22,7 @@ use serde_json::{Value, json};
 use super::{ReadOptions, Shown, cut_long, show_begin, show_first_messages, show_page, with_text};
 use crate::{
     args::ProfileArgs,
-    commands::following::{self, Moved, Outlet, Position},
+    commands::following::{self, Halt, Outlet, Position, Recreation},
 };
 
 /// Posts that are read at once, unless a program takes its time with each.
@@ -47,7 +49,9 @@ pub(super) async fn run(args: &ProfileArgs, options: &ReadOptions<'_>) -> Result
         let mut render = outlet.console.render(client.author());
         cut_long(outlet.console, &view.name, &mut render);
         render.seen.shows_hidden = options.scope == Scope::Plain;
+        let recreation = &Recreation::of(client, &state.query.topic, &view, outlet);
         let mut follower = Follower {
+            recreation,
             client,
             options,
             topic: view.named(),
@@ -55,7 +59,7 @@ pub(super) async fn run(args: &ProfileArgs, options: &ReadOptions<'_>) -> Result
             state: &mut state,
             outlet,
         };
-        follower.follow(&view).await
+        recreation.warn_during(follower.follow(&view)).await
     })
     .await
 }
@@ -75,6 +79,7 @@ struct Follower<'a> {
     client: &'a Client,
     options: &'a ReadOptions<'a>,
     topic: NamedTopic,
+    recreation: &'a Recreation<'a>,
     render: Render<Local>,
     state: &'a mut State,
     outlet: &'a mut Outlet<Cursor>,
@@ -82,7 +87,7 @@ struct Follower<'a> {
 
 impl Follower<'_> {
     /// The page, then what happens. In JSON every line is an object with a `type`.
-    async fn follow(&mut self, view: &TopicView) -> Result<Moved, Failure> {
+    async fn follow(&mut self, view: &TopicView) -> Result<Infallible, Halt> {
         if let Some(cursor) = self.outlet.finish_earlier().await? {
             self.state.cursor = Some(cursor);
         }
@@ -99,10 +104,7 @@ impl Follower<'_> {
         }
         self.catch_up(None).await?;
         while let Some(event) = events.next().await {
-            let wanted = &self.state.query.topic;
-            if following::has_moved(self.client, wanted, &self.topic, &event).await? {
-                return Ok(Moved);
-            }
+            self.recreation.check_move(&event).await?;
             match event {
                 TopicEvent::Post { post, arrival } => self.take_post(post, arrival).await?,
                 TopicEvent::File { .. } => {}
@@ -123,7 +125,7 @@ impl Follower<'_> {
                 _ => {}
             }
         }
-        Err(following::topic_left(&self.topic))
+        Err(following::topic_left(&self.topic).into())
     }
 
     /// Takes the cursor of the last run, or else that of this moment.
@@ -146,7 +148,7 @@ impl Follower<'_> {
         Ok(())
     }
 
-    async fn show_first_page(&mut self, view: &TopicView) -> Result<(), Failure> {
+    async fn show_first_page(&mut self, view: &TopicView) -> Result<(), Halt> {
         let client = self.client;
         let console = self.outlet.console;
         let query = self.state.query.clone();
@@ -165,6 +167,7 @@ impl Follower<'_> {
         if self.outlet.takes_json() {
             for post in page.earlier.iter().chain(page.posts.iter().rev()) {
                 if self.is_wanted(post) {
+                    self.recreation.hold_program().await?;
                     self.outlet.hand(&self.line_of(post), None).await?;
                     self.state.shown.ids.push(post.event.id());
                 }
@@ -175,10 +178,10 @@ impl Follower<'_> {
         show_begin(console, &query, &page);
         shown.first_messages = show_page(client, console, &query, page, &mut self.render).await?;
         self.state.shown = shown;
-        self.mark_read().await
+        Ok(self.mark_read().await?)
     }
 
-    async fn take_post(&mut self, post: PostView, arrival: Arrival) -> Result<(), Failure> {
+    async fn take_post(&mut self, post: PostView, arrival: Arrival) -> Result<(), Halt> {
         let id = post.event.id();
         // A newcomer's own post is not in the circle topic, whose posts the cursor counts.
         let is_outside = self.options.scope == Scope::Circle
@@ -186,7 +189,7 @@ impl Follower<'_> {
         if self.state.cursor.is_some() && !is_outside {
             return self.catch_up(Some((id, arrival))).await;
         }
-        let post = with_quote(self.client, &self.topic, post).await;
+        let post = read_again(self.client, &self.topic, post).await;
         self.tell(&post, arrival, None).await?;
         if is_outside {
             self.state.shown.ids.push(id);
@@ -196,7 +199,7 @@ impl Follower<'_> {
 
     /// Tells of the posts behind the cursor. Only an event says how a post came, so after one it stops at that post,
     /// and leaves the later ones to their events.
-    async fn catch_up(&mut self, event: Option<(EventId, Arrival)>) -> Result<(), Failure> {
+    async fn catch_up(&mut self, event: Option<(EventId, Arrival)>) -> Result<(), Halt> {
         let limit = if event.is_some() || self.outlet.runs_program() {
             1
         } else {
@@ -237,27 +240,30 @@ impl Follower<'_> {
         post: &PostView,
         arrival: Arrival,
         cursor: Option<Cursor>,
-    ) -> Result<(), Failure> {
+    ) -> Result<(), Halt> {
+        self.recreation.hold_program().await?;
         let is_wanted = self.is_wanted(post);
         if is_wanted && self.outlet.takes_json() {
             let mut line = self.line_of(post);
             line["arrival"] = json!(arrival);
-            return self.outlet.hand(&line, cursor).await;
+            return Ok(self.outlet.hand(&line, cursor).await?);
         }
         if is_wanted && !self.state.shown.first_messages.has_printed(post) {
             let console = self.outlet.console;
             learn(self.client, &self.topic, [post], &mut self.render).await?;
             console.text(&self.render.post(post, post.delivery, console.columns()))?;
         }
-        cursor.map_or(Ok(()), |cursor| self.outlet.record(&cursor))
+        Ok(cursor.map_or(Ok(()), |cursor| self.outlet.record(&cursor))?)
     }
 
     fn is_wanted(&self, post: &PostView) -> bool {
         let is_hidden = post.hidden_by.is_some() && self.options.scope == Scope::Circle;
         let is_visible = post.deleted_at.is_none() && !is_hidden;
+        // A post from before a move may be one that was held back.
+        let may_run = is_visible && post.earlier_topic_id.is_none();
         let author = self.state.query.author;
         author.is_none_or(|author| author == post.author.pubkey)
-            && (is_visible || !self.outlet.runs_program())
+            && (may_run || !self.outlet.runs_program())
             && !self.state.shown.ids.contains(&post.event.id())
     }
 
@@ -267,7 +273,7 @@ impl Follower<'_> {
         line["topic"] = json!(self.topic.name);
         line["topic_id"] = json!(self.topic.id);
         line["id"] = json!(post.event.id());
-        line["is_own"] = json!(post.author.pubkey == self.client.author());
+        line["is_own"] = json!(post.author.pubkey == self.client.author() && !post.is_doubtful);
         line
     }
 

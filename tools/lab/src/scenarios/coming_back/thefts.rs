@@ -4,13 +4,14 @@ use std::fs;
 
 use anyhow::Context as _;
 use kukuri_application::{testing::deadline, views::Replacement};
+use kukuri_domain::TopicRef;
 use kukuri_harness::{node::eventually, program::Kukuri};
 
 use super::{
     Stage,
     steps::{
         Backup, Fate, accept_request, back_up, checklist, comes_into, confirm, found, found_from,
-        gets_nothing, is_open, let_in, line, pass, restore, run, talk, ticked,
+        gets_nothing, is_open, let_in, line, name, pass, restore, run, talk, ticked,
     },
 };
 use crate::scenarios::{find_limit, tickets::pair};
@@ -79,19 +80,46 @@ pub(super) async fn left_behind(stage: &mut Stage) -> anyhow::Result<()> {
     let open = is_open(&mika, family).await?;
     stage.check("the line stays open although Ken has heard", open);
     let family2 = found_from(&mika, "family2", family).await?;
-    accept_request(&ken, family2).await?;
-    // Ken can be in before he sends his receipt.
-    let look = || async { Ok((mika.client()?.sent_requests().await?.len() < 2).then_some(())) };
-    let receipt = eventually(find_limit(), look).await;
-    receipt.context("Ken's receipt does not arrive")?;
-    let said = run(&mika, &["topic", "leave", "family", "--yes"]).await?;
-    let is_warned = said.contains("baba lacks the invite") && !said.contains("ken lacks");
-    stage.check("leaving warns that Baba lacks the invite", is_warned);
+    let sent = mika.client()?.sent_requests().await?;
+    let both_wait = sent.len() == 2 && sent.iter().all(|it| it.waits_for_safe_topic);
+    stage.check(
+        "no invite goes through the topic that the thief reads",
+        both_wait,
+    );
 
-    // Ken is still in the old topic, and passes the invite on.
+    let old = TopicRef::IdPrefix(family.to_string());
+    let new = mika.client()?.remake(&old, None, None).await?.topic_id;
+    // Baba learns of it when she is back.
     baba.up().await?;
-    accept_request(&baba, family2).await?;
-    pass(&baba, &mika, family2).await
+    for member in [&ken, &baba] {
+        let look = || async { Ok(member.client()?.topic(&old).await?.replaced) };
+        eventually(find_limit(), look)
+            .await
+            .context("no notice arrives")?;
+        let ticket = mika
+            .client()?
+            .invite(&name(&mika, new).await?, true, None)
+            .await?
+            .ticket;
+        member.client()?.accept(&ticket).await?;
+        comes_into(member, new).await?;
+        let look = || async {
+            Ok(member
+                .client()?
+                .topic(&old)
+                .await?
+                .replaced
+                .and_then(|it| it.new_topic_id))
+        };
+        eventually(find_limit(), look)
+            .await
+            .context("no move is offered")?;
+        member.client()?.move_topic(&old).await?;
+        pass(member, &mika, new).await?;
+        // The new topic is safe, so the invite that has waited leaves by itself.
+        accept_request(member, family2).await?;
+    }
+    Ok(())
 }
 
 /// Hana restores today's automatic backup. Jun founded a topic and their talk, and she another topic.
