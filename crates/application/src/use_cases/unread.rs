@@ -35,11 +35,9 @@ impl Local {
         let stored = self.stored();
         let (_, source) = stored.resolve_source(topic, Scope::Plain).await?;
         let order = stored.find_order(&source, up_to).await?;
+        // No page lists the late posts of an earlier topic, so they do not wait until they are seen.
         for earlier in &source.earlier {
-            stored
-                .store
-                .mark_read(*earlier, order, seen.clone())
-                .await?;
+            stored.store.mark_read(*earlier, order, None).await?;
         }
         // A topic that was left can still be read.
         if let Some(node) = self.running()
@@ -74,7 +72,9 @@ impl Stored {
         let mut source = self.load_source(joined.id, &joined.name, scope).await?;
         source.select(topic);
         let mut posts = self.get_stored_posts(source.shown(), ids).await?;
-        posts.retain(|post| !source.hides(post.event.id()));
+        Box::pin(self.mark_doubtful(joined.id, &mut Vec::from_iter(&mut posts))).await?;
+        // A locked screen has no room to say that a thief may have written it.
+        posts.retain(|post| !source.hides(post.event.id()) && !post.is_doubtful);
         posts.retain(|post| {
             let author = post.author.pubkey;
             let is_shown = post.deleted_at.is_none() && !muted.contains(&author);

@@ -269,6 +269,7 @@ fn devices() -> OwnDevicesView {
                     admins: vec![author(None)],
                 }),
                 newcomers: vec![author(None)],
+                unknown: vec![author(None)],
                 has_mailbox: true,
                 replacement: Some(kukuri_application::views::Replacement::Phone {
                     people: vec![author(None)],

@@ -1,6 +1,6 @@
 //! Posts as requests return them: with the post that each replies to, the state of its files, and the delivery of own ones.
 //!
-//! Must never show the text of a parent that was deleted or hidden, or whose author is muted.
+//! Must never show the text of a parent that was deleted, hidden or may be a thief's, or whose author is muted.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -136,10 +136,14 @@ impl Stored {
         }
         let muted = self.store.muted().await?;
         let mut parents = BTreeMap::new();
-        for parent in self.get_shown_posts(source, Vec::from_iter(ids)).await? {
+        let mut found = self.get_shown_posts(source, Vec::from_iter(ids)).await?;
+        Box::pin(self.mark_doubtful(source.topic, &mut Vec::from_iter(&mut found))).await?;
+        for parent in found {
             let view = match parent.deleted_at {
                 _ if muted.contains(&parent.author.pubkey) => hidden(ParentState::Muted),
-                _ if source.hides(parent.event.id()) => hidden(ParentState::Missing),
+                _ if source.hides(parent.event.id()) || parent.is_doubtful => {
+                    hidden(ParentState::Missing)
+                }
                 Some(_) => ParentView {
                     author: Some(parent.author),
                     ..hidden(ParentState::Deleted)

@@ -135,7 +135,7 @@ impl Stored {
         Ok(None)
     }
 
-    /// Marks the posts that a thief may have written or edited in an owner's name.
+    /// Marks the posts that a thief may have written or edited in an owner's name. A quote does not repeat one.
     pub(crate) async fn mark_doubtful(
         &self,
         topic: TopicId,
@@ -151,11 +151,15 @@ impl Stored {
             if notices.is_empty() {
                 continue;
             }
-            let ids = posts.iter().map(|post| post.event.id()).collect();
+            let quoted = posts.iter().filter_map(|post| post.quote.as_ref());
+            let ids = posts
+                .iter()
+                .map(|post| post.event.id())
+                .chain(quoted.map(|quote| quote.id));
             // Only an event that was written here has receipts.
-            let own = self.store.receipts(old, ids, 1).await?;
+            let own = self.store.receipts(old, ids.collect(), 1).await?;
             let Words { en, ja } = notice_text();
-            for post in posts.iter_mut().filter(|post| holder(post) == old) {
+            let is_doubtful = |post: &PostView| {
                 let is_harmless = own.contains_key(&post.event.id())
                     || [&*en, &*ja].contains(&post.event.content());
                 let came_at = (!is_harmless).then(|| post.received_at.max(post.event.order().at()));
@@ -163,7 +167,13 @@ impl Stored {
                 let mut theirs = notices
                     .iter()
                     .filter(|notice| notice.by == post.author.pubkey);
-                post.is_doubtful = theirs.any(|notice| changed_at >= Some(notice.doubts_since()));
+                theirs.any(|notice| changed_at >= Some(notice.doubts_since()))
+            };
+            for post in posts.iter_mut().filter(|post| holder(post) == old) {
+                post.is_doubtful = is_doubtful(post);
+                if let Some(quote) = &mut post.quote {
+                    quote.post.take_if(|quoted| is_doubtful(quoted));
+                }
             }
         }
         Ok(())

@@ -41,6 +41,7 @@ impl Running {
             member.author = self.stored.get_author(member.author.pubkey).await?;
         }
         let mut posts = store.posts_by_id(topic, ids, me).await?;
+        posts.retain(|post| post.deleted_at.is_none());
         posts.sort_by_key(|post| Reverse(post.event.order()));
         let messages = posts.iter().filter_map(|post| {
             let holders = receipts.get(&post.event.id())?.iter();
