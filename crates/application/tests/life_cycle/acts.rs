@@ -6,20 +6,28 @@
 use std::{fmt, str::SplitWhitespace};
 
 use kukuri_application::{files::Fetch, views::DeviceKind};
+use kukuri_domain::mailbox::PROPOSAL_KEY;
 
 pub type Person = &'static str;
 pub type Topic = &'static str;
 
 pub const PEOPLE: [Person; 4] = ["mika", "ken", "oma", "bob"];
 
-/// The last three replace the first three if their owner key is stolen.
-pub const TOPICS: [Topic; 6] = [
+/// The identities that a thief makes for himself.
+pub const THIEFS_PROFILES: [Person; 2] = ["eve", "max"];
+
+/// The topic with which a thief pretends to have recreated another.
+pub const FAKE_TOPIC: Topic = "fake";
+
+/// The second three replace the first three if their owner key is stolen.
+pub const TOPICS: [Topic; 7] = [
     "family",
     "club",
     "choir",
     "new-family",
     "new-club",
     "new-choir",
+    FAKE_TOPIC,
 ];
 
 /// The names of a person's devices. Everybody begins with a laptop.
@@ -28,13 +36,30 @@ pub const NAMES: [&str; 6] = ["laptop", "phone", "server", "spare", "new", COPY]
 /// The device that a thief makes from a stolen one, by a backup or a pairing.
 pub const COPY: &str = "copy";
 
-/// The keys of entries.
+/// All names of such devices.
+pub const COPIES: [&str; 2] = [COPY, "clone"];
+
+/// The keys of entries that hold files.
 pub const KEYS: [&str; 2] = ["scan", "deed"];
+
+/// The keys of entries that hold texts.
+pub const TEXT_KEYS: [&str; 3] = ["wifi", "door", "bins"];
+
+/// The entry by which a new topic names the one that it replaces.
+pub const OFFER_KEY: &str = ".kukuri/replaces";
+
+/// The entry that warns in the old topic.
+pub const NOTICE_KEY: &str = ".kukuri/replaced";
+
+/// The keys by which kukuri describes a topic.
+pub const RESERVED_KEYS: [&str; 4] = [OFFER_KEY, NOTICE_KEY, PROPOSAL_KEY, ".kukuri/spelling"];
 
 pub type Relay = &'static str;
 
 /// The relays of mailboxes. Nodes suggest the first two.
-pub const RELAYS: [Relay; 3] = ["one", "two", "thiefs"];
+pub const RELAYS: [Relay; 3] = ["one", "two", THIEFS_RELAY];
+
+pub const THIEFS_RELAY: Relay = "thiefs";
 
 /// A device, written `mika.laptop`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -47,6 +72,11 @@ impl Device {
     /// Another device of the same person.
     pub fn sibling(self, name: &'static str) -> Self {
         Self { name, ..self }
+    }
+
+    /// Whether a thief has made it, as a copy or for a profile of his own. Nobody can report it as stolen.
+    pub fn is_made_by_thief(self) -> bool {
+        COPIES.contains(&self.name) || THIEFS_PROFILES.contains(&self.person)
     }
 }
 
@@ -79,6 +109,8 @@ pub enum Act {
     Break(Device),
     /// `DEVICE stolen`: from now on a thief gives its commands.
     Steal(Device),
+    /// `DEVICE new-profile`: a thief starts kukuri with a new identity, one of [`THIEFS_PROFILES`].
+    NewProfile(Device),
     /// `DEVICE ignores-calls`: from now on it reads none, like an earlier release.
     IgnoreCalls(Device),
     /// `PERSON away`: their devices stop, and no settle starts them.
@@ -93,8 +125,9 @@ pub enum Act {
     Ceiling(Device, u64),
     /// `DEVICE fetches auto|asked`: the same for `files.fetch`.
     Fetches(Device, Fetch),
-    /// `DEVICE clock +MINUTES`: from now on its clock is so far ahead. A settle puts a wrong one right.
-    Clock(Device, u64),
+    /// `DEVICE clock +MINUTES`: from now on its clock is so far ahead. Only a thief sets one back, by `-MINUTES`.
+    /// A settle puts a wrong one right.
+    Clock(Device, i64),
     /// `cut DEVICE DEVICE`. A device that is cut from all others reaches no relay either.
     Cut(Device, Device),
     /// `apart`: from now on no two devices meet, and all reach the relays.
@@ -214,6 +247,16 @@ pub enum Command {
     Force(u32),
     /// `accept-invite TOPIC`: accepts the invite in the inbox.
     AcceptInvite(Topic),
+    /// `invite-person TOPIC PERSON`: presses *Invite* beside them.
+    InvitePerson(Topic, Person),
+    /// `unseal`: a thief opens all that his devices hold and his identities can open, and accepts the tickets here.
+    Unseal,
+    /// `write TOPIC KEY [TIMES]`: writes values that nobody else has written. A proposal names the thief's relay.
+    Write(Topic, &'static str, usize),
+    /// `unset TOPIC KEY`: deletes an entry.
+    Unset(Topic, &'static str),
+    /// `photo TOPIC`: gives it a new photo.
+    Photo(Topic),
     /// `post TOPIC`
     Post(Topic),
     /// `post-long TOPIC BYTES`. With 29,500 bytes it does not fit into the parcel that has the statements.
@@ -260,8 +303,13 @@ pub enum Command {
     Return(Topic),
     /// `return-alone TOPIC`: the owner says that nobody has joined.
     ReturnAlone(Topic),
-    /// `remake TOPIC NEW`. Only the script calls the new topic so; it takes the old one's name.
+    /// `remake TOPIC NEW`. Only the script calls the new topic so; it takes the old one's name. A thief's is
+    /// [`FAKE_TOPIC`].
     Remake(Topic, Topic),
+    /// `remake-again NEW`: the device that has made it repeats that command.
+    RemakeAgain(Topic),
+    /// `stay TOPIC`: dismisses the notices and the offers so far.
+    Stay(Topic),
     /// `move NEW`: compares the safety words, and moves there.
     Move(Topic),
     /// `skip TOPIC PERSON`: stops waiting for them to come to the new topic.
@@ -309,8 +357,15 @@ pub enum Size {
 /// What a story asserts beyond the invariants.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Expectation {
-    /// `expect ok`: the last command succeeded.
-    Ok,
+    /// `expect ok`, or `refused`: whether the last command succeeded.
+    Ok(bool),
+    /// `expect DEVICE warns TOPIC`, or `calm`: whether it says that the topic was recreated.
+    Warns(Device, Topic, bool),
+    /// `expect DEVICE value TOPIC KEY WRITER SIGNER`: the value is one that this device wrote, under that person's
+    /// name. `expect DEVICE no-value TOPIC KEY`: there is none.
+    Value(Device, Topic, &'static str, Option<(Device, Person)>),
+    /// `expect DEVICE unread TOPIC COUNT`
+    Unread(Device, Topic, u64),
     /// `expect DEVICE reads TOPIC`, or `misses`: it has the latest post of the topic, or lacks it.
     Reads(Device, Topic, bool),
     /// `expect DEVICE dot TOPIC`, or `ring`: whether its last visit showed the latest post "in the mailbox".
@@ -384,11 +439,16 @@ impl<'a> Words<'a> {
     }
 
     fn sibling(&mut self, of: Device) -> Option<Device> {
-        Some(of.sibling(known(&NAMES, self.next()?)?))
+        Some(of.sibling(device_name(self.next()?)?))
     }
 
     fn person(&mut self) -> Option<Person> {
-        known(&PEOPLE, self.next()?)
+        person(self.next()?)
+    }
+
+    fn key(&mut self) -> Option<&'static str> {
+        let keys = [&KEYS[..], &TEXT_KEYS, &RESERVED_KEYS].concat();
+        known(&keys, self.next()?)
     }
 
     fn topic(&mut self) -> Option<Topic> {
@@ -474,6 +534,7 @@ impl<'a> Words<'a> {
             "wipe" => return Some(Act::Wipe(device)),
             "breaks" => return Some(Act::Break(device)),
             "stolen" => return Some(Act::Steal(device)),
+            "new-profile" => return Some(Act::NewProfile(device)),
             "ignores-calls" => return Some(Act::IgnoreCalls(device)),
             "ceiling" => return Some(Act::Ceiling(device, self.number()?)),
             "clock" => return Some(Act::Clock(device, self.number()?)),
@@ -529,6 +590,15 @@ impl<'a> Words<'a> {
             "accept" => Command::Accept(self.number()?),
             "force" => Command::Force(self.number()?),
             "accept-invite" => Command::AcceptInvite(self.topic()?),
+            "invite-person" => Command::InvitePerson(self.topic()?, self.person()?),
+            "unseal" => Command::Unseal,
+            "write" => {
+                let topic = self.topic()?;
+                let key = self.key()?;
+                Command::Write(topic, key, self.next().unwrap_or("1").parse().ok()?)
+            }
+            "unset" => Command::Unset(self.topic()?, self.key()?),
+            "photo" => Command::Photo(self.topic()?),
             "post" => Command::Post(self.topic()?),
             "post-long" => Command::PostLong(self.topic()?, self.number()?),
             "mailbox" => Command::Mailbox(self.place()?, self.mailbox_choice()?),
@@ -557,6 +627,8 @@ impl<'a> Words<'a> {
             "return" => Command::Return(self.topic()?),
             "return-alone" => Command::ReturnAlone(self.topic()?),
             "remake" => Command::Remake(self.topic()?, self.topic()?),
+            "remake-again" => Command::RemakeAgain(self.topic()?),
+            "stay" => Command::Stay(self.topic()?),
             "skip" => Command::Skip(self.topic()?, self.person()?),
             "pair" => {
                 let guest = self.sibling(device)?;
@@ -576,12 +648,21 @@ impl<'a> Words<'a> {
 
     fn expectation(&mut self) -> Option<Expectation> {
         let device = match self.next()? {
-            "ok" => return Some(Expectation::Ok),
+            "ok" => return Some(Expectation::Ok(true)),
+            "refused" => return Some(Expectation::Ok(false)),
             first => device(first)?,
         };
         let verb = self.next()?;
         Some(match verb {
             "reads" | "misses" => Expectation::Reads(device, self.topic()?, verb == "reads"),
+            "warns" | "calm" => Expectation::Warns(device, self.topic()?, verb == "warns"),
+            "value" => {
+                let topic = self.topic()?;
+                let key = self.key()?;
+                Expectation::Value(device, topic, key, Some((self.device()?, self.person()?)))
+            }
+            "no-value" => Expectation::Value(device, self.topic()?, self.key()?, None),
+            "unread" => Expectation::Unread(device, self.topic()?, self.number()?),
             "dot" | "ring" => Expectation::Dot(device, self.topic()?, verb == "dot"),
             "has" | "lacks" => Expectation::Has(device, self.number()?, verb == "has"),
             "in" | "out" => Expectation::IsIn(device, self.topic()?, verb == "in"),
@@ -596,11 +677,19 @@ impl<'a> Words<'a> {
 }
 
 fn device(word: &str) -> Option<Device> {
-    let (person, name) = word.split_once('.')?;
+    let (user, name) = word.split_once('.')?;
     Some(Device {
-        person: known(&PEOPLE, person)?,
-        name: known(&NAMES, name)?,
+        person: person(user)?,
+        name: device_name(name)?,
     })
+}
+
+fn person(word: &str) -> Option<Person> {
+    known(&PEOPLE, word).or_else(|| known(&THIEFS_PROFILES, word))
+}
+
+fn device_name(word: &str) -> Option<&'static str> {
+    known(&NAMES, word).or_else(|| known(&COPIES, word))
 }
 
 fn known(names: &[&'static str], word: &str) -> Option<&'static str> {

@@ -13,8 +13,8 @@ use kukuri_application::{
     testing::profile::FakeProfile,
 };
 use kukuri_domain::{
-    AuthorId, EventId, FileId, SignedEvent, TopicId, UnixMs,
-    event::{Meaning, is_post},
+    AuthorId, EventId, FileId, Hlc, SignedEvent, TopicId, UnixMs,
+    event::{Meaning, PhotoOf, is_post},
     roster::{Act, MemberKey, Statement},
     topic::Visibility,
 };
@@ -24,9 +24,8 @@ use crate::roster::Roster;
 /// The text of every post but a note or a shared ticket.
 pub const USUAL_TEXT: &str = "a private post";
 
-/// The entry by which a new topic names the one that it replaces, and the one that warns in the old topic.
-const OFFER_KEY: &str = ".kukuri/replaces";
-const NOTICE_KEY: &str = ".kukuri/replaced";
+/// The key under which the photo of a topic counts among its writes.
+const PHOTO_KEY: &str = "the photo";
 
 /// The statements of a run, so that each is verified once and each log is judged once.
 #[derive(Default)]
@@ -74,6 +73,25 @@ pub struct Post {
     pub received_at: UnixMs,
 }
 
+/// A write to an entry, or a photo of the topic.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Write {
+    pub topic: TopicId,
+    pub author: AuthorId,
+    pub key: String,
+    /// `None` for a deletion.
+    pub value: Option<String>,
+    /// `None` for a photo.
+    pub clock: Option<Hlc>,
+}
+
+/// An event that only its author and one other person can open.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Sealed {
+    pub author: AuthorId,
+    pub text: String,
+}
+
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Disk {
     /// The owner keys and member keys.
@@ -90,9 +108,10 @@ pub struct Disk {
     pub events: BTreeSet<EventId>,
     /// The texts of the notes, and of the posts with a ticket.
     pub texts: BTreeSet<String>,
-    /// The topics that offer to replace another, and those with the notice that they are replaced.
-    pub offers: BTreeSet<TopicId>,
-    pub notices: BTreeSet<TopicId>,
+    /// Those of private topics, also the ones that have lost.
+    pub writes: BTreeMap<EventId, Write>,
+    /// Those of all topics.
+    pub sealed: BTreeMap<EventId, Sealed>,
     /// The files that writes to entries name.
     pub entry_files: BTreeSet<(FileId, TopicId)>,
     /// Nobody in a run writes a post to a public topic on purpose.
@@ -159,7 +178,9 @@ impl Disk {
             disk.joined.insert(topic.id);
             disk.joined_at.insert(topic.id, topic.joined_at);
             if topic.visibility == Visibility::Public {
-                disk.public_posts += posts_among(&events_of(topic.id).await).len();
+                let events = events_of(topic.id).await;
+                disk.public_posts += posts_among(&events).len();
+                events.iter().for_each(|it| disk.add_sealed(&it.event));
             }
         }
         for record in store.all_file_records(None).await.expect("read") {
@@ -183,15 +204,46 @@ impl Disk {
                 self.texts.insert(event.content().to_owned());
             }
         } else if let Some(entry) = event.entry() {
-            self.offers
-                .extend((entry.key.as_str() == OFFER_KEY).then_some(topic));
-            self.notices
-                .extend((entry.key.as_str() == NOTICE_KEY).then_some(topic));
+            let value = entry.value.as_ref();
+            let write = Write {
+                topic,
+                author: event.author(),
+                key: entry.key.as_str().to_owned(),
+                value: value.map(|it| String::from_utf8_lossy(it.as_bytes()).into_owned()),
+                clock: Some(entry.rank.clock),
+            };
+            self.writes.insert(event.id(), write);
             let files = event.files().into_iter();
             self.entry_files.extend(files.map(|file| (file.id, topic)));
         } else if let Meaning::Deletion { targets } = event.meaning() {
             self.deleted.extend(targets);
+        } else if event.photo_of() == Some(PhotoOf::Topic) {
+            let write = Write {
+                topic,
+                author: event.author(),
+                key: PHOTO_KEY.to_owned(),
+                value: event.files().first().map(|file| file.id.to_string()),
+                clock: None,
+            };
+            self.writes.insert(event.id(), write);
+        } else {
+            self.add_sealed(event);
         }
+    }
+
+    fn add_sealed(&mut self, event: &SignedEvent) {
+        if let Meaning::Invitation(invitation) = event.meaning() {
+            let sealed = Sealed {
+                author: event.author(),
+                text: invitation.sealed.to_owned(),
+            };
+            self.sealed.insert(event.id(), sealed);
+        }
+    }
+
+    pub fn writes_in(&self, topic: TopicId) -> impl Iterator<Item = (EventId, &Write)> {
+        let writes = self.writes.iter().map(|(id, write)| (*id, write));
+        writes.filter(move |(_, write)| write.topic == topic)
     }
 
     /// Whether the device has evicted a file since its disk was `before`.

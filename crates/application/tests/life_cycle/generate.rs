@@ -5,6 +5,7 @@ mod files;
 mod losses;
 mod mailboxes;
 mod reading;
+mod thieves;
 
 use rand::{Rng as _, SeedableRng as _, rngs::StdRng, seq::IteratorRandom as _};
 
@@ -55,6 +56,8 @@ pub struct Generator {
     files: files::Files,
     mailboxes: mailboxes::Mailboxes,
     reading: reading::Reading,
+    /// The acts that follow in a run that is about one theft.
+    theft: Option<std::vec::IntoIter<String>>,
     /// A ticket that somebody is likely to accept next.
     fresh_ticket: Option<u32>,
     since_settle: usize,
@@ -79,6 +82,7 @@ impl Generator {
             files: files::Files::new(seed),
             mailboxes: mailboxes::Mailboxes::new(seed),
             reading: reading::Reading::new(seed),
+            theft: thieves::plan_run(seed).map(Vec::into_iter),
             fresh_ticket: None,
             since_settle: 0,
             planned: Vec::from_iter(shifts.map(|[first, _]| format!("{first} away"))),
@@ -87,6 +91,9 @@ impl Generator {
 
     /// The next line of the script, if it has one.
     pub fn next(&mut self, model: &Model) -> Option<String> {
+        if let Some(acts) = &mut self.theft {
+            return acts.next();
+        }
         if self.mailboxes.is_apart {
             return self.go_on_apart(model);
         }

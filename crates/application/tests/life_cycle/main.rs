@@ -81,6 +81,12 @@ fn generated_runs_keep_the_invariants() {
     assert!(failed.is_empty(), "these seeds fail: {failed:?}");
     if count >= MANY_SEEDS {
         check_limits_are_rare(&total);
+        for finding in [Finding::ThiefKeptOut, Finding::LateWriteKeptOut] {
+            assert!(
+                total.of(finding) * 20 >= count,
+                "{finding:?} in fewer than one run of twenty"
+            );
+        }
     }
 }
 

@@ -9,7 +9,7 @@ mod settling;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::acts::{COPY, Device, PEOPLE, Person, Topic};
+use crate::acts::{Device, PEOPLE, Person, Topic};
 
 pub use settling::Apart;
 
@@ -59,6 +59,8 @@ pub struct DeviceState {
     pub is_gone: bool,
     /// A thief has it.
     pub is_stolen: bool,
+    /// It had an owner key when it was stolen. The thief may have moved that into a file since.
+    pub was_stolen_with_owner_key: bool,
     /// Its person has removed it.
     pub is_removed: bool,
     /// A thief, or a command that crashed, may have removed it.
@@ -114,6 +116,8 @@ pub struct Ticket {
     /// Every current device has its invite.
     is_known: bool,
     accepted_by: BTreeSet<Device>,
+    /// It came sealed, and `by` has accepted it.
+    is_personal: bool,
 }
 
 /// Whether a member key is in, or a ticket open.
@@ -285,6 +289,34 @@ impl Model {
         others.any(|(_, other)| other.is_honest() && !other.sends.is_disjoint(receives))
     }
 
+    /// The devices of a person that a thief has taken, without his copies.
+    pub fn thefts_of(&self, person: Person) -> impl Iterator<Item = Device> {
+        let stolen = self.devices_of(person).filter(|(_, one)| one.is_stolen);
+        stolen
+            .map(|(one, _)| one)
+            .filter(|one| !one.is_made_by_thief())
+    }
+
+    /// Whether the device knows of every theft of its person.
+    pub fn knows_thefts(&self, device: Device) -> bool {
+        let mut thefts = self.thefts_of(device.person);
+        thefts.all(|one| self.devices[&device].has_removed.contains(&one))
+    }
+
+    /// Whether the device may give its places to a thief, of whose theft it does not know.
+    pub fn may_sync_with_thief(&self, device: Device) -> bool {
+        let sends = &self.devices[&device].sends;
+        let mut others = self.devices_of(device.person);
+        !self.knows_thefts(device)
+            && others.any(|(_, other)| other.is_stolen && !other.receives.is_disjoint(sends))
+    }
+
+    /// Whether a person has accepted a personal invite to the topic.
+    pub fn has_accepted_invite(&self, person: Person, topic: Topic) -> bool {
+        let mut tickets = self.tickets.values();
+        tickets.any(|one| one.is_personal && one.topic == topic && one.by.person == person)
+    }
+
     pub fn devices_of(&self, person: Person) -> impl Iterator<Item = (Device, &DeviceState)> {
         let all = self.devices.iter().map(|(device, state)| (*device, state));
         all.filter(move |(device, _)| device.person == person)
@@ -315,13 +347,13 @@ impl Model {
         (0..self.keys.len()).filter(move |key| is_meant(&self.keys[*key]))
     }
 
-    fn has_thief(&self, person: Person) -> bool {
+    pub fn has_thief(&self, person: Person) -> bool {
         self.devices_of(person).any(|(_, state)| state.is_stolen)
     }
 
     fn state(&mut self, device: Device) -> &mut DeviceState {
         self.devices.entry(device).or_insert_with(|| DeviceState {
-            is_stolen: device.name == COPY,
+            is_stolen: device.is_made_by_thief(),
             ..DeviceState::default()
         })
     }

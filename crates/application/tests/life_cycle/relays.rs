@@ -33,6 +33,7 @@ use kukuri_domain::{
 };
 use serde::Deserialize;
 use tokio::sync::watch;
+use zeroize::Zeroizing;
 
 use crate::acts::{Device, Mood, RELAYS, Relay};
 
@@ -137,14 +138,24 @@ impl Relays {
             let Meaning::Invitation(invitation) = event.meaning() else {
                 return None;
             };
-            let opening = self.identities[&sent.by].open(invitation.sealed, reader);
-            let text = opening.now_or_never().expect("the fake does not wait")?;
+            let text = self.unseal(sent.by, invitation.sealed, reader)?;
             serde_json::from_str::<Sealed>(&text).ok()
         };
         let seals = sent.contents.events.iter().filter_map(open);
         let lines =
             seals.flat_map(|it| it.lines.into_iter().map(move |line| (it.topic_id, line.at)));
         lines.collect()
+    }
+
+    /// Opens what is sealed between the person of a device and another one, whichever of the two wrote it.
+    pub fn unseal(
+        &self,
+        device: Device,
+        sealed: &str,
+        other: AuthorId,
+    ) -> Option<Zeroizing<String>> {
+        let opening = self.identities[&device].open(sealed, other);
+        opening.now_or_never().expect("the fake does not wait")
     }
 
     /// Gives the next node of a device a line. It is down until [`set_line`](Self::set_line).

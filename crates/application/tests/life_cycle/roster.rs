@@ -97,6 +97,14 @@ impl Roster {
         })
     }
 
+    /// The people who have entered by the owner key. It names them without knowing anything but the `Found`.
+    pub fn owners(&self) -> impl Iterator<Item = AuthorId> {
+        self.log.statements().filter_map(|one| match *one.act() {
+            Act::Admin(key) if self.log.depth(one.id()) == Some(1) => self.person_of(key),
+            _ => None,
+        })
+    }
+
     /// The `Invite` of a key, and its end in seconds. `None` if it has no end, or if the owner needed none.
     pub fn end_of(&self, invite: InviteKey) -> Option<(EventId, u64)> {
         self.log.statements().find_map(|one| match *one.act() {

@@ -21,8 +21,11 @@ mod requests;
 mod resending;
 mod restoring;
 mod returns;
+mod sealed;
 mod shifts;
 mod talks;
+mod thieves;
+mod values;
 mod visits;
 
 use std::{
@@ -44,7 +47,7 @@ use tokio::time::{Instant, sleep};
 use zeroize::Zeroizing;
 
 use crate::{
-    acts::{Act, COPY, Destination, Device, Expectation, Person, Topic},
+    acts::{Act, Destination, Device, Expectation, Person, THIEFS_PROFILES, Topic},
     disk::{Disk, Statements, USUAL_TEXT},
     model::Model,
     tally::{Finding, Limit, Tally},
@@ -120,6 +123,7 @@ pub struct Simulation {
     browsers: BTreeMap<Device, browsers::Browser>,
     notes: Vec<notes::Note>,
     moves: moves::Moves,
+    thieves: thieves::Thieves,
     owner_files: BTreeMap<(Topic, bool), Zeroizing<String>>,
     /// The disk of the device that made each backup, at that time.
     backups: BTreeMap<u32, Disk>,
@@ -176,6 +180,7 @@ impl Simulation {
             browsers: BTreeMap::new(),
             notes: Vec::new(),
             moves: moves::Moves::default(),
+            thieves: thieves::Thieves::default(),
             owner_files: BTreeMap::new(),
             backups: BTreeMap::new(),
             auto_backups: auto_backups::AutoBackups::default(),
@@ -303,6 +308,15 @@ impl Simulation {
             Act::Steal(device) if exists(device) && self.model.devices[&device].is_honest() => {
                 self.model.lose(device, true);
                 self.give_up_notes(device.person);
+                self.give_up_requests(device.person);
+                self.give_up_recreated_topics(device);
+            }
+            Act::NewProfile(device)
+                if THIEFS_PROFILES.contains(&device.person)
+                    && !self.world.authors.contains_key(device.person) =>
+            {
+                self.world.add_person(device).await;
+                self.model.add_profile(device);
             }
             Act::IgnoreCalls(device) if exists(device) => {
                 self.world.ignore_calls(device);
@@ -335,7 +349,14 @@ impl Simulation {
                 let set = |settings: &mut FileSettings| settings.fetch = fetch;
                 self.world.configure_files(device, set).await;
             }
-            Act::Clock(device, minutes) if exists(device) => self.world.set_clock(device, minutes),
+            Act::Clock(device, minutes)
+                if exists(device) && (minutes >= 0 || self.model.devices[&device].is_stolen) =>
+            {
+                self.thieves
+                    .backdated
+                    .extend((minutes < 0).then_some(device));
+                self.world.set_clock(device, minutes);
+            }
             Act::Cut(one, other) if exists(one) && exists(other) => self.world.cut(one, other),
             Act::Show(device) if exists(device) => self.show(device).await,
             Act::Apart => self.world.keep_apart(),
@@ -394,7 +415,16 @@ impl Simulation {
 
     async fn expect(&mut self, expectation: Expectation) -> Checked {
         let (found, expected) = match expectation {
-            Expectation::Ok => (self.is_done, true),
+            Expectation::Ok(expected) => (self.is_done, expected),
+            Expectation::Warns(device, topic, expected) => {
+                (self.view(device, topic).await.replaced.is_some(), expected)
+            }
+            Expectation::Value(device, topic, key, expected) => {
+                (self.find_writer(device, topic, key).await == expected, true)
+            }
+            Expectation::Unread(device, topic, count) => {
+                (self.view(device, topic).await.unread == count, true)
+            }
             Expectation::Reads(device, topic, expected) => {
                 let post = self.latest_posts[topic];
                 (
@@ -447,6 +477,15 @@ impl Simulation {
             Some(client) => client.topics().await.expect("the node answers"),
             None => Vec::new(),
         }
+    }
+
+    /// What a device says of a topic that it has joined, whether its node runs or not.
+    async fn view(&self, device: Device, topic: Topic) -> TopicView {
+        let client = self.world.client(device);
+        let client = client.unwrap_or_else(|| self.world.machines[&device].profile.offline());
+        let views = client.topics().await.expect("what is stored can be read");
+        let view = views.into_iter().find(|view| view.id == self.ids[topic]);
+        view.unwrap_or_else(|| panic!("{device} has not joined {topic}"))
     }
 
     /// Empty unless its node runs.

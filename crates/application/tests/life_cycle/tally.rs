@@ -29,6 +29,10 @@ pub enum Finding {
     Dot,
     /// A device has all that another one has, although they no longer meet.
     Converged,
+    /// A topic was recreated, somebody pressed *Invite* there, and a thief then opened all that he could.
+    ThiefKeptOut,
+    /// A topic was recreated, and the owner's device has a write of the thief that came after her report.
+    LateWriteKeptOut,
     Limit(Limit),
 }
 

@@ -102,15 +102,20 @@ impl World {
         world.hub.set_unreachable_after(UNREACHABLE_AFTER);
         for person in PEOPLE {
             let name = "laptop";
-            let device = Device { person, name };
-            let profile = world.new_profile(device);
-            let client = world.add(device, profile).await;
-            world.authors.insert(person, client.author());
-            client.set_profile(person, None).await.expect("named");
-            client.join(topic_name("lobby")).await.expect("joined");
+            world.add_person(Device { person, name }).await;
         }
         sleep(Duration::from_secs(10)).await;
         world
+    }
+
+    /// Starts the first device of a new identity, and joins the public topic.
+    pub async fn add_person(&mut self, device: Device) {
+        let person = device.person;
+        let profile = self.new_profile(device);
+        let client = self.add(device, profile).await;
+        self.authors.insert(person, client.author());
+        client.set_profile(person, None).await.expect("named");
+        client.join(topic_name("lobby")).await.expect("joined");
     }
 
     /// The true time.
@@ -127,15 +132,21 @@ impl World {
         self.clocks[&device].is_wrong()
     }
 
-    pub fn set_clock(&self, device: Device, ahead_minutes: u64) {
+    pub fn set_clock(&self, device: Device, ahead_minutes: i64) {
         self.clocks[&device].set_ahead_minutes(ahead_minutes);
-        let skew_ms = ahead_minutes.cast_signed() * 60_000;
+        let skew_ms = ahead_minutes * 60_000;
         self.hub.set_clock_skew_ms(self.peers[&device], skew_ms);
     }
 
     /// The wall time in minutes since the start.
     pub fn minutes(&self) -> u64 {
         Self::minutes_at(self.now())
+    }
+
+    /// The same by the clock that is furthest behind.
+    pub fn earliest_minutes(&self) -> u64 {
+        let times = self.machines.keys().map(|device| self.now_at(*device));
+        Self::minutes_at(times.fold(self.now(), UnixMs::min))
     }
 
     pub fn minutes_at(time: UnixMs) -> u64 {
@@ -417,7 +428,8 @@ impl World {
     }
 
     pub fn person_of(&self, author: AuthorId) -> Person {
-        let person = PEOPLE.into_iter().find(|one| self.authors[one] == author);
+        let mut authors = self.authors.iter();
+        let person = authors.find_map(|(person, one)| (*one == author).then_some(*person));
         person.expect("one of the people")
     }
 

@@ -3,6 +3,7 @@
 use kukuri_application::views::{DeviceKind, Standing};
 
 use super::*;
+use crate::acts::THIEFS_PROFILES;
 
 /// Members accept a ticket for so many minutes after its end, and one more for rounding.
 const GRACE_MINUTES: u64 = 11;
@@ -36,6 +37,7 @@ impl Model {
             validity: if is_sound { Valid } else { Doubtful },
             is_known: false,
             accepted_by: BTreeSet::new(),
+            is_personal: false,
         };
         self.tickets.insert(id, ticket);
     }
@@ -96,6 +98,7 @@ impl Model {
             validity: Doubtful,
             is_known: false,
             accepted_by: BTreeSet::new(),
+            is_personal: true,
         };
         self.tickets.insert(id, ticket);
         self.accept(by, id, now, None);
@@ -182,7 +185,17 @@ impl Model {
     }
 
     pub fn import_owner_key(&mut self, by: Device, topic: Topic) {
-        self.state(by).owner_keys.insert(topic);
+        let state = self.state(by);
+        state.owner_keys.insert(topic);
+        // The file has brought a profile of the thief in.
+        if THIEFS_PROFILES.contains(&by.person) {
+            state.has_tried.insert(topic);
+        }
+    }
+
+    /// A thief has started kukuri with a new identity.
+    pub fn add_profile(&mut self, device: Device) {
+        self.state(device);
     }
 
     pub fn export_owner_key(&mut self, by: Device, topic: Topic) {
@@ -307,7 +320,7 @@ impl Model {
         let has_tried = has_tried.chain(backup.has_tried).collect();
         *self.state(device) = DeviceState {
             has_tried,
-            is_stolen: device.name == COPY,
+            is_stolen: device.is_made_by_thief(),
             sponsor: Some(maker),
             owner_keys: backup.owner_keys,
             places: backup.keys.clone(),
@@ -359,6 +372,7 @@ impl Model {
     pub fn lose(&mut self, device: Device, is_stolen: bool) {
         let state = self.state(device);
         state.is_stolen |= is_stolen;
+        state.was_stolen_with_owner_key |= is_stolen && !state.owner_keys.is_empty();
         state.is_gone |= !is_stolen;
         state.doubt_places();
         if !is_stolen {

@@ -9,13 +9,13 @@ use tokio::{task::yield_now, time::timeout};
 
 use super::*;
 use crate::{
-    acts::{Command, Mode},
+    acts::{Command, FAKE_TOPIC, Mode},
     model::Verdict,
     world::topic_name,
 };
 
 /// How long a command waits for other members. A node that was started for it then ends.
-const PATIENCE: Duration = Duration::from_secs(3);
+pub(super) const PATIENCE: Duration = Duration::from_secs(3);
 
 /// A command whose process has crashed may never return.
 const HANGS_AFTER: Duration = Duration::from_secs(120);
@@ -55,6 +55,7 @@ impl Simulation {
             Command::AutoBackup(id) => self.begin_auto_backups(device, &client, id).await?,
             Command::SwitchBackups(switch) => self.switch_backups(device, &client, switch).await?,
             Command::Backup(id) => self.back_up(device, id).await?,
+            Command::Unseal => self.use_sealed_tickets(device, &client).await?,
             Command::Attach(place, ..)
             | Command::Put(place, ..)
             | Command::Sync(place)
@@ -76,12 +77,25 @@ impl Simulation {
     fn is_possible(&self, device: Device, command: Command) -> bool {
         let state = &self.model.devices[&device];
         let is_possible = match command {
-            Command::Create(topic) | Command::CreateFrom(topic, _) | Command::Remake(_, topic) => {
+            Command::Create(topic) | Command::CreateFrom(topic, _) => {
                 !self.ids.contains_key(topic) && !state.is_stolen
             }
+            Command::Remake(_, new) => {
+                !self.ids.contains_key(new) && state.is_stolen == (new == FAKE_TOPIC)
+            }
+            Command::RemakeAgain(new) => self.has_recreated(device, new),
+            Command::Unseal => state.is_stolen,
+            // People invite only those whom they know.
+            Command::InvitePerson(_, person) => {
+                person != device.person && (state.is_stolen || !THIEFS_PROFILES.contains(&person))
+            }
             Command::Invite { ticket, .. } => !self.tickets.contains_key(&ticket),
-            Command::Accept(ticket) | Command::Force(ticket) | Command::Share(_, ticket) => {
+            Command::Accept(ticket) | Command::Force(ticket) => {
                 self.tickets.contains_key(&ticket)
+                    && !(state.is_stolen && self.is_kept_from_thieves(ticket))
+            }
+            Command::Share(_, ticket) => {
+                self.tickets.contains_key(&ticket) && !self.is_kept_from_thieves(ticket)
             }
             Command::Use(ticket) => self.has_read_ticket(device, ticket),
             Command::RemoveBrowser => self.browsers.contains_key(&device),
@@ -100,11 +114,12 @@ impl Simulation {
             }
             Command::ImportOwner(topic) => {
                 self.owner_files.contains_key(&(topic, state.is_stolen))
-                    && self.model.topics[topic].founder == device.person
+                    && (self.model.topics[topic].founder == device.person
+                        || THIEFS_PROFILES.contains(&device.person))
             }
             Command::Pair(guest, _) => {
                 let used = self.model.devices.get(&guest);
-                let is_stolen = used.map_or(guest.name == COPY, |used| used.is_stolen);
+                let is_stolen = used.map_or(guest.is_made_by_thief(), |used| used.is_stolen);
                 guest != device
                     && is_stolen == state.is_stolen
                     && used.is_none_or(|used| !used.is_gone)
@@ -120,7 +135,8 @@ impl Simulation {
             _ => true,
         };
         let has_topic = topic_of(command).is_none_or(|topic| self.ids.contains_key(topic));
-        is_possible && has_topic && (state.is_honest() || state.is_stolen)
+        let has_person = person_of(command).is_none_or(|it| self.world.authors.contains_key(it));
+        is_possible && has_topic && has_person && (state.is_honest() || state.is_stolen)
     }
 
     async fn request(
@@ -135,6 +151,9 @@ impl Simulation {
         let disk = self.read_disk(device).await;
         let standings = self.standings(device).await;
         let files = self.files.clone();
+        if let Command::InvitePerson(topic, person) = command {
+            self.record_personal_invite(device, topic, person);
+        }
         if let Mode::Crash(writes) = mode {
             store.crash_after(writes);
         }
@@ -157,7 +176,9 @@ impl Simulation {
             self.check_synced(device, &disk, views).await?;
         }
         let after = self.read_disk(device).await;
+        self.record_thiefs_writes(device, &disk, &after);
         match (command, &answer) {
+            (Command::Stay(topic), Ok(_)) => self.record_stay(device, self.ids[topic], &after),
             (Command::Move(new), Ok(Answer::Moved(offer))) => {
                 self.check_move(device, new, offer).await?;
             }
@@ -188,6 +209,7 @@ impl Simulation {
         };
         self.tell_model(device, command, answer.ok().filter(|_| !is_crash), &disk)
             .await;
+        self.record_report(device, &after);
         if !is_crash {
             self.check_heard(device).await?;
         }
@@ -315,6 +337,20 @@ impl Simulation {
                 let remade = client.remake(id(old), None, None).await?;
                 return Ok(Answer::Topic(remade.topic_id));
             }
+            Command::RemakeAgain(new) => {
+                let old = self.moves.old_of(new).expect("it was recreated");
+                client.remake(id(old), None, None).await?;
+            }
+            Command::Stay(topic) => drop(client.stay(id(topic)).await?),
+            Command::InvitePerson(topic, person) => {
+                let author = self.world.authors[person];
+                client.invite_person(id(topic), author).await?;
+            }
+            Command::Write(topic, key, times) => {
+                self.write_values(device, client, topic, key, times).await?;
+            }
+            Command::Unset(topic, key) => self.delete_value(device, client, topic, key).await?,
+            Command::Photo(topic) => self.set_photo(device, client, topic).await?,
             Command::Move(new) => {
                 let offer = client.move_offer(id(new)).await?;
                 client.move_topic(id(new)).await?;
@@ -375,7 +411,13 @@ impl Simulation {
             }
             Command::AcceptInvite(topic) => {
                 let mut inbox = client.requests().await?.into_iter();
-                let invite = inbox.find(|one| one.invited_to == Some(topic_name(topic)));
+                // A thief can send an invite under the same name. The user compares the words.
+                let disk = self.read_disk(device).await;
+                let invite = inbox.find(|one| {
+                    let sealed = disk.sealed.get(&one.id);
+                    let ticket = sealed.and_then(|it| self.open_ticket(device, it));
+                    ticket.is_some_and(|(to, _)| to == self.ids[topic])
+                });
                 let invite = invite.ok_or_else(|| Failure::unexpected("no invite has come"))?;
                 client.accept_request(invite.id, None).await?;
             }
@@ -408,7 +450,9 @@ impl Simulation {
                     _ => USUAL_TEXT,
                 };
                 let post = client.post(by_id(topic), text).await?;
-                if self.world.has_wrong_clock(device) {
+                if self.world.has_wrong_clock(device)
+                    && self.world.now_at(device) > self.world.now()
+                {
                     self.misdated
                         .insert(post.event.id(), post.event.order().at());
                 }
@@ -495,6 +539,7 @@ impl Simulation {
                     .await?;
             }
             Command::Pair(..)
+            | Command::Unseal
             | Command::Backup(_)
             | Command::AutoBackup(_)
             | Command::SwitchBackups(_) => {
@@ -529,6 +574,9 @@ impl Simulation {
     ) {
         let is_complete = answer.is_some();
         let now = self.world.minutes();
+        // A thief whose clock is behind lets people in by invites that have ended.
+        let earliest = self.world.earliest_minutes();
+        self.record_wrong_words(by, command);
         match (command, answer) {
             (Command::Create(topic), Some(Answer::Topic(id))) => {
                 self.record_topic(by, topic, id).await;
@@ -546,6 +594,9 @@ impl Simulation {
                 for person in invited {
                     self.record_request(by, person, id);
                 }
+            }
+            (Command::InvitePerson(topic, person), Some(_)) => {
+                self.record_request(by, person, self.ids[topic]);
             }
             (Command::AcceptInvite(topic), _) => self.model.accept_invite(by, topic, now),
             (Command::Confirm(Destination::Topic(topic), asker), _) => {
@@ -566,7 +617,7 @@ impl Simulation {
             (Command::Accept(ticket) | Command::Use(ticket) | Command::Force(ticket), _) => {
                 let id = self.ids[self.model.tickets[&ticket].topic];
                 let said = self.standing(by, id).await.filter(|_| is_complete);
-                self.model.accept(by, ticket, now, said);
+                self.model.accept(by, ticket, earliest, said);
             }
             (
                 Command::Post(topic)
@@ -715,6 +766,12 @@ fn topic_of(command: Command) -> Option<Topic> {
         Command::Invite { topic, .. }
         | Command::CreateFrom(_, topic)
         | Command::Remake(topic, _)
+        | Command::RemakeAgain(topic)
+        | Command::Stay(topic)
+        | Command::InvitePerson(topic, _)
+        | Command::Write(topic, ..)
+        | Command::Unset(topic, _)
+        | Command::Photo(topic)
         | Command::Move(topic)
         | Command::Revoke(Destination::Topic(topic))
         | Command::Share(Destination::Topic(topic), _)
@@ -737,6 +794,19 @@ fn topic_of(command: Command) -> Option<Topic> {
         | Command::ExportOwner(topic)
         | Command::ImportOwner(topic)
         | Command::Return(topic) => Some(topic),
+        _ => None,
+    }
+}
+
+/// The person whom a command needs.
+fn person_of(command: Command) -> Option<Person> {
+    match command {
+        Command::Talk(person)
+        | Command::LeaveTalk(person)
+        | Command::Admin(_, person)
+        | Command::Remove(_, person)
+        | Command::Skip(_, person)
+        | Command::InvitePerson(_, person) => Some(person),
         _ => None,
     }
 }

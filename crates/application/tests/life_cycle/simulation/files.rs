@@ -145,7 +145,7 @@ impl Simulation {
 
     /// A device is about to write to an entry. Returns whether that write certainly wins: it does unless the
     /// device lacks an earlier one, which a faster clock has dated later.
-    fn overwrite(&mut self, by: Device, topic: TopicId, key: &'static str) -> bool {
+    pub(super) fn overwrite(&mut self, by: Device, topic: TopicId, key: &'static str) -> bool {
         for file in &mut self.files {
             if (file.topic, file.key) == (topic, Some(key)) {
                 file.fate = Fate::MayGo;

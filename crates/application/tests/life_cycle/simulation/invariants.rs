@@ -10,7 +10,7 @@ const PROBE_STEP: Duration = Duration::from_secs(15);
 const PROBE_STEPS: u32 = 8;
 
 impl Simulation {
-    /// Invariants 1, 2, 3, 8 to 10, 12, 18, 23, 25 to 27, 36 and 37, which hold after every act.
+    /// Invariants 1, 2, 3, 8 to 10, 12, 18, 23, 25 to 27 and 36 to 39, which hold after every act.
     pub(super) async fn check_disks(&mut self) -> Checked {
         self.check_files_exist()?;
         self.record_copies();
@@ -25,6 +25,7 @@ impl Simulation {
             self.check_backup_disk(device, &before, &disk)?;
             self.record_arrivals(device, &before, &disk);
             self.record_joins(device, &before, &disk);
+            self.record_notices(device, &disk);
             earlier.insert(device, before);
             let statements = disk.logs.values().flatten();
             self.received
@@ -32,6 +33,7 @@ impl Simulation {
             self.disks.insert(device, disk);
         }
         self.disks_read_at = Instant::now();
+        self.check_recreated_topics()?;
         for &device in &devices {
             self.follow_returns(device)?;
             self.check_new_files_were_given(device, &earlier)?;
@@ -90,7 +92,8 @@ impl Simulation {
     async fn compare_topic_lists(&self) -> Checked {
         for (&device, machine) in &self.world.machines {
             let disk = &self.disks[&device];
-            if disk.logs.is_empty() {
+            // A device hides what it has stored before its clock went back.
+            if disk.logs.is_empty() || self.thieves.backdated.contains(&device) {
                 continue;
             }
             let client = self.world.client(device);
@@ -187,6 +190,9 @@ impl Simulation {
                     post.is_err(),
                     "{device} posts to {title}, which is replaced"
                 );
+                continue;
+            }
+            if post.is_err() && self.may_warn(device, id) {
                 continue;
             }
             if post

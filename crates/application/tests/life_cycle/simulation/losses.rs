@@ -128,8 +128,11 @@ impl Simulation {
     /// come from.
     fn reporters_of(&self, thief: Device) -> Vec<Device> {
         let sources = self.model.devices_of(thief.person).filter(|(one, state)| {
-            *one == thief && thief.name != COPY
-                || thief.name == COPY && state.is_stolen && one.name != COPY
+            if thief.is_made_by_thief() {
+                state.is_stolen && !one.is_made_by_thief()
+            } else {
+                *one == thief
+            }
         });
         let sources: BTreeSet<Device> = sources.map(|(one, _)| one).collect();
         let mut devices = self.present_devices();

@@ -4,17 +4,30 @@ use kukuri_application::{
     client::{PAGE_POSTS_MAX, ReadQuery},
     views::{MoveOfferView, MoveState},
 };
+use kukuri_domain::AuthorId;
 
 use super::*;
+use crate::acts::{FAKE_TOPIC, NOTICE_KEY, OFFER_KEY};
 
 #[derive(Default)]
 pub(super) struct Moves {
-    /// The new topics that their founders have offered, each with the old one.
+    /// The new topics that owners or their thieves have offered, each with the old one.
     offered: BTreeMap<Topic, Topic>,
     /// The devices on which a user has moved, each with the new topic.
     moved: BTreeSet<(Device, Topic)>,
     /// The topics that each person has left by a command.
     pub(super) left: BTreeSet<(Person, TopicId)>,
+    /// The writes to the notice's key that each device has had, with their authors. A node keeps a notice for good.
+    notices: BTreeMap<(Device, TopicId), BTreeMap<EventId, AuthorId>>,
+    /// The notices and offers over which a user has stayed, on the device or on one that may have told it.
+    dismissed: Vec<Dismissal>,
+}
+
+struct Dismissal {
+    person: Person,
+    claims: BTreeSet<EventId>,
+    /// The devices that no longer listened to the thief who chose it.
+    unaware: BTreeSet<Device>,
 }
 
 impl Moves {
@@ -30,12 +43,48 @@ impl Moves {
 }
 
 impl Simulation {
-    /// Only the founder's new topic replaces the old one. She moves at once.
+    /// Only the new topic of somebody who has entered by the owner key replaces the old one. They move at once.
     pub(super) fn record_remake(&mut self, by: Device, old: Topic, new: Topic) {
-        if self.model.topics[old].founder == by.person {
+        let author = self.world.authors[by.person];
+        if self.model.topics[old].founder == by.person
+            || self.list_owners(by, self.ids[old]).contains(&author)
+        {
             self.moves.offered.insert(new, old);
             self.record_move(by, new);
+            if new != FAKE_TOPIC {
+                self.record_recreation(by, new);
+            }
         }
+    }
+
+    /// The topic that this one offers to replace.
+    pub(super) fn earlier_topic(&self, new: TopicId) -> Option<TopicId> {
+        Some(self.ids[self.moves.old_of(self.topic_with(new)?)?])
+    }
+
+    pub(super) fn record_notices(&mut self, device: Device, disk: &Disk) {
+        let notices = &mut self.moves.notices;
+        notices.retain(|(one, topic), _| *one != device || disk.logs.contains_key(topic));
+        for (id, write) in disk.writes.iter().filter(|(_, it)| it.key == NOTICE_KEY) {
+            let known = notices.entry((device, write.topic)).or_default();
+            known.insert(*id, write.author);
+        }
+    }
+
+    /// The user of a device with this disk has stayed in a topic.
+    pub(super) fn record_stay(&mut self, by: Device, topic: TopicId, disk: &Disk) {
+        self.record_notices(by, disk);
+        let notices = self.moves.notices.get(&(by, topic)).into_iter().flatten();
+        let mut claims = self.list_offers(disk, topic);
+        claims.extend(notices.map(|(id, _)| *id));
+        let is_thief = self.model.devices[&by].is_stolen;
+        let devices = self.model.devices_of(by.person).map(|(one, _)| one);
+        let unaware = devices.filter(|one| is_thief && self.model.knows_thefts(*one));
+        self.moves.dismissed.push(Dismissal {
+            person: by.person,
+            claims,
+            unaware: unaware.collect(),
+        });
     }
 
     pub(super) fn record_move(&mut self, by: Device, new: Topic) {
@@ -50,18 +99,56 @@ impl Simulation {
             && !self.moves.left.contains(&(device.person, old))
     }
 
-    /// Whether a device has the notice in a topic, or has joined one that offers to replace it.
+    /// Whether a device has the notice in a topic, or has joined one that offers to replace it, and its user has
+    /// not stayed since.
     pub(super) fn knows_replaced(&self, device: Device, topic: TopicId) -> bool {
-        let disk = &self.disks[&device];
-        let has_offer = |new: TopicId| disk.joined.contains(&new) && disk.offers.contains(&new);
-        let mut offered = self.moves.offered.iter();
-        disk.notices.contains(&topic)
-            || offered.any(|(new, old)| self.ids[old] == topic && has_offer(self.ids[new]))
+        let is_dismissed = |claim: &EventId| {
+            self.moves.dismissed.iter().any(|it| {
+                it.person == device.person
+                    && it.claims.contains(claim)
+                    && !it.unaware.contains(&device)
+            })
+        };
+        !self.list_claims(device, topic).iter().all(is_dismissed)
     }
 
-    /// The user moves wherever the device offers it. It must do so if it is in both topics.
+    /// Whether a device has a reason to warn that the topic was recreated, if perhaps a dismissed one. A member's
+    /// node may pass on a notice under its own name.
+    pub(super) fn may_warn(&self, device: Device, topic: TopicId) -> bool {
+        let is_passed_on = self.moves.notices.contains_key(&(device, topic))
+            && self
+                .disks
+                .keys()
+                .any(|one| !self.list_claims(*one, topic).is_empty());
+        is_passed_on || !self.list_claims(device, topic).is_empty()
+    }
+
+    /// The notices that count in a topic, and the offers to replace it.
+    fn list_claims(&self, device: Device, topic: TopicId) -> BTreeSet<EventId> {
+        let mut claims = self.list_offers(&self.disks[&device], topic);
+        if let Some(notices) = self.moves.notices.get(&(device, topic)) {
+            let owners = self.list_owners(device, topic);
+            let counting = notices.iter().filter(|(_, author)| owners.contains(author));
+            claims.extend(counting.map(|(id, _)| *id));
+        }
+        claims
+    }
+
+    fn list_offers(&self, disk: &Disk, old: TopicId) -> BTreeSet<EventId> {
+        let joined = disk.joined.iter();
+        let new = joined.filter(|new| self.earlier_topic(**new) == Some(old));
+        new.flat_map(|new| offers_in(disk, *new)).collect()
+    }
+
+    fn list_owners(&self, device: Device, topic: TopicId) -> BTreeSet<AuthorId> {
+        let roster = self.disks[&device].roster(topic, &self.statements);
+        roster.iter().flat_map(|it| it.owners()).collect()
+    }
+
+    /// The user moves wherever the device offers it with the right words. It must do so if it is in both topics.
     pub(super) async fn follow_offers(&mut self, device: Device) -> Checked {
-        for (new, old) in self.moves.offered.clone() {
+        let offered = self.moves.offered.clone().into_iter();
+        for (new, old) in offered.filter(|(new, _)| *new != FAKE_TOPIC) {
             let mut views = self.topics(device).await.into_iter();
             let view = views.find(|view| view.id == self.ids[new]);
             let state = view.and_then(|view| view.replaces).map(|it| it.state);
@@ -74,7 +161,9 @@ impl Simulation {
                 22,
                 state.is_some()
                     || !(is_in(old) && is_in(new) && self.knows_replaced(device, self.ids[old]))
-                    || !self.disks[&device].offers.contains(&self.ids[new]),
+                    || offers_in(&self.disks[&device], self.ids[new])
+                        .next()
+                        .is_none(),
                 "{device} does not offer the move to {new}"
             );
         }
@@ -95,7 +184,9 @@ impl Simulation {
         });
         ensure!(
             22,
-            has_words || self.model.topics[new].founder == device.person,
+            has_words
+                || self.model.has_accepted_invite(device.person, new)
+                || self.model.topics[new].founder == device.person,
             "{device} shows {:?}, the words of no invite to {new}",
             offer.words
         );
@@ -147,4 +238,9 @@ impl Simulation {
         }
         Ok(())
     }
+}
+
+fn offers_in(disk: &Disk, new: TopicId) -> impl Iterator<Item = EventId> {
+    let offers = disk.writes_in(new).filter(|(_, it)| it.key == OFFER_KEY);
+    offers.map(|(id, _)| id)
 }

@@ -20,11 +20,7 @@ impl Simulation {
     ) -> Result<(), Failure> {
         let notes = client.talk(self.world.authors[by.person]).await?;
         client.post(notes.name, &text).await?;
-        let writer = &self.model.devices[&by];
-        let is_unreported = |(one, state): (Device, &crate::model::DeviceState)| {
-            state.is_stolen && one.name != COPY && !writer.has_removed.contains(&one)
-        };
-        if writer.is_honest() && !self.model.devices_of(by.person).any(is_unreported) {
+        if self.model.devices[&by].is_honest() && self.model.knows_thefts(by) {
             self.notes.push(Note { by, text });
         }
         Ok(())

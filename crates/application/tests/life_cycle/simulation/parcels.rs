@@ -25,6 +25,7 @@ impl Simulation {
             self.tally.add(Finding::Parcel);
             self.mailboxes.carried.extend(sent.event_ids());
             self.review_deposit(sent);
+            self.check_no_thief_opens(sent)?;
             self.check_not_barred(sent)?;
             let key = (sent.by, sent.topic);
             by_writer.entry(key).or_default().push(sent);

@@ -62,7 +62,12 @@ impl Simulation {
             return Ok(());
         };
         let marked = client.mark_read(by_id(topic), newest.event.id()).await;
-        let seen = self.read_disk(device).await.post_ids(topic);
+        let disk = self.read_disk(device).await;
+        let mut seen = disk.post_ids(topic);
+        // The posts from before a move are shown there too.
+        if let Some(old) = self.earlier_topic(topic) {
+            seen.extend(disk.post_ids(old));
+        }
         let seen = seen.into_iter().map(|post| (device.person, post));
         self.reading.seen.extend(seen);
         marked?;
@@ -115,7 +120,12 @@ impl Simulation {
     pub(super) fn check_unread(&self, device: Device, view: &TopicView) -> Checked {
         let bounds = self.bounds(device, view.id);
         let least = bounds.unread.len() as u64;
-        let most = least + bounds.history_or_seen as u64;
+        let earlier = self.earlier_topic(view.id);
+        let earlier = earlier
+            .map(|old| self.bounds(device, old))
+            .unwrap_or_default();
+        let open = bounds.history_or_seen + earlier.unread.len() + earlier.history_or_seen;
+        let most = least + open as u64;
         ensure!(
             20,
             (least..=most).contains(&view.unread),

@@ -276,7 +276,7 @@ impl Simulation {
         };
         let lost = self.model.devices_of(person).filter(|(one, state)| {
             let is_known = self.model.devices[&device].has_removed.contains(one);
-            !state.is_honest() && one.name != COPY && !is_known
+            !state.is_honest() && !one.is_made_by_thief() && !is_known
         });
         for lost in lost.map(|(one, _)| one).collect::<Vec<_>>() {
             self.step(format!("{device} remove-device {}", lost.name))

@@ -13,11 +13,11 @@ impl Simulation {
     ) -> Checked<Outcome> {
         let backup = self.model.backups.get(&id);
         let is_theirs = backup.is_some_and(|(maker, state)| {
-            maker.person == device.person && state.is_stolen == (device.name == COPY)
+            maker.person == device.person && state.is_stolen == device.is_made_by_thief()
         });
         let Model { away, gone, .. } = &self.model;
-        let is_away =
-            (away.contains(device.person) || gone.contains(device.person)) && device.name != COPY;
+        let is_away = (away.contains(device.person) || gone.contains(device.person))
+            && !device.is_made_by_thief();
         if !is_theirs || is_away || self.world.peers.contains_key(&device) {
             return Ok(Outcome::Skipped);
         }
@@ -47,6 +47,7 @@ impl Simulation {
             self.record_removal(device, lost, true);
         }
         let disk = self.read_disk(device).await;
+        self.record_report(device, &disk);
         self.check_restored(device, id, &disk)?;
         self.check_sealed_files_are_back(device, id, &disk)?;
         for topic in disk.logs.keys() {
@@ -80,7 +81,8 @@ impl Simulation {
         let states = || devices.iter().map(|one| &self.model.devices[one]);
         Loss {
             is_wiped: states().all(|state| state.is_gone),
-            had_owner_keys: states().any(|state| !state.owner_keys.is_empty()),
+            had_owner_keys: states()
+                .any(|state| state.was_stolen_with_owner_key || !state.owner_keys.is_empty()),
         }
     }
 }

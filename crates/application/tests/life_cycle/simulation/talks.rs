@@ -4,9 +4,11 @@ use super::*;
 use crate::model::Verdict;
 
 pub(super) struct Talk {
-    people: [Person; 2],
+    pub(super) people: [Person; 2],
     /// The devices of these two that no request and no sync may bring into it.
     barred: BTreeSet<Device>,
+    /// Its founder's device knew of all thefts of the two, and there was one. So no thief may open its request.
+    pub(super) is_after_report: bool,
 }
 
 impl Simulation {
@@ -25,8 +27,11 @@ impl Simulation {
         if is_founded {
             self.record_request(by, with, id);
         }
+        let is_after_report =
+            is_founded && self.model.has_thief(by.person) && self.knows_thefts_of_both(by, with);
         let talk = self.talks.entry(id).or_insert_with(|| Talk {
             people: [by.person, with],
+            is_after_report,
             barred: if is_founded {
                 barred.clone()
             } else {
