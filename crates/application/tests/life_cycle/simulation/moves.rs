@@ -156,7 +156,11 @@ impl Simulation {
                 let has_moved = self.step(format!("{device} move {new}")).await?;
                 ensure!(22, has_moved, "{device} cannot move to {new}");
             }
-            let is_in = |topic: Topic| self.meetings.group_of(device, self.ids[topic]).is_some();
+            let is_in = |topic: Topic| {
+                // The groups are those of the last settle, and the user may have left since.
+                self.meetings.group_of(device, self.ids[topic]).is_some()
+                    && self.disks[&device].joined.contains(&self.ids[topic])
+            };
             ensure!(
                 22,
                 state.is_some()
