@@ -120,6 +120,8 @@ stories! {
     ReadParcelsBack for 30: a_relay_says_ok_and_stores_nothing,
     RequireAnotherHead for 30: a_removed_member_goes_on_posting,
     HoldAfterLoss for 36: a_stolen_laptop_is_still_in_a_topic_with_a_mailbox,
+    GateSealedEvents for 38: the_owner_presses_invite_after_a_theft,
+    CopyOnlyWhatWasHere for 39: a_thiefs_profile_writes_after_the_report,
 }
 
 /// The one story among the ordinary tests, which shows that the simulation still runs.
@@ -166,6 +168,17 @@ fn slow_files_stay_and_are_counted(
 #[ignore = "slow: cargo xtask test slow"]
 fn slow_mailboxes_keep_their_promises(
     #[files("tests/life_cycle/stories/mailboxes/*.txt")]
+    #[mode = str]
+    story: &str,
+) {
+    play(story);
+}
+
+/// Stories of a thief with the owner key that need no safeguard of their own.
+#[rstest]
+#[ignore = "slow: cargo xtask test slow"]
+fn slow_a_thief_is_not_believed(
+    #[files("tests/life_cycle/stories/thefts/*.txt")]
     #[mode = str]
     story: &str,
 ) {
