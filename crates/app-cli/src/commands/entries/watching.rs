@@ -14,9 +14,7 @@ use kukuri_application::{
     views::{EntryView, NodeEvent, Outcome, TopicEvent},
 };
 use kukuri_domain::{
-    AuthorId, EntryKey, EventId, Hlc, TopicRef, UnixMs,
-    entry::EntryRank,
-    file::{FileHasher, Sha256Hash},
+    AuthorId, EntryKey, EventId, Hlc, TopicRef, UnixMs, entry::EntryRank, file::FileHasher,
 };
 use kukuri_node::{Failure, client::Scope};
 use kukuri_terminal::{
@@ -329,7 +327,7 @@ struct Known {
     end: Option<UnixMs>,
     /// The hash of its value. The cursor of an earlier release has none.
     #[serde(default)]
-    digest: Option<Sha256Hash>,
+    digest: Option<String>,
 }
 
 impl Position for Known {
@@ -377,7 +375,7 @@ impl Known {
     }
 }
 
-fn digest_of(entry: &EntryView) -> Option<Sha256Hash> {
+fn digest_of(entry: &EntryView) -> Option<String> {
     let file = entry.file.as_ref().map(|file| file.id);
     let mut hasher = FileHasher::default();
     hasher.update(
@@ -385,7 +383,7 @@ fn digest_of(entry: &EntryView) -> Option<Sha256Hash> {
             .to_string()
             .as_bytes(),
     );
-    hasher.finish().map(|digest| digest.sha256)
+    hasher.finish().map(|digest| digest.sha256.to_string())
 }
 
 impl Watch {
@@ -418,7 +416,8 @@ impl Watch {
             && known.is_live == (entry.outcome == Outcome::Won)
             && known
                 .digest
-                .is_none_or(|digest| Some(digest) == digest_of(entry))
+                .as_ref()
+                .is_none_or(|digest| Some(digest) == digest_of(entry).as_ref())
         {
             known.author = entry.author.pubkey;
             known.revision = entry.revision;
