@@ -19,6 +19,8 @@ pub(crate) struct Gate {
     exposed: BTreeSet<(TopicId, AuthorId)>,
     /// The people of whom a theft is known. Their thieves read every public topic.
     robbed: BTreeSet<AuthorId>,
+    /// The topics that were founded in place of others.
+    new_topics: BTreeSet<TopicId>,
 }
 
 impl Gate {
@@ -33,6 +35,12 @@ impl Gate {
     pub(crate) fn is_open_in_public(&self, other: AuthorId) -> bool {
         !self.robbed.contains(&self.me) && !self.robbed.contains(&other)
     }
+
+    /// Whether an invite to this topic may be sealed at all. The thief may have let a profile into any topic before
+    /// the report, and must never come into the one that was founded to be rid of him.
+    pub(crate) fn allows_invite(&self, topic: TopicId, other: AuthorId) -> bool {
+        !self.new_topics.contains(&topic) || self.is_open_in_public(other)
+    }
 }
 
 impl Recovery {
@@ -42,6 +50,7 @@ impl Recovery {
             me,
             exposed: BTreeSet::new(),
             robbed: BTreeSet::new(),
+            new_topics: BTreeSet::new(),
         };
         if !Safeguard::GateSealedEvents.is_on() {
             return Ok(gate);
@@ -89,7 +98,10 @@ impl Recovery {
                 .chain(roster.unknown_to.iter().copied());
             gate.exposed.extend(back.map(|person| (id, person)));
         }
-        for moved in self.list_moves().await?.0.values() {
+        gate.new_topics
+            .extend(offers.iter().map(|offer| offer.new.id));
+        for (new, moved) in &self.list_moves().await?.0 {
+            gate.new_topics.insert(*new);
             gate.robbed.extend(
                 notices
                     .list(moved.old)

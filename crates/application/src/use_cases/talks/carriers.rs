@@ -25,7 +25,7 @@ const CARRIERS_MAX: usize = 3;
 pub(super) struct Carriers {
     store: Arc<dyn EventStore>,
     topics: Vec<Carrier>,
-    gate: Gate,
+    pub(super) gate: Gate,
 }
 
 /// The way of a request to a person.

@@ -88,7 +88,7 @@ impl Talks {
             }
             .into());
         }
-        let through = match self.route_of_invite(person).await? {
+        let through = match self.route_of_invite(person, topic).await? {
             Route::Through(carriers) => carriers,
             Route::Closed | Route::Exposed(_) => {
                 return Err(TalkProblem::NoSafeTopic {
@@ -103,8 +103,15 @@ impl Talks {
     }
 
     /// The talk with `person`, or else the topics that both share.
-    pub(super) async fn route_of_invite(&self, person: AuthorId) -> Result<Route, Failure> {
+    pub(super) async fn route_of_invite(
+        &self,
+        person: AuthorId,
+        topic: &TopicHandle,
+    ) -> Result<Route, Failure> {
         let carriers = self.carriers().await?;
+        if !carriers.gate.allows_invite(topic.keys().id, person) {
+            return Ok(Route::Closed);
+        }
         let talk = self.joined_with(person).await?.into_iter().next();
         match talk.filter(|talk| talk.phase == Phase::Live) {
             Some(talk) => Ok(carriers.route_from(person, &Carrier::read(talk.topic).await?)),

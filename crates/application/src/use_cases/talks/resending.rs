@@ -203,7 +203,7 @@ impl Talks {
         }
         let route = match talk {
             Some(_) => self.carriers().await?.route_to(sent.to).await?,
-            None => self.route_of_invite(sent.to).await?,
+            None => self.route_of_invite(sent.to, topic).await?,
         };
         let mut through = match route {
             Route::Through(carriers) => carriers,
