@@ -347,6 +347,10 @@ export type ChecklistLine = {
   open_invites?: OpenInvites;
   /** The members who have joined since the theft by such an invite. They are no witnesses. */
   newcomers?: Array<AuthorView>;
+  /**
+   * For 30 days, the other members whom this device did not know at the report. Only their own clock says that they
+   * joined before it.
+   */
   unknown?: Array<AuthorView>;
   /** Whether the line is open and the topic has a mailbox. A thief can then read without meeting a member. */
   has_mailbox?: boolean;
@@ -4053,7 +4057,7 @@ export type Requests = {
   /** The relays of the setting `mailbox.suggested`, in the order in which they are tried. It contacts none. */
   "mailbox.suggested": { args: Record<string, never>; result: Array<RelayUrl> };
   /**
-   * Notes that a topic was read up to and including this post. With `seen`, the late posts up to there stay
+   * Marks a topic as read up to and including this post. With `seen`, the late posts up to there stay
    * unread unless it names them.
    */
   "mark_read": { args: { topic: TopicRef; up_to: EventId; seen: Array<EventId> | null }; result: null };
@@ -4138,7 +4142,7 @@ export type Requests = {
   "search": { args: FindQuery; result: Array<FoundView> };
   /**
    * Tells everybody, in the joined topics and in those that will be, how this author wants to
-   * be called. Without a node it is noted, and the next node tells.
+   * be called. Without a node it is recorded, and the next node tells.
    */
   "set_profile": { args: { name: string; about: string | null }; result: ProfileView };
   /** The node and its topics; without a node, what the profile holds. */
@@ -4150,7 +4154,7 @@ export type Requests = {
    * it goes through a public topic only with `through_public`.
    */
   "talk": { args: { person: AuthorId; through_public: boolean }; result: TopicView };
-  /** Notes that the user has seen the lines of a talk that were written up to this time. */
+  /** Records that the user has seen the lines of a talk that were written up to this time. */
   "talk.seen": { args: { topic: TopicRef; until: UnixMs }; result: null };
   /**
    * A post and the answers in its thread, oldest first; of more than `PAGE_POSTS_MAX` answers
@@ -4193,7 +4197,7 @@ export type Requests = {
   "topic.is_new": { args: { topic: TopicRef }; result: boolean };
   /**
    * Joins a public topic and begins to look for its members. Joining again changes nothing.
-   * Without a node it is noted, and the next node joins. Without `public`, the name of a joined
+   * Without a node it is recorded, and the next node joins. Without `public`, the name of a joined
    * private topic means that one. `spelling` is the name as it was typed, which a node keeps as the title.
    */
   "topic.join": { args: { topic: TopicRef; public: boolean; spelling: string | null }; result: TopicView };
