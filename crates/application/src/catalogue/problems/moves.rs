@@ -15,7 +15,7 @@ problems! {
             "#{topic} は所有者が作り直しました。元のトピックに書いたものは、盗んだ人に読まれるおそれがあります",
             remedy = MoveRemedy::AskOwnerOrStay { topic: topic.clone() },
             note = ("nothing was written", "何も書き込んでいません");
-        NotLetInYet { topic: TopicName, new: TopicName } => NotConfirmed,
+        WaitsForNewTopic { topic: TopicName, new: TopicName } => NotConfirmed,
             "the owner has recreated #{topic}, and a thief may read what you write in the old one. You have accepted the invite to #{new}, and wait to be let in",
             "#{topic} は所有者が作り直しました。元のトピックに書いたものは、盗んだ人に読まれるおそれがあります。#{new} への招待は受け済みで、参加の許可を待っています",
             remedy = MoveRemedy::WaitOrStay { topic: topic.clone() },

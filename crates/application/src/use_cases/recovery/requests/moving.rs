@@ -122,7 +122,7 @@ impl Running {
         };
         let problem = match (warning.new_topic, warning.waits_for) {
             (Some(new), _) => MoveProblem::NotMoved { topic, new },
-            (None, Some(new)) => MoveProblem::NotLetInYet { topic, new },
+            (None, Some(new)) => MoveProblem::WaitsForNewTopic { topic, new },
             (None, None) => MoveProblem::NotInvitedAnew { topic },
         };
         Err(problem.into())
