@@ -4,6 +4,8 @@
 //! A person reads all posts that their device holds at that moment. The model notes these, and never looks
 //! at a read mark.
 
+use std::iter::successors;
+
 use kukuri_application::{Client, client::ReadQuery};
 
 use super::*;
@@ -64,8 +66,8 @@ impl Simulation {
         let marked = client.mark_read(by_id(topic), newest.event.id()).await;
         let disk = self.read_disk(device).await;
         let mut seen = disk.post_ids(topic);
-        // The posts from before a move are shown there too.
-        if let Some(old) = self.earlier_topic(topic) {
+        // The earlier posts are shown there too.
+        for old in self.list_earlier(device, topic) {
             seen.extend(disk.post_ids(old));
         }
         let seen = seen.into_iter().map(|post| (device.person, post));
@@ -120,11 +122,11 @@ impl Simulation {
     pub(super) fn check_unread(&self, device: Device, view: &TopicView) -> Checked {
         let bounds = self.bounds(device, view.id);
         let least = bounds.unread.len() as u64;
-        let earlier = self.earlier_topic(view.id);
-        let earlier = earlier
-            .map(|old| self.bounds(device, old))
-            .unwrap_or_default();
-        let open = bounds.history_or_seen + earlier.unread.len() + earlier.history_or_seen;
+        let mut open = bounds.history_or_seen;
+        for earlier in self.list_earlier(device, view.id) {
+            let earlier = self.bounds(device, earlier);
+            open += earlier.unread.len() + earlier.history_or_seen;
+        }
         let most = least + open as u64;
         ensure!(
             20,
@@ -134,6 +136,21 @@ impl Simulation {
             self.title(view.id)
         );
         Ok(())
+    }
+
+    /// The topics whose posts a device may show above those of `topic`: those that it continues, or the talks with
+    /// the same person that the device has left.
+    fn list_earlier(&self, device: Device, topic: TopicId) -> Vec<TopicId> {
+        let Some(talk) = self.talks.get(&topic) else {
+            let chain = successors(self.earlier_topic(topic), |new| self.earlier_topic(*new));
+            return chain.collect();
+        };
+        let people = BTreeSet::from(talk.people);
+        let joined = &self.disks[&device].joined;
+        let others = self.talks.iter().filter(|(id, other)| {
+            **id != topic && !joined.contains(*id) && BTreeSet::from(other.people) == people
+        });
+        others.map(|(id, _)| *id).collect()
     }
 
     /// After a settle, each post that the model decides is new or old to a notification as well.
