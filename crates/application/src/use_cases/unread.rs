@@ -73,8 +73,7 @@ impl Stored {
         source.select(topic);
         let mut posts = self.get_stored_posts(source.shown(), ids).await?;
         Box::pin(self.mark_doubtful(joined.id, &mut Vec::from_iter(&mut posts))).await?;
-        // A locked screen has no room to say that a thief may have written it.
-        posts.retain(|post| !source.hides(post.event.id()) && !post.is_doubtful);
+        posts.retain(|post| !source.hides(post.event.id()));
         posts.retain(|post| {
             let author = post.author.pubkey;
             let is_shown = post.deleted_at.is_none() && !muted.contains(&author);

@@ -265,6 +265,8 @@ impl Watcher {
         let ids = Vec::from_iter(posts.keys().copied());
         let mut views = self.client.notifications(topic, ids).await?;
         let are_counted = !views.is_empty();
+        // A locked screen has no room to say that a thief may have written it.
+        views.retain(|view| !view.post.is_doubtful);
         // A live post is new, whatever its author's clock says.
         views.retain(|view| {
             !view.is_old || posts.get(&view.post.event.id()) == Some(&Arrival::Live)

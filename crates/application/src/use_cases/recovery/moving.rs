@@ -43,7 +43,7 @@ impl Recovery {
                 .await
                 .unwrap_or_else(|failure| {
                     tracing::info!(why = %failure.in_one_line(), "failed to move to a new topic");
-                    true
+                    false
                 });
             sleep(PAUSE).await;
             tokio::select! {

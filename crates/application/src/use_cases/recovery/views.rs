@@ -21,8 +21,8 @@ use crate::{
 };
 
 impl Stored {
-    /// Adds to the views of private topics which one they replace, with its posts after a move, and the warning if
-    /// they are replaced.
+    /// Adds to the views of private topics the old topic that each continues, with its posts after a move, and
+    /// the warning if it was recreated itself.
     pub(crate) async fn add_moves(&self, views: &mut [TopicView]) -> Result<(), Failure> {
         let is_group =
             |view: &TopicView| view.visibility == Visibility::Private && view.talk.is_none();

@@ -163,7 +163,7 @@ async fn a_post_in_the_owners_name_after_her_report_is_doubtful() {
     assert_eq!(doubtful(&ken).await, ["send money"]);
     let newest = ken.posts().await[0].event.id();
     let notifications = ken.client.notifications(name("family"), vec![newest]).await;
-    assert_eq!(notifications.expect("listed"), []);
+    assert!(notifications.expect("listed")[0].post.is_doubtful);
     ken.move_after(&mika).await;
     mika.post("family", "in the new topic").await;
     sleep(OUTAGE).await;
