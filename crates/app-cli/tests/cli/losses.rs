@@ -349,6 +349,8 @@ fn slow_after_a_theft_a_public_topic_carries_a_request_only_with_its_flag() {
     for home in [&laptop, &eri] {
         ok(home, &["topic", "join", "lobby"]);
     }
+    // A backup names its devices by its private topics.
+    ok(&laptop, &["topic", "create", "family", "--private"]);
     with_backup(&laptop, &["backup"], &laptop);
     let mika = Home::new();
     with_backup(&mika, &["restore", "--lost", "all"], &laptop);

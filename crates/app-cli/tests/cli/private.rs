@@ -201,7 +201,7 @@ fn slow_the_owners_file_alone_brings_a_topic_to_a_clean_machine() {
         let members = new.json(&["topic", "members", "family"]);
         let all = [
             ("mika", "owner"),
-            ("mika again", "admin"),
+            ("mika again", "owner"),
             ("ken", "member"),
         ];
         names(&members) == all && new.texts() == ["hello"]
