@@ -65,6 +65,13 @@ pub(crate) fn notes_name(me: AuthorId) -> TopicName {
     TopicName::of_talk_with(me, Some("me"), |_| true)
 }
 
+/// Whether a topic is private, and neither a talk nor the devices' topic.
+pub(crate) fn can_be_recreated(topic: &JoinedTopic) -> bool {
+    topic.visibility == Visibility::Private
+        && !topic.name.is_of_devices()
+        && !is_talk_name(&topic.name)
+}
+
 /// Whether a name has the form that talks have on a profile.
 pub fn is_talk_name(name: &TopicName) -> bool {
     name.current().as_str().starts_with('@')

@@ -16,6 +16,7 @@ mod sessions;
 mod sign_in;
 #[cfg(test)]
 mod tests;
+mod views;
 
 use std::{
     collections::HashMap,

@@ -20,6 +20,7 @@ mod places;
 mod reading;
 mod records;
 mod removal;
+mod report;
 pub(crate) mod requests;
 mod stored;
 #[cfg(test)]
@@ -51,6 +52,7 @@ use merge::{Item, Items, Step, TopicEntry, steps, with_applied};
 use names::NAME;
 use own_keys::{OwnKey, OwnKeys};
 pub(crate) use places::try_command;
+pub(crate) use report::{Report, Reports};
 pub(crate) use stored::{
     change_devices_topic, check_devices_topic, device_names, missing_keys, record_lost,
     removed_endpoints,

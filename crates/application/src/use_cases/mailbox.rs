@@ -5,7 +5,6 @@
 //! `changing` stores a choice.
 //! Must never contact a relay that the user has not chosen or accepted.
 
-mod changing;
 mod driver;
 mod jobs;
 mod parcels;

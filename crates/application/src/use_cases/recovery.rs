@@ -3,8 +3,8 @@
 //! **What a thief can write may stop a node. It never makes one go on, and never puts anything into the new topic.**
 //! He chooses the author and the time of what he writes, so neither counts.
 //!
-//! 1. The user removes the device. This one records what it has (`report`), and `devices` puts the lost one out of
-//!    every topic.
+//! 1. The user removes the device. `devices` records what this one has (`devices::report`), and puts the lost one
+//!    out of every topic.
 //! 2. The `checklist` says what each topic needs, and who has heard. Other people's nodes notice where the device is
 //!    `still_in`, and where its removal has crossed another (`disputes`).
 //! 3. The device on which the user reported the theft replaces the stolen member keys (`new_keys`).
@@ -26,7 +26,6 @@ mod new_keys;
 mod notices;
 mod record;
 mod recreating;
-mod report;
 mod requests;
 mod still_in;
 #[cfg(test)]
@@ -42,13 +41,15 @@ use tokio::sync::Mutex;
 use crate::{
     Failure,
     engine::{Engine, Ports},
-    use_cases::{devices::Devices, files::Files},
+    use_cases::{
+        devices::{Devices, Reports},
+        files::Files,
+    },
     views::{DeviceRemovedView, Loss},
 };
 pub(crate) use gate::Gate;
 pub(crate) use mailbox_holds::{MailboxHolds, is_notice, is_warning};
 use notices::Notices;
-pub(crate) use report::Reports;
 pub(crate) use thefts::Thefts;
 
 /// Recovers from the loss of a device, this person's or another member's. Cheap to clone.

@@ -26,11 +26,10 @@ use crate::{
     ports::{BackupContents, Clock, EventStore, GroupChange, StoreError, StoredGroup, TopicBook},
     use_cases::{
         backup::{ArchiveReader, Extracted},
-        devices::{device_names, record_lost},
+        devices::{Reports, device_names, record_lost},
         keys::{import_identity, of_setup, random_secret},
         operations::Progress,
         profile::{FileCensus, ProfileFiles, SavedKeys, StagedDatabase},
-        recovery::Reports,
     },
     views::{AuthorView, BackupView, EarlierDeviceView, Loss, OpenedBackupView, RestoredView},
 };

@@ -2,19 +2,10 @@
 //!
 //! Must never let a browser make a change that is not on the disk first, or after it was signed out.
 
-use std::collections::BTreeMap;
-
 use tokio::sync::MutexGuard;
 
 use super::{BrowserRecord, Browsers};
-use crate::{
-    Failure,
-    use_cases::{
-        context::Stored,
-        mailbox_record::{CHOICES, MailboxChanges, find_proposal},
-    },
-    views::{BrowserId, MailboxChangeView},
-};
+use crate::{Failure, use_cases::mailbox_record::MailboxChanges, views::BrowserId};
 
 impl Browsers {
     /// Keeps other changes of mailboxes, and signing out, waiting.
@@ -74,37 +65,5 @@ impl Browsers {
         let record = state.records.iter().find(|record| record.id == *browser);
         let record = record.filter(|record| record.is_revertible(now));
         Ok(record.map(|it| it.mailboxes.clone()).unwrap_or_default())
-    }
-}
-
-impl Stored {
-    /// What a browser has changed of mailboxes, and nobody has changed since.
-    pub(crate) async fn show_mailbox_changes(
-        &self,
-        browser: &BrowserId,
-    ) -> Result<Vec<MailboxChangeView>, Failure> {
-        let all = self.browsers()?.list_mailbox_changes(browser).await?;
-        let mut views = Vec::new();
-        if all.is_empty() {
-            return Ok(views);
-        }
-        let choices = self.book.record(CHOICES).await?.unwrap_or_default();
-        // The latest name of each topic comes last.
-        let names = BTreeMap::from_iter(self.book.private_names().await?);
-        for changes in all {
-            let topic = changes.topic();
-            // Nothing is known of a topic that the user has erased.
-            let Some(name) = names.get(&topic) else {
-                continue;
-            };
-            let is_joined = self.book.joined_topic(topic).await?.is_some();
-            let own = match find_proposal(self.store.as_ref(), topic, self.now()).await? {
-                _ if !is_joined => None,
-                Some(proposal) => (proposal.by == self.profile.author).then_some(proposal.relays),
-                None => Some(Vec::new()),
-            };
-            views.extend(changes.to_view(name.clone(), &choices, own.as_deref()));
-        }
-        Ok(views)
     }
 }

@@ -2,10 +2,15 @@
 //!
 //! Pure. In doubt it had them.
 
-use kukuri_domain::DeviceId;
+use std::collections::BTreeSet;
+
+use kukuri_domain::{AuthorId, DeviceId};
 
 use super::own_keys::{OwnKey, OwnKeys};
-use crate::use_cases::device_record::{Record, Removal};
+use crate::{
+    engine::Roster,
+    use_cases::device_record::{Record, Removal},
+};
 
 /// Whether a thief may have the member key.
 pub(crate) fn is_exposed(record: &Record, key: &OwnKey) -> bool {
@@ -54,4 +59,16 @@ pub(crate) fn had_owner_key(
     loss.had_owner_keys
         && (own.is_owner() || is_here)
         && keys.any(|key| is_from_before(record, key, device, removal))
+}
+
+/// The stolen devices that had a key of a topic which has not been replaced.
+pub(super) fn open_thefts(record: &Record, roster: &Roster, me: AuthorId) -> BTreeSet<DeviceId> {
+    let own = OwnKeys::of(roster, me);
+    let thefts = record.removed.iter().filter(|(device, removal)| {
+        let mut keys = own.keys.values();
+        !removal.is_wiped()
+            && (had_owner_key(record, **device, removal, &own, roster.has_owner_key)
+                || keys.any(|key| key.is_in && had_key(record, **device, removal, key)))
+    });
+    thefts.map(|(device, _)| *device).collect()
 }

@@ -9,31 +9,34 @@ use kukuri_domain::{AuthorId, DeviceId, EventId, TopicId, UnixMs, event::PhotoOf
 use kukuri_protocol::json::record_key;
 use serde::{Deserialize, Serialize};
 
-use super::{copying::KEYS_PER_BATCH, notices::can_be_recreated, thefts::open_thefts};
+use super::lost_keys::open_thefts;
 use crate::{
     Failure,
-    engine::{Roster, members},
+    engine::{Roster, members, topic_names::can_be_recreated},
     ports::{EventStore, RecordKey, TopicBook},
     use_cases::device_record::Record,
     views::Role,
 };
+
+/// Keys that are read at once.
+const KEYS_PER_BATCH: usize = 256;
 
 /// Before the topic. Expendable: without it the owner copies only what this device wrote.
 const KEY: RecordKey<Report> = record_key("recovery/report/").expendable();
 
 /// One topic at the first report of the thefts that are still open.
 #[derive(Debug, Default, Serialize, Deserialize)]
-pub(super) struct Report {
+pub(crate) struct Report {
     /// The stolen devices that it holds for. Empty if the user recreated the topic without reporting any.
     devices: BTreeSet<DeviceId>,
     /// When it was made. Only screens use that.
-    pub(super) at: Option<UnixMs>,
+    pub(crate) at: Option<UnixMs>,
     /// The winning write of each key, deletions too.
-    pub(super) writes: Vec<EventId>,
+    pub(crate) writes: Vec<EventId>,
     /// The photos that admins had set.
-    pub(super) photos: BTreeSet<EventId>,
+    pub(crate) photos: BTreeSet<EventId>,
     /// Everybody who had joined.
-    pub(super) people: BTreeSet<AuthorId>,
+    pub(crate) people: BTreeSet<AuthorId>,
 }
 
 /// Makes and finds reports. It needs no node.
@@ -73,7 +76,7 @@ impl Reports<'_> {
     }
 
     /// The report by which a topic is recreated. If no theft is known, the first call is the report.
-    pub(super) async fn find_or_make(
+    pub(crate) async fn find_or_make(
         &self,
         topic: TopicId,
         roster: &Roster,

@@ -23,7 +23,7 @@ use crate::{
         context::{Running, Stored},
         device_record,
     },
-    views::LeftTopicView,
+    views::{LeftTopicView, TopicView},
 };
 
 /// How many of a topic's newest events are searched for its name.
@@ -124,6 +124,21 @@ impl Stored {
             }
         }
         Ok(None)
+    }
+
+    /// Adds the posts of its earlier topics to the counts of a view.
+    pub(crate) async fn count_earlier(
+        &self,
+        view: &mut TopicView,
+        earlier: Vec<TopicId>,
+    ) -> Result<(), Failure> {
+        for topic in earlier {
+            let summary = self.store.summary(topic, self.profile.author).await?;
+            view.posts += summary.posts;
+            view.unread += summary.unread;
+            view.last_post_at = view.last_post_at.max(summary.last_post_at);
+        }
+        Ok(())
     }
 
     /// The joined topics, sorted by name.

@@ -1,5 +1,7 @@
 //! The requests that show a mailbox, add relays to it, answer a proposal, and drop relays.
 
+mod changing;
+
 use std::{collections::BTreeSet, time::Duration};
 
 use futures_util::future::join_all;

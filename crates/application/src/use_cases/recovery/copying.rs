@@ -1,6 +1,6 @@
 //! Brings values and the photo from an old topic into the recreated one.
 //!
-//! Each device brings what was written on it, and the owner's also what it had at her `report`. Must never ask which
+//! Each device brings what was written on it, and the owner's also what it had at her [`Report`]. Must never ask which
 //! write wins in the old topic, because the thief decides that, and never overwrite what the new topic has got since.
 
 use std::collections::BTreeMap;
@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use kukuri_domain::{EntryKey, SignedEvent, TopicId, event::PhotoOf, mailbox::PROPOSAL_KEY};
 use kukuri_protocol::safeguard::Safeguard;
 
-use super::{Recovery, report::Report};
+use super::Recovery;
 use crate::{
     Failure,
     engine::{
@@ -16,10 +16,11 @@ use crate::{
         reserved_keys::{NOTICE_KEY, OFFER_KEY},
     },
     ports::FileKey,
+    use_cases::devices::Report,
 };
 
 /// Keys that are read and written at once.
-pub(super) const KEYS_PER_BATCH: usize = 256;
+const KEYS_PER_BATCH: usize = 256;
 
 impl Recovery {
     /// Copies what this device wrote, and what it had at the report.

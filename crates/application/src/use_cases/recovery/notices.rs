@@ -6,7 +6,7 @@
 
 use std::collections::BTreeSet;
 
-use kukuri_domain::{AuthorId, EntryKey, EventId, SignedEvent, TopicId, UnixMs, topic::Visibility};
+use kukuri_domain::{AuthorId, EntryKey, EventId, SignedEvent, TopicId, UnixMs};
 use serde::{Deserialize, Serialize};
 
 use super::record::TopicRecord;
@@ -14,7 +14,7 @@ use crate::{
     engine::{
         Roster, members,
         reserved_keys::{NOTICE_KEY, OFFER_KEY},
-        topic_names::is_talk_name,
+        topic_names::can_be_recreated,
     },
     ports::{EntryStore, JoinedTopic, StoreError, StoredEntry, TopicBook},
 };
@@ -56,13 +56,6 @@ pub(crate) struct Offer {
 pub(crate) struct Notices<'a> {
     pub(crate) store: &'a dyn EntryStore,
     pub(crate) book: &'a dyn TopicBook,
-}
-
-/// Whether a topic is private, and neither a talk nor the devices' topic.
-pub(super) fn can_be_recreated(topic: &JoinedTopic) -> bool {
-    topic.visibility == Visibility::Private
-        && !topic.name.is_of_devices()
-        && !is_talk_name(&topic.name)
 }
 
 /// The value of a notice.

@@ -12,13 +12,10 @@ use tokio::{
     time::{sleep, timeout},
 };
 
-use super::{
-    Recovery,
-    notices::{Claim, can_be_recreated},
-};
+use super::{Recovery, notices::Claim};
 use crate::{
     Failure,
-    engine::TopicHandle,
+    engine::{TopicHandle, topic_names::can_be_recreated},
     ports::{GroupChange, RecordKey, StoreError, TopicBook},
     views::{Changed, NodeEvent, TopicEvent},
 };

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use kukuri_domain::{AuthorId, DeviceId, TopicId};
+use kukuri_domain::TopicId;
 use kukuri_protocol::safeguard::Safeguard;
 
 use super::{
@@ -12,17 +12,10 @@ use super::{
 };
 use crate::{
     Failure,
-    engine::{
-        Roster,
-        talks::{Talk, all_talks},
-    },
-    use_cases::{
-        device_record::Record,
-        devices::{
-            PrivateTopic,
-            lost_keys::{had_key, had_owner_key, is_exposed},
-            own_keys::OwnKeys,
-        },
+    engine::talks::{Talk, all_talks},
+    use_cases::devices::{
+        PrivateTopic,
+        lost_keys::{had_owner_key, is_exposed},
     },
     views::StillInView,
 };
@@ -118,16 +111,4 @@ impl Recovery {
             self.ports.identity.author(),
         )
     }
-}
-
-/// The stolen devices that had a key of a topic which has not been replaced.
-pub(super) fn open_thefts(record: &Record, roster: &Roster, me: AuthorId) -> BTreeSet<DeviceId> {
-    let own = OwnKeys::of(roster, me);
-    let thefts = record.removed.iter().filter(|(device, removal)| {
-        let mut keys = own.keys.values();
-        !removal.is_wiped()
-            && (had_owner_key(record, **device, removal, &own, roster.has_owner_key)
-                || keys.any(|key| key.is_in && had_key(record, **device, removal, key)))
-    });
-    thefts.map(|(device, _)| *device).collect()
 }

@@ -8,11 +8,11 @@ use kukuri_protocol::membership::awaited_inviter;
 use crate::{
     Failure,
     catalogue::Words,
-    engine::talks::all_talks,
+    engine::{talks::all_talks, topic_names::can_be_recreated},
     use_cases::{
         context::Stored,
         recovery::{
-            notices::{Claim, Notices, Offer, can_be_recreated},
+            notices::{Claim, Notices, Offer},
             record::TopicRecord,
             recreating::notice_text,
         },
@@ -38,21 +38,6 @@ impl Stored {
             }
             let earlier = self.list_earlier_topics(view.id).await?;
             self.count_earlier(view, earlier).await?;
-        }
-        Ok(())
-    }
-
-    /// Adds the posts of its earlier topics to the counts of a view.
-    pub(crate) async fn count_earlier(
-        &self,
-        view: &mut TopicView,
-        earlier: Vec<TopicId>,
-    ) -> Result<(), Failure> {
-        for topic in earlier {
-            let summary = self.store.summary(topic, self.profile.author).await?;
-            view.posts += summary.posts;
-            view.unread += summary.unread;
-            view.last_post_at = view.last_post_at.max(summary.last_post_at);
         }
         Ok(())
     }

@@ -1,0 +1,44 @@
+//! What a browser has changed of mailboxes, as the user sees it.
+
+use std::collections::BTreeMap;
+
+use crate::{
+    Failure,
+    use_cases::{
+        context::Stored,
+        mailbox_record::{CHOICES, find_proposal},
+    },
+    views::{BrowserId, MailboxChangeView},
+};
+
+impl Stored {
+    /// What a browser has changed of mailboxes, and nobody has changed since.
+    pub(crate) async fn show_mailbox_changes(
+        &self,
+        browser: &BrowserId,
+    ) -> Result<Vec<MailboxChangeView>, Failure> {
+        let all = self.browsers()?.list_mailbox_changes(browser).await?;
+        let mut views = Vec::new();
+        if all.is_empty() {
+            return Ok(views);
+        }
+        let choices = self.book.record(CHOICES).await?.unwrap_or_default();
+        // The latest name of each topic comes last.
+        let names = BTreeMap::from_iter(self.book.private_names().await?);
+        for changes in all {
+            let topic = changes.topic();
+            // Nothing is known of a topic that the user has erased.
+            let Some(name) = names.get(&topic) else {
+                continue;
+            };
+            let is_joined = self.book.joined_topic(topic).await?.is_some();
+            let own = match find_proposal(self.store.as_ref(), topic, self.now()).await? {
+                _ if !is_joined => None,
+                Some(proposal) => (proposal.by == self.profile.author).then_some(proposal.relays),
+                None => Some(Vec::new()),
+            };
+            views.extend(changes.to_view(name.clone(), &choices, own.as_deref()));
+        }
+        Ok(views)
+    }
+}
