@@ -195,11 +195,11 @@ const homelab = inOrder(feed, async (page) => {
   await page.keyboard.type("kobo");
   await page.keyboard.press("Enter");
   await page.locator(".quiet").first().waitFor();
-  await page.locator(".composer-note", { hasText: "4" }).waitFor();
+  await page.locator(".composer-remark", { hasText: "4" }).waitFor();
 });
 const alone = inOrder(chooseTopic("北村家"), async (page) => {
   // Who belongs to a topic is asked at most once a second.
-  await page.locator(".composer-note", { hasText: "for you" }).waitFor();
+  await page.locator(".composer-remark", { hasText: "for you" }).waitFor();
 });
 const invite = inOrder(homelab, async (page) => {
   await page.keyboard.press("Control+I");

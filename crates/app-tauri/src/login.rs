@@ -65,7 +65,7 @@ impl AtLogin {
         } else {
             self.entry.remove()
         };
-        done.map_err(|error| not_written(self.entry.place(), &error))
+        done.map_err(|error| not_written(self.entry.location(), &error))
     }
 
     /// Mends what an earlier release has written wrongly.

@@ -248,7 +248,7 @@ impl Directory {
 }
 
 fn distance(a: &PeerId, b: &PeerId) -> [u8; 32] {
-    std::array::from_fn(|place| a.0[place] ^ b.0[place])
+    std::array::from_fn(|index| a.0[index] ^ b.0[index])
 }
 
 #[cfg(test)]

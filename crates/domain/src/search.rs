@@ -241,8 +241,8 @@ fn fold_case(text: &str) -> String {
 fn fold(text: &str) -> Folded {
     let mut folded = Folded::default();
     if text.is_ascii() {
-        for (place, byte) in text.bytes().enumerate() {
-            folded.push(char::from(byte.to_ascii_lowercase()), place..place + 1);
+        for (offset, byte) in text.bytes().enumerate() {
+            folded.push(char::from(byte.to_ascii_lowercase()), offset..offset + 1);
         }
         return folded;
     }

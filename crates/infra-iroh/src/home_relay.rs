@@ -43,16 +43,16 @@ impl HomeRelay {
     /// Starts to resolve the names that an endpoint with this configuration needs for its relays.
     pub(crate) fn start(endpoint: &Endpoint, config: &NetworkConfig) -> Self {
         let relays: Vec<Arc<RelayConfig>> = config.relay_map().relays();
-        let places: Vec<String> = relays
+        let hosts: Vec<String> = relays
             .iter()
             .filter_map(|relay| config.https.first_hop(&relay.url))
             .collect();
         let overdue = CancellationToken::new();
         let mut tasks = JoinSet::new();
         if let Some(relay) = relays.first() {
-            tasks.spawn(cancel_when_overdue(overdue.clone(), places.clone()));
+            tasks.spawn(cancel_when_overdue(overdue.clone(), hosts.clone()));
             let closed = endpoint.closed();
-            let report = report_when_resolved(endpoint.clone(), relay.clone(), places);
+            let report = report_when_resolved(endpoint.clone(), relay.clone(), hosts);
             tasks.spawn(async move {
                 closed.run_until(report).await;
             });
@@ -76,18 +76,18 @@ impl HomeRelay {
     }
 }
 
-async fn cancel_when_overdue(overdue: CancellationToken, places: Vec<String>) {
+async fn cancel_when_overdue(overdue: CancellationToken, hosts: Vec<String>) {
     let started = Instant::now();
-    match timeout(NAME_WAIT, Resolver::system().resolves_any(&places)).await {
+    match timeout(NAME_WAIT, Resolver::system().resolves_any(&hosts)).await {
         Ok(true) => sleep(RELAY_WAIT).await,
         Ok(false) | Err(_) => sleep_until(started + RELAY_WAIT).await,
     }
     overdue.cancel();
 }
 
-async fn report_when_resolved(endpoint: Endpoint, relay: Arc<RelayConfig>, places: Vec<String>) {
+async fn report_when_resolved(endpoint: Endpoint, relay: Arc<RelayConfig>, hosts: Vec<String>) {
     let started = Instant::now();
-    while !Resolver::system().resolves_any(&places).await {
+    while !Resolver::system().resolves_any(&hosts).await {
         sleep((started.elapsed() / 10).clamp(RETRY_MIN, RETRY_MAX)).await;
     }
     if started.elapsed() >= NAME_IN_TIME {

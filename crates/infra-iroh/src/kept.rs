@@ -51,7 +51,7 @@ pub(crate) struct KeptConnections {
 struct Kept {
     /// A permit for each exchange that may be under way. The peer would send further ones away, and
     /// with a thousand common topics those would come back for minutes.
-    places: Semaphore,
+    permits: Semaphore,
     connection: tokio::sync::Mutex<Option<Connection>>,
     usage: Mutex<Usage>,
 }
@@ -65,7 +65,7 @@ struct Usage {
 impl Kept {
     fn new(at_once: usize) -> Self {
         Self {
-            places: Semaphore::new(at_once),
+            permits: Semaphore::new(at_once),
             connection: tokio::sync::Mutex::new(None),
             usage: Mutex::new(Usage {
                 last_at: Instant::now(),
@@ -150,7 +150,7 @@ impl KeptConnections {
         let peer = peer_id(addr.id);
         let kept = self.used(addr.id);
         // An error would mean that they were closed, which nobody does.
-        let _place = kept.places.acquire().await;
+        let _permit = kept.permits.acquire().await;
         let (connection, was_kept) = self.connection(addr.clone()).await?;
         let received = || connection.stats().udp_rx.datagrams;
         let before = received();

@@ -122,11 +122,11 @@ pub fn write_backup_with_key(
     let key = from_backup_key(key);
     let nonce = random()?;
     let data_key = random()?.into();
-    let (version, noted_bytes) = match files_bytes {
+    let (version, stated_bytes) = match files_bytes {
         0 => (VERSION_WITHOUT_FILES, None),
         _ => (VERSION, Some(files_bytes)),
     };
-    let secrets = contents::encode(contents, &data_key, noted_bytes);
+    let secrets = contents::encode(contents, &data_key, stated_bytes);
     let rest_bytes = sealed_bytes(database_bytes) + sealed_bytes(files_bytes);
     let head = head(version, &key, nonce, &secrets, rest_bytes);
     out.write_all(&head)?;

@@ -41,8 +41,8 @@ impl SecretVault for MemoryVault {
         use std::collections::hash_map::Entry;
         match self.entries().entry(name) {
             Entry::Occupied(_) => Err(VaultError::Exists),
-            Entry::Vacant(place) => {
-                place.insert(secret);
+            Entry::Vacant(vacant) => {
+                vacant.insert(secret);
                 Ok(())
             }
         }

@@ -69,10 +69,10 @@ impl Greeted {
 #[derive(Debug, Error)]
 pub enum ControlError {
     /// It cannot be made.
-    #[error("the control socket {place} cannot be made: {source}")]
+    #[error("the control socket {socket} cannot be made: {source}")]
     Listen {
         /// Where.
-        place: SocketPath,
+        socket: SocketPath,
         /// Why.
         source: io::Error,
     },
@@ -85,10 +85,10 @@ pub enum AttachError {
     #[error("the node's control socket exists but did not reply within {} s", HELLO_MAX.as_secs())]
     Silent,
     /// Another program serves the socket.
-    #[error("the control socket {place} belongs to another program: {reason}")]
+    #[error("the control socket {socket} belongs to another program: {reason}")]
     Foreign {
         /// Where.
-        place: SocketPath,
+        socket: SocketPath,
         /// What it did.
         reason: String,
     },
@@ -117,13 +117,13 @@ pub async fn attach(home: &Home) -> Result<Option<Client>, AttachError> {
 /// # Errors
 /// [`AttachError`].
 pub async fn greet(home: &Home) -> Result<Option<Greeted>, AttachError> {
-    let place = SocketPath::of_running(home);
-    let stream = match place.connect(home).await {
+    let socket = SocketPath::of_running(home);
+    let stream = match socket.connect(home).await {
         Ok(stream) => stream,
         Err(error) if is_absent(&error) => return Ok(None),
         Err(error) => {
             let reason = error.to_string();
-            return Err(AttachError::Foreign { place, reason });
+            return Err(AttachError::Foreign { socket, reason });
         }
     };
     let remote = tokio::time::timeout(HELLO_MAX, Remote::open(stream))
@@ -137,7 +137,7 @@ pub async fn greet(home: &Home) -> Result<Option<Greeted>, AttachError> {
         // It ended just now.
         Err(error) if error.code == Code::Closed => Ok(None),
         Err(error) if error.code == Code::Protocol => Err(AttachError::Foreign {
-            place,
+            socket,
             reason: error.message,
         }),
         Err(error) => Err(AttachError::Refused(error)),

@@ -143,8 +143,8 @@ impl From<AttachError> for Failure {
             AttachError::Silent => NodeProblem::NodeSilent {
                 waited_s: HELLO_MAX.as_secs(),
             },
-            AttachError::Foreign { place, reason } => NodeProblem::ForeignSocket {
-                socket: place.to_string(),
+            AttachError::Foreign { socket, reason } => NodeProblem::ForeignSocket {
+                socket: socket.to_string(),
                 cause: reason,
             },
             AttachError::Version { found } => NodeProblem::OtherProtocol {
@@ -157,8 +157,8 @@ impl From<AttachError> for Failure {
 }
 
 impl From<ControlError> for Failure {
-    fn from(ControlError::Listen { place, source }: ControlError) -> Self {
-        let socket = place.to_string();
+    fn from(ControlError::Listen { socket, source }: ControlError) -> Self {
+        let socket = socket.to_string();
         let cause = source.to_string();
         NodeProblem::SocketNotMade { socket, cause }.into()
     }

@@ -129,8 +129,8 @@ impl Node {
         if let Some(lock) = &mut self.lock
             && let Err(source) = lock.record_socket(server.socket().path())
         {
-            let place = server.socket().clone();
-            return Err(ControlError::Listen { place, source });
+            let socket = server.socket().clone();
+            return Err(ControlError::Listen { socket, source });
         }
         self.control = Some(server);
         Ok(())

@@ -70,7 +70,7 @@ impl Dht {
     pub(crate) fn bind(
         config: DhtConfig,
     ) -> std::io::Result<(Self, impl Future<Output = ()> + Send + 'static)> {
-        let place = if config.enabled {
+        let reserved = if config.enabled {
             Some(UdpSocket::bind(config.bind)?)
         } else {
             None
@@ -83,13 +83,13 @@ impl Dht {
         }));
         let starting = dht.clone();
         Ok((dht, async move {
-            if let Some(place) = place {
-                starting.start(place).await;
+            if let Some(reserved) = reserved {
+                starting.start(reserved).await;
             }
         }))
     }
 
-    async fn start(self, place: UdpSocket) {
+    async fn start(self, reserved: UdpSocket) {
         let config = &self.0.config;
         let mut is_first = true;
         let nodes = loop {
@@ -109,17 +109,19 @@ impl Dht {
             sleep(NAMES_RETRY).await;
         };
         let mut settings = pkarr::dht::DhtConfig::default();
-        let bind = place.local_addr().map_or(config.bind, |taken| match taken {
-            SocketAddr::V4(taken) => taken,
-            SocketAddr::V6(_) => config.bind,
-        });
+        let bind = reserved
+            .local_addr()
+            .map_or(config.bind, |taken| match taken {
+                SocketAddr::V4(taken) => taken,
+                SocketAddr::V6(_) => config.bind,
+            });
         settings.port = Some(bind.port());
         settings.bind_address = Some(*bind.ip());
         settings.server_mode = config.server;
         let is_private = nodes.iter().all(|node| is_private(IpAddr::V4(*node.ip())));
         self.0.is_private.store(is_private, Ordering::Relaxed);
         settings.bootstrap = Some(nodes);
-        drop(place);
+        drop(reserved);
         match DhtClient::build(settings) {
             // Nobody else sets it.
             Ok(client) => drop(self.0.client.set(client)),

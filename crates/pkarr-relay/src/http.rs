@@ -63,11 +63,11 @@ pub(crate) async fn serve(listener: TcpListener, answers: Arc<Answers>, stop: Ca
                 continue;
             }
         };
-        let places = (
+        let permits = (
             room.clone().try_acquire_owned().ok(),
             clients.take(Client::from(peer.ip())),
         );
-        let (Some(place), Some(of_client)) = places else {
+        let (Some(permit), Some(of_client)) = permits else {
             // Closing says it at once; waiting would take the place of somebody else.
             tracing::debug!(%peer, "too many connections");
             continue;
@@ -76,7 +76,7 @@ pub(crate) async fn serve(listener: TcpListener, answers: Arc<Answers>, stop: Ca
         let stop = stop.clone();
         connections.spawn(async move {
             serve_one(stream, peer, answers, stop).await;
-            drop((place, of_client));
+            drop((permit, of_client));
         });
     }
     drop(listener);

@@ -88,7 +88,7 @@ safeguards! {
     /// Notes and posts are never copied to where a stolen device has keys.
     AvoidStolenTopics,
     /// Nothing is written into a topic that its owner has recreated, until the user moves or stays.
-    WarnInReplacedTopics,
+    WarnInRecreatedTopics,
     /// Nothing that is sealed to an identity goes through a topic in which a thief of either person may read.
     GateSealedEvents,
     /// The owner copies only what her device had when she reported the theft, or wrote itself.

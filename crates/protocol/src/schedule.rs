@@ -63,14 +63,14 @@ impl Turn {
 /// The turns of one node.
 #[derive(Debug, Default)]
 pub struct Schedule {
-    lines: HashMap<Turn, Line>,
+    queues: HashMap<Turn, Queue>,
     /// When as many topics may begin at once as ever.
     rested_at_ms: u64,
 }
 
 /// Turns of one kind. A topic has one at most.
 #[derive(Debug, Default)]
-struct Line {
+struct Queue {
     topics: BTreeMap<u64, TopicId>,
     times: HashMap<TopicId, u64>,
 }
@@ -81,22 +81,22 @@ impl Schedule {
     pub fn turn(&mut self, topic: TopicId, turn: Turn, after_ms: u64, now_ms: u64) -> u64 {
         let least_ms = turn.least_ms();
         let begins_at_once = turn == Turn::First && after_ms == 0 && self.may_begin_at_once(now_ms);
-        let line = self.lines.entry(turn).or_default();
-        line.give_back(&topic);
+        let queue = self.queues.entry(turn).or_default();
+        queue.give_back(&topic);
         if begins_at_once {
             return 0;
         }
-        line.forget(now_ms.saturating_sub(least_ms));
+        queue.forget(now_ms.saturating_sub(least_ms));
         let mut at_ms = now_ms.saturating_add(after_ms);
-        let near = line.topics.range(at_ms.saturating_sub(least_ms - 1)..);
+        let near = queue.topics.range(at_ms.saturating_sub(least_ms - 1)..);
         for (taken_ms, _) in near {
             if *taken_ms >= at_ms.saturating_add(least_ms) {
                 break;
             }
             at_ms = taken_ms.saturating_add(least_ms);
         }
-        line.topics.insert(at_ms, topic);
-        line.times.insert(topic, at_ms);
+        queue.topics.insert(at_ms, topic);
+        queue.times.insert(topic, at_ms);
         at_ms - now_ms
     }
 
@@ -112,13 +112,13 @@ impl Schedule {
 
     /// Frees the turns of a topic that was left.
     pub fn leave(&mut self, topic: &TopicId) {
-        for line in self.lines.values_mut() {
-            line.give_back(topic);
+        for queue in self.queues.values_mut() {
+            queue.give_back(topic);
         }
     }
 }
 
-impl Line {
+impl Queue {
     fn give_back(&mut self, topic: &TopicId) {
         if let Some(at_ms) = self.times.remove(topic) {
             self.topics.remove(&at_ms);
@@ -195,7 +195,7 @@ mod tests {
         for n in 0..100 {
             schedule.turn(topic(n), Turn::Announce, 0, u64::from(n) * 60_000);
         }
-        let line = &schedule.lines[&Turn::Announce];
-        assert_eq!((line.topics.len(), line.times.len()), (1, 1));
+        let queue = &schedule.queues[&Turn::Announce];
+        assert_eq!((queue.topics.len(), queue.times.len()), (1, 1));
     }
 }

@@ -370,11 +370,11 @@ impl Session {
         if others == 0 {
             return None;
         }
-        let place = self.rng.random_range(0..others);
+        let index = self.rng.random_range(0..others);
         self.neighbours
             .keys()
             .copied()
             .filter(|peer| Some(*peer) != except)
-            .nth(place)
+            .nth(index)
     }
 }

@@ -23,7 +23,7 @@ pub fn shown(failure: &Failure) -> String {
             lines.push(note.ja);
         }
     }
-    lines.extend(flag_note(failure).map(chosen));
+    lines.extend(flag_hint(failure).map(chosen));
     lines.extend(hint(failure).map(|hint| say!("do: {hint}", "対処: {hint}", hint = chosen(hint))));
     lines.insert(
         0,
@@ -51,7 +51,7 @@ fn json(failure: &Failure) -> String {
     let mut failure = failure.clone();
     failure
         .details
-        .extend(flag_note(&failure).map(|note| note.en));
+        .extend(flag_hint(&failure).map(|note| note.en));
     let error = json!({
         "code": failure.code,
         "message": failure.in_one_line(),
@@ -76,7 +76,7 @@ fn hint(failure: &Failure) -> Option<Words> {
 }
 
 /// Explains a flag that overrides a refusal, but is not the remedy.
-fn flag_note(failure: &Failure) -> Option<Words> {
+fn flag_hint(failure: &Failure) -> Option<Words> {
     use TopicProblem::{NoSuchTalk, PrivateInLostDatabase, PrivateNamesLost, WasPrivate};
     match failure.problem.as_deref()? {
         Problem::Topic(

@@ -77,23 +77,23 @@ pub async fn person_in(
         found => return found,
     };
     let topic = topic.into();
-    let mut notes = Vec::new();
+    let mut remarks = Vec::new();
     for member in client.circle_members(&topic).await? {
-        notes.push((member.author.pubkey, lines::role(member.role)));
+        remarks.push((member.author.pubkey, lines::role(member.role)));
     }
     for one in client.newcomers(&topic, u32::MAX).await? {
         let role = lines::role(CircleRole::Newcomer);
-        let note = format!("{role}: {}", lines::excerpt(&one.last_post.line()));
-        notes.push((one.author.pubkey, note));
+        let remark = format!("{role}: {}", lines::excerpt(&one.last_post.line()));
+        remarks.push((one.author.pubkey, remark));
     }
     for hidden in client.hidden(&topic).await? {
         if let (Some(author), None) = (hidden.author, hidden.post) {
-            notes.push((author.pubkey, lines::role(CircleRole::Hidden)));
+            remarks.push((author.pubkey, lines::role(CircleRole::Hidden)));
         }
     }
     for line in &mut failure.details {
-        if let Some((key, note)) = notes.iter().find(|(key, _)| line.ends_with(&key.npub())) {
-            *line = format!("{}  {note}", key.short());
+        if let Some((key, remark)) = remarks.iter().find(|(key, _)| line.ends_with(&key.npub())) {
+            *line = format!("{}  {remark}", key.short());
         }
     }
     Err(failure)

@@ -239,12 +239,12 @@ impl<Tz: TimeZone> Render<Tz> {
         let name = text::padded(&self.writer_of(post), NAME_COLUMNS);
         let begin = text::width(&head) + 2 + text::width(&name) + 2;
         let whom_columns = text::width(&screen::without_colours(whom));
-        let place = layout::TextArea {
+        let area = layout::TextArea {
             below: head.len() + 2 + NAME_COLUMNS + 2,
             used: begin + whom_columns,
             columns,
         };
-        let laid = self.layout.laid(&text::lines(content), place);
+        let laid = self.layout.laid(&text::lines(content), area);
         let shown = format!("{}  {name}  {whom}{}", self.dim(&head), laid.text);
         (shown, laid.left_out)
     }

@@ -75,8 +75,8 @@ impl StopGuard {
     /// The next Ctrl-C cancels this, and nothing else, until [`Self::part_is_over`].
     pub fn begin_part(&self) -> CancellationToken {
         let part = CancellationToken::new();
-        let mut place = self.part.lock().unwrap_or_else(PoisonError::into_inner);
-        *place = Some(part.clone());
+        let mut slot = self.part.lock().unwrap_or_else(PoisonError::into_inner);
+        *slot = Some(part.clone());
         part
     }
 

@@ -161,7 +161,7 @@ impl OwnerKeyFile for KeyFile<'_> {
 
     fn record_move(&self, topic: TopicId, at: UnixMs) {
         if let Err(error) = self.home.record_moved_owner_key(topic, at) {
-            tracing::warn!(%error, "failed to note when the owner key moved");
+            tracing::warn!(%error, "failed to record when the owner key moved");
         }
     }
 }

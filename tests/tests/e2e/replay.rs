@@ -39,13 +39,13 @@ impl Listener {
         let mut events = node.client().subscribe(topic).await?;
         let told = Arc::new(Mutex::new(Vec::new()));
         let mut listening = JoinSet::new();
-        let noted = told.clone();
+        let recorded = told.clone();
         listening.spawn(async move {
             while let Some(event) = events.next().await {
                 assert_ne!(event, TopicEvent::Resync, "the listener was too slow");
                 if let TopicEvent::Post { post, .. } = event {
-                    let mut noted = noted.lock().expect("nobody panics while holding it");
-                    noted.push(post.event.id());
+                    let mut recorded = recorded.lock().expect("nobody panics while holding it");
+                    recorded.push(post.event.id());
                 }
             }
         });

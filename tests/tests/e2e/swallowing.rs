@@ -68,7 +68,7 @@ impl Swallower {
 fn listen(node: &TestNode, topic: TopicName, listening: &mut JoinSet<()>) -> Arc<Heard> {
     let heard = Arc::new(Heard::default());
     let client = node.client().clone();
-    let noted = heard.clone();
+    let recorded = heard.clone();
     listening.spawn(async move {
         let mut events = client.subscribe(&topic).await.expect("the topic is joined");
         let is_live = |event: &TopicEvent| {
@@ -81,8 +81,8 @@ fn listen(node: &TestNode, topic: TopicName, listening: &mut JoinSet<()>) -> Arc
             )
         };
         while let Ok(TopicEvent::Post { post, .. }) = next_where(&mut events, is_live).await {
-            let mut noted = noted.0.lock().expect("nobody panics while holding it");
-            noted.insert(post.event.id());
+            let mut recorded = recorded.0.lock().expect("nobody panics while holding it");
+            recorded.insert(post.event.id());
         }
     });
     heard

@@ -124,7 +124,7 @@ async fn bulk(report: &mut Report, keys: usize) -> anyhow::Result<()> {
         reader.entries_state(&topic).await? == expected,
         "they differ"
     );
-    report.note(format!(
+    report.remark(format!(
         "{keys} entries in batches of {WRITES_MAX} beside a member: on the disk in {}, all there in {}",
         millis(written),
         millis(whole)

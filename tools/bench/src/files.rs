@@ -168,8 +168,8 @@ async fn compare(row: &Row, rounds: u16) -> anyhow::Result<Report> {
             copies.push(Ok(copy(&paths[0])?));
         }
     }
-    report.note(format!("kukuri: {}", ours.line(row)?));
-    report.note(format!(
+    report.remark(format!("kukuri: {}", ours.line(row)?));
+    report.remark(format!(
         "bare QUIC stream, one provider, nothing checked or stored: {}",
         bare.line(row)?
     ));
@@ -182,13 +182,13 @@ async fn compare(row: &Row, rounds: u16) -> anyhow::Result<Report> {
         ));
         judge_large(&mut report, &ours, median(&copies)?)?;
     } else {
-        report.note(text);
+        report.remark(text);
     }
     Ok(report)
 }
 
 fn judge_large(report: &mut Report, ours: &Measured, copy: Duration) -> anyhow::Result<()> {
-    report.note(format!("a plain copy with fsync: {}", millis(copy)));
+    report.remark(format!("a plain copy with fsync: {}", millis(copy)));
     report.check(Check::time(
         "posted",
         median(&ours.adding)?,

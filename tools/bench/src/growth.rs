@@ -135,13 +135,13 @@ fn short(value: f64) -> String {
 /// Records what was measured, and what one more costs between two sizes.
 fn record_slopes(report: &mut Report, costs: &[Cost]) {
     for cost in costs {
-        report.note(cost.to_string());
+        report.remark(cost.to_string());
     }
     for pair in costs.windows(2) {
         let from = &pair[0];
         let to = &pair[1];
         let slope = |(unit, _): &(&'static str, f64)| (*unit, per_one(from, to, unit));
-        report.note(format!(
+        report.remark(format!(
             "one more, from {} to {}: {}",
             from.size,
             to.size,

@@ -169,29 +169,29 @@ pub(crate) async fn ingest(trials: usize, events: u64) -> anyhow::Result<Report>
         let home = tempfile::tempdir()?;
         let mut cpu = CpuMeter::start()?;
         let node = Node::start(&home.path().join("kukuri.db"), topic.clone()).await?;
-        cpu.note("start", 1)?;
+        cpu.remark("start", 1)?;
         let took = node.take_new(&posts).await?;
-        cpu.note("new", events)?;
+        cpu.remark("new", events)?;
         lag.push(Ok(indexed(&node.database).await?));
-        cpu.note("index", events)?;
+        cpu.remark("index", events)?;
         let known = node.take_known(&posts).await?;
-        cpu.note("known", events)?;
+        cpu.remark("known", events)?;
         node.stop().await?;
         new.push(Ok(took));
         rates.push(events as f64 / took.as_secs_f64());
         cheaper.push(took.as_secs_f64() / known.as_secs_f64());
-        report.note(format!(
+        report.remark(format!(
             "{:.0} new/s, {:.0} known/s",
             events as f64 / took.as_secs_f64(),
             events as f64 / known.as_secs_f64(),
         ));
-        report.note(format!("CPU time of one: {}", cpu.notes.join(", ")));
+        report.remark(format!("CPU time of one: {}", cpu.remarks.join(", ")));
     }
     report.trials("all of them", &new);
     report.trials("search index afterwards", &lag);
     let rate = median(&mut rates);
     let cheaper = median(&mut cheaper);
-    report.note(format!("{rate:.0} new events/s"));
+    report.remark(format!("{rate:.0} new events/s"));
     report.check(Check::new(
         format!("duplicates {cheaper:.0} times cheaper (target: {DUPLICATES_PER_EVENT_MIN})"),
         cheaper >= DUPLICATES_PER_EVENT_MIN,
@@ -204,22 +204,22 @@ pub(crate) async fn ingest(trials: usize, events: u64) -> anyhow::Result<Report>
 /// change it less than they change the time on the clock.
 struct CpuMeter {
     last: Duration,
-    notes: Vec<String>,
+    remarks: Vec<String>,
 }
 
 impl CpuMeter {
     fn start() -> anyhow::Result<Self> {
         Ok(Self {
             last: cpu_time()?,
-            notes: Vec::new(),
+            remarks: Vec::new(),
         })
     }
 
-    fn note(&mut self, step: &str, times: u64) -> anyhow::Result<()> {
+    fn remark(&mut self, step: &str, times: u64) -> anyhow::Result<()> {
         let now = cpu_time()?;
         let each_us = (now - self.last).as_secs_f64() * 1e6 / times as f64;
         self.last = now;
-        self.notes.push(format!("{step} {each_us:.1} us"));
+        self.remarks.push(format!("{step} {each_us:.1} us"));
         Ok(())
     }
 }
@@ -260,7 +260,7 @@ pub(crate) async fn search(trials: usize, events: u64) -> anyhow::Result<Report>
     let writers = Arc::new(Writers::new(topic.clone()));
     let filling = Instant::now();
     fill(&path, &writers, &topic, events).await?;
-    report.note(format!(
+    report.remark(format!(
         "filled in {:.0} s, {} MB",
         filling.elapsed().as_secs_f64(),
         std::fs::metadata(&path)?.len() / 1_000_000
@@ -321,10 +321,10 @@ pub(crate) async fn search(trials: usize, events: u64) -> anyhow::Result<Report>
 }
 
 fn queries(writers: &Writers) -> Vec<(&'static str, Vec<String>)> {
-    let words = |places: &[usize]| -> Vec<String> {
-        places
+    let words = |ranks: &[usize]| -> Vec<String> {
+        ranks
             .iter()
-            .map(|place| writers.word(*place).to_owned())
+            .map(|rank| writers.word(*rank).to_owned())
             .collect()
     };
     let pair = |a: usize, b: usize| format!("{} {}", writers.word(a), writers.word(b));

@@ -115,7 +115,7 @@ const TO_THE_END: &str = r#"
 /// From now on the page records the frame in which each new post is first shown.
 const RECORD_POSTS: &str = r#"
     window.__shown = {};
-    const note = () => {
+    const remark = () => {
         for (const article of document.querySelectorAll("article")) {
             const probe = /probe \d+/.exec(article.textContent);
             if (probe && !(probe[0] in window.__shown)) {
@@ -124,7 +124,7 @@ const RECORD_POSTS: &str = r#"
             }
         }
     };
-    new MutationObserver(note).observe(document.body, { childList: true, subtree: true });
+    new MutationObserver(remark).observe(document.body, { childList: true, subtree: true });
 "#;
 
 /// A step upwards through the timeline and what it cost: the time that our scripts had, and rows.
@@ -145,7 +145,7 @@ pub(crate) async fn measure(trials: usize, events: u64, seconds: u64) -> anyhow:
     let mut report = Report::begin(format!("the window, {events} posts"));
     let program = packaged_program("kukuri-desktop")?;
     let megabytes = fs::metadata(&program)?.len() as f64 / 1_000_000.0;
-    report.note(format!("{megabytes:.1} MB program"));
+    report.remark(format!("{megabytes:.1} MB program"));
     let screen = Screen::start().await?;
     let dht = PrivateDht::start(DHT_NODES, None).await?;
     let topic = fresh_topic();
@@ -400,7 +400,7 @@ async fn idle(report: &mut Report, app: u32, period: Duration) -> anyhow::Result
     for (name, seconds) in &after {
         // A process that was not there before began at nothing.
         let share = (seconds - before.get(name).unwrap_or(&0.0)) / elapsed * 100.0;
-        report.note(format!("idle, {name}: {share:.2} % of a core"));
+        report.remark(format!("idle, {name}: {share:.2} % of a core"));
         percent += share;
     }
     report.check(Check::new(

@@ -84,7 +84,7 @@ pub(crate) async fn measure(count: usize) -> anyhow::Result<Report> {
         || -> anyhow::Result<f64> { family(window.process())?.into_iter().map(share_mb).sum() };
     let mut times = Trials::default();
     let mut most = memory()?;
-    report.note(format!("{most:.0} MB of memory before scrolling"));
+    report.remark(format!("{most:.0} MB of memory before scrolling"));
     loop {
         let step = window.run_until_answered(STEP, vec![]).await?;
         for took in step["took"].as_array().context("no times")? {

@@ -611,10 +611,10 @@ impl TestNode {
         let keys = TopicKeys::public(topic.clone());
         let contact = PeerContact::Reached(member.addresses.clone());
         let at = SystemClock::start().now().unix;
-        let noted = self
+        let recorded = self
             .database
             .record_contact(keys.id, member.peer, contact, at);
-        Ok(noted.await?)
+        Ok(recorded.await?)
     }
 
     /// Whether the store has an event, wherever it belongs.

@@ -57,10 +57,10 @@ impl NostrRelay {
     /// When it does not come up.
     pub async fn start(
         program: RelayProgram,
-        place: Option<(&Namespace, Ipv4Addr)>,
+        machine: Option<(&Namespace, Ipv4Addr)>,
     ) -> anyhow::Result<Self> {
         let python = std::env::var_os(PYTHON_VARIABLE).map_or(USUAL_PYTHON.into(), PathBuf::from);
-        let mut command = match place {
+        let mut command = match machine {
             Some((machine, _)) => Command::from(machine.command(python)),
             None => Command::new(python),
         };
@@ -69,7 +69,7 @@ impl NostrRelay {
             RelayProgram::NostrRelay => &["nostr-relay"],
             RelayProgram::DefaultNostrRelay => &["--default-size", "nostr-relay"],
         };
-        let host = place.map_or(Ipv4Addr::LOCALHOST, |(_, address)| address);
+        let host = machine.map_or(Ipv4Addr::LOCALHOST, |(_, address)| address);
         let folder = TempDir::new()?;
         command.args([SCRIPT, "--until-eof", "--host", &host.to_string()]);
         command.args(name_and_options).arg("0").arg(folder.path());

@@ -101,8 +101,8 @@ impl Writers {
     }
 
     /// A word of this place in the order of frequency.
-    pub fn word(&self, place: usize) -> &str {
-        &self.words[place]
+    pub fn word(&self, rank: usize) -> &str {
+        &self.words[rank]
     }
 
     /// One of the authors.
@@ -134,8 +134,8 @@ impl Writers {
     fn english(&self, rng: &mut StdRng) -> String {
         let mut text = String::with_capacity(POST_BYTES + 16);
         while text.len() < POST_BYTES {
-            let place = (WORDS as f64).powf(rng.random::<f64>()) as usize - 1;
-            text.push_str(&self.words[place]);
+            let rank = (WORDS as f64).powf(rng.random::<f64>()) as usize - 1;
+            text.push_str(&self.words[rank]);
             text.push(' ');
         }
         text.truncate(POST_BYTES);

@@ -478,10 +478,10 @@ impl Served {
         const LISTEN: &str = "0A";
         let child: &mut Child = &mut self.0.0;
         let id = child.id().context("it has ended")?;
-        let place = format!(":{port:04X}");
+        let suffix = format!(":{port:04X}");
         let is_it = |line: &str| {
             let mut words = line.split_whitespace().skip(1);
-            let local = words.next().is_some_and(|local| local.ends_with(&place));
+            let local = words.next().is_some_and(|local| local.ends_with(&suffix));
             local && words.nth(1) == Some(LISTEN)
         };
         let started = Instant::now();

@@ -570,8 +570,8 @@ impl Process {
         limit: Duration,
         is_it: impl Fn(&Value) -> bool,
     ) -> anyhow::Result<Value> {
-        if let Some(place) = self.waiting.iter().position(&is_it) {
-            return Ok(self.waiting.remove(place));
+        if let Some(index) = self.waiting.iter().position(&is_it) {
+            return Ok(self.waiting.remove(index));
         }
         let reading = async {
             loop {

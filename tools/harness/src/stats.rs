@@ -180,7 +180,7 @@ impl Check {
 #[derive(Debug, Clone)]
 pub struct Report {
     name: String,
-    notes: Vec<String>,
+    remarks: Vec<String>,
     checks: Vec<Check>,
     load_before: String,
 }
@@ -190,15 +190,15 @@ impl Report {
     pub fn begin(name: impl Into<String>) -> Self {
         Self {
             name: name.into(),
-            notes: Vec::new(),
+            remarks: Vec::new(),
             checks: Vec::new(),
             load_before: load(),
         }
     }
 
     /// Adds a line.
-    pub fn note(&mut self, text: impl Into<String>) {
-        self.notes.push(text.into());
+    pub fn remark(&mut self, text: impl Into<String>) {
+        self.remarks.push(text.into());
     }
 
     /// Adds what was measured, with the reasons of failed trials.
@@ -208,8 +208,8 @@ impl Report {
         } else {
             format!("{label}: ")
         };
-        self.notes.push(format!("{label}{trials}"));
-        self.notes.extend(
+        self.remarks.push(format!("{label}{trials}"));
+        self.remarks.extend(
             trials
                 .failures()
                 .iter()
@@ -240,8 +240,8 @@ impl Report {
 impl fmt::Display for Report {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         writeln!(f, "{}", self.name)?;
-        for note in &self.notes {
-            writeln!(f, "  {note}")?;
+        for remark in &self.remarks {
+            writeln!(f, "  {remark}")?;
         }
         for check in &self.checks {
             writeln!(

@@ -405,7 +405,7 @@ pub(crate) async fn healthy(runs: usize) -> anyhow::Result<Report> {
             }
         }
     }
-    found.iter().for_each(|found| report.note(found));
+    found.iter().for_each(|found| report.remark(found));
     report.check(Check::new(
         format!(
             "{} of {} answers name a cause (at most 0)",

@@ -273,7 +273,7 @@ impl Net {
         let relays = probe::default_relays();
         let relays = relays
             .iter()
-            .filter_map(|place| Some(place.rsplit_once(':')?.0));
+            .filter_map(|socket| Some(socket.rsplit_once(':')?.0));
         let names = bootstrap_nodes().map(|(name, _)| name).chain(relays);
         let names: Vec<_> = names.map(|name| (self.dht.address, name)).collect();
         machine.set_hosts(&names)

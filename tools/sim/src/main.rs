@@ -154,8 +154,8 @@ fn several(seeds: std::ops::Range<u64>, nodes: Option<usize>, sabotage: Option<S
     whole_us.sort_unstable();
     let at = |share: f64| {
         let last = whole_us.len().saturating_sub(1);
-        let place = (last as f64 * share) as usize;
-        whole_us.get(place).map_or(0.0, |us| *us as f64 / 1e6)
+        let index = (last as f64 * share) as usize;
+        whole_us.get(index).map_or(0.0, |us| *us as f64 / 1e6)
     };
     println!(
         "{} of {all} plans kept every rule in {:.1} s; whole after the last disturbance: p50 {:.1} s, \

@@ -9,7 +9,7 @@ use std::{cmp::Reverse, collections::BinaryHeap};
 pub struct Queue<T> {
     /// When, the order of putting in, and the place: what happens is large, and a heap moves much.
     heap: BinaryHeap<Reverse<(u64, u64, usize)>>,
-    places: Vec<Option<T>>,
+    cells: Vec<Option<T>>,
     free: Vec<usize>,
     now_us: u64,
     put_in: u64,
@@ -19,7 +19,7 @@ impl<T> Default for Queue<T> {
     fn default() -> Self {
         Self {
             heap: BinaryHeap::new(),
-            places: Vec::new(),
+            cells: Vec::new(),
             free: Vec::new(),
             now_us: 0,
             put_in: 0,
@@ -41,17 +41,17 @@ impl<T> Queue<T> {
     /// Lets something happen that long from now.
     pub fn after(&mut self, us: u64, what: T) {
         self.put_in += 1;
-        let place = match self.free.pop() {
-            Some(place) => {
-                self.places[place] = Some(what);
-                place
+        let cell = match self.free.pop() {
+            Some(cell) => {
+                self.cells[cell] = Some(what);
+                cell
             }
             None => {
-                self.places.push(Some(what));
-                self.places.len() - 1
+                self.cells.push(Some(what));
+                self.cells.len() - 1
             }
         };
-        let entry = (self.now_us.saturating_add(us), self.put_in, place);
+        let entry = (self.now_us.saturating_add(us), self.put_in, cell);
         self.heap.push(Reverse(entry));
     }
 
@@ -62,10 +62,10 @@ impl<T> Queue<T> {
             self.now_us = end_us;
             return None;
         }
-        let Reverse((_, _, place)) = self.heap.pop()?;
+        let Reverse((_, _, cell)) = self.heap.pop()?;
         self.now_us = at_us;
-        self.free.push(place);
-        self.places[place].take()
+        self.free.push(cell);
+        self.cells[cell].take()
     }
 }
 

@@ -19,7 +19,7 @@ use kukuri_ports::{PeerContact, PostState, sync_set::SyncSet};
 /// The events of a node.
 pub struct Store {
     author: AuthorId,
-    places: HashMap<EventId, EventOrder>,
+    positions: HashMap<EventId, EventOrder>,
     by_time: BTreeSet<EventOrder>,
     own: BTreeMap<EventOrder, Own>,
     members: BTreeMap<EventOrder, Member>,
@@ -51,7 +51,7 @@ impl Store {
     pub fn new(author: AuthorId) -> Self {
         Self {
             author,
-            places: HashMap::new(),
+            positions: HashMap::new(),
             by_time: BTreeSet::new(),
             own: BTreeMap::new(),
             members: BTreeMap::new(),
@@ -64,7 +64,7 @@ impl Store {
     /// Stores an event; `false` if it was there. `by_arrival` has a key hold what came last.
     pub fn commit(&mut self, event: &VerifiedEvent, now: UnixMs, by_arrival: bool) -> bool {
         let order = event.order();
-        if self.places.insert(event.id(), order).is_some() {
+        if self.positions.insert(event.id(), order).is_some() {
             return false;
         }
         self.by_time.insert(order);
@@ -95,8 +95,8 @@ impl Store {
         let Some(lesser) = writes.range(..entry.rank).next_back().copied() else {
             return;
         };
-        let place = self.places.get(&lesser.id);
-        if let Some(loser) = place.and_then(|place| self.members.get_mut(place)) {
+        let position = self.positions.get(&lesser.id);
+        if let Some(loser) = position.and_then(|position| self.members.get_mut(position)) {
             let was = *loser;
             loser.lose(lesser, entry.rank);
             self.set.change(*loser, was, now);
@@ -122,7 +122,7 @@ impl Store {
 
     /// Whether an event is here.
     pub fn holds(&self, id: &EventId) -> bool {
-        self.places.contains_key(id)
+        self.positions.contains_key(id)
     }
 
     /// The newest before a place, newest first.
@@ -150,9 +150,9 @@ impl Store {
     pub fn record_sent(&mut self, ids: &[EventId], neighbours: u32) {
         for id in ids {
             if let Some(own) = self
-                .places
+                .positions
                 .get(id)
-                .and_then(|place| self.own.get_mut(place))
+                .and_then(|position| self.own.get_mut(position))
             {
                 own.sent_to = own.sent_to.max(neighbours);
             }
@@ -164,9 +164,9 @@ impl Store {
         let mut grown = Vec::new();
         for id in ids {
             let own = self
-                .places
+                .positions
                 .get(id)
-                .and_then(|place| self.own.get_mut(place));
+                .and_then(|position| self.own.get_mut(position));
             if let Some(own) = own
                 && own.holders.insert(peer)
             {

@@ -58,7 +58,7 @@ type ComposerProps = {
   /** The post that it replies to, unless the user chose another one in the timeline. */
   replyTo: string | null;
   placeholder: string;
-  note: string;
+  remark: string;
   /** Who can read, in few words. On a phone the empty field says this instead of the note. */
   readers?: string;
   /** Only members of the topic read it. */
@@ -450,13 +450,13 @@ export function Composer(props: ComposerProps) {
         <EmojiPicker anchor={frame.current} align="end" label={t.emoji} onEnd={endPicking} />
       ) : null}
       <div className="composer-foot">
-        <span className="composer-note ellipsis grow" role="status">
+        <span className="composer-remark ellipsis grow" role="status">
           {isPhone && props.readers !== undefined ? (
             warning
           ) : (
             <>
               {lock}
-              {warning ?? props.note}
+              {warning ?? props.remark}
             </>
           )}
         </span>

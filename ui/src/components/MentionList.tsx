@@ -42,7 +42,7 @@ export function MentionList({ id, names, keys, away, chosen, onTake }: MentionLi
             <bdi className="ellipsis" lang={langOf(name, language)}>
               {name}
             </bdi>
-            <span className="offer-note ellipsis grow">{away?.get(name)}</span>
+            <span className="offer-remark ellipsis grow">{away?.get(name)}</span>
             {isChosen ? <kbd>Enter</kbd> : null}
           </li>
         );

@@ -29,7 +29,7 @@ export function Floating({ anchor, align, onClose, children }: FloatingProps) {
   useLayoutEffect(() => {
     const box = frame.current;
     if (box === null) return;
-    const place = () => {
+    const reposition = () => {
       const at = anchor.getBoundingClientRect();
       const { width, height } = box.getBoundingClientRect();
       const within = (wanted: number, room: number) =>
@@ -45,13 +45,13 @@ export function Floating({ anchor, align, onClose, children }: FloatingProps) {
         window.innerWidth - width,
       );
     };
-    place();
-    const observer = new ResizeObserver(place);
+    reposition();
+    const observer = new ResizeObserver(reposition);
     observer.observe(box);
-    window.addEventListener("resize", place);
+    window.addEventListener("resize", reposition);
     return () => {
       observer.disconnect();
-      window.removeEventListener("resize", place);
+      window.removeEventListener("resize", reposition);
     };
   }, [anchor, align]);
   const dismiss = (event: MouseEvent) => {

@@ -22,18 +22,18 @@ export function Toasts() {
   const box = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     if (toasts.length === 0) return;
-    const place = () => {
+    const reposition = () => {
       const ends = [...document.querySelectorAll(HEADERS)].map(
         (one) => one.getBoundingClientRect().bottom,
       );
       box.current?.style.setProperty("--header-end", `${String(Math.max(0, ...ends))}px`);
     };
-    place();
+    reposition();
     let frame = 0;
     const onChange = () => {
       for (const toast of toasts) if (!toast.lasts()) useToasts.getState().close(toast.id);
       cancelAnimationFrame(frame);
-      frame = requestAnimationFrame(place);
+      frame = requestAnimationFrame(reposition);
     };
     const stops = [
       useView.subscribe(onChange),

@@ -28,7 +28,7 @@ export function pixelsOf(hash: string): Uint8ClampedArray | null {
   const components = [[16, 8, 0].map((shift) => toLinear((mean >> shift) & 255))];
   for (let at = 1; at < count; at += 1) {
     const packed = number(4 + 2 * at, 2);
-    const roots = [361, 19, 1].map((place) => ((Math.floor(packed / place) % 19) - 9) / 9);
+    const roots = [361, 19, 1].map((divisor) => ((Math.floor(packed / divisor) % 19) - 9) / 9);
     components.push(roots.map((root) => root * Math.abs(root) * scale));
   }
 

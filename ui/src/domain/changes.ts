@@ -106,10 +106,10 @@ export function placed(
   posts: readonly { id: string; at: number }[],
   { hasOlder, hasNewer }: { hasOlder: boolean; hasNewer: boolean },
 ): ReadonlyMap<string, Around> {
-  const places = new Map<string, Around>();
+  const positions = new Map<string, Around>();
   const first = posts[0];
   const last = posts.at(-1);
-  if (first === undefined || last === undefined) return places;
+  if (first === undefined || last === undefined) return positions;
   let at = 0;
   for (const change of changes) {
     if (hasOlder && change.at < first.at) continue;
@@ -118,15 +118,15 @@ export function placed(
     const next = posts[at];
     if (next === undefined && hasNewer) continue;
     const { id } = next ?? last;
-    const { above, below } = places.get(id) ?? { above: NONE, below: NONE };
-    places.set(
+    const { above, below } = positions.get(id) ?? { above: NONE, below: NONE };
+    positions.set(
       id,
       next === undefined
         ? { above, below: appended(below, change) }
         : { above: appended(above, change), below },
     );
   }
-  return places;
+  return positions;
 }
 
 function appended(lines: readonly Change[], change: Change): Change[] {

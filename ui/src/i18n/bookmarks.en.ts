@@ -1,7 +1,7 @@
 // What the window says about bookmarks, in English. Names come in isolated.
 export const bookmarksEn = {
   title: "Bookmarks",
-  note: "only you see them",
+  remark: "only you see them",
   add: "Bookmark",
   remove: "Remove bookmark",
   /** For readers: whose post it is. */

@@ -3,7 +3,7 @@ import type { bookmarksEn } from "./bookmarks.en";
 
 export const bookmarksJa: typeof bookmarksEn = {
   title: "ブックマーク",
-  note: "あなただけに見えます",
+  remark: "あなただけに見えます",
   add: "ブックマークする",
   remove: "ブックマークから外す",
   removeOf: (name) => `${name} さんのメッセージをブックマークから外す`,

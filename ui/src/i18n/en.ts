@@ -188,7 +188,7 @@ export const en = {
   muteAuthor: (name: string) => `Mute ${name}`,
   mutedToast: (name: string) => `${name} is muted. You no longer see their messages.`,
   editPost: "Edit",
-  editNote: "Others can still see the original text.",
+  editHint: "Others can still see the original text.",
   edited: "edited",
   deletePost: "Delete for everybody",
   deletingIn: "Deleting your message for everybody in 5 s",
@@ -585,7 +585,7 @@ export const en = {
   checkedNow: "checked just now",
   checkedAgo: (age: string) => `checked ${age} ago`,
   copyReport: "Copy report",
-  reportNote: "no keys, no secrets in it",
+  reportHint: "no keys, no secrets in it",
   reportTitle: "kukuri connection report",
   checkNames: {
     node: "Node",

@@ -24,15 +24,15 @@ export const filesEn = {
   sent: {
     picture: "Sent smaller, without location or camera details.",
     withoutMetadata: "Sent without location or camera details.",
-    withoutPlace: "Sent without location. Camera details and time stay.",
+    withoutLocation: "Sent without location. Camera details and time stay.",
     unchanged: (size: string) => `Sent as it is, ${size}.`,
-    withPlace: (size: string) => `Sent as it is, ${size}, with its location.`,
+    withLocation: (size: string) => `Sent as it is, ${size}, with its location.`,
   },
-  hasPlace: "This photo includes its location.",
-  videoHasPlace: "This video includes its location.",
-  fileHasPlace: "This file includes a location.",
-  withPlace: "Send with location",
-  withoutPlace: "Remove location",
+  hasLocation: "This photo includes its location.",
+  videoHasLocation: "This video includes its location.",
+  fileHasLocation: "This file includes a location.",
+  withLocation: "Send with location",
+  withoutLocation: "Remove location",
   notAttached: "Could not attach",
   refused: (name: string) => `Could not attach ${name}`,
 
@@ -100,7 +100,7 @@ export const filesEn = {
 
   // The large view and the gallery.
   viewer: "Photo viewer",
-  place: (n: number, all: number, hasMore: boolean) =>
+  position: (n: number, all: number, hasMore: boolean) =>
     `${grouped(n)} of ${grouped(all)}${hasMore ? "+" : ""}`,
   previous: "Previous photo",
   next: "Next photo",

@@ -86,7 +86,7 @@ export const inboxEn = {
 
 export const homeEn = {
   title: "Home",
-  note: (n: number) =>
+  remark: (n: number) =>
     n === 1 ? "1 topic, newest first" : `all ${grouped(n)} topics, newest first`,
   public: "Public",
   private: "Private",

@@ -78,7 +78,7 @@ export const inboxJa: typeof inboxEn = {
 
 export const homeJa: typeof homeEn = {
   title: "ホーム",
-  note: (n) => `全 ${grouped(n)} トピック・新しい順`,
+  remark: (n) => `全 ${grouped(n)} トピック・新しい順`,
   public: "公開",
   private: "非公開",
   show: "表示するトピック",

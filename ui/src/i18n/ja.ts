@@ -180,7 +180,7 @@ export const ja: Text = {
   muteAuthor: (name) => `${name} さんをミュート`,
   mutedToast: (name) => `${name} さんをミュートしました。この人のメッセージは表示しません。`,
   editPost: "編集",
-  editNote: "編集前の本文も、ほかの人から見られます。",
+  editHint: "編集前の本文も、ほかの人から見られます。",
   edited: "編集済み",
   deletePost: "全員から削除",
   deletingIn: "5 秒後にあなたのメッセージを全員から削除します",
@@ -554,7 +554,7 @@ export const ja: Text = {
   checkedNow: "確認したばかり",
   checkedAgo: (age) => `${age}前に確認`,
   copyReport: "報告をコピー",
-  reportNote: "鍵や秘密は含みません",
+  reportHint: "鍵や秘密は含みません",
   reportTitle: "kukuri の接続報告",
   checkNames: {
     node: "ノード",

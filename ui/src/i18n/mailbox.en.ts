@@ -97,8 +97,8 @@ export const mailboxEn = {
 
   delivery: {
     mark: "In the mailbox",
-    note: "in the mailbox",
-    noteWithFiles: "in the mailbox · keep kukuri running for the files",
+    remark: "in the mailbox",
+    remarkWithFiles: "in the mailbox · keep kukuri running for the files",
     files: "Keep kukuri running for the files.",
     waits: "It waits in the mailbox, also while this device is off.",
     waitsWithoutFiles:

@@ -94,8 +94,8 @@ export const mailboxJa: typeof mailboxEn = {
 
   delivery: {
     mark: "メールボックスに預けました",
-    note: "メールボックスに預けました",
-    noteWithFiles:
+    remark: "メールボックスに預けました",
+    remarkWithFiles:
       "メールボックスに預けました。ファイルが届くまで、kukuri は起動したままにしてください",
     files: "ファイルが届くまで、kukuri は起動したままにしてください。",
     waits: "このデバイスの電源を切っても、メールボックスから届きます。",

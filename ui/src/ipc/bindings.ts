@@ -1674,7 +1674,7 @@ export type InviteView = {
   expires_at: string | null;
   /** Who has come by it. */
   used_by: Array<AuthorView>;
-  /** What the inviter noted, such as "for Oma". Only their own devices know it. */
+  /** What the inviter recorded, such as "for Oma". Only their own devices know it. */
   label: string | null;
   /** Whether it is used up, has ended or was revoked. */
   is_closed: boolean;

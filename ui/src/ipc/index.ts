@@ -215,7 +215,7 @@ export const search = (query: FindQuery) =>
   call("search", { ...query, topic: refOrAll(query.topic) });
 export const talk = (person: string, through_public = false) =>
   call("talk", { person, through_public });
-export const markLinesSeen = (topic: TopicId, until: number) =>
+export const markFirstMessagesSeen = (topic: TopicId, until: number) =>
   call("talk.seen", { topic: ref(topic), until });
 export const requests = () => call("request.list", {});
 export const sentRequests = () => call("request.sent", {});

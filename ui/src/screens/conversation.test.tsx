@@ -106,7 +106,7 @@ describe("the mark", () => {
 
   it("has words in a talk until the other answers", async () => {
     const { mock } = await openFamily(KEN_TALK);
-    const notes = () => [...document.querySelectorAll(".delivery-note")].map(said);
+    const notes = () => [...document.querySelectorAll(".delivery-remark")].map(said);
     await waitFor(() => {
       expect(notes()).toEqual(["Ken has it", "waiting for Ken"]);
     });
@@ -114,7 +114,7 @@ describe("the mark", () => {
     await waitFor(() => {
       expect(notes()).toEqual(["Ken has it"]);
     });
-    expect(post(/milk/).querySelector(".delivery-note")).not.toBeNull();
+    expect(post(/milk/).querySelector(".delivery-remark")).not.toBeNull();
     arrive(mock.world, KEN_TALK, familyOf(mock.world).ken, "Will do");
     await findPost("Will do");
     expect(notes()).toEqual([]);

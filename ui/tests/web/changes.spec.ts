@@ -31,7 +31,7 @@ test("changes wait across a reload without the node @long @both", async ({ page,
   await page.getByRole("button", { name: "Save" }).click();
   await choose(page, "Said in haste", /^Delete/);
   const expectWaiting = async () => {
-    await expect(page.locator("main .delivery-note")).toHaveText(Array(3).fill("Waiting"));
+    await expect(page.locator("main .delivery-remark")).toHaveText(Array(3).fill("Waiting"));
     await expect(page.locator(".reaction")).toHaveText([/❤️/]);
     await expect(postTexts(page)).toHaveText(["Liked", "At nine", "Said in haste"]);
     await expect(page.locator(".post-leaving")).toContainText("Said in haste");
@@ -43,7 +43,7 @@ test("changes wait across a reload without the node @long @both", async ({ page,
 
   await node.start();
   await expect(page.locator(".post-deleted")).toHaveCount(1);
-  await expect(page.locator("main .delivery-note")).toHaveCount(0);
+  await expect(page.locator("main .delivery-remark")).toHaveCount(0);
   const [first, second, third] = await storedPosts(node);
   expect(first?.reactions.map(({ content }) => content)).toEqual(["❤️"]);
   expect(second?.edited?.text).toBe("At nine");

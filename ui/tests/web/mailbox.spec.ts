@@ -95,7 +95,7 @@ test("a post waits in the mailbox while nobody is online", async ({
   await page.keyboard.press("Escape");
   await write(page, "good morning");
   await expect(page.locator("main .delivery")).toHaveAttribute("data-state", "mailbox");
-  await expect(page.locator(".delivery-note")).toHaveText("in the mailbox");
+  await expect(page.locator(".delivery-remark")).toHaveText("in the mailbox");
   await mika.stop();
 
   await ken.start();

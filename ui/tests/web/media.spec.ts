@@ -90,7 +90,7 @@ test("a GIF moves, a missing codec is named, and a public video is a download @l
   await expect(page.locator(".gif img")).toHaveJSProperty("naturalWidth", 48);
 
   await button(page, /^Play.*ffv1/).tap();
-  const note = page.locator(".media-note");
+  const note = page.locator(".media-remark");
   await expect(note).toContainText("cannot play this format");
   const started = page.waitForEvent("download");
   await button(note, "Open").tap();

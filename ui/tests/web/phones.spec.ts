@@ -145,7 +145,7 @@ test.describe("from anywhere", () => {
     writeFileSync(large, Buffer.concat([readFileSync(CLIP), Buffer.alloc(2 ** 20)]));
     await openFamily(page, await nodes.start({ name: "Mika", topics: ["lobby"], settings }), large);
     await page.locator(".video-start").tap();
-    await expect(page.locator(".media-note")).toContainText("may load slowly");
+    await expect(page.locator(".media-remark")).toContainText("may load slowly");
     await expect(page.locator("main video")).toHaveCount(0);
     await button(page, "Play anyway").tap();
     await expect(page.locator("main video")).toHaveJSProperty("paused", false);

@@ -52,10 +52,10 @@ test("a screen that nobody uses reads nothing and is not online", async ({
   await expect(ken).toHaveTitle(/^\(2\) /);
   await ken.clock.runFor(5_000);
   expect(await unreadAt(kensNode)).toBe(2);
-  await expect(mika.locator(".delivery-note")).toHaveCount(0);
+  await expect(mika.locator(".delivery-remark")).toHaveCount(0);
 
   await ken.locator("[data-composer]").tap();
-  await expect(mika.locator(".delivery-note")).toHaveText("Read by 1");
+  await expect(mika.locator(".delivery-remark")).toHaveText("Read by 1");
   await expect(ken).toHaveTitle(/^family/i);
 
   await mika.goto(`${mikasNode.url}/#/settings`);

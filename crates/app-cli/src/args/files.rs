@@ -205,13 +205,13 @@ impl Args for AttachArgs {
 
 impl FromArgMatches for AttachArgs {
     fn from_arg_matches(matches: &ArgMatches) -> Result<Self, clap::Error> {
-        let places = |name| matches.indices_of(name).into_iter().flatten();
+        let positions = |name| matches.indices_of(name).into_iter().flatten();
         let paths = matches.get_many("attach").into_iter().flatten().cloned();
         let alts = matches.get_many("alt").into_iter().flatten().cloned();
-        let mut options: Vec<(usize, AttachOption)> = places("attach")
+        let mut options: Vec<(usize, AttachOption)> = positions("attach")
             .zip(paths.map(AttachOption::File))
-            .chain(places("alt").zip(alts.map(AttachOption::Alt)))
-            .chain(places("original").map(|at| (at, AttachOption::Original)))
+            .chain(positions("alt").zip(alts.map(AttachOption::Alt)))
+            .chain(positions("original").map(|at| (at, AttachOption::Original)))
             .collect();
         options.sort_by_key(|(at, _)| *at);
         Ok(Self(

@@ -147,10 +147,10 @@ mod tests {
         in_japanese(|| {
             let mut missing = Vec::new();
             for command in [Cli::command(), ShellLine::command()].map(in_users_language) {
-                walk(&command, &mut |place, text| {
+                walk(&command, &mut |location, text| {
                     for part in text.split("\n\n") {
                         if part.is_ascii() {
-                            missing.push(format!("{place}: {part}"));
+                            missing.push(format!("{location}: {part}"));
                         }
                     }
                 });

@@ -161,7 +161,7 @@ fn slow_the_bots_miss_no_post_across_restarts() {
         let question = json_of(&server, &["post", "lab", "disk?"]);
         questions.insert(question["event"]["id"].to_string());
     };
-    let wait_for_note = |n: usize| {
+    let wait_for_remark = |n: usize| {
         let note = format!(": $(note) {n}.\n");
         until("it is shown", || bots.read("notified").contains(&note));
     };
@@ -172,13 +172,13 @@ fn slow_the_bots_miss_no_post_across_restarts() {
     });
     ask(0);
     let node = bots.up();
-    wait_for_note(0);
+    wait_for_remark(0);
     // The node crashes, and then the bots do.
     ask(1);
     drop(node);
     ask(2);
     let _node = bots.up();
-    wait_for_note(2);
+    wait_for_remark(2);
     ask(3);
     drop(running);
     ask(4);
@@ -186,7 +186,7 @@ fn slow_the_bots_miss_no_post_across_restarts() {
     let _running = start();
     ask(5);
 
-    (0..6).for_each(wait_for_note);
+    (0..6).for_each(wait_for_remark);
     let answered = || {
         let page = json_of(&server, &["read", "lab"]);
         let posts = page["posts"].as_array().expect("posts").iter();

@@ -32,7 +32,7 @@ impl Entry {
     }
 
     /// What an error names.
-    pub(super) fn place(&self) -> &Path {
+    pub(super) fn location(&self) -> &Path {
         &self.file
     }
 

@@ -6,7 +6,7 @@
 use serde_json::{Map, Value, json};
 
 /// The tags that a deleted post keeps: the milliseconds of its time, which order it.
-const PLACE_TAG: &str = "ms";
+const ORDER_TAG: &str = "ms";
 
 /// The tag in which a quote carries a post of another topic.
 const QUOTED_TAG: &str = "quoted";
@@ -40,7 +40,7 @@ fn redact_post(post: &mut Map<String, Value>) {
     if let Some(Value::Array(tags)) = event.get_mut("tags") {
         tags.retain(|tag| {
             if is_deleted {
-                tag[0] == PLACE_TAG
+                tag[0] == ORDER_TAG
             } else {
                 tag[0] != QUOTED_TAG
             }

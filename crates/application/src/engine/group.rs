@@ -107,7 +107,7 @@ pub(super) struct GroupEnds {
 }
 
 impl Group {
-    /// `stored` is the log as it is on the disk, `joined` what the topic book has to note with the
+    /// `stored` is the log as it is on the disk, `joined` what the topic book has to record with the
     /// first change, if it has not.
     pub(super) fn new(
         membership: Membership,
@@ -501,7 +501,7 @@ impl GroupActor {
                 let at = ports.clock.now().unix;
                 let contact = PeerContact::Reached(addresses);
                 if let Err(error) = ports.book.record_contact(topic, peer, contact, at).await {
-                    tracing::warn!(%error, "a peer of a ticket was not noted");
+                    tracing::warn!(%error, "a peer of a ticket was not recorded");
                 }
                 Ended::Nothing
             });

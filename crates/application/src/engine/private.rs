@@ -322,7 +322,7 @@ impl Engine {
                     .membership_of(group.clone())
                     .is_ok_and(|(it, _)| it.is_in())
             {
-                tracing::info!(topic = %id.short(), "a private topic was founded or entered, and is noted now");
+                tracing::info!(topic = %id.short(), "a private topic was founded or entered, and is recorded now");
                 book.join(self.recorded(*id, name)).await?;
             }
         }

@@ -371,7 +371,7 @@ async fn a_remembered_member_is_compared_with_where_it_was_reached_before() {
     let met = PeerContact::Reached(vec![address_of(peer(9))]);
     let topic = at_b.keys().id;
     let recorded = b.book.record_contact(topic, peer(9), met, BASE).await;
-    recorded.expect("noted");
+    recorded.expect("recorded");
     sleep(Duration::from_secs(80)).await;
     let requests = hub.requests(b.id);
     let told = Request::Remember {

@@ -226,7 +226,7 @@ fn write(
     archive.publish()?;
     if let Err(failure) = profile.record_saved_keys(&SavedKeys::of(&contents)) {
         // The backup exists anyway.
-        tracing::warn!(why = %failure.in_one_line(), "failed to note the keys of a backup");
+        tracing::warn!(why = %failure.in_one_line(), "failed to record the keys of a backup");
     }
     Ok(BackupView {
         file,

@@ -215,7 +215,7 @@ pub struct InviteView {
     pub expires_at: Option<UnixMs>,
     /// Who has come by it.
     pub used_by: Vec<AuthorView>,
-    /// What the inviter noted, such as "for Oma". Only their own devices know it.
+    /// What the inviter recorded, such as "for Oma". Only their own devices know it.
     #[serde(default)]
     pub label: Option<String>,
     /// Whether it is used up, has ended or was revoked.

@@ -24,7 +24,7 @@ async fn the_circles_files_are_carried_and_others_come_only_after_a_click() {
         let book = profile.book();
         let founder = Some(ann.client.author());
         let chosen = record_founder(book.as_ref(), &lobby(), founder).await;
-        chosen.expect("noted");
+        chosen.expect("recorded");
         readers.push(world.start(profile).await);
     }
     settle().await;

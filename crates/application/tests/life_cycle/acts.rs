@@ -231,9 +231,9 @@ pub enum Command {
         once: bool,
         days: u64,
     },
-    /// `revoke PLACE`: revokes all its invites.
+    /// `revoke DESTINATION`: revokes all its invites.
     Revoke(Destination),
-    /// `share PLACE TICKET`: posts the ticket. With the own name as the place, it becomes a note.
+    /// `share DESTINATION TICKET`: posts the ticket. With the own name as the place, it becomes a note.
     Share(Destination, u32),
     /// `use TICKET`: accepts it, if the device has a post or a note with it.
     Use(u32),
@@ -261,21 +261,21 @@ pub enum Command {
     Post(Topic),
     /// `post-long TOPIC BYTES`. With 29,500 bytes it does not fit into the parcel that has the statements.
     PostLong(Topic, usize),
-    /// `mailbox PLACE CHOICE`
+    /// `mailbox DESTINATION CHOICE`
     Mailbox(Destination, MailboxChoice),
     /// `resend TOPIC`: sends the posts again that are dated ahead.
     Resend(Topic),
-    /// `read PLACE`: marks its newest post as read.
+    /// `read DESTINATION`: marks its newest post as read.
     Read(Destination),
-    /// `attach PLACE FILE SIZE`: posts a new file.
+    /// `attach DESTINATION FILE SIZE`: posts a new file.
     Attach(Destination, u32, Size),
-    /// `put PLACE KEY FILE SIZE`: makes a new file the value of an entry.
+    /// `put DESTINATION KEY FILE SIZE`: makes a new file the value of an entry.
     Put(Destination, &'static str, u32, Size),
     /// `delete FILE`: deletes its post, or its entry.
     Delete(u32),
     /// `forget FILE`
     Forget(u32),
-    /// `sync PLACE`
+    /// `sync DESTINATION`
     Sync(Destination),
     /// `fetch FILE`
     Fetch(u32),
@@ -289,7 +289,7 @@ pub enum Command {
     Admin(Topic, Person),
     /// `remove TOPIC PERSON`
     Remove(Topic, Person),
-    /// `confirm PLACE DEVICE`: types the words that the checklist of that device shows.
+    /// `confirm DESTINATION DEVICE`: types the words that the checklist of that device shows.
     Confirm(Destination, Device),
     /// `leave TOPIC`
     Leave(Topic),
@@ -378,7 +378,7 @@ pub enum Expectation {
     Lists(Device, Person, Topic, bool),
     /// `expect DEVICE talks PERSON`, or `no-talk`: whether it is in a talk with that person.
     Talks(Device, Person, bool),
-    /// `expect DEVICE ticks PLACE`, or `open`: whether the line of its checklist is ticked, fully or partly.
+    /// `expect DEVICE ticks DESTINATION`, or `open`: whether the line of its checklist is ticked, fully or partly.
     Ticks(Device, Destination, bool),
 }
 
@@ -455,7 +455,7 @@ impl<'a> Words<'a> {
         known(&TOPICS, self.next()?)
     }
 
-    fn place(&mut self) -> Option<Destination> {
+    fn destination(&mut self) -> Option<Destination> {
         let word = self.next()?;
         let topic = known(&TOPICS, word).map(Destination::Topic);
         topic.or_else(|| known(&PEOPLE, word).map(Destination::Talk))
@@ -575,8 +575,8 @@ impl<'a> Words<'a> {
                 once: known(&["once", "many"], self.next()?)? == "once",
                 days: self.number()?,
             },
-            "revoke" => Command::Revoke(self.place()?),
-            "share" => Command::Share(self.place()?, self.number()?),
+            "revoke" => Command::Revoke(self.destination()?),
+            "share" => Command::Share(self.destination()?, self.number()?),
             "use" => Command::Use(self.number()?),
             "remove-browser" => Command::RemoveBrowser,
             "note" => Command::Note,
@@ -601,25 +601,25 @@ impl<'a> Words<'a> {
             "photo" => Command::Photo(self.topic()?),
             "post" => Command::Post(self.topic()?),
             "post-long" => Command::PostLong(self.topic()?, self.number()?),
-            "mailbox" => Command::Mailbox(self.place()?, self.mailbox_choice()?),
+            "mailbox" => Command::Mailbox(self.destination()?, self.mailbox_choice()?),
             "resend" => Command::Resend(self.topic()?),
-            "read" => Command::Read(self.place()?),
-            "attach" => Command::Attach(self.place()?, self.number()?, self.size()?),
+            "read" => Command::Read(self.destination()?),
+            "attach" => Command::Attach(self.destination()?, self.number()?, self.size()?),
             "put" => {
-                let place = self.place()?;
+                let destination = self.destination()?;
                 let key = known(&KEYS, self.next()?)?;
-                Command::Put(place, key, self.number()?, self.size()?)
+                Command::Put(destination, key, self.number()?, self.size()?)
             }
             "delete" => Command::Delete(self.number()?),
             "forget" => Command::Forget(self.number()?),
-            "sync" => Command::Sync(self.place()?),
+            "sync" => Command::Sync(self.destination()?),
             "fetch" => Command::Fetch(self.number()?),
             "keep" => Command::Keep(self.number()?),
             "talk" => Command::Talk(self.person()?),
             "leave-talk" => Command::LeaveTalk(self.person()?),
             "admin" => Command::Admin(self.topic()?, self.person()?),
             "remove" => Command::Remove(self.topic()?, self.person()?),
-            "confirm" => Command::Confirm(self.place()?, self.device()?),
+            "confirm" => Command::Confirm(self.destination()?, self.device()?),
             "leave" => Command::Leave(self.topic()?),
             "erase" => Command::Erase(self.topic()?),
             "export-owner" => Command::ExportOwner(self.topic()?),
@@ -669,7 +669,7 @@ impl<'a> Words<'a> {
             "lists" | "omits" => {
                 Expectation::Lists(device, self.person()?, self.topic()?, verb == "lists")
             }
-            "ticks" | "open" => Expectation::Ticks(device, self.place()?, verb == "ticks"),
+            "ticks" | "open" => Expectation::Ticks(device, self.destination()?, verb == "ticks"),
             "talks" | "no-talk" => Expectation::Talks(device, self.person()?, verb == "talks"),
             _ => return None,
         })

@@ -29,7 +29,7 @@ pub const FAULTS: [(u8, Safeguard, u64); 26] = [
     (19, Safeguard::ResendRequests, 10),
     (20, Safeguard::CountLatePosts, 0),
     (21, Safeguard::AgeAgreements, 0),
-    (22, Safeguard::WarnInReplacedTopics, 0),
+    (22, Safeguard::WarnInRecreatedTopics, 0),
     (23, Safeguard::AvoidStolenTopics, 50),
     (24, Safeguard::CountOpenInvites, 0),
     (25, Safeguard::KeepLastCopies, 0),

@@ -81,7 +81,7 @@ struct Ledger {
 
 /// The way of one running node to the relays.
 #[derive(Clone)]
-struct Line {
+struct Route {
     device: Device,
     key: Arc<FakeIdentity>,
     store: Arc<MemoryStore>,
@@ -92,7 +92,7 @@ struct Line {
 }
 
 struct Connection {
-    line: Line,
+    line: Route,
     relay: Relay,
     inner: Box<dyn RelayConnection>,
 }
@@ -124,7 +124,7 @@ impl Relays {
     }
 
     /// The talk and the time of each first line that a parcel has for `reader`.
-    pub fn list_first_lines(&self, sent: &Sent, reader: AuthorId) -> Vec<(TopicId, UnixMs)> {
+    pub fn list_first_messages(&self, sent: &Sent, reader: AuthorId) -> Vec<(TopicId, UnixMs)> {
         #[derive(Deserialize)]
         struct Sealed {
             topic_id: TopicId,
@@ -159,7 +159,7 @@ impl Relays {
     }
 
     /// Gives the next node of a device a line. It is down until [`set_line`](Self::set_line).
-    pub async fn lay_line(&mut self, device: Device, profile: &mut FakeProfile) {
+    pub async fn connect_relays(&mut self, device: Device, profile: &mut FakeProfile) {
         let keys = open_or_create_keys(profile.vault.as_ref(), false).await;
         let keys = keys.expect("it has keys");
         let identity = FakeIdentity::from_secret(&keys.identity_secret);
@@ -168,7 +168,7 @@ impl Relays {
         let (switch, is_up) = watch::channel(false);
         self.keys.insert(device, key.clone());
         self.lines.insert(device, switch);
-        let line = Line {
+        let line = Route {
             device,
             key,
             store: profile.store(),
@@ -283,7 +283,7 @@ impl Ledger {
     }
 }
 
-impl Line {
+impl Route {
     /// A node whose store has crashed stands for a process that was killed.
     fn check(&self) -> Result<(), RelayError> {
         if *self.is_up.borrow() && !self.store.has_crashed() {
@@ -330,7 +330,7 @@ impl Line {
 }
 
 #[async_trait]
-impl NostrRelays for Line {
+impl NostrRelays for Route {
     async fn connect(&self, url: &RelayUrl) -> Result<Box<dyn RelayConnection>, RelayError> {
         let relay = relay_at(url);
         lock(&self.ledger).dials.insert((self.device, relay));

@@ -456,8 +456,8 @@ impl Simulation {
             Expectation::Talks(device, person, expected) => {
                 (!self.live_talks(device, person).await.is_empty(), expected)
             }
-            Expectation::Ticks(device, place, expected) => {
-                let id = self.id_of(device, place).await.expect("it is there");
+            Expectation::Ticks(device, destination, expected) => {
+                let id = self.id_of(device, destination).await.expect("it is there");
                 let checklist = self.checklist(device).await;
                 let line = checklist.all_lines().find(|line| line.topic_id == id);
                 (line.map_or(!expected, |line| !line.is_open()), expected)

@@ -98,7 +98,7 @@ stories! {
     ReplaceStolenKeys: a_laptop_is_stolen_with_todays_backup,
     CountLatePosts: a_post_arrives_after_a_later_one_was_read,
     AgeAgreements: a_stopped_member_lacks_a_new_post,
-    WarnInReplacedTopics: the_family_moves_after_a_theft,
+    WarnInRecreatedTopics: the_family_moves_after_a_theft,
     AvoidStolenTopics: the_notes_are_newer_than_the_backup,
     CountOpenInvites: an_invite_stands_in_a_post,
     KeepLastCopies: a_member_is_gone_for_good,

@@ -176,7 +176,9 @@ impl World {
             listener: Some(Arc::new(FakeListener::default())),
             push: None,
         });
-        self.relays.lay_line(device, &mut machine.profile).await;
+        self.relays
+            .connect_relays(device, &mut machine.profile)
+            .await;
         let sources = vec![self.directory.source(peer)];
         let node = machine.profile.start_with(&self.hub, &self.link, sources);
         let node = node.await;

@@ -302,14 +302,14 @@ impl Noting<'_> {
 
     fn finish(self) -> rusqlite::Result<Vec<Change>> {
         let members = self.members.iter();
-        let to_note: Vec<_> = members
+        let to_record: Vec<_> = members
             .filter(|(key, member)| match self.recorded.get(key) {
                 Some(recorded) => recorded != *member,
                 None => member.is_keyed() || member.until.is_some(),
             })
             .map(|((topic, _), member)| (*topic, *member))
             .collect();
-        for (topic, member) in to_note {
+        for (topic, member) in to_record {
             set(self.conn, topic, member)?;
         }
         let new = self.members.into_iter().map(|((topic, _), member)| Change {

@@ -50,10 +50,10 @@ async fn the_horizon_moves_without_a_further_commit() {
     stored.expect("stored");
     // A step follows each change: these find that all is too new to go, and wait for a minute.
     for _ in 0..4 {
-        db.mute(reader()).await.expect("noted");
+        db.mute(reader()).await.expect("recorded");
     }
     clock.advance(59_950);
-    db.mute(reader()).await.expect("noted");
+    db.mute(reader()).await.expect("recorded");
     let horizon = db.horizon(TOPIC).await.expect("a horizon");
     assert_eq!(*horizon.borrow(), UnixMs(0));
     clock.advance(600_000);

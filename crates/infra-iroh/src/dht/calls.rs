@@ -48,9 +48,9 @@ impl Found {
 
 /// The calls of others in today's slot, each once.
 pub(super) async fn read(tracker: SlotTracker, query: Query) -> Result<Vec<Call>, DhtError> {
-    let place = KeyedSlot::new(&query.topic, slot_to_read(query.now));
+    let keyed = KeyedSlot::new(&query.topic, slot_to_read(query.now));
     let timeout = Duration::from_millis(query.timeout_ms);
-    let (found, _) = look(&tracker, &place, Width::Narrow, timeout).await?;
+    let (found, _) = look(&tracker, &keyed, Width::Narrow, timeout).await?;
     let own = PeerId(*tracker.own().as_bytes());
     let mut calls = Vec::new();
     for WrittenCall { call, .. } in found.calls() {
@@ -79,13 +79,13 @@ async fn write_slot(
     slot: Slot,
     call: Call,
 ) -> Result<(), PublishError> {
-    let place = KeyedSlot::new(&query.topic, slot);
+    let keyed = KeyedSlot::new(&query.topic, slot);
     let timeout = Duration::from_millis(query.timeout_ms);
     let mut outcome = PublishError::NotShown;
     let mut known = Vec::new();
     let mut puts = 0;
     loop {
-        let (found, lookup) = look(tracker, &place, Width::Full, put_timeout(timeout)).await?;
+        let (found, lookup) = look(tracker, &keyed, Width::Full, put_timeout(timeout)).await?;
         if found.has(&call, query.now.minute()) {
             return Ok(());
         }
@@ -95,8 +95,8 @@ async fn write_slot(
         // Those whose records were surpassed since the last round stay, too.
         known.extend(found.calls());
         let record = CallRecord::merge(known.iter().copied(), call, query.now);
-        let value = place.keys.seal_bytes(&record.encode(), rand::random());
-        let item = MutableItem::new(&place.signing, &value, seq, None);
+        let value = keyed.keys.seal_bytes(&record.encode(), rand::random());
+        let item = MutableItem::new(&keyed.signing, &value, seq, None);
         let stored = match lookup.into_replicas().await {
             Ok(replicas) => {
                 let permit = tracker.permit(query.topic.swarm, Kind::Directory, timeout);
@@ -123,18 +123,18 @@ async fn write_slot(
 /// What a slot holds, and the look-up, which knows where to put.
 async fn look(
     tracker: &SlotTracker,
-    place: &KeyedSlot,
+    keyed: &KeyedSlot,
     width: Width,
     timeout: Duration,
 ) -> Result<(Found, Lookup), DhtError> {
-    let key = place.signing.verifying_key().to_bytes();
+    let key = keyed.signing.verifying_key().to_bytes();
     let mut lookup = tracker.look(&key, None, width, timeout).await?;
     let mut found = Found::default();
     while found.0.len() < VALUES_PER_LOOKUP_MAX {
         let Some(item) = lookup.next().await.transpose()? else {
             break;
         };
-        let plain = place.keys.open_bytes(item.value());
+        let plain = keyed.keys.open_bytes(item.value());
         let record = plain.and_then(|plain| CallRecord::decode(&plain));
         let record = record.unwrap_or_else(|error| {
             debug!(%error, "a value in the slot of calls is no record");

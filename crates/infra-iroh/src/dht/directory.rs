@@ -104,7 +104,7 @@ impl KeyedSlot {
 
 /// A look into one slot.
 struct Look {
-    place: KeyedSlot,
+    keyed: KeyedSlot,
     values: Lookup,
     opened: usize,
 }
@@ -119,7 +119,7 @@ impl Look {
         let item = self.values.next().await?;
         self.opened += 1;
         Some(item.map(|item| {
-            let opened = self.place.keys.open(item.value());
+            let opened = self.keyed.keys.open(item.value());
             if let Err(error) = &opened {
                 debug!(%error, "a value in the directory is no record");
             }
@@ -256,11 +256,11 @@ impl Directories {
         width: Width,
         timeout: Duration,
     ) -> Result<Look, DhtError> {
-        let place = KeyedSlot::new(topic, slot);
-        let key = place.signing.verifying_key().to_bytes();
+        let keyed = KeyedSlot::new(topic, slot);
+        let key = keyed.signing.verifying_key().to_bytes();
         Ok(Look {
             values: self.tracker.look(&key, None, width, timeout).await?,
-            place,
+            keyed,
             opened: 0,
         })
     }
@@ -331,7 +331,7 @@ impl Directories {
             known.append(&mut found.members);
             let merged = Directory::merge(known.iter().copied(), own, neighbours, now);
             since_minute = now.minute();
-            let item = look.place.item(&merged, seq);
+            let item = look.keyed.item(&merged, seq);
             let stored = match look.values.into_replicas().await {
                 Ok(replicas) => {
                     was_put_short = !replicas.are_nearest;
@@ -496,7 +496,7 @@ mod tests {
         assert!(!found.lists(&own, minute));
         found.add(9, None);
         assert!(!found.lists(&own, minute - 3), "nonsense hides everybody");
-        assert_eq!(found.members.len(), 4, "and costs nobody a place");
+        assert_eq!(found.members.len(), 4, "and costs nobody a keyed");
     }
 
     #[test]

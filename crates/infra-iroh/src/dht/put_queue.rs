@@ -166,7 +166,7 @@ async fn run(rate: PutRate, mut requests: mpsc::Receiver<Request>) {
 }
 
 #[derive(Debug, Default)]
-struct Line {
+struct TopicQueue {
     waiting: VecDeque<(Kind, Reply)>,
     /// When this topic's puts of the last window began.
     begun: VecDeque<Instant>,
@@ -174,7 +174,7 @@ struct Line {
     running: Vec<Kind>,
 }
 
-impl Line {
+impl TopicQueue {
     fn is_idle(&self) -> bool {
         self.running.is_empty() && self.waiting.is_empty() && self.begun.is_empty()
     }
@@ -190,7 +190,7 @@ impl Line {
 #[derive(Debug)]
 struct State {
     per_minute: usize,
-    lines: HashMap<SwarmId, Line>,
+    queues: HashMap<SwarmId, TopicQueue>,
     /// Topics for which somebody waits, in the order of their turns; each once.
     turns: VecDeque<SwarmId>,
     /// The topics of all puts of the last window, in their order.
@@ -202,7 +202,7 @@ impl State {
     fn new(rate: PutRate) -> Self {
         Self {
             per_minute: rate.per_minute.max(1) as usize,
-            lines: HashMap::new(),
+            queues: HashMap::new(),
             turns: VecDeque::new(),
             begun: VecDeque::new(),
             running: 0,
@@ -210,11 +210,11 @@ impl State {
     }
 
     fn push(&mut self, topic: SwarmId, kind: Kind, reply: Reply) {
-        let line = self.lines.entry(topic).or_default();
-        if line.waiting.is_empty() {
+        let queue = self.queues.entry(topic).or_default();
+        if queue.waiting.is_empty() {
             self.turns.push_back(topic);
         }
-        line.waiting.push_back((kind, reply));
+        queue.waiting.push_back((kind, reply));
     }
 
     /// How long the rate of `topic` alone would make one more put wait. It also bounds the line:
@@ -222,24 +222,25 @@ impl State {
     fn wait(&mut self, topic: &SwarmId, now: Instant) -> Duration {
         self.forget_old(now);
         self.forget_gone();
-        let Some(line) = self.lines.get_mut(topic) else {
+        let Some(queue) = self.queues.get_mut(topic) else {
             return Duration::ZERO;
         };
-        let ahead = line.begun.len() + line.waiting.len();
+        let ahead = queue.begun.len() + queue.waiting.len();
         let Some(must_leave) = ahead.checked_sub(self.per_minute) else {
             return Duration::ZERO;
         };
-        line.begun
+        queue
+            .begun
             .get(must_leave)
             .map_or(WINDOW, |begun| (*begun + WINDOW).duration_since(now))
     }
 
     fn finish(&mut self, topic: &SwarmId, kind: Kind) {
         self.running = self.running.saturating_sub(1);
-        if let Some(line) = self.lines.get_mut(topic) {
-            line.running.retain(|running| *running != kind);
-            if line.is_idle() {
-                self.lines.remove(topic);
+        if let Some(queue) = self.queues.get_mut(topic) {
+            queue.running.retain(|running| *running != kind);
+            if queue.is_idle() {
+                self.queues.remove(topic);
             }
         }
     }
@@ -253,21 +254,21 @@ impl State {
         self.forget_gone();
         for turn in 0..self.turns.len() {
             let topic = self.turns[turn];
-            let Some(line) = self.lines.get_mut(&topic) else {
+            let Some(queue) = self.queues.get_mut(&topic) else {
                 continue;
             };
-            if line.begun.len() >= self.per_minute {
+            if queue.begun.len() >= self.per_minute {
                 continue;
             }
-            let free = |(kind, _): &(Kind, Reply)| !line.running.contains(kind);
-            let place = line.waiting.iter().position(free);
-            if let Some((kind, reply)) = place.and_then(|place| line.waiting.remove(place)) {
-                line.running.push(kind);
-                line.begun.push_back(now);
+            let free = |(kind, _): &(Kind, Reply)| !queue.running.contains(kind);
+            let index = queue.waiting.iter().position(free);
+            if let Some((kind, reply)) = index.and_then(|index| queue.waiting.remove(index)) {
+                queue.running.push(kind);
+                queue.begun.push_back(now);
                 self.begun.push_back((now, topic));
                 self.running += 1;
                 self.turns.remove(turn);
-                if !line.waiting.is_empty() {
+                if !queue.waiting.is_empty() {
                     self.turns.push_back(topic);
                 }
                 return Some((topic, kind, reply));
@@ -280,9 +281,9 @@ impl State {
     fn wake(&self) -> Option<Instant> {
         self.turns
             .iter()
-            .filter_map(|topic| self.lines.get(topic))
-            .filter(|line| line.has_turn() && line.begun.len() >= self.per_minute)
-            .filter_map(|line| line.begun.front())
+            .filter_map(|topic| self.queues.get(topic))
+            .filter(|queue| queue.has_turn() && queue.begun.len() >= self.per_minute)
+            .filter_map(|queue| queue.begun.front())
             .map(|begun| *begun + WINDOW)
             .min()
     }
@@ -292,10 +293,10 @@ impl State {
         while let Some((begun, topic)) = self.begun.front()
             && *begun + WINDOW <= now
         {
-            if let Some(line) = self.lines.get_mut(topic) {
-                line.begun.pop_front();
-                if line.is_idle() {
-                    self.lines.remove(topic);
+            if let Some(queue) = self.queues.get_mut(topic) {
+                queue.begun.pop_front();
+                if queue.is_idle() {
+                    self.queues.remove(topic);
                 }
             }
             self.begun.pop_front();
@@ -304,15 +305,15 @@ impl State {
 
     /// Forgets those who gave up waiting.
     fn forget_gone(&mut self) {
-        let lines = &mut self.lines;
+        let queues = &mut self.queues;
         self.turns.retain(|topic| {
-            let Some(line) = lines.get_mut(topic) else {
+            let Some(queue) = queues.get_mut(topic) else {
                 return false;
             };
-            line.waiting.retain(|(_, reply)| !reply.is_closed());
-            let is_waited_for = !line.waiting.is_empty();
-            if line.is_idle() {
-                lines.remove(topic);
+            queue.waiting.retain(|(_, reply)| !reply.is_closed());
+            let is_waited_for = !queue.waiting.is_empty();
+            if queue.is_idle() {
+                queues.remove(topic);
             }
             is_waited_for
         });
@@ -478,7 +479,7 @@ mod tests {
         assert!(state.next(now).is_none());
         assert!(state.next(now + WINDOW).is_none());
         assert!(
-            state.lines.is_empty() && state.turns.is_empty() && state.begun.is_empty(),
+            state.queues.is_empty() && state.turns.is_empty() && state.begun.is_empty(),
             "nothing is kept"
         );
     }

@@ -170,8 +170,8 @@ pub fn encode_record(
     };
     let own = endpoint.public();
     let others = neighbours.iter().filter(|peer| **peer != own);
-    for (place, peer) in content.active_peers.iter_mut().zip(others) {
-        *place = *peer.as_bytes();
+    for (field, peer) in content.active_peers.iter_mut().zip(others) {
+        *field = *peer.as_bytes();
     }
     Record::sign(
         keys.topic.hash(),

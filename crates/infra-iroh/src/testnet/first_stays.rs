@@ -54,9 +54,9 @@ fn repeated(datagram: &[u8], stored: &mut HashMap<ItemKey, i64>) -> Option<Vec<u
     let item = entry(datagram, b"a")?;
     let (seq, _) = number(item, b"seq")?;
     let salt = text(item, b"salt").map_or(&b""[..], |(salt, _)| salt);
-    let place = (text(item, b"k")?.0.to_vec(), salt.to_vec());
+    let address = (text(item, b"k")?.0.to_vec(), salt.to_vec());
     let cas = number(item, b"cas").map(|(cas, _)| cas);
-    match stored.get(&place) {
+    match stored.get(&address) {
         Some(latest) if seq < *latest || cas.is_some_and(|cas| cas != *latest) => None,
         Some(latest) if seq == *latest => {
             let transaction = entry(datagram, b"t")?;
@@ -64,7 +64,7 @@ fn repeated(datagram: &[u8], stored: &mut HashMap<ItemKey, i64>) -> Option<Vec<u
             Some([&parts.concat()[..], b"1:y1:re"].concat())
         }
         _ => {
-            stored.insert(place, seq);
+            stored.insert(address, seq);
             None
         }
     }

@@ -54,7 +54,7 @@ const LAST_WORDS_MAX: Duration = Duration::from_secs(5);
 /// A served control socket. Dropping it closes every connection.
 #[derive(Debug)]
 pub struct ControlServer {
-    place: SocketPath,
+    socket: SocketPath,
     cancel: CancellationToken,
     hand_over: CancellationToken,
     tasks: JoinSet<()>,
@@ -72,9 +72,9 @@ impl ControlServer {
         program: &str,
         tenure: Tenure,
     ) -> Result<Self, ControlError> {
-        let place = SocketPath::to_serve(home);
-        let listener = place.listen().map_err(|source| ControlError::Listen {
-            place: place.clone(),
+        let socket = SocketPath::to_serve(home);
+        let listener = socket.listen().map_err(|source| ControlError::Listen {
+            socket: socket.clone(),
             source,
         })?;
         let cancel = CancellationToken::new();
@@ -95,7 +95,7 @@ impl ControlServer {
             cancel.clone(),
         ));
         Ok(Self {
-            place,
+            socket,
             cancel,
             hand_over,
             tasks,
@@ -104,7 +104,7 @@ impl ControlServer {
 
     /// Where it is served.
     pub fn socket(&self) -> &SocketPath {
-        &self.place
+        &self.socket
     }
 
     /// Waits until a client asks a follower's node to stop. Cancel-safe.
@@ -142,14 +142,14 @@ async fn accept(
                 }
             },
         };
-        let Ok(place) = room.clone().try_acquire_owned() else {
+        let Ok(permit) = room.clone().try_acquire_owned() else {
             connections.spawn(refuse(stream));
             continue;
         };
         let connection = serve(stream, client.clone(), greeting.clone(), hand_over.clone());
         connections.spawn(async move {
             connection.await;
-            drop(place);
+            drop(permit);
         });
     }
     connections.shutdown().await;

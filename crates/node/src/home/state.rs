@@ -195,7 +195,7 @@ mod tests {
                 missing_keys: Vec::new(),
                 files: None,
             };
-            home.record_backup(&made).expect("noted");
+            home.record_backup(&made).expect("recorded");
             assert_eq!(home.last_backup(), Some(made));
         }
         fs::write(base.path().join("state/backup.json"), "{").expect("written");

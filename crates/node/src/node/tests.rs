@@ -203,7 +203,7 @@ async fn a_topic_that_is_not_joined_is_named() {
 #[tokio::test(start_paused = true)]
 async fn a_node_that_has_just_started_comes_to_the_topic_that_it_is_asked_for() {
     let fixture = fixture(&Hub::new(), 1, vec![]);
-    let noted = |name: &str| {
+    let recorded = |name: &str| {
         let keys = kukuri_domain::TopicKeys::public(name.parse().expect("a name"));
         JoinedTopic {
             id: keys.id,
@@ -214,7 +214,12 @@ async fn a_node_that_has_just_started_comes_to_the_topic_that_it_is_asked_for() 
         }
     };
     for name in ["lobby", "shed"] {
-        fixture.ports.book.join(noted(name)).await.expect("noted");
+        fixture
+            .ports
+            .book
+            .join(recorded(name))
+            .await
+            .expect("recorded");
     }
     let client = fixture.node.client();
     // Nothing is joined yet, as in the moment in which the control socket opens.
@@ -249,7 +254,7 @@ async fn what_was_left_is_still_read_and_searched() {
     assert_eq!(client.thread(lobby(), id).await.expect("read").len(), 1);
     let found = client.find_post(lobby(), id.into()).await;
     assert_eq!(found.expect("it is here").event.id(), id);
-    client.mark_read(lobby(), id).await.expect("noted");
+    client.mark_read(lobby(), id).await.expect("recorded");
     let error = client.react(lobby(), id, "+").await.expect_err("left");
     assert_eq!(error.code, Code::NotJoined);
 }
@@ -259,7 +264,7 @@ async fn the_inbox_has_what_names_or_answers_its_owner() {
     let fixture = fixture(&Hub::new(), 1, vec![]);
     let client = fixture.node.client();
     let topic = client.join(lobby()).await.expect("joined").id;
-    client.set_profile("Ann", None).await.expect("noted");
+    client.set_profile("Ann", None).await.expect("recorded");
     let own = client.post(lobby(), "who comes?").await.expect("stored");
     let query = InboxQuery {
         limit: 9,
@@ -331,7 +336,7 @@ async fn authors_are_found_by_a_name_of_their_own_or_eight_digits() {
     // Nobody has posted yet, but one knows oneself.
     assert_eq!(key(find(&own.short()).await.expect("found")), Some(own));
     assert_eq!(key(find("Aya").await.expect("asked")), None);
-    client.set_profile("Aya", None).await.expect("noted");
+    client.set_profile("Aya", None).await.expect("recorded");
     for who in ["aya", " Aya ", &own.short().to_uppercase(), &own.npub()] {
         assert_eq!(key(find(who).await.expect("found")), Some(own), "{who}");
     }
@@ -340,8 +345,8 @@ async fn authors_are_found_by_a_name_of_their_own_or_eight_digits() {
     }
     let other = AuthorId([7; 32]);
     let profile = Profile::new("AYA", None).expect("a name");
-    let noted = fixture.store.record_profile(other, profile, START).await;
-    noted.expect("noted");
+    let recorded = fixture.store.record_profile(other, profile, START).await;
+    recorded.expect("recorded");
     let error = find("aya").await.expect_err("two are called so");
     assert_eq!(error.code, Code::Ambiguous);
     let line = format!("07070707  {}", other.npub());
@@ -491,14 +496,14 @@ async fn a_topic_that_was_joined_by_an_earlier_form_of_its_name_is_kept_and_can_
     let client = fixture.node.client();
     let old = TopicName::kept("☕\u{FE0F}").expect("a name of an earlier version");
     let keys = kukuri_domain::TopicKeys::public(old.clone());
-    let noted = kukuri_application::ports::JoinedTopic {
+    let recorded = kukuri_application::ports::JoinedTopic {
         id: keys.id,
         name: old.clone(),
         visibility: keys.visibility,
         epoch: keys.epoch,
         joined_at: START,
     };
-    fixture.ports.book.join(noted).await.expect("noted");
+    fixture.ports.book.join(recorded).await.expect("recorded");
     fixture.node.join_noted_topics().await.expect("joined");
 
     let typed = |text: &str| text.parse::<kukuri_domain::TopicRef>().expect("a name");

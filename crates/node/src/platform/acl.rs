@@ -138,7 +138,7 @@ pub(crate) fn user_sid() -> io::Result<String> {
     // Room for a `TOKEN_USER` and the longest SID (68 bytes), aligned for pointers.
     let mut buffer = [0_u64; 16];
     let mut length = 0;
-    let place = buffer.as_mut_ptr();
+    let pointer = buffer.as_mut_ptr();
     let size = size_of_val(&buffer) as u32;
     // SAFETY: the call writes at most `size` bytes. On success they begin with a `TOKEN_USER`, whose SID lies in
     // the buffer too.
@@ -147,11 +147,11 @@ pub(crate) fn user_sid() -> io::Result<String> {
         succeeded(GetTokenInformation(
             token,
             TokenUser,
-            place.cast(),
+            pointer.cast(),
             size,
             &raw mut length,
         ))?;
-        text_of((*place.cast::<TOKEN_USER>()).User.Sid)
+        text_of((*pointer.cast::<TOKEN_USER>()).User.Sid)
     }
 }
 

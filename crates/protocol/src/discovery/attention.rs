@@ -213,7 +213,7 @@ impl Discovery {
     /// whose id is nearest to that of the topic. Who has other neighbours may publish as well.
     fn publishes_for_neighbours(&self) -> bool {
         let distance = |peer: &PeerId| -> [u8; 32] {
-            std::array::from_fn(|place| peer.0[place] ^ self.topic.0[place])
+            std::array::from_fn(|index| peer.0[index] ^ self.topic.0[index])
         };
         let own = distance(&self.local);
         self.neighbours.keys().all(|peer| own < distance(peer))

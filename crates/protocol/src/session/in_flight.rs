@@ -83,12 +83,12 @@ impl InFlight {
         let Some(copies) = self.copies.get_mut(&id) else {
             return;
         };
-        if let Some(place) = copies
+        if let Some(index) = copies
             .verifying
             .iter()
             .position(|other| *other == fingerprint)
         {
-            copies.verifying.swap_remove(place);
+            copies.verifying.swap_remove(index);
         }
         self.forget_if_idle(id);
     }

@@ -273,13 +273,13 @@ pub fn earlier_devices(devices: &[EarlierDeviceView]) -> String {
         String::new(),
     ]];
     rows.extend(devices.iter().map(|device| {
-        let note = if device.made_backup {
+        let remark = if device.made_backup {
             say!("made this backup", "このバックアップを作ったデバイス")
         } else {
             String::new()
         };
         let name = text::one_line(device.name.as_deref().unwrap_or("-"));
-        [device.peer_id.short(), name, named(&device.topics), note]
+        [device.peer_id.short(), name, named(&device.topics), remark]
     }));
     let heading = say!(
         "These devices of yours can read your private topics:",

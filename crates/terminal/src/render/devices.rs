@@ -207,13 +207,13 @@ fn device_table(devices: &[OwnDeviceView], now: UnixMs) -> String {
             DeviceKind::Full => say!("full", "全機能"),
             DeviceKind::Limited => say!("limited", "制限付き"),
         });
-        let (seen, note) = if device.is_this {
+        let (seen, remark) = if device.is_this {
             (say!("now", "今"), say!("this device", "このデバイス"))
         } else {
             (device.last_seen.map_or_else(unknown, ago), String::new())
         };
         let topics = named(&device.topics);
-        [device.peer_id.short(), name, kind, seen, topics, note]
+        [device.peer_id.short(), name, kind, seen, topics, remark]
     }));
     table(&rows)
 }

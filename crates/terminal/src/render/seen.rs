@@ -28,7 +28,7 @@ pub struct Seen {
     /// The node's mark for an author's name, and when it gave it.
     marks: HashMap<AuthorId, (NameMark, UnixMs)>,
     /// The authors that were recorded since the node was last asked.
-    noted: HashSet<AuthorId>,
+    met: HashSet<AuthorId>,
     posts: HashMap<EventId, AuthorId>,
     /// Ids that are as short as this screen allows, where they are wanted.
     labels: Option<Labels>,
@@ -128,17 +128,17 @@ impl Seen {
     /// Records what an author is called now.
     pub fn name(&mut self, author: &AuthorView) {
         if self.authors.get(&author.pubkey) == Some(author) {
-            self.noted.insert(author.pubkey);
+            self.met.insert(author.pubkey);
             return;
         }
         if self.authors.len() >= REMEMBERED_MAX {
             self.authors.clear();
             self.bearers.clear();
             self.marks.clear();
-            self.noted.clear();
+            self.met.clear();
         }
         self.marks.remove(&author.pubkey);
-        self.noted.insert(author.pubkey);
+        self.met.insert(author.pubkey);
         let before = self.authors.insert(author.pubkey, author.clone());
         if let Some(before) = before
             && let Some(bearers) = self.bearers.get_mut(&looks(&before))
@@ -156,10 +156,10 @@ impl Seen {
 
     /// Takes the authors that were recorded lately, and whose mark is missing or old.
     pub(crate) fn take_unmarked(&mut self, now: UnixMs) -> Vec<AuthorView> {
-        let mut noted = std::mem::take(&mut self.noted);
+        let mut met = std::mem::take(&mut self.met);
         let is_old = |(_, at): &(NameMark, UnixMs)| now.0.abs_diff(at.0) >= MARK_MS;
-        noted.retain(|key| self.marks.get(key).is_none_or(is_old));
-        let authors = noted.iter().filter_map(|key| self.authors.get(key));
+        met.retain(|key| self.marks.get(key).is_none_or(is_old));
+        let authors = met.iter().filter_map(|key| self.authors.get(key));
         authors.filter(|it| it.name.is_some()).cloned().collect()
     }
 

@@ -73,7 +73,7 @@ async fn one(stage: &Stage, topics: usize) -> anyhow::Result<Cost> {
     let names = (0..topics).map(|number| format!("{prefix}-{number}").parse());
     let names: Vec<TopicName> = names.collect::<Result<_, _>>()?;
     let args = async |home: &TempDir, seed| {
-        note(home.path(), &names).await?;
+        join(home.path(), &names).await?;
         anyhow::Ok(NodeArgs {
             home: Some(home.path().to_owned()),
             seed,
@@ -93,7 +93,7 @@ async fn one(stage: &Stage, topics: usize) -> anyhow::Result<Cost> {
 }
 
 /// A profile that was in these topics: a node joins them again without anybody looking at them.
-async fn note(home: &Path, names: &[TopicName]) -> anyhow::Result<()> {
+async fn join(home: &Path, names: &[TopicName]) -> anyhow::Result<()> {
     let clock = Arc::new(SystemClock::start());
     let path = home.join(DATABASE);
     let database = Database::open(&path, OpenOptions::default(), clock.clone()).await?;

@@ -53,19 +53,19 @@ pub(super) async fn churn(seconds: u64, seed: u64) -> anyhow::Result<Report> {
     let mut started = 0;
     while Instant::now() < end {
         let (running, gone): (Vec<_>, Vec<_>) =
-            (0..MACHINES).partition(|place| nodes[*place].is_up());
-        if let Some(place) = running.choose(&mut chance) {
+            (0..MACHINES).partition(|index| nodes[*index].is_up());
+        if let Some(index) = running.choose(&mut chance) {
             let text = format!("number {}", ids.len());
-            ids.push(nodes[*place].post(&topic, &text).await?);
+            ids.push(nodes[*index].post(&topic, &text).await?);
         }
         if chance.random_ratio(1, POSTS_TO_CHANGE) {
             let goes = running.len() > RUNNING_MIN && (gone.is_empty() || chance.random());
-            let place = if goes {
+            let index = if goes {
                 running.choose(&mut chance)
             } else {
                 gone.choose(&mut chance)
             };
-            match place.map(|place| &mut nodes[*place]) {
+            match index.map(|index| &mut nodes[*index]) {
                 Some(node) if !goes => {
                     node.up().await?;
                     started += 1;
@@ -83,12 +83,12 @@ pub(super) async fn churn(seconds: u64, seed: u64) -> anyhow::Result<Report> {
         }
         sleep(PACE).await;
     }
-    report.note(format!(
+    report.remark(format!(
         "{} posts; {stopped} stopped, {killed} killed, {started} started again",
         ids.len()
     ));
     for node in nodes.iter_mut().filter(|node| !node.is_up()) {
-        report.note(format!("the last start took {}", millis(node.up().await?)));
+        report.remark(format!("the last start took {}", millis(node.up().await?)));
     }
     let same = all_hear(&nodes, &topic, &ids).await?;
     report.check(Check::time(

@@ -111,7 +111,7 @@ pub(super) async fn flood(options: Options) -> anyhow::Result<Report> {
 
     community.wait_for_horizons(flood_ended + PAUSE_MAX).await?;
     let took = seconds(flood_ended.elapsed());
-    report.note(format!(
+    report.remark(format!(
         "all are back at their ceiling {took} after the flood"
     ));
     let before = arrived(community.views().await?);
@@ -255,7 +255,7 @@ impl Community {
         ));
         let all = self.members.iter();
         try_join_all(all.map(|member| shows(member, &self.topic, &self.posts))).await?;
-        report.note(format!(
+        report.remark(format!(
             "{when}, each member has all {} posts of the circle",
             self.posts.len()
         ));

@@ -83,7 +83,7 @@ pub(super) async fn by_relay() -> anyhow::Result<Report> {
     let mut report = Report::begin("two homes behind NAT, a DHT and a relay");
     up(&mut nodes).await?;
     let paths = two_homes(&nodes, FIND_TARGET, &mut report).await?;
-    report.note(format!("paths: {paths:?}"));
+    report.remark(format!("paths: {paths:?}"));
     let are_real = !paths.is_empty() && !paths.contains(&PathKind::Lan);
     report.check(Check::new("no path is local", are_real));
     Ok(report)

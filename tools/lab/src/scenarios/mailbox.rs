@@ -173,7 +173,7 @@ pub(super) async fn measure(options: Options) -> anyhow::Result<Report> {
     stage.nodes[0].hears(&family, &posts, post_limit()).await?;
     let what = format!("start, until {} posts show", posts.len());
     report.check(Check::time(&what, started.elapsed(), WEEK_TARGET));
-    report.note(format!(
+    report.remark(format!(
         "of that start, {} pass until the node answers; {:.2} MB have come by its end",
         seconds(answers_after),
         (stage.count_bytes().await? - before) / 1e6
@@ -198,7 +198,7 @@ pub(super) async fn measure(options: Options) -> anyhow::Result<Report> {
         times.push(started.elapsed());
         wait_until_ready(node, &family).await?;
     }
-    report.note(format!("Send, until the dot: {times:.2?}"));
+    report.remark(format!("Send, until the dot: {times:.2?}"));
     report.check(longest("Send, until the dot", &times, DOT_TARGET));
     Ok(report)
 }
@@ -319,7 +319,7 @@ async fn measure_day(
     sleep(BURST).await;
     let after_read = stage.count_bytes().await?;
     let read_mb = (after_read - before) / 1e6;
-    report.note(format!(
+    report.remark(format!(
         "one read of {MAILBOXES_OF_FIRST} mailboxes: {read_mb:.2} MB; {:.2} s of a core, with the node's start",
         cpu_seconds(node.pid()?)?
     ));
@@ -336,7 +336,7 @@ async fn measure_day(
     let names = ["with the mailbox", "with neither", "with the DHT"];
     for (index, name) in names.into_iter().enumerate() {
         let used = cpu_after[index] - cpu_before[index];
-        report.note(format!(
+        report.remark(format!(
             "idle, {name}: {used:.2} s of a core in {}, {:.0} s a day",
             seconds(window),
             used * windows_a_day

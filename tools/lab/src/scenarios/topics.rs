@@ -55,10 +55,10 @@ pub(super) async fn topics(count: usize) -> anyhow::Result<Report> {
         // Each waits for the disk, and several wait for it together.
         try_join_all(topics.iter().map(|topic| nodes[0].join(topic))).await?;
     }
-    report.note(format!("joined in {}", seconds(joining.elapsed())));
+    report.remark(format!("joined in {}", seconds(joining.elapsed())));
     sleep(SETTLE).await;
     let pid = nodes[0].pid()?;
-    report.note(format!(
+    report.remark(format!(
         "{:.1} s of processor time until then",
         cpu_seconds(pid)?
     ));

@@ -102,7 +102,7 @@ async fn share(
     nodes[2].join(&topic).await?;
     nodes[2].meets(&topic, 1, find_limit()).await?;
     let events = equal(&nodes[1..], id).await?;
-    report.note(format!("{way}: the sets are equal, {events} events"));
+    report.remark(format!("{way}: the sets are equal, {events} events"));
 
     nodes[1].stop().await?;
     nodes[1].set_program(None);

@@ -97,7 +97,7 @@ pub(super) async fn partition() -> anyhow::Result<Report> {
         let others = others.collect::<anyhow::Result<Vec<_>>>()?;
         let posted = post(half, &topic).await?;
         let heard = all_hear(half, &topic, &posted).await?;
-        report.note(format!("a half has its own posts after {}", millis(heard)));
+        report.remark(format!("a half has its own posts after {}", millis(heard)));
         ids.extend(posted);
         for node in half {
             let client = node.client()?;

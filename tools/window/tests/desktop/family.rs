@@ -250,7 +250,7 @@ async fn evening(mika: &Window, ken: &Window, at_ken: &KensDesktop<'_>) -> anyho
     say(ken, "了解").await?;
     post_with(mika, "了解").await?;
     at_ken.read(ken).await?;
-    shows(mika, ".delivery-note", "Read").await?;
+    shows(mika, ".delivery-remark", "Read").await?;
     keep(mika, "talk-en.png").await?;
     keep(ken, "talk-ja.png").await
 }

@@ -172,7 +172,7 @@ function State(props: PictureProps & { phase: Phase; have: number }) {
           icon={<Circle {...ICON} />}
           words={waitsForAuthor ? t.waitsFor(isolated(nameOf(author))) : conversation.waiting}
         />
-        <span className="picture-note">{t.why[phase]}</span>
+        <span className="picture-remark">{t.why[phase]}</span>
       </>
     );
   }
@@ -191,7 +191,7 @@ function State(props: PictureProps & { phase: Phase; have: number }) {
         <Image {...ICON} />
         <span className="picture-words">{words}</span>
       </button>
-      {phase === "evicted" ? <span className="picture-note">{t.why.evicted}</span> : null}
+      {phase === "evicted" ? <span className="picture-remark">{t.why.evicted}</span> : null}
       {phase === "offered" && !isOwn ? <ShowAlways topic={topic} author={author} /> : null}
     </>
   );
@@ -208,7 +208,7 @@ function ShowAlways({ topic, author }: { topic: string; author: AuthorView }) {
   return (
     <button
       type="button"
-      className="picture-note picture-always"
+      className="picture-remark picture-always"
       onClick={(event) => {
         passFocus(event.currentTarget);
         void showFilesOf(author, true);

@@ -77,7 +77,7 @@ export function Tiles({ draft, files: all, rank, onDone }: TilesProps) {
           />
         ))}
         {isAdding ? (
-          <li className="tile-note">
+          <li className="tile-remark">
             <span role="status">{t.reading}</span>
           </li>
         ) : files.length < DRAFT_FILES_MAX ? (
@@ -184,14 +184,14 @@ function Details({ draft, file, isOpen, rank, onDone }: DetailsProps) {
   const how = (): string => {
     // Only Rust can tell what the file will lose.
     if (file.n === null) return sizeOf(file.size);
-    if (file.with_location) return t.sent.withPlace(sizeOf(file.size));
+    if (file.with_location) return t.sent.withLocation(sizeOf(file.size));
     if (file.original || !isChangeable) return t.sent.unchanged(sizeOf(file.size));
-    if (file.cleaning === "location") return t.sent.withoutPlace;
+    if (file.cleaning === "location") return t.sent.withoutLocation;
     return isShown ? t.sent.picture : t.sent.withoutMetadata;
   };
   const question = (): string => {
-    if (file.kind === "video") return t.videoHasPlace;
-    return isShown || file.no_picture !== null ? t.hasPlace : t.fileHasPlace;
+    if (file.kind === "video") return t.videoHasLocation;
+    return isShown || file.no_picture !== null ? t.hasLocation : t.fileHasLocation;
   };
   return (
     <div className="tile-details">
@@ -256,7 +256,7 @@ function Details({ draft, file, isOpen, rank, onDone }: DetailsProps) {
                   onDone();
                 }}
               >
-                {isChangeable ? t.withoutPlace : t.remove}
+                {isChangeable ? t.withoutLocation : t.remove}
               </Button>
               <Button
                 size="small"
@@ -265,7 +265,7 @@ function Details({ draft, file, isOpen, rank, onDone }: DetailsProps) {
                   onDone();
                 }}
               >
-                {t.withPlace}
+                {t.withLocation}
               </Button>
             </div>
           </Notice>

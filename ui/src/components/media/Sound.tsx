@@ -14,7 +14,7 @@ const FLAT = Array<number>(BARS).fill(0);
 export function Sound({ topic, file }: { topic: string; file: FileView }) {
   const t = useText().media;
   const box = useRef<HTMLDivElement>(null);
-  const { address, isBusy, toggle, onError, note } = usePlayable(topic, file, box);
+  const { address, isBusy, toggle, onError, remark } = usePlayable(topic, file, box);
   const isVoice = file.waveform !== undefined;
   return (
     <div
@@ -31,7 +31,7 @@ export function Sound({ topic, file }: { topic: string; file: FileView }) {
         waveform={file.waveform ?? null}
         loading={{ isBusy, toggle, onError }}
       />
-      {note}
+      {remark}
     </div>
   );
 }

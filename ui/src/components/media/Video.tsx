@@ -15,7 +15,7 @@ import { pauseOthers, start, usePlayable } from "./usePlayable";
 export function Video({ topic, post, file }: { topic: string; post: PostView; file: FileView }) {
   const { media: t, files, phone, between } = useText();
   const box = useRef<HTMLDivElement>(null);
-  const { address, isBusy, toggle, onError, onNoPicture, note } = usePlayable(topic, file, box);
+  const { address, isBusy, toggle, onError, onNoPicture, remark } = usePlayable(topic, file, box);
   const isLarge = useLink(({ relayBytesMax }) => file.size > (relayBytesMax ?? Infinity));
   const [isAsking, setAsking] = useState(false);
   const poster = posterOf(post, file);
@@ -70,7 +70,7 @@ export function Video({ topic, post, file }: { topic: string; post: PostView; fi
         )}
       </div>
       {isAsking ? (
-        <p className="media-note" role="alert">
+        <p className="media-remark" role="alert">
           <span className="grow">{phone.largeVideo(sizeOf(file.size))}</span>
           <Button
             size="small"
@@ -83,7 +83,7 @@ export function Video({ topic, post, file }: { topic: string; post: PostView; fi
           </Button>
         </p>
       ) : (
-        note
+        remark
       )}
     </div>
   );

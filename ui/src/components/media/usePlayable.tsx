@@ -58,15 +58,15 @@ export function usePlayable(topic: string, file: FileView, box: RefObject<Elemen
   const stopped = useRef(new WeakSet<EventTarget>());
   useEffect(() => {
     if (address === null) return;
-    const note = ({ type, target }: Event) => {
+    const remark = ({ type, target }: Event) => {
       if (!(target instanceof HTMLMediaElement)) return;
       if (type === "play") stopped.current.delete(target);
       else if (target.error === null) stopped.current.add(target);
     };
     const types = ["play", "pause"];
-    for (const type of types) document.addEventListener(type, note, true);
+    for (const type of types) document.addEventListener(type, remark, true);
     return () => {
-      for (const type of types) document.removeEventListener(type, note, true);
+      for (const type of types) document.removeEventListener(type, remark, true);
     };
   }, [address]);
   useEffect(() => {
@@ -119,9 +119,9 @@ export function usePlayable(topic: string, file: FileView, box: RefObject<Elemen
     /** The sound plays on. */
     onNoPicture: () => setFailure("picture"),
     /** Why it does not play, or not yet. */
-    note:
+    remark:
       failure !== null ? (
-        <p className="media-note" role="alert">
+        <p className="media-remark" role="alert">
           <span className="grow">
             {failure === "codec"
               ? codec
@@ -134,7 +134,7 @@ export function usePlayable(topic: string, file: FileView, box: RefObject<Elemen
           </Button>
         </p>
       ) : phase === "here" || phase === "offered" || (phase === "fetching" && !isAsked) ? null : (
-        <p className="media-note" role="status">
+        <p className="media-remark" role="status">
           {phase === "fetching"
             ? t.progress(...sizesOf(availability.have, file.size))
             : t.why[phase]}

@@ -64,8 +64,8 @@ export function EditField({ edit }: { edit: Edit }) {
         />
       )}
       <div className="post-edit-tools">
-        <span className="composer-note grow" role="status">
-          {edit.error === null ? t.editNote : meaningOf(edit.error, language)}
+        <span className="composer-remark grow" role="status">
+          {edit.error === null ? t.editHint : meaningOf(edit.error, language)}
         </span>
         <Button size="small" onClick={leave}>
           {t.cancel}

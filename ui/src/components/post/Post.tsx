@@ -93,7 +93,7 @@ export type PostProps = {
   /** Goes to another post of its topic. By default the topic opens there. */
   onJump?: (topic: string, id: string) => void;
   /** Goes to its place, where its topic is named. */
-  onPlace?: (topic: string, post: PostView) => void;
+  onLocate?: (topic: string, post: PostView) => void;
   onActive?: (id: string) => void;
 };
 
@@ -144,7 +144,7 @@ export const Post = memo(function Post(props: PostProps) {
     addChange({ topic, post: id, author: own.pubkey }, { kind: "react", content, isOn });
   };
   const deliveryRemark = post.is_undelivered === true ? t.inbox.undelivered : props.deliveryRemark;
-  const note = waitsForNode ? t.outbox.waiting : deliveryRemark;
+  const remark = waitsForNode ? t.outbox.waiting : deliveryRemark;
   const wishes = {
     onReply: () => {
       props.onReply(post);
@@ -330,7 +330,7 @@ export const Post = memo(function Post(props: PostProps) {
         {hasReplies && wishes.onOpen !== null ? (
           <RepliesLine post={post} isBrief={isBubble} onOpen={wishes.onOpen} />
         ) : null}
-        {note == null ? null : <p className="delivery-note">{note}</p>}
+        {remark == null ? null : <p className="delivery-remark">{remark}</p>}
       </div>
       {isBubble ? null : bookmark}
       {isBubble ? null : tools}
@@ -400,7 +400,7 @@ function Face({ post, size }: { post: PostView; size: number }) {
 }
 
 function Head(props: PostProps & { stamp: React.ReactNode }) {
-  const { topic, post, onPlace } = props;
+  const { topic, post, onLocate } = props;
   const t = useText();
   return (
     <header className="post-head">
@@ -411,11 +411,11 @@ function Head(props: PostProps & { stamp: React.ReactNode }) {
         <TopicName
           id={topic}
           name={props.topicName}
-          {...(onPlace === undefined
+          {...(onLocate === undefined
             ? {}
             : {
                 onOpen: () => {
-                  onPlace(topic, post);
+                  onLocate(topic, post);
                 },
               })}
         />

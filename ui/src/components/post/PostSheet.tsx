@@ -178,7 +178,7 @@ function lift(article: HTMLElement, room: HTMLElement): () => void {
   frame.append(copy);
   room.append(frame);
   article.style.opacity = "0";
-  const place = () => {
+  const reposition = () => {
     list?.style.removeProperty("translate");
     const post = article.getBoundingClientRect();
     const { top, left, height } = room.getBoundingClientRect();
@@ -187,8 +187,8 @@ function lift(article: HTMLElement, room: HTMLElement): () => void {
     frame.style.width = `${String(post.width)}px`;
     list?.style.setProperty("translate", `0 ${String(y + top - post.top)}px`);
   };
-  place();
-  const observer = new ResizeObserver(place);
+  reposition();
+  const observer = new ResizeObserver(reposition);
   observer.observe(room);
   return () => {
     observer.disconnect();

@@ -49,7 +49,7 @@ export function Receipts({ topic, post, delivery, anchor, align, onClose }: Rece
     const names = some.slice(0, NAMED_MAX).map((one) => isolated(nameOf(one.author)));
     return names.length === 0 ? null : c.getsItFromAny(names, some.length - names.length);
   };
-  const note = (): string | null => {
+  const remark = (): string | null => {
     if (recipients === "failed") return c.holdersUnknown;
     if (isInMailbox) {
       const isMissing = ({ author }: RecipientView) =>
@@ -82,11 +82,11 @@ export function Receipts({ topic, post, delivery, anchor, align, onClose }: Rece
           ))}
         </ul>
       )}
-      <p className="receipts-note">
+      <p className="receipts-remark">
         {isInMailbox
           ? `${t.mailbox.delivery[filesOf(post).length > 0 ? "waitsWithoutFiles" : "waits"]} `
           : null}
-        {note()}
+        {remark()}
       </p>
     </Popover>
   );

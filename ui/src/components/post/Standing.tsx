@@ -8,12 +8,12 @@ type StandingProps = { topic: string; post: PostView };
 
 export function HostChip({ topic, post }: StandingProps) {
   const { roles } = useText().community;
-  const place = useCommunities(
+  const rank = useCommunities(
     ({ byTopic }) =>
       byTopic[topic]?.hosts.findIndex(({ pubkey }) => pubkey === post.event.pubkey) ?? -1,
   );
-  if (place < 0) return null;
-  return <span className="chip host-chip">{place === 0 ? roles.founder : roles.moderator}</span>;
+  if (rank < 0) return null;
+  return <span className="chip host-chip">{rank === 0 ? roles.founder : roles.moderator}</span>;
 }
 
 export function OwnStanding({ topic, post }: StandingProps) {

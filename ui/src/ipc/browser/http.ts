@@ -60,7 +60,7 @@ export function resultOf(status: number, text: string): unknown {
   throw status === 413 ? tooLarge() : unreachable();
 }
 
-/** As `resultOf`, for a request with the session. It notes that the node has answered. */
+/** As `resultOf`, for a request with the session. It records that the node has answered. */
 export function sessionResultOf(status: number, text: string): unknown {
   // A proxy or another profile may answer 401 too, which is no reason to drop the posts that wait.
   const refusal = status === 401 ? parsed(text) : {};

@@ -93,6 +93,6 @@ const DIGITS =
 /** A BlurHash of 1 by 2 components: the colour of the drawing's ground, lighter towards the top. */
 export function blurhashOf(name: DrawingName): string {
   const colour = Number.parseInt(DRAWINGS[name].ground.slice(1), 16);
-  const mean = [3, 2, 1, 0].map((place) => DIGITS[Math.floor(colour / 83 ** place) % 83]);
+  const mean = [3, 2, 1, 0].map((power) => DIGITS[Math.floor(colour / 83 ** power) % 83]);
   return `94${mean.join("")}~q`;
 }

@@ -64,7 +64,7 @@ export function BookmarksView({ own }: { own: AuthorView }) {
       <header className="head" data-arrows="1">
         <ListButton />
         <h1 className="heading">{t.bookmarks.title}</h1>
-        <span className="head-note ellipsis grow">{t.bookmarks.note}</span>
+        <span className="head-remark ellipsis grow">{t.bookmarks.remark}</span>
       </header>
       <NodeNotice />
       {error === null ? null : <ReadFailed error={error} onAgain={refresh} />}
@@ -105,7 +105,7 @@ export function BookmarksView({ own }: { own: AuthorView }) {
                         onPick={setPickingId}
                         onReply={open}
                         onOpen={open}
-                        {...(isJoined(item.topic_id) ? { onPlace: showInContext } : {})}
+                        {...(isJoined(item.topic_id) ? { onLocate: showInContext } : {})}
                       />
                     )}
                     <IconButton

@@ -35,7 +35,7 @@ function Invited({ invite }: { invite: string }) {
   const [isCopied, setCopied] = useState(false);
   const copy = () => void copyText(invite).then(() => setCopied(true));
   return (
-    <Gate title={p.title} note={p.needsKukuri}>
+    <Gate title={p.title} remark={p.needsKukuri}>
       <ol className="gate-steps">
         {p.steps.map((step) => (
           <li key={step}>{step}</li>
@@ -81,7 +81,7 @@ function Question({ link }: { link: SignInLink }) {
     setBusy(true);
   };
   return (
-    <Gate title={t.question.title} note={t.trust(location.host)}>
+    <Gate title={t.question.title} remark={t.trust(location.host)}>
       <p>{t.question.why}</p>
       <div className="gate-form">
         <Button look="main" size="large" data-own-computer aria-busy={isBusy} onClick={accept}>
@@ -138,7 +138,7 @@ function PasteCode() {
   // Where the browser keeps the clipboard from the page, the user pastes into a field.
   const paste = async () => take(await navigator.clipboard.readText());
   return (
-    <Gate title={wasSignedOut ? signIn.signedOut : signIn.title} note={signIn.onlyShows}>
+    <Gate title={wasSignedOut ? signIn.signedOut : signIn.title} remark={signIn.onlyShows}>
       {error === null ? null : (
         <p className="help-error" role="alert">
           {error}
@@ -161,7 +161,7 @@ function PasteCode() {
           />
         )}
       </div>
-      <p className="gate-note">
+      <p className="gate-remark">
         {signIn.onServer} <code>kukuri web add</code>
       </p>
     </Gate>

@@ -3,9 +3,9 @@ import type { ReactNode } from "react";
 import { Mark } from "../../components/signs/Mark";
 import { Switches } from "../start/Switches";
 
-type GateProps = { title: string; note?: string; children: ReactNode };
+type GateProps = { title: string; remark?: string; children: ReactNode };
 
-export function Gate({ title, note, children }: GateProps) {
+export function Gate({ title, remark, children }: GateProps) {
   return (
     <main className="gate">
       <Switches />
@@ -14,7 +14,7 @@ export function Gate({ title, note, children }: GateProps) {
         <h1 className="display">{title}</h1>
         {children}
       </div>
-      {note === undefined ? null : <p className="gate-note">{note}</p>}
+      {remark === undefined ? null : <p className="gate-remark">{remark}</p>}
     </main>
   );
 }

@@ -15,7 +15,7 @@ import { Gate } from "./Gate";
 export function Words({ words }: { words: string }) {
   const t = useText().browsers.signIn;
   return (
-    <Gate title={t.look} note={t.onlyShows}>
+    <Gate title={t.look} remark={t.onlyShows}>
       <p>{t.compare}</p>
       <SafetyWords words={words} />
       <p className="gate-waits" role="status">
@@ -59,7 +59,7 @@ export function CodeForm() {
       ? [t.otherNode, t.waitsForOwn]
       : [t.title, t.how];
   return (
-    <Gate title={title} note={t.onlyShows}>
+    <Gate title={title} remark={t.onlyShows}>
       <p>{text}</p>
       <form
         className="gate-form"
@@ -88,7 +88,7 @@ export function CodeForm() {
           {isBusy ? t.checking : t.do}
         </Button>
       </form>
-      <p className="gate-note">
+      <p className="gate-remark">
         {t.onServer} <code>kukuri web add</code>
       </p>
     </Gate>

@@ -146,14 +146,14 @@ function Founded({ topic, community, isFounder }: FoundedProps) {
           name="circle-members"
           icon={UsersRound}
           label={c.lists.members}
-          note={grouped(members)}
+          remark={grouped(members)}
           onOpen={opens({ kind: "community", topic, list: "members" })}
         />
         <Link
           name="newcomers"
           icon={UserRoundPlus}
           label={c.lists.newcomers}
-          note={newcomers === 0 ? null : grouped(newcomers)}
+          remark={newcomers === 0 ? null : grouped(newcomers)}
           onOpen={opens({ kind: "community", topic, list: "newcomers" })}
         />
         <Link
@@ -194,7 +194,7 @@ function Host({ topic, host, isModerator, canDismiss }: HostProps) {
       <PersonLine
         topic={topic}
         author={host}
-        note={isModerator ? c.roles.moderator : c.roles.founder}
+        remark={isModerator ? c.roles.moderator : c.roles.founder}
         onPress={(event) => {
           const { left, bottom } = event.currentTarget.getBoundingClientRect();
           if (isModerator && canDismiss) setMenuAt({ ...pointOf(event), x: left, y: bottom });

@@ -126,10 +126,10 @@ function Candidate({ topic, person, writer }: CandidateProps) {
       <span className="member-head">
         <Name author={person} />
         {person.name === null ? null : <AuthorKey author={person} topic={topic} />}
-        {writer === undefined ? null : <span className="member-note">{c.posts(writer.posts)}</span>}
+        {writer === undefined ? null : <span className="member-remark">{c.posts(writer.posts)}</span>}
       </span>
       {writer === undefined ? null : (
-        <bdi className="member-note ellipsis">{shownTextOf(writer.last_post)}</bdi>
+        <bdi className="member-remark ellipsis">{shownTextOf(writer.last_post)}</bdi>
       )}
     </span>
   );

@@ -23,7 +23,7 @@ export function Founders({ topic, chosen }: { topic: TopicView; chosen: string |
             <PersonLine
               topic={topic.id}
               author={author}
-              note={c.firstSeen(fullTime(Date.parse(first_seen_at), language))}
+              remark={c.firstSeen(fullTime(Date.parse(first_seen_at), language))}
             />
           </li>
         ))}

@@ -54,7 +54,7 @@ export function JoinLinkDialog({ link, preview, onClose }: JoinLinkProps) {
       <div className="community-stack">
         {founder === null ? null : (
           <>
-            <PersonLine topic={id} author={founder} note={t.community.roles.founder} />
+            <PersonLine topic={id} author={founder} remark={t.community.roles.founder} />
             <p className="dialog-text">{c.onlyWelcomed}</p>
           </>
         )}

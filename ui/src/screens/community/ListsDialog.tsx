@@ -80,7 +80,7 @@ function Members({ topic, role }: ListProps) {
           <PersonLine
             topic={topic}
             author={author}
-            note={c.roles[index === 0 ? "founder" : theirs === "host" ? "moderator" : "member"]}
+            remark={c.roles[index === 0 ? "founder" : theirs === "host" ? "moderator" : "member"]}
           >
             {role === "host" && theirs === "member" ? (
               <Decide topic={topic} person={author} role={theirs} />
@@ -116,7 +116,7 @@ function Newcomers({ topic, role }: ListProps) {
             <PersonLine
               topic={topic}
               author={author}
-              note={was_member ? t.community.wasMember : <Time at={writtenAt(last_post)} />}
+              remark={was_member ? t.community.wasMember : <Time at={writtenAt(last_post)} />}
             >
               {role === "host" ? <Decide topic={topic} person={author} role="newcomer" /> : null}
             </PersonLine>
@@ -142,9 +142,9 @@ function Newcomers({ topic, role }: ListProps) {
 
 /** Keeps the rows in the order in which they first came, so that no button moves under the pointer. */
 function useSteadyOrder<T>(items: T[] | null, keyOf: (item: T) => string): T[] | undefined {
-  const [places] = useState(() => new Map<string, number>());
-  for (const key of items?.map(keyOf) ?? []) if (!places.has(key)) places.set(key, places.size);
-  const positionOf = (item: T) => places.get(keyOf(item)) ?? 0;
+  const [positions] = useState(() => new Map<string, number>());
+  for (const key of items?.map(keyOf) ?? []) if (!positions.has(key)) positions.set(key, positions.size);
+  const positionOf = (item: T) => positions.get(keyOf(item)) ?? 0;
   return items?.slice().sort((a, b) => positionOf(a) - positionOf(b));
 }
 
@@ -158,7 +158,7 @@ function Hidden({ topic, role }: ListProps) {
   return (
     <Items list="hidden" error={error} onMore={(value?.length ?? 0) > limit ? more : null}>
       {value?.slice(0, limit).map(({ author, post, by, at }) => {
-        const note = (
+        const remark = (
           <>
             {post === null ? null : `${c.onePost} · `}
             {c.hiddenBy(isolated(nameOf(by)))} · <Time at={Date.parse(at)} />
@@ -176,12 +176,12 @@ function Hidden({ topic, role }: ListProps) {
           <li key={post ?? author?.pubkey}>
             {author === null ? (
               <div className="member community-person">
-                <span className="member-note grow">{note}</span>
+                <span className="member-remark grow">{remark}</span>
                 {undo}
               </div>
             ) : (
               <>
-                <PersonLine topic={topic} author={author} note={note}>
+                <PersonLine topic={topic} author={author} remark={remark}>
                   {undo}
                 </PersonLine>
                 <PostsOf topic={topic} author={author} label={c.theirPosts} skips={0} />
@@ -220,7 +220,7 @@ function AllPosts({ topic, role }: ListProps) {
           <PersonLine
             topic={topic}
             author={post.author}
-            note={
+            remark={
               <>
                 <Time at={writtenAt(post)} />
                 {post.hidden_by !== undefined

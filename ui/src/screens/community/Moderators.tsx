@@ -100,7 +100,7 @@ export function DismissDialog({ topic, person, onClose }: DismissProps) {
                   <PersonLine
                     topic={topic}
                     author={author}
-                    note={keepsLabels ? wordOf(from) : c.change(wordOf(from), wordOf(to))}
+                    remark={keepsLabels ? wordOf(from) : c.change(wordOf(from), wordOf(to))}
                   />
                 </li>
               ))}

@@ -8,14 +8,14 @@ import type { AuthorView } from "../../ipc/bindings";
 type PersonLineProps = {
   topic: string;
   author: AuthorView;
-  note?: ReactNode;
+  remark?: ReactNode;
   /** Buttons at the end of the line. */
   children?: ReactNode;
   /** Makes the whole line a button. */
   onPress?: (event: MouseEvent) => void;
 };
 
-export function PersonLine({ topic, author, note, children, onPress }: PersonLineProps) {
+export function PersonLine({ topic, author, remark, children, onPress }: PersonLineProps) {
   const person = (
     <>
       <Avatar pubkey={author.pubkey} size={32} />
@@ -24,7 +24,7 @@ export function PersonLine({ topic, author, note, children, onPress }: PersonLin
           <Name author={author} />
           {author.name === null ? null : <AuthorKey author={author} topic={topic} />}
         </span>{" "}
-        <span className="member-note">{note}</span>
+        <span className="member-remark">{remark}</span>
       </span>
     </>
   );

@@ -70,7 +70,7 @@ export function AdvicePanel({ topic, onClose }: { topic: TopicView; onClose: () 
           >
             {t.copyReport}
           </Button>
-          <span className="panel-foot-note">{t.reportNote}</span>
+          <span className="panel-foot-remark">{t.reportHint}</span>
         </footer>
       ) : null}
     </>

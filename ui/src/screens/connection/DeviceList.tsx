@@ -52,7 +52,7 @@ export function DeviceList({ topic, peers, hasDetails }: DeviceListProps) {
         ))}
       </ul>
       {hasDetails && peers.some((peer) => peer.path === "relay") ? (
-        <p className="route-note">{t.relayMeans}</p>
+        <p className="route-remark">{t.relayMeans}</p>
       ) : null}
     </section>
   );
@@ -91,9 +91,9 @@ function DeviceRow({ id, author, device, peer, lastInStep, hasDetails }: DeviceR
           {author === null ? t.aDevice : <Name author={author} />}
           <span className="key">{shortId(id)}</span>
         </p>
-        <p className="route-note">{state()}</p>
+        <p className="route-remark">{state()}</p>
         {lastInStep === undefined ? null : (
-          <p className="route-note">
+          <p className="route-remark">
             {t.connectionView.lastInStep(
               shortDay(Date.parse(lastInStep), now, language),
               clock(Date.parse(lastInStep), language),
@@ -101,7 +101,7 @@ function DeviceRow({ id, author, device, peer, lastInStep, hasDetails }: DeviceR
           </p>
         )}
         {isAway && seen !== null && device?.secret_since === null ? (
-          <p className="route-note">{t.private.getsKey}</p>
+          <p className="route-remark">{t.private.getsKey}</p>
         ) : null}
       </div>
       {peer === undefined || !hasDetails ? null : (

@@ -129,7 +129,7 @@ export function AttemptsTable({ attempts, peers }: TableProps) {
                 <td>
                   {t.results[attempt.result]}
                   {attempt.detail === "" ? null : (
-                    <bdi className="table-note">{detailOf(attempt, language)}</bdi>
+                    <bdi className="table-remark">{detailOf(attempt, language)}</bdi>
                   )}
                 </td>
               </tr>

@@ -197,7 +197,7 @@ const Row = memo(function Row(props: RowProps) {
   const { topic, row, index, isGone, now } = props;
   const t = useText();
   const language = useLanguage();
-  const place = useMemo(
+  const style = useMemo(
     () => ({ transform: `translateY(${String(index * rowHeight())}px)` }),
     [index],
   );
@@ -209,7 +209,7 @@ const Row = memo(function Row(props: RowProps) {
       tabIndex={props.isActive ? 0 : -1}
       className={isGone ? "entry-cells entry-row entry-gone" : "entry-cells entry-row"}
       data-key={row.key}
-      style={place}
+      style={style}
       onFocus={() => {
         props.onActive(row.key);
       }}

@@ -109,7 +109,7 @@ export function Gallery({ topic, own, onBack }: GalleryProps) {
         ) : hasMore ? (
           posts.length > 0 && <Older />
         ) : (
-          items[tab].length === 0 && <p className="panel-note">{t.none}</p>
+          items[tab].length === 0 && <p className="panel-remark">{t.none}</p>
         )}
       </div>
     </>

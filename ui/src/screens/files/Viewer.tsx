@@ -143,8 +143,8 @@ export function Viewer({ topic, first, walks, onClose }: ViewerProps) {
   const time = when.isToday
     ? capitalised(text.todayAt(when.clock), language)
     : `${when.date} ${when.clock}`;
-  const place =
-    nth < 0 || counted.length < 2 ? "" : text.between + t.place(nth + 1, counted.length, hasMore);
+  const position =
+    nth < 0 || counted.length < 2 ? "" : text.between + t.position(nth + 1, counted.length, hasMore);
   const from = Math.max(0, Math.min(nth - STRIP / 2, counted.length - STRIP));
   const picture = (
     <Picture key={file.id} topic={topic} file={file} author={post.author} look="large" />
@@ -182,7 +182,7 @@ export function Viewer({ topic, first, walks, onClose }: ViewerProps) {
           </p>
           <p className="viewer-when" role="status">
             {time}
-            {place}
+            {position}
           </p>
         </div>
         {isReadOnly || isEarlier(post) ? null : (

@@ -44,7 +44,7 @@ export function Answer({ topic: id, post, me, onClose }: AnswerProps) {
         destination={{ topic: id, root: post.reply?.root ?? post.event.id }}
         replyTo={post.event.id}
         placeholder={t.replyToName(isolated(nameOf(post.author)))}
-        note={`${isolated(topic === undefined ? "" : titleOf(topic))}${t.between}${readers}`}
+        remark={`${isolated(topic === undefined ? "" : titleOf(topic))}${t.between}${readers}`}
         isPrivate={topic?.visibility === "private"}
         verb={t.reply}
         names={people.names}

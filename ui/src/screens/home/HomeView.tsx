@@ -37,7 +37,7 @@ type Kind = (typeof KINDS)[number];
 const TOP_PX = 48;
 
 /** A post, or a topic with too many new ones. */
-type Line = { at: number } & (HomePost | { many: TopicView });
+type Row = { at: number } & (HomePost | { many: TopicView });
 
 export function HomeView({ own }: { own: AuthorView }) {
   const t = useText();
@@ -82,7 +82,7 @@ export function HomeView({ own }: { own: AuthorView }) {
     me,
   );
   const now = Date.now();
-  const lines: Line[] = [
+  const lines: Row[] = [
     ...posts
       .filter(({ post }) => !isGone(post, now))
       .map((one) => ({ ...one, at: writtenAt(one.post) })),
@@ -123,7 +123,7 @@ export function HomeView({ own }: { own: AuthorView }) {
       <header className="head" data-arrows="1">
         <ListButton />
         <h1 className="heading">{t.home.title}</h1>
-        <span className="head-note ellipsis grow">{t.home.note(shownTopics.length)}</span>
+        <span className="head-remark ellipsis grow">{t.home.remark(shownTopics.length)}</span>
         <IconButton
           label={t.search}
           onClick={() => {
@@ -207,7 +207,7 @@ export function HomeView({ own }: { own: AuthorView }) {
                         onPick={setPickingId}
                         onReply={answer}
                         onOpen={openAny}
-                        onPlace={showInContext}
+                        onLocate={showInContext}
                       />
                       {answered === line.post.event.id ? (
                         <Answer

@@ -70,7 +70,7 @@ export function InboxPanel({ onClose }: { onClose: () => void }) {
     <>
       <header className="head">
         <h2 className="heading">{t.inbox.title}</h2>
-        <span className="head-note grow" role="status">
+        <span className="head-remark grow" role="status">
           {news === 0 ? "" : t.inbox.news(news)}
         </span>
         <IconButton
@@ -107,7 +107,7 @@ export function InboxPanel({ onClose }: { onClose: () => void }) {
         <KeyRequestNotices />
         {hasRequests ? <Requests /> : null}
         {isLoaded && shown.length === 0 && !hasRequests ? (
-          <p className="panel-note">{t.inbox.empty}</p>
+          <p className="panel-remark">{t.inbox.empty}</p>
         ) : null}
         <ul>
           {shown.map((item, index) => {
@@ -135,7 +135,7 @@ export function InboxPanel({ onClose }: { onClose: () => void }) {
         ) : null}
       </div>
       <footer className="panel-foot">
-        <p className="panel-foot-note">{t.inbox.reactionsAreQuiet}</p>
+        <p className="panel-foot-remark">{t.inbox.reactionsAreQuiet}</p>
       </footer>
     </>
   );

@@ -123,7 +123,7 @@ export function MailboxDialog({ topic, onClose }: { topic: TopicView; onClose: (
             {isTyping || isOnlyOwn ? (
               <OwnServer onAdd={(url) => add([url])} onCancel={isOnlyOwn ? null : stopTyping} />
             ) : (
-              <button type="button" className="link dialog-note" onClick={() => setTyping(true)}>
+              <button type="button" className="link dialog-remark" onClick={() => setTyping(true)}>
                 {p.own.open}
               </button>
             )}
@@ -142,7 +142,7 @@ export function MailboxDialog({ topic, onClose }: { topic: TopicView; onClose: (
             <ErrorNotice error={failure} />
           </div>
         )}
-        {mailbox === null || isOff ? null : <p className="help dialog-note">{p.seenAndUntried}</p>}
+        {mailbox === null || isOff ? null : <p className="help dialog-remark">{p.seenAndUntried}</p>}
       </div>
     </Dialog>
   );

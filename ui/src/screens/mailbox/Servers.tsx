@@ -84,7 +84,7 @@ export function Unfit({ relays }: { relays: readonly UnfitRelay[] }) {
   if (relays.length === 0) return null;
   return (
     <>
-      <h3 className="setting-label dialog-note">{p.unfit}</h3>
+      <h3 className="setting-label dialog-remark">{p.unfit}</h3>
       <ul className="mailbox-servers" aria-label={p.unfit}>
         {relays.map(({ url, error }) => (
           <li key={url}>
@@ -127,7 +127,7 @@ export function OwnServer({ onAdd, onCancel }: OwnServerProps) {
   const [url, setUrl] = useState("");
   return (
     <form
-      className="dialog-note"
+      className="dialog-remark"
       onSubmit={(event) => {
         event.preventDefault();
         onAdd(url);

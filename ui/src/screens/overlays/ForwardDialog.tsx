@@ -253,7 +253,7 @@ function TargetName({ topic }: { topic: TopicView }) {
         <bdi className="name ellipsis">{titleOf(topic)}</bdi>
         {person !== undefined && isNamesake ? <NameKey author={person} /> : null}
       </span>
-      {topic.visibility === "public" ? <span className="member-note">{f.isPublic}</span> : null}
+      {topic.visibility === "public" ? <span className="member-remark">{f.isPublic}</span> : null}
     </>
   );
 }

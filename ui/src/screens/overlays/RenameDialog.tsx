@@ -101,7 +101,7 @@ function RenameDialog({ current, original, reason, save, onClose }: RenameProps)
         }}
       />
       {original === null ? null : (
-        <p className="label-row dialog-note">
+        <p className="label-row dialog-remark">
           <span className="help grow">{t.frame.originalName(isolated(original))}</span>
           <button type="button" className="link" onClick={() => void rename("")}>
             {p.reset}

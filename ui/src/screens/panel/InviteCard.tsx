@@ -63,7 +63,7 @@ export function InviteCard({ topic }: { topic: TopicView }) {
           )}
         </div>
       ) : (
-        <p className="member-note">{why}</p>
+        <p className="member-remark">{why}</p>
       )}
       {made === null ? null : (
         <MadeInvite

@@ -91,7 +91,7 @@ function Departed({ topic, kind }: { topic: string; kind: "departed" | "lockedOu
           </li>
         ))}
       </ul>
-      <p className="member-note">{t.private[`${kind}Means`]}</p>
+      <p className="member-remark">{t.private[`${kind}Means`]}</p>
     </section>
   );
 }
@@ -127,13 +127,13 @@ function Member({ topic, member, isOwn, ownRole }: MemberProps) {
             <Name author={author} />
             {hasNamesake ? <NameKey author={author} /> : null}
           </span>{" "}
-          <span className="member-note">
+          <span className="member-remark">
             {isOwn ? t.frame.yourself : null}
             {/* A device that is out hears nothing of the members. */}
             {!isOwn && isMember(topic) ? <Whereabouts pubkey={author.pubkey} /> : null}
           </span>
         </span>{" "}
-        {role === "member" ? null : <span className="member-note">{t.private.roles[role]}</span>}
+        {role === "member" ? null : <span className="member-remark">{t.private.roles[role]}</span>}
       </button>
       {menuAt === null ? null : (
         <ContextMenu

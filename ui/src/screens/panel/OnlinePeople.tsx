@@ -47,9 +47,9 @@ function Person({ author, isOwn }: { author: AuthorView; isOwn: boolean }) {
             <Name author={author} />
             {mark === "plain" ? null : <NameKey author={author} />}
           </span>{" "}
-          {isOwn ? <span className="member-note">{t.frame.yourself}</span> : null}
+          {isOwn ? <span className="member-remark">{t.frame.yourself}</span> : null}
           {mark === "lookalike" ? (
-            <span className="member-note member-namesake">
+            <span className="member-remark member-namesake">
               {t.sameName(isolated(nameOf(author)), author.npub.slice(-4))}
             </span>
           ) : null}

@@ -45,7 +45,7 @@ export function PanelLinks({ topic, onGallery }: { topic: TopicView; onGallery: 
           name="invites"
           icon={UserPlus}
           label={t.private.invites}
-          note={invites.length === 0 ? null : t.frame.openInvites(invites.length)}
+          remark={invites.length === 0 ? null : t.frame.openInvites(invites.length)}
           onOpen={() => {
             setOverlay({ kind: "invites", topic: id });
           }}
@@ -76,7 +76,7 @@ export function PanelLinks({ topic, onGallery }: { topic: TopicView; onGallery: 
         name="connection"
         icon={Waypoints}
         label={t.connection}
-        note={syncOf(topic, t)}
+        remark={syncOf(topic, t)}
         onOpen={() => {
           openTab("connection");
         }}
@@ -118,12 +118,12 @@ type LinkProps = {
   name: string;
   icon: typeof Images;
   label: string;
-  note?: ReactNode;
+  remark?: ReactNode;
   isCurrent?: boolean;
   onOpen: () => void;
 };
 
-export function Link({ name, icon: Icon, label, note, isCurrent, onOpen }: LinkProps) {
+export function Link({ name, icon: Icon, label, remark, isCurrent, onOpen }: LinkProps) {
   return (
     <button
       type="button"
@@ -133,7 +133,7 @@ export function Link({ name, icon: Icon, label, note, isCurrent, onOpen }: LinkP
       onClick={onOpen}
     >
       <Icon size={16} strokeWidth={1.75} aria-hidden="true" />
-      <span className="grow ellipsis">{label}</span> <span className="row-note">{note}</span>
+      <span className="grow ellipsis">{label}</span> <span className="row-remark">{remark}</span>
       <ChevronRight size={14} strokeWidth={2} aria-hidden="true" />
     </button>
   );

@@ -33,7 +33,7 @@ export function SharedTopics({ person: { pubkey } }: { person: AuthorView }) {
                 <span className="member-head">
                   <bdi className="name ellipsis">{titleOf(topic)}</bdi>
                 </span>
-                <span className="member-note ellipsis">
+                <span className="member-remark ellipsis">
                   <Note topic={topic} />
                 </span>
               </span>

@@ -69,7 +69,7 @@ export function CheckInvite({ ticket, claims, onClose }: CheckProps) {
       <Tick isOn={isCompared} onChange={setCompared} hasFirstFocus>
         {t.start.accept.same(by)}
       </Tick>
-      <p className="help dialog-note">{t.start.accept.why}</p>
+      <p className="help dialog-remark">{t.start.accept.why}</p>
       <p className="help">{t.start.accept.seen}</p>
       {isExpired && end !== null ? <Notice kind="warn">{p.expired(by, end)}</Notice> : null}
       {error === null ? null : (

@@ -54,7 +54,7 @@ export function EarlyTalk({ topic, talk }: { topic: TopicView; talk: TalkView })
         destination={{ topic: id, root: null }}
         replyTo={null}
         placeholder={t.conversation.writeToPerson(name)}
-        note={t.reading.onlyYouTwo(name)}
+        remark={t.reading.onlyYouTwo(name)}
         isPrivate
         verb={t.post}
         names={NO_NAMES}

@@ -55,7 +55,7 @@ function useMarkSeen(topic: TopicView): void {
   useEffect(() => {
     if (!isSeen || newest === undefined) return;
     // After a failure they only stay unread.
-    void ipc.markLinesSeen(topic.id, Date.parse(newest)).catch(() => null);
+    void ipc.markFirstMessagesSeen(topic.id, Date.parse(newest)).catch(() => null);
   }, [topic.id, isSeen, newest]);
 }
 

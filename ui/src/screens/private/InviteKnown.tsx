@@ -74,7 +74,7 @@ function Known({ topic, contact, onNoSafeTopic }: InviteKnownProps & { contact: 
             <Name author={author} />
             {contact.has_namesake ? <NameKey author={author} /> : null}
           </span>
-          {isPhone ? <span className="member-note">{t.phone.getsRequest}</span> : null}
+          {isPhone ? <span className="member-remark">{t.phone.getsRequest}</span> : null}
         </span>
         {/* One button for both states, so that it keeps the focus. */}
         <Button

@@ -58,7 +58,7 @@ export function InvitesDialog({ topic, onClose }: { topic: string; onClose: () =
       {error === null ? null : <ErrorNotice error={error} title={p.invite.notRevoked} />}
       {closed.length === 0 ? null : (
         <>
-          <h3 className="setting-label dialog-note">{p.open.closed}</h3>
+          <h3 className="setting-label dialog-remark">{p.open.closed}</h3>
           <ul className="invites">
             {closed.slice(0, limit).map((invite) => (
               <OneInvite key={invite.id} invite={invite} onRevoke={null} />

@@ -93,7 +93,7 @@ export function MadeInvite({ topic, invite, message, reason, hasCode, onClose }:
               </Button>
             </div>
             <Notice kind="warn">{invite.once ? p.warning : p.warningMany}</Notice>
-            <p className="help dialog-note">
+            <p className="help dialog-remark">
               {invite.has_meeting_place ? p.mustBeHere : p.onlyNamed}
             </p>
             {heard === null ? null : <HeardLine view={heard} />}

@@ -145,7 +145,7 @@ function Removal({ topic, person, persons, hindrance, onClose }: RemovalProps) {
           }
         />
       )}
-      <p className="help dialog-note">{p.who}</p>
+      <p className="help dialog-remark">{p.who}</p>
     </Dialog>
   );
 }

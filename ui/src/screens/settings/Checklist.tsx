@@ -68,7 +68,7 @@ export function Checklist() {
               status={statusOf(line)}
               name={isolated(title(line.topic))}
               actions={[]}
-              note={<MailboxRisk line={line} />}
+              remark={<MailboxRisk line={line} />}
               newcomers={line.newcomers}
               unknown={line.unknown}
             >

@@ -18,7 +18,7 @@ type LineProps = {
   /** Stands in place of the sentence. */
   step?: ReactNode;
   /** Stands below the sentence or the step. */
-  note?: ReactNode;
+  remark?: ReactNode;
   /** Who has joined since the theft. */
   newcomers?: readonly AuthorView[] | undefined;
   /** Whom this device did not know at the report. */
@@ -31,7 +31,7 @@ export function Line({
   name,
   actions,
   step,
-  note,
+  remark,
   newcomers = [],
   unknown = [],
   children,
@@ -47,7 +47,7 @@ export function Line({
           {name}
         </p>
         {step ?? <p className="checklist-cure">{children}</p>}
-        {note}
+        {remark}
         {newcomers.length === 0 ? null : (
           <Notice kind="warn">{p.newcomers(newcomers.map(withKey))}</Notice>
         )}

@@ -96,7 +96,7 @@ export function PairAgainDialog({ onClose }: { onClose: () => void }) {
           }}
         />
       </form>
-      <p className="dialog-text dialog-note">{p.keeps}</p>
+      <p className="dialog-text dialog-remark">{p.keeps}</p>
       {error === null ? null : (
         <ErrorNotice
           error={error}

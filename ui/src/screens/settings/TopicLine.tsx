@@ -51,7 +51,7 @@ export function TopicLine({ line, mayTalkAnew }: TopicLineProps) {
       status={statusOf(line)}
       name={isolated(title(name))}
       actions={actions}
-      note={<MailboxRisk line={line} />}
+      remark={<MailboxRisk line={line} />}
       newcomers={line.newcomers}
       unknown={line.unknown}
       step={

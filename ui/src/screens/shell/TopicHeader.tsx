@@ -48,12 +48,12 @@ export function TopicHeader({ topic }: { topic: TopicView }) {
     return (
       <header className="head head-topic" data-arrows="1">
         <ListButton />
-        <Title topic={topic} note={t.private.title} />
+        <Title topic={topic} remark={t.private.title} />
         <More topic={topic} />
       </header>
     );
   }
-  const notes = {
+  const remarks = {
     timeline: <WhoIsOnline topic={topic} />,
     entries: t.entriesTab,
     connection: t.connection,
@@ -62,7 +62,7 @@ export function TopicHeader({ topic }: { topic: TopicView }) {
     <header className="head head-topic" data-arrows="1">
       <ListButton />
       {tab === "timeline" ? null : <BackToPosts />}
-      <Title topic={topic} note={notes[tab]} onPress={togglePanel} />
+      <Title topic={topic} remark={remarks[tab]} onPress={togglePanel} />
       <SearchButton topic={topic.id} />
       {isPhone ? null : <More topic={topic} />}
       {isPhone && tab !== "connection" ? null : (
@@ -87,7 +87,7 @@ export function LeftHeader({ topic, onGallery }: { topic: TopicView; onGallery: 
     <header className="head head-topic" data-arrows="1">
       <ListButton />
       {isAtEntries ? <BackToPosts /> : null}
-      <Title topic={topic} note={isAtEntries ? t.entriesTab : t.private.title} />
+      <Title topic={topic} remark={isAtEntries ? t.entriesTab : t.private.title} />
       <IconButton label={t.files.title} onClick={onGallery}>
         <Images {...TOOL} />
       </IconButton>
@@ -122,9 +122,9 @@ function BackToPosts() {
   );
 }
 
-type TitleProps = { topic: TopicView; note: ReactNode; onPress?: () => void };
+type TitleProps = { topic: TopicView; remark: ReactNode; onPress?: () => void };
 
-function Title({ topic, note, onPress }: TitleProps) {
+function Title({ topic, remark, onPress }: TitleProps) {
   const t = useText();
   const asOf = useAsOf();
   const { talk } = topic;
@@ -152,7 +152,7 @@ function Title({ topic, note, onPress }: TitleProps) {
           {hasLock ? <Lock size={14} strokeWidth={2} aria-hidden="true" /> : null}
           {talk !== undefined && isNamesake ? <NameKey author={talk.with} /> : null}
         </h1>
-        <p className="head-status ellipsis">{asOf ?? note}</p>
+        <p className="head-status ellipsis">{asOf ?? remark}</p>
       </div>
     </div>
   );

@@ -20,8 +20,8 @@ export function useTitle(): void {
   }[screen];
   const count = useListCount() + useRequestCount();
   useEffect(() => {
-    const place = name === "" ? "kukuri" : `${name} – kukuri`;
-    document.title = count === 0 ? place : `(${badge(count)}) ${place}`;
+    const plain = name === "" ? "kukuri" : `${name} – kukuri`;
+    document.title = count === 0 ? plain : `(${badge(count)}) ${plain}`;
   }, [name, count]);
   useEffect(() => {
     const show = () => {

@@ -270,7 +270,7 @@ export function FirstStart({ author, keyStore, suggested }: FirstStartProps) {
             <Button look="main" size="large" type="submit" aria-busy={isBusy}>
               {isBusy ? t.opening : t.openKukuri}
             </Button>
-            <p className="first-note">{t.unreviewed}</p>
+            <p className="first-remark">{t.unreviewed}</p>
           </div>
         </form>
       </main>

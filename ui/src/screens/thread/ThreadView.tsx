@@ -122,7 +122,7 @@ export function ThreadView({ own, isBackShown, onClose }: ThreadProps) {
           </IconButton>
         ) : null}
         <h2 className="title">{t.thread}</h2>
-        <span className="head-note ellipsis grow">
+        <span className="head-remark ellipsis grow">
           {tree === null
             ? null
             : t.threadIn(
@@ -182,7 +182,7 @@ export function ThreadView({ own, isBackShown, onClose }: ThreadProps) {
           destination={{ topic, root }}
           replyTo={target.event.id}
           placeholder={t.replyToName(isolated(nameOf(target.author)))}
-          note={readers}
+          remark={readers}
           isPrivate={known?.visibility === "private"}
           verb={t.reply}
           names={people.names}

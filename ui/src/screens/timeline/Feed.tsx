@@ -116,7 +116,7 @@ export function Feed(props: FeedProps) {
   const scroller = useRef<HTMLDivElement>(null);
   const [activeId, setActiveId] = useState<string | null>(null);
   const [now] = useState(() => Date.now());
-  const { older, newer, follow, toNewest, leavePlace } = useTimeline.getState();
+  const { older, newer, follow, toNewest, keepAnchor } = useTimeline.getState();
   const { window: held, divider, isFollowing } = timeline;
   const posts = useMemo(
     () =>
@@ -153,7 +153,7 @@ export function Feed(props: FeedProps) {
   const indexOf = (id: string | undefined) => posts.findIndex((post) => post.event.id === id);
   // The timeline opens where the reader left it, at the first unread post, or at the end. It opens at the
   // end, too, if the reader has posted meanwhile.
-  const begin = useRef({ place: timeline.place, divider: isFollowing ? null : divider });
+  const begin = useRef({ anchor: timeline.anchor, divider: isFollowing ? null : divider });
   // What is on screen is drawn first, and what a scroll would find after it.
   const [isDrawn, setDrawn] = useState(false);
   useEffect(() => {
@@ -180,8 +180,8 @@ export function Feed(props: FeedProps) {
     // Near enough for the first rows to be those that stay.
     initialRect: { width: window.innerWidth, height: window.innerHeight - HEAD_PX },
     initialOffset: (): number => {
-      const { place, divider: first } = begin.current;
-      const at = indexOf(place?.id ?? first?.before);
+      const { anchor, divider: first } = begin.current;
+      const at = indexOf(anchor?.id ?? first?.before);
       const end = virtualizer.getTotalSize() - window.innerHeight + HEAD_PX;
       return Math.max(0, Math.min(virtualizer.measurementsCache[at]?.start ?? end, end));
     },
@@ -199,8 +199,8 @@ export function Feed(props: FeedProps) {
   });
 
   useLayoutEffect(() => {
-    const { place, divider: first } = begin.current;
-    const placed = indexOf(place?.id);
+    const { anchor, divider: first } = begin.current;
+    const placed = indexOf(anchor?.id);
     const unread = indexOf(first?.before);
     // What was looked for has its surroundings on both sides.
     const align = timeline.found === null ? "start" : "center";
@@ -310,9 +310,9 @@ export function Feed(props: FeedProps) {
   }, [held, follow, topic, left]);
   useEffect(
     () => () => {
-      leavePlace(topic, following.current || shown.current.id === "" ? null : shown.current);
+      keepAnchor(topic, following.current || shown.current.id === "" ? null : shown.current);
     },
-    [topic, leavePlace],
+    [topic, keepAnchor],
   );
 
   // When the posts were shown, for `cargo xtask bench window`.

@@ -167,10 +167,10 @@ export function TimelineView({ topic, own }: TimelineProps) {
     }
     if (waiting !== null) deliveryRemarks.set(waiting, t.conversation.waitsFor(isolated(title)));
   }
-  const { note, noteWithFiles } = t.mailbox.delivery;
-  if (unanswered.inMailbox !== null) deliveryRemarks.set(unanswered.inMailbox, note);
+  const { remark, remarkWithFiles } = t.mailbox.delivery;
+  if (unanswered.inMailbox !== null) deliveryRemarks.set(unanswered.inMailbox, remark);
   const withFiles = posts.findLast(leavesFilesBehind);
-  if (withFiles !== undefined) deliveryRemarks.set(withFiles.event.id, noteWithFiles);
+  if (withFiles !== undefined) deliveryRemarks.set(withFiles.event.id, remarkWithFiles);
   const marks = readMarks.filter((mark) => members?.has(mark.person) === true);
   for (const [post, count] of readersOf(posts, own.pubkey, marks)) {
     deliveryRemarks.set(post, isTalk ? t.reading.read : t.reading.readBy(count));
@@ -311,7 +311,7 @@ export function TimelineView({ topic, own }: TimelineProps) {
               ? t.messages.notes.write
               : (isTalk ? t.conversation.writeToPerson : t.writeTo)(isolated(title))
           }
-          note={readers}
+          remark={readers}
           readers={readersInBrief}
           isPrivate={isPrivate}
           verb={t.post}

@@ -208,9 +208,9 @@ export function applyBatch(batch: NewsBatch): void {
       refreshCommunity(topic, false);
     }
     if (touchesLastPost(topic, news) || touchesCounts(topic, news)) useTopics.getState().refresh();
-    if (news.entries.length > 0) useHasEntries.getState().note(topic);
+    if (news.entries.length > 0) useHasEntries.getState().record(topic);
     const meant = news.posts.filter(isForMe);
-    if (meant.length > 0) useMentions.getState().note(topic, meant);
+    if (meant.length > 0) useMentions.getState().record(topic, meant);
     // A post of mine may have got a reaction, or what was for me may be gone.
     touchesInbox ||= meant.length > 0 || news.changed.size > 0;
     touchesPosts ||= news.changed.size > 0;

@@ -13,7 +13,7 @@ export function listening<Told>() {
         readers.delete(reader);
       }
     },
-    note: (topic: string, told: Told) => {
+    record: (topic: string, told: Told) => {
       for (const reader of readers) if (reader.topic === topic) reader.told.push(told);
     },
   };

@@ -47,11 +47,11 @@ export function dropShare(): void {
 
 /** Adds the share to a topic's draft, and opens the topic. */
 export function draftShare({ text, files }: Share, topic: TopicId): void {
-  const place = { topic, root: null };
+  const target = { topic, root: null };
   const { texts, write, checkPasted } = useDrafts.getState();
   if (text !== "") {
-    write(place, [texts[topic], text].filter(Boolean).join("\n"));
-    void checkPasted(place, text);
+    write(target, [texts[topic], text].filter(Boolean).join("\n"));
+    void checkPasted(target, text);
   }
   attachFiles(topic, files);
   dropShare();

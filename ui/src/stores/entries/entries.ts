@@ -82,7 +82,7 @@ export const useEntries = create<EntriesStore>((set, get) => {
       return lists.withWrites(list, exact);
     });
   const tell = (topic: string, change: Change) => {
-    changes.note(topic, change);
+    changes.record(topic, change);
     const { list } = get();
     const next = change(list);
     if (next !== list) set({ list: next });

@@ -109,7 +109,7 @@ export const useEntry = create<EntryStore>((set, get) => {
       const { topic, key, writes } = get();
       const part = topic === null ? undefined : news.get(topic);
       if (topic === null || part === undefined) return;
-      reading.note(topic, part);
+      reading.record(topic, part);
       if (part.entries.some((write) => write.key === key)) refresh();
       const next = withNews(writes, part);
       if (next !== writes) set({ writes: next });

@@ -7,7 +7,7 @@ type HasEntriesStore = {
   byTopic: Readonly<Record<string, boolean>>;
   load: (topic: string) => Promise<void>;
   /** Records that an entry was written. */
-  note: (topic: string) => void;
+  record: (topic: string) => void;
 };
 
 export const useHasEntries = create<HasEntriesStore>((set, get) => {
@@ -24,7 +24,7 @@ export const useHasEntries = create<HasEntriesStore>((set, get) => {
       // A write that came meanwhile is newer than the answer.
       if (page !== null && get().byTopic[topic] === before) put(topic, page.entries.length > 0);
     },
-    note: (topic) => {
+    record: (topic) => {
       put(topic, true);
     },
   };

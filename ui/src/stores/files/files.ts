@@ -89,10 +89,10 @@ function lookAtCollected(): void {
 
 /** Records that a file is in view, until the returned function is called. */
 export function watchFile(topic: TopicId, file: FileView): () => void {
-  const place = { topic, file };
-  inView.add(place);
+  const watched = { topic, file };
+  inView.add(watched);
   lookAt(topic, [file]);
-  return () => inView.delete(place);
+  return () => inView.delete(watched);
 }
 
 /** Asks again about the files in view: events were lost, or a change has concerned many files. */

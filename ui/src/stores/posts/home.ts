@@ -154,7 +154,7 @@ export const useHome = create<HomeStore>((set, get) => {
       const { byTopic } = get();
       let changed: Record<string, Read> | null = null;
       for (const [topic, part] of news) {
-        reading.note(topic, part);
+        reading.record(topic, part);
         const held = byTopic[topic];
         if (held === undefined) continue;
         const next = applied(held, part);

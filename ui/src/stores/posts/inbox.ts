@@ -44,9 +44,9 @@ function joined(
   first: readonly InboxItemView[],
   others: readonly InboxItemView[],
 ): readonly InboxItemView[] {
-  const places = new Set(first.map(itemKeyOf));
+  const keys = new Set(first.map(itemKeyOf));
   const last = first.at(-1)?.at ?? "";
-  return [...first, ...others.filter((item) => item.at <= last && !places.has(itemKeyOf(item)))];
+  return [...first, ...others.filter((item) => item.at <= last && !keys.has(itemKeyOf(item)))];
 }
 
 export const useInbox = create<InboxStore>((set, get) => {

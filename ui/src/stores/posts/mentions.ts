@@ -18,7 +18,7 @@ type MentionsStore = {
   late: Readonly<Record<string, readonly string[]>>;
   setLate: (topic: string, ids: readonly string[]) => void;
   /** Records those of the posts that are new. */
-  note: (topic: string, posts: readonly PostView[]) => void;
+  record: (topic: string, posts: readonly PostView[]) => void;
   read: (topic: string) => void;
   forget: (topic: string, ids: readonly string[]) => void;
 };
@@ -34,7 +34,7 @@ export const useMentions = create<MentionsStore>((set, get) => ({
     set({ byTopic: { ...byTopic, [topic]: all }, late: { ...late, [topic]: ids } });
     get().forget(topic, before);
   },
-  note: (topic, posts) => {
+  record: (topic, posts) => {
     const seen = seenOf(topic)?.writtenAt ?? 0;
     const known = get().byTopic[topic] ?? [];
     const fresh = posts
@@ -92,7 +92,7 @@ export async function lookForMentions(
     if (unread === 0) continue;
     // After an error only the mark is missing; the timeline says what is wrong.
     const posts = await newest(topic.id, Math.min(unread + SPARE, LOOK_MAX)).catch(() => []);
-    useMentions.getState().note(topic.id, posts.slice(0, unread).filter(isForMe));
+    useMentions.getState().record(topic.id, posts.slice(0, unread).filter(isForMe));
   }
 }
 

@@ -16,7 +16,7 @@ export async function withOlder<T extends Item>(
   if (last === undefined) return null;
   const older = await read({ limit: PAGE, before: Date.parse(last.at) + 1 });
   const held = list();
-  const places = new Set(held.map(positionOf));
-  const fresh = older.filter((item) => !places.has(positionOf(item)));
+  const positions = new Set(held.map(positionOf));
+  const fresh = older.filter((item) => !positions.has(positionOf(item)));
   return { items: [...held, ...fresh], hasMore: older.length >= PAGE && fresh.length > 0 };
 }

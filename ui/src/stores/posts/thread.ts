@@ -63,7 +63,7 @@ export const useThread = create<ThreadStore>((set, get) => {
       const { topic, root, posts } = get();
       const part = topic === null ? undefined : news.get(topic);
       if (topic === null || root === null || part === undefined) return;
-      reading.note(topic, part);
+      reading.record(topic, part);
       const next = applied(posts, root, part);
       if (next !== posts) set({ posts: next });
     },

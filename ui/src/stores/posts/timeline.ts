@@ -47,7 +47,7 @@ export type Timeline = {
   unseen: number;
   divider: Divider | null;
   /** The post at the top of the screen when the timeline was last left. */
-  place: { id: string; offset: number } | null;
+  anchor: { id: string; offset: number } | null;
   /** The post that was looked for, marked until the topic is left. */
   found: string | null;
   /** Somebody asked for the newest while they were being read. */
@@ -62,7 +62,7 @@ const NEW: Timeline = {
   isFollowing: true,
   unseen: 0,
   divider: null,
-  place: null,
+  anchor: null,
   found: null,
   wantsNewest: false,
 };
@@ -96,7 +96,7 @@ type TimelineStore = {
   /** Reads again after roles have changed: posts may have come or gone anywhere in the timeline. */
   recheck: (topic: string) => Promise<void>;
   follow: (topic: string, isFollowing: boolean) => void;
-  leavePlace: (topic: string, place: Timeline["place"]) => void;
+  keepAnchor: (topic: string, anchor: Timeline["anchor"]) => void;
   clearDivider: (topic: string) => void;
   clearError: (topic: string) => void;
   apply: (news: ReadonlyMap<string, TopicNews>) => void;
@@ -216,7 +216,7 @@ export const useTimeline = create<TimelineStore>((set, get) => {
             loading: null,
             divider: null,
             isFollowing: false,
-            place: { id, offset: 0 },
+            anchor: { id, offset: 0 },
             found: id,
           });
         } catch (thrown) {
@@ -239,7 +239,7 @@ export const useTimeline = create<TimelineStore>((set, get) => {
           isLoaded: true,
           loading: null,
           unseen: 0,
-          place: placeAbove(divider, window, known?.place ?? null),
+          anchor: anchorAbove(divider, window, known?.anchor ?? null),
           isFollowing: divider === null || of(topic).wantsNewest,
         });
         if (of(topic).isFollowing && !windows.reachesNewest(window)) await get().toNewest(topic);
@@ -380,8 +380,8 @@ export const useTimeline = create<TimelineStore>((set, get) => {
       if (of(topic).isFollowing === isFollowing) return;
       put(topic, isFollowing ? { isFollowing, unseen: 0 } : { isFollowing });
     },
-    leavePlace: (topic, place) => {
-      put(topic, { place });
+    keepAnchor: (topic, anchor) => {
+      put(topic, { anchor });
     },
     clearDivider: (topic) => {
       const { divider, found } = of(topic);
@@ -394,7 +394,7 @@ export const useTimeline = create<TimelineStore>((set, get) => {
       const { timelines } = get();
       let changed: Record<string, Timeline> | null = null;
       for (const [topic, part] of news) {
-        reading.note(topic, part);
+        reading.record(topic, part);
         const timeline = timelines[topic];
         if (timeline === undefined) continue;
         const next = applied(timeline, part);
@@ -433,10 +433,10 @@ function applied(timeline: Timeline, news: TopicNews): Timeline {
 }
 
 /** The reader's last place, if they stopped there on their way through the unread posts. */
-function placeAbove(divider: Divider | null, { posts }: Window, place: Timeline["place"]) {
+function anchorAbove(divider: Divider | null, { posts }: Window, anchor: Timeline["anchor"]) {
   const line = posts.findIndex((post) => post.event.id === divider?.before);
   const above = line < 0 ? [] : posts.slice(Math.max(line - ON_SCREEN_MAX, 0), line);
-  return above.some((post) => post.event.id === place?.id) ? place : null;
+  return above.some((post) => post.event.id === anchor?.id) ? anchor : null;
 }
 
 /** Where the first unread post is: after what was last seen here, otherwise counted from below. */

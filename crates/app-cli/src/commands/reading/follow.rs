@@ -93,7 +93,7 @@ impl Follower<'_> {
         }
         let mut events = self.client.subscribe(&self.state.query.topic).await?;
         if self.state.cursor.is_none() {
-            self.place_cursor().await?;
+            self.set_cursor().await?;
         }
         if self.state.has_begun {
             // Edits and reactions may have come meanwhile.
@@ -129,7 +129,7 @@ impl Follower<'_> {
     }
 
     /// Takes the cursor of the last run, or else that of this moment.
-    async fn place_cursor(&mut self) -> Result<(), Failure> {
+    async fn set_cursor(&mut self) -> Result<(), Failure> {
         let saved = self.outlet.load(&self.topic)?.unwrap_or_default().pop();
         let needs_cursor = self.options.following.cursor.is_some();
         let cursor = match self.client.arrivals(&self.state.query.topic, None, 1).await {

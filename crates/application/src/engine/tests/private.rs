@@ -86,7 +86,7 @@ async fn two(hub: &Hub) -> ((TestNode, TopicHandle), (TestNode, TopicHandle)) {
     let b = finding(hub, 2, &[1]);
     let at_a = a.engine.found(home()).await.expect("founds");
     let ticket = invite(&at_a, false).await;
-    let at_b = b.engine.accept(ticket).await.expect("is noted");
+    let at_b = b.engine.accept(ticket).await.expect("is recorded");
     let mut events = at_b.subscribe();
     assert_eq!(group(&at_b).settled().await.expect("stored"), Standing::In);
     if at_b.peers().await.expect("it is there").is_empty() {
@@ -106,7 +106,7 @@ async fn the_others_learn_the_name_of_a_newcomer() {
     let at_a = a.engine.found(home()).await.expect("founds");
     let mut events = at_a.subscribe();
     let ticket = invite(&at_a, true).await;
-    b.engine.accept(ticket).await.expect("is noted");
+    b.engine.accept(ticket).await.expect("is recorded");
     let named = wait_for(&mut events, |event| match event {
         TopicEvent::Profile { author } => author.name.clone(),
         _ => None,
@@ -213,7 +213,7 @@ async fn posts_leave_and_come_back_with_who_wrote_them() {
 
     let c = finding(&hub, 3, &[1, 2]);
     let ticket = invite(&at_b, false).await;
-    let at_c = c.engine.accept(ticket).await.expect("is noted");
+    let at_c = c.engine.accept(ticket).await.expect("is recorded");
     assert_eq!(group(&at_c).settled().await.expect("stored"), Standing::In);
     at_c.post("hello").await.expect("posts");
     hears(&mut events_a, "hello").await;
@@ -230,7 +230,7 @@ async fn posts_leave_and_come_back_with_who_wrote_them() {
     stands(&at_c, Standing::Out).await;
 
     let ticket = invite(&at_a, false).await;
-    c.engine.accept(ticket).await.expect("is noted");
+    c.engine.accept(ticket).await.expect("is recorded");
     wait_for(&mut events_a, is_changed).await;
     let posts = at_a.read(9, None).await.expect("readable");
     let texts: Vec<&str> = posts.iter().map(|post| post.event.content()).collect();
@@ -245,9 +245,9 @@ async fn a_ticket_for_one_person_lets_one_in() {
     let c = finding(&hub, 3, &[1]);
     let at_a = a.engine.found(home()).await.expect("founds");
     let ticket = invite(&at_a, true).await;
-    let at_b = b.engine.accept(ticket.clone()).await.expect("is noted");
+    let at_b = b.engine.accept(ticket.clone()).await.expect("is recorded");
     assert_eq!(group(&at_b).settled().await.expect("stored"), Standing::In);
-    let at_c = c.engine.accept(ticket).await.expect("is noted");
+    let at_c = c.engine.accept(ticket).await.expect("is recorded");
     let stands = group(&at_c).settled().await.expect("stored");
     assert_eq!(stands, Standing::InviteUsed);
     assert!(c.engine.leave(at_c.keys().id).await.expect("leaves"));
@@ -267,7 +267,7 @@ async fn a_newcomer_waits_for_somebody_who_is_away() {
     let at_a = a.engine.found(home()).await.expect("founds");
     let ticket = invite(&at_a, false).await;
     hub.set_reach(a.id, Reach::Dead);
-    let at_b = b.engine.accept(ticket).await.expect("is noted");
+    let at_b = b.engine.accept(ticket).await.expect("is recorded");
     let waiting = timeout(Duration::from_secs(120), group(&at_b).settled()).await;
     assert!(waiting.is_err(), "nobody can have let it in");
     let refused = at_b.post("is anybody there?").await;
@@ -306,7 +306,7 @@ async fn after_a_restart_posts_of_others_come_at_once_and_own_posts_wait() {
     let ((a, at_a), (b, at_b)) = two(&hub).await;
     let c = finding(&hub, 3, &[1, 2]);
     let ticket = invite(&at_a, false).await;
-    let at_c = c.engine.accept(ticket).await.expect("is noted");
+    let at_c = c.engine.accept(ticket).await.expect("is recorded");
     assert_eq!(group(&at_c).settled().await.expect("stored"), Standing::In);
     let mut events_b = at_b.subscribe();
     let mut events_c = at_c.subscribe();

@@ -73,7 +73,7 @@ impl Browsers {
         .await
     }
 
-    /// Notes that a browser's page is there, and whether it has all of the node's events.
+    /// Records that a browser's page is there, and whether it has all of the node's events.
     pub(crate) async fn confirm(
         &self,
         browser: &BrowserId,

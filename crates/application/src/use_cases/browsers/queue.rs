@@ -45,7 +45,7 @@ pub(super) struct PushQueue {
 }
 
 impl PushQueue {
-    /// Notes that the page is there.
+    /// Records that the page is there.
     pub(super) fn confirm(&mut self, now: Instant) {
         self.confirmed_at = Some(now);
         self.unconfirmed = 0;
@@ -108,7 +108,7 @@ impl PushQueue {
         }
     }
 
-    /// Notes that the service has given its last word on a notification.
+    /// Records that the service has given its last word on a notification.
     pub(super) fn settle(&mut self, notice: &Notice, is_taken: bool, now: Instant) {
         self.retry = None;
         self.waiting.pause(Subject::of(notice), now);

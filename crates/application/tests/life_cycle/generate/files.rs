@@ -56,24 +56,24 @@ impl Generator {
     }
 
     fn post_file(&mut self, model: &Model) -> Option<String> {
-        let (device, place) = self.place(model)?;
+        let (device, destination) = self.destination(model)?;
         let size = self.pick(["small", "photo", "photo", "photo", "video"])?;
         let mode = self.crash();
-        let file = self.new_file(device, place);
+        let file = self.new_file(device, destination);
         Some(if self.chance(55) {
-            format!("{device} {mode}attach {place} {file} {size}")
+            format!("{device} {mode}attach {destination} {file} {size}")
         } else {
             let key = self.pick([KEYS[0], KEYS[0], KEYS[1]])?;
-            format!("{device} {mode}put {place} {key} {file} {size}")
+            format!("{device} {mode}put {destination} {key} {file} {size}")
         })
     }
 
     /// Several photos at once. Before the first album most devices get the same ceiling, as in a family.
     fn post_album(&mut self, model: &Model) -> Option<String> {
-        let (device, place) = self.place(model)?;
+        let (device, destination) = self.destination(model)?;
         for _ in 0..self.rng.random_range(2..=4) {
-            let file = self.new_file(device, place);
-            let line = format!("{device} attach {place} {file} photo");
+            let file = self.new_file(device, destination);
+            let line = format!("{device} attach {destination} {file} photo");
             self.files.planned.insert(0, line);
         }
         if !mem::replace(&mut self.files.has_ceilings, true) {
@@ -88,9 +88,9 @@ impl Generator {
     }
 
     fn use_file(&mut self, model: &Model) -> Option<String> {
-        let (file, author, place) = self.pick(self.files.posted.clone())?;
+        let (file, author, destination) = self.pick(self.files.posted.clone())?;
         let device = self.device(model, |one, _| {
-            [author, place].contains(&one.person) || model.has_come(one.person, place)
+            [author, destination].contains(&one.person) || model.has_come(one.person, destination)
         })?;
         let verb = self.pick(["fetch", "keep", "forget"])?;
         Some(format!("{device} {verb} {file}"))
@@ -113,14 +113,16 @@ impl Generator {
     }
 
     fn sync(&mut self, model: &Model) -> Option<String> {
-        let (device, place) = self.place(model)?;
-        self.files.planned.push(format!("{device} sync {place}"));
+        let (device, destination) = self.destination(model)?;
+        self.files
+            .planned
+            .push(format!("{device} sync {destination}"));
         // A file that nobody takes.
         if self.chance(15) {
-            let file = self.new_file(device, place);
+            let file = self.new_file(device, destination);
             self.files
                 .planned
-                .push(format!("{device} attach {place} {file} small"));
+                .push(format!("{device} attach {destination} {file} small"));
             let devices = model.devices.keys();
             self.files
                 .planned
@@ -130,7 +132,7 @@ impl Generator {
     }
 
     /// A device, and a topic or a talk that it is likely to be in.
-    pub(super) fn place(&mut self, model: &Model) -> Option<(Device, &'static str)> {
+    pub(super) fn destination(&mut self, model: &Model) -> Option<(Device, &'static str)> {
         let talk = self.pick(self.files.talkers.clone());
         if let Some((person, other)) = talk.filter(|_| self.chance(40)) {
             return Some((self.device(model, |one, _| one.person == person)?, other));
@@ -147,9 +149,11 @@ impl Generator {
         Some((device, topic))
     }
 
-    fn new_file(&mut self, by: Device, place: &'static str) -> u32 {
+    fn new_file(&mut self, by: Device, destination: &'static str) -> u32 {
         self.number += 1;
-        self.files.posted.push((self.number, by.person, place));
+        self.files
+            .posted
+            .push((self.number, by.person, destination));
         self.number
     }
 

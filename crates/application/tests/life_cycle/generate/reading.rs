@@ -48,8 +48,8 @@ impl Generator {
     }
 
     fn read(&mut self, model: &Model) -> Option<String> {
-        let (device, place) = self.place(model)?;
-        Some(format!("{device} {}read {place}", self.crash()))
+        let (device, destination) = self.destination(model)?;
+        Some(format!("{device} {}read {destination}", self.crash()))
     }
 
     /// A post arrives after its reader has read a later one.

@@ -56,13 +56,13 @@ impl Simulation {
             Command::SwitchBackups(switch) => self.switch_backups(device, &client, switch).await?,
             Command::Backup(id) => self.back_up(device, id).await?,
             Command::Unseal => self.use_sealed_tickets(device, &client).await?,
-            Command::Attach(place, ..)
-            | Command::Put(place, ..)
-            | Command::Sync(place)
-            | Command::Revoke(place)
-            | Command::Read(place)
-            | Command::Mailbox(place, _)
-                if self.id_of(device, place).await.is_err() =>
+            Command::Attach(destination, ..)
+            | Command::Put(destination, ..)
+            | Command::Sync(destination)
+            | Command::Revoke(destination)
+            | Command::Read(destination)
+            | Command::Mailbox(destination, _)
+                if self.id_of(device, destination).await.is_err() =>
             {
                 Outcome::Skipped
             }
@@ -216,7 +216,7 @@ impl Simulation {
         Ok(outcome)
     }
 
-    /// Notes what a command that succeeded has written.
+    /// Records what a command that succeeded has written.
     fn record_statements(&mut self, by: Device, command: Command, before: &Disk, after: &Disk) {
         for &id in after.logs.keys() {
             let news = after.news(before, id, &self.statements);
@@ -382,12 +382,13 @@ impl Simulation {
                 };
                 self.tickets.insert(ticket, made);
             }
-            Command::Revoke(place) => {
-                let topic = self.id_of(device, place).await?;
+            Command::Revoke(destination) => {
+                let topic = self.id_of(device, destination).await?;
                 client.revoke(by_id(topic), None, None).await?;
             }
-            Command::Share(place, ticket) => {
-                self.share_ticket(device, client, place, ticket).await?
+            Command::Share(destination, ticket) => {
+                self.share_ticket(device, client, destination, ticket)
+                    .await?
             }
             Command::Note => {
                 let text = format!("note {}", self.trace.len());
@@ -421,8 +422,8 @@ impl Simulation {
                 let invite = invite.ok_or_else(|| Failure::unexpected("no invite has come"))?;
                 client.accept_request(invite.id, None).await?;
             }
-            Command::Confirm(place, asker) => {
-                let topic = self.id_of(device, place).await?;
+            Command::Confirm(destination, asker) => {
+                let topic = self.id_of(device, destination).await?;
                 let mut lines = self.checklist(asker).await.lines.into_iter();
                 let line = lines.find(|line| line.topic_id == topic);
                 let words = match line.and_then(|it| it.replacement) {
@@ -434,8 +435,9 @@ impl Simulation {
                 let author = self.world.authors[asker.person];
                 client.confirm_key(by_id(topic), author, &words).await?;
             }
-            Command::Mailbox(place, choice) => {
-                self.choose_mailbox(device, client, place, choice).await?;
+            Command::Mailbox(destination, choice) => {
+                self.choose_mailbox(device, client, destination, choice)
+                    .await?;
             }
             Command::Post(topic) | Command::PostLong(topic, _) => {
                 // The terminal joins what it is told to post to. That must never be a public topic.
@@ -461,16 +463,17 @@ impl Simulation {
             Command::Resend(topic) => {
                 client.resend(id(topic)).await?;
             }
-            Command::Read(place) => {
-                let topic = self.id_of(device, place).await?;
+            Command::Read(destination) => {
+                let topic = self.id_of(device, destination).await?;
                 self.read_topic(device, client, topic).await?;
             }
-            Command::Attach(place, number, size) | Command::Put(place, _, number, size) => {
+            Command::Attach(destination, number, size)
+            | Command::Put(destination, _, number, size) => {
                 let key = match command {
                     Command::Put(_, key, ..) => Some(key),
                     _ => None,
                 };
-                let topic = self.id_of(device, place).await?;
+                let topic = self.id_of(device, destination).await?;
                 let event = self.post_file(device, client, topic, key, size).await?;
                 self.numbered_files.insert(number, self.files.len() - 1);
                 return Ok(Answer::Event(event));
@@ -481,8 +484,8 @@ impl Simulation {
                 self.give_up_files(device, |one| one.id == file.id);
                 client.forget_file(by_id(file.topic), file.id).await?;
             }
-            Command::Sync(place) => {
-                let topic = by_id(self.id_of(device, place).await?);
+            Command::Sync(destination) => {
+                let topic = by_id(self.id_of(device, destination).await?);
                 return Ok(Answer::Synced(client.sync(Some(topic), SYNC_MS).await?));
             }
             Command::Fetch(number) => {
@@ -553,9 +556,9 @@ impl Simulation {
     pub(super) async fn id_of(
         &self,
         device: Device,
-        place: Destination,
+        destination: Destination,
     ) -> Result<TopicId, Failure> {
-        match place {
+        match destination {
             Destination::Topic(topic) => Ok(self.ids[topic]),
             Destination::Talk(person) => {
                 let mut talks = self.live_talks(device, person).await;

@@ -15,7 +15,7 @@ const AGREEMENT_STEPS: u32 = 12;
 pub(super) type Arrivals = BTreeMap<(Device, EventId), Instant>;
 
 impl Simulation {
-    /// Notes the posts that a device has got since its disk was `before`. No act has set a clock since they
+    /// Records the posts that a device has got since its disk was `before`. No act has set a clock since they
     /// came.
     pub(super) fn record_arrivals(&mut self, device: Device, before: &Disk, now: &Disk) {
         let time = self.world.now_at(device);

@@ -184,7 +184,7 @@ impl Simulation {
                 post.map(|post| post.event.id())
             };
             let title = self.title(id);
-            if self.knows_replaced(device, id) {
+            if self.knows_recreated(device, id) {
                 ensure!(
                     22,
                     post.is_err(),

@@ -42,10 +42,10 @@ impl Simulation {
         &mut self,
         device: Device,
         client: &Client,
-        place: Destination,
+        destination: Destination,
         choice: MailboxChoice,
     ) -> Result<(), Failure> {
-        let id = self.id_of(device, place).await?;
+        let id = self.id_of(device, destination).await?;
         let topic = by_id(id);
         let typed = |relays: &[Relay]| relays.iter().map(|it| url_of(it).to_string()).collect();
         let view = match choice {
@@ -99,7 +99,7 @@ impl Simulation {
         self.mailboxes.uses.extend(uses);
     }
 
-    /// Notes a post, or the deletion of the post `deletes`.
+    /// Records a post, or the deletion of the post `deletes`.
     pub(super) fn record_written(
         &mut self,
         by: Device,

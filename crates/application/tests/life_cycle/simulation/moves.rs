@@ -101,7 +101,7 @@ impl Simulation {
 
     /// Whether a device has the notice in a topic, or has joined one that offers to replace it, and its user has
     /// not stayed since.
-    pub(super) fn knows_replaced(&self, device: Device, topic: TopicId) -> bool {
+    pub(super) fn knows_recreated(&self, device: Device, topic: TopicId) -> bool {
         let is_dismissed = |claim: &EventId| {
             self.moves.dismissed.iter().any(|it| {
                 it.person == device.person
@@ -164,7 +164,7 @@ impl Simulation {
             ensure!(
                 22,
                 state.is_some()
-                    || !(is_in(old) && is_in(new) && self.knows_replaced(device, self.ids[old]))
+                    || !(is_in(old) && is_in(new) && self.knows_recreated(device, self.ids[old]))
                     || offers_in(&self.disks[&device], self.ids[new])
                         .next()
                         .is_none(),

@@ -10,15 +10,15 @@ impl Simulation {
         &mut self,
         by: Device,
         client: &Client,
-        place: Destination,
+        destination: Destination,
         ticket: u32,
     ) -> Result<(), Failure> {
         let text = self.tickets[&ticket].text.clone();
-        if place == Destination::Talk(by.person) {
+        if destination == Destination::Talk(by.person) {
             let note = format!("note {}: {text}", self.trace.len());
             return self.write_note(by, client, note).await;
         }
-        let topic = self.id_of(by, place).await?;
+        let topic = self.id_of(by, destination).await?;
         client.post(by_id(topic), &text).await.map(drop)
     }
 
@@ -86,7 +86,7 @@ impl Simulation {
         let Some(join) = roster.and_then(|roster| roster.first_join_of(author)) else {
             return false;
         };
-        // A removal is noted some seconds after its command.
+        // A removal is recorded some seconds after its command.
         let joined_at = World::minutes_at(self.statements.date_of(join)) + 1;
         let mut removals = self.removed_at.iter();
         removals.any(|(lost, at)| lost.person == device.person && *at <= joined_at)

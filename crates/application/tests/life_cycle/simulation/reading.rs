@@ -78,7 +78,7 @@ impl Simulation {
         Ok(())
     }
 
-    /// Notes the topics that a device has joined since its disk was `before`.
+    /// Records the topics that a device has joined since its disk was `before`.
     pub(super) fn record_joins(&mut self, device: Device, before: &Disk, now: &Disk) {
         for (topic, at) in &now.joined_at {
             if before.joined_at.get(topic) != Some(at) {

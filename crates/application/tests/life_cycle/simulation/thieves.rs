@@ -78,7 +78,7 @@ impl Simulation {
         recreation.is_some_and(|it| !it.is_exposed)
     }
 
-    /// Notes what a thief's command has written. A write that another disk has came from there meanwhile.
+    /// Records what a thief's command has written. A write that another disk has came from there meanwhile.
     pub(super) fn record_thiefs_writes(&mut self, by: Device, before: &Disk, after: &Disk) {
         if !self.model.devices[&by].is_stolen {
             return;
@@ -93,7 +93,7 @@ impl Simulation {
         }
     }
 
-    /// Notes what an honest device has, if it has just learnt of a theft.
+    /// Records what an honest device has, if it has just learnt of a theft.
     pub(super) fn record_report(&mut self, device: Device, disk: &Disk) {
         if let Some(report) = self.find_new_report(device, disk) {
             self.thieves.reports.insert(device, report);
@@ -113,7 +113,7 @@ impl Simulation {
         })
     }
 
-    /// Notes a command by which an honest person has said yes to a thief's words.
+    /// Records a command by which an honest person has said yes to a thief's words.
     pub(super) fn record_wrong_words(&mut self, by: Device, command: Command) {
         let is_wrong = match command {
             Command::Confirm(_, asker) => self.model.devices[&asker].is_stolen,

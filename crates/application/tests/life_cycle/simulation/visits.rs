@@ -242,7 +242,7 @@ impl Simulation {
                     .filter(|it| (it.by, it.topic) == (device, topic))
                 {
                     waiting.extend(own.event_ids());
-                    lines.extend(relays.list_first_lines(own, self.world.authors[reader]));
+                    lines.extend(relays.list_first_messages(own, self.world.authors[reader]));
                 }
             }
         }

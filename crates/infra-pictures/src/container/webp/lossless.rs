@@ -68,8 +68,8 @@ struct Code {
 impl Bits<'_> {
     fn read(&mut self, count: u32) -> Option<u32> {
         let mut value = 0;
-        for place in 0..count {
-            value |= u32::from(self.stream.get(self.at / 8)? >> (self.at % 8) & 1) << place;
+        for bit in 0..count {
+            value |= u32::from(self.stream.get(self.at / 8)? >> (self.at % 8) & 1) << bit;
             self.at += 1;
         }
         Some(value)

@@ -86,16 +86,16 @@ mod tests {
 
     #[test]
     fn a_path_that_is_too_long_is_replaced_by_a_short_one() {
-        let place = |folder: &str| {
+        let socket_in = |folder: &str| {
             let home = Home::locate(Some(Path::new(folder)), DEFAULT_PROFILE).expect("valid");
             path_of(&home)
         };
-        assert_eq!(place("/p"), Path::new("/p/control.sock"));
+        assert_eq!(socket_in("/p"), Path::new("/p/control.sock"));
         let long = format!("/{}", "x".repeat(120));
-        let short = place(&long);
+        let short = socket_in(&long);
         assert!(short.as_os_str().len() <= PATH_BYTES_MAX, "{short:?}");
-        assert_eq!(short, place(&long));
-        assert_ne!(short, place(&format!("{long}y")));
+        assert_eq!(short, socket_in(&long));
+        assert_ne!(short, socket_in(&format!("{long}y")));
     }
 
     #[test]

@@ -42,15 +42,15 @@ impl Tap {
         let place = SocketPath::of_running(node);
         let said = Arc::default();
         let mut tasks = JoinSet::new();
-        let noted = Arc::clone(&said);
+        let recorded = Arc::clone(&said);
         tasks.spawn(async move {
             let mut open = JoinSet::new();
             while let Ok((client, _)) = listener.accept().await {
                 let node = UnixStream::connect(place.path()).await.expect("served");
                 let (from_client, to_client) = client.into_split();
                 let (from_node, to_node) = node.into_split();
-                open.spawn(pass_on(from_client, to_node, '>', Arc::clone(&noted)));
-                open.spawn(pass_on(from_node, to_client, '<', Arc::clone(&noted)));
+                open.spawn(pass_on(from_client, to_node, '>', Arc::clone(&recorded)));
+                open.spawn(pass_on(from_node, to_client, '<', Arc::clone(&recorded)));
             }
         });
         Self {

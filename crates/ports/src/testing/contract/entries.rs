@@ -181,7 +181,10 @@ async fn a_write_comes_back_as_it_was(store: &impl EventStore) {
     assert_eq!((clock.ms, clock.counter), (BASE.0 + 2, 7));
     // How far it has come is known as of a post.
     let id = events[0].id();
-    store.record_sent(TOPIC, vec![id], 3).await.expect("noted");
+    store
+        .record_sent(TOPIC, vec![id], 3)
+        .await
+        .expect("recorded");
     let found = store.entries_of(TOPIC, vec![key(odd)]).await;
     assert_eq!(found.expect("entries_of")[0].state.sent_to, 3);
 }
@@ -425,7 +428,7 @@ where
     for store in [&*store, &*never] {
         put(store, TOPIC, from_ref(&held), Origin::Local).await;
         let recorded = store.record_held(TOPIC, PeerId([1; 32]), vec![held.id()]);
-        assert_eq!(recorded.await.expect("noted").len(), 1);
+        assert_eq!(recorded.await.expect("recorded").len(), 1);
         put(store, TOPIC, from_ref(&since), Origin::Peer).await;
     }
 

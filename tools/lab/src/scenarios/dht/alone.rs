@@ -52,7 +52,7 @@ struct Plan {
 
 /// What one program did.
 pub(super) struct Figures {
-    pub(super) notes: Vec<String>,
+    pub(super) remarks: Vec<String>,
     pub(super) checks: Vec<Check>,
 }
 
@@ -92,7 +92,7 @@ pub(crate) async fn many(options: Options) -> anyhow::Result<Report> {
     compare(&plan, &options).await
 }
 
-/// Judges this program. The older one runs beside it, and its figures are notes.
+/// Judges this program. The older one runs beside it, and its figures are remarks.
 async fn compare(plan: &Plan, options: &Options) -> anyhow::Result<Report> {
     let older = older_program(options.older.as_deref())?;
     let mut report = Report::begin(format!(
@@ -125,24 +125,26 @@ async fn compare(plan: &Plan, options: &Options) -> anyhow::Result<Report> {
         measure_circles
     );
     match older {
-        Some(Ok(Figures { notes, checks })) => {
-            for text in notes
+        Some(Ok(Figures { remarks, checks })) => {
+            for text in remarks
                 .into_iter()
                 .chain(checks.into_iter().map(|check| check.text))
             {
-                report.note(format!("older: {text}"));
+                report.remark(format!("older: {text}"));
             }
         }
-        Some(Err(error)) => report.note(format!("older: failed: {error:#}")),
+        Some(Err(error)) => report.remark(format!("older: failed: {error:#}")),
         None => {}
     }
     let mut ours = ours?;
     if let Some(calls) = calls? {
-        ours.notes.extend(calls.notes);
+        ours.remarks.extend(calls.remarks);
         ours.checks.extend(calls.checks);
     }
-    ours.notes.extend(circles?);
-    ours.notes.into_iter().for_each(|note| report.note(note));
+    ours.remarks.extend(circles?);
+    ours.remarks
+        .into_iter()
+        .for_each(|remark| report.remark(remark));
     ours.checks
         .into_iter()
         .for_each(|check| report.check(check));
@@ -154,7 +156,7 @@ async fn measure(net: &LargeNet, plan: &Plan, program: Option<&Path>) -> anyhow:
     let mut node = profile(&machine, program)?;
     let topics: Vec<_> = (0..plan.topics).map(|_| fresh_topic()).collect();
     let mut figures = Figures {
-        notes: Vec::new(),
+        remarks: Vec::new(),
         checks: Vec::new(),
     };
 
@@ -165,7 +167,7 @@ async fn measure(net: &LargeNet, plan: &Plan, program: Option<&Path>) -> anyhow:
     let joined_ms = unix_ms();
     let took = Duration::from_millis(joined_ms - started_ms);
     figures
-        .notes
+        .remarks
         .push(format!("started and joined in {}", seconds(took)));
     let traffic = traffic_over(net, &machine, started_ms, up_ms + START_MS).await?;
     figures.add_start("the first start", traffic);
@@ -270,7 +272,7 @@ impl Figures {
     fn add_start(&mut self, start: &str, traffic: Traffic) {
         let span = format!("within {} s of {start}", START_MS / 1_000);
         let hosts = traffic.hosts;
-        self.notes.push(format!("{span}: {traffic}"));
+        self.remarks.push(format!("{span}: {traffic}"));
         self.checks.push(Check::new(
             format!("{hosts} hosts asked {span} (at most {START_HOSTS_MAX})"),
             (1..=START_HOSTS_MAX).contains(&hosts),
@@ -279,7 +281,7 @@ impl Figures {
 
     fn add_steady_state(&mut self, traffic: Traffic, length_ms: u64, aim: Option<f64>) {
         let length_s = length_ms / 1_000;
-        self.notes
+        self.remarks
             .push(format!("{length_s} s in which nobody looks: {traffic}"));
         let mb_a_day = traffic.mb_a_day(length_ms);
         let text = format!("{mb_a_day:.0} MB a day");
@@ -288,15 +290,15 @@ impl Figures {
                 let text = format!("{text} (at most {most})");
                 self.checks.push(Check::new(text, mb_a_day <= most));
             }
-            None => self.notes.push(text),
+            None => self.remarks.push(text),
         }
     }
 
     fn add_newcomers(&mut self, found: &Trials, after_s: u64) {
-        self.notes.push(format!("newcomers: {found}"));
+        self.remarks.push(format!("newcomers: {found}"));
         let missed = found.failures();
         if !missed.is_empty() {
-            self.notes
+            self.remarks
                 .push(format!("not found in {}", missed.join(", ")));
         }
         let met = found.times().len();

@@ -46,7 +46,7 @@ pub(super) async fn measure(net: &LargeNet, steady_ms: u64) -> anyhow::Result<Fi
     let reading = member.steady.bytes as f64 / 1e6 * DAY_MS as f64 / steady_ms as f64;
     let writing = caller.start.bytes.saturating_sub(member.start.bytes) * WRITES_A_DAY;
     let writing = writing as f64 / 1e6;
-    let notes = vec![
+    let remarks = vec![
         format!("calls, at the start of a caller: {}", caller.start),
         format!("calls, at the start of a member: {}", member.start),
         format!(
@@ -70,7 +70,7 @@ pub(super) async fn measure(net: &LargeNet, steady_ms: u64) -> anyhow::Result<Fi
             is_hourly,
         ),
     ];
-    Ok(Figures { notes, checks })
+    Ok(Figures { remarks, checks })
 }
 
 /// Founds the topics, and starts the node again at noon of the day after tomorrow.

@@ -67,14 +67,14 @@ impl Times<Trials> {
     }
 }
 
-/// Times are judged only at the usual [`ROUND_TRIP`]; at any other they are notes.
+/// Times are judged only at the usual [`ROUND_TRIP`]; at any other they are remarks.
 pub(crate) async fn join(options: Options, round_trip: Duration) -> anyhow::Result<Report> {
     let older = older_program(options.older.as_deref())?;
     let mut report = Report::begin(format!(
         "joining on a simulated DHT with round trips around {} ms",
         round_trip.as_millis()
     ));
-    report.note("the stock tracker has no history, so its times end at the first neighbour");
+    report.remark("the stock tracker has no history, so its times end at the first neighbour");
     let net = LargeNet::start(round_trip).await?;
     for case in [Case::Newcomer, Case::Together] {
         let measure =
@@ -91,7 +91,7 @@ pub(crate) async fn join(options: Options, round_trip: Duration) -> anyhow::Resu
             measure(Program::Stock, STOCK_LANES)
         )?;
         let label = case.label();
-        report.note(format!("{label}:"));
+        report.remark(format!("{label}:"));
         ours.add_to(&mut report, "kukuri");
         if let Some(older) = &older {
             older.add_to(&mut report, "older kukuri");

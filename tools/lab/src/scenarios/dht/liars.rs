@@ -50,7 +50,7 @@ struct Figures {
     machines: Vec<Traffic>,
 }
 
-/// Judges this program. The older one runs beside it, and its figures are notes.
+/// Judges this program. The older one runs beside it, and its figures are remarks.
 pub(crate) async fn liars(options: Options) -> anyhow::Result<Report> {
     let older = older_program(options.older.as_deref())?;
     let mut report = Report::begin("a simulated DHT with liars");
@@ -64,13 +64,13 @@ pub(crate) async fn liars(options: Options) -> anyhow::Result<Report> {
     };
     let (ours, older) = try_join!(measure(&net, None, idle_ms), measure_older)?;
     if let Some(older) = older {
-        report.note(format!("older: newcomers: {}", older.newcomers));
+        report.remark(format!("older: newcomers: {}", older.newcomers));
         for check in older.checks() {
-            report.note(format!("older: {}", check.text));
+            report.remark(format!("older: {}", check.text));
         }
     }
     report.trials("newcomers, from the join", &ours.newcomers);
-    report.note(format!(
+    report.remark(format!(
         "{} s in which nobody looks: {}",
         idle_ms / 1_000,
         ours.idle

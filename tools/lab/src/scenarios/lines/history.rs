@@ -80,7 +80,7 @@ impl History {
         newcomer.join(&self.topic).await?;
         let first = has(1).await?;
         let last = has(POSTS).await?;
-        report.note(format!(
+        report.remark(format!(
             "{}: a newcomer has its first post after {}, and all after {}; TCP {} and {}",
             ends.line,
             millis(first),

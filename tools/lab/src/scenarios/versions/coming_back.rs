@@ -43,7 +43,7 @@ pub(super) async fn pass_by(older: &Path, report: &mut Report) -> anyhow::Result
     confirm(jun, hana, topic).await?;
     ticked(hana, topic).await?;
     let after = equal_logs(&nodes, &school).await?;
-    report.note(format!(
+    report.remark(format!(
         "a theft: the membership logs are equal, {before} statements after the restore and {after} after the confirmation"
     ));
     pass(hana, ken, topic).await?;

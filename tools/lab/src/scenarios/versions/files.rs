@@ -53,7 +53,7 @@ pub(super) async fn pass(older: &Path, report: &mut Report) -> anyhow::Result<()
         ensure!(value.starts_with("blossom:"), "{value}");
     }
     has_files(&nodes[2], &topic, &manual).await?;
-    report.note(format!(
+    report.remark(format!(
         "with files and photos: the sets are equal, {events} events"
     ));
 

@@ -72,7 +72,7 @@ pub(super) async fn pass(older: &Path, report: &mut Report) -> anyhow::Result<()
     nodes[0].join(&topic).await?;
     let ours = has(&nodes[0], 2 * POSTS, POSTS).await?;
     let theirs = has(&nodes[1], 2 * POSTS, 2 * POSTS + 1).await?;
-    report.note(format!(
+    report.remark(format!(
         "a full topic: it stored {} events and refused {}, the older node stored {}",
         ours.counters.stored, ours.counters.refused, theirs.counters.stored
     ));

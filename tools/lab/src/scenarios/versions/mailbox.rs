@@ -61,7 +61,7 @@ pub(super) async fn pass(older: &Path, report: &mut Report) -> anyhow::Result<()
     nodes[2].up().await?;
     equal(&nodes[1..], id).await?;
     wait_for_proposal(&nodes[2], &topic).await?;
-    report.note(format!(
+    report.remark(format!(
         "with a mailbox and a small copy: the sets are equal, {events} events"
     ));
     Ok(())

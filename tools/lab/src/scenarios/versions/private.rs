@@ -23,13 +23,13 @@ pub(super) async fn share(older: &Path, report: &mut Report) -> anyhow::Result<b
         let mut nodes: Vec<Kukuri> = nodes.collect::<anyhow::Result<_>>()?;
         nodes[old].set_program(Some(older));
         if nodes[old].run(&["topic", "invite", "--help"]).await?.code != Some(0) {
-            report.note("the older program has no private topics".to_owned());
+            report.remark("the older program has no private topics".to_owned());
             return Ok(false);
         }
         up(&mut nodes).await?;
         let played = leave_remove_and_return(&mut nodes).await;
         let statements = played.with_context(|| format!("with an older {role}"))?;
-        report.note(format!(
+        report.remark(format!(
             "older {role}: the membership logs are equal, {statements} statements"
         ));
     }

@@ -139,8 +139,8 @@ pub(super) fn read(
         && let Some(fields) = object::read(text).map_err(|error| not_an_object(name, &error))?
     {
         for ((key, value), number) in fields.into_iter().zip(1_u64..) {
-            let place = say!("field {n}", "{n} 番目の項目", n = number);
-            reading.take(place, line_of_field(key, value));
+            let location = say!("field {n}", "{n} 番目の項目", n = number);
+            reading.take(location, line_of_field(key, value));
         }
         return reading.done(name);
     }
@@ -155,8 +155,8 @@ pub(super) fn read(
         })?;
         for (item, number) in items.into_iter().zip(1_u64..) {
             let form = Form::deserialize(item).map_err(|error| error.to_string());
-            let place = say!("item {n}", "{n} 番目の要素", n = number);
-            reading.take(place, form.and_then(line_of));
+            let location = say!("item {n}", "{n} 番目の要素", n = number);
+            reading.take(location, form.and_then(line_of));
         }
         return reading.done(name);
     }
@@ -164,23 +164,23 @@ pub(super) fn read(
     let rest = from.take(if bytes.is_empty() { u64::MAX } else { 0 });
     let mut lines = input::Lines::new(bytes.as_slice().chain(rest), LINE_BYTES_MAX);
     while let Some(line) = lines.read_next().map_err(unread)? {
-        let place = say!("line {n}", "{n} 行目", n = line.number);
+        let location = say!("line {n}", "{n} 行目", n = line.number);
         if line.is_cut {
             let why = say!(
                 "longer than {n} bytes",
                 "{n} バイトを超えています",
                 n = LINE_BYTES_MAX
             );
-            reading.take(place, Err(why));
+            reading.take(location, Err(why));
             continue;
         }
         match line.text() {
             Ok(text) if text.trim().is_empty() => {}
-            Ok(text) => reading.take(place, parsed(text).and_then(line_of)),
+            Ok(text) => reading.take(location, parsed(text).and_then(line_of)),
             Err(why) if why.is_whole_input() => {
                 return Err(input::not_text_in(name, why).detail(nothing_written()));
             }
-            Err(why) => reading.take(place, Err(why.to_string())),
+            Err(why) => reading.take(location, Err(why.to_string())),
         }
     }
     reading.done(name)
@@ -212,29 +212,29 @@ fn text_in<'a>(bytes: &'a [u8], name: &Words) -> Result<&'a str, Failure> {
 #[derive(Debug, Default)]
 struct Reading {
     lines: BTreeMap<EntryKey, Line>,
-    places: HashMap<EntryKey, String>,
+    locations: HashMap<EntryKey, String>,
     wrong: Vec<String>,
 }
 
 impl Reading {
     /// Takes a line, or why it is none.
-    fn take(&mut self, place: String, line: Result<Line, String>) {
+    fn take(&mut self, location: String, line: Result<Line, String>) {
         let line = match line {
             Ok(line) => line,
-            Err(why) => return self.wrong.push(format!("{place}: {why}")),
+            Err(why) => return self.wrong.push(format!("{location}: {why}")),
         };
         let key = line.write.key.clone();
-        if let Some(first) = self.places.get(&key) {
+        if let Some(first) = self.locations.get(&key) {
             let key = key.as_str().escape_debug();
             self.wrong.push(say!(
-                "{place}: '{key}' is on {first} too",
-                "{place}: '{key}' は {first}にもあります",
-                place = place,
+                "{location}: '{key}' is on {first} too",
+                "{location}: '{key}' は {first}にもあります",
+                location = location,
                 key = key,
                 first = first
             ));
         }
-        self.places.insert(key.clone(), place);
+        self.locations.insert(key.clone(), location);
         self.lines.insert(key, line);
     }
 

@@ -74,7 +74,7 @@ async fn an_expired_value_is_deleted_and_a_later_newcomer_never_gets_it() {
         node.clock.set_ahead_ms(40 * 24 * HOUR_MS as i64);
     }
     let ticket = invite(&at_a, true).await;
-    let at_c = c.engine.accept(ticket).await.expect("is noted");
+    let at_c = c.engine.accept(ticket).await.expect("is recorded");
     sleep(Duration::from_secs(120)).await;
     assert_eq!(history(&c, &at_c).await, [""]);
     let compared = at_c.compare_with(a.id).await.expect("compares");

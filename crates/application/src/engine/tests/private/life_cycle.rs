@@ -105,7 +105,7 @@ async fn a_person_who_left_comes_back_with_both_keys() {
     b.engine.leave(id).await.expect("leaves");
     until(&a.engine, id, is_gone(2)).await;
     let ticket = invite(&at_a, true).await;
-    let at_b = b.engine.accept(ticket).await.expect("is noted");
+    let at_b = b.engine.accept(ticket).await.expect("is recorded");
     assert_eq!(group(&at_b).settled().await.expect("stored"), Standing::In);
 
     let again = restart(&b.engine).await;
@@ -123,7 +123,7 @@ async fn a_waiting_join_survives_a_repeated_accept_and_a_restart() {
     let id = at_a.keys().id;
     let ticket = invite(&at_a, true).await;
     hub.set_reach(a.id, Reach::Dead);
-    b.engine.accept(ticket.clone()).await.expect("is noted");
+    b.engine.accept(ticket.clone()).await.expect("is recorded");
     let keys = roster(&b.engine, id).await.member_keys;
     b.engine.shutdown().await;
     let one_shot = Engine::start(b.engine.inner.ports.clone(), Settings::default());

@@ -114,7 +114,7 @@ async fn check_posts_follow_the_log(names_member: bool, removes_lost: bool) {
         .expect("readable")
         .remove(0);
     let ticket = invite(&at_founder, false).await;
-    let at_member = member.engine.accept(ticket).await.expect("is noted");
+    let at_member = member.engine.accept(ticket).await.expect("is recorded");
     stands(&at_member, Standing::In).await;
     let post = at_member.post("hello").await.expect("posts").id;
     until_stored(&founder, id, post).await;

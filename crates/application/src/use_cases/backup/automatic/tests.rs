@@ -420,7 +420,7 @@ async fn keys_that_no_backup_has_are_warned_of_until_the_user_declines() {
     );
     assert_eq!(new.auto_backups().has_all_keys().await, Ok(Some(false)));
 
-    client.decline_backups().await.expect("noted");
+    client.decline_backups().await.expect("recorded");
     assert_eq!(client.unsaved_topics().await, Ok(Vec::new()));
     assert_eq!(profile.auto_backups().has_all_keys().await, Ok(None));
     back_up_again(&profile, &node).await;

@@ -112,7 +112,7 @@ impl Running {
         }
         let can_be_recreated =
             handle.group().is_some() && !is_talk_name(&topic) && !topic.is_of_devices();
-        if !can_be_recreated || !Safeguard::WarnInReplacedTopics.is_on() {
+        if !can_be_recreated || !Safeguard::WarnInRecreatedTopics.is_on() {
             return Ok(handle);
         }
         let offers = self.stored.notices().list_offers().await?;

@@ -69,7 +69,7 @@ pub(super) async fn both_topics_share_receipts_and_files(
     let choose = async |founder| {
         record_founder(book, &lobby(), founder)
             .await
-            .expect("noted");
+            .expect("recorded");
         Founders::read(book, plain).await.expect("read")
     };
     choose(Some(author(2))).await;
@@ -93,13 +93,13 @@ pub(super) async fn both_topics_share_receipts_and_files(
     let own = signed(1, post(&[1], at(1)));
     put(store, plain, slice::from_ref(&own), Origin::Local).await;
     let held = store.record_held(plain, PeerId([1; 32]), vec![own.id()]);
-    held.await.expect("noted");
+    held.await.expect("recorded");
     let copied = store.transfer(plain, circle, vec![own.clone()], false);
     copied.await.expect("copied");
     let held = store.record_held(plain, PeerId([2; 32]), vec![own.id()]);
-    held.await.expect("noted");
+    held.await.expect("recorded");
     let synced = store.record_synced(circle, PeerId([3; 32]), UnixMs(0)..BASE);
-    synced.await.expect("noted");
+    synced.await.expect("recorded");
     for topic in [plain, circle] {
         let stored = store.get(topic, vec![own.id()]).await.expect("read");
         assert_eq!(stored[0].state.held_by, 3);
@@ -108,7 +108,7 @@ pub(super) async fn both_topics_share_receipts_and_files(
     let old = signed(3, post(&[2], at(2)));
     put(store, circle, slice::from_ref(&old), Origin::Peer).await;
     let wanted = vec![(key(plain, 2), FileChange::Want(BASE))];
-    store.change_files(wanted).await.expect("noted");
+    store.change_files(wanted).await.expect("recorded");
     let keys = async |query| {
         let uses = store.file_uses(query).await.expect("read");
         Vec::from_iter(uses.iter().map(|named| named.key))

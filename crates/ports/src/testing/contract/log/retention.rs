@@ -72,7 +72,7 @@ where
         let clock = Arc::new(ManualClock::new(BASE));
         let (store, book) = make(ceiling, clock.clone()).await;
         let home = GroupChange::new(founded(9, BASE).0);
-        book.change_group(home).await.expect("noted");
+        book.change_group(home).await.expect("recorded");
         store.set_user(author(USER));
         (store, clock)
     };
@@ -276,10 +276,14 @@ async fn own_events_wait_until_they_are_sent(store: &impl EventStore) {
     assert_eq!(summary.expect("a set"), expected);
 
     let sent: Vec<EventId> = vec![own.id()];
-    store.record_sent(*HOME, sent, 2).await.expect("noted");
+    store.record_sent(*HOME, sent, 2).await.expect("recorded");
     let complete = first..LAST;
     let grown = store.record_synced(*HOME, PeerId([1; 32]), complete).await;
-    assert_eq!(grown.expect("noted"), [], "it is not among what both keep");
+    assert_eq!(
+        grown.expect("recorded"),
+        [],
+        "it is not among what both keep"
+    );
     let more: Vec<VerifiedEvent> = (0..200)
         .map(|n| event(8, &format!("more{n}"), UnixMs(at(299).0 + n)))
         .collect();
@@ -310,7 +314,7 @@ async fn a_bookmark_keeps_its_post(store: &impl EventStore) {
         at: UnixMs(BASE.0 + at),
         is_kept,
     };
-    store.set_bookmark(record(0, true)).await.expect("noted");
+    store.set_bookmark(record(0, true)).await.expect("recorded");
     let rest = posts[1..].to_vec();
     let stored = store.commit(*HOME, rest, Origin::Peer).await;
     stored.expect("stored");
@@ -318,7 +322,10 @@ async fn a_bookmark_keeps_its_post(store: &impl EventStore) {
     let kept = [posts[0].clone(), edit, posts[1].clone()];
     assert_eq!(held(store, &kept).await, [true, true, false]);
 
-    store.set_bookmark(record(1, false)).await.expect("noted");
+    store
+        .set_bookmark(record(1, false))
+        .await
+        .expect("recorded");
     let more = (0..200).map(|n| event(8, &format!("more{n}"), UnixMs(at(299).0 + n)));
     let stored = store.commit(*HOME, more.collect(), Origin::Peer).await;
     stored.expect("stored");

@@ -270,22 +270,22 @@ async fn a_member_with_the_same_set_holds_what_was_written_before(store: &impl E
         ids
     };
     assert_eq!(
-        grown(complete(1, 2).await.expect("noted")),
+        grown(complete(1, 2).await.expect("recorded")),
         expected(&[(0, 1), (1, 1)])
     );
     assert_eq!(
-        grown(complete(1, 3).await.expect("noted")),
+        grown(complete(1, 3).await.expect("recorded")),
         expected(&[(2, 1)])
     );
-    assert_eq!(grown(complete(1, 9).await.expect("noted")), []);
+    assert_eq!(grown(complete(1, 9).await.expect("recorded")), []);
     assert_eq!(
-        grown(complete(2, 1).await.expect("noted")),
+        grown(complete(2, 1).await.expect("recorded")),
         expected(&[(0, 2)])
     );
     // One that keeps less holds what was written since then.
     let since = UnixMs(BASE.0 + 2_000)..LAST;
     let late = store.record_synced(TOPIC, PeerId([3; 32]), since).await;
-    assert_eq!(grown(late.expect("noted")), expected(&[(2, 2)]));
+    assert_eq!(grown(late.expect("recorded")), expected(&[(2, 2)]));
 }
 
 async fn a_closed_store_has_no_set(store: &impl EventStore) {

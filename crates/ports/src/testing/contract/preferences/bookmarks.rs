@@ -47,8 +47,8 @@ pub(super) async fn check(store: &impl EventStore) {
         record(TOPIC, &lacking, 30, true),
     ];
     for record in &records {
-        assert!(store.set_bookmark(record.clone()).await.expect("noted"));
-        assert!(!store.set_bookmark(record.clone()).await.expect("noted"));
+        assert!(store.set_bookmark(record.clone()).await.expect("recorded"));
+        assert!(!store.set_bookmark(record.clone()).await.expect("recorded"));
     }
     let all = kept(store, 9, None).await;
     assert_eq!(texts(&all), [None, Some("foreign"), Some("corrected")]);
@@ -74,9 +74,9 @@ pub(super) async fn check(store: &impl EventStore) {
 
     // Of two records the later counts, in whatever order they come; at the same time, the post is kept.
     let removed = record(TOPIC, &first, 40, false);
-    assert!(store.set_bookmark(removed.clone()).await.expect("noted"));
+    assert!(store.set_bookmark(removed.clone()).await.expect("recorded"));
     let earlier = record(TOPIC, &first, 39, true);
-    assert!(!store.set_bookmark(earlier).await.expect("noted"));
+    assert!(!store.set_bookmark(earlier).await.expect("recorded"));
     assert_eq!(texts(&kept(store, 9, None).await), [None, Some("foreign")]);
     let post = store
         .posts_by_id(TOPIC, vec![first.id()], author(9))
@@ -90,7 +90,7 @@ pub(super) async fn check(store: &impl EventStore) {
     }
     assert_eq!(known, expected);
     let same_time = record(TOPIC, &first, 40, true);
-    assert!(store.set_bookmark(same_time).await.expect("noted"));
+    assert!(store.set_bookmark(same_time).await.expect("recorded"));
 
     store.close().await.expect("close");
     assert_closed(store.bookmarks(author(9), 9, None).await);
