@@ -352,9 +352,6 @@ impl Simulation {
             Act::Clock(device, minutes)
                 if exists(device) && (minutes >= 0 || self.model.devices[&device].is_stolen) =>
             {
-                self.thieves
-                    .backdated
-                    .extend((minutes < 0).then_some(device));
                 self.world.set_clock(device, minutes);
             }
             Act::Cut(one, other) if exists(one) && exists(other) => self.world.cut(one, other),

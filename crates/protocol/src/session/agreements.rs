@@ -89,7 +89,8 @@ impl Session {
         };
         let keeps_up = self.neighbours.get(peer).is_some_and(|neighbour| {
             let owed = neighbour.owes_receipt_since_ms;
-            agreement.last_mono_ms >= neighbour.since_ms
+            !neighbour.has_wrong_clock
+                && agreement.last_mono_ms >= neighbour.since_ms
                 && age(agreement.last_mono_ms) < KEEPS_UP_MS + asked_every_ms
                 && owed.is_none_or(|since| age(since) < RECEIPT_WITHIN_MS)
         });

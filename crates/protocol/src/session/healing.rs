@@ -240,8 +240,8 @@ impl Session {
             return;
         }
         self.hearing.summary_at_ms = now.mono_ms;
-        let ahead = theirs.cut.0.abs_diff(now.unix.0);
-        if ahead > EVENT_FUTURE_MS_MAX {
+        neighbour.has_wrong_clock = theirs.cut.0.abs_diff(now.unix.0) > EVENT_FUTURE_MS_MAX;
+        if neighbour.has_wrong_clock {
             // A clock that is this wrong makes another set of the same events.
             self.counters.refused += 1;
             return;

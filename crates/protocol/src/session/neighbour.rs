@@ -37,6 +37,8 @@ pub(super) struct Neighbour {
     pub(super) confirmations: u32,
     /// When the first own event was stored since its last receipt.
     pub(super) owes_receipt_since_ms: Option<u64>,
+    /// Whether its last summary showed a clock that is so wrong that it refuses our events, or we refuse its.
+    pub(super) has_wrong_clock: bool,
     /// Whether it has answered, and so sends summaries.
     pub(super) speaks: bool,
     /// When its last summary came.

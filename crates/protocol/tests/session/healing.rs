@@ -6,7 +6,7 @@ use kukuri_domain::{
     wire::{GossipFrame, SetSummary, last_cut},
 };
 use kukuri_ports::{SyncAnswer, SyncRequest};
-use kukuri_protocol::session::Input;
+use kukuri_protocol::session::{Input, Validity};
 
 use crate::{
     bench::{Author, Bench, START, peer, posts},
@@ -99,6 +99,23 @@ fn a_summary_that_differs_leads_to_a_run_of_one_of_the_two() {
             assert_eq!(bench.calls.len(), 1, "the other one did not begin");
         }
     }
+}
+
+#[test]
+fn a_neighbour_whose_clock_is_set_back_no_longer_keeps_up() {
+    let (mut bench, old) = hearing(&[1], 3);
+    let mut validity_after = |behind_ms: u64| {
+        bench.pass(1_000);
+        let cut = UnixMs(bench.now.unix.0 - behind_ms);
+        say(&mut bench, 1, summary_of(&old, cut));
+        bench.session.evidence(bench.now)[&peer(1)].1
+    };
+    assert_eq!(validity_after(10_000), Validity::KeepsUp);
+    assert_eq!(
+        validity_after(2 * EVENT_FUTURE_MS_MAX),
+        Validity::IfUnchanged
+    );
+    assert_eq!(validity_after(10_000), Validity::KeepsUp);
 }
 
 #[test]

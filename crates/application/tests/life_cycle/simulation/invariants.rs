@@ -92,8 +92,7 @@ impl Simulation {
     async fn compare_topic_lists(&self) -> Checked {
         for (&device, machine) in &self.world.machines {
             let disk = &self.disks[&device];
-            // A device hides what it has stored before its clock went back.
-            if disk.logs.is_empty() || self.thieves.backdated.contains(&device) {
+            if disk.logs.is_empty() {
                 continue;
             }
             let client = self.world.client(device);

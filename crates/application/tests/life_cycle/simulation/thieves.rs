@@ -14,8 +14,6 @@ use crate::{
 
 #[derive(Default)]
 pub(super) struct Thieves {
-    /// The devices whose clocks they have ever set back.
-    pub(super) backdated: BTreeSet<Device>,
     /// Somebody has said yes to their safety words.
     pub(super) has_deceived: bool,
     /// What they have written, each with its device.
