@@ -128,9 +128,7 @@ export const devicesEn = {
       elsewhere: "Revoke all invites on a full device.",
     },
     newcomers: (people: readonly string[]) =>
-      `${all(people)} joined after the theft by an earlier invite, and may be the thief. Ask by voice, or have them removed.`,
-    unknown: (people: readonly string[]) =>
-      `This device did not know ${all(people)} when you reported the theft. Make sure that you do.`,
+      `${all(people)} came by an invite that the thief may have read, and this device did not know them. Ask by voice, or have them removed.`,
     backedUp: "A backup has your keys.",
     backUp: "No backup has all your keys.",
     newPassphrase: "After a theft, choose a new passphrase.",

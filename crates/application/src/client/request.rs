@@ -379,7 +379,7 @@ requests! {
     "topic.members" [Window, Browser] TopicMembers { topic: TopicRef } -> MembersView,
     pub fn members = local.list_members(&topic);
 
-    /// Ends the warning of crossed removals that has this `code`, on all devices. What comes later warns again.
+    /// Ends the warning of crossed removals, or of newcomers after a theft, that has this `code`, on all devices. What comes later warns again.
     ///
     /// # Errors
     /// [`Code::NotFound`] if the warning has ended or changed; [`Code::NotJoined`], [`Code::NoNode`].

@@ -16,6 +16,7 @@
 //! Meanwhile the other use cases ask where a thief can read (`thefts`): the `gate` for what is sealed to an identity,
 //! and the `mailbox_holds` for posts.
 
+mod all_clear;
 mod checklist;
 mod copying;
 mod disputes;

@@ -145,15 +145,14 @@ pub struct ChecklistLine {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub open_invites: Option<OpenInvites>,
-    /// The members who have joined since the theft by such an invite. They are no witnesses.
+    /// The members who came by such an invite, and whom this device did not know at the report. They are no witnesses.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<AuthorView>>", optional))]
     pub newcomers: Vec<AuthorView>,
-    /// For 30 days, the other members whom this device did not know at the report. Only their own clock says that they
-    /// joined before it.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<AuthorView>>", optional))]
-    pub unknown: Vec<AuthorView>,
+    /// The code for `topic.all_clear` that vouches for all of them. Only this device's own lines have it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub all_clear: Option<String>,
     /// Whether the line is open and the topic has a mailbox. A thief can then read without meeting a member.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
@@ -185,7 +184,7 @@ impl ChecklistLine {
             replacement: None,
             open_invites: None,
             newcomers: Vec::new(),
-            unknown: Vec::new(),
+            all_clear: None,
             has_mailbox: false,
         }
     }

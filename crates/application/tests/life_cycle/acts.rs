@@ -310,6 +310,8 @@ pub enum Command {
     RemakeAgain(Topic),
     /// `stay TOPIC`: dismisses the notices and the offers so far.
     Stay(Topic),
+    /// `all-clear DESTINATION`: vouches for the newcomers whom its line of the checklist names.
+    AllClear(Destination),
     /// `move NEW`: compares the safety words, and moves there.
     Move(Topic),
     /// `skip TOPIC PERSON`: stops waiting for them to come to the new topic.
@@ -629,6 +631,7 @@ impl<'a> Words<'a> {
             "remake" => Command::Remake(self.topic()?, self.topic()?),
             "remake-again" => Command::RemakeAgain(self.topic()?),
             "stay" => Command::Stay(self.topic()?),
+            "all-clear" => Command::AllClear(self.destination()?),
             "skip" => Command::Skip(self.topic()?, self.person()?),
             "pair" => {
                 let guest = self.sibling(device)?;

@@ -30,18 +30,13 @@ const PHOTO_KEY: &str = "the photo";
 /// The statements of a run, so that each is verified once and each log is judged once.
 #[derive(Default)]
 pub struct Statements {
-    /// Each with its date.
-    verified: BTreeMap<EventId, (Statement, UnixMs)>,
+    verified: BTreeMap<EventId, Statement>,
     rosters: RefCell<BTreeMap<Vec<EventId>, Option<Rc<Roster>>>>,
 }
 
 impl Statements {
     pub fn get(&self, id: EventId) -> &Statement {
-        &self.verified[&id].0
-    }
-
-    pub fn date_of(&self, id: EventId) -> UnixMs {
-        self.verified[&id].1
+        &self.verified[&id]
     }
 
     /// What these statements say. Parents come first.
@@ -160,12 +155,8 @@ impl Disk {
             for event in stored.statements {
                 disk.logs.entry(topic).or_default().push(event.id());
                 statements.verified.entry(event.id()).or_insert_with(|| {
-                    let at = event.order().at();
                     let event = event.verify().expect("a stored event is genuine");
-                    (
-                        Statement::read(&event, stored.group).expect("a statement"),
-                        at,
-                    )
+                    Statement::read(&event, stored.group).expect("a statement")
                 });
             }
             let events = events_of(topic).await;

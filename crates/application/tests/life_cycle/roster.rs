@@ -166,14 +166,6 @@ impl Roster {
             })
     }
 
-    /// The first `Join` of a person.
-    pub fn first_join_of(&self, person: AuthorId) -> Option<EventId> {
-        let mut statements = self.log.statements();
-        let join =
-            statements.find(|one| matches!(one.act(), Act::Join(it) if it.claim.person == person));
-        join.map(Statement::id)
-    }
-
     /// Whether an admin has ever withdrawn all invites.
     pub fn has_withdrawal(&self) -> bool {
         let mut statements = self.log.statements();

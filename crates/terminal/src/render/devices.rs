@@ -4,7 +4,7 @@ use kukuri_application::views::{
     AuthorView, ChecklistLine, Cure, DeviceKind, DeviceRemovedView, DisputeView, LineState,
     OpenInvites, OwnDeviceView, OwnDevicesView, StillInView,
 };
-use kukuri_domain::{PeerId, UnixMs};
+use kukuri_domain::{PeerId, TopicId, UnixMs};
 
 use super::{
     backups::named,
@@ -96,13 +96,17 @@ pub fn dispute(view: &DisputeView) -> String {
         person = person,
         arrivals = arrivals.join(", ")
     );
-    let all_clear = say!(
+    [warning, advice, all_clear(view.topic_id, &view.code)].join("\n")
+}
+
+/// The command that ends a warning.
+fn all_clear(topic: TopicId, code: &str) -> String {
+    say!(
         "If all is well: kukuri topic members id:{id} --all-clear {code}",
         "問題がなければ: kukuri topic members id:{id} --all-clear {code}",
-        id = view.topic_id.short(),
-        code = text::one_line(&view.code)
-    );
-    [warning, advice, all_clear].join("\n")
+        id = topic.short(),
+        code = text::one_line(code)
+    )
 }
 
 /// What members read of somebody whose devices removed each other.
@@ -408,23 +412,18 @@ fn checklist_line(line: &ChecklistLine, are_wiped: bool) -> String {
         Some(name) => format!("{} ({})", text::one_line(name), person.pubkey.short()),
         None => person.pubkey.short(),
     };
-    if !line.unknown.is_empty() {
+    if !line.newcomers.is_empty() {
         step = say!(
-            "{step}\n    This device did not know them when you reported the theft, so make sure that you do: {people}",
-            "{step}\n    盗難を報告した時点でこのデバイスが知らなかった人がいます。知っている人か確かめてください: {people}",
+            "{step}\n    Came by an invite that the thief may have read, and new to this device: {people}. Ask them by voice, or have them removed",
+            "{step}\n    盗んだ人が読んだおそれのある招待で参加し、このデバイスが知らなかった人がいます: {people}。本人の声で確かめるか、外してもらってください",
             step = step,
-            people = Vec::from_iter(line.unknown.iter().map(with_key)).join(", ")
+            people = Vec::from_iter(line.newcomers.iter().map(with_key)).join(", ")
         );
     }
-    if line.newcomers.is_empty() {
-        return step;
+    match &line.all_clear {
+        Some(code) => format!("{step}\n    {}", all_clear(line.topic_id, code)),
+        None => step,
     }
-    say!(
-        "{step}\n    Joined since the theft by an earlier invite, and may be the thief: {people}. Ask them by voice, or have them removed",
-        "{step}\n    盗難の後に以前の招待で参加した人がいます。盗んだ人かもしれません: {people}。本人の声で確かめるか、外してもらってください",
-        step = step,
-        people = Vec::from_iter(line.newcomers.iter().map(with_key)).join(", ")
-    )
 }
 
 fn open_invites(open: &OpenInvites, topic: &str) -> String {

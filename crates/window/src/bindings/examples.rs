@@ -269,7 +269,7 @@ fn devices() -> OwnDevicesView {
                     admins: vec![author(None)],
                 }),
                 newcomers: vec![author(None)],
-                unknown: vec![author(None)],
+                all_clear: Some("3f3f3f3f3f3f3f3f".to_owned()),
                 has_mailbox: true,
                 replacement: Some(kukuri_application::views::Replacement::Phone {
                     people: vec![author(None)],

@@ -5,7 +5,6 @@ import { Told } from "../../components/Told";
 import { useAsking } from "../../components/useAsking";
 import { shortId } from "../../domain/names";
 import { useText } from "../../i18n";
-import * as ipc from "../../ipc";
 import type { DisputeView } from "../../ipc/bindings";
 import { useDevices } from "../../stores/devices/devices";
 import { called } from "./usePersons";
@@ -18,14 +17,7 @@ export function Dispute({ dispute }: { dispute: DisputeView }) {
     ...dispute.devices.map((peer) => p.device(shortId(peer))),
     ...dispute.people.map((person) => called(person, t)),
   ];
-  const giveAllClear = async () => {
-    try {
-      await ipc.giveAllClear(dispute.topic_id, dispute.code);
-    } finally {
-      // The node refuses if more has come in, which the user must then see.
-      await useDevices.getState().load();
-    }
-  };
+  const giveAllClear = () => useDevices.getState().giveAllClear(dispute.topic_id, dispute.code);
   const button = (
     <Button size="small" aria-busy={isBusy} onClick={() => void ask(giveAllClear)}>
       {p.allClear}

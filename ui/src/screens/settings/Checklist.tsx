@@ -70,7 +70,6 @@ export function Checklist() {
               actions={[]}
               remark={<MailboxRisk line={line} />}
               newcomers={line.newcomers}
-              unknown={line.unknown}
             >
               {p.elsewhere(ownDeviceName(peer_id, view, t))} {sentenceOf(line, t)}
             </Line>

@@ -19,10 +19,8 @@ type LineProps = {
   step?: ReactNode;
   /** Stands below the sentence or the step. */
   remark?: ReactNode;
-  /** Who has joined since the theft. */
+  /** Who may be the thief. */
   newcomers?: readonly AuthorView[] | undefined;
-  /** Whom this device did not know at the report. */
-  unknown?: readonly AuthorView[] | undefined;
   children?: ReactNode;
 };
 
@@ -33,7 +31,6 @@ export function Line({
   step,
   remark,
   newcomers = [],
-  unknown = [],
   children,
 }: LineProps) {
   const p = useText().devices.checklist;
@@ -50,9 +47,6 @@ export function Line({
         {remark}
         {newcomers.length === 0 ? null : (
           <Notice kind="warn">{p.newcomers(newcomers.map(withKey))}</Notice>
-        )}
-        {unknown.length === 0 ? null : (
-          <p className="checklist-cure">{p.unknown(unknown.map(withKey))}</p>
         )}
         {actions.length === 0 ? null : (
           <div className="device-buttons">

@@ -43,6 +43,11 @@ export function TopicLine({ line, mayTalkAnew }: TopicLineProps) {
     sentence = p.stuckTalk;
     actions.push({ label: p.talkAnew, run: () => void ask(() => talkAnew(cure.with)) });
   }
+  const { all_clear: code } = line;
+  if (code !== undefined) {
+    const run = () => void ask(() => useDevices.getState().giveAllClear(topic, code));
+    actions.push({ label: t.devices.dispute.allClear, run });
+  }
   // The new topic has the name by which the user knows the old one.
   const name =
     (replacement?.what === "remake" ? replacement.remade?.topic : undefined) ?? line.topic;
@@ -53,7 +58,6 @@ export function TopicLine({ line, mayTalkAnew }: TopicLineProps) {
       actions={actions}
       remark={<MailboxRisk line={line} />}
       newcomers={line.newcomers}
-      unknown={line.unknown}
       step={
         <>
           {replacement === undefined ? (

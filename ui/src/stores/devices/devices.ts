@@ -13,6 +13,8 @@ type DevicesStore = {
   error: AppError | null;
   load: () => Promise<void>;
   refresh: Paced;
+  /** Ends the warning that has this code. */
+  giveAllClear: (topic: string, code: string) => Promise<void>;
 };
 
 export const useDevices = create<DevicesStore>((set, get) => {
@@ -25,7 +27,15 @@ export const useDevices = create<DevicesStore>((set, get) => {
       set({ error: ipc.errorOf(thrown) });
     }
   };
-  return { view: null, error: null, load, refresh: paced(REFRESH_MS, load) };
+  const giveAllClear = async (topic: string, code: string) => {
+    try {
+      await ipc.giveAllClear(topic, code);
+    } finally {
+      // The node refuses if more has come in, which the user must then see.
+      await load();
+    }
+  };
+  return { view: null, error: null, load, refresh: paced(REFRESH_MS, load), giveAllClear };
 });
 
 /** Whether this device is a limited one. */

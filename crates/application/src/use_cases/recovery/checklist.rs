@@ -11,7 +11,7 @@ mod shared;
 
 use std::collections::BTreeSet;
 
-use kukuri_domain::AuthorId;
+use kukuri_domain::{AuthorId, EventId, TopicId};
 
 use super::{Recovery, disputes::is_locked_out, still_in::still_in};
 use crate::{
@@ -26,6 +26,7 @@ use crate::{
 };
 use cure::{TopicFacts, cure};
 use evidence::{add_evidence, await_witnesses, has_line};
+use exposed_invites::ExposedInvites;
 
 impl Recovery {
     /// What is left to do after devices were removed, here and on the paired devices.
@@ -77,6 +78,29 @@ impl Recovery {
             .await
     }
 
+    /// The `Join`s of the newcomers whom the line of a topic names.
+    pub(super) async fn list_newcomers_joins(
+        &self,
+        topic: TopicId,
+    ) -> Result<BTreeSet<EventId>, Failure> {
+        let topics = self.devices.private_topics().await;
+        let Some(found) = topics.iter().find(|it| it.id() == topic) else {
+            return Ok(BTreeSet::new());
+        };
+        let mut record = self.devices.record().await?;
+        if let Some(shared) = self.devices.find_shared(&record, &topics) {
+            record = self.with_reported(
+                &record,
+                shared,
+                &self.devices.entries(shared).await?,
+                &topics,
+            );
+        }
+        let dismissed = self.devices.preferences.reader().await?.dismissed().await?;
+        let me = self.ports.identity.author();
+        Ok(ExposedInvites::find(&record, &found.roster, &found.own, me, &dismissed).list_joins())
+    }
+
     /// The checklist of the topics that run here.
     async fn own_checklist(
         &self,
@@ -117,6 +141,7 @@ impl Recovery {
             return Ok(lines);
         }
         let talks = all_talks(self.ports.store.as_ref()).await?;
+        let dismissed = self.devices.preferences.reader().await?.dismissed().await?;
         let mailboxes = self.ports.book.record(CHOICES).await?.unwrap_or_default();
         for topic in topics {
             if !has_line(record, topic, self.devices.me()) {
@@ -133,7 +158,13 @@ impl Recovery {
             if line.cure == Cure::ShutOut && facts.talk_with == Some(self.ports.identity.author()) {
                 continue;
             }
-            add_evidence(&mut line, record, topic, self.ports.identity.author());
+            add_evidence(
+                &mut line,
+                record,
+                topic,
+                self.ports.identity.author(),
+                &dismissed,
+            );
             // A device that is out removes nobody and gets no answers. Its person was removed before the
             // loss, and may have joined again on the lost device.
             if !topic.is_in() {

@@ -2,7 +2,7 @@
 //!
 //! A thief may have paired a further device, or let in a profile, before he removed his victim's device. An honest
 //! restore from a backup that is older than the last removal leaves the same log, so the user can give an all-clear.
-//! Pure. Must never let an all-clear cover a statement that the user was not shown.
+//! Pure.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,13 +11,11 @@ use kukuri_domain::{
     roster::{Act, Log, MemberKey},
 };
 
+use super::all_clear::code_of;
 use crate::{
     use_cases::devices::PrivateTopic,
     views::{AuthorView, DisputeView},
 };
-
-/// The length of a dispute's code. Nobody can try out statements until another dispute has the same.
-const CODE_BYTES: usize = 8;
 
 /// A person's disputed member key in one topic.
 ///
@@ -66,15 +64,6 @@ impl Dispute {
         }
     }
 
-    /// Names the dispute as it is now. Any further statement changes it.
-    pub(super) fn code(&self) -> String {
-        let mut hasher = blake3::Hasher::new();
-        for id in &self.statements {
-            hasher.update(&id.0);
-        }
-        data_encoding::HEXLOWER.encode(&hasher.finalize().as_bytes()[..CODE_BYTES])
-    }
-
     /// The warning, without the names of people.
     pub(super) fn view(&self, me: AuthorId) -> DisputeView {
         DisputeView {
@@ -84,7 +73,7 @@ impl Dispute {
             is_own: self.person == me,
             devices: self.devices.iter().copied().collect(),
             people: self.people.iter().copied().map(AuthorView::from).collect(),
-            code: self.code(),
+            code: code_of(&self.statements),
         }
     }
 }

@@ -1,7 +1,7 @@
 //! The requests of a recovery, step by step.
 
+mod all_clear;
 mod checklist;
-mod disputes;
 mod moving;
 mod new_keys;
 mod recreating;

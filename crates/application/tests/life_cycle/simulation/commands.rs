@@ -60,6 +60,7 @@ impl Simulation {
             | Command::Put(destination, ..)
             | Command::Sync(destination)
             | Command::Revoke(destination)
+            | Command::AllClear(destination)
             | Command::Read(destination)
             | Command::Mailbox(destination, _)
                 if self.id_of(device, destination).await.is_err() =>
@@ -385,6 +386,13 @@ impl Simulation {
             Command::Revoke(destination) => {
                 let topic = self.id_of(device, destination).await?;
                 client.revoke(by_id(topic), None, None).await?;
+            }
+            Command::AllClear(destination) => {
+                let topic = self.id_of(device, destination).await?;
+                let mut lines = self.checklist(device).await.lines.into_iter();
+                let line = lines.find(|line| line.topic_id == topic);
+                let code = line.and_then(|it| it.all_clear).unwrap_or_default();
+                client.give_all_clear(by_id(topic), &code).await?;
             }
             Command::Share(destination, ticket) => {
                 self.share_ticket(device, client, destination, ticket)
@@ -777,6 +785,7 @@ fn topic_of(command: Command) -> Option<Topic> {
         | Command::Photo(topic)
         | Command::Move(topic)
         | Command::Revoke(Destination::Topic(topic))
+        | Command::AllClear(Destination::Topic(topic))
         | Command::Share(Destination::Topic(topic), _)
         | Command::Skip(topic, _)
         | Command::AcceptInvite(topic)

@@ -79,17 +79,22 @@ impl Simulation {
         Ok(())
     }
 
-    /// Whether a line names a person as no witness, who did first join after a loss was reported.
-    pub(super) fn is_newcomer(&self, device: Device, line: &ChecklistLine, person: Person) -> bool {
+    /// Whether one of the newcomers of a line is a thief, under his own name or a stolen one.
+    pub(super) fn names_thief(&self, line: &ChecklistLine) -> bool {
+        let topic = self.topic_with(line.topic_id);
+        let mut people = line
+            .newcomers
+            .iter()
+            .map(|one| self.world.person_of(one.pubkey));
+        people.any(|person| {
+            THIEFS_PROFILES.contains(&person)
+                || topic.is_some_and(|topic| self.model.has_thief_joined(person, topic))
+        })
+    }
+
+    /// Whether a line names a person together with a thief, so that the user cannot vouch for them.
+    pub(super) fn is_doubtful(&self, line: &ChecklistLine, person: Person) -> bool {
         let author = self.world.authors[person];
-        let roster = self.disks[&device].roster(line.topic_id, &self.statements);
-        let Some(join) = roster.and_then(|roster| roster.first_join_of(author)) else {
-            return false;
-        };
-        // A removal is recorded some seconds after its command.
-        let joined_at = World::minutes_at(self.statements.date_of(join)) + 1;
-        let mut removals = self.removed_at.iter();
-        removals.any(|(lost, at)| lost.person == device.person && *at <= joined_at)
-            && line.newcomers.iter().any(|one| one.pubkey == author)
+        self.names_thief(line) && line.newcomers.iter().any(|one| one.pubkey == author)
     }
 }

@@ -158,7 +158,7 @@ impl Simulation {
                 Limit::NobodyToCarry
             };
             let mut witnesses = self.fellows(speaker, id);
-            witnesses.retain(|one| !self.is_newcomer(device, line, one.person));
+            witnesses.retain(|one| !self.is_doubtful(line, one.person));
             witnesses.is_empty().then_some(limit)
         };
         match line.cure {
@@ -304,6 +304,9 @@ impl Simulation {
 
     async fn follow_checklist(&mut self, device: Device) -> Checked {
         self.pair_again(device).await?;
+        for (at, line) in self.lines(device).await {
+            self.phone_newcomers(at, &line).await?;
+        }
         let mut lines = self.lines(device).await;
         lines.retain(|(_, line)| line.is_open());
         // A new request must not go through a topic that the thief can still read.
@@ -312,6 +315,18 @@ impl Simulation {
             self.cure(at, line).await?;
         }
         Ok(())
+    }
+
+    /// The user gives the all-clear, unless one of them is a thief.
+    async fn phone_newcomers(&mut self, device: Device, line: &ChecklistLine) -> Checked {
+        let Some(first) = line.newcomers.first().filter(|_| !self.names_thief(line)) else {
+            return Ok(());
+        };
+        let destination = self.topic_with(line.topic_id);
+        let destination = destination.unwrap_or_else(|| self.world.person_of(first.pubkey));
+        self.step(format!("{device} all-clear {destination}"))
+            .await
+            .map(drop)
     }
 
     async fn cure(&mut self, device: Device, line: ChecklistLine) -> Checked {

@@ -6,7 +6,7 @@
 use std::collections::BTreeSet;
 
 use kukuri_domain::{
-    AuthorId, DeviceId, UnixMs,
+    AuthorId, DeviceId, EventId, UnixMs,
     roster::{Act, Log},
 };
 use kukuri_protocol::{
@@ -21,6 +21,7 @@ use crate::{
     use_cases::{
         device_record::{Record, Removal},
         devices::{PrivateTopic, lost_keys::is_from_before, try_command},
+        recovery::all_clear::code_of,
     },
     views::{AuthorView, ChecklistLine, Cure, LogWhat, OpenInvites, Role},
 };
@@ -71,29 +72,19 @@ pub(super) fn add_evidence(
     record: &Record,
     topic: &PrivateTopic,
     me: AuthorId,
+    dismissed: &BTreeSet<EventId>,
 ) {
     let roster = &topic.roster;
-    let exposed = ExposedInvites::find(record, roster, &topic.own, me);
-    line.newcomers = exposed
-        .newcomers
-        .iter()
-        .copied()
-        .map(AuthorView::from)
-        .collect();
+    let exposed = ExposedInvites::find(record, roster, &topic.own, me, dismissed);
+    let newcomers = BTreeSet::from_iter(exposed.newcomers.keys().copied());
+    line.newcomers = newcomers.iter().copied().map(AuthorView::from).collect();
+    line.all_clear = (!newcomers.is_empty()).then(|| code_of(&exposed.list_joins()));
     let removed_at = last_removal(record.removed.values());
-    if !is_long_ago(removed_at, roster.at) {
-        line.unknown = exposed
-            .unknown
-            .iter()
-            .copied()
-            .map(AuthorView::from)
-            .collect();
-    }
     if line.cure != Cure::ShutOut || !Safeguard::TickOnEvidence.is_on() {
         return;
     }
     let witnessed = &roster.witnessed;
-    let others = &roster.others(me) - &exposed.newcomers;
+    let others = &roster.others(me) - &newcomers;
     let mut heard: BTreeSet<AuthorId> = BTreeSet::new();
     if record
         .removed

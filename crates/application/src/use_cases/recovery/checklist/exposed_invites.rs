@@ -26,11 +26,9 @@ pub(super) struct ExposedInvites {
     pub(super) invites: BTreeSet<EventId>,
     /// Whether this device has revoked such an invite, and nobody has heard of that.
     pub(super) has_unheard_revocation: bool,
-    /// The members who have joined by such an invite since the theft. Any of them may be the thief.
-    pub(super) newcomers: BTreeSet<AuthorId>,
-    /// The other members whom the removal did not know. They state an earlier time, as the thief can. A device from
-    /// a backup does not know all who joined before, so the user is told and the line stays as it is.
-    pub(super) unknown: BTreeSet<AuthorId>,
+    /// The members who came by such an invite, and whom the removal did not know, each with their `Join`. Any of them
+    /// may be the thief, whatever time he states.
+    pub(super) newcomers: BTreeMap<AuthorId, EventId>,
 }
 
 /// The report of one theft, as a log has it.
@@ -43,7 +41,14 @@ struct Theft<'a> {
 }
 
 impl ExposedInvites {
-    pub(super) fn find(record: &Record, roster: &Roster, own: &OwnKeys, me: AuthorId) -> Self {
+    /// Leaves out the newcomers whose `Join` the user has `dismissed` by an all-clear.
+    pub(super) fn find(
+        record: &Record,
+        roster: &Roster,
+        own: &OwnKeys,
+        me: AuthorId,
+        dismissed: &BTreeSet<EventId>,
+    ) -> Self {
         let mut exposed = Self::default();
         let log = roster.log.as_ref();
         let Some(log) = log.filter(|_| Safeguard::CountOpenInvites.is_on()) else {
@@ -57,16 +62,17 @@ impl ExposedInvites {
                 removals: removals_of(own, *device),
             };
             exposed.add_invites(&theft);
-            for (person, joined_at) in theft.list_unknown(me) {
-                if joined_at.secs() >= theft.at.secs() {
-                    exposed.newcomers.insert(person);
-                } else if !theft.removals.is_empty() {
-                    exposed.unknown.insert(person);
-                }
-            }
+            exposed.newcomers.extend(theft.list_newcomers(me));
         }
-        exposed.unknown = &exposed.unknown - &exposed.newcomers;
         exposed
+            .newcomers
+            .retain(|_, join| !dismissed.contains(join));
+        exposed
+    }
+
+    /// The statements that an all-clear dismisses.
+    pub(super) fn list_joins(&self) -> BTreeSet<EventId> {
+        self.newcomers.values().copied().collect()
     }
 
     fn add_invites(&mut self, theft: &Theft<'_>) {
@@ -105,32 +111,38 @@ impl Theft<'_> {
         !self.removals.iter().any(|removal| known.contains(removal))
     }
 
-    /// The members whom the removal did not know, and who came by an invite that the thief may have read or made.
-    /// Each has the time that their `Join` states.
-    fn list_unknown(&self, me: AuthorId) -> BTreeMap<AuthorId, UnixMs> {
-        let known = self.removals.iter().flat_map(|id| self.log.history(*id));
-        let known = BTreeSet::from_iter(known);
+    /// The members who came by an invite that the thief may have read or made, and whom the removal did not know.
+    /// Where there is no removal, the own first `Join` stands for it. A stated time only ever adds a name.
+    fn list_newcomers(&self, me: AuthorId) -> BTreeMap<AuthorId, EventId> {
         let mut invites = HashMap::new();
-        let mut seen = BTreeSet::from([me]);
-        let mut unknown = BTreeMap::new();
+        let mut first_joins = BTreeMap::new();
         for statement in self.log.statements() {
-            let id = statement.id();
             match statement.act() {
                 Act::Invite { key, .. } => {
-                    invites.entry(*key).or_insert(id);
+                    invites.entry(*key).or_insert(statement.id());
                 }
-                Act::Join(join) if seen.insert(join.claim.person) => {
-                    let invite = invites.get(&join.claim.invite);
-                    if !known.contains(&id) && invite.is_some_and(|it| self.may_have_read(*it)) {
-                        unknown.insert(join.claim.person, self.written_at(id));
-                    }
+                Act::Join(join) => {
+                    let invite = invites.get(&join.claim.invite).copied();
+                    first_joins
+                        .entry(join.claim.person)
+                        .or_insert((statement.id(), invite));
                 }
                 _ => {}
             }
         }
+        let own_join = first_joins.remove(&me).map(|(id, _)| id);
+        let last_known = self.removals.iter().copied().chain(own_join);
+        let known = BTreeSet::from_iter(last_known.flat_map(|id| self.log.history(id)));
         let people = self.roster.people();
-        unknown.retain(|person, _| people.contains(person));
-        unknown
+        first_joins.retain(|person, (join, invite)| {
+            people.contains(person)
+                && invite.is_some_and(|it| self.may_have_read(it))
+                && (!known.contains(join) || self.written_at(*join).secs() > self.at.secs())
+        });
+        first_joins
+            .into_iter()
+            .map(|(person, (join, _))| (person, join))
+            .collect()
     }
 
     fn written_at(&self, id: EventId) -> UnixMs {

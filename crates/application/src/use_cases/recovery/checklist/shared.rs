@@ -29,6 +29,7 @@ pub(super) fn to_share(lines: Vec<ChecklistLine>) -> Result<Vec<Value>, Failure>
         let line = ChecklistLine {
             unheard: Vec::new(),
             is_quiet: false,
+            all_clear: None,
             ..line
         };
         serde_json::to_value(line).map_err(Failure::unexpected)

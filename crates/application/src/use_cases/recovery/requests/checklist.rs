@@ -47,10 +47,7 @@ impl Running {
                 .iter_mut()
                 .flat_map(|open| &mut open.admins);
             let members = line.heard.iter_mut().chain(&mut line.unheard);
-            members
-                .chain(&mut line.newcomers)
-                .chain(&mut line.unknown)
-                .chain(admins)
+            members.chain(&mut line.newcomers).chain(admins)
         });
         let owners = list.still_in.iter_mut().map(|device| &mut device.person);
         let disputes = list.disputes.iter_mut();

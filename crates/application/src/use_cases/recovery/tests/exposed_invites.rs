@@ -101,8 +101,9 @@ async fn whoever_joins_by_an_earlier_invite_is_named_and_is_no_witness() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn whoever_joins_after_the_report_is_named_although_his_clock_is_behind() {
-    let (mika, _ken, ticket) = family().await;
+async fn a_backdated_newcomer_is_no_witness_until_the_user_vouches_for_him() {
+    let (mika, ken, ticket) = family().await;
+    mika.set_connected(&ken, false);
     mika.lose_phone(STOLEN).await;
     let clock = TokioClock::new(mika.client.now());
     clock.set_ahead_ms(-5 * 60_000);
@@ -112,7 +113,18 @@ async fn whoever_joins_after_the_report_is_named_although_his_clock_is_behind() 
         &mika.link,
     )
     .await;
+    thief.set_connected(&ken, false);
     thief.client.accept(&ticket).await.expect("accepted");
     let line = mika.settled_line().await;
-    assert_eq!(keys(&line.unknown), [thief.client.author()]);
+    assert_eq!(keys(&line.newcomers), [thief.client.author()]);
+    assert!(line.is_open() && line.heard.is_empty());
+
+    let code = line.all_clear.expect("a code");
+    let cleared = mika.client.give_all_clear(name("family"), &code).await;
+    cleared.expect("it is the code of the line");
+    let line = mika.settled_line().await;
+    assert_eq!((line.newcomers, line.all_clear), (Vec::new(), None));
+    assert_eq!(keys(&line.heard), [thief.client.author()]);
+    let again = mika.client.give_all_clear(name("family"), &code).await;
+    assert!(again.is_err());
 }
