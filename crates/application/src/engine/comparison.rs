@@ -59,8 +59,10 @@ impl TopicHandle {
         summary: &TopicSummary,
     ) -> Result<(Vec<InStepView>, Vec<OutOfStepView>), StoreError> {
         let cut = cut_after(self.ports.clock.now().unix);
-        // A device that is out is told nothing more, and no comparison covers what is dated ahead.
+        // A device that is out is told nothing more. No comparison covers what is dated ahead, as the posts of others
+        // are after this clock was set back.
         let is_in = self.group().is_none_or(|it| it.standing() == Standing::In);
+        let may_hold = is_in && summary.dated_ahead == 0 && summary.last_post_at < Some(cut);
         // Our set from each member's horizon on.
         let mut ours = BTreeMap::new();
         let mut in_step = Vec::new();
@@ -92,7 +94,7 @@ impl TopicHandle {
             };
             let last = agreement.last;
             let author = self.audience.author_of(peer);
-            if holds && is_in && summary.dated_ahead == 0 {
+            if holds && may_hold {
                 let since = agreement.since;
                 in_step.push(InStepView {
                     peer,

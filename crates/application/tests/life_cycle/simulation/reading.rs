@@ -55,13 +55,7 @@ impl Simulation {
         client: &Client,
         topic: TopicId,
     ) -> Result<(), Failure> {
-        let disk = self.read_disk(device).await;
-        let mut held = disk.post_ids(topic);
-        for (id, post) in disk.live_posts(topic) {
-            if self.is_hidden(device, &post) {
-                held.remove(&id);
-            }
-        }
+        let held = self.read_disk(device).await.post_ids(topic);
         if held.len() > READ_POSTS_MAX {
             return Err(Failure::unexpected("too many posts to follow"));
         }
@@ -202,20 +196,13 @@ impl Simulation {
         Ok(())
     }
 
-    /// A device shows no post that is dated ahead of its clock.
-    fn is_hidden(&self, device: Device, post: &Post) -> bool {
-        post.at.0 > self.world.now_at(device).0 + EVENT_FUTURE_MS_MAX
-    }
-
     fn bounds(&self, device: Device, topic: TopicId) -> Bounds {
         let own = self.world.authors[device.person];
         let history_end = self.reading.history_ends.get(&(device, topic));
         let is_history = |post: &Post| history_end.is_some_and(|end| post.at < *end);
         let mut bounds = Bounds::default();
         let posts = self.disks[&device].live_posts(topic);
-        for (id, post) in
-            posts.filter(|(_, post)| post.author != own && !self.is_hidden(device, post))
-        {
+        for (id, post) in posts.filter(|(_, post)| post.author != own) {
             if self.reading.is_read(device, topic, id) {
                 bounds.read.insert(id);
             } else if is_history(&post) || self.reading.seen.contains(&(device.person, id)) {
