@@ -169,8 +169,8 @@ pub const KEYS: &[Key] = &[
     key(
         "mailbox.suggested",
         Kind::List,
-        "[\"wss://nos.lol\", \"wss://relay.primal.net\", \"wss://offchain.pub\", \"wss://relay.damus.io\", \
-         \"wss://relay.ditto.pub\", \"wss://nostr21.com\", \"wss://yabu.me\", \"wss://nostr.einundzwanzig.space\"]",
+        "[\"wss://nos.lol\", \"wss://relay.primal.net\", \"wss://nostr.oxtr.dev\", \"wss://nostr.data.haus\", \
+         \"wss://relay.nostr.wirednet.jp\", \"wss://yabu.me\"]",
         "Nostr relays that kukuri tries, in this order, when you switch on a mailbox without naming any",
     ),
     key(

@@ -202,16 +202,14 @@ impl Default for TopicSettings {
     }
 }
 
-/// Public relays of different owners, from the default lists of Damus, Jumble and bitchat.
-const SUGGESTED_RELAYS: [&str; 8] = [
+/// Public relays of different owners. 0.3.0 picks the first two as well.
+const SUGGESTED_RELAYS: [&str; 6] = [
     "wss://nos.lol",
     "wss://relay.primal.net",
-    "wss://offchain.pub",
-    "wss://relay.damus.io",
-    "wss://relay.ditto.pub",
-    "wss://nostr21.com",
+    "wss://nostr.oxtr.dev",
+    "wss://nostr.data.haus",
+    "wss://relay.nostr.wirednet.jp",
     "wss://yabu.me",
-    "wss://nostr.einundzwanzig.space",
 ];
 
 /// `mailbox.*`
