@@ -484,13 +484,10 @@ impl Engine {
     ) -> Result<(), StoreError> {
         let events = newest.iter().map(|stored| &stored.event);
         for event in events.filter(|event| matches!(event.meaning(), Meaning::Invitation(_))) {
-            let local = &self.inner.local;
-            if local.take_first_message(event, topic.keys()).await? {
-                self.broadcast(NodeEvent::changed(Changed::Inbox));
-            } else if Box::pin(local.take_welcome(event, topic.keys())).await? {
-                topic.announce(TopicEvent::Community);
-            } else if let Some(by) = local.take_request(event, topic.keys()).await? {
-                topic.announce(TopicEvent::Invited { author: by.into() });
+            let inner = &self.inner;
+            let taking = tasks::take_sealed(inner.ports.book.as_ref(), &inner.local, &inner.audience, topic.keys(), event);
+            if let Some(news) = Box::pin(taking).await? {
+                topic.announce(news);
             }
         }
         let events = newest.iter().map(|stored| &stored.event);

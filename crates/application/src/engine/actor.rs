@@ -801,8 +801,13 @@ impl Actor {
                 let local = self.local_entries.clone();
                 let keys = plain.unwrap_or(self.keys.clone());
                 let audience = self.audience.clone();
-                self.tasks
-                    .spawn(open_invitation(local, audience, keys, event));
+                self.tasks.spawn(open_invitation(
+                    self.ports.book.clone(),
+                    local,
+                    audience,
+                    keys,
+                    event,
+                ));
             }
             Effect::RecordKeyRequest(event) => {
                 let local = self.local_entries.clone();

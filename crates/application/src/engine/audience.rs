@@ -85,7 +85,7 @@ impl Audience {
         sleepers.push(Arc::downgrade(wake));
     }
 
-    /// A private topic has stored statements or keys.
+    /// A private topic has stored or erased statements or keys, or some have come sealed for a talk.
     pub(super) fn log_changed(&self) {
         let sleepers = self.log_sleepers.read();
         let sleepers = sleepers.unwrap_or_else(PoisonError::into_inner);

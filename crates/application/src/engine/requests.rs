@@ -17,12 +17,16 @@ use serde::{Deserialize, Serialize};
 use crate::engine::talks::Talk;
 
 pub(crate) use sent::{SentRequest, all_sent};
+pub(super) use taking::Taken;
 pub(crate) use taking::all_received;
 
 const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
 
 /// For how long a declined request hides further ones.
 pub(crate) const DECLINED_MS: u64 = 30 * DAY_MS;
+
+/// For how long a request is sent again.
+const RESENT_MS: u64 = 90 * DAY_MS;
 
 /// An invite to a private topic that somebody sent to this person alone.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -80,6 +84,17 @@ impl ReceivedRequest {
     /// When it was sent, by the sender's clock, in whole seconds.
     pub(crate) fn sent_at(&self) -> UnixMs {
         UnixMs(self.until.0.saturating_sub(INVITATION_MS))
+    }
+
+    /// Until when it is remembered: for as long as it says what is done with the next one.
+    pub(crate) fn matters_until(&self) -> UnixMs {
+        let (since, for_ms) = match self.answer {
+            Some(Answer::Declined(at)) if self.is_talk() => (at, RESENT_MS),
+            Some(Answer::Declined(at)) => (at, DECLINED_MS),
+            Some(Answer::Accepted) if self.is_talk() => (self.sent_at(), RESENT_MS),
+            _ => return self.until,
+        };
+        UnixMs(since.0.saturating_add(for_ms)).max(self.until)
     }
 
     /// Whether it asks for a second talk: `talks` has another one with its sender, and not this one.
@@ -149,25 +164,51 @@ pub(crate) fn newest_request<'a>(
 enum Verdict {
     /// It is kept and shown.
     Keep,
-    /// It takes the place of an earlier one, and nobody is told again.
-    Renew,
+    /// It takes the place of an earlier one, with this answer, and nobody is told again.
+    Renew(Option<Answer>),
     /// It is as if it had not come.
     Ignore,
 }
 
-/// What is done with an invite, beside those that were kept.
-fn judge(kept: &[ReceivedRequest], new: &ReceivedRequest, talks: &[Talk], now: UnixMs) -> Verdict {
+/// What is done with an invite, beside those that were kept. `is_talking` says that a talk with its sender is joined.
+fn judge(
+    kept: &[ReceivedRequest],
+    new: &ReceivedRequest,
+    talks: &[Talk],
+    is_talking: bool,
+    now: UnixMs,
+) -> Verdict {
     let is_same = |one: &&ReceivedRequest| one.by == new.by && one.group == new.group;
     let of_author = || kept.iter().filter(|one| one.by == new.by);
-    if kept
-        .iter()
-        .any(|one| one.id == new.id || one.hides(new, talks, now))
-    {
+    if kept.iter().any(|one| one.id == new.id) {
+        return Verdict::Ignore;
+    }
+    if let Some(same) = kept.iter().find(is_same).filter(|same| same.is_talk()) {
+        let has_asked_after = |at| {
+            talks
+                .iter()
+                .any(|talk| talk.person == new.by && talk.asked_at > Some(at))
+        };
+        match same.answer {
+            Some(_) if new.until < same.until => return Verdict::Ignore,
+            Some(Answer::Accepted) if is_talking => return Verdict::Renew(None),
+            // The user has left it.
+            Some(Answer::Accepted) => return Verdict::Renew(Some(Answer::Declined(now))),
+            Some(Answer::Declined(at)) if is_talking && has_asked_after(at) => {
+                return Verdict::Renew(None);
+            }
+            Some(Answer::Declined(at)) if at.is_within(RESENT_MS, now) => {
+                return Verdict::Renew(same.answer);
+            }
+            _ => {}
+        }
+    }
+    if kept.iter().any(|one| one.hides(new, talks, now)) {
         return Verdict::Ignore;
     }
     if let Some(same) = kept.iter().find(is_same) {
         return if same.is_open(now) {
-            Verdict::Renew
+            Verdict::Renew(None)
         } else {
             Verdict::Keep
         };
@@ -194,7 +235,7 @@ mod tests {
 
     /// For somebody without talks.
     fn judge(kept: &[ReceivedRequest], new: &ReceivedRequest, now: UnixMs) -> Verdict {
-        super::judge(kept, new, &[], now)
+        super::judge(kept, new, &[], false, now)
     }
 
     fn invite(n: u8, by: u8) -> ReceivedRequest {
@@ -229,7 +270,7 @@ mod tests {
             id: EventId([2; 32]),
             ..first.clone()
         };
-        assert_eq!(judge(&kept, &again, NOW), Verdict::Renew);
+        assert_eq!(judge(&kept, &again, NOW), Verdict::Renew(None));
         // The earlier one has ended.
         assert_eq!(judge(&kept, &again, first.until), Verdict::Keep);
     }
@@ -266,8 +307,54 @@ mod tests {
             id: EventId([3; 32]),
             ..invite(1, 1)
         };
-        assert_eq!(super::judge(&kept, &family, &talks, NOW), Verdict::Keep);
-        assert_eq!(super::judge(&kept, &repeat, &talks, NOW), Verdict::Ignore);
+        assert_eq!(
+            super::judge(&kept, &family, &talks, true, NOW),
+            Verdict::Keep
+        );
+        assert_eq!(
+            super::judge(&kept, &repeat, &talks, true, NOW),
+            Verdict::Renew(kept[0].answer)
+        );
+    }
+
+    #[test]
+    fn a_renewal_keeps_the_answer_for_90_days_unless_the_user_has_asked_since() {
+        let answered = |answer| {
+            [ReceivedRequest {
+                answer: Some(answer),
+                ..invite(1, 1)
+            }]
+        };
+        let renewal = ReceivedRequest {
+            id: EventId([2; 32]),
+            ..invite(1, 1)
+        };
+        let day = |number| UnixMs(NOW.0 + number * DAY_MS);
+        let no = Answer::Declined(NOW);
+        assert_eq!(
+            judge(&answered(no), &renewal, day(89)),
+            Verdict::Renew(Some(no))
+        );
+        assert_eq!(judge(&answered(no), &renewal, day(91)), Verdict::Keep);
+        let after_leaving = Verdict::Renew(Some(Answer::Declined(day(14))));
+        assert_eq!(
+            judge(&answered(Answer::Accepted), &renewal, day(14)),
+            after_leaving
+        );
+
+        let talks = [Talk {
+            topic: TopicId([9; 32]),
+            person: renewal.by,
+            asked_at: Some(day(20)),
+            moved_from: None,
+            lost: BTreeSet::new(),
+        }];
+        for answer in [no, Answer::Accepted] {
+            assert_eq!(
+                super::judge(&answered(answer), &renewal, &talks, true, day(28)),
+                Verdict::Renew(None)
+            );
+        }
     }
 
     #[test]

@@ -3,6 +3,7 @@
 //! Owns which topics are talks, and with whom. Must never know the requests that begin them.
 
 pub(crate) mod first_messages;
+pub(crate) mod opening;
 pub(crate) mod unsent;
 
 use std::collections::BTreeSet;

@@ -25,11 +25,11 @@ use tokio::{
 
 use super::{Ports, audience::Audience};
 use crate::{
-    engine::local::LocalEntries,
+    engine::{local::LocalEntries, requests::Taken},
     ports::{
         Candidate, Commit, EventLog, IncomingSync, NetworkError, PeerContact, PeerSource, Query,
         Reason, ReconcileError, SourceError, StoreError, StoredEvent, SyncAnswer, SyncRequest,
-        Timeline, TopicLink,
+        Timeline, TopicBook, TopicLink,
     },
     views::{AuthorView, Changed, EntryView, NodeEvent, TopicEvent},
 };
@@ -487,32 +487,48 @@ pub(super) async fn show_profile(
     }
 }
 
-/// Who invites this person, if the event does. It may hold a first message instead.
+/// Takes a sealed event that has just arrived.
 pub(super) async fn open_invitation(
+    book: Arc<dyn TopicBook>,
     local: Arc<LocalEntries>,
     audience: Arc<Audience>,
     keys: Arc<TopicKeys>,
     event: SignedEvent,
 ) -> Done {
-    match local.take_first_message(&event, &keys).await {
-        Ok(true) => {
-            audience.broadcast(NodeEvent::changed(Changed::Inbox));
-            // This wakes `talks::first_messages`, which tells the listeners of the talk.
-            return Done::Tell(vec![TopicEvent::PostChanged { id: event.id() }]);
-        }
-        Ok(false) => {}
-        Err(error) => return failed_record(error),
-    }
-    match local.take_welcome(&event, &keys).await {
-        Ok(true) => return Done::Tell(vec![TopicEvent::Community]),
-        Ok(false) => {}
-        Err(error) => return failed_record(error),
-    }
-    match local.take_request(&event, &keys).await {
-        Ok(Some(by)) => Done::Tell(vec![TopicEvent::Invited { author: by.into() }]),
+    match take_sealed(book.as_ref(), &local, &audience, &keys, &event).await {
+        Ok(Some(news)) => Done::Tell(vec![news]),
         Ok(None) => Done::Nothing,
         Err(error) => failed_record(error),
     }
+}
+
+/// Stores what an event has sealed for this person: first messages, a welcome, a step that opens a talk, or a
+/// request. Returns what the topic's listeners are told. Doing it again changes nothing.
+pub(super) async fn take_sealed(
+    book: &dyn TopicBook,
+    local: &LocalEntries,
+    audience: &Audience,
+    keys: &TopicKeys,
+    event: &SignedEvent,
+) -> Result<Option<TopicEvent>, StoreError> {
+    if local.take_first_message(event, keys).await? {
+        audience.broadcast(NodeEvent::changed(Changed::Inbox));
+        // This wakes `talks::first_messages`, which tells the listeners of the talk.
+        return Ok(Some(TopicEvent::PostChanged { id: event.id() }));
+    }
+    if local.take_welcome(event, keys).await? {
+        return Ok(Some(TopicEvent::Community));
+    }
+    if !local.take_opening(event, keys).await? {
+        let Some(Taken { by, is_renewal }) = local.take_request(event, keys, book).await? else {
+            return Ok(None);
+        };
+        if !is_renewal {
+            return Ok(Some(TopicEvent::Invited { author: by.into() }));
+        }
+    }
+    audience.log_changed();
+    Ok(None)
 }
 
 /// Stores a request for a new member key. Earlier clients fail on an unknown type of event, so the topic's

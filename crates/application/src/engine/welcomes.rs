@@ -5,6 +5,7 @@
 
 use kukuri_domain::{
     AuthorId, SignedEvent, TopicId, TopicKeys, UnixMs,
+    limits::INVITATION_MS,
     topic::{TopicLink, Visibility},
 };
 use kukuri_protocol::json::record_key;
@@ -47,7 +48,7 @@ impl LocalEntries {
         }
         let _one_at_a_time = self.writing.lock().await;
         let at = self.clock.now().unix;
-        let Some((text, until)) = self.unseal(event, at).await else {
+        let Some((text, until)) = self.unseal(event, INVITATION_MS, at).await else {
             return Ok(false);
         };
         let founder = event.author();

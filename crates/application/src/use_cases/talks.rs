@@ -12,6 +12,7 @@ mod inviting;
 mod joined;
 mod losses;
 mod names;
+mod opening;
 mod requests;
 mod resending;
 mod resolving;

@@ -12,7 +12,7 @@ use kukuri_domain::{
     wire::GroupRefusal,
 };
 
-use super::{Answer, AskToken, Effect, Membership, News, Question, Way, leaving};
+use super::{Answer, AskToken, Done, Effect, Membership, News, Question, Refused, Way, leaving};
 use crate::safeguard::Safeguard;
 
 /// How often in a minute somebody without a place may show a log: each costs a look at all of it.
@@ -77,7 +77,7 @@ impl Membership {
             }
             Question::Show(events) => self.shown_by(peer, events, now),
             Question::Enter(event) => self
-                .let_through(peer, event, now)
+                .let_through(Some(peer), event, now)
                 .map(|()| self.log_beyond(&[])),
             Question::Key(epoch) => self.secret_for(peer, epoch),
         };
@@ -205,10 +205,37 @@ impl Membership {
         endorsed
     }
 
-    /// Lets a newcomer in, if the invite is open.
+    /// Carries out [`Command::Admit`](super::Command::Admit). A device that has a place gets the log again.
+    pub(super) fn admit(&mut self, event: VerifiedEvent, now: Now) -> Result<Done, Refused> {
+        let statement = Statement::read(&event, self.group).map_err(|_| Refused::OtherTopic)?;
+        let Act::Join(join) = statement.act() else {
+            return Err(Refused::NoSuchThing);
+        };
+        if !self.is_in() {
+            return Err(Refused::NotAMember);
+        }
+        let Claim {
+            person, endpoint, ..
+        } = join.claim;
+        if self
+            .state
+            .places_of(person)
+            .all(|place| place.endpoint != endpoint)
+        {
+            if self.state.authors.contains(&person) {
+                return Err(Refused::AlreadyIn);
+            }
+            self.let_through(None, event, now)
+                .map_err(|_| Refused::NoSuchThing)?;
+        }
+        Ok(Done::Statements(self.events_without(&[])))
+    }
+
+    /// Lets a newcomer in, if the invite is open. If the `Join` came `from` no peer, it may have waited in a mailbox
+    /// beyond the invite's end.
     fn let_through(
         &mut self,
-        peer: PeerId,
+        from: Option<PeerId>,
         event: VerifiedEvent,
         now: Now,
     ) -> Result<(), GroupRefusal> {
@@ -218,7 +245,8 @@ impl Membership {
         let Act::Join(join) = statement.act() else {
             return Err(GroupRefusal::Unknown);
         };
-        if join.claim.endpoint != peer {
+        let peer = join.claim.endpoint;
+        if from.is_some_and(|from| from != peer) {
             return Err(GroupRefusal::Unknown);
         }
         let invite = join.claim.invite;
@@ -238,10 +266,10 @@ impl Membership {
         if !entering.take(ENTERING_PER_MINUTE_MAX, now) {
             return Err(GroupRefusal::Busy);
         }
-        let is_over = |_, until| has_ended(until, now.unix);
+        let is_over = |_, until| from.is_some() && has_ended(until, now.unix);
         self.check_invite(log, &self.state, by, &join.claim, is_over)?;
         let id = event.id();
-        self.hear(Some(peer), Way::Stream, vec![event]);
+        self.hear(from, Way::Stream, vec![event]);
         let is_taken = self.log.as_ref().is_some_and(|log| log.contains(id));
         if is_taken && self.state.has_place(peer) {
             Ok(())

@@ -49,6 +49,9 @@ impl Membership {
             },
             Command::Leave => Ok(self.leave_topic(now)),
             Command::TakeLog(events) => self.take_log(events),
+            Command::CopyJoin => self.copy_join(),
+            Command::Admit(join) => self.admit(join, now),
+            Command::TakeAdmission(log) => self.take_admission(log, now),
             Command::TakeMail {
                 statements,
                 secrets,

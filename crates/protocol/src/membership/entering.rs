@@ -465,15 +465,20 @@ impl Membership {
         let may_end_wait =
             wait.is_some_and(|wait| wait.peers.contains(peer) && !wait.listed.contains(&peer));
         let (outcome, news) = match answer {
-            Some(Answer::Log { give, .. }) => match self.let_in(peer, invite, give, now) {
+            Some(Answer::Log { give, .. }) => match self.let_in(Some(peer), invite, give, now) {
                 Ok(()) => return,
                 Err(FalseTicket) => (Standing::FalseTicket, News::FalseTicket),
             },
             Some(Answer::Refuse(reason)) => (Standing::refused(reason), News::NotLetIn(reason)),
             Some(Answer::Key(_)) | None => return,
         };
-        // After some refusals another member may know more, or have time.
-        if outcome == Standing::Waiting {
+        // After some refusals another member may know more, or have time. The invite to a talk is renewed.
+        let ticket = self
+            .entering
+            .waiting()
+            .and_then(|last| last.ticket.as_ref());
+        let is_to_talk = ticket.is_some_and(|ticket| ticket.name.invited_to_talk().is_some());
+        if outcome == Standing::Waiting || (outcome == Standing::InviteEnded && is_to_talk) {
             return;
         }
         if may_end_wait {
@@ -489,10 +494,31 @@ impl Membership {
         }
     }
 
-    /// Takes the log of a member who has taken the `Join` by `invite`.
+    pub(super) fn copy_join(&self) -> Result<Done, Refused> {
+        let last = self.entering.waiting().filter(|_| self.log.is_none());
+        Ok(Done::Statements(vec![
+            last.ok_or(Refused::NoSuchThing)?.join.clone(),
+        ]))
+    }
+
+    pub(super) fn take_admission(
+        &mut self,
+        log: Vec<VerifiedEvent>,
+        now: Now,
+    ) -> Result<Done, Refused> {
+        let mut attempts = self.entering.attempts.iter();
+        let attempt = attempts.find(|it| log.iter().any(|event| event.id() == it.join.id()));
+        let invite = attempt.ok_or(Refused::NoSuchThing)?.invite;
+        self.let_in(None, invite, log, now)
+            .map_err(|FalseTicket| Refused::OtherTopic)?;
+        Ok(Done::Stored)
+    }
+
+    /// Takes the log of a member who has taken the `Join` by `invite`. Only one that came from a `peer` is a
+    /// comparison.
     fn let_in(
         &mut self,
-        peer: PeerId,
+        peer: Option<PeerId>,
         invite: InviteKey,
         mut give: Vec<VerifiedEvent>,
         now: Now,
@@ -521,14 +547,16 @@ impl Membership {
             return Err(FalseTicket);
         }
         self.begin_log(&give);
-        self.hear(Some(peer), Way::Stream, give);
+        self.hear(peer, Way::Stream, give);
         // All of it is known where it came from.
         self.fresh.clear();
         if self.is_in() {
             self.end_attempts();
             self.returning.is_new_here();
             self.seek_as_newcomer(now);
-            self.compared(peer, now);
+            if let Some(peer) = peer {
+                self.compared(peer, now);
+            }
         }
         Ok(())
     }

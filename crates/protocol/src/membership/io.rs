@@ -120,6 +120,14 @@ pub enum Command {
         /// Epochs with their secrets.
         secrets: Vec<(EventId, EpochSecret)>,
     },
+    /// To have the `Join` with which this device waits. Answered by
+    /// [`Done::Statements`].
+    CopyJoin,
+    /// To let in the other person of a talk by a `Join` that came through another topic, although its invite may have
+    /// ended. The caller has checked whose it is. Answered by [`Done::Statements`] with the log.
+    Admit(VerifiedEvent),
+    /// To take that log, which is no comparison of logs.
+    TakeAdmission(Vec<VerifiedEvent>),
     /// To begin a new epoch.
     Rotate,
     /// To leave the topic with all own devices. A device that is not in leaves only for itself.
@@ -139,6 +147,8 @@ pub enum Done {
     MemberKey(MemberSecret),
     /// The member keys.
     MemberKeys(Vec<MemberSecret>),
+    /// Statements, parents first. All of them are stored.
+    Statements(Vec<VerifiedEvent>),
     /// What the mailbox needs of the log. All of it is stored.
     Members(Box<Members>),
 }

@@ -153,9 +153,12 @@ impl Membership {
     /// Writes a `RemoveDevice` for each of these places, and returns how many it wrote. A key whose quota is
     /// used up does not stop the others.
     pub(super) fn end_places(&mut self, places: &[MemberDevice], now: Now) -> usize {
-        let places = places.iter().map(|place| (place.member, place.device));
+        // This device comes last, so that a leave names the one that wrote it.
+        let places = places
+            .iter()
+            .map(|place| (place.device == self.me.device, place.member, place.device));
         let mut written = 0;
-        for (member, device) in places.collect::<BTreeSet<_>>() {
+        for (_, member, device) in places.collect::<BTreeSet<_>>() {
             match self.write_as(member, &Act::RemoveDevice(device), None, now) {
                 Ok(id) => {
                     self.await_hearing(id);

@@ -5,10 +5,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kukuri_domain::{
-    AuthorId, DeviceId, EventId, Now, PeerId, SignedEvent, VerifiedEvent,
+    AuthorId, DeviceId, EventId, Now, PeerId, SignedEvent, UnixMs, VerifiedEvent,
     limits::{MAILBOX_STATEMENT_BYTES_MAX, PARCEL_EVENTS_BYTES_MAX},
     mailbox::packed_len,
-    roster::{Act, EpochSecret, Log, State, Statement},
+    roster::{Act, EpochSecret, Log, MemberKey, State, Statement},
 };
 
 use super::{Done, Membership, Way, crossing::Crossings};
@@ -21,6 +21,10 @@ pub struct Members {
     pub devices: BTreeMap<DeviceId, PlacedDevice>,
     /// The devices for which parcels are sealed: those with a place, and this one.
     pub readers: BTreeSet<DeviceId>,
+    /// The devices that have left by themselves and that nothing else removes, each with the statement of its leave.
+    pub leaves: BTreeMap<DeviceId, EventId>,
+    /// When this device last got a place, by the clock of who wrote that.
+    pub joined_at: UnixMs,
     /// The ids of all statements.
     pub log: BTreeSet<EventId>,
     /// The statements that took somebody out.
@@ -115,9 +119,23 @@ impl Membership {
             }));
         }
         let best = self.best_epoch().filter(|_| self.is_in());
+        let brings_this = |one: &&&Statement| match one.act() {
+            Act::Join(join) => join.claim.device == self.me.device,
+            Act::Device { device, .. } => *device == self.me.device,
+            _ => false,
+        };
+        let joins = statements
+            .iter()
+            .filter(brings_this)
+            .filter_map(|one| self.events.get(&one.id()));
         Members {
             devices,
             readers,
+            leaves: self.list_leaves(&statements),
+            joined_at: joins
+                .map(|event| event.order().at())
+                .max()
+                .unwrap_or_default(),
             log: statements.iter().map(|one| one.id()).collect(),
             takings: self.state.takings.clone(),
             last_takings: last_takings(&statements, &self.state.takings),
@@ -127,6 +145,29 @@ impl Membership {
             is_unanswered: self.is_unanswered(now.unix),
             crossed_writers: BTreeSet::new(),
         }
+    }
+
+    /// A leave ends with the device that writes it. A thief who leaves after his removal has two removals.
+    fn list_leaves(&self, statements: &[&Statement]) -> BTreeMap<DeviceId, EventId> {
+        let Some(log) = self.log.as_ref().filter(|_| !self.departed.is_empty()) else {
+            return BTreeMap::new();
+        };
+        let departures = log.departures();
+        let mut leaves = BTreeMap::new();
+        let mut removed = BTreeSet::from_iter(self.state.places.iter().map(|place| place.device));
+        for one in statements {
+            let Act::RemoveDevice(device) = *one.act() else {
+                continue;
+            };
+            let key = MemberKey(one.by().0);
+            if departures.get(&key) != Some(&one.id()) {
+                removed.insert(device);
+            } else if self.state.members.contains_key(&key) {
+                leaves.insert(device, one.id());
+            }
+        }
+        leaves.retain(|device, _| !removed.contains(device));
+        leaves
     }
 
     fn placed_devices(&self) -> BTreeMap<DeviceId, PlacedDevice> {

@@ -1,4 +1,4 @@
-//! A request that this person sent, and that is not known to have arrived.
+//! A request that this person sent: to a talk until that opens, to another topic until it has arrived.
 //!
 //! Must never tell a declined request from an unanswered one: only a receipt counts.
 
@@ -10,7 +10,7 @@ use kukuri_domain::{
 use kukuri_protocol::json::record_key;
 use serde::{Deserialize, Serialize};
 
-use super::DAY_MS;
+use super::RESENT_MS;
 use crate::{
     engine::local::{LocalEntries, LocalReader},
     ports::{EntryStore, EventStore, RecordKey, StoreError},
@@ -18,9 +18,6 @@ use crate::{
 
 /// Before the topic and the invited person.
 const SENT: RecordKey<SentRequest> = record_key("sent/");
-
-/// How long a request is sent again.
-const RESENT_MS: u64 = 90 * DAY_MS;
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct SentRequest {
@@ -39,13 +36,16 @@ pub(crate) struct SentRequest {
     pub(crate) is_private: bool,
     /// The known endpoints of the person.
     pub(crate) devices: BTreeSet<PeerId>,
-    /// When the user sent it.
+    /// When the user sent it, or else when the person last answered.
     pub(crate) first_at: UnixMs,
     /// When the node found that it cannot send it again.
     pub(crate) given_up_at: Option<UnixMs>,
     /// Whether its ticket is of no use, and the node must hear from the topic before it makes another.
     #[serde(default)]
     pub(crate) is_held: bool,
+    /// Whether the person has confirmed one of its tickets.
+    #[serde(default)]
+    pub(crate) has_arrived: bool,
 }
 
 impl SentRequest {
@@ -63,6 +63,7 @@ impl SentRequest {
             first_at,
             given_up_at: None,
             is_held: true,
+            has_arrived: false,
         }
     }
 
@@ -84,7 +85,7 @@ impl SentRequest {
         now < self.until && !sent_at.is_ahead_of(now)
     }
 
-    /// Whether a device of the person has confirmed one of its events before their end. Equal sets
+    /// Whether a device of the person has confirmed it, or one of its events before their end. Equal sets
     /// confirm an ended event too, although neither side counts it.
     pub(crate) async fn has_receipt(&self, store: &dyn EventStore) -> Result<bool, StoreError> {
         for &(through, id) in &self.events {
@@ -96,11 +97,11 @@ impl SentRequest {
                 return Ok(true);
             }
         }
-        Ok(false)
+        Ok(self.has_arrived)
     }
 }
 
-/// The requests of this person that are not known to have arrived.
+/// The requests of this person that may have to be sent again.
 pub(crate) async fn all_sent(store: &dyn EntryStore) -> Result<Vec<SentRequest>, StoreError> {
     LocalReader::new(store).list_values(SENT).await
 }

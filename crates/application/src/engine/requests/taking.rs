@@ -12,13 +12,13 @@ use kukuri_domain::{
 use kukuri_protocol::json::record_key;
 use zeroize::Zeroizing;
 
-use super::{Answer, DECLINED_MS, ReceivedRequest, Verdict, judge};
+use super::{Answer, ReceivedRequest, Verdict, judge};
 use crate::{
     engine::{
         local::{LocalEntries, LocalReader},
         talks::all_talks,
     },
-    ports::{EntryStore, Page, RecordKey, StoreError},
+    ports::{EntryStore, Page, RecordKey, StoreError, TopicBook},
 };
 
 /// Before the person who invites and the group. Not expendable: it has the user's answer.
@@ -39,14 +39,21 @@ pub(crate) async fn all_received(
     Ok(all)
 }
 
+/// A request that was stored.
+pub(in crate::engine) struct Taken {
+    pub(in crate::engine) by: AuthorId,
+    /// Whether it only brings another ticket.
+    pub(in crate::engine) is_renewal: bool,
+}
+
 impl LocalEntries {
-    /// Looks at an invite that is in a topic. If it is for this person and new to them, it is stored; then
-    /// this returns who invites.
+    /// Looks at an invite that is in a topic, and stores it if it is for this person.
     pub(in crate::engine) async fn take_request(
         &self,
         event: &SignedEvent,
         topic: &TopicKeys,
-    ) -> Result<Option<AuthorId>, StoreError> {
+        book: &dyn TopicBook,
+    ) -> Result<Option<Taken>, StoreError> {
         // One after the other: each sees what the last one stored, and a flood takes one core at most.
         let _one_at_a_time = self.writing.lock().await;
         let now = self.clock.now().unix;
@@ -62,24 +69,33 @@ impl LocalEntries {
             || self.has_written_with(topic.id, by, now).await?;
         let talks = all_talks(self.store.as_ref()).await?;
         kept.retain(|one| one.group == received.group || !one.is_disowned(&talks));
-        let verdict = judge(&kept, &received, &talks, now);
-        if verdict != Verdict::Ignore {
-            self.store_received(&received).await?;
+        let mut is_talking = false;
+        for talk in talks.iter().filter(|talk| talk.person == by) {
+            is_talking |= book.joined_topic(talk.topic).await?.is_some();
         }
-        Ok((verdict == Verdict::Keep).then_some(by))
+        let verdict = judge(&kept, &received, &talks, is_talking, now);
+        match verdict {
+            Verdict::Ignore => return Ok(None),
+            Verdict::Renew(answer) => received.answer = answer,
+            Verdict::Keep => {}
+        }
+        self.store_received(&received).await?;
+        let is_renewal = verdict != Verdict::Keep;
+        Ok(Some(Taken { by, is_renewal }))
     }
 
-    /// The text in an invitation and its end, if it is for this person and has not ended.
+    /// The text in an invitation and its end, if it is for this person and ends within `life_ms`.
     pub(in crate::engine) async fn unseal(
         &self,
         event: &SignedEvent,
+        life_ms: u64,
         now: UnixMs,
     ) -> Option<(Zeroizing<String>, UnixMs)> {
         let Meaning::Invitation(invitation) = event.meaning() else {
             return None;
         };
         let by = event.author();
-        let latest = UnixMs(now.0 + INVITATION_MS + EVENT_FUTURE_MS_MAX);
+        let latest = UnixMs(now.0 + life_ms + EVENT_FUTURE_MS_MAX);
         if by == self.identity.author() || invitation.until <= now || invitation.until > latest {
             return None;
         }
@@ -96,7 +112,7 @@ impl LocalEntries {
     ) -> Option<ReceivedRequest> {
         let by = event.author();
         let me = self.identity.author();
-        let (ticket, until) = self.unseal(event, now).await?;
+        let (ticket, until) = self.unseal(event, INVITATION_MS, now).await?;
         // Whether its addresses can be right here is looked at when somebody joins by it.
         let ticket = Ticket::parse(&ticket, true).ok()?;
         let invited = ticket.name.invited_to_talk();
@@ -186,13 +202,9 @@ impl LocalEntries {
 
     async fn store_received(&self, received: &ReceivedRequest) -> Result<(), StoreError> {
         let ReceivedRequest { by, group, .. } = received;
-        // It is remembered for as long as it says what is done with the next one.
-        let until = match received.answer {
-            Some(Answer::Declined(at)) => UnixMs(at.0 + DECLINED_MS).max(received.until),
-            _ => received.until,
-        };
         let key = RECEIVED.join(format!("{by}/{group}"));
-        self.set(key, Some(received), Some(until)).await
+        self.set(key, Some(received), Some(received.matters_until()))
+            .await
     }
 }
 
@@ -209,7 +221,7 @@ mod tests {
     use crate::{
         engine::talks::first_messages,
         ports::{EventLog as _, Identity as _, Origin, PreferenceStore as _},
-        testing::{clock::ManualClock, store::MemoryStore, vault::FakeIdentity},
+        testing::{book::MemoryBook, clock::ManualClock, store::MemoryStore, vault::FakeIdentity},
     };
 
     const NOW: UnixMs = UnixMs(1_800_000_000_000);
@@ -274,9 +286,12 @@ mod tests {
             stored.await.expect("stored");
             let taken = self
                 .local
-                .take_request(&event.into_signed(), &self.topic)
+                .take_request(&event.into_signed(), &self.topic, &MemoryBook::default())
                 .await;
-            taken.expect("a working store")
+            taken
+                .expect("a working store")
+                .filter(|it| !it.is_renewal)
+                .map(|it| it.by)
         }
 
         async fn kept(&self) -> Vec<ReceivedRequest> {

@@ -157,6 +157,15 @@ impl ReceivedMessages {
         (self.summary.posts > 0).then(|| self.summary.clone())
     }
 
+    /// When the newest message was written, by its author's clock.
+    pub(crate) fn last_written_at(&self) -> Option<UnixMs> {
+        let of_summary = (self.summary.posts > 0).then(|| self.order.at());
+        self.messages
+            .last()
+            .map(|message| message.at)
+            .or(of_summary)
+    }
+
     /// Each message, with the place of its post if that has arrived.
     pub(crate) async fn messages_with_posts(
         &self,
@@ -329,10 +338,7 @@ impl LocalEntries {
         up_to: UnixMs,
     ) -> Result<(), StoreError> {
         self.change_messages(by, talk, |received| {
-            let newest = received
-                .messages
-                .last()
-                .map_or(received.order.at(), |message| message.at);
+            let newest = received.last_written_at().unwrap_or(received.order.at());
             Some(ReceivedMessages {
                 seen_up_to: received.seen_up_to.max(up_to.min(newest)),
                 ..received

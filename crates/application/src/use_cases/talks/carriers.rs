@@ -176,6 +176,15 @@ impl Carriers {
         }
     }
 
+    /// All private topics that may carry something for the person.
+    pub(super) fn list_open(&self, person: AuthorId) -> Vec<Carrier> {
+        let shared = self.private(person).into_iter();
+        shared
+            .filter(|carrier| self.is_open(carrier, person))
+            .cloned()
+            .collect()
+    }
+
     /// Whether the person would send a request through this topic, by the same rule. Otherwise it may be a thief's.
     pub(super) fn is_expected(&self, person: AuthorId, through: TopicId) -> bool {
         let private = self.private(person);

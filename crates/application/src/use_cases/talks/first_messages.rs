@@ -107,17 +107,17 @@ impl Talks {
             return Ok(None);
         }
         let (messages, _) = self.own_messages(&joined.talk).await?;
-        if messages.is_empty() {
-            return Ok(None);
-        }
         if joined.request_ends_at.is_none() {
             let mut sent = all_sent(self.ports.store.as_ref()).await?.into_iter();
             let waits = sent.any(|it| it.topic == joined.talk.topic && it.waits_for_safe_topic());
-            return Ok(Some(if waits {
-                Hold::LostDevice
+            return Ok(if waits {
+                (!messages.is_empty()).then_some(Hold::LostDevice)
             } else {
-                Hold::RequestEnded
-            }));
+                Some(Hold::RequestEnded)
+            });
+        }
+        if messages.is_empty() {
+            return Ok(None);
         }
         let is_over_limit =
             messages.len() > MESSAGES_MAX || !messages.iter().all(Message::is_whole);

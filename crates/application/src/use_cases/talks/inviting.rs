@@ -60,8 +60,7 @@ impl Talks {
         share_places(&self.recovery.devices).await;
         let mut invited = Vec::new();
         for (person, through) in routes {
-            self.send_ticket(person, &topic, &through, self.now())
-                .await?;
+            self.send_ticket(person, &topic, &through, None).await?;
             let is_here = through.iter().any(|one| one.connected.contains(&person));
             invited.push((person, is_here));
         }
@@ -127,18 +126,19 @@ impl Talks {
         through: &[Carrier],
     ) -> Result<(), Failure> {
         share_places(&self.recovery.devices).await;
-        self.send_ticket(person, topic, through, self.now()).await
+        self.send_ticket(person, topic, through, None).await
     }
 
     /// Makes a ticket for one person, and sends it through each carrier. Without one the request waits for a
-    /// safe topic. Fails only if it sent nothing. `first_at` is when the user asked for it.
+    /// safe topic. Fails only if it sent nothing. `renewed` is the request that it repeats.
     pub(super) async fn send_ticket(
         &self,
         person: AuthorId,
         topic: &TopicHandle,
         through: &[Carrier],
-        first_at: UnixMs,
+        renewed: Option<&SentRequest>,
     ) -> Result<(), Failure> {
+        let first_at = renewed.map_or(self.now(), |earlier| earlier.first_at);
         let Some((first, others)) = through.split_first() else {
             let from = self.ports.network.local_peer();
             let waiting = SentRequest::waiting(topic.keys().id, person, from, first_at);
@@ -186,6 +186,7 @@ impl Talks {
             first_at,
             given_up_at: None,
             is_held: false,
+            has_arrived: renewed.is_some_and(|earlier| earlier.has_arrived),
         };
         if let Err(error) = self.local().store_sent(&sent).await {
             tracing::warn!(%error, "failed to store a request that was sent");

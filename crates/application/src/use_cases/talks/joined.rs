@@ -23,8 +23,8 @@ use crate::{
 /// Where a talk stands, from the least to the most useful.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Phase {
-    /// Either person has left it, somebody else has used its ticket, this device was not let in, or the other
-    /// person has lost every device that is in. The last ends when a device that they have restored comes in.
+    /// Either person has left it, somebody else has used its ticket, this device was not let in or has had no
+    /// request for 90 days, or the other person has lost every device that is in. The last ends when a device that they have restored comes in.
     Over,
     /// This person founded it, and the other has not joined.
     Unanswered,
@@ -54,7 +54,7 @@ pub(crate) struct JoinedTalk {
     pub(crate) talk: Talk,
     pub(super) topic: TopicHandle,
     pub(super) phase: Phase,
-    /// When its request ends, while that is open and the talk is not.
+    /// When its first messages end, while its request is open and the talk is not.
     pub(super) request_ends_at: Option<UnixMs>,
     group: GroupId,
     roster: Roster,
@@ -89,6 +89,15 @@ pub(super) fn reaction(joined: &[JoinedTalk], request: &ReceivedRequest, me: Aut
     }
 }
 
+/// When a ticket ends, or else would have ended had it been renewed at each end.
+fn next_end(end: UnixMs, now: UnixMs) -> UnixMs {
+    let renewals = now
+        .0
+        .checked_sub(end.0)
+        .map_or(0, |over_ms| over_ms / INVITATION_MS + 1);
+    UnixMs(end.0 + renewals * INVITATION_MS)
+}
+
 /// Whether the other person is in, and has removed each of their devices there in another topic.
 fn has_only_lost_devices(talk: &Talk, roster: &Roster) -> bool {
     let mut places = roster.state.places_of(talk.person).peekable();
@@ -107,21 +116,16 @@ impl JoinedTalk {
         let roster = group.roster().await.ok()?;
         let state = &roster.state;
         let is_third = |author: &AuthorId| ![me, talk.person].contains(author);
-        let has_ticket = |one: &ReceivedRequest| one.topic() == talk.topic && one.until > roster.at;
+        let request = received.iter().find(|one| one.topic() == talk.topic);
         let phase = match group.standing() {
             Standing::In if state.authors.iter().any(is_third) => Phase::Over,
             Standing::In if has_only_lost_devices(&talk, &roster) => Phase::Over,
             Standing::In if state.places_of(talk.person).next().is_some() => Phase::Live,
             Standing::In if !state.authors.contains(&talk.person) => Phase::Unanswered,
-            Standing::Waiting if roster.log.is_some() || received.iter().any(has_ticket) => {
-                Phase::Waiting
-            }
+            Standing::Waiting if roster.log.is_some() || request.is_some() => Phase::Waiting,
             _ => Phase::Over,
         };
-        let ticket_ends_at = received
-            .iter()
-            .find(|one| has_ticket(one))
-            .map(|one| one.until);
+        let ticket_ends_at = request.map(|one| one.until);
         let mut joined = Self {
             talk,
             topic,
@@ -136,7 +140,7 @@ impl JoinedTalk {
                 let end = invite.map(|(at, _)| UnixMs(at.0.saturating_add(INVITATION_MS)));
                 end.filter(|end| *end > joined.roster.at)
             }
-            Phase::Waiting => ticket_ends_at,
+            Phase::Waiting => ticket_ends_at.map(|end| next_end(end, joined.roster.at)),
             Phase::Live | Phase::Over => None,
         };
         Some(joined)

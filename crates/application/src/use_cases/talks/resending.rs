@@ -1,4 +1,4 @@
-//! Sends a request again if it ends without a receipt, is lost, or is dated ahead.
+//! Sends a request again if it ends, is lost, or is dated ahead. A receipt ends that, except for a talk.
 //!
 //! A ticket lasts two weeks, and people stay away for longer. Must never renew an invite that was withdrawn,
 //! nor move a request from private topics to a public one, where a removed device can open it.
@@ -22,7 +22,10 @@ use crate::{
     engine::{
         Roster, TopicHandle, members,
         requests::{SentRequest, all_sent},
-        talks::all_talks,
+        talks::{
+            find_talk,
+            first_messages::{find, list_received},
+        },
     },
     views::{Access, Standing, TopicEvent},
 };
@@ -103,7 +106,12 @@ impl Talks {
         topic: &TopicHandle,
         roster: &Roster,
     ) -> Result<(), Failure> {
-        if is_settled(sent, roster) || self.has_arrived(sent).await? {
+        if is_settled(sent, roster) {
+            return Ok(self.local().change_sent(sent, None).await?);
+        }
+        let store = self.ports.store.as_ref();
+        let sent = &self.add_answers(sent).await?;
+        if sent.has_arrived && find_talk(store, sent.topic).await?.is_none() {
             return Ok(self.local().change_sent(sent, None).await?);
         }
         let now = self.now();
@@ -162,14 +170,28 @@ impl Talks {
         Ok(!sent.events.is_empty())
     }
 
-    /// Whether the person has confirmed the request. Asks their connected devices, which send no receipt
-    /// for what another member gave them.
-    async fn has_arrived(&self, sent: &SentRequest) -> Result<bool, Failure> {
+    /// Stores whether the person has confirmed the request, and when they last wrote. Asks their connected devices,
+    /// which send no receipt for what another member gave them.
+    async fn add_answers(&self, sent: &SentRequest) -> Result<SentRequest, Failure> {
         let store = self.ports.store.as_ref();
         let mut known = sent.clone();
-        if sent.has_receipt(store).await? {
-            return Ok(true);
+        if !sent.has_receipt(store).await? {
+            self.ask_for_receipts(&mut known).await?;
         }
+        let received = list_received(store).await?;
+        let written_at = find(&received, sent.to, sent.topic).and_then(|it| it.last_written_at());
+        known.has_arrived = written_at.is_some() || known.has_receipt(store).await?;
+        known.first_at = written_at
+            .filter(|at| *at <= self.now())
+            .unwrap_or_default()
+            .max(sent.first_at);
+        if known != *sent {
+            self.local().change_sent(sent, Some(&known)).await?;
+        }
+        Ok(known)
+    }
+
+    async fn ask_for_receipts(&self, sent: &mut SentRequest) -> Result<(), Failure> {
         for &(through, id) in &sent.events {
             let Some(carrier) = self.engine.topic(&through) else {
                 continue;
@@ -177,23 +199,19 @@ impl Talks {
             // A topic that has just been left has no peers.
             for peer in carrier.peers().await.unwrap_or_default() {
                 if peer.author.as_ref().map(|author| author.pubkey) == Some(sent.to) {
-                    known.devices.insert(peer.id);
+                    sent.devices.insert(peer.id);
                     if self.now() < sent.until {
                         carrier.confirm_with(peer.id, vec![id]).await?;
                     }
                 }
             }
         }
-        if known != *sent {
-            self.local().change_sent(sent, Some(&known)).await?;
-        }
-        Ok(known.has_receipt(store).await?)
+        Ok(())
     }
 
     async fn send_again(&self, sent: &SentRequest, topic: &TopicHandle) -> Result<(), Failure> {
         let _one_at_a_time = self.opening.lock().await;
-        let talks = all_talks(self.ports.store.as_ref()).await?;
-        let talk = talks.into_iter().find(|talk| talk.topic == sent.topic);
+        let talk = find_talk(self.ports.store.as_ref(), sent.topic).await?;
         if talk.is_some() {
             let current = self.joined_with(sent.to).await?.into_iter().next();
             let current = current.map(|one| (one.talk.topic, one.phase));
@@ -209,7 +227,7 @@ impl Talks {
             Route::Through(carriers) => carriers,
             // It waits on while the two share nothing, as between an old topic and the recreated one.
             _ if sent.waits_for_safe_topic() => return Ok(()),
-            Route::Closed => return self.send_ticket(sent.to, topic, &[], sent.first_at).await,
+            Route::Closed => return self.send_ticket(sent.to, topic, &[], Some(sent)).await,
             Route::Exposed(_) | Route::None => Vec::new(),
         };
         through.retain(|carrier| carrier.members.is_some() || !sent.is_private);
@@ -224,7 +242,7 @@ impl Talks {
             ..sent.clone()
         };
         self.local().change_sent(sent, Some(&tried)).await?;
-        self.send_ticket(sent.to, topic, &through, sent.first_at)
+        self.send_ticket(sent.to, topic, &through, Some(sent))
             .await?;
         match talk {
             Some(talk) => self.record_request(&talk).await,

@@ -707,7 +707,7 @@ impl Person {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_request_is_sent_again_until_it_has_a_receipt() {
+async fn a_request_is_sent_again_for_90_days_also_after_its_receipt() {
     let hub = Hub::new();
     let (ann, bob) = two(&hub).await;
     let bobs = bob.client.author();
@@ -722,10 +722,13 @@ async fn a_request_is_sent_again_until_it_has_a_receipt() {
     sleep(SETTLE).await;
     assert!(ann.undelivered().await.is_empty());
     drop(bob);
+    let is_open = async |ann: &Person| {
+        let sent = ann.requests_in_lobby().await;
+        sent.iter().any(|it| !it.has_expired(ann.client.now()))
+    };
     let ann = ann.after(&hub, 15).await;
-    let now = ann.client.now();
-    let sent = ann.requests_in_lobby().await;
-    assert!(sent.iter().all(|event| event.has_expired(now)));
+    assert!(is_open(&ann).await);
+    assert!(!is_open(&ann.after(&hub, 45).await).await);
 }
 
 const YEAR_MS: u64 = 365 * 24 * 60 * 60 * 1_000;

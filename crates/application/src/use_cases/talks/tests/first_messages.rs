@@ -315,6 +315,8 @@ async fn messages_wait_after_a_received_request_has_ended() {
     assert_eq!(ann.talk_view("@bob").await.hold, None);
     drop((bob, cleo));
     let ann = ann.after(&hub, 15).await;
+    assert_eq!(ann.talk_view("@bob").await.hold, None);
+    let ann = ann.after(&hub, 90).await;
     assert_eq!(ann.talk_view("@bob").await.hold, Some(Hold::RequestEnded));
 }
 

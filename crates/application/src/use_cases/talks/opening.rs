@@ -1,0 +1,239 @@
+//! Opens a talk without a meeting, by two sealed events in a shared private topic (ADR 0044).
+//!
+//! 1. The person who has accepted sends the `Join` with which their device waits.
+//! 2. The device that has asked admits it, and answers with the log.
+//! 3. The other device checks that log against its ticket. The talk's mailbox brings the secret and the posts.
+//!
+//! Must never send or take such an event while first messages are held back, nor admit a device that has no place
+//! in the shared topic: a thief has the identity, too.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kukuri_domain::{
+    EventId, SignedEvent, TopicId, UnixMs, VerifiedEvent,
+    roster::{Act, Statement},
+};
+use kukuri_protocol::{
+    json::record_key,
+    membership::{Command, Done},
+};
+use serde::{Deserialize, Serialize};
+
+use super::{Talks, carriers::Carrier, joined::Phase};
+use crate::{
+    Failure,
+    engine::{
+        GroupError, GroupHandle, TopicHandle,
+        talks::{
+            Talk, all_talks,
+            opening::{OPENING_BYTES_MAX, OPENING_MS, Opening, ReceivedOpening},
+        },
+    },
+    ports::RecordKey,
+    use_cases::preferences::json,
+    views::Standing,
+};
+
+/// Expendable: without it a `Join` goes once more.
+const SENT: RecordKey<BTreeMap<TopicId, SentJoin>> = record_key("talks/sent-joins").expendable();
+
+/// The age at which a `Join` is sent again, in milliseconds. The other person then has three weeks to find it.
+const RENEW_MS: u64 = OPENING_MS / 4;
+
+#[derive(Serialize, Deserialize)]
+struct SentJoin {
+    join: EventId,
+    through: TopicId,
+    at: UnixMs,
+}
+
+impl Talks {
+    /// The running talks in which this device waits, or has an event to deal with.
+    pub(crate) async fn list_opening(&self) -> Result<Vec<Talk>, Failure> {
+        let received = self.local().list_openings().await?;
+        let mut talks = all_talks(self.ports.store.as_ref()).await?;
+        talks.retain(|talk| {
+            let standing = self
+                .engine
+                .topic(&talk.topic)
+                .and_then(|it| Some(it.group()?.standing()));
+            let has_event = received.iter().any(|it| it.talk == talk.topic);
+            talk.person != self.me()
+                && standing.is_some_and(|standing| standing == Standing::Waiting || has_event)
+        });
+        Ok(talks)
+    }
+
+    /// Takes the next step through one of the `shared` topics. Returns whether there was one.
+    pub(crate) async fn go_on_opening(
+        &self,
+        talk: &Talk,
+        shared: &BTreeSet<TopicId>,
+    ) -> Result<bool, Failure> {
+        let _one_at_a_time = self.opening.lock().await;
+        let Some(joined) = self.list_joined(|it| it.topic == talk.topic).await?.pop() else {
+            return Ok(false);
+        };
+        let Some(group) = joined.topic.group().filter(|_| !joined.is_over()) else {
+            return Ok(false);
+        };
+        if Box::pin(self.hold_for(talk.person)).await?.is_some() {
+            return Ok(false);
+        }
+        let mut carriers = self.carriers().await?.list_open(talk.person);
+        carriers.retain(|carrier| shared.contains(&carrier.topic.keys().id));
+        let mut received = self.local().list_openings().await?;
+        received.retain(|it| it.talk == talk.topic);
+        for one in &received {
+            if let Some(carrier) = carriers.iter().find(|it| it.topic.keys().id == one.through) {
+                let has_changed = self.take_opening(talk, group, one, &carrier.topic).await?;
+                self.local().finish_opening(one).await?;
+                if has_changed {
+                    return Ok(true);
+                }
+            }
+        }
+        match joined.phase {
+            Phase::Waiting => self.send_join(talk, group, &carriers).await,
+            _ => Ok(false),
+        }
+    }
+
+    /// Step 1, unless the `Join` is on its way.
+    async fn send_join(
+        &self,
+        talk: &Talk,
+        group: &GroupHandle,
+        carriers: &[Carrier],
+    ) -> Result<bool, Failure> {
+        let Some((join, carrier)) = ask(group, Command::CopyJoin)
+            .await?
+            .and_then(|mut it| it.pop())
+            .zip(carriers.first())
+        else {
+            return Ok(false);
+        };
+        let book = &self.ports.book;
+        let now = self.now();
+        let is_on_its_way = |sent: &SentJoin| {
+            sent.join == join.id()
+                && sent.at.is_within(RENEW_MS, now)
+                && carriers.iter().any(|it| it.topic.keys().id == sent.through)
+        };
+        if book
+            .record(SENT)
+            .await?
+            .unwrap_or_default()
+            .get(&talk.topic)
+            .is_some_and(is_on_its_way)
+        {
+            return Ok(false);
+        }
+        let sent = SentJoin {
+            join: join.id(),
+            through: carrier.topic.keys().id,
+            at: now,
+        };
+        self.send_opening(talk, &carrier.topic, Some(join), Vec::new())
+            .await?;
+        let remember = |all: &mut BTreeMap<TopicId, SentJoin>| {
+            all.retain(|_, one| one.at.is_within(RENEW_MS, now));
+            all.insert(talk.topic, sent);
+        };
+        book.update_record(SENT, remember).await?;
+        Ok(true)
+    }
+
+    /// Step 2 or 3. Returns whether the event was accepted.
+    async fn take_opening(
+        &self,
+        talk: &Talk,
+        group: &GroupHandle,
+        received: &ReceivedOpening,
+        shared: &TopicHandle,
+    ) -> Result<bool, Failure> {
+        let (join, log) = self.local().read_opening(received).await?;
+        let Some(join) = join else {
+            let is_waiting = group.standing() == Standing::Waiting;
+            return Ok(is_waiting && ask(group, Command::TakeAdmission(log)).await?.is_some());
+        };
+        if talk.asked_at.is_none() || !self.may_admit(talk, group, &join, shared).await? {
+            return Ok(false);
+        }
+        let Some(log) = ask(group, Command::Admit(join)).await? else {
+            return Ok(false);
+        };
+        self.send_opening(talk, shared, None, log).await?;
+        Ok(true)
+    }
+
+    /// Whether a `Join` is that of a device of the person in the shared topic, and the answer will fit a parcel.
+    async fn may_admit(
+        &self,
+        talk: &Talk,
+        group: &GroupHandle,
+        join: &VerifiedEvent,
+        shared: &TopicHandle,
+    ) -> Result<bool, Failure> {
+        let statement = Statement::read(join, group.id());
+        let Ok(Act::Join(said)) = statement.as_ref().map(Statement::act) else {
+            return Ok(false);
+        };
+        let claim = said.claim;
+        let roster = self
+            .engine
+            .roster(shared.keys().id)
+            .await?
+            .unwrap_or_default();
+        let mut places = roster.state.places_of(talk.person);
+        let has_place =
+            places.any(|place| (place.device, place.endpoint) == (claim.device, claim.endpoint));
+        let mut log = self
+            .ports
+            .book
+            .group(talk.topic)
+            .await?
+            .map(|it| it.statements)
+            .unwrap_or_default();
+        log.push(join.clone().into_signed());
+        let answer = Opening {
+            talk: talk.topic,
+            join: None,
+            log,
+        };
+        Ok(claim.person == talk.person && has_place && json(&answer)?.len() <= OPENING_BYTES_MAX)
+    }
+
+    async fn send_opening(
+        &self,
+        talk: &Talk,
+        through: &TopicHandle,
+        join: Option<SignedEvent>,
+        log: Vec<SignedEvent>,
+    ) -> Result<(), Failure> {
+        let text = json(&Opening {
+            talk: talk.topic,
+            join,
+            log,
+        })?;
+        through
+            .send_invite(talk.person, &text, UnixMs(self.now().0 + OPENING_MS))
+            .await?;
+        Ok(())
+    }
+}
+
+/// Returns the statements with which the membership answers, or `None` if it refuses.
+async fn ask(
+    group: &GroupHandle,
+    command: Command,
+) -> Result<Option<Vec<SignedEvent>>, GroupError> {
+    match group.command(command).await {
+        Ok(Done::Statements(events)) => Ok(Some(
+            events.into_iter().map(VerifiedEvent::into_signed).collect(),
+        )),
+        Ok(_) => Ok(Some(Vec::new())),
+        Err(GroupError::Refused(_)) => Ok(None),
+        Err(error) => Err(error),
+    }
+}
