@@ -543,6 +543,12 @@ pub enum Command {
         ))]
         #[arg(long)]
         resend: bool,
+        #[arg(help = pick(
+            "A mailbox that was read is enough: wait only a moment for a member, and exit with 0",
+            "メールボックスから受信できれば成功とする。メンバーは少しだけ待ち、終了コードは 0 になる",
+        ))]
+        #[arg(long)]
+        mailbox: bool,
     },
     #[command(about = pick("List the connected members", "接続中のメンバーを表示する"))]
     #[command(after_help = PEERS_EXAMPLES)]
@@ -920,6 +926,7 @@ const SYNC_EXAMPLES: AfterHelp = AfterHelp(&[
         "kukuri sync",
         "kukuri sync lobby --wait 60",
         "kukuri sync --resend",
+        "kukuri sync --mailbox",
         "kukuri read lobby",
         "kukuri sync --json",
     ]),
@@ -1010,9 +1017,9 @@ const DEMO_EXAMPLES: AfterHelp = AfterHelp(&[
     ),
     Text(
         "With --internet it says whom it will ask, and waits for your consent. The report has times and \
-         causes, and no addresses or keys. It uses the DHT and the relays of your configuration.",
+         causes, and no addresses or keys. It uses the DHT, the relays and the suggested mailbox servers of your configuration.",
         "--internet を付けると、通信する相手を示して同意を待つ。報告には時間と原因が入り、アドレスや鍵は\
-         入らない。設定されている DHT とリレーを使う。",
+         入らない。設定されている DHT、リレー、メールボックスの候補サーバーを使う。",
     ),
     Examples(&[
         "kukuri demo",

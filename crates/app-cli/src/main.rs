@@ -263,7 +263,17 @@ async fn run(cli: Cli) -> Result<(), Failure> {
             topic,
             wait,
             resend,
-        } => commands::sync::run(args, topic.as_deref(), Duration::from_secs(wait), resend).await,
+            mailbox,
+        } => {
+            commands::sync::run(
+                args,
+                topic.as_deref(),
+                Duration::from_secs(wait),
+                resend,
+                mailbox,
+            )
+            .await
+        }
         Command::Peers { topic } => state::peers(args, topic.as_deref()).await,
         Command::Status => state::status(args).await,
         Command::Top { once } => top::run(args, once).await,

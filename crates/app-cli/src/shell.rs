@@ -193,7 +193,14 @@ impl<'a> Shell<'a> {
             }
             ShellCommand::Sync { wait } => {
                 let topic = Some(self.topic()?.into());
-                sync::show(client, console, topic, Duration::from_secs(wait)).await
+                sync::show(
+                    client,
+                    console,
+                    topic,
+                    Duration::from_secs(wait),
+                    sync::Extent::WithFiles,
+                )
+                .await
             }
             ShellCommand::Topics => topics::show_all(client, console).await,
             ShellCommand::Use { topic } => self.use_topic(&topic).await,

@@ -47,4 +47,5 @@ pub(crate) mod scope;
 pub(crate) mod talks;
 pub(crate) mod topic_views;
 pub(crate) mod topics;
+pub(crate) mod unconfirmed;
 pub(crate) mod unread;

@@ -86,8 +86,8 @@ pub use kukuri_protocol::{
     session::{Arrival, Counters, FlowView, StalledView},
 };
 pub use mailbox::{
-    MailboxChangeView, MailboxFailure, MailboxProposal, MailboxRelay, MailboxView, SwitchedOnView,
-    UnfitRelay,
+    MailboxChangeView, MailboxFailure, MailboxGap, MailboxProposal, MailboxRelay, MailboxView,
+    SwitchedOnView, UnfitRelay,
 };
 pub use members::{
     Access, DeviceView, HeardView, InviteView, LogEntryView, LogView, LogWhat, MemberChange,

@@ -35,6 +35,7 @@ pub use entry::{EntryKey, EntryValue, Hlc};
 pub use event::{AuthorId, DeviceId, EventId, EventOrder, EventRef, SignedEvent, VerifiedEvent};
 pub use file::{Attachment, FileId};
 pub use peer::{PeerAddress, PeerId};
+pub use text_form::is_deceptive;
 pub use time::{Now, UnixMs};
 pub use topic::{Epoch, SwarmId, TopicId, TopicKeys, TopicName, TopicRef};
 

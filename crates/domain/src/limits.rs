@@ -310,7 +310,7 @@ pub const PARCEL_EVENTS_BYTES_MAX: usize = 30 * 1024;
 /// Greatest number of takings that a parcel names. Only a flood of the log leaves more that no other knows.
 pub const PARCEL_TAKINGS_MAX: usize = 60;
 
-/// Greatest number of receipts in a head.
+/// Greatest number of single events among the receipts in a head.
 pub const PARCEL_RECEIPTS_MAX: usize = 200;
 
 /// Bytes of events that a device keeps in one topic's mailbox: 700 to 1,000 short posts.
@@ -321,6 +321,12 @@ pub const MAILBOX_STATEMENT_BYTES_MAX: usize = 128 * 1024;
 
 /// How long a parcel lives, and an event is kept in the mailbox, in milliseconds (28 days).
 pub const PARCEL_LIFE_MS: u64 = 28 * 24 * 60 * 60_000;
+
+/// How long a parcel with something wanted lives at least, in milliseconds (21 days).
+pub const PARCEL_LIFE_MS_LEAST: u64 = 21 * 24 * 60 * 60_000;
+
+/// How long an event is kept in the mailbox while a member has not confirmed it, in milliseconds (90 days).
+pub const UNCONFIRMED_LIFE_MS: u64 = 90 * 24 * 60 * 60_000;
 
 /// Greatest size of the JPEG in a small copy, in bytes. In base64 it still fits into a parcel.
 pub const SMALL_COPY_BYTES_MAX: usize = 20 * 1024;

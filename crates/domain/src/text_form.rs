@@ -4,7 +4,7 @@
 //! binary ones have the bytes.
 
 /// Whether a character could make a name look like another one, or control a terminal.
-pub(crate) fn is_deceptive(c: char) -> bool {
+pub fn is_deceptive(c: char) -> bool {
     let bidi = matches!(c, '\u{061C}' | '\u{200E}' | '\u{200F}' | '\u{202A}'..='\u{202E}' | '\u{2066}'..='\u{2069}');
     let separator = matches!(c, '\u{2028}' | '\u{2029}');
     // Names that look the same must be the same. The joiners U+200C and U+200D stay: scripts and

@@ -1,6 +1,10 @@
 //! Where a connection to a relay may go: to the public internet over TLS, or to a URL that the user has listed.
 
-use std::{io, net::SocketAddr, time::Duration};
+use std::{
+    io,
+    net::{IpAddr, SocketAddr},
+    time::Duration,
+};
 
 use kukuri_domain::{ip::is_public, mailbox::RelayUrl};
 use kukuri_ports::RelayError;
@@ -39,7 +43,7 @@ pub(crate) async fn find(
     let Some(proxy) = proxy.flatten() else {
         let sockets = resolve(url).await.map_err(|error| unreachable(&error))?;
         if !is_listed {
-            check_public(&sockets)?;
+            check_public(url, &sockets)?;
         }
         return Ok(Destination::Direct(sockets));
     };
@@ -47,7 +51,7 @@ pub(crate) async fn find(
     if !is_listed
         && let Ok(Ok(sockets)) = tokio::time::timeout(PROXIED_LOOKUP_MAX, resolve(url)).await
     {
-        check_public(&sockets)?;
+        check_public(url, &sockets)?;
     }
     Ok(Destination::Proxy(proxy))
 }
@@ -63,10 +67,48 @@ async fn resolve(url: &Url) -> io::Result<Vec<SocketAddr>> {
     })
 }
 
-fn check_public(sockets: &[SocketAddr]) -> Result<(), RelayError> {
-    if sockets.iter().all(|socket| is_public(socket.ip())) {
-        Ok(())
-    } else {
-        Err(RelayError::NotAllowed)
+fn check_public(url: &Url, sockets: &[SocketAddr]) -> Result<(), RelayError> {
+    let mut ips = sockets.iter().map(|socket| socket.ip().to_canonical());
+    if ips.clone().all(is_public) {
+        return Ok(());
+    }
+    let is_fake = |ip| matches!(ip, IpAddr::V4(ip) if matches!(ip.octets(), [198, 18 | 19, ..]));
+    if url.domain().is_some() && ips.any(is_fake) {
+        return Err(RelayError::FakeAddress);
+    }
+    Err(RelayError::NotAllowed)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_name_that_leads_to_the_range_of_vpns_is_blamed_on_them() {
+        for (url, ip, expected) in [
+            (
+                "https://relay.example",
+                "198.19.0.7",
+                Err(RelayError::FakeAddress),
+            ),
+            (
+                "https://198.19.0.7",
+                "198.19.0.7",
+                Err(RelayError::NotAllowed),
+            ),
+            (
+                "https://relay.example",
+                "10.0.0.7",
+                Err(RelayError::NotAllowed),
+            ),
+            ("https://relay.example", "198.20.0.7", Ok(())),
+        ] {
+            let socket = SocketAddr::new(ip.parse().expect("an address"), 443);
+            assert_eq!(
+                check_public(&url.parse().expect("a URL"), &[socket]),
+                expected,
+                "{url} {ip}"
+            );
+        }
     }
 }

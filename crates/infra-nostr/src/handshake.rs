@@ -32,8 +32,7 @@ pub(crate) async fn upgrade(
     let response = request.send().await.map_err(request_failed)?;
     let status = response.status();
     if status != StatusCode::SWITCHING_PROTOCOLS {
-        let detail = format!("the server answers {status}");
-        return Err(RelayError::Unreachable { detail });
+        return Err(classify(status));
     }
     let accept = response.headers().get(header::SEC_WEBSOCKET_ACCEPT);
     if accept.is_none_or(|accept| *accept != expected_accept(&key)) {
@@ -43,6 +42,18 @@ pub(crate) async fn upgrade(
     let time = response.headers().get(header::DATE).and_then(parse_date);
     let stream = response.upgrade().await.map_err(request_failed)?;
     Ok((stream, time))
+}
+
+fn classify(status: StatusCode) -> RelayError {
+    match status {
+        StatusCode::TOO_MANY_REQUESTS => RelayError::RateLimited,
+        StatusCode::UNAUTHORIZED | StatusCode::FORBIDDEN => RelayError::Refused {
+            detail: status.to_string(),
+        },
+        _ => RelayError::Unreachable {
+            detail: format!("the server answers {status}"),
+        },
+    }
 }
 
 /// Returns `None` if the header is no date. The relay is of use without one.
@@ -60,6 +71,15 @@ fn expected_accept(key: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_ban_and_a_rate_limit_are_no_outage() {
+        let is_outage = |code| classify(StatusCode::from_u16(code).expect("a code")).is_outage();
+        assert_eq!(
+            [403, 429, 502, 503].map(is_outage),
+            [false, false, true, true]
+        );
+    }
 
     #[test]
     fn only_a_date_of_http_tells_the_time() {

@@ -46,6 +46,7 @@ pub(crate) fn decode(text: &str) -> Option<FromRelay> {
             Some(FromRelay::Event(request()?, event))
         }
         ("EOSE", _) => Some(FromRelay::End(request()?)),
+        ("NOTICE", _) => Some(FromRelay::Notice(subject.as_str()?.to_owned())),
         ("CLOSED", rest) => Some(FromRelay::Closed(request()?, read_reason(rest))),
         ("OK", [Value::Bool(is_accepted), rest @ ..]) => {
             // Python's nostr-relay refuses with an empty id.
@@ -143,7 +144,10 @@ mod tests {
             ),
             (json!(["EVENT", "7", {}]), None),
             (json!(["AUTH", "7"]), None),
-            (json!(["NOTICE", "hello"]), None),
+            (
+                json!(["NOTICE", "hello"]),
+                Some(FromRelay::Notice("hello".into())),
+            ),
         ] {
             assert_eq!(decode(&message.to_string()), expected, "{message}");
         }
@@ -171,7 +175,7 @@ mod tests {
     proptest! {
         #[test]
         fn parser_reads_a_message_only_as_its_own_kind(
-            kind in prop::sample::select(vec!["EVENT", "EOSE", "OK", "CLOSED", "AUTH", ""]),
+            kind in prop::sample::select(vec!["EVENT", "EOSE", "OK", "CLOSED", "NOTICE", "AUTH", ""]),
             fields in prop::collection::vec(field(), 0..4),
             cut in any::<prop::sample::Index>(),
         ) {
@@ -181,6 +185,7 @@ mod tests {
                 Some(FromRelay::End(_)) => "EOSE",
                 Some(FromRelay::Accepted(_) | FromRelay::Rejected(..)) => "OK",
                 Some(FromRelay::Closed(..)) => "CLOSED",
+                Some(FromRelay::Notice(_)) => "NOTICE",
                 Some(FromRelay::Pong | FromRelay::Other(_)) => "no text",
                 None => kind,
             };

@@ -270,7 +270,7 @@ async fn what_is_no_answer_is_counted_and_never_answered() {
     let (mut client, mut relay) = connect().await;
     for frame in [
         Message::text(r#"["AUTH","challenge"]"#),
-        Message::text(r#"["NOTICE","hello"]"#),
+        Message::text(r#"["AUTH","hello"]"#),
         Message::text("[[["),
         Message::text(""),
         Message::binary(vec![0xff]),

@@ -5,7 +5,7 @@
 
 use async_trait::async_trait;
 use kukuri_domain::{
-    EventId, SignedEvent, UnixMs,
+    EventId, SignedEvent, UnixMs, is_deceptive,
     language::Words,
     mailbox::{Address, RelayUrl},
     words,
@@ -89,9 +89,11 @@ pub enum FromRelay {
     Rejected(Option<EventId>, String),
     /// `CLOSED`: the relay has ended a request, and says why.
     Closed(RequestId, String),
+    /// `NOTICE`: a greeting, or a refusal that names no request.
+    Notice(String),
     /// The answer to a ping.
     Pong,
-    /// Anything else, such as `NOTICE` or `AUTH`, with its size in bytes.
+    /// Anything else, such as `AUTH` or the relay's own ping, with its size in bytes.
     Other(usize),
 }
 
@@ -103,6 +105,8 @@ pub enum FromRelay {
 pub enum RelayError {
     /// It lacks TLS or has a private address, and `mailbox.allow` does not list it.
     NotAllowed,
+    /// Its name resolves to 198.18.0.0/15, where some VPNs put every name.
+    FakeAddress,
     /// The network mode `lan` dials no relay.
     SwitchedOff,
     /// No connection came about.
@@ -123,6 +127,8 @@ pub enum RelayError {
     RateLimited,
     /// It accepted a parcel, and did not give back the right one.
     NotKept,
+    /// It still gives out a parcel that was overwritten, so a deleted message would stay readable there.
+    KeepsOverwritten,
     /// It sent too much that nobody asked for.
     Flooding,
     /// Its clock and this device's are so far apart that members refuse events across such a gap.
@@ -135,9 +141,15 @@ impl RelayError {
         if reason.starts_with("rate-limited") {
             return Self::RateLimited;
         }
-        let printable = reason.chars().filter(|c| c.is_ascii_graphic() || *c == ' ');
+        let printable = reason.chars().filter(|c| !is_deceptive(*c));
         let detail = printable.take(DETAIL_CHARS_MAX).collect();
         Self::Refused { detail }
+    }
+
+    /// Whether the relay may be gone only for a moment. After any other error, dialling early would annoy it, or
+    /// change nothing.
+    pub fn is_outage(&self) -> bool {
+        matches!(self, Self::Unreachable { .. } | Self::Closed | Self::Silent)
     }
 
     /// The error in every language, to follow the relay's name and a colon.
@@ -146,6 +158,10 @@ impl RelayError {
             Self::NotAllowed => words!(
                 "it is private or lacks TLS, and the setting mailbox.allow does not list it",
                 "非公開のアドレスか TLS なしのため、設定 mailbox.allow への追加が必要です"
+            ),
+            Self::FakeAddress => words!(
+                "its name leads to 198.18.0.0/15, as some VPNs make every name do; exempt it in the VPN, or add it to the setting mailbox.allow",
+                "名前が 198.18.0.0/15 のアドレスに解決されます。一部の VPN はすべての名前をこの範囲に置き換えます。VPN の対象から外すか、設定 mailbox.allow に追加してください"
             ),
             Self::SwitchedOff => words!(
                 "the network mode \"lan\" contacts no server",
@@ -168,6 +184,10 @@ impl RelayError {
             Self::NotKept => words!(
                 "it does not keep what it accepts",
                 "受け付けたデータを保管していません"
+            ),
+            Self::KeepsOverwritten => words!(
+                "it still gives out what was overwritten",
+                "上書きしたデータを渡し続けます"
             ),
             Self::Flooding => words!(
                 "it sends too much that nobody asked for",
@@ -193,6 +213,11 @@ mod tests {
         };
         assert!(detail.starts_with("blocked:[2Jxx"), "{detail}");
         assert_eq!(detail.len(), DETAIL_CHARS_MAX);
+        let japanese = RelayError::from_refusal("blocked: 日本からのみ");
+        assert_eq!(
+            japanese.to_string(),
+            "it refuses, saying \"blocked: 日本からのみ\""
+        );
         let limited = RelayError::from_refusal("rate-limited: slow down");
         assert_eq!(limited, RelayError::RateLimited);
     }

@@ -8,17 +8,22 @@
 //! 3. It writes only after reading, and seals for the devices that have a place now (this file).
 //! 4. It wants its statements, its recent events and the epoch's secret there (`wanted`).
 //! 5. It overwrites the parcels that differ from that (`packing`), as fast as the `budget` allows.
-//! 6. It counts a parcel only when the relay has given it back (`link`), and tells the user no more (`status`).
+//! 6. It counts a parcel only when the relay has given it back (`connection`), and tells the user no more (`status`).
+//!
+//! `link` pauses after a relay's failures, and a new relay must pass the `trial`.
 //!
 //! Must never do I/O, read a clock or hold a key.
 
+mod backoff;
 mod budget;
+mod connection;
 mod io;
 mod link;
 mod packing;
 mod replica;
 mod status;
 mod topic;
+mod trial;
 mod wanted;
 
 use std::{
@@ -28,19 +33,23 @@ use std::{
 };
 
 use kukuri_domain::{DeviceId, Now, SignedEvent, TopicId, mailbox::RelayUrl};
-use kukuri_ports::{FromRelay, RelayError};
+use kukuri_ports::{ParcelFilter, RelayError};
 
 use crate::safeguard::Safeguard;
-use link::Link;
+use budget::Urgency;
+use connection::Report;
+use link::{Link, Progress};
 use topic::Topic;
 
+pub use connection::ANSWER_MS;
 pub use io::{
     Choice, ConnectionId, Effect, Input, Job, Mail, Parcel, Role, Snapshot, TopicInput,
     UnsealedParcel,
 };
-pub use link::{ANSWER_MS, Outcome};
+pub use link::Outcome;
 pub use status::{Evidence, RelayState, Status};
-pub use wanted::{Pause, wanted_times};
+pub use trial::Trial;
+pub use wanted::{Pause, loaded_times};
 
 /// The addresses that one connection subscribes to. Those of less active topics are only fetched.
 const SUBSCRIBED_MAX: usize = 500;
@@ -94,13 +103,33 @@ impl Mailboxes {
                 }
             }
             Input::TryAgain => self.links.values_mut().for_each(Link::end_pause),
+            Input::Hurry => {
+                // Receipts and comparisons come without a notice, and the user is about to be told what is open.
+                for topic in self.topics.values_mut() {
+                    topic.handle(TopicInput::Committed, now);
+                }
+                let replicas = self.topics.values().flat_map(|topic| &topic.replicas);
+                for (url, _) in
+                    replicas.filter(|(_, it)| it.due.iter().any(|due| due.urgency >= Urgency::Post))
+                {
+                    self.links
+                        .entry(url.clone())
+                        .and_modify(|link| link.hurry(now));
+                }
+            }
             Input::Flush => self.topics.values_mut().for_each(Topic::release_receipts),
             Input::Connected(connection, relay_time) => {
                 if let Some((_, link)) = self.find_link(connection) {
                     link.open(relay_time, now);
                 }
             }
-            Input::Received(connection, message) => self.receive(connection, message, now),
+            Input::Received(connection, message) => {
+                if let Some((url, link)) = self.find_link(connection)
+                    && let Err(error) = link.receive(message, now)
+                {
+                    self.fail(&url, error, now);
+                }
+            }
             Input::Failed(connection, error) => {
                 if let Some((url, _)) = self.find_link(connection) {
                     self.fail(&url, error, now);
@@ -122,7 +151,7 @@ impl Mailboxes {
             };
             chosen.insert(id);
             let topic = self.topics.entry(id);
-            let topic = topic.or_insert_with(|| Topic::new(group, own));
+            let topic = topic.or_insert_with(|| Topic::new(group, own, now));
             for url in topic.set_relays(relays, now) {
                 // The user has just asked for this relay, or for its clearing.
                 self.links.entry(url).or_default().end_pause();
@@ -137,29 +166,41 @@ impl Mailboxes {
 
     fn find_link(&mut self, connection: ConnectionId) -> Option<(RelayUrl, &mut Link)> {
         let mut links = self.links.iter_mut();
-        let (url, link) = links.find(|(_, link)| link.connection() == Some(connection))?;
+        let (url, link) = links.find(|(_, link)| link.id() == Some(connection))?;
         Some((url.clone(), link))
     }
 
-    fn receive(&mut self, connection: ConnectionId, message: FromRelay, now: Now) {
-        let Some((url, link)) = self.find_link(connection) else {
+    /// Passes on what has come of a relay's requests.
+    fn follow(&mut self, url: &RelayUrl, now: Now) {
+        let Some((connection, link)) = self
+            .links
+            .get_mut(url)
+            .and_then(|link| Some((link.id()?, link)))
+        else {
             return;
         };
-        match link.receive(message, now) {
-            Ok(None) => {}
-            Ok(Some((id, report))) => {
-                if let Some(topic) = self.topics.get_mut(&id) {
-                    topic.take_report(&url, connection, report, now);
-                }
+        if link.was_clock_set(now) {
+            // The next read also brings the events that a wrong clock has refused.
+            return self.disconnect(url, now);
+        }
+        let reports = match link.advance(now) {
+            Ok(reports) => reports,
+            Err(error) => return self.fail(url, error, now),
+        };
+        for (id, report) in reports {
+            if matches!(&report, Report::NotStored(error) if *error != RelayError::RateLimited) {
+                self.give_up_clearing(url);
             }
-            Err(error) => self.fail(&url, error, now),
+            if let Some(topic) = self.topics.get_mut(&id) {
+                topic.take_report(url, connection, report, now);
+            }
         }
     }
 
     /// Sends a sealed parcel, unless the members have changed while it was sealed.
     fn send(&mut self, connection: ConnectionId, parcel: Option<SignedEvent>, now: Now) {
-        let mut links = self.links.values_mut();
-        let Some(link) = links.find(|link| link.connection() == Some(connection)) else {
+        let mut links = self.links.iter_mut();
+        let Some((url, link)) = links.find(|(_, link)| link.id() == Some(connection)) else {
             return;
         };
         let Some(sealing) = link.take_sealing() else {
@@ -168,6 +209,9 @@ impl Mailboxes {
         match (self.topics.get_mut(&sealing.topic), parcel) {
             (Some(topic), None) => topic.retry_later(now),
             (Some(topic), Some(parcel)) if topic.version() == sealing.version => {
+                if let Some(replica) = topic.replicas.get_mut(url) {
+                    replica.record_sent(sealing.parcel.label, parcel.id());
+                }
                 link.deposit(sealing, parcel, now);
             }
             _ => {}
@@ -180,7 +224,11 @@ impl Mailboxes {
             link.fail(error, now);
         }
         self.disconnect(url, now);
-        // A relay that is being cleared gets one try.
+        self.give_up_clearing(url);
+    }
+
+    /// A relay that is being cleared gets one try.
+    fn give_up_clearing(&mut self, url: &RelayUrl) {
         for (id, topic) in &mut self.topics {
             if topic.remove_replica_if(url, |replica| replica.role != Role::Use) {
                 self.effects.push(Effect::Cleared(*id, url.clone()));
@@ -200,12 +248,7 @@ impl Mailboxes {
     fn advance(&mut self, now: Now) {
         let urls = Vec::from_iter(self.links.keys().cloned());
         for url in &urls {
-            if self.links[url].is_silent(now) {
-                self.fail(url, RelayError::Silent, now);
-            } else if self.links[url].was_clock_set(now) {
-                // The next read also brings the events that a wrong clock has refused.
-                self.disconnect(url, now);
-            }
+            self.follow(url, now);
         }
         let mut has_news = false;
         for (id, topic) in &mut self.topics {
@@ -216,6 +259,14 @@ impl Mailboxes {
             has_news |= changes.is_status_changed;
             if !changes.dots.is_empty() {
                 self.effects.push(Effect::DotsChanged(*id, changes.dots));
+            }
+            if changes.was_read {
+                self.effects.push(Effect::Read(*id));
+            }
+            for url in topic.replicas.keys().filter(|_| changes.has_new_post) {
+                self.links
+                    .entry(url.clone())
+                    .and_modify(|link| link.hurry(now));
             }
             let cleared = changes.cleared.into_iter();
             self.effects
@@ -236,9 +287,13 @@ impl Mailboxes {
             if !is_reading || !Safeguard::ReadBeforeWriting.is_on() {
                 wakes.extend(self.write(url, now));
             }
-            let is_done = self.topics.values().all(|topic| topic.is_done_at(url));
+            let progress = self
+                .topics
+                .values()
+                .map(|topic| topic.progress_at(url))
+                .min();
             if let Some(link) = self.links.get_mut(url) {
-                has_news |= link.review(is_done, now);
+                has_news |= link.review(progress.unwrap_or(Progress::Done), now);
                 self.effects.extend(link.take_messages());
                 wakes.extend(link.wakes_at_ms(now));
             }
@@ -272,35 +327,41 @@ impl Mailboxes {
             for topic in self.topics.values_mut() {
                 topic.forget_read(url, now);
             }
-        } else if !is_needed && link.connection().is_some() {
+        } else if !is_needed && link.id().is_some() {
             self.disconnect(url, now);
         }
     }
 
     /// Subscribes, and then fetches: a parcel that is written meanwhile comes one way or the other.
     fn read(&mut self, url: &RelayUrl, now: Now) {
-        let Some(link) = self.links.get_mut(url).filter(|link| link.may_ask(now)) else {
+        let Some(link) = self.links.get_mut(url) else {
+            return;
+        };
+        let dial = link.id();
+        let sealing_for = link.sealing_for();
+        let Some(connection) = link.reader(now) else {
             return;
         };
         let mut topics = Vec::from_iter(self.topics.iter_mut());
         topics.sort_by_key(|(_, topic)| Reverse(topic.active_at()));
         for (id, topic) in &mut topics {
-            if topic.begin_read_if_due(url, link.connection(), now) {
-                link.unmute(**id);
+            if topic.begin_read_if_due(url, dial, now) {
+                connection.unmute(**id);
             }
         }
         let addresses = topics.iter().flat_map(|(id, topic)| {
             let addresses = topic.subscribed_at(url);
             addresses.map(|address| (address, **id))
         });
-        link.subscribe(addresses.take(SUBSCRIBED_MAX).collect());
+        connection.subscribe(addresses.take(SUBSCRIBED_MAX).collect());
         for (id, topic) in topics {
             // A fetch could miss a parcel that is on its way.
-            while link.may_fetch()
-                && !link.is_writing(*id)
+            let is_writing = sealing_for == Some(*id) || connection.is_storing(*id);
+            while connection.may_fetch()
+                && !is_writing
                 && let Some(address) = topic.take_unread(url)
             {
-                link.fetch(*id, address, now);
+                connection.fetch(*id, address, ParcelFilter::Stored(address), now.mono_ms);
             }
         }
     }
@@ -318,7 +379,7 @@ impl Mailboxes {
             ))
         });
         let (_, id, due) = candidates.max_by_key(|(rank, ..)| *rank)?;
-        let at_ms = link.budget().allows_at_ms(due.urgency);
+        let at_ms = link.writes_at_ms(due.urgency);
         if at_ms > now.mono_ms {
             return Some(at_ms);
         }

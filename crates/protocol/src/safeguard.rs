@@ -155,6 +155,8 @@ safeguards! {
     ReadParcelsBack,
     /// A post is "in the mailbox" only beside another person's head that opens here.
     RequireAnotherHead,
+    /// Whoever has not read a mailbox for three weeks is told that messages may be missing.
+    TellOfGaps,
     /// While a topic warns of a lost device, only statements and warnings go into its mailbox.
     HoldAfterLoss,
 }

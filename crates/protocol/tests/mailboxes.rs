@@ -84,9 +84,17 @@ impl Node {
     }
 
     fn tell(&mut self, input: Input) {
+        self.tell_after(0, input);
+    }
+
+    fn tell_after(&mut self, after_ms: u64, input: Input) {
+        let now = Now {
+            mono_ms: NOW.mono_ms + after_ms,
+            ..NOW
+        };
         let mut inputs = VecDeque::from([input]);
         while let Some(input) = inputs.pop_front() {
-            for effect in self.machine.handle(input, NOW) {
+            for effect in self.machine.handle(input, now) {
                 inputs.extend(self.carry_out(effect));
             }
         }
@@ -117,7 +125,8 @@ impl Node {
                 self.opened += parcels.len();
                 TopicInput::Opened(vec![None; parcels.len()])
             }
-            Job::Merge { .. } | Job::Take(_) => TopicInput::Stored,
+            Job::Merge { .. } => TopicInput::Merged,
+            Job::Take(_) => TopicInput::Taken(BTreeSet::new()),
             Job::Load(_) => {
                 let wanted = self.wanted[&group.0[0]].iter().cloned();
                 let (statements, events): (Vec<_>, _) = wanted.partition(SignedEvent::is_statement);
@@ -159,7 +168,7 @@ impl Node {
 #[test]
 fn a_connection_has_eight_fetches_at_once_and_writes_only_after_the_last() {
     let mut node = Node::with_devices(10);
-    assert_eq!((node.fetches.len(), node.subscribed.len()), (8, 9));
+    assert_eq!((node.fetches.len(), node.subscribed.len()), (8, 10));
     for _ in 0..10 {
         assert_eq!(node.sealed, []);
         let (request, _) = node.fetches.pop_front().expect("a fetch");
@@ -196,6 +205,31 @@ fn a_megabyte_that_fits_no_request_ends_the_connection() {
 }
 
 #[test]
+fn pongs_that_nobody_asked_for_are_a_flood() {
+    let mut node = Node::with_devices(2);
+    node.read_all();
+    for _ in 0..11_000 {
+        node.receive(FromRelay::Pong);
+    }
+    assert_eq!(node.failure(), Some(RelayError::Flooding));
+}
+
+#[test]
+fn the_count_of_stray_messages_falls() {
+    let mut node = Node::with_devices(33);
+    node.read_all();
+    // Two hours of pings and chatter, of 2 MB together.
+    for step in 1..=720 {
+        node.tell_after(
+            step * 10_000,
+            Input::Received(CONNECTION, FromRelay::Other(3_000)),
+        );
+        node.tell_after(step * 10_000, Input::Received(CONNECTION, FromRelay::Pong));
+    }
+    assert_eq!(node.failure(), None);
+}
+
+#[test]
 fn an_address_that_sends_more_than_60_parcels_in_a_minute_is_left_out() {
     let mut node = Node::with_devices(3);
     node.read_all();
@@ -203,7 +237,7 @@ fn an_address_that_sends_more_than_60_parcels_in_a_minute_is_left_out() {
     for _ in 0..62 {
         node.receive(FromRelay::Event(1, claimed_by(flooder)));
     }
-    assert_eq!((node.opened, node.subscribed.len()), (60, 1));
+    assert_eq!((node.opened, node.subscribed.len()), (60, 2));
     assert!(!node.subscribed.contains(&flooder));
 }
 
@@ -264,5 +298,5 @@ fn above_32_devices_a_node_still_reads_but_writes_nothing() {
     node.read_all();
     let status = node.machine.status(group(1).local_id()).expect("a mailbox");
     assert_eq!(status.evidence.pause, Some(Pause::TooManyDevices));
-    assert_eq!((node.subscribed.len(), node.sealed.len()), (32, 0));
+    assert_eq!((node.subscribed.len(), node.sealed.len()), (33, 0));
 }

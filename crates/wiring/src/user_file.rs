@@ -82,8 +82,16 @@ pub fn check_writable(path: &Path) -> Result<(), Failure> {
 /// [`io::ErrorKind::AlreadyExists`] if the path [is occupied](is_occupied) and not `may_replace`,
 /// or the system's error. A file that this call created is removed again.
 pub fn write(path: &Path, text: &str, may_replace: bool) -> io::Result<()> {
+    write_bytes(path, text.as_bytes(), may_replace)
+}
+
+/// Like [`write()`], for any bytes.
+///
+/// # Errors
+/// The same.
+pub fn write_bytes(path: &Path, bytes: &[u8], may_replace: bool) -> io::Result<()> {
     let fill = |mut file: File| {
-        file.write_all(text.as_bytes())?;
+        file.write_all(bytes)?;
         if_supported(file.sync_all())
     };
     if is_occupied(path) {

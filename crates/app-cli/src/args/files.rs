@@ -136,6 +136,12 @@ pub struct FileGetArgs {
     #[arg(long, requires = "output")]
     pub overwrite: bool,
     #[arg(help = pick(
+        "Save the small copy that the mailbox has brought of a photo that is not here",
+        "まだ届いていない写真の代わりに、メールボックスで届いた縮小版を保存する",
+    ))]
+    #[arg(long)]
+    pub small_copy: bool,
+    #[arg(help = pick(
         "Give up after this many seconds in which nothing of the file has come",
         "この秒数のあいだ何も届かなければあきらめる",
     ))]

@@ -10,7 +10,7 @@ use super::{
 
 /// What `kukuri topic mailbox` takes.
 #[derive(Debug, Args)]
-#[command(group(ArgGroup::new("change").args(["urls", "on", "accept", "decline", "drop", "off", "revert"])))]
+#[command(group(ArgGroup::new("change").args(["urls", "on", "accept", "decline", "drop", "replace", "dismiss", "off", "revert"])))]
 pub struct MailboxArgs {
     #[arg(help = shared::topic())]
     pub topic: String,
@@ -44,6 +44,18 @@ pub struct MailboxArgs {
     ))]
     #[arg(long, value_name = "URL")]
     pub drop: Vec<String>,
+    #[arg(help = pick(
+        "Use suggested servers in place of those that have failed for a week",
+        "1 週間エラーが続いているサーバーを、候補のサーバーに替える",
+    ))]
+    #[arg(long)]
+    pub replace: bool,
+    #[arg(help = pick(
+        "Hide the warnings that messages may be missing, or have left the mailbox",
+        "メッセージが欠けている、またはメールボックスにないという注意を消す",
+    ))]
+    #[arg(long)]
+    pub dismiss: bool,
     #[arg(help = pick("Stop using all servers", "すべてのサーバーを使うのをやめる"))]
     #[arg(long = "undo", alias = "off")]
     pub off: bool,
@@ -54,8 +66,8 @@ pub struct MailboxArgs {
     #[arg(long, value_name = "BROWSER")]
     pub revert: Option<String>,
     #[arg(help = pick(
-        "Do not ask whether to contact the servers of --on or --accept",
-        "--on や --accept のサーバーに接続してよいかを尋ねない",
+        "Do not ask whether to contact the servers of --on, --accept or --replace",
+        "--on、--accept、--replace のサーバーに接続してよいかを尋ねない",
     ))]
     #[arg(long)]
     pub yes: bool,

@@ -6,6 +6,7 @@ pub mod attaching;
 pub mod download;
 pub mod patterns;
 pub mod photos;
+mod small_copies;
 
 use std::time::Duration;
 
@@ -214,6 +215,9 @@ async fn get(args: &ProfileArgs, options: &FileGetArgs) -> Result<(), Failure> {
             "name a file with -o FILE, or send the output to a file or a program",
             "-o FILE でファイルを指定するか、出力をファイルやプログラムに渡してください",
         ));
+    }
+    if options.small_copy {
+        return small_copies::save(args, options, output).await;
     }
     let saved = download::run(args, Need::Read, async |client, console| {
         let Chosen { topic, files, .. } = Chosen::find(client, console, &options.which).await?;

@@ -7,7 +7,7 @@ use std::{cell::Cell, time::Duration};
 
 use kukuri_application::{
     ports::PostState,
-    views::{EntryView, FileView, NamedTopic, PostView, Reach, TopicEvent, TopicView},
+    views::{EntryView, FileView, MailboxView, NamedTopic, PostView, Reach, TopicEvent, TopicView},
 };
 use kukuri_domain::{EntryKey, EventId, FileId, TopicRef, words};
 use kukuri_node::{Client, Code, Failure, TopicEvents};
@@ -17,7 +17,9 @@ use kukuri_terminal::{
     delivery::{Delivery, in_the_mailbox, is_only_in_mailbox},
     files,
     language::say,
-    mailbox, render,
+    mailbox,
+    quoting::name_or_id,
+    render,
 };
 use kukuri_wiring::Access;
 use serde_json::{Value, json};
@@ -202,12 +204,16 @@ impl<'a> Sending<'a> {
         let topic = self.topic.clone();
         let within = self.mailbox_wait;
         let has_mailbox = self.has_mailbox();
+        let name = name_or_id(&self.view);
         let read_delivery =
             async |state| Delivery::of(client, &topic, id.get(), state, has_mailbox).await;
         if !has_mailbox || within.is_zero() {
             self.wait_for_holder(console, written, &id, state).await;
             if let Some(why) = self.find_blocked_mailbox() {
                 console.remark(&why);
+            }
+            if let Some(mailbox) = mailbox::in_use(&self.view) {
+                warn_of_mailbox(console, &name, mailbox);
             }
             return (id.get(), read_delivery(*state).await);
         }
@@ -229,8 +235,11 @@ impl<'a> Sending<'a> {
                 console.remark(&in_the_mailbox());
             }
             let is_needed = people.reach != Reach::Everybody && people.people != Some(0);
-            if let Some(mailbox) = mailbox.filter(|_| is_needed && !people.is_in_mailbox) {
-                console.remark(&render::mailbox::not_deposited(&mailbox));
+            if let Some(mailbox) = mailbox.filter(|_| is_needed) {
+                if !people.is_in_mailbox {
+                    console.remark(&render::mailbox::not_deposited(&mailbox));
+                }
+                warn_of_mailbox(console, &name, &mailbox);
             }
             people.is_in_mailbox && is_mailbox_enough
         };
@@ -387,7 +396,7 @@ impl<'a> Sending<'a> {
                 "ダイレクトメッセージが始まるまで、書いた内容は暗号化され、共通の非公開トピックを経由して送られます"
             ));
         }
-        if let Some(line) = render::mailbox::meet_once(&view) {
+        if let Some(line) = render::mailbox::opens_by_mailbox(&view) {
             console.remark(&line);
         }
     }
@@ -461,5 +470,11 @@ impl<'a> Sending<'a> {
             console.remark(&render::mailbox::last_deposited(&mailbox));
         }
         Ok(())
+    }
+}
+
+fn warn_of_mailbox(console: Console, topic: &str, mailbox: &MailboxView) {
+    for warning in render::mailbox::warnings_for_writer(topic, mailbox) {
+        console.remark(&warning);
     }
 }

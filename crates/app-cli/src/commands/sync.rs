@@ -4,7 +4,7 @@
 
 use std::time::Duration;
 
-use kukuri_application::views::SyncView;
+use kukuri_application::views::{MailboxView, SyncView};
 use kukuri_domain::{TopicRef, peer::ConnectionState, words};
 use kukuri_node::{Client, Code, Failure};
 use kukuri_terminal::{console::Console, language::say, render};
@@ -19,13 +19,19 @@ pub async fn run(
     topic: Option<&str>,
     wait: Duration,
     resends: bool,
+    is_mailbox_enough: bool,
 ) -> Result<(), Failure> {
     let topic: Option<TopicRef> = topic.map(str::parse).transpose()?;
     with_node(args, async |access, console| {
         if resends {
             resend(access.client(), console, topic.as_ref()).await?;
         }
-        show(access.client(), console, topic, wait).await
+        let extent = if is_mailbox_enough {
+            Extent::Mailboxes
+        } else {
+            Extent::WithFiles
+        };
+        show(access.client(), console, topic, wait, extent).await
     })
     .await
 }
@@ -65,8 +71,9 @@ pub async fn show(
     console: Console,
     topic: Option<TopicRef>,
     wait: Duration,
+    extent: Extent,
 ) -> Result<(), Failure> {
-    let topics = sync(client, console, topic, wait, Extent::WithFiles).await?;
+    let topics = sync(client, console, topic, wait, extent).await?;
     let met = has_met(&topics);
     for topic in &topics {
         for warning in render::limit_warnings(&topic.topic, topic.limits) {
@@ -81,7 +88,19 @@ pub async fn show(
             lines.join("\n")
         }
     })?;
-    if met { Ok(()) } else { Err(nobody_answered()) }
+    let is_read = topics
+        .iter()
+        .filter_map(|topic| topic.mailbox.as_ref())
+        .any(MailboxView::is_read);
+    match (met, is_read) {
+        (true, _) => Ok(()),
+        (false, true) if extent == Extent::Mailboxes => Ok(()),
+        (false, true) => Err(nobody_answered().hint(
+            "if the mailbox is enough for you: kukuri sync --mailbox",
+            "メールボックスとの送受信だけでよければ: kukuri sync --mailbox",
+        )),
+        (false, false) => Err(nobody_answered()),
+    }
 }
 
 /// Syncs a topic for `--fresh`. Fails if no member answers.
@@ -145,10 +164,14 @@ pub async fn events(
 }
 
 /// What a sync waits for.
-#[derive(PartialEq)]
-enum Extent {
+#[derive(Clone, Copy, PartialEq)]
+pub enum Extent {
+    /// The events of a member.
     Events,
+    /// Their files too.
     WithFiles,
+    /// The same, unless the mailboxes were read.
+    Mailboxes,
 }
 
 async fn sync(
@@ -159,7 +182,16 @@ async fn sync(
     extent: Extent,
 ) -> Result<Vec<SyncView>, Failure> {
     let timeout_ms = u64::try_from(wait.as_millis()).unwrap_or(u64::MAX);
-    let synced = client.sync_topics(topic, timeout_ms, extent == Extent::Events);
+    let synced = async {
+        match extent {
+            Extent::Mailboxes => client.sync_mailboxes(topic, timeout_ms).await,
+            _ => {
+                client
+                    .sync_topics(topic, timeout_ms, extent == Extent::Events)
+                    .await
+            }
+        }
+    };
     // Cron mails whatever a job prints on standard error.
     if console.is_terminal {
         waiting::announced(console, waiting::looking_for_member(wait), synced).await

@@ -44,14 +44,24 @@ pub async fn run(
         }
         tokio::select! {
             ended = print_events(access, console) => ended,
-            () = guard.asked() => if console.is_json {
-                Ok(())
-            } else {
-                console.text(&say!("stopping", "停止しています"))
-            },
+            () = guard.asked() => stop(access, console).await,
         }
     })
     .await
+}
+
+/// Says what the mailboxes still lack after a last try.
+async fn stop(access: &Access, console: Console) -> Result<(), Failure> {
+    if !console.is_json {
+        console.text(&say!("stopping", "停止しています"))?;
+    }
+    access.client().flush_mailboxes().await;
+    // A damaged database must not turn the stop into a failure.
+    let topics = access.client().topics().await.unwrap_or_default();
+    for line in topics.iter().filter_map(render::mailbox::unsent) {
+        console.remark(&line);
+    }
+    Ok(())
 }
 
 async fn already_running(access: &Access) -> Failure {

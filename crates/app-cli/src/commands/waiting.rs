@@ -263,3 +263,12 @@ async fn connected(client: &Client, topic: &TopicRef) -> Option<()> {
     }
     Some(())
 }
+
+/// The line while a command waits for a mailbox.
+pub fn for_servers() -> String {
+    say!(
+        "waiting for the servers, for up to {n} seconds",
+        "サーバーの応答を待っています（最長 {n} 秒）",
+        n = FLUSH_WITHIN.as_secs()
+    )
+}

@@ -1,4 +1,4 @@
-//! `kukuri demo --internet`: two throw-away nodes try the DHT and the relays, for a report.
+//! `kukuri demo --internet`: two throw-away nodes try the DHT, the relays and the mailbox servers, for a report.
 //!
 //! Must never send a packet before the user has read whom it will ask and has agreed, nor touch a profile of the
 //! user's beyond reading its configuration.
@@ -9,7 +9,7 @@ use kukuri_application::{
     doctor::report::Trial,
     views::{CheckName, CheckResult, CheckView},
 };
-use kukuri_domain::{EventId, TopicName, words};
+use kukuri_domain::{EventId, TopicName, mailbox::RelayUrl, words};
 use kukuri_node::{
     Client, Code, Failure, Home, Settings,
     client::ReadQuery,
@@ -74,6 +74,7 @@ fn settings(own: &Settings) -> Settings {
     let mut settings = Settings::default();
     settings.network.relays = own.network.relays.clone();
     settings.network.ca_file = own.network.ca_file.clone();
+    settings.mailbox = own.mailbox.clone();
     settings.network.port_mapping = false;
     settings.network.publish_addresses = PublishAddresses::Relay;
     settings.discovery.mdns_enabled = false;
@@ -92,14 +93,17 @@ fn announcement(settings: &Settings) -> String {
          \x20 your name server,\n\
          \x20 these nodes of the BitTorrent DHT, and some hundred others that they name: {dht}\n\
          \x20 these relays: {relays}\n\
+         \x20 these mailbox servers, each of which gets two test parcels: {servers}\n\
          All of them see your IP address. None gets a key or a topic of yours.",
         "使い捨ての二つのノードが互いを探します。ふつうは 1 分以内に終わります。次の相手と通信します。\n\
          \x20 お使いのネームサーバー\n\
          \x20 BitTorrent DHT の次のノードと、そこから紹介される数百のノード: {dht}\n\
          \x20 次のリレー: {relays}\n\
+         \x20 次のメールボックスのサーバー（テスト用のデータを 2 件ずつ送ります）: {servers}\n\
          どの相手にも、あなたの IP アドレスが見えます。あなたの鍵やトピックは渡りません。",
         dht = setup.dht_bootstrap.join(", "),
-        relays = setup.relay_hosts.join(", ")
+        relays = setup.relay_hosts.join(", "),
+        servers = Vec::from_iter(settings.mailbox.suggested.iter().map(RelayUrl::host)).join(", ")
     )
 }
 
@@ -157,6 +161,11 @@ impl Run {
                 .record_node(name, &node.client(), node.dht_figures())
                 .await;
         }
+        aside(&say!(
+            "testing the mailbox servers",
+            "メールボックスのサーバーを試しています"
+        ));
+        Box::pin(self.try_mailbox_servers(place, &mut trial)).await?;
         let mut lines = system::lines();
         let kind = |configured: &[String]| match configured {
             [] => "public",
@@ -168,6 +177,25 @@ impl Run {
             kind(&place.settings.network.relays)
         ));
         Ok((trial.write(&lines, &checks), is_met))
+    }
+
+    /// They need neither the DHT nor a relay, so they are tried in any case.
+    async fn try_mailbox_servers(
+        &mut self,
+        place: &Place,
+        trial: &mut Trial,
+    ) -> Result<(), Failure> {
+        if self.nodes.is_empty() {
+            let plan = plan(&place.home.folder().join("member"), place.settings.clone())?;
+            self.nodes.push(Box::pin(start(plan)).await?);
+        }
+        let unfit = self.nodes[0].client().try_suggested_relays().await?;
+        let public = Settings::default().mailbox.suggested;
+        for url in &place.settings.mailbox.suggested {
+            let error = unfit.iter().find(|it| it.url == *url).map(|it| &it.error);
+            trial.record_mailbox_server(public.contains(url).then(|| url.host()), error);
+        }
+        Ok(())
     }
 
     /// A member waits in a topic, and a newcomer who knows only its name comes. Each step is timed from the start

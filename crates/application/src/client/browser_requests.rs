@@ -230,6 +230,10 @@ impl Client {
                 let dropping = Box::pin(node()?.drop_relays(&topic, &relays, by));
                 json!(dropping.instrument(span).await?)
             }
+            Request::MailboxReplace { topic } => {
+                let replacing = Box::pin(node()?.replace_relays(&topic, by));
+                json!(replacing.instrument(span).await?)
+            }
             // That would be a proposal of which nothing is recorded.
             Request::KvWrite { writes, .. }
                 if writes.iter().any(|it| it.key.as_str() == PROPOSAL_KEY) =>

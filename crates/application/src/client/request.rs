@@ -49,8 +49,8 @@ use crate::{
         OwnedTopicView, PairingOffer, PeerView, PersonView, PhotosView, PlayableFile, PostView,
         PresenceView, ProfileView, PushObservation, ReceiptsView, RemadeView, RemovalView,
         RequestView, SentRequestView, SentView, SmallCopyView, StatusView, SwitchedOnView,
-        SyncView, TicketPreview, TicketView, TopicPreferences, TopicView, UnreadView, WaitingView,
-        WebObservation, WebReach,
+        SyncView, TicketPreview, TicketView, TopicPreferences, TopicView, UnconfirmedMessage,
+        UnfitRelay, UnreadView, WaitingView, WebObservation, WebReach,
     },
 };
 
@@ -111,6 +111,14 @@ requests! {
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::NoNode`].
     "topic.leave_preview" [Window, Browser] TopicLeavePreview { topic: TopicRef } -> LeavePreview,
     pub fn leave_preview = local.node()?.preview_leave(&topic);
+
+    /// The messages of the last 90 days that this device has written in a private topic, and that a member has not
+    /// confirmed, newest first.
+    ///
+    /// # Errors
+    /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::NoNode`].
+    "topic.unconfirmed" [Window, Browser] TopicUnconfirmed { topic: TopicRef } -> Vec<UnconfirmedMessage>,
+    pub fn unconfirmed_messages = local.node()?.show_unconfirmed(&topic);
 
     /// The private topics and talks that were left, by name.
     ///
@@ -242,6 +250,36 @@ requests! {
         #[serde(default)] relays: Vec<String>,
     } -> MailboxView,
     pub fn drop_mailbox_relays = local.node()?.drop_relays(&topic, &relays, None);
+
+    /// Replaces the relays of a topic's mailbox that have failed for a week with suggested ones that pass the trial,
+    /// and proposes these to the members.
+    ///
+    /// # Errors
+    /// [`Code::NotFound`] without such a relay; [`Code::Refused`] if every suggested one fails; [`Code::NoNode`], and
+    /// those of [`mailbox`](Self::mailbox).
+    "mailbox.replace" [Window, Browser] MailboxReplace { topic: TopicRef } -> SwitchedOnView,
+    pub fn replace_mailbox_relays = local.node()?.replace_relays(&topic, None);
+
+    /// Dismisses the warnings that messages may be missing here, and that own ones have left the mailbox.
+    ///
+    /// # Errors
+    /// [`Code::NoNode`], and those of [`mailbox`](Self::mailbox).
+    "mailbox.dismiss" [Window, Browser] MailboxDismiss { topic: TopicRef } -> MailboxView,
+    pub fn dismiss_mailbox_warnings = local.node()?.dismiss_mailbox_warnings(&topic);
+
+    /// Runs the trial on all suggested relays, and returns those that fail. It changes no mailbox.
+    ///
+    /// # Errors
+    /// [`Code::NoNode`].
+    "mailbox.try" [] MailboxTry -> Vec<UnfitRelay>,
+    pub fn try_suggested_relays = local.node()?.try_suggested_relays();
+
+    /// Like [`sync_topics`](Self::sync_topics), but once the mailboxes were read it waits only a moment for a member.
+    ///
+    /// # Errors
+    /// Those of [`sync_topics`](Self::sync_topics).
+    "mailbox.sync" [] MailboxSync { #[serde(default)] topic: Option<TopicRef>, timeout_ms: u64 } -> Vec<SyncView>,
+    pub fn sync_mailboxes = local.node()?.sync_mailboxes(topic.as_ref(), timeout_ms);
 
     /// Reverts what the browser with this id has changed of a topic's mailbox, and returns that. What was changed
     /// elsewhere since stays.

@@ -292,6 +292,6 @@ unscreened! {
         OperationView, OwnDevicesView,
         OwnedTopicView, PairingOffer, PhotosView, PlayableFile, PresenceView, PushObservation, ReceiptsView,
         RemadeView, RemovalView, SentRequestView, SentView, SmallCopyView, SwitchedOnView, SyncView,
-        TicketPreview, TicketView, TopicPreferences, UnreadView, WebObservation,
+        TicketPreview, TicketView, TopicPreferences, UnconfirmedMessage, UnfitRelay, UnreadView, WebObservation,
     }
 }

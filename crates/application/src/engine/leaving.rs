@@ -128,6 +128,7 @@ impl Engine {
             finish(joined).await;
         }
         erase_with_circles(book.as_ref(), id).await?;
+        self.inner.audience.log_changed();
         if let Some(handle) = handle {
             handle.announce(TopicEvent::TopicLeft);
         }

@@ -184,6 +184,33 @@ impl PresenceBoard {
             .collect()
     }
 
+    /// Records when devices were heard of through a topic's mailbox, by their own clocks.
+    pub(crate) async fn record_heard(
+        &self,
+        topic: TopicId,
+        heard_at: BTreeMap<(AuthorId, PeerId), UnixMs>,
+    ) -> Result<(), StoreError> {
+        self.load().await?;
+        let now = self.clock.now().unix;
+        let mut has_changed = false;
+        for ((person, endpoint), at) in heard_at.into_iter().filter(|(_, at)| !at.is_ahead_of(now))
+        {
+            let mut state = self.lock();
+            let known = state
+                .last_seen
+                .entry((topic, PersonDevice { person, endpoint }))
+                .or_default();
+            if *known < at.min(now) || known.is_ahead_of(now) {
+                *known = at.min(now);
+                has_changed = true;
+            }
+        }
+        if has_changed {
+            self.notify();
+        }
+        Ok(())
+    }
+
     /// Stores whether this device sends and shows typing.
     pub(crate) async fn set_shares_typing(&self, is_on: bool) -> Result<(), StoreError> {
         self.switch(TYPING_OFF, is_on, |sharing| &mut sharing.typing)

@@ -1,16 +1,18 @@
 //! The mailboxes of private topics: posts wait, sealed, at Nostr relays (ADR 0093).
 //!
 //! This file follows the user's choices and the topics. `driver` carries out what `protocol::mailbox` decides,
-//! with `jobs` for the store and the log and `parcels` for the keys. `trial` tries a new relay, and
-//! `changing` stores a choice.
+//! with `jobs` for the store and the log and `parcels` for the keys. `trial` tries a new relay,
+//! `changing` stores a choice, `warnings` knows what may be missing, and `opening` opens talks without a meeting.
 //! Must never contact a relay that the user has not chosen or accepted.
 
 mod driver;
 mod jobs;
+mod opening;
 mod parcels;
 mod requests;
 mod trial;
 mod views;
+mod warnings;
 
 use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
@@ -85,7 +87,8 @@ impl Mailboxes {
             holds: holds.clone(),
             talks: talks.clone(),
         };
-        let driver = Driver::new(jobs, services.relays.clone(), inbox);
+        let has_news = Arc::new(Notify::new());
+        let driver = Driver::new(jobs, services.relays.clone(), inbox, has_news.clone());
         let changed = Arc::new(Notify::new());
         engine.notify_on(triggers_review, &changed);
         engine.notify_on_log_change(&changed);
@@ -99,8 +102,9 @@ impl Mailboxes {
             reviewing: Arc::default(),
         };
         let following = this.clone().follow(changed);
+        let opening = this.clone().follow_openings(has_news);
         let running = async {
-            tokio::join!(biased; Box::pin(driver.run()), Box::pin(following));
+            tokio::join!(biased; Box::pin(driver.run()), Box::pin(following), Box::pin(opening));
         };
         (this, running)
     }
@@ -134,12 +138,19 @@ impl Mailboxes {
     /// Waits until a topic, or with `None` every topic, has read its relays and sent what it can, or `patience`
     /// is over.
     pub(crate) async fn flush(&self, topic: Option<TopicId>, patience: Duration) {
-        let (reply, settled) = oneshot::channel();
-        let flushing = async {
+        let settle = async |topic| {
+            let (reply, settled) = oneshot::channel();
             self.review_or_warn().await;
             self.send(Request::Flush(topic, reply)).await;
             // It fails only while the node stops.
             let _ = settled.await;
+        };
+        let flushing = async {
+            settle(topic).await;
+            // A talk that has just opened needs its own mailbox, and the answer needs that of a shared topic.
+            if Box::pin(self.open_talks()).await.has_changed {
+                settle(None).await;
+            }
         };
         if timeout(patience, Box::pin(flushing)).await.is_err() {
             tracing::debug!("the mailbox has not sent everything in time");
@@ -246,9 +257,11 @@ impl Mailboxes {
                 Some(Stopped::Out) | None => Some(Role::Clear),
             }
         };
+        let left = choice.left().iter().filter(|_| role == Some(Role::Clear));
         let clearing = choice
             .clearing()
             .iter()
+            .chain(left)
             .map(|relay| (relay.clone(), Role::Clear));
         let used = choice
             .relays()

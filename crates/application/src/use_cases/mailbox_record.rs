@@ -53,6 +53,9 @@ pub(crate) struct TopicChoice {
     is_off: bool,
     /// The relays that are no longer used, and may still have parcels.
     clearing: BTreeSet<RelayUrl>,
+    /// The relays that keep the posts from before a leave. They are cleared if the user erases the topic.
+    #[serde(default)]
+    left: BTreeSet<RelayUrl>,
 }
 
 /// The entry that proposes relays.
@@ -122,6 +125,7 @@ impl Choices {
         for relay in relays {
             choice.chosen.insert(relay.clone());
             choice.declined.remove(relay);
+            choice.left.remove(relay);
             choice.clearing.remove(relay);
         }
         Ok(())
@@ -195,8 +199,21 @@ impl Choices {
             self.topics.push(TopicChoice {
                 group: new.0,
                 clearing: BTreeSet::new(),
+                left: BTreeSet::new(),
                 ..old.clone()
             });
+        }
+    }
+
+    /// Stops using a relay that has the leave of a topic.
+    pub(crate) fn keep_after_leave(&mut self, topic: TopicId, relay: &RelayUrl) {
+        for choice in self.topics.iter_mut().filter(|choice| choice.id() == topic) {
+            if choice.relays().contains(relay) {
+                choice.left.insert(relay.clone());
+            }
+            choice.chosen.remove(relay);
+            choice.inherited.remove(relay);
+            choice.clearing.remove(relay);
         }
     }
 
@@ -210,6 +227,7 @@ impl Choices {
             if !is_joined {
                 choice.chosen.remove(relay);
                 choice.inherited.remove(relay);
+                choice.left.remove(relay);
             }
             is_joined || choice.has_relays()
         });
@@ -256,9 +274,16 @@ impl TopicChoice {
         &self.clearing
     }
 
-    /// Whether it uses or clears any relay.
+    pub(crate) fn left(&self) -> &BTreeSet<RelayUrl> {
+        &self.left
+    }
+
+    /// Whether any relay may have its parcels.
     pub(crate) fn has_relays(&self) -> bool {
-        !(self.chosen.is_empty() && self.inherited.is_empty() && self.clearing.is_empty())
+        !(self.chosen.is_empty()
+            && self.inherited.is_empty()
+            && self.clearing.is_empty()
+            && self.left.is_empty())
     }
 
     pub(crate) fn is_inherited(&self, relay: &RelayUrl) -> bool {

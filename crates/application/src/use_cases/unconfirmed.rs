@@ -1,31 +1,51 @@
-//! Finds the messages that a member has written into the old topic, and that a move may keep from somebody.
+//! Finds what this device has written in a private topic, and a member has not confirmed.
+//!
+//! Must never count the receipt of a removed device: it may be the thief's.
 
 use std::{cmp::Reverse, collections::BTreeSet};
 
-use kukuri_domain::{SignedEvent, TopicId, UnixMs, event::is_post};
-
-use crate::{
-    Failure, engine::members, ports::OwnEvents, use_cases::context::Running,
-    views::UnconfirmedMessage,
+use kukuri_domain::{
+    SignedEvent, TopicId, TopicRef, UnixMs, event::is_post, limits::UNCONFIRMED_LIFE_MS,
 };
 
-/// The age of the oldest message that is checked, in milliseconds.
-const CHECKED_MS: u64 = 90 * 24 * 60 * 60_000;
+use crate::{
+    Failure,
+    engine::members,
+    ports::{OwnEvents, Receipt},
+    use_cases::context::Running,
+    views::{MemberView, UnconfirmedMessage},
+};
 
 /// Size of the newest own events that are checked: some thousand short posts.
-const CHECKED_BYTES_MAX: usize = 1 << 20;
+pub(crate) const CHECKED_BYTES_MAX: usize = 1 << 20;
+
+/// Whether a device of this member is among the receipts.
+pub(crate) fn has_confirmed(member: &MemberView, receipts: &[Receipt]) -> bool {
+    member.devices.iter().any(|device| {
+        receipts
+            .iter()
+            .any(|receipt| receipt.peer == device.peer_id)
+    })
+}
 
 impl Running {
-    /// The posts of this device that a member has not confirmed, newest first. A removed device confirms nothing: it
-    /// may be the thief's.
-    pub(super) async fn list_unconfirmed(
+    pub(crate) async fn show_unconfirmed(
+        &self,
+        topic: &TopicRef,
+    ) -> Result<Vec<UnconfirmedMessage>, Failure> {
+        Box::pin(self.list_unconfirmed(self.stored.find_topic(topic).await?.id)).await
+    }
+
+    /// The posts of this device that a member has not confirmed, newest first.
+    pub(crate) async fn list_unconfirmed(
         &self,
         topic: TopicId,
     ) -> Result<Vec<UnconfirmedMessage>, Failure> {
         let store = &self.stored.store;
         let me = self.stored.profile.author;
         let query = OwnEvents {
-            written: UnixMs(self.stored.now().0.saturating_sub(CHECKED_MS))..UnixMs(u64::MAX),
+            written: UnixMs(self.stored.now().0.saturating_sub(UNCONFIRMED_LIFE_MS))
+                ..UnixMs(u64::MAX),
             also: BTreeSet::new(),
             are_small_copies: false,
             bytes_max: CHECKED_BYTES_MAX,
@@ -44,14 +64,10 @@ impl Running {
         posts.retain(|post| post.deleted_at.is_none());
         posts.sort_by_key(|post| Reverse(post.event.order()));
         let messages = posts.iter().filter_map(|post| {
-            let holders = receipts.get(&post.event.id())?.iter();
-            let holders = BTreeSet::from_iter(holders.map(|receipt| receipt.peer));
-            let lacking = others.iter().filter(|member| {
-                member
-                    .devices
-                    .iter()
-                    .all(|it| !holders.contains(&it.peer_id))
-            });
+            let receipts = receipts.get(&post.event.id())?;
+            let lacking = others
+                .iter()
+                .filter(|member| !has_confirmed(member, receipts));
             let lacking = Vec::from_iter(lacking.map(|member| member.author.clone()));
             (!lacking.is_empty()).then(|| UnconfirmedMessage {
                 id: post.event.id(),

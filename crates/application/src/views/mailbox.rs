@@ -26,6 +26,36 @@ pub struct MailboxView {
     pub waiting: usize,
     /// Whether the topic's log, with every removal, is in the mailbox.
     pub has_log: bool,
+    /// The time from which messages may be missing here, because the mailbox was not read for three weeks.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub gap: Option<MailboxGap>,
+    /// How many own messages that a member has not confirmed are not in the mailbox yet.
+    #[serde(default)]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<usize>", optional))]
+    pub unsent: usize,
+    /// How many have left it or found no room, among the newest few thousand. They may have arrived all the same.
+    #[serde(default)]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<usize>", optional))]
+    pub left_out: usize,
+    /// Whether a copy of this profile runs elsewhere. The two overwrite each other's parcels.
+    #[serde(default)]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
+    pub runs_twice: bool,
+}
+
+/// A time from which messages may be missing.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct MailboxGap {
+    /// Its start.
+    #[serde(with = "json::time")]
+    #[cfg_attr(feature = "typescript", ts(type = "string"))]
+    pub from: UnixMs,
+    /// Its end.
+    #[serde(with = "json::time")]
+    #[cfg_attr(feature = "typescript", ts(type = "string"))]
+    pub to: UnixMs,
 }
 
 impl MailboxView {
@@ -33,6 +63,17 @@ impl MailboxView {
     pub fn is_on(&self) -> bool {
         let mut relays = self.relays.iter();
         relays.any(|relay| relay.state != MailboxRelayState::Clearing)
+    }
+
+    /// Whether this device has just read all that a relay has.
+    pub fn is_read(&self) -> bool {
+        self.relays.iter().any(|relay| relay.is_read)
+    }
+
+    /// The relays that should be replaced.
+    pub fn replaceable(&self) -> Vec<RelayUrl> {
+        let relays = self.relays.iter().filter(|relay| relay.is_replaceable);
+        relays.map(|relay| relay.url.clone()).collect()
     }
 }
 
@@ -56,6 +97,14 @@ pub struct MailboxRelay {
     pub stored_at: Option<UnixMs>,
     /// Its last failure, unless it has recovered.
     pub failure: Option<MailboxFailure>,
+    /// Whether this topic was read there to the end on the present connection, also if the relay refuses writes.
+    #[serde(default)]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
+    pub is_read: bool,
+    /// Whether it has failed for a week while another relay worked.
+    #[serde(default)]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
+    pub is_replaceable: bool,
 }
 
 /// A failure of a relay.

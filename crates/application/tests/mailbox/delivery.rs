@@ -2,10 +2,11 @@
 
 use kukuri_application::{
     client::{EntryQuery, EntryWrite},
-    views::{Reach, Standing, TopicEvent},
+    testing::nostr_relays::Conduct,
+    views::{Reach, TopicEvent},
 };
-use kukuri_domain::{EntryKey, EntryValue, TopicRef, limits::PARCEL_EVENTS_BYTES_MAX};
-use tokio::time::timeout;
+use kukuri_domain::{EntryKey, EntryValue, limits::PARCEL_EVENTS_BYTES_MAX};
+use tokio::time::{Instant, timeout};
 
 use crate::support::*;
 
@@ -154,81 +155,6 @@ async fn a_removal_arrives_and_the_removed_member_opens_nothing_more() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_leave_arrives_and_the_posts_of_who_left_go_from_the_relay() {
-    let world = World::default();
-    let [mut mika, mut jun] = world.family_using(&[ONE]).await;
-    world
-        .sit(&mut jun, async |jun| jun.say("goodbye").await)
-        .await;
-    world
-        .sit(&mut jun, async |jun| {
-            jun.client().leave(home()).await.expect("left")
-        })
-        .await;
-    assert!(!mika.finds("goodbye", world.relays.stored(&url(ONE))).await);
-    let dials = world.relays.dials();
-    world.sit(&mut jun, async |_| {}).await;
-    assert_eq!(world.relays.dials(), dials);
-
-    let members = world
-        .sit(&mut mika, async |mika| mika.client().members(home()).await)
-        .await;
-    let left = members.expect("listed").left;
-    assert_eq!(
-        Vec::from_iter(left.iter().map(|it| it.pubkey)),
-        [jun.author]
-    );
-}
-
-#[tokio::test(start_paused = true)]
-async fn a_talk_begins_through_the_shared_topic_and_then_has_its_relays() {
-    let world = World::default();
-    let [mut oma, mut jun] = world.family_using(&[ONE]).await;
-    let talk = world
-        .sit(&mut oma, async |oma| {
-            let talk = oma.client().talk(jun.author).await.expect("asked");
-            let id = oma.say_in(&talk.named(), "are you there?").await;
-            settle().await;
-            assert!(oma.delivery_in(&talk.named(), id).await.is_in_mailbox);
-            TopicRef::from(&talk.named())
-        })
-        .await;
-    world
-        .sit(&mut jun, async |jun| {
-            let view = jun.client().talk(oma.author).await.expect("accepted");
-            assert_eq!(view.talk.expect("a talk").lines[0].text, "are you there?");
-            jun.say_in(talk.clone(), "in a moment").await;
-            settle().await;
-            let view = jun.client().topic(talk.clone()).await.expect("joined");
-            let lines = view.talk.expect("a talk").lines;
-            let dots = Vec::from_iter(lines.iter().map(|line| line.is_in_mailbox));
-            assert_eq!(dots, [false, true]);
-        })
-        .await;
-
-    world.start(&mut oma).await;
-    world
-        .sit(&mut jun, async |jun| {
-            settle().await;
-            let view = jun.client().topic(talk.clone()).await.expect("joined");
-            assert_eq!(view.standing, Some(Standing::In));
-            assert!(view.mailbox.expect("a mailbox").relays[0].is_inherited);
-        })
-        .await;
-    oma.stop().await;
-
-    world
-        .sit(&mut jun, async |jun| {
-            jun.say_in(talk.clone(), "now I am").await
-        })
-        .await;
-    let texts = world
-        .sit(&mut oma, async |oma| oma.texts_in(talk).await)
-        .await;
-    assert_eq!(texts, ["are you there?", "in a moment", "now I am"]);
-}
-
-#[tokio::test(start_paused = true)]
 async fn a_full_mailbox_keeps_the_newest_posts_and_only_those_have_a_dot() {
     let world = World::default();
     let [mut oma, mut jun] = world.family_using(&[ONE]).await;
@@ -288,6 +214,78 @@ async fn sync_uses_the_mailbox_and_has_met_nobody() {
     world.start(&mut jun).await;
     jun.client().sync(None, 3_000).await.expect("synced");
     assert_eq!(jun.texts().await, ["by cron"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_sync_of_mailboxes_waits_for_a_member_only_if_none_was_read() {
+    let world = World::default();
+    let [mut oma, mut jun] = world.family_using(&[ONE]).await;
+    world
+        .sit(&mut oma, async |oma| oma.say("by cron").await)
+        .await;
+    for (conduct, is_read, secs) in [
+        (Conduct::Down, false, 30..32),
+        (Conduct::Honest, true, 2..4),
+    ] {
+        world.relays.set(&url(ONE), conduct);
+        world.start(&mut jun).await;
+        let began = Instant::now();
+        let synced = jun
+            .client()
+            .sync_mailboxes(None, 30_000)
+            .await
+            .expect("synced")
+            .remove(0);
+        assert!(
+            secs.contains(&began.elapsed().as_secs()),
+            "{:?}",
+            began.elapsed()
+        );
+        assert_eq!(synced.mailbox.expect("a mailbox").is_read(), is_read);
+        assert_eq!(jun.texts().await.len(), usize::from(is_read));
+        jun.stop().await;
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn each_of_1_100_posts_gets_its_check() {
+    let world = World::default();
+    let [mut jun, mut oma] = world.family_using(&[ONE]).await;
+    let write = async |jun: &Person| {
+        for number in 0..1_100 {
+            jun.say(&number.to_string()).await;
+        }
+        jun.client()
+            .flush_mailbox(home(), 600_000)
+            .await
+            .expect("flushed");
+    };
+    world.sit(&mut jun, write).await;
+    world.sit(&mut oma, async |_| {}).await;
+    let unconfirmed = world
+        .sit(&mut jun, async |jun| {
+            jun.client().unconfirmed_messages(home()).await
+        })
+        .await;
+    assert_eq!(unconfirmed.expect("listed").len(), 0);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_member_was_last_seen_when_they_last_used_the_mailbox() {
+    let world = World::default();
+    let [mut oma, mut jun] = world.family_using(&[ONE]).await;
+    pass_days(10).await;
+    let post = world
+        .sit(&mut oma, async |oma| {
+            (oma.client().now(), oma.say("hello").await)
+        })
+        .await;
+    pass_days(1).await;
+    let presence = world
+        .sit(&mut jun, async |jun| jun.client().presence().await)
+        .await;
+    let seen_at = presence.expect("read").people[0].last_seen.expect("seen");
+    assert_eq!(seen_at.secs(), post.0.secs());
 }
 
 #[tokio::test(start_paused = true)]

@@ -9,3 +9,5 @@ mod delivery;
 mod losses;
 mod relays;
 mod support;
+mod talks;
+mod told;

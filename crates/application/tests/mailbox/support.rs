@@ -38,6 +38,11 @@ pub async fn settle() {
     sleep(30 * SECOND).await;
 }
 
+/// Lets days pass. No node should run, because it would be busy all the time.
+pub async fn pass_days(days: u32) {
+    sleep(days * 24 * 3_600 * SECOND).await;
+}
+
 pub fn home() -> TopicName {
     "home".parse().expect("a name")
 }
@@ -175,6 +180,15 @@ impl World {
         self.hub.reopen(node.client.peer_id());
         person.author = node.client.author();
         person.node = Some(node);
+    }
+
+    /// A copy of a person's folder on another machine.
+    pub fn copy(&self, person: &Person) -> Person {
+        Person {
+            profile: person.profile.fork(),
+            clock: person.clock.clone(),
+            ..self.new_person()
+        }
     }
 
     pub async fn back_up(&self, person: &Person) -> FakeArchives {

@@ -84,7 +84,7 @@ pub struct Contents {
     pub events: Vec<SignedEvent>,
     /// An epoch and its secret.
     pub secret: Option<(EventId, EpochSecret)>,
-    /// Events of other devices that its writer has stored.
+    /// Events of other devices that its writer has stored, and the [receipts](Self::receipt) of whole parcels.
     pub receipts: Vec<EventId>,
 }
 
@@ -241,6 +241,22 @@ impl Envelope {
 }
 
 impl Contents {
+    /// The ids of its events, without statements.
+    pub fn event_ids(&self) -> impl Iterator<Item = EventId> {
+        let events = self.events.iter().filter(|event| !event.is_statement());
+        events.map(SignedEvent::id)
+    }
+
+    /// What a reader lists among its receipts once it has stored all of [these events](Self::event_ids). `None` if
+    /// there are none.
+    pub fn receipt(&self) -> Option<EventId> {
+        let mut hasher = blake3::Hasher::new_derive_key("kukuri v1 parcel receipt");
+        for id in self.event_ids() {
+            hasher.update(&id.0);
+        }
+        (hasher.count() > 0).then(|| EventId(hasher.finalize().into()))
+    }
+
     /// Reads an opened body; `None` if it or one of its events is malformed.
     pub fn decode(body: &[u8]) -> Option<Self> {
         let body: Body = decode_body(body).ok()?;

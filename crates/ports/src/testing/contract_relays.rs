@@ -103,7 +103,7 @@ async fn request(
 async fn next(connection: &mut dyn RelayConnection) -> FromRelay {
     loop {
         match within(connection.receive()).await.expect("a message") {
-            FromRelay::Other(_) | FromRelay::Closed(..) => {}
+            FromRelay::Other(_) | FromRelay::Notice(_) | FromRelay::Closed(..) => {}
             message => return message,
         }
     }

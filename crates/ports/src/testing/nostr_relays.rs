@@ -8,7 +8,7 @@ use std::{
 
 use async_trait::async_trait;
 use kukuri_domain::{
-    SignedEvent, UnixMs,
+    EventId, SignedEvent, UnixMs,
     mailbox::{Address, ParcelLabel, RelayUrl},
 };
 use tokio::{
@@ -39,6 +39,22 @@ pub enum Conduct {
     RateLimits(usize),
     /// It refuses every parcel with these words.
     Refuses(&'static str),
+    /// It refuses every parcel by a `NOTICE` with these words, and sends no `OK`.
+    RefusesByNotice(&'static str),
+    /// It takes so long for each `OK`.
+    ConfirmsLate(Duration),
+    /// It serves a parcel only so long after its `OK`.
+    ShowsLate(Duration),
+    /// It loses the first message of each connection.
+    LosesFirstMessage,
+    /// It serves an overwritten parcel to whoever asks for its id.
+    KeepsOverwritten,
+    /// It stands behind a proxy that cuts a connection after this silence.
+    CutsIdle(Duration),
+    /// It answers the next handshake with the status 429, and is honest afterwards.
+    TurnsAwayOnce,
+    /// It answers every message with a pong.
+    OnlyPongs,
     /// It sends the stored parcels also to a subscription with the `limit` 0.
     IgnoresLimit,
     /// It accepts connections, and answers nothing.
@@ -59,6 +75,7 @@ struct State {
     relays: BTreeMap<RelayUrl, Relay>,
     sent: Vec<SignedEvent>,
     dials: usize,
+    refusals: usize,
     round_trip: Duration,
 }
 
@@ -69,8 +86,8 @@ struct Relay {
     conduct: Conduct,
     latest: Parcels,
     first: Parcels,
-    /// When it took the parcels of the last minute.
-    taken_at: VecDeque<Instant>,
+    /// The parcels of the last minute, each with the time at which it was taken.
+    taken: VecDeque<(Instant, EventId)>,
     clients: BTreeMap<usize, Client>,
 }
 
@@ -86,7 +103,12 @@ struct Connection {
     client: usize,
     opened_at: UnixMs,
     inbox: mpsc::UnboundedReceiver<(Instant, FromRelay)>,
-    next: Option<(Instant, FromRelay)>,
+    /// In the order of their arrival.
+    on_the_way: VecDeque<(Instant, FromRelay)>,
+    /// When a message last passed; `None` before the first.
+    used_at: Option<Instant>,
+    /// The silence after which it is cut.
+    idle_max: Option<Duration>,
 }
 
 impl FakeRelays {
@@ -136,6 +158,11 @@ impl FakeRelays {
         lock(&self.state).dials
     }
 
+    /// How many parcels any relay has answered with a no.
+    pub fn refusals(&self) -> usize {
+        lock(&self.state).refusals
+    }
+
     /// How many connections are open.
     pub fn connections(&self) -> usize {
         let state = lock(&self.state);
@@ -158,6 +185,14 @@ impl NostrRelays for FakeRelays {
             let detail = "connection refused".to_owned();
             return Err(RelayError::Unreachable { detail });
         };
+        let idle_max = match relay.conduct {
+            Conduct::TurnsAwayOnce => {
+                relay.conduct = Conduct::Honest;
+                return Err(RelayError::RateLimited);
+            }
+            Conduct::CutsIdle(silence) => Some(silence),
+            _ => None,
+        };
         let (sender, inbox) = mpsc::unbounded_channel();
         let entry = Client {
             inbox: sender,
@@ -170,7 +205,9 @@ impl NostrRelays for FakeRelays {
             client,
             opened_at: self.clock.now().unix,
             inbox,
-            next: None,
+            on_the_way: VecDeque::new(),
+            used_at: None,
+            idle_max,
         }))
     }
 }
@@ -190,23 +227,50 @@ impl RelayConnection for Connection {
         if let ToRelay::Event(parcel) = &message {
             state.sent.push(parcel.clone());
         }
-        let arrives_at = Instant::now() + state.round_trip;
+        if self.used_at.replace(Instant::now()).is_none()
+            && matches!(relay.conduct, Conduct::LosesFirstMessage)
+        {
+            return Ok(());
+        }
         for (client, answer) in relay.handle(self.client, message, now) {
+            state.refusals += usize::from(matches!(answer, FromRelay::Rejected(..)));
+            let delay = match (&relay.conduct, &answer) {
+                (Conduct::ConfirmsLate(delay), FromRelay::Accepted(_)) => *delay,
+                _ => state.round_trip,
+            };
             // A client that has gone misses it.
-            let _ = relay.clients[&client].inbox.send((arrives_at, answer));
+            let _ = relay.clients[&client]
+                .inbox
+                .send((Instant::now() + delay, answer));
         }
         Ok(())
     }
 
     async fn receive(&mut self) -> Result<FromRelay, RelayError> {
-        if self.next.is_none() {
-            self.next = self.inbox.recv().await;
+        loop {
+            if let Some((at, message)) = self
+                .on_the_way
+                .pop_front_if(|(at, _)| *at <= Instant::now())
+            {
+                self.used_at = Some(at);
+                return Ok(message);
+            }
+            let arrives_at = self.on_the_way.front().map(|(at, _)| *at);
+            let cut_at = self
+                .used_at
+                .zip(self.idle_max)
+                .map(|(at, silence)| at + silence);
+            tokio::select! {
+                biased;
+                sent = self.inbox.recv() => {
+                    let sent = sent.ok_or(RelayError::Closed)?;
+                    let position = self.on_the_way.partition_point(|(at, _)| *at <= sent.0);
+                    self.on_the_way.insert(position, sent);
+                }
+                () = sleep_until(arrives_at.unwrap_or_else(Instant::now)), if arrives_at.is_some() => {}
+                () = sleep_until(cut_at.unwrap_or_else(Instant::now)), if cut_at.is_some() => return Err(RelayError::Closed),
+            }
         }
-        if let Some((at, _)) = self.next.as_ref().filter(|(at, _)| *at > Instant::now()) {
-            sleep_until(*at).await;
-        }
-        let (_, message) = self.next.take().ok_or(RelayError::Closed)?;
-        Ok(message)
     }
 }
 
@@ -221,17 +285,20 @@ impl Drop for Connection {
 impl Relay {
     /// Returns the answers, each with its client.
     fn handle(&mut self, from: usize, message: ToRelay, now: UnixMs) -> Vec<(usize, FromRelay)> {
-        if matches!(self.conduct, Conduct::Hangs) {
-            return Vec::new();
-        }
         match message {
+            _ if matches!(self.conduct, Conduct::Hangs) => Vec::new(),
+            _ if matches!(self.conduct, Conduct::OnlyPongs) => vec![(from, FromRelay::Pong)],
             ToRelay::Event(parcel) => self.take(from, &parcel, now),
             ToRelay::Request(id, filter) => {
-                let mut parcels = match self.conduct {
-                    Conduct::Replays => unexpired(&self.first, now),
+                let mut parcels = match (&self.conduct, &filter) {
+                    (Conduct::Replays, _) => unexpired(&self.first, now),
+                    (Conduct::KeepsOverwritten, ParcelFilter::Id(_)) => {
+                        [unexpired(&self.first, now), unexpired(&self.latest, now)].concat()
+                    }
                     _ => unexpired(&self.latest, now),
                 };
                 parcels.retain(|parcel| is_match(&filter, parcel) && !self.withholds(parcel));
+                parcels.dedup();
                 if matches!(filter, ParcelFilter::Live(_))
                     && !matches!(self.conduct, Conduct::IgnoresLimit)
                 {
@@ -257,13 +324,14 @@ impl Relay {
         let Some(label) = ParcelLabel::of(parcel).filter(|label| label.expires_at > now) else {
             return reject("invalid: it has expired");
         };
-        self.taken_at.retain(|at| at.elapsed() < MINUTE);
+        self.taken.retain(|(at, _)| at.elapsed() < MINUTE);
         match self.conduct {
             Conduct::Refuses(why) => return reject(why),
-            Conduct::RateLimits(most) if self.taken_at.len() >= most => {
+            Conduct::RefusesByNotice(why) => return vec![(from, FromRelay::Notice(why.into()))],
+            Conduct::RateLimits(most) if self.taken.len() >= most => {
                 return reject("rate-limited: slow down");
             }
-            _ => self.taken_at.push_back(Instant::now()),
+            _ => self.taken.push_back((Instant::now(), parcel.id())),
         }
         let mut answers = vec![(from, FromRelay::Accepted(parcel.id()))];
         let key = (parcel.author(), label.number);
@@ -289,7 +357,14 @@ impl Relay {
     }
 
     fn withholds(&self, parcel: &SignedEvent) -> bool {
-        matches!(&self.conduct, Conduct::Withholds(selects) if selects(parcel))
+        match &self.conduct {
+            Conduct::Withholds(selects) => selects(parcel),
+            Conduct::ShowsLate(delay) => self
+                .taken
+                .iter()
+                .any(|(at, id)| *id == parcel.id() && at.elapsed() < *delay),
+            _ => false,
+        }
     }
 }
 

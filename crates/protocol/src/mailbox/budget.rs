@@ -10,7 +10,13 @@ const RESERVE: u64 = 2;
 const REFILL_MS: u64 = 12_000;
 
 /// The pause after a relay has said `rate-limited`, in milliseconds.
-const RATE_LIMITED_MS: u64 = 60_000;
+pub(super) const RATE_LIMITED_MS: u64 = 60_000;
+
+/// How often `rate-limited` halves the pace. Eight devices may share an IP address.
+const HALVINGS_MAX: u32 = 3;
+
+/// The time without `rate-limited` after which the pace is the usual one, in milliseconds.
+const SLOWED_MS: u64 = 60 * 60_000;
 
 /// Why a parcel is written, the least urgent reason first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -33,30 +39,53 @@ pub(super) enum Urgency {
 #[derive(Debug, Default)]
 pub(super) struct Budget {
     full_at_ms: u64,
-    paused_until_ms: u64,
+    halvings: u32,
+    /// When the relay last said `rate-limited`.
+    limited_at_ms: Option<u64>,
 }
 
 impl Budget {
     /// From when on a parcel may be sent.
     pub(super) fn allows_at_ms(&self, urgency: Urgency) -> u64 {
-        let spared = if urgency >= Urgency::Post { 0 } else { RESERVE };
+        let spared = match urgency {
+            Urgency::Post | Urgency::Removal => 0,
+            Urgency::Receipts if self.halvings > 0 => BURST - 1,
+            _ => RESERVE,
+        };
         let at_ms = self
             .full_at_ms
-            .saturating_sub((BURST - 1 - spared) * REFILL_MS);
-        at_ms.max(self.paused_until_ms)
+            .saturating_sub((BURST - 1 - spared) * self.refill_ms());
+        at_ms.max(
+            self.limited_at_ms
+                .map_or(0, |at_ms| at_ms + RATE_LIMITED_MS),
+        )
     }
 
     pub(super) fn spend(&mut self, now_ms: u64) {
-        self.full_at_ms = self.full_at_ms.max(now_ms) + REFILL_MS;
+        if self
+            .limited_at_ms
+            .is_some_and(|at_ms| at_ms + SLOWED_MS <= now_ms)
+        {
+            self.halvings = 0;
+        }
+        self.full_at_ms = self.full_at_ms.max(now_ms) + self.refill_ms();
     }
 
-    /// The relay has said `rate-limited`.
-    pub(super) fn pause(&mut self, now_ms: u64) {
-        self.paused_until_ms = now_ms + RATE_LIMITED_MS;
+    /// The relay has said `rate-limited`. The refusals of one burst count once.
+    pub(super) fn slow_down(&mut self, now_ms: u64) {
+        if self
+            .limited_at_ms
+            .is_none_or(|at_ms| at_ms + RATE_LIMITED_MS <= now_ms)
+        {
+            self.halvings = HALVINGS_MAX.min(self.halvings + 1);
+        }
+        self.limited_at_ms = Some(now_ms);
+        // One parcel goes when the pause ends.
+        self.full_at_ms = now_ms + RATE_LIMITED_MS + (BURST - 1) * self.refill_ms();
     }
 
-    pub(super) fn paused_until_ms(&self) -> u64 {
-        self.paused_until_ms
+    fn refill_ms(&self) -> u64 {
+        REFILL_MS << self.halvings
     }
 }
 
@@ -66,7 +95,10 @@ mod tests {
 
     /// The seconds at which parcels of these urgencies go, one after another.
     fn seconds(urgencies: &[Urgency]) -> Vec<u64> {
-        let mut budget = Budget::default();
+        seconds_of(Budget::default(), urgencies)
+    }
+
+    fn seconds_of(mut budget: Budget, urgencies: &[Urgency]) -> Vec<u64> {
         let mut now_ms = 0;
         let mut send = |urgency: &Urgency| {
             now_ms = budget.allows_at_ms(*urgency).max(now_ms);
@@ -79,6 +111,18 @@ mod tests {
     #[test]
     fn five_posts_go_at_once_and_then_one_in_twelve_seconds() {
         assert_eq!(seconds(&[Urgency::Post; 7]), [0, 0, 0, 0, 0, 12, 24]);
+    }
+
+    #[test]
+    fn a_refusal_halves_the_pace_and_receipts_wait_for_a_full_budget() {
+        use Urgency::{Post, Receipts};
+        let mut budget = Budget::default();
+        budget.slow_down(0);
+        budget.slow_down(0);
+        assert_eq!(
+            seconds_of(budget, &[Post, Post, Receipts, Post]),
+            [60, 84, 204, 204]
+        );
     }
 
     #[test]

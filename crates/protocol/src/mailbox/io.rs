@@ -5,7 +5,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kukuri_domain::{
-    DeviceId, EventId, PeerId, SignedEvent, TopicId, UnixMs,
+    AuthorId, DeviceId, EventId, PeerId, SignedEvent, TopicId, UnixMs,
     mailbox::{Address, Contents, ParcelLabel, RelayUrl},
     roster::EpochSecret,
     topic::GroupId,
@@ -31,7 +31,7 @@ pub struct Choice {
 pub enum Role {
     /// It reads and writes.
     Use,
-    /// It has left the topic. It tries once to deposit its statements, and to erase all else.
+    /// It has left the topic. It tries once to deposit its statements, beside the events that are there.
     Leave,
     /// It no longer uses the relay, and tries once to erase its parcels.
     Clear,
@@ -48,6 +48,8 @@ pub enum Input {
     NetworkChanged,
     /// The user wants failed relays to be tried now.
     TryAgain,
+    /// The node may stop soon, so a relay that lacks a post gets one more try.
+    Hurry,
     /// The node may stop soon, so receipts should wait no longer.
     Flush,
     /// A connection is open, and the relay may have told its time.
@@ -73,8 +75,10 @@ pub enum TopicInput {
     Opened(Vec<Option<Parcel>>),
     /// Outcome of [`Job::Load`].
     Loaded(Box<Snapshot>),
-    /// Outcome of [`Job::Merge`] and [`Job::Take`]: it is stored.
-    Stored,
+    /// Outcome of [`Job::Merge`]: it is stored.
+    Merged,
+    /// Outcome of [`Job::Take`]: all is stored but these events, which the topic has refused.
+    Taken(BTreeSet<EventId>),
     /// Outcome of any job but [`Job::Open`]: it is to be tried again later.
     Failed,
 }
@@ -94,6 +98,8 @@ pub enum Effect {
     Seal(ConnectionId, GroupId, Box<UnsealedParcel>),
     /// A relay with the role [`Role::Leave`] or [`Role::Clear`] is done with, and may be forgotten.
     Cleared(TopicId, RelayUrl),
+    /// All that a relay has of a topic was read just now, and its clock does not differ.
+    Read(TopicId),
     /// These own events have come into the mailbox, or are no longer known to be there. Newest first.
     DotsChanged(TopicId, Vec<EventId>),
     /// A relay has failed or recovered, or a topic's users or pause have changed.
@@ -143,6 +149,8 @@ pub struct Mail {
     pub secrets: Vec<(EventId, EpochSecret)>,
     /// The events that each endpoint has confirmed.
     pub receipts: BTreeMap<PeerId, BTreeSet<EventId>>,
+    /// When the devices of other people last wrote a parcel, by their own clocks.
+    pub heard_at: BTreeMap<(AuthorId, PeerId), UnixMs>,
 }
 
 /// What this device has for a topic's mailbox.
@@ -151,10 +159,12 @@ pub struct Mail {
 /// every loss that the writer of an event knew, and no event is sealed for such a device.
 #[derive(Debug, Default)]
 pub struct Snapshot {
-    /// The own live events of the [`wanted_times`](super::wanted_times), newest first.
+    /// The own live events of the [`loaded_times`](super::loaded_times), the newest of each kind first.
     pub events: Vec<SignedEvent>,
-    /// The same of the small copies of pictures.
-    pub small_copies: Vec<SignedEvent>,
+    /// Those that every member of their time has confirmed.
+    pub confirmed: BTreeSet<EventId>,
+    /// The posts and values that a member has not confirmed, with their times, whether `events` has them or not.
+    pub messages: Vec<(EventId, UnixMs)>,
     /// The events of the own parcels that are deleted or have expired.
     pub ended: BTreeSet<EventId>,
     /// The newest events of other devices.

@@ -6,14 +6,14 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kukuri_domain::{
     EventId, SignedEvent, UnixMs,
-    limits::{MAILBOX_PARCELS, PARCEL_EVENTS_BYTES_MAX},
+    limits::{MAILBOX_PARCELS, PARCEL_EVENTS_BYTES_MAX, PARCEL_LIFE_MS_LEAST},
     mailbox::{Contents, HEAD, ParcelLabel, SMALL_COPY_KIND, packed_len},
 };
 
 use super::{
     Role,
     budget::Urgency,
-    wanted::{LIFE_MS_LEAST, LIFE_MS_MAX, Wanted},
+    wanted::{LIFE_MS_MAX, Wanted},
 };
 use crate::safeguard::Safeguard;
 
@@ -33,6 +33,8 @@ pub(super) struct OwnParcel {
 pub(super) struct Summary {
     pub(super) sealed_for: [u8; 32],
     pub(super) events: Vec<EventId>,
+    /// The receipt that stands for all of them.
+    pub(super) receipt: Option<EventId>,
     epoch: Option<EventId>,
     receipts: BTreeSet<EventId>,
 }
@@ -50,8 +52,8 @@ pub(super) struct Due {
 pub(super) enum Load {
     /// Nothing, and it opens for nobody.
     Blank,
-    /// The secret and the receipts.
-    Head,
+    /// The secret and these receipts.
+    Head(Vec<EventId>),
     /// These wanted events.
     Events(Vec<EventId>),
 }
@@ -61,6 +63,7 @@ impl OwnParcel {
         let summary = contents.map(|contents| Summary {
             sealed_for: contents.sealed_for,
             events: contents.events.iter().map(SignedEvent::id).collect(),
+            receipt: contents.receipt(),
             epoch: contents.secret.as_ref().map(|(epoch, _)| *epoch),
             receipts: contents.receipts.iter().copied().collect(),
         });
@@ -79,16 +82,26 @@ impl OwnParcel {
 
     fn needs_renewal(&self, now: UnixMs) -> bool {
         let life_ms = self.label.expires_at.0.saturating_sub(now.0);
-        !(LIFE_MS_LEAST..=LIFE_MS_MAX).contains(&life_ms) && Safeguard::RenewParcels.is_on()
+        !(PARCEL_LIFE_MS_LEAST..=LIFE_MS_MAX).contains(&life_ms) && Safeguard::RenewParcels.is_on()
     }
 }
 
-/// The parcels that have to be written, by number.
-pub(super) fn plan(role: Role, own: &OwnParcels, wanted: Option<&Wanted>, now: UnixMs) -> Vec<Due> {
+/// The parcels that have to be written, by number. `receipts` are those of others' parcels at this relay.
+pub(super) fn plan(
+    role: Role,
+    own: &OwnParcels,
+    wanted: Option<&Wanted>,
+    mut receipts: Vec<EventId>,
+    now: UnixMs,
+) -> Vec<Due> {
     match (role, wanted.filter(|wanted| wanted.may_write())) {
         (Role::Use, None) => Vec::new(),
         (Role::Use, Some(wanted)) => {
-            let head = plan_head(own.get(&HEAD), wanted, now);
+            // Each copy of a profile has received the other's events, and they would overwrite the head in turn.
+            let held = BTreeSet::from_iter(own.values().flat_map(OwnParcel::events));
+            receipts.extend(wanted.receipts.iter().filter(|id| !held.contains(id)));
+            receipts.retain(|_| !wanted.has_lost_device());
+            let head = plan_head(own.get(&HEAD), wanted, receipts, now);
             head.into_iter()
                 .chain(pack(role, own, wanted, now))
                 .collect()
@@ -111,7 +124,12 @@ fn blank(parcel: &OwnParcel) -> Option<Due> {
     })
 }
 
-fn plan_head(head: Option<&OwnParcel>, wanted: &Wanted, now: UnixMs) -> Option<Due> {
+fn plan_head(
+    head: Option<&OwnParcel>,
+    wanted: &Wanted,
+    receipts: Vec<EventId>,
+    now: UnixMs,
+) -> Option<Due> {
     let urgency = match head.and_then(|head| Some((head, head.summary.as_ref()?))) {
         None => Urgency::Upkeep,
         Some((head, _)) if head.is_for_other_devices(wanted) => Urgency::Erase,
@@ -119,7 +137,7 @@ fn plan_head(head: Option<&OwnParcel>, wanted: &Wanted, now: UnixMs) -> Option<D
         Some((head, has)) if has.epoch != wanted.epoch() || head.needs_renewal(now) => {
             Urgency::Upkeep
         }
-        Some((_, has)) if wanted.receipts.iter().all(|id| has.receipts.contains(id)) => {
+        Some((_, has)) if receipts.iter().all(|id| has.receipts.contains(id)) => {
             return None;
         }
         Some(_) => Urgency::Receipts,
@@ -127,16 +145,18 @@ fn plan_head(head: Option<&OwnParcel>, wanted: &Wanted, now: UnixMs) -> Option<D
     Some(Due {
         number: HEAD,
         urgency,
-        load: Load::Head,
+        load: Load::Head(receipts),
     })
 }
 
 /// Puts each missing event into the first parcel with room. All that is no longer wanted counts as room.
 fn pack(role: Role, own: &OwnParcels, wanted: &Wanted, now: UnixMs) -> Vec<Due> {
-    let belongs = |event: &&SignedEvent| role == Role::Use || event.is_statement();
-    let erases_rest = role == Role::Leave || wanted.has_lost_device();
     let present = BTreeSet::from_iter(own.values().flat_map(OwnParcel::events));
-    let missing = wanted.events.iter().filter(belongs);
+    // Whoever has left adds only statements, and keeps what has had its dot.
+    let missing = wanted
+        .events
+        .iter()
+        .filter(|event| role == Role::Use || event.is_statement());
     let mut missing = Vec::from_iter(missing.filter(|event| !present.contains(&event.id())));
     // A removal counts only with the statements on which it builds. So does a leave.
     let lacks_taking = missing
@@ -154,12 +174,12 @@ fn pack(role: Role, own: &OwnParcels, wanted: &Wanted, now: UnixMs) -> Vec<Due> 
         let mut kept = Vec::new();
         let mut must_erase = old.is_some_and(|old| old.is_for_other_devices(wanted));
         for id in old.into_iter().flat_map(OwnParcel::events) {
-            match wanted.get(id).filter(belongs) {
+            match wanted.get(id) {
                 Some(event) => kept.push(event),
                 None if wanted.ended.contains(&id) => {
                     must_erase |= Safeguard::EraseFromParcels.is_on()
                 }
-                None => must_erase |= erases_rest,
+                None => must_erase |= wanted.has_lost_device(),
             }
         }
         let must_renew = !kept.is_empty() && old.is_some_and(|old| old.needs_renewal(now));

@@ -6,13 +6,14 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use kukuri_domain::{
     EventId, Now, UnixMs,
-    mailbox::{Address, Contents, HEAD},
+    mailbox::{Address, Contents, HEAD, ParcelLabel},
 };
 
 use super::{
     ConnectionId, Parcel, Role,
     budget::Urgency,
-    link::{ANSWER_MS, Link},
+    connection::ANSWER_MS,
+    link::Link,
     packing::{self, Due, OwnParcel, OwnParcels},
     wanted::{DAY_MS, LIFE_MS_MAX, Wanted},
 };
@@ -36,6 +37,10 @@ pub(super) struct Replica {
     /// When a read last ended.
     was_read_ms: Option<u64>,
     pub(super) own: OwnParcels,
+    /// The date and the id of the parcel that this process has last sent under each number.
+    sent: BTreeMap<u8, (u64, EventId)>,
+    /// The receipts of others' parcels that this device has stored whole.
+    pub(super) receipts: BTreeMap<ParcelId, EventId>,
     /// The heads of others, unless they are blank.
     heads: BTreeMap<Address, Head>,
     /// The opened parcels that are not taken yet.
@@ -47,14 +52,16 @@ pub(super) struct Replica {
     receipts_at_ms: u64,
 }
 
-#[derive(Debug)]
-struct Head {
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Head {
+    pub(super) written_at: UnixMs,
+    pub(super) opens_here: bool,
     expires_at: UnixMs,
-    opens_here: bool,
 }
 
 #[derive(Debug)]
 pub(super) struct Waiting {
+    pub(super) written_at: UnixMs,
     pub(super) contents: Contents,
     /// Whether the membership has had its statements.
     pub(super) is_merged: bool,
@@ -75,6 +82,8 @@ struct Read {
     fetched_ms: Option<u64>,
     /// When their statements were in force too.
     ended_ms: Option<u64>,
+    /// Whether another process has written an own parcel since.
+    has_seen_copy: bool,
 }
 
 impl Replica {
@@ -87,6 +96,8 @@ impl Replica {
             },
             was_read_ms: None,
             own: OwnParcels::new(),
+            sent: BTreeMap::new(),
+            receipts: BTreeMap::new(),
             heads: BTreeMap::new(),
             waiting: BTreeMap::new(),
             due: Vec::new(),
@@ -143,8 +154,27 @@ impl Replica {
         Some(address)
     }
 
-    /// Keeps a parcel unless a later one of its number has come.
-    pub(super) fn add_parcel(&mut self, writer: Address, is_own: bool, parcel: Parcel) {
+    pub(super) fn record_sent(&mut self, label: ParcelLabel, id: EventId) {
+        self.sent.insert(label.number, (label.created_at, id));
+    }
+
+    /// Whether an own parcel is the one that this process has last sent, or an earlier one.
+    pub(super) fn has_sent(&self, label: ParcelLabel, id: EventId) -> bool {
+        let sent = self.sent.get(&label.number);
+        sent.is_some_and(|(date, sent)| id == *sent || label.created_at < *date)
+    }
+
+    /// Another process has written an own parcel. Before the first fetch, the relay may just tell what it has stored.
+    pub(super) fn record_copy(&mut self) {
+        self.read.has_seen_copy |= self.is_fetched();
+    }
+
+    pub(super) fn has_seen_copy(&self) -> bool {
+        self.read.has_seen_copy
+    }
+
+    /// Keeps a parcel unless a later one of its number has come. Returns whether it was kept.
+    pub(super) fn add_parcel(&mut self, writer: Address, is_own: bool, parcel: Parcel) -> bool {
         let Parcel {
             label,
             contents,
@@ -152,8 +182,9 @@ impl Replica {
         } = parcel;
         let key = (writer, label.number);
         if self.read.dates.get(&key) >= Some(&label.created_at) {
-            return;
+            return false;
         }
+        let written_at = UnixMs(label.created_at.saturating_mul(1_000));
         self.read.dates.insert(key, label.created_at);
         if is_own {
             self.own
@@ -162,6 +193,7 @@ impl Replica {
             self.heads.remove(&writer);
         } else if label.number == HEAD {
             let head = Head {
+                written_at,
                 expires_at: label.expires_at,
                 opens_here: contents.is_some(),
             };
@@ -173,11 +205,13 @@ impl Replica {
             self.waiting.insert(
                 key,
                 Waiting {
+                    written_at,
                     contents,
                     is_merged,
                 },
             );
         }
+        true
     }
 
     /// The relay has given all parcels of an address. It has lost the others.
@@ -243,7 +277,15 @@ impl Replica {
         if parcel.label.number == HEAD {
             self.receipts_at_ms = now.mono_ms + RECEIPTS_EVERY_MS;
         }
-        self.own.insert(parcel.label.number, parcel);
+        // A copy of this profile may have overwritten it already.
+        let key = parcel.label.number;
+        if self
+            .own
+            .get(&key)
+            .is_none_or(|it| it.label.created_at <= parcel.label.created_at)
+        {
+            self.own.insert(key, parcel);
+        }
     }
 
     pub(super) fn release_receipts(&mut self) {
@@ -254,7 +296,13 @@ impl Replica {
         if self.due.is_empty() {
             self.due_since_ms = now.mono_ms;
         }
-        self.due = packing::plan(self.role, &self.own, wanted, now.unix);
+        self.due = packing::plan(
+            self.role,
+            &self.own,
+            wanted,
+            self.receipts.values().copied().collect(),
+            now.unix,
+        );
     }
 
     /// The most urgent parcel, and since when any is due.
@@ -266,13 +314,32 @@ impl Replica {
         Some((due.max_by_key(|due| due.urgency)?, self.due_since_ms))
     }
 
-    /// The addresses whose heads were written within the last 28 days, each with whether it opens here.
-    pub(super) fn users(&self, now: Now) -> impl Iterator<Item = (Address, bool)> {
+    /// The heads that were written within the last 28 days.
+    pub(super) fn users(&self, now: Now) -> impl Iterator<Item = (Address, Head)> {
         let lives = now.unix.0 + 1..=now.unix.0 + LIFE_MS_MAX;
-        let heads = self.heads.iter();
-        heads
-            .filter(move |(_, head)| lives.contains(&head.expires_at.0))
-            .map(|(address, head)| (*address, head.opens_here))
+        let heads = self.heads.iter().map(|(address, head)| (*address, *head));
+        heads.filter(move |(_, head)| lives.contains(&head.expires_at.0))
+    }
+
+    /// The events that a head's receipts name, one by one or by a whole own parcel.
+    pub(super) fn list_confirmed<'a>(
+        &'a self,
+        receipts: &'a [EventId],
+    ) -> impl Iterator<Item = EventId> {
+        let summaries = self
+            .own
+            .values()
+            .filter_map(|parcel| parcel.summary.as_ref());
+        let whole = summaries.filter(|it| it.receipt.is_some_and(|id| receipts.contains(&id)));
+        whole.flat_map(|it| &it.events).chain(receipts).copied()
+    }
+
+    /// Whether it has a waiting parcel of `writer` with this statement.
+    pub(super) fn has_statement(&self, writer: Address, id: EventId) -> bool {
+        let parcels = self.waiting.range((writer, 0)..=(writer, u8::MAX));
+        parcels
+            .flat_map(|(_, it)| &it.contents.events)
+            .any(|event| event.id() == id)
     }
 
     /// The events that the relay has given back, sealed for the present devices.

@@ -9,15 +9,19 @@ use std::{
 };
 
 use kukuri_domain::{
-    AuthorId, DeviceId, EventId, Now, TopicId,
+    AuthorId, DeviceId, EventId, Now, TopicId, UnixMs,
     mailbox::{Address, RelayUrl},
 };
 use kukuri_ports::COMPLETE_SHOWN_MAX;
 use serde::{Deserialize, Serialize};
 
 use super::{
-    Mailboxes, Outcome, Pause, Role, budget::Urgency, link::Link, replica::Replica, topic::Topic,
-    wanted::Wanted,
+    Mailboxes, Outcome, Pause, Role,
+    budget::Urgency,
+    link::Link,
+    replica::{Head, Replica},
+    topic::Topic,
+    wanted::{DAY_MS, Wanted},
 };
 use crate::safeguard::Safeguard;
 
@@ -26,6 +30,8 @@ use crate::safeguard::Safeguard;
 pub struct Status {
     /// Where each relay stands, and what it last did for any topic.
     pub relays: BTreeMap<RelayUrl, (RelayState, Outcome)>,
+    /// Those that were read to the end on the present connection, whether they store parcels or not.
+    pub read: BTreeSet<RelayUrl>,
     /// The parcels that wait for their turn, at all relays together.
     pub waiting: usize,
     /// What the relays have shown.
@@ -41,8 +47,16 @@ pub struct Evidence {
     pub has_log: bool,
     /// The other people who have no head at any relay; `None` until one was read.
     pub missing: Option<BTreeSet<AuthorId>>,
-    /// The other people who have heads, none of which opens here.
+    /// The other people whose latest head does not open here, although they have had time to learn of this device.
     pub unaware: BTreeSet<AuthorId>,
+    /// The other people who have a head that opens here, at each relay.
+    pub readers: BTreeMap<RelayUrl, BTreeSet<AuthorId>>,
+    /// How many own messages that a member has not confirmed belong into the mailbox, and are not known to be there.
+    pub unsent: usize,
+    /// The times of those that no longer belong there, for their age or for lack of room.
+    pub left_out: Vec<UnixMs>,
+    /// Whether another process writes as this device.
+    pub runs_twice: bool,
     /// Why posts stay out of it.
     pub pause: Option<Pause>,
 }
@@ -73,54 +87,76 @@ pub enum RelayState {
 impl Evidence {
     /// Whether an event is in the mailbox, and this person uses it.
     pub fn waits_for(&self, person: AuthorId, event: EventId) -> bool {
-        let missing = self.missing.as_ref();
         self.deposited.contains(&event)
-            && missing.is_some_and(|people| !people.contains(&person))
-            && !self.unaware.contains(&person)
+            && self.readers.values().any(|people| people.contains(&person))
     }
 
     pub(super) fn gather<'a>(
-        replicas: impl Iterator<Item = &'a Replica>,
+        replicas: impl Iterator<Item = (&'a RelayUrl, &'a Replica)>,
         wanted: &Wanted,
         addresses: &BTreeMap<Address, DeviceId>,
         now: Now,
     ) -> Self {
-        let devices = &wanted.members.devices;
+        let members = &wanted.members;
+        let mut evidence = Self {
+            pause: wanted.pause,
+            ..Self::default()
+        };
         let mut deposited = BTreeSet::new();
-        // The people with a head, and whether any of theirs opens here.
-        let mut users = BTreeMap::<AuthorId, bool>::new();
-        let mut was_read = false;
-        let is_evidence = |replica: &&Replica| replica.role == Role::Use && replica.is_known(now);
-        for replica in replicas
-            .filter(is_evidence)
-            .filter(|_| wanted.members.is_in)
-        {
-            was_read = true;
-            let mut has_reader = false;
-            for (address, opens_here) in replica.users(now) {
-                let device = addresses.get(&address).and_then(|id| devices.get(id));
+        let mut latest = BTreeMap::<AuthorId, Head>::new();
+        for (url, replica) in replicas {
+            if replica.role != Role::Use || !replica.is_known(now) || !members.is_in {
+                continue;
+            }
+            let readers = evidence.readers.entry(url.clone()).or_default();
+            for (address, head) in replica.users(now) {
+                let device = addresses
+                    .get(&address)
+                    .and_then(|id| members.devices.get(id));
                 for person in device.into_iter().flat_map(|device| &device.others) {
-                    *users.entry(*person).or_default() |= opens_here;
-                    has_reader |= opens_here;
+                    let known = latest.entry(*person).or_insert(head);
+                    *known = head.max(*known);
+                    readers.extend(head.opens_here.then_some(*person));
                 }
             }
-            if has_reader || !Safeguard::RequireAnotherHead.is_on() {
-                let events = replica.deposited(wanted, now);
-                deposited.extend(events.filter(|id| wanted.get(*id).is_some()));
+            if !readers.is_empty() || !Safeguard::RequireAnotherHead.is_on() {
+                deposited.extend(
+                    replica
+                        .deposited(wanted, now)
+                        .filter(|id| wanted.get(*id).is_some()),
+                );
+            }
+            evidence.runs_twice |= replica.has_seen_copy();
+        }
+        let everybody = members
+            .devices
+            .values()
+            .flat_map(|it| it.others.iter().copied());
+        let missing = everybody.filter(|person| !latest.contains_key(person));
+        evidence.missing = (!evidence.readers.is_empty()).then(|| missing.collect());
+
+        latest.retain(|_, head| !head.opens_here);
+        let is_after_joining = |head: &Head| head.written_at.secs() > members.joined_at.secs();
+        // That person may have removed this device. The others then read the removal first, and take nothing.
+        if latest.values().any(is_after_joining) && Safeguard::RequireAnotherHead.is_on() {
+            deposited.clear();
+        }
+        let is_new_here = members.joined_at.is_within(DAY_MS, now.unix);
+        latest.retain(|_, head| is_after_joining(head) || !is_new_here);
+        evidence.unaware = latest.into_keys().collect();
+
+        for (id, at) in &wanted.messages {
+            if wanted.get(*id).is_none() && wanted.pause.is_none() {
+                evidence.left_out.push(*at);
+            } else if !deposited.contains(id) {
+                evidence.unsent += 1;
             }
         }
-        let everybody = devices.values().flat_map(|it| it.others.iter().copied());
-        let missing = everybody.filter(|person| !users.contains_key(person));
-        let unaware = users.iter().filter(|(_, opens_here)| !**opens_here);
         let mut statements = wanted.events.iter().filter(|event| event.is_statement());
-        Self {
-            has_log: !deposited.is_empty()
-                && statements.all(|event| deposited.contains(&event.id())),
-            deposited: Arc::new(deposited),
-            missing: was_read.then(|| missing.collect()),
-            unaware: unaware.map(|(person, _)| *person).collect(),
-            pause: wanted.pause,
-        }
+        evidence.has_log =
+            !deposited.is_empty() && statements.all(|event| deposited.contains(&event.id()));
+        evidence.deposited = Arc::new(deposited);
+        evidence
     }
 
     /// The newest events that have gained or lost their dot.
@@ -139,6 +175,9 @@ impl Evidence {
     pub(super) fn differs_in_status(&self, before: &Self) -> bool {
         self.missing != before.missing
             || self.unaware != before.unaware
+            || self.readers != before.readers
+            || self.left_out.len() != before.left_out.len()
+            || self.runs_twice != before.runs_twice
             || self.pause != before.pause
     }
 }
@@ -166,6 +205,13 @@ impl Mailboxes {
                 Some(_) => RelayState::Sending,
             };
             status.waiting += waiting.unwrap_or(0);
+            if waiting.is_some()
+                && replica.role == Role::Use
+                && !topic.is_stuck()
+                && !link.clock_differs()
+            {
+                status.read.insert(url.clone());
+            }
             status
                 .relays
                 .insert(url.clone(), (state, link.outcome().clone()));
@@ -183,23 +229,34 @@ impl Mailboxes {
 
     /// Whether a topic, or with `None` every topic, has read its relays and sent what it can. Only parcels may
     /// be left that are no post or removal and have to wait for the budget. A relay that has failed is not
-    /// waited for.
+    /// waited for, unless it is being dialled early and no other one works.
     pub fn is_settled(&self, topic: Option<TopicId>, now: Now) -> bool {
         let mut topics = self
             .topics
             .iter()
             .filter(|(id, _)| topic.is_none_or(|it| it == **id));
         topics.all(|(id, topic)| {
-            let is_settled_at = |(url, replica, link): (&RelayUrl, &Replica, &Link)| {
+            let is_done = |replica: &Replica, link: &Link| {
                 let is_pressing = |urgency| {
-                    urgency >= Urgency::Post || link.budget().allows_at_ms(urgency) <= now.mono_ms
+                    !link.has_refused(now)
+                        && (urgency >= Urgency::Post || link.writes_at_ms(urgency) <= now.mono_ms)
                 };
-                let is_done = replica.read_ended_ms().is_some()
+                replica.read_ended_ms().is_some()
                     && !link.is_writing(*id)
                     && !replica
                         .next_due(now)
-                        .is_some_and(|(due, _)| is_pressing(due.urgency));
-                is_done || !topic.uses(url) || (link.has_failed() && !link.is_open())
+                        .is_some_and(|(due, _)| is_pressing(due.urgency))
+            };
+            let has_one = self
+                .replicas_of(topic)
+                .any(|(_, it, link)| is_done(it, link) && !link.has_refused(now));
+            let is_settled_at = |(url, replica, link): (&RelayUrl, &Replica, &Link)| {
+                let is_given_up = if link.is_hurried() {
+                    has_one
+                } else {
+                    link.has_failed() && !link.is_open()
+                };
+                is_done(replica, link) || !topic.uses(url) || is_given_up
             };
             topic.is_stuck() || (!topic.is_busy() && self.replicas_of(topic).all(is_settled_at))
         })

@@ -4,7 +4,10 @@
 //! parcels' statements, take the rest. Must never take an event before the statements that came with it are in
 //! force: a relay could drop a removal and deliver a post, which this device would pass to the removed one.
 
-use std::{collections::BTreeMap, mem};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    mem,
+};
 
 use kukuri_domain::{
     DeviceId, EventId, Now, SignedEvent, UnixMs,
@@ -13,10 +16,12 @@ use kukuri_domain::{
     mailbox::{Address, Contents, ParcelLabel, RelayUrl},
     topic::GroupId,
 };
+use kukuri_ports::RelayError;
 
 use super::{
     ConnectionId, Job, Mail, Parcel, Role, Snapshot, TopicInput, UnsealedParcel,
-    link::{Link, Report},
+    connection::Report,
+    link::{Link, Progress},
     packing::{Due, Load, OwnParcel},
     replica::{ParcelId, Replica, Waiting},
     status::Evidence,
@@ -30,8 +35,8 @@ const LOAD_PAUSE_MS: u64 = 200;
 /// The most time between two loads, in milliseconds. Events and parcels age without a notice.
 const LOAD_EVERY_MS: u64 = 60 * 60_000;
 
-/// The same while a device is lost. No notice tells that the warning has ended.
-const LOAD_WHILE_LOST_EVERY_MS: u64 = 60_000;
+/// The same while the user is warned of a lost device, or of messages that are left out. No notice ends a warning.
+const LOAD_WHILE_WARNING_EVERY_MS: u64 = 60_000;
 
 /// The pause after a job has failed, in milliseconds.
 const RETRY_MS: u64 = 15_000;
@@ -47,6 +52,9 @@ pub(super) struct Topic {
     pub(super) wanted: Option<Wanted>,
     /// The addresses that have a place.
     addresses: BTreeMap<Address, DeviceId>,
+    /// The addresses that have left since they were fetched, each with the statement of its leave.
+    leavers: BTreeMap<Address, EventId>,
+    began_at: UnixMs,
     arrived: Vec<Arrival>,
     job: Option<Running>,
     /// Grows whenever a sealed parcel may have become outdated.
@@ -57,6 +65,8 @@ pub(super) struct Topic {
     loaded_ms: u64,
     retry_at_ms: Option<u64>,
     must_plan: bool,
+    /// What the next review reports.
+    changes: Changes,
     pub(super) evidence: Evidence,
 }
 
@@ -86,16 +96,20 @@ pub(super) struct Changes {
     pub(super) dots: Vec<EventId>,
     pub(super) is_status_changed: bool,
     pub(super) cleared: Vec<RelayUrl>,
+    pub(super) was_read: bool,
+    pub(super) has_new_post: bool,
 }
 
 impl Topic {
-    pub(super) fn new(group: GroupId, own: Address) -> Self {
+    pub(super) fn new(group: GroupId, own: Address, now: Now) -> Self {
         Self {
             group,
             own,
             replicas: BTreeMap::new(),
             wanted: None,
             addresses: BTreeMap::new(),
+            leavers: BTreeMap::new(),
+            began_at: now.unix,
             arrived: Vec::new(),
             job: None,
             version: 0,
@@ -104,6 +118,7 @@ impl Topic {
             loaded_ms: 0,
             retry_at_ms: None,
             must_plan: false,
+            changes: Changes::default(),
             evidence: Evidence::default(),
         }
     }
@@ -180,11 +195,15 @@ impl Topic {
                 self.job = None;
                 self.set_wanted(*snapshot, now);
             }
-            TopicInput::Stored => {
-                match self.job.take() {
-                    Some(Running::Take(taken)) => self.forget_parcels(&taken),
-                    Some(Running::Merge(relays)) => self.mark_merged(&relays),
-                    _ => {}
+            TopicInput::Merged => {
+                if let Some(Running::Merge(relays)) = self.job.take() {
+                    self.mark_merged(&relays);
+                }
+                self.must_load = true;
+            }
+            TopicInput::Taken(refused) => {
+                if let Some(Running::Take(taken)) = self.job.take() {
+                    self.confirm_parcels(&taken, &refused);
                 }
                 self.must_load = true;
             }
@@ -266,8 +285,8 @@ impl Topic {
 
     pub(super) fn subscribed_at(&self, url: &RelayUrl) -> impl Iterator<Item = Address> {
         let is_used = self.uses(url) && self.replicas[url].role == Role::Use;
-        let addresses = self.addresses.keys().copied();
-        addresses.filter(move |address| is_used && *address != self.own)
+        // The own one too: the profile may have been copied.
+        self.addresses.keys().copied().filter(move |_| is_used)
     }
 
     pub(super) fn take_unread(&mut self, url: &RelayUrl) -> Option<Address> {
@@ -286,7 +305,18 @@ impl Topic {
         };
         let (fetched, parcels) = match report {
             Report::Fetched(address, parcels) => (Some(address), parcels),
-            Report::Live(parcel) => (None, vec![parcel]),
+            Report::Live(parcel) => {
+                let label = ParcelLabel::of(&parcel).filter(|_| parcel.author() == self.own);
+                if label.is_some_and(|label| replica.has_sent(label, parcel.id())) {
+                    return;
+                }
+                (None, vec![parcel])
+            }
+            // Nobody knows what the relay has now.
+            Report::NotStored(RelayError::NotKept | RelayError::Silent) => {
+                return replica.add_unread(self.own, now);
+            }
+            Report::NotStored(_) => return,
             Report::NotFetched(address) => return replica.add_unread(address, now),
             Report::Stored(parcel) => {
                 self.must_plan = true;
@@ -312,8 +342,19 @@ impl Topic {
             };
             for (event, parcel) in parcels {
                 let writer = event.author();
-                if let Some(parcel) = parcel {
-                    replica.add_parcel(writer, writer == self.own, parcel);
+                let Some(parcel) = parcel else {
+                    continue;
+                };
+                let label = parcel.label;
+                let is_copys = writer == self.own && arrival.fetched.is_none();
+                if is_copys && replica.has_sent(label, event.id()) {
+                    continue;
+                }
+                if replica.add_parcel(writer, writer == self.own, parcel) && is_copys {
+                    self.must_load = true;
+                    if label.created_at > self.began_at.secs() {
+                        replica.record_copy();
+                    }
                 }
             }
             if let Some(address) = arrival.fetched {
@@ -374,7 +415,11 @@ impl Topic {
         }
         self.mark_merged(&ripe);
         for (url, replica) in &mut self.replicas {
-            self.must_plan |= ripe.contains(url) && replica.end_read(now);
+            if ripe.contains(url) && replica.end_read(now) {
+                self.must_plan = true;
+                self.changes.was_read |=
+                    replica.role == Role::Use && !links.get(url).is_some_and(Link::clock_differs);
+            }
         }
         self.take_job(|replica, parcel| replica.read_ended_ms().is_some() && parcel.is_merged)
             .or_else(|| {
@@ -398,8 +443,8 @@ impl Topic {
         let wanted = self.wanted.as_ref().filter(|_| self.needs_members())?;
         let after_ms = if self.has_commits {
             LOAD_PAUSE_MS
-        } else if wanted.has_lost_device() {
-            LOAD_WHILE_LOST_EVERY_MS
+        } else if wanted.has_lost_device() || !self.evidence.left_out.is_empty() {
+            LOAD_WHILE_WARNING_EVERY_MS
         } else {
             LOAD_EVERY_MS
         };
@@ -441,8 +486,25 @@ impl Topic {
                 replica.add_unread(*address, now);
             }
         }
+        let leaves = &snapshot.members.leaves;
+        self.leavers
+            .retain(|_, leave| leaves.values().any(|id| id == leave));
+        for (address, device) in &self.addresses {
+            self.leavers
+                .extend(leaves.get(device).map(|leave| (*address, *leave)));
+        }
+        for replica in self.replicas.values_mut() {
+            replica
+                .receipts
+                .retain(|(writer, _), _| addresses.contains_key(writer));
+        }
         self.addresses = addresses;
-        self.wanted = Some(Wanted::new(snapshot));
+        let wanted = Wanted::new(snapshot, now.unix);
+        self.changes.has_new_post |= self
+            .wanted
+            .as_ref()
+            .is_some_and(|it| wanted.has_news_after(it));
+        self.wanted = Some(wanted);
         self.loaded_ms = now.mono_ms;
         self.must_plan = true;
     }
@@ -503,8 +565,8 @@ impl Topic {
         }
     }
 
-    /// Takes the parcels whose writers have a place, and whose takings are in the log. The others stay: a later
-    /// statement may free them.
+    /// Takes the parcels whose writers have a place or have brought their own leave, and whose takings are in the
+    /// log. The others stay: a later statement may free them.
     fn take_job(&self, may_take: impl Fn(&Replica, &Waiting) -> bool) -> Option<(Running, Job)> {
         let members = &self.wanted.as_ref().filter(|it| it.members.is_in)?.members;
         let knows_takings = |contents: &Contents| {
@@ -516,21 +578,36 @@ impl Topic {
         let replicas = self.replicas.iter();
         for (url, replica) in replicas.filter(|(_, it)| it.role == Role::Use) {
             for (id @ (writer, _), parcel @ Waiting { contents, .. }) in &replica.waiting {
-                let is_ready = may_take(replica, parcel) && knows_takings(contents);
-                let Some(device) = self.addresses.get(writer).filter(|_| is_ready) else {
-                    continue;
+                let device = self.addresses.get(writer).map(|id| &members.devices[id]);
+                let has_left = || {
+                    self.leavers
+                        .get(writer)
+                        .is_some_and(|leave| replica.has_statement(*writer, *leave))
                 };
+                if !(may_take(replica, parcel)
+                    && knows_takings(contents)
+                    && (device.is_some() || has_left()))
+                {
+                    continue;
+                }
                 taken.push((url.clone(), *id));
                 let events = contents.events.iter();
                 mail.events
                     .extend(events.filter(|event| !event.is_statement()).cloned());
+                let Some(device) = device else {
+                    continue;
+                };
                 mail.secrets.extend(contents.secret.clone());
-                let endpoints = members.devices[device].endpoints.iter();
-                for endpoint in endpoints.filter(|_| *writer != self.own) {
+                for endpoint in device.endpoints.iter().filter(|_| *writer != self.own) {
+                    let confirmed = replica.list_confirmed(&contents.receipts);
                     mail.receipts
                         .entry(*endpoint)
                         .or_default()
-                        .extend(&contents.receipts);
+                        .extend(confirmed);
+                    for person in &device.others {
+                        let heard_at = mail.heard_at.entry((*person, *endpoint)).or_default();
+                        *heard_at = parcel.written_at.max(*heard_at);
+                    }
                 }
             }
         }
@@ -540,10 +617,15 @@ impl Topic {
         (!taken.is_empty()).then_some((Running::Take(taken), Job::Take(mail)))
     }
 
-    fn forget_parcels(&mut self, taken: &[(RelayUrl, ParcelId)]) {
-        for (url, id) in taken {
-            if let Some(replica) = self.replicas.get_mut(url) {
-                replica.waiting.remove(id);
+    /// Forgets parcels that were taken, and keeps the receipt of each that another device wrote and this one has whole.
+    fn confirm_parcels(&mut self, taken: &[(RelayUrl, ParcelId)], refused: &BTreeSet<EventId>) {
+        for (url, id @ (writer, _)) in taken {
+            if let Some(replica) = self.replicas.get_mut(url)
+                && let Some(Waiting { contents, .. }) = replica.waiting.remove(id)
+                && let Some(receipt) = contents.receipt().filter(|_| *writer != self.own)
+                && !contents.event_ids().any(|event| refused.contains(&event))
+            {
+                replica.receipts.insert(*id, receipt);
             }
         }
     }
@@ -557,10 +639,10 @@ impl Topic {
 
     /// Plans anew if anything has changed, and lets go of the relays that are cleared.
     pub(super) fn review(&mut self, links: &Links, now: Now) -> Changes {
-        let mut changes = Changes::default();
         if !self.is_current() || !mem::take(&mut self.must_plan) {
-            return changes;
+            return Changes::default();
         }
+        let mut changes = mem::take(&mut self.changes);
         for replica in self.replicas.values_mut() {
             replica.plan(self.wanted.as_ref(), now);
         }
@@ -574,9 +656,10 @@ impl Topic {
             .collect();
         if let Some(wanted) = &self.wanted {
             // With a wrong clock, the others refuse what this device writes, or it takes their heads for expired.
-            let replicas = self.replicas.iter().filter_map(|(url, replica)| {
-                (!links.get(url).is_some_and(Link::clock_differs)).then_some(replica)
-            });
+            let replicas = self
+                .replicas
+                .iter()
+                .filter(|(url, _)| !links.get(*url).is_some_and(Link::clock_differs));
             let evidence = Evidence::gather(replicas, wanted, &self.addresses, now);
             let before = mem::replace(&mut self.evidence, evidence);
             changes.dots = self.evidence.changed_dots(&before, wanted);
@@ -620,9 +703,9 @@ impl Topic {
             contents
                 .events
                 .extend(ids.iter().filter_map(|id| wanted.get(*id)).cloned());
-        } else {
+        } else if let Load::Head(receipts) = &due.load {
             contents.secret.clone_from(&wanted.members.secret);
-            contents.receipts.clone_from(&wanted.receipts);
+            contents.receipts.clone_from(receipts);
         }
         let readers = wanted.members.readers.iter();
         unsealed
@@ -631,11 +714,13 @@ impl Topic {
         Some(unsealed)
     }
 
-    /// Whether nothing is left to read or to write at this relay.
-    pub(super) fn is_done_at(&self, url: &RelayUrl) -> bool {
-        let replica = self.replica(url).filter(|_| self.uses(url));
-        replica
-            .is_none_or(|it| self.is_current() && it.read_ended_ms().is_some() && it.due.is_empty())
+    /// What is left to do at this relay.
+    pub(super) fn progress_at(&self, url: &RelayUrl) -> Progress {
+        match self.replica(url).filter(|_| self.uses(url)) {
+            Some(replica) if replica.read_ended_ms().is_none() => Progress::Reading,
+            Some(replica) if !self.is_current() || !replica.due.is_empty() => Progress::Writing,
+            _ => Progress::Done,
+        }
     }
 
     /// Whether it has a job, or news from the store for which one is about to begin.

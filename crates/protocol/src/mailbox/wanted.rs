@@ -9,9 +9,9 @@ use kukuri_domain::{
     EventId, SignedEvent, UnixMs,
     limits::{
         EVENT_FUTURE_MS_MAX, MAILBOX_BYTES_MAX, MAILBOX_DEVICES_MAX, PARCEL_LIFE_MS,
-        PARCEL_TAKINGS_MAX,
+        PARCEL_LIFE_MS_LEAST, PARCEL_TAKINGS_MAX, UNCONFIRMED_LIFE_MS,
     },
-    mailbox::{fingerprint, packed_len},
+    mailbox::{SMALL_COPY_KIND, fingerprint, packed_len},
 };
 use serde::{Deserialize, Serialize};
 
@@ -19,9 +19,6 @@ use super::Snapshot;
 use crate::{membership::Members, safeguard::Safeguard};
 
 pub(super) const DAY_MS: u64 = 24 * 60 * 60_000;
-
-/// How long a parcel with something wanted lives at least, in milliseconds.
-pub(super) const LIFE_MS_LEAST: u64 = 21 * DAY_MS;
 
 /// A parcel that expires later than this was written by a clock that was ahead, in milliseconds.
 pub(super) const LIFE_MS_MAX: u64 = PARCEL_LIFE_MS + DAY_MS;
@@ -41,17 +38,37 @@ pub enum Pause {
     FloodedLog,
 }
 
-/// When the own events were written that belong into a mailbox.
-///
-/// An event is wanted as long as a parcel lives. Otherwise a deletion could leave the mailbox before its post,
-/// which another device of the same person has put there.
-pub fn wanted_times(now: UnixMs) -> Range<UnixMs> {
-    let span_ms = if Safeguard::WantForParcelLife.is_on() {
-        PARCEL_LIFE_MS
-    } else {
-        LIFE_MS_LEAST
-    };
+/// When the own events were written that a [`Snapshot`] has. Those that were wanted until lately are among them, so
+/// that their writer can be told.
+pub fn loaded_times(now: UnixMs) -> Range<UnixMs> {
+    let span_ms = UNCONFIRMED_LIFE_MS + PARCEL_LIFE_MS;
     UnixMs(now.0.saturating_sub(span_ms))..UnixMs(now.0.saturating_add(EVENT_FUTURE_MS_MAX))
+}
+
+/// Why an own event belongs into a mailbox, the first to get room first.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Rank {
+    Unconfirmed,
+    SmallCopy,
+    UnconfirmedAndOld,
+    /// Newcomers and further devices may still lack it.
+    Confirmed,
+}
+
+impl Rank {
+    /// Every event is wanted as long as a parcel lives. Otherwise a deletion could leave the mailbox before its
+    /// post, which another device of the same person has put there.
+    fn of(event: &SignedEvent, is_confirmed: bool, now: UnixMs) -> Option<Self> {
+        let age_ms = now.0.saturating_sub(event.order().at().0);
+        match age_ms {
+            _ if age_ms > PARCEL_LIFE_MS_LEAST && !Safeguard::WantForParcelLife.is_on() => None,
+            ..=PARCEL_LIFE_MS if event.kind() == SMALL_COPY_KIND => Some(Self::SmallCopy),
+            ..=PARCEL_LIFE_MS if is_confirmed => Some(Self::Confirmed),
+            ..=PARCEL_LIFE_MS => Some(Self::Unconfirmed),
+            ..=UNCONFIRMED_LIFE_MS if !is_confirmed => Some(Self::UnconfirmedAndOld),
+            _ => None,
+        }
+    }
 }
 
 #[derive(Debug)]
@@ -59,37 +76,42 @@ pub(super) struct Wanted {
     pub(super) members: Members,
     pub(super) sealed_for: [u8; 32],
     pub(super) pause: Option<Pause>,
-    /// Statements, then other events, then small copies.
+    /// Statements, then the other events by their [`Rank`].
     pub(super) events: Vec<SignedEvent>,
     positions: BTreeMap<EventId, usize>,
     pub(super) ended: BTreeSet<EventId>,
+    /// The own messages that a member has not confirmed, wanted or not, with their times.
+    pub(super) messages: Vec<(EventId, UnixMs)>,
     pub(super) receipts: Vec<EventId>,
     pub(super) active_at: UnixMs,
 }
 
 impl Wanted {
-    pub(super) fn new(snapshot: Snapshot) -> Self {
+    pub(super) fn new(snapshot: Snapshot, now: UnixMs) -> Self {
         let Snapshot {
             events,
-            small_copies,
+            confirmed,
+            messages,
             ended,
-            mut receipts,
+            receipts,
             active_at,
             mut members,
             has_lost_device,
         } = snapshot;
-        if has_lost_device {
-            receipts.clear();
-        }
         if has_lost_device || !Safeguard::DepositSecret.is_on() {
             members.secret = None;
         }
+        let ranked = events.into_iter().filter_map(|event| {
+            Some((
+                Rank::of(&event, confirmed.contains(&event.id()), now)?,
+                event,
+            ))
+        });
+        let mut ranked = Vec::from_iter(ranked);
+        ranked.sort_by_key(|(rank, _)| *rank);
         let mut room = MAILBOX_BYTES_MAX;
-        let all = members
-            .statements
-            .drain(..)
-            .chain(events)
-            .chain(small_copies);
+        let others = ranked.into_iter().map(|(_, event)| event);
+        let all = members.statements.drain(..).chain(others);
         let events = Vec::from_iter(all.map_while(|event| {
             room = room.checked_sub(packed_len(&event))?;
             Some(event)
@@ -110,6 +132,7 @@ impl Wanted {
             positions: events.iter().map(SignedEvent::id).zip(0..).collect(),
             events,
             ended,
+            messages,
             receipts,
             active_at,
         }
@@ -117,6 +140,15 @@ impl Wanted {
 
     pub(super) fn get(&self, id: EventId) -> Option<&SignedEvent> {
         self.positions.get(&id).map(|at| &self.events[*at])
+    }
+
+    /// Whether it has an event or a removal that `earlier` lacks.
+    pub(super) fn has_news_after(&self, earlier: &Self) -> bool {
+        let mut new = self
+            .events
+            .iter()
+            .filter(|it| earlier.get(it.id()).is_none());
+        new.any(|event| !event.is_statement() || self.members.takings.contains(&event.id()))
     }
 
     /// Whether the device writes anything but blank parcels.

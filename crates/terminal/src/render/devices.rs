@@ -408,6 +408,13 @@ fn checklist_line(line: &ChecklistLine, are_wiped: bool) -> String {
             step = step
         );
     }
+    if line.has_mailbox {
+        step = say!(
+            "{step}\n    Members may never get the last messages that the lost device left in the mailbox. Write again what matters",
+            "{step}\n    なくしたデバイスが最後にメールボックスへ預けたメッセージは、届かないことがあります。大事な内容は書き直してください",
+            step = step
+        );
+    }
     let with_key = |person: &AuthorView| match &person.name {
         Some(name) => format!("{} ({})", text::one_line(name), person.pubkey.short()),
         None => person.pubkey.short(),

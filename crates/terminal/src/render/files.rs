@@ -28,6 +28,12 @@ const NAME_COLUMNS: usize = 20;
 pub fn file_line(file: &FileView) -> String {
     let mut facts = facts(file);
     facts.extend(state(file));
+    facts.extend(file.small_copy.map(|_| {
+        say!(
+            "small copy here: file get --small-copy",
+            "縮小版あり: file get --small-copy"
+        )
+    }));
     let words = match (&file.alt, file.kind) {
         (Some(alt), MediaKind::Picture) => alt.clone(),
         (Some(alt), _) => format!("{}: {alt}", file.name),
@@ -57,6 +63,12 @@ pub(super) fn file_lines(post: &PostView) -> impl Iterator<Item = String> {
 pub(super) fn as_value(file: &FileView) -> String {
     let mut facts = vec![say!("file", "ファイル"), size_text(file.size)];
     facts.extend(state(file));
+    facts.extend(file.small_copy.map(|_| {
+        say!(
+            "small copy here: file get --small-copy",
+            "縮小版あり: file get --small-copy"
+        )
+    }));
     format!("({})", facts.join(", "))
 }
 

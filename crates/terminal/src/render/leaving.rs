@@ -1,9 +1,14 @@
 //! What leaving or erasing a topic costs, and the topics that were left.
 
-use kukuri_application::views::{LeavePreview, LeftTopicView, NamedTopic, TopicView};
+use kukuri_application::views::{
+    LeavePreview, LeftTopicView, NamedTopic, TopicView, UnconfirmedMessage,
+};
 use kukuri_domain::TopicName;
 
-use super::counted;
+use super::{
+    counted,
+    moves::{list_quotes, quote_unconfirmed},
+};
 use crate::{heard::Heard, language::say, quoting::column, text::with_sign};
 
 /// What a member hears before leaving a private topic.
@@ -28,6 +33,17 @@ pub fn consequences(topic: &TopicView, preview: &LeavePreview) -> String {
         lines.push(losses(&topic.name, preview));
     }
     lines.join("\n")
+}
+
+/// The own messages that a member may lack at a leave.
+pub fn unconfirmed(messages: &[UnconfirmedMessage]) -> Option<String> {
+    let head = say!(
+        "Not everybody has confirmed {posts} of yours. After you leave, only other members or the mailbox can pass them on:",
+        "あなたの{posts}は、全員の受信を確認できていません。退出後は、ほかのメンバーかメールボックスからしか届きません:",
+        posts = counted::posts(messages.len() as u64)
+    );
+    let quotes = Vec::from_iter(messages.iter().map(quote_unconfirmed));
+    (!quotes.is_empty()).then(|| list_quotes(head, &quotes))
 }
 
 /// What the owner or the last admin hears before leaving.

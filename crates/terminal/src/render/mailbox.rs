@@ -8,11 +8,12 @@ mod tests;
 
 use std::collections::BTreeMap;
 
+use chrono::{DateTime, Local};
 use kukuri_application::{
     catalogue::findings::explain_pause,
     ports::RelayError,
     views::{
-        MailboxChangeView, MailboxProposal, MailboxRelay, MailboxRelayState, MailboxView,
+        Hold, MailboxChangeView, MailboxProposal, MailboxRelay, MailboxRelayState, MailboxView,
         TopicView, UnfitRelay,
     },
 };
@@ -20,6 +21,7 @@ use kukuri_domain::{UnixMs, limits::PARCEL_EVENTS_BYTES_MAX, mailbox::RelayUrl};
 use kukuri_node::size::size_text;
 
 use super::{
+    counted,
     devices::{people, person_name},
     figures::duration,
 };
@@ -51,6 +53,7 @@ pub fn page(topic: &TopicView, mailbox: &MailboxView, now: UnixMs) -> String {
         lines.push(format!("  {}  {}", relay.url, describe_relay(relay, now)));
     }
     lines.extend(list_shortfalls(mailbox));
+    lines.extend(warnings(&argument, mailbox));
     let is_idle = |relay: &MailboxRelay| relay.state == MailboxRelayState::Idle;
     if mailbox.is_on() && topic.state.is_none() {
         lines.push(say!(
@@ -64,8 +67,12 @@ pub fn page(topic: &TopicView, mailbox: &MailboxView, now: UnixMs) -> String {
             "これらのサーバーには、このデバイスがトピックに入っている間だけ接続します"
         ));
     }
-    lines.extend(meet_once(topic));
-    if let Some(failing) = mailbox.relays.iter().find(|relay| is_failing(relay)) {
+    lines.extend(opens_by_mailbox(topic));
+    if let Some(failing) = mailbox
+        .relays
+        .iter()
+        .find(|relay| is_failing(relay) && !relay.is_replaceable)
+    {
         lines.push(say!(
             "kukuri tries a failing server again by itself; to stop using it: kukuri topic mailbox {topic} --drop {url}",
             "エラーになったサーバーには自動で再接続します。使うのをやめるには: kukuri topic mailbox {topic} --drop {url}",
@@ -113,6 +120,17 @@ pub fn suggestion(suggested: &[RelayUrl]) -> String {
         "次のサーバーを順に試し、使えた最初の 3 台にメールボックスを置きます: {servers}\n\
          {warning}\n\
          これらは第三者が運営する Nostr リレーです。公開リレーでの動作はまだ確認されていません。",
+        servers = hosts(suggested),
+        warning = warning()
+    )
+}
+
+/// What `--replace` says before it contacts any of the suggested servers.
+pub fn replacement(failing: &[RelayUrl], suggested: &[RelayUrl]) -> String {
+    say!(
+        "kukuri tries these servers in order, and uses the first that work in place of {failing}: {servers}.\n{warning}",
+        "次のサーバーを順に試し、使えたものを {failing} の代わりに使います: {servers}\n{warning}",
+        failing = hosts(failing),
         servers = hosts(suggested),
         warning = warning()
     )
@@ -260,22 +278,91 @@ pub fn erased(relays: &[RelayUrl]) -> String {
     )
 }
 
-/// What stands with a conversation: an open proposal, a pause, and what a new talk still needs.
+/// What stands with a conversation: an open proposal, a pause, the [`warnings`], and how a new talk opens.
 pub fn notices(topic: &TopicView) -> Vec<String> {
     let Some(mailbox) = &topic.mailbox else {
         return Vec::new();
     };
     let proposal = mailbox.proposal.iter().map(|open| question(topic, open));
     let pause = describe_pause(mailbox);
-    proposal.chain(pause).chain(meet_once(topic)).collect()
+    let warnings = warnings(&name_or_id(topic), mailbox);
+    proposal
+        .chain(pause)
+        .chain(warnings)
+        .chain(opens_by_mailbox(topic))
+        .collect()
 }
 
-/// What a talk with a mailbox needs to open.
-pub fn meet_once(topic: &TopicView) -> Option<String> {
-    let talk = in_use(topic).and(unopened_talk(topic))?;
+/// What may not arrive, each with its remedy. `topic` names the topic in a command.
+pub fn warnings(topic: &str, mailbox: &MailboxView) -> Vec<String> {
+    let date = |at: UnixMs| {
+        let time = DateTime::from_timestamp_millis(i64::try_from(at.0).unwrap_or(0));
+        time.unwrap_or_default().with_timezone(&Local).date_naive()
+    };
+    let gap = mailbox.gap.map(|gap| {
+        say!(
+            "messages from {from} to {to} may be missing, until you are online together with a member. To hide this: kukuri topic mailbox {topic} --dismiss",
+            "{from} から {to} までのメッセージは、メンバーと同時にオンラインになるまで欠けているかもしれません。この表示を消すには: kukuri topic mailbox {topic} --dismiss",
+            from = date(gap.from),
+            to = date(gap.to),
+            topic = topic
+        )
+    });
+    let failing = mailbox.replaceable();
+    let replace = (!failing.is_empty()).then(|| {
+        say!(
+            "failing for more than a week: {servers}. To use another server: kukuri topic mailbox {topic} --replace",
+            "{servers} は 1 週間以上エラーが続いています。別のサーバーに替えるには: kukuri topic mailbox {topic} --replace",
+            servers = hosts(&failing),
+            topic = topic
+        )
+    });
+    gap.into_iter()
+        .chain(warnings_for_writer(topic, mailbox))
+        .chain(replace)
+        .collect()
+}
+
+/// Those of the [`warnings`] that concern the user's own messages.
+pub fn warnings_for_writer(topic: &str, mailbox: &MailboxView) -> Vec<String> {
+    let left_out = (mailbox.left_out > 0).then(|| {
+        say!(
+            "too old for the mailbox or without room there, and not confirmed by everybody: {n} of your messages and values. They go when you are online together. To hide this: kukuri topic mailbox {topic} --dismiss",
+            "全員の受信を確認できていないメッセージと値のうち {n} 件は、古くなったか入りきらないため、メールボックスにありません。同時にオンラインになると届きます。この表示を消すには: kukuri topic mailbox {topic} --dismiss",
+            n = mailbox.left_out,
+            topic = topic
+        )
+    });
+    let runs_twice = mailbox.runs_twice.then(|| {
+        say!(
+            "this profile runs a second time: its folder was copied. The two overwrite each other's messages in the mailbox. Stop one of them; for a second machine, use kukuri device add",
+            "このプロファイルは、コピーされたフォルダーでも動いています。メールボックスのメッセージを互いに上書きするので、どちらかを止めてください。2 台目には kukuri device add を使います"
+        )
+    });
+    left_out.into_iter().chain(runs_twice).collect()
+}
+
+/// What a node that stops has not put into a topic's mailbox.
+pub fn unsent(topic: &TopicView) -> Option<String> {
+    let count = in_use(topic)
+        .map(|mailbox| mailbox.unsent)
+        .filter(|count| *count > 0)?;
     Some(say!(
-        "Open kukuri at the same time as {who} once. After that you need not.",
-        "一度だけ、{who} さんと同時に kukuri を開いてください。その後は必要ありません。",
+        "{topic}: not yet in the mailbox: {posts}. kukuri tries again whenever it runs",
+        "{topic}: {posts}はまだメールボックスに入っていません。次に起動したときに送ります",
+        topic = text::with_sign(column(&topic.name, topic.id)),
+        posts = counted::posts(count as u64)
+    ))
+}
+
+/// How a talk with a mailbox opens.
+pub fn opens_by_mailbox(topic: &TopicView) -> Option<String> {
+    let talk = in_use(topic)
+        .and(unopened_talk(topic))
+        .filter(|talk| talk.hold.is_none_or(|it| it == Hold::OverLimit))?;
+    Some(say!(
+        "If {who} uses the mailbox too, you need not be online together. With kukuri 0.3.0, you must be once.",
+        "{who} さんもメールボックスを使っていれば、同時にオンラインになる必要はありません。相手が kukuri 0.3.0 の場合は一度だけ必要です。",
         who = person_name(&talk.with)
     ))
 }
@@ -330,7 +417,10 @@ pub fn status(topics: &[TopicView], now: UnixMs) -> Vec<String> {
         };
         let name = column(&topic.name, topic.id);
         let proposal = mailbox.proposal.iter().map(|open| question(topic, open));
-        let of_topic = list_shortfalls(mailbox).into_iter().chain(proposal);
+        let of_topic = list_shortfalls(mailbox)
+            .into_iter()
+            .chain(warnings(&name_or_id(topic), mailbox))
+            .chain(proposal);
         lines.extend(of_topic.map(|line| format!("{}: {line}", text::with_sign(&name))));
     }
     lines
@@ -338,14 +428,22 @@ pub fn status(topics: &[TopicView], now: UnixMs) -> Vec<String> {
 
 /// What a sync has reached in a mailbox.
 pub fn synced(mailbox: &MailboxView) -> Vec<String> {
-    let hosts_in = |states: &[MailboxRelayState]| {
-        let relays = mailbox.relays.iter();
-        let relays = relays.filter(|relay| states.contains(&relay.state));
-        let urls = Vec::from_iter(relays.map(|relay| relay.url.clone()));
-        (!urls.is_empty()).then(|| hosts(&urls))
+    // A node of an earlier release only has the states.
+    let is_read = |relay: &&MailboxRelay| {
+        relay.is_read
+            || matches!(
+                relay.state,
+                MailboxRelayState::Ready | MailboxRelayState::Sending
+            )
     };
-    let read = hosts_in(&[MailboxRelayState::Ready, MailboxRelayState::Sending]);
-    let is_done = hosts_in(&[MailboxRelayState::Sending]).is_none() && mailbox.pause.is_none();
+    let read = Vec::from_iter(mailbox.relays.iter().filter(is_read));
+    let is_done = read
+        .iter()
+        .all(|relay| relay.state == MailboxRelayState::Ready)
+        && mailbox.pause.is_none()
+        && mailbox.gap.is_none();
+    let urls = Vec::from_iter(read.iter().map(|relay| relay.url.clone()));
+    let read = (!urls.is_empty()).then(|| hosts(&urls));
     let reached = read.map(|servers| {
         if is_done {
             say!(

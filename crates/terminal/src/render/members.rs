@@ -67,9 +67,9 @@ pub fn alone(sources: &[SourceView], has_mailbox: bool) -> String {
     }
     if has_mailbox {
         return say!(
-            "nobody here yet   {asked}\n\
+            "nobody is online   {asked}\n\
              kukuri keeps looking; your messages wait here until the mailbox takes them, or somebody comes",
-            "まだ誰もいません   {asked}\n\
+            "オンラインのメンバーはいません   {asked}\n\
              引き続き探します。メッセージは、メールボックスに入るか誰かが来るまで、ここで待機します",
             asked = asked.join(" · ")
         );

@@ -1,7 +1,7 @@
 //! A private topic that takes the place of another: the warning, the question, and the answers.
 
 use chrono::TimeZone;
-use kukuri_application::views::{MoveOfferView, PostView, TopicView};
+use kukuri_application::views::{MoveOfferView, PostView, TopicView, UnconfirmedMessage};
 
 use super::{
     Render, counted,
@@ -132,16 +132,7 @@ pub fn move_offer(offer: &MoveOfferView) -> String {
 
 /// The own messages that a move may keep from somebody.
 pub fn left_behind(offer: &MoveOfferView) -> Option<String> {
-    let quote = |text: &str| text::shortened(&text::one_line(text), QUOTE_COLUMNS);
-    let mut quotes = Vec::from_iter(offer.messages.iter().map(|message| {
-        say!(
-            "{id}  {text}  (not confirmed by {people})",
-            "{id}  {text}（未確認: {people}）",
-            id = message.id.short(),
-            text = quote(&message.text),
-            people = people(&message.lacking)
-        )
-    }));
+    let mut quotes = Vec::from_iter(offer.messages.iter().map(quote_unconfirmed));
     if quotes.is_empty() {
         // The node of an earlier release has only these.
         quotes.extend(offer.unconfirmed.iter().map(|text| quote(text)));
@@ -149,11 +140,31 @@ pub fn left_behind(offer: &MoveOfferView) -> Option<String> {
     if quotes.is_empty() {
         return None;
     }
-    let mut lines = vec![say!(
+    let head = say!(
         "Some members may lack {posts} of yours in the old topic, and the move does not bring them. Newest first:",
         "元のトピックに書いた{posts}は、一部のメンバーに届いていないかもしれません。移動しても引き継がれません。新しい順:",
         posts = counted::posts(quotes.len() as u64)
-    )];
+    );
+    Some(list_quotes(head, &quotes))
+}
+
+fn quote(text: &str) -> String {
+    text::shortened(&text::one_line(text), QUOTE_COLUMNS)
+}
+
+pub(super) fn quote_unconfirmed(message: &UnconfirmedMessage) -> String {
+    say!(
+        "{id}  {text}  (not confirmed by {people})",
+        "{id}  {text}（未確認: {people}）",
+        id = message.id.short(),
+        text = quote(&message.text),
+        people = people(&message.lacking)
+    )
+}
+
+/// A heading, and the first few quotes.
+pub(super) fn list_quotes(head: String, quotes: &[String]) -> String {
+    let mut lines = vec![head];
     lines.extend(quotes.iter().take(QUOTED_MAX).map(|it| format!("  {it}")));
     if quotes.len() > QUOTED_MAX {
         lines.push(say!(
@@ -162,7 +173,7 @@ pub fn left_behind(offer: &MoveOfferView) -> Option<String> {
             n = quotes.len() - QUOTED_MAX
         ));
     }
-    Some(lines.join("\n"))
+    lines.join("\n")
 }
 
 /// How to forward a message after the move.

@@ -7,11 +7,15 @@ use chrono::DateTime;
 use kukuri_application::{
     ports::StoreTrouble,
     views::{
-        AuthorView, InStepView, OtherCopyView, OutOfStepView, PeerView, StalledView, Standing,
-        StatusView, TopicView,
+        AuthorView, InStepView, MailboxView, OtherCopyView, OutOfStepView, PeerView, StalledView,
+        Standing, StatusView, TopicView,
     },
 };
-use kukuri_domain::{AuthorId, Epoch, PeerId, UnixMs, peer::PeerSpec, topic::Visibility};
+use kukuri_domain::{
+    AuthorId, Epoch, PeerId, UnixMs,
+    peer::{ConnectionState, PeerSpec},
+    topic::Visibility,
+};
 use kukuri_node::{client::Posts, size::size_text};
 
 use super::{
@@ -24,6 +28,7 @@ use super::{
 };
 use crate::{
     language::{self, say},
+    mailbox,
     quoting::{column, name_or_id},
     text,
 };
@@ -276,7 +281,7 @@ pub fn topics(topics: &[TopicView], now: UnixMs) -> String {
     let mut rows = vec![[
         say!("topic", "トピック"),
         say!("state", "状態"),
-        say!("members", "メンバー"),
+        say!("online", "オンライン"),
         say!("messages", "メッセージ"),
         say!("unread", "未読"),
         say!("last message", "最後のメッセージ"),
@@ -287,7 +292,7 @@ pub fn topics(topics: &[TopicView], now: UnixMs) -> String {
             match stays_out(topic) {
                 Some(standing) => language::standing(standing),
                 None => talk_state(topic)
-                    .or_else(|| topic.state.map(words::state))
+                    .or_else(|| topic.state.map(|_| state_of(topic)))
                     .unwrap_or_else(|| "-".to_owned()),
             },
             topic.neighbours.to_string(),
@@ -349,10 +354,11 @@ pub(super) fn membership(topic: &TopicView) -> Option<String> {
 /// `kukuri topic show`
 pub fn topic(topic: &TopicView, now: UnixMs) -> String {
     let members = match topic.state {
-        Some(state) => say!(
+        Some(_) if topic.neighbours == 0 && topic.standing.is_some() => state_of(topic),
+        Some(_) => say!(
             "{state}, {members} connected",
             "{state}、{members}と接続",
-            state = words::state(state),
+            state = state_of(topic),
             members = counted::members(topic.neighbours as u64)
         ),
         None => say!("no node is running", "ノードは動いていません"),
@@ -574,6 +580,15 @@ fn stands(topic: &TopicView) -> String {
 /// Where the topic stands.
 fn state_of(topic: &TopicView) -> String {
     match topic.state {
+        Some(
+            ConnectionState::Alone | ConnectionState::Discovering | ConnectionState::Connecting,
+        ) if mailbox::in_use(topic).is_some_and(MailboxView::is_read) => {
+            say!("by mailbox", "メールボックス経由")
+        }
+        // The others are members all the same.
+        Some(ConnectionState::Alone) if topic.standing.is_some() => {
+            say!("nobody online", "全員オフライン")
+        }
         Some(state) => words::state(state),
         None => say!("no node is running", "ノードは動いていません"),
     }

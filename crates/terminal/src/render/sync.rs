@@ -1,8 +1,8 @@
 //! The lines of `kukuri sync`.
 
-use kukuri_application::views::{MissingFiles, SyncView};
+use kukuri_application::views::{MailboxView, MissingFiles, SyncView};
 
-use crate::language::say;
+use crate::{language::say, quoting::argument};
 
 /// What came of one topic's sync.
 pub fn synced(view: &SyncView) -> String {
@@ -26,13 +26,21 @@ pub fn synced(view: &SyncView) -> String {
             "#{topic}: メンバーに会えましたが、交換は終わっていません",
             topic = topic
         ),
+        (false, _) if view.mailbox.as_ref().is_some_and(MailboxView::is_read) => say!(
+            "#{topic}: no member is online",
+            "#{topic}: オンラインのメンバーはいません",
+            topic = topic
+        ),
         (false, _) => say!(
             "#{topic}: no member answered",
             "#{topic}: 応答するメンバーがいません",
             topic = topic
         ),
     }];
-    lines.extend(view.mailbox.iter().flat_map(super::mailbox::synced));
+    if let Some(mailbox) = &view.mailbox {
+        lines.extend(super::mailbox::synced(mailbox));
+        lines.extend(super::mailbox::warnings(&argument(topic), mailbox));
+    }
     lines.extend(super::standing::dated_ahead(view.dated_ahead));
     if missing.files_only_here > 0 {
         lines.push(say!(

@@ -134,7 +134,7 @@ impl<Tz: TimeZone> Render<Tz> {
         };
         let lines = talk.lines.iter().map(|it| self.first_message(it, COLUMNS));
         let parts = lines.chain([state]).chain(talk.hold.map(hold));
-        let parts = parts.chain(super::mailbox::meet_once(topic));
+        let parts = parts.chain(super::mailbox::opens_by_mailbox(topic));
         let state = parts.collect::<Vec<_>>().join("\n");
         let Some(words) = &talk.words else {
             return state;
@@ -297,7 +297,7 @@ pub fn hold(hold: Hold) -> String {
             "どちらかのなくしたデバイスに読まれるおそれがあるため、書いた内容はダイレクトメッセージが始まるまでこのデバイスで待機します"
         ),
         Hold::RequestEnded => say!(
-            "your messages wait on this device: the request has expired; `kukuri talk` asks again",
+            "the request has expired, and your messages wait on this device; `kukuri talk` asks again",
             "リクエストの期限が切れたため、メッセージはこのデバイスで待機しています。`kukuri talk` で送り直せます"
         ),
         Hold::OverLimit => say!(

@@ -218,7 +218,7 @@ async fn locate(
     progress::drawn(console, line, files::locate(client, topic, file)).await
 }
 
-fn is_there(path: &Path) -> Failure {
+pub(super) fn is_there(path: &Path) -> Failure {
     let path = text::one_line(&path.display().to_string());
     let message = words!("{path} is there already", "{path} はすでにあります");
     Failure::new(Code::Refused, message).hint(

@@ -64,6 +64,22 @@ async fn leave_now(
     }
     // A device that is not in stops the topic only for itself.
     let is_in = view.standing == Some(Standing::In);
+    let mut unconfirmed = Vec::new();
+    if is_in {
+        if mailbox::in_use(&view).is_some() {
+            // Nothing goes into the mailbox afterwards, and receipts may wait there.
+            let flushing = mailbox::flush(client, &topic, mailbox::FLUSH_WITHIN);
+            waiting::announced(console, waiting::for_servers(), flushing).await;
+        }
+        // A node of an earlier release cannot tell.
+        unconfirmed = client
+            .unconfirmed_messages(&topic)
+            .await
+            .unwrap_or_default();
+    }
+    if let Some(messages) = render::leaving::unconfirmed(&unconfirmed) {
+        console.remark(&messages);
+    }
     if is_in && !is_agreed && has_terminal() {
         let consequences = render::leaving::consequences(&view, &preview);
         let question = say!(
@@ -88,6 +104,9 @@ async fn leave_now(
     let mut answer = json!({ "left": left, "heard": heard.json() });
     if !requests.is_empty() {
         answer["waiting_requests"] = json!(requests);
+    }
+    if !unconfirmed.is_empty() {
+        answer["unconfirmed"] = json!(unconfirmed);
     }
     console.answer(&answer, |_| {
         heard.below(say!(

@@ -2,11 +2,9 @@
 //!
 //! Must never contact a server before it has named it, with the warning. Must never ask a script.
 
-use std::time::Duration;
-
 use kukuri_application::{
     catalogue::problems::MailboxProblem,
-    views::{MailboxView, TopicView},
+    views::{MailboxView, SwitchedOnView, TopicView},
 };
 use kukuri_domain::{
     EntryKey, TopicRef,
@@ -40,7 +38,7 @@ pub(super) async fn run(args: &ProfileArgs, options: &MailboxArgs) -> Result<(),
     let dropped = parse_urls(&options.drop)?;
     let adds = options.on || !added.is_empty();
     let drops = options.off || !dropped.is_empty();
-    if !(adds || drops || options.accept || options.decline) {
+    if !(adds || drops || options.accept || options.decline || options.replace || options.dismiss) {
         return with_client(args, Need::Read, async |access, console| {
             let target = Target::open(access, console, &topic).await?;
             target.show(json!({}), None).await
@@ -53,6 +51,10 @@ pub(super) async fn run(args: &ProfileArgs, options: &MailboxArgs) -> Result<(),
             target.add(&added, options.yes).await
         } else if drops {
             target.drop_relays(&dropped).await
+        } else if options.replace {
+            target.replace(options.yes).await
+        } else if options.dismiss {
+            target.dismiss().await
         } else {
             target.answer(options.accept, options.yes).await
         }
@@ -68,7 +70,7 @@ async fn revert(args: &ProfileArgs, topic: &TopicRef, browser: &str) -> Result<(
         let is_concerned =
             |topic: &TopicView| topic.id == reverted.topic_id || topic.talk.is_some();
         let flushing = mailbox::flush_topics(client, FLUSH_WITHIN, is_concerned);
-        waiting::announced(console, waiting_for_servers(FLUSH_WITHIN), flushing).await;
+        waiting::announced(console, waiting::for_servers(), flushing).await;
         console.answer(&json!({ "reverted": reverted }), |_| {
             lines::reverted(&reverted)
         })
@@ -109,6 +111,42 @@ impl<'a> Target<'a> {
         let adding = self
             .client
             .add_mailbox_relays(self.topic.clone(), to_texts(typed));
+        self.finish_adding(adding).await
+    }
+
+    /// Replaces the relays that have failed for a week.
+    async fn replace(&self, is_agreed: bool) -> Result<(), Failure> {
+        // They may work again.
+        self.flush().await?;
+        let failing = self.client.mailbox(self.topic.clone()).await?.replaceable();
+        if failing.is_empty() {
+            let topic = self.client.topic(&self.topic).await?.name;
+            return Err(MailboxProblem::NoRelayToReplace { topic }.into());
+        }
+        let mut suggested = self.client.suggested_relays().await?;
+        suggested.retain(|url| !has_relay(&self.before, url));
+        if !suggested.is_empty() {
+            self.confirm_servers(&lines::replacement(&failing, &suggested), is_agreed)
+                .await?;
+        }
+        self.finish_adding(self.client.replace_mailbox_relays(self.topic.clone()))
+            .await
+    }
+
+    async fn dismiss(&self) -> Result<(), Failure> {
+        // A node that has just started has yet to find what it warns of.
+        self.flush().await?;
+        self.client
+            .dismiss_mailbox_warnings(self.topic.clone())
+            .await?;
+        self.show(json!({}), None).await
+    }
+
+    /// Waits for the trial, fills the new relays, and tells the members.
+    async fn finish_adding(
+        &self,
+        adding: impl Future<Output = Result<SwitchedOnView, Failure>>,
+    ) -> Result<(), Failure> {
         let added = waiting::announced(self.console, lines::trying(), adding).await?;
         for relay in &added.unfit {
             self.console.remark(&lines::unfit(relay));
@@ -207,7 +245,17 @@ impl<'a> Target<'a> {
             self.console.remark(&lines::consent(relays));
             return Ok(());
         }
-        aside(&lines::proposed_servers(relays));
+        self.confirm_servers(&lines::proposed_servers(relays), false)
+            .await
+    }
+
+    /// Says which servers a mailbox gets, and asks on a terminal.
+    async fn confirm_servers(&self, servers: &str, is_agreed: bool) -> Result<(), Failure> {
+        if is_agreed || !has_terminal() {
+            self.console.remark(servers);
+            return Ok(());
+        }
+        aside(servers);
         let question = say!(
             "Use these servers? [y/N] ",
             "これらのサーバーを使いますか？ [y/N] "
@@ -240,7 +288,7 @@ impl<'a> Target<'a> {
         let id = self.client.topic(&self.topic).await?.id;
         let is_concerned = |topic: &TopicView| topic.id == id || topic.talk.is_some();
         let flushing = mailbox::flush_topics(self.client, FLUSH_WITHIN, is_concerned);
-        waiting::announced(self.console, waiting_for_servers(FLUSH_WITHIN), flushing).await;
+        waiting::announced(self.console, waiting::for_servers(), flushing).await;
         Ok(())
     }
 
@@ -275,12 +323,4 @@ fn to_texts(relays: &[RelayUrl]) -> Vec<String> {
 
 fn has_relay(mailbox: &MailboxView, url: &RelayUrl) -> bool {
     mailbox.relays.iter().any(|relay| relay.url == *url)
-}
-
-fn waiting_for_servers(within: Duration) -> String {
-    say!(
-        "waiting for the servers, for up to {n} seconds",
-        "サーバーの応答を待っています（最長 {n} 秒）",
-        n = within.as_secs()
-    )
 }

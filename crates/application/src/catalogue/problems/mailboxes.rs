@@ -44,6 +44,10 @@ problems! {
             "#{topic} で提案されているサーバーが変わりました",
             remedy = MailboxRemedy::ShowMailbox { topic: topic.clone() },
             note = ("nothing was changed", "何も変更していません");
+        NoRelayToReplace { topic: TopicName } => NotFound,
+            "no mailbox server of #{topic} has failed for a week while another one worked",
+            "#{topic} のメールボックスには、ほかのサーバーが使える間に 1 週間エラーが続いたサーバーはありません",
+            remedy = MailboxRemedy::ShowMailbox { topic: topic.clone() };
         NothingToRevert => NotFound,
             "this mailbox has no change left that a browser with this id has made",
             "このメールボックスには、この識別子のブラウザーによる変更は残っていません";

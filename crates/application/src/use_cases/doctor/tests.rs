@@ -96,6 +96,8 @@ async fn checks_of_a_mailbox() -> ChecksView {
         url: url.parse().expect("a URL"),
         state: MailboxRelayState::Idle,
         is_inherited: false,
+        is_read: true,
+        is_replaceable: false,
         read_at: Some(UnixMs(0)),
         stored_at: None,
         failure: error.map(|error| MailboxFailure { error, at: now }),

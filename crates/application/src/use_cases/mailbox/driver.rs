@@ -13,7 +13,7 @@ use kukuri_protocol::mailbox::{
     Choice, ConnectionId, Effect, Input, Mailboxes, Outcome, Status, TopicInput,
 };
 use tokio::{
-    sync::{mpsc, oneshot},
+    sync::{Notify, mpsc, oneshot},
     task::{AbortHandle, JoinSet},
     time::{Instant, sleep_until},
 };
@@ -56,6 +56,8 @@ pub(super) struct Driver {
     jobs: Jobs,
     relays: Arc<dyn NostrRelays>,
     requests: mpsc::Receiver<Request>,
+    /// Notified when a status has changed.
+    has_news: Arc<Notify>,
     connections: BTreeMap<ConnectionId, (mpsc::Sender<ToRelay>, AbortHandle)>,
     to_driver: mpsc::Sender<Input>,
     received: mpsc::Receiver<Input>,
@@ -63,6 +65,8 @@ pub(super) struct Driver {
     /// The writes of records. A flush waits for them.
     writes: JoinSet<()>,
     saved: BTreeMap<RelayUrl, Outcome>,
+    /// Whether outcomes wait for the end of the writes, so that the newest are stored last.
+    has_unsaved_outcomes: bool,
     lost: BTreeSet<TopicId>,
     flushes: Vec<(Option<TopicId>, oneshot::Sender<()>)>,
     wakes_at: Option<Instant>,
@@ -73,6 +77,7 @@ impl Driver {
         jobs: Jobs,
         relays: Arc<dyn NostrRelays>,
         requests: mpsc::Receiver<Request>,
+        has_news: Arc<Notify>,
     ) -> Self {
         let (to_driver, received) = mpsc::channel(RECEIVED_CAPACITY);
         Self {
@@ -80,12 +85,14 @@ impl Driver {
             jobs,
             relays,
             requests,
+            has_news,
             connections: BTreeMap::new(),
             to_driver,
             received,
             tasks: JoinSet::new(),
             writes: JoinSet::new(),
             saved: BTreeMap::new(),
+            has_unsaved_outcomes: false,
             lost: BTreeSet::new(),
             flushes: Vec::new(),
             wakes_at: None,
@@ -106,7 +113,9 @@ impl Driver {
                     Err(error) if error.is_cancelled() => {}
                     Err(error) => tracing::error!(%error, "a task of a mailbox failed"),
                 },
-                Some(_) = self.writes.join_next() => {}
+                Some(_) = self.writes.join_next() => if self.has_unsaved_outcomes {
+                    self.save_outcomes();
+                },
                 Some(input) = self.received.recv() => self.drive(input),
                 () = sleep_until(wakes_at.unwrap_or_else(Instant::now)), if wakes_at.is_some() => {
                     self.wakes_at = None;
@@ -144,6 +153,7 @@ impl Driver {
             }
             Request::Flush(topic, reply) => {
                 self.flushes.push((topic, reply));
+                self.drive(Input::Hurry);
             }
             Request::TryAgain => self.drive(Input::TryAgain),
         }
@@ -198,6 +208,7 @@ impl Driver {
 
     fn save_outcomes(&mut self) {
         let outcomes = self.machine.outcomes();
+        self.has_unsaved_outcomes = outcomes != self.saved && !self.writes.is_empty();
         if outcomes != self.saved && self.writes.is_empty() {
             self.saved.clone_from(&outcomes);
             self.writes
@@ -264,6 +275,13 @@ impl Driver {
                 self.writes
                     .spawn(jobs.clone().forget_cleared(topic, url).in_current_span());
             }
+            Effect::Read(topic) => {
+                let jobs = jobs.clone();
+                let now = jobs.ports.clock.now().unix;
+                let recording =
+                    async move { jobs.update_warnings(topic, |it| it.record_read(now)).await };
+                self.writes.spawn(recording.in_current_span());
+            }
             Effect::DotsChanged(topic, ids) => {
                 let announcing = jobs.clone().announce_dots(topic, ids).in_current_span();
                 self.tasks.spawn(async {
@@ -274,6 +292,7 @@ impl Driver {
             Effect::StatusChanged => {
                 // Screens read their topics again at this one. Released clients know no other.
                 jobs.engine.broadcast(NodeEvent::changed(Changed::Names));
+                self.has_news.notify_one();
                 self.save_outcomes();
             }
             Effect::Wake { at_ms } => {

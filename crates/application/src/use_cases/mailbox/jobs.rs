@@ -8,23 +8,24 @@ use std::{
 };
 
 use kukuri_domain::{
-    DeviceId, EventId, SignedEvent, TopicId,
-    event::INVITATION_KIND,
+    DeviceId, EventId, SignedEvent, TopicId, UnixMs,
+    event::{INVITATION_KIND, is_post},
     limits::{MAILBOX_BYTES_MAX, PARCEL_RECEIPTS_MAX},
     mailbox::{RelayUrl, SMALL_COPY_KIND, SmallCopy, Tweak},
     topic::GroupId,
 };
-use kukuri_protocol::mailbox::{Job, Mail, Outcome, Snapshot, TopicInput, wanted_times};
+use kukuri_protocol::mailbox::{Job, Mail, Outcome, Snapshot, TopicInput, loaded_times};
 
-use super::open_parcel;
+use super::{open_parcel, warnings::Warnings};
 use crate::{
     Failure,
-    engine::{Engine, Ports, Stopped},
+    engine::{Engine, Ports, Stopped, members, reserved_keys::describes_topic, talks::find_talk},
     ports::{Identity, OwnEvents, StoreError},
     use_cases::{
-        mailbox_record::{CHOICES, OUTCOMES, TopicChoice},
+        mailbox_record::{CHOICES, Choices, OUTCOMES, TopicChoice},
         recovery::{MailboxHolds, is_notice, is_warning},
         talks::Talks,
+        unconfirmed::{CHECKED_BYTES_MAX, has_confirmed},
     },
     views::{Changed, NodeEvent, TopicEvent},
 };
@@ -55,7 +56,7 @@ impl Jobs {
             Job::Open(parcels) => Ok((self.open(group, parcels).await, None)),
             Job::Merge { statements, writes } => {
                 let merged = self.merge(topic, statements, writes).await;
-                merged.map(|()| (TopicInput::Stored, None))
+                merged.map(|()| (TopicInput::Merged, None))
             }
             Job::Load(held) => {
                 let loaded = self.load(topic, held).await;
@@ -109,13 +110,19 @@ impl Jobs {
                 .take_statements(id, BTreeMap::new(), mail.secrets)
                 .await?;
         }
+        let ids = mail.events.iter().map(SignedEvent::id).collect();
         if !topic.take_events(mail.events).await? {
             return Ok(TopicInput::Failed);
         }
         for (peer, ids) in mail.receipts.into_iter().filter(|(_, ids)| !ids.is_empty()) {
             topic.take_receipts(peer, Vec::from_iter(ids)).await?;
         }
-        Ok(TopicInput::Stored)
+        self.engine
+            .presence()
+            .record_heard(id, mail.heard_at)
+            .await?;
+        let refused = self.ports.store.missing(id, ids).await?;
+        Ok(TopicInput::Taken(BTreeSet::from_iter(refused)))
     }
 
     async fn load(
@@ -124,16 +131,20 @@ impl Jobs {
         held: BTreeSet<EventId>,
     ) -> Result<(Snapshot, BTreeSet<TopicId>), Failure> {
         let store = &self.ports.store;
-        let query = |are_small_copies| OwnEvents {
-            written: wanted_times(self.ports.clock.now().unix),
+        let query = |are_small_copies, bytes_max| OwnEvents {
+            written: loaded_times(self.ports.clock.now().unix),
             also: held.clone(),
             are_small_copies,
-            bytes_max: MAILBOX_BYTES_MAX,
+            bytes_max,
         };
-        let mut events = store.own_events(topic, query(false)).await?;
+        let mut events = store
+            .own_events(topic, query(false, CHECKED_BYTES_MAX))
+            .await?;
         let mut notices = Box::pin(self.holds.list_notices(topic)).await?;
         events.retain(|event| !notices.contains(event));
-        let mut small_copies = store.own_events(topic, query(true)).await?;
+        let mut small_copies = store
+            .own_events(topic, query(true, MAILBOX_BYTES_MAX))
+            .await?;
         let orphans = self.find_orphans(topic, &small_copies).await?;
         small_copies.retain(|copy| !orphans.contains(&copy.id()));
         let mut unwanted = held;
@@ -141,6 +152,16 @@ impl Jobs {
             unwanted.remove(&event.id());
         }
         let ended = &self.find_ended(topic, unwanted).await? | &orphans;
+        events.append(&mut small_copies);
+        let confirmed = self.find_confirmed(topic, &events).await?;
+        let messages = events
+            .iter()
+            .filter(|event| is_message(event) && !confirmed.contains(&event.id()));
+        let messages = messages
+            .map(|event| (event.id(), event.order().at()))
+            .collect();
+        self.update_warnings(topic, |it| it.begin(self.ports.clock.now().unix))
+            .await;
         let receipts = store
             .newest_received(topic, PARCEL_RECEIPTS_MAX as u32)
             .await?;
@@ -155,12 +176,12 @@ impl Jobs {
             lost.contains(&topic) || Box::pin(self.holds.is_recreated(topic)).await?;
         if has_lost_device {
             events.retain(is_warning);
-            small_copies.clear();
         }
         notices.append(&mut events);
         let snapshot = Snapshot {
             events: notices,
-            small_copies,
+            confirmed,
+            messages,
             ended,
             receipts,
             active_at: newest.map(|it| it.event.order().at()).unwrap_or_default(),
@@ -168,6 +189,47 @@ impl Jobs {
             has_lost_device,
         };
         Ok((snapshot, lost))
+    }
+
+    /// Those of the own events that every member of their time has confirmed. The other person of a talk always counts.
+    async fn find_confirmed(
+        &self,
+        topic: TopicId,
+        events: &[SignedEvent],
+    ) -> Result<BTreeSet<EventId>, Failure> {
+        let store = self.ports.store.as_ref();
+        let roster = self.engine.roster(topic).await?.unwrap_or_default();
+        let mut others = members::members(&roster).members;
+        others.retain(|member| member.author.pubkey != self.ports.identity.author());
+        if find_talk(store, topic).await?.is_some() {
+            others
+                .iter_mut()
+                .for_each(|member| member.since = UnixMs(0));
+        }
+        let receipts = store
+            .receipts(
+                topic,
+                events.iter().map(SignedEvent::id).collect(),
+                u32::MAX,
+            )
+            .await?;
+        let confirmed = events.iter().filter(|event| {
+            let receipts = receipts.get(&event.id()).map_or(&[][..], Vec::as_slice);
+            let mut of_its_time = others
+                .iter()
+                .filter(|member| member.since <= event.order().at());
+            of_its_time.all(|member| has_confirmed(member, receipts))
+        });
+        Ok(confirmed.map(SignedEvent::id).collect())
+    }
+
+    /// A failure is only logged: the next load or read tries again.
+    pub(super) async fn update_warnings(&self, topic: TopicId, change: impl FnOnce(&mut Warnings)) {
+        match Warnings::update(self.ports.book.as_ref(), &self.engine, topic, change).await {
+            Ok(true) => self.engine.broadcast(NodeEvent::changed(Changed::Names)),
+            Ok(false) => {}
+            Err(error) => tracing::debug!(%error, "failed to store when a mailbox was read"),
+        }
     }
 
     /// Those of the events that are stored and no longer live.
@@ -230,11 +292,21 @@ impl Jobs {
     pub(super) async fn forget_cleared(self, topic: TopicId, relay: RelayUrl) {
         let book = &self.ports.book;
         let forgetting = async {
-            let is_kept = book.joined_topic(topic).await?.is_some()
-                || self.engine.stopped(topic).await? == Some(Stopped::Moved);
-            let forgotten =
-                book.update_record(CHOICES, |it| it.forget_cleared(topic, &relay, is_kept));
-            forgotten.await
+            let stopped = self.engine.stopped(topic).await?;
+            let is_kept =
+                book.joined_topic(topic).await?.is_some() || stopped == Some(Stopped::Moved);
+            let forget = |choices: &mut Choices| {
+                if !is_kept && stopped == Some(Stopped::Left) {
+                    choices.keep_after_leave(topic, &relay);
+                } else {
+                    choices.forget_cleared(topic, &relay, is_kept);
+                }
+                choices.relays_of(topic).is_empty()
+            };
+            if book.update_record(CHOICES, forget).await? {
+                Warnings::forget(book.as_ref(), topic).await?;
+            }
+            Ok::<_, StoreError>(())
         };
         match forgetting.await {
             Ok(()) => self.engine.broadcast(NodeEvent::changed(Changed::Names)),
@@ -261,4 +333,12 @@ impl Jobs {
             tracing::debug!(%error, "failed to store what the relays of mailboxes last did");
         }
     }
+}
+
+/// Whether the user would miss an event: a post, or a value that kukuri has not written by itself.
+fn is_message(event: &SignedEvent) -> bool {
+    is_post(event.kind())
+        || event
+            .entry()
+            .is_some_and(|entry| !describes_topic(&entry.key))
 }

@@ -1,10 +1,10 @@
-//! The requests that show a mailbox, add relays to it, answer a proposal, and drop relays.
+//! The requests that show a mailbox, add, replace or drop its relays, and answer a proposal.
 
 mod changing;
 
 use std::{collections::BTreeSet, time::Duration};
 
-use futures_util::future::join_all;
+use futures_util::future::try_join_all;
 use kukuri_domain::{
     TopicId, TopicName, TopicRef,
     limits::PROPOSED_RELAYS_MAX,
@@ -13,7 +13,7 @@ use kukuri_domain::{
 };
 use kukuri_protocol::{membership::Refused, safeguard::Safeguard};
 
-use super::{Mailboxes, trial::Trial};
+use super::{Mailboxes, warnings::Warnings};
 use crate::{
     Failure,
     catalogue::problems::MailboxProblem,
@@ -30,6 +30,15 @@ struct Target {
     topic: TopicHandle,
     group: GroupId,
     is_talk: bool,
+}
+
+impl Target {
+    fn check_is_in(&self) -> Result<(), GroupError> {
+        match self.topic.group().map(|group| group.standing()) {
+            Some(Standing::In) => Ok(()),
+            _ => Err(Refused::NotAMember.into()),
+        }
+    }
 }
 
 impl Local {
@@ -60,10 +69,7 @@ impl Running {
         let mailboxes = self.mailboxes()?;
         let group = target.group;
         let id = group.local_id();
-        match target.topic.group().map(|group| group.standing()) {
-            Some(Standing::In) => {}
-            _ => return Err(GroupError::from(Refused::NotAMember).into()),
-        }
+        target.check_is_in()?;
         if typed.is_empty() && target.is_talk {
             let allow = |choices: &mut Choices| {
                 choices.allow_inheriting(group);
@@ -85,23 +91,85 @@ impl Running {
             }
             typed
         } else if used.is_empty() {
-            find_fit_relays(mailboxes, choices, group, &mut unfit).await?
+            find_fit_relays(
+                mailboxes,
+                choices,
+                group,
+                PROPOSED_RELAYS_MAX,
+                |_| true,
+                &mut unfit,
+            )
+            .await?
         } else {
             Vec::new()
         };
         if !added.is_empty() {
             self.change_choices(by, group, |choices| choices.add(group, &added))
                 .await?;
-            let others = used.into_iter().filter(|relay| !added.contains(relay));
-            let proposed = added
-                .iter()
-                .cloned()
-                .chain(others)
-                .take(PROPOSED_RELAYS_MAX);
-            self.propose(by, &target.topic, proposed.collect()).await?;
+            self.propose_first(by, &target.topic, &added).await?;
         }
         let mailbox = self.announce_mailbox(id).await?;
         Ok(SwitchedOnView { mailbox, unfit })
+    }
+
+    /// Replaces the relays that have failed for a week with as many suggested ones.
+    pub(crate) async fn replace_relays(
+        &self,
+        topic: &TopicRef,
+        by: Option<&BrowserId>,
+    ) -> Result<SwitchedOnView, Failure> {
+        let target = self.resolve_mailbox(topic).await?;
+        let group = target.group;
+        let id = group.local_id();
+        target.check_is_in()?;
+        let failing = BTreeSet::from_iter(self.stored.load_mailbox(id).await?.replaceable());
+        if failing.is_empty() {
+            return Err(MailboxProblem::NoRelayToReplace {
+                topic: target.topic.name(),
+            }
+            .into());
+        }
+        let choices = self.stored.load_choices().await?;
+        let mut without = choices.clone();
+        without.drop_relays(group, &failing);
+        let is_new = |url: &RelayUrl| !choices.has_answered(id, url);
+        let mut unfit = Vec::new();
+        let added = find_fit_relays(
+            self.mailboxes()?,
+            without,
+            group,
+            failing.len(),
+            is_new,
+            &mut unfit,
+        )
+        .await?;
+        let replace = |choices: &mut Choices| {
+            choices.drop_relays(group, &failing);
+            choices.add(group, &added)
+        };
+        self.change_choices(by, group, replace).await?;
+        self.propose_first(by, &target.topic, &added).await?;
+        let mailbox = self.announce_mailbox(id).await?;
+        Ok(SwitchedOnView { mailbox, unfit })
+    }
+
+    pub(crate) async fn try_suggested_relays(&self) -> Result<Vec<UnfitRelay>, Failure> {
+        let mailboxes = self.mailboxes()?;
+        try_relays(mailboxes, &mailboxes.services.suggested).await
+    }
+
+    pub(crate) async fn dismiss_mailbox_warnings(
+        &self,
+        topic: &TopicRef,
+    ) -> Result<MailboxView, Failure> {
+        let id = self.resolve_mailbox(topic).await?.group.local_id();
+        if let Some(status) = self.mailboxes()?.status(id).await {
+            let dismiss = |warnings: &mut Warnings| {
+                warnings.dismiss(&status.evidence.left_out, self.stored.now())
+            };
+            Warnings::update(self.stored.book.as_ref(), &self.engine, id, dismiss).await?;
+        }
+        self.announce_mailbox(id).await
     }
 
     /// Accepts or declines the relays of the proposal. `seen` are those that the user was shown, or else empty.
@@ -212,6 +280,23 @@ impl Running {
         }
     }
 
+    /// Proposes relays that were just added, and as many of the others as fit.
+    async fn propose_first(
+        &self,
+        by: Option<&BrowserId>,
+        topic: &TopicHandle,
+        added: &[RelayUrl],
+    ) -> Result<(), Failure> {
+        let mut others = self.stored.load_choices().await?.relays_of(topic.keys().id);
+        others.retain(|relay| !added.contains(relay));
+        let proposed = added
+            .iter()
+            .cloned()
+            .chain(others)
+            .take(PROPOSED_RELAYS_MAX);
+        self.propose(by, topic, proposed.collect()).await
+    }
+
     pub(super) fn mailboxes(&self) -> Result<&Mailboxes, Failure> {
         self.stored.mailboxes.as_ref().ok_or_else(Failure::no_node)
     }
@@ -279,35 +364,31 @@ async fn try_relays(
     mailboxes: &Mailboxes,
     relays: &[RelayUrl],
 ) -> Result<Vec<UnfitRelay>, Failure> {
-    let trial = Trial::prepare(&mailboxes.ports).await?;
-    let dialler = mailboxes.services.relays.as_ref();
-    let mut trials = Vec::new();
-    for url in relays {
-        trials.push(trial.run(dialler, url));
-    }
-    let outcomes = relays.iter().cloned().zip(join_all(trials).await);
-    let unfit = outcomes.filter_map(|(url, outcome)| {
-        Some(UnfitRelay {
-            url,
-            error: outcome.err()?,
-        })
-    });
-    Ok(unfit.collect())
+    let errors = try_join_all(Vec::from_iter(
+        relays.iter().map(|url| mailboxes.try_relay(url)),
+    ))
+    .await?;
+    let outcomes = relays.iter().cloned().zip(errors);
+    Ok(outcomes
+        .filter_map(|(url, error)| Some(UnfitRelay { url, error: error? }))
+        .collect())
 }
 
-/// The first suggested relays that pass the trial. It contacts no more than it has to.
+/// The first `count` suggested relays that pass the trial, and that `is_wanted`. It contacts no more than it has to.
 async fn find_fit_relays(
     mailboxes: &Mailboxes,
     choices: Choices,
     group: GroupId,
+    count: usize,
+    is_wanted: impl Fn(&RelayUrl) -> bool,
     unfit: &mut Vec<UnfitRelay>,
 ) -> Result<Vec<RelayUrl>, Failure> {
     let mut candidates = mailboxes.services.suggested.iter();
     let mut fit: Vec<RelayUrl> = Vec::new();
     loop {
         let passed = fit.len();
-        while fit.len() < PROPOSED_RELAYS_MAX
-            && let Some(candidate) = candidates.next()
+        while fit.len() < count
+            && let Some(candidate) = candidates.find(|url| is_wanted(url))
         {
             fit.push(candidate.clone());
             if choices.clone().add(group, &fit).is_err() {

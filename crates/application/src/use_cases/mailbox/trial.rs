@@ -1,7 +1,4 @@
-//! Tries whether a relay can hold a mailbox, before any real parcel goes there.
-//!
-//! A throw-away key writes a parcel of the largest size and overwrites it. A new connection must get only the
-//! second.
+//! Runs the trial of a relay, before any real parcel goes there. `protocol::mailbox::Trial` judges the answers.
 
 use std::time::Duration;
 
@@ -10,26 +7,36 @@ use kukuri_domain::{
     limits::{MAILBOX_DEVICES_MAX, PARCEL_EVENTS_BYTES_MAX, PARCEL_LIFE_MS},
     mailbox::{Contents, ParcelLabel, RelayUrl, Tweak},
 };
-use kukuri_protocol::mailbox::{ANSWER_MS, UnsealedParcel};
-use tokio::time::timeout;
+use kukuri_protocol::mailbox::{ANSWER_MS, Trial, UnsealedParcel};
+use tokio::time::{sleep, timeout};
 
-use super::parcels::seal_parcel;
-use crate::{
-    Failure,
-    engine::Ports,
-    ports::{FromRelay, NostrRelays, ParcelFilter, RelayConnection, RelayError, ToRelay},
-};
+use super::{Mailboxes, parcels::seal_parcel};
+use crate::{Failure, ports::RelayError};
 
-/// The two parcels of a trial.
-pub(super) struct Trial([SignedEvent; 2]);
+/// The pause before a relay gets its second chance.
+const PAUSE: Duration = Duration::from_secs(2);
 
-impl Trial {
-    pub(super) async fn prepare(ports: &Ports) -> Result<Self, Failure> {
+impl Mailboxes {
+    /// Returns why a relay is unfit. After an outage or a request to slow down, it tries once more.
+    pub(super) async fn try_relay(&self, url: &RelayUrl) -> Result<Option<RelayError>, Failure> {
+        let first = self.run_trial(url, &self.seal_trial().await?).await.err();
+        if !first
+            .as_ref()
+            .is_some_and(|error| error.is_outage() || *error == RelayError::RateLimited)
+        {
+            return Ok(first);
+        }
+        sleep(PAUSE).await;
+        Ok(self.run_trial(url, &self.seal_trial().await?).await.err())
+    }
+
+    /// Two parcels of the largest size under a throw-away key. The second overwrites the first.
+    async fn seal_trial(&self) -> Result<[SignedEvent; 2], Failure> {
         let unsealed =
             || Failure::unexpected(std::io::Error::other("the key could not seal a parcel"));
-        let key = ports.device.tweaked(&Tweak(rand::random()));
+        let key = self.ports.device.tweaked(&Tweak(rand::random()));
         let key = key.ok_or_else(unsealed)?;
-        let now = ports.clock.now().unix;
+        let now = self.ports.clock.now().unix;
         let seal = async |created_at: u64| {
             let parcel = UnsealedParcel {
                 label: ParcelLabel {
@@ -50,61 +57,39 @@ impl Trial {
                 .await
                 .ok_or_else(unsealed)
         };
-        Ok(Self([
+        Ok([
             seal(now.secs().saturating_sub(1)).await?,
             seal(now.secs()).await?,
-        ]))
+        ])
     }
 
-    pub(super) async fn run(
+    async fn run_trial(
         &self,
-        relays: &dyn NostrRelays,
         url: &RelayUrl,
+        parcels: &[SignedEvent; 2],
     ) -> Result<(), RelayError> {
-        let mut connection = in_time(relays.connect(url)).await?;
-        for parcel in &self.0 {
-            in_time(store(connection.as_mut(), parcel)).await?;
+        let now_ms = || self.ports.clock.now().mono_ms;
+        for begin in [Trial::writing, Trial::reading] {
+            let dialling = timeout(
+                Duration::from_millis(ANSWER_MS),
+                self.services.relays.connect(url),
+            );
+            let mut connection = dialling.await.unwrap_or(Err(RelayError::Silent))?;
+            let mut trial = begin(parcels, now_ms());
+            while !trial.is_done() {
+                let patience = Duration::from_millis(trial.wakes_at_ms().saturating_sub(now_ms()));
+                for message in trial.take_messages() {
+                    let sending =
+                        timeout(Duration::from_millis(ANSWER_MS), connection.send(message));
+                    sending.await.unwrap_or(Err(RelayError::Silent))?;
+                }
+                let message = timeout(patience, connection.receive())
+                    .await
+                    .ok()
+                    .transpose()?;
+                trial.handle(message, now_ms())?;
+            }
         }
-        drop(connection);
-        let mut connection = in_time(relays.connect(url)).await?;
-        let [_, second] = &self.0;
-        in_time(expect_only(connection.as_mut(), second)).await
-    }
-}
-
-async fn in_time<T>(step: impl Future<Output = Result<T, RelayError>>) -> Result<T, RelayError> {
-    let answer = timeout(Duration::from_millis(ANSWER_MS), step).await;
-    answer.unwrap_or(Err(RelayError::Silent))
-}
-
-async fn store(
-    connection: &mut dyn RelayConnection,
-    parcel: &SignedEvent,
-) -> Result<(), RelayError> {
-    connection.send(ToRelay::Event(parcel.clone())).await?;
-    loop {
-        match connection.receive().await? {
-            FromRelay::Accepted(id) if id == parcel.id() => return Ok(()),
-            FromRelay::Rejected(_, reason) => return Err(RelayError::from_refusal(&reason)),
-            _ => {}
-        }
-    }
-}
-
-async fn expect_only(
-    connection: &mut dyn RelayConnection,
-    parcel: &SignedEvent,
-) -> Result<(), RelayError> {
-    let filter = ParcelFilter::Stored(parcel.author());
-    connection.send(ToRelay::Request(1, filter)).await?;
-    let mut is_back = false;
-    loop {
-        match connection.receive().await? {
-            FromRelay::Event(_, event) if event == *parcel => is_back = true,
-            FromRelay::End(_) if is_back => return Ok(()),
-            FromRelay::Event(..) | FromRelay::End(_) => return Err(RelayError::NotKept),
-            FromRelay::Closed(_, reason) => return Err(RelayError::from_refusal(&reason)),
-            _ => {}
-        }
+        Ok(())
     }
 }

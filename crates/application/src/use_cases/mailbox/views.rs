@@ -3,6 +3,7 @@
 use kukuri_domain::{TopicId, topic::Visibility};
 use kukuri_protocol::mailbox::Status;
 
+use super::warnings::Warnings;
 use crate::{
     Failure,
     engine::Roster,
@@ -49,6 +50,7 @@ impl Stored {
         };
         let Status {
             mut relays,
+            read,
             waiting,
             evidence,
         } = match &self.mailboxes {
@@ -64,11 +66,22 @@ impl Stored {
             .clearing()
             .iter()
             .map(|url| (url.clone(), MailboxRelayState::Clearing));
-        for (url, state) in used.chain(clearing) {
+        let relays = Vec::from_iter(used.chain(clearing).map(|(url, state)| {
             let (state, outcome) = relays.remove(&url).unwrap_or((state, Default::default()));
             let outcome = outcome.after(saved.remove(&url).unwrap_or_default());
+            (url, state, outcome)
+        }));
+        for (url, state, outcome) in relays.iter().cloned() {
+            let is_inherited = choice.is_inherited(&url);
+            let is_outlived = relays
+                .iter()
+                .any(|(.., other)| outcome.is_outlived_by(other));
             view.relays.push(MailboxRelay {
-                is_inherited: choice.is_inherited(&url),
+                is_inherited,
+                is_read: read.contains(&url),
+                is_replaceable: is_outlived
+                    && !is_inherited
+                    && state != MailboxRelayState::Clearing,
                 url,
                 state,
                 read_at: outcome.read_at,
@@ -87,7 +100,19 @@ impl Stored {
         for person in evidence.unaware {
             view.unaware.push(self.get_profile(person).await?.author);
         }
+        let warnings = Warnings::load(self.book.as_ref(), self.engine.as_ref(), topic).await?;
+        if let Some(gap) = warnings.gap(self.now()).filter(|_| view.is_on()) {
+            let has_others = |roster: Roster| roster.is_in && roster.state.places.len() > 1;
+            view.gap = self
+                .find_roster(topic)
+                .await?
+                .is_some_and(has_others)
+                .then_some(gap);
+        }
         Ok(MailboxView {
+            unsent: evidence.unsent,
+            left_out: warnings.count_left_out(&evidence.left_out),
+            runs_twice: evidence.runs_twice,
             pause: evidence.pause,
             waiting,
             has_log: evidence.has_log,
@@ -133,18 +158,22 @@ impl Stored {
         let Some(proposal) = find_proposal(self.store.as_ref(), topic, self.now()).await? else {
             return Ok(None);
         };
-        let roster = match &self.engine {
-            Some(engine) => engine.roster(topic).await?,
-            None => self
-                .book
-                .group(topic)
-                .await?
-                .and_then(|group| Roster::stored(group, self.now())),
-        };
+        let roster = self.find_roster(topic).await?;
         let people = roster.map(|roster| roster.people()).unwrap_or_default();
         Ok(
             (people.contains(&proposal.by) && people.contains(&self.profile.author))
                 .then_some(proposal),
         )
+    }
+
+    async fn find_roster(&self, topic: TopicId) -> Result<Option<Roster>, Failure> {
+        Ok(match &self.engine {
+            Some(engine) => engine.roster(topic).await?,
+            None => self
+                .book
+                .group(topic)
+                .await?
+                .and_then(|group| self.read_roster(group)),
+        })
     }
 }

@@ -5,4 +5,3 @@ mod checklist;
 mod moving;
 mod new_keys;
 mod recreating;
-mod unconfirmed;

@@ -29,6 +29,9 @@ use crate::{
 const PAUSE: Duration = Duration::from_millis(50);
 const PAUSE_MAX: Duration = Duration::from_secs(1);
 
+/// How long a member is waited for after the mailboxes were read.
+const AFTER_MAILBOX: Duration = Duration::from_secs(2);
+
 impl Running {
     pub(crate) async fn resend_events(&self, topic: &TopicRef) -> Result<u64, Failure> {
         let topic = self.resolve_handle(topic).await?.plain_topic();
@@ -42,15 +45,49 @@ impl Running {
         timeout_ms: u64,
         without_files: bool,
     ) -> Result<Vec<SyncView>, Failure> {
-        // Unlike an addition, this cannot overflow.
-        let end = sleep(Duration::from_millis(timeout_ms)).deadline();
-        let files = self.files.as_deref().filter(|_| !without_files);
         if let Some(mailboxes) = &self.stored.mailboxes {
             mailboxes.try_again().await;
         }
+        let files = self.files.as_deref().filter(|_| !without_files);
+        Box::pin(self.sync_until(topic, files, deadline(timeout_ms))).await
+    }
+
+    pub(crate) async fn sync_mailboxes(
+        &self,
+        topic: Option<&TopicRef>,
+        timeout_ms: u64,
+    ) -> Result<Vec<SyncView>, Failure> {
+        let mut end = deadline(timeout_ms);
+        let id = match topic {
+            Some(topic) => Some(self.resolve_handle(topic).await?.keys().id),
+            None => None,
+        };
+        if let Some(mailboxes) = &self.stored.mailboxes {
+            mailboxes.try_again().await;
+            mailboxes
+                .flush(id, end.saturating_duration_since(Instant::now()))
+                .await;
+        }
+        let mut are_read = true;
+        for joined in self.stored.list_joined().await? {
+            are_read &= id.is_some_and(|id| id != joined.id)
+                || self.stored.load_mailbox(joined.id).await?.is_read();
+        }
+        if are_read {
+            end = end.min(Instant::now() + AFTER_MAILBOX);
+        }
+        Box::pin(self.sync_until(topic, self.files.as_deref(), end)).await
+    }
+
+    async fn sync_until(
+        &self,
+        topic: Option<&TopicRef>,
+        files: Option<&Files>,
+        end: Instant,
+    ) -> Result<Vec<SyncView>, Failure> {
         if let Some(topic) = topic {
-            let mut views = vec![sync_until(&self.resolve_handle(topic).await?, files, end).await?];
-            self.sync_mailboxes(&mut views, end).await?;
+            let mut views = vec![sync_topic(&self.resolve_handle(topic).await?, files, end).await?];
+            self.add_flushed_mailboxes(&mut views, end).await?;
             return Ok(views);
         }
         for joined in self.stored.book.list_joined().await? {
@@ -60,22 +97,26 @@ impl Running {
         let (hidden, shown): (Vec<_>, Vec<_>) =
             topics.partition(|topic| topic.keys().is_of_devices());
         hidden.iter().for_each(TopicHandle::look_at);
-        let synced = shown.iter().map(|topic| sync_until(topic, files, end));
+        let synced = shown.iter().map(|topic| sync_topic(topic, files, end));
         let synced = synced.map(|view| view.map(|view| self.engine.skip_ended(view)));
         let mut views = Vec::from_iter(try_join_all(synced).await?.into_iter().flatten());
         // The other devices are often off, so only those that are connected by now are waited for.
         for topic in &hidden {
             let members = connected_members(topic).await;
             if members.is_some_and(|members| !members.is_empty()) {
-                self.engine.skip_ended(sync_until(topic, None, end).await)?;
+                self.engine.skip_ended(sync_topic(topic, None, end).await)?;
             }
         }
-        self.sync_mailboxes(&mut views, end).await?;
+        self.add_flushed_mailboxes(&mut views, end).await?;
         Ok(views)
     }
 
     /// Waits for the mailboxes, which have worked meanwhile, and adds what they reached.
-    async fn sync_mailboxes(&self, views: &mut [SyncView], end: Instant) -> Result<(), Failure> {
+    async fn add_flushed_mailboxes(
+        &self,
+        views: &mut [SyncView],
+        end: Instant,
+    ) -> Result<(), Failure> {
         let Some(mailboxes) = &self.stored.mailboxes else {
             return Ok(());
         };
@@ -96,7 +137,12 @@ impl Running {
     }
 }
 
-async fn sync_until(
+fn deadline(timeout_ms: u64) -> Instant {
+    // Unlike an addition, this cannot overflow.
+    sleep(Duration::from_millis(timeout_ms)).deadline()
+}
+
+async fn sync_topic(
     topic: &TopicHandle,
     files: Option<&Files>,
     end: Instant,

@@ -37,6 +37,7 @@ pub fn vectors(vectors: &mut Vectors) {
     put("tweak", &Tweak::for_address(group, device).0);
     put("address", &address.0);
     put("sealed_for", &contents.sealed_for);
+    put("receipt", &contents.receipt().expect("it has a post").0);
     put("parcel/content", &content);
     put("parcel/id", id.as_bytes());
 }

@@ -1,6 +1,8 @@
 //! The lines about mailboxes, in both languages.
 
-use kukuri_application::views::{AuthorView, MailboxFailure, MailboxPause, Standing, TalkView};
+use kukuri_application::views::{
+    AuthorView, MailboxFailure, MailboxGap, MailboxPause, Standing, TalkView,
+};
 use kukuri_domain::{AuthorId, peer::ConnectionState};
 
 use super::*;
@@ -23,6 +25,8 @@ fn ready(url: &str) -> MailboxRelay {
         read_at: Some(UnixMs(0)),
         stored_at: Some(UnixMs(595_000)),
         failure: None,
+        is_read: true,
+        is_replaceable: false,
     }
 }
 
@@ -30,6 +34,7 @@ fn refusing(url: &str) -> MailboxRelay {
     let detail = "full\x1b[2J".to_owned();
     MailboxRelay {
         state: MailboxRelayState::Failing,
+        is_read: false,
         failure: Some(MailboxFailure {
             error: RelayError::Refused { detail },
             at: UnixMs(480_000),
@@ -144,6 +149,7 @@ fn a_sync_is_in_step_only_with_servers_that_have_everything() {
     let first = |state, pause| {
         let relay = MailboxRelay {
             state,
+            is_read: state != MailboxRelayState::Reading,
             ..ready("one.example")
         };
         let mailbox = MailboxView {
@@ -190,7 +196,7 @@ fn one_working_server_is_enough_for_a_running_node() {
 }
 
 #[test]
-fn only_a_talk_with_a_mailbox_that_has_not_opened_asks_for_one_meeting() {
+fn only_a_talk_with_a_mailbox_that_has_not_opened_is_said_to_need_no_meeting() {
     let said = |mailbox: &MailboxView, standing| {
         let talk = TalkView {
             with: person("jun"),
@@ -202,7 +208,7 @@ fn only_a_talk_with_a_mailbox_that_has_not_opened_asks_for_one_meeting() {
             lines: Vec::new(),
             hold: None,
         };
-        meet_once(&TopicView {
+        opens_by_mailbox(&TopicView {
             standing: Some(standing),
             talk: Some(talk),
             ..family(mailbox)
@@ -211,7 +217,9 @@ fn only_a_talk_with_a_mailbox_that_has_not_opened_asks_for_one_meeting() {
     let mailbox = on(vec![ready("one.example")]);
     assert_eq!(
         said(&mailbox, Standing::Waiting).as_deref(),
-        Some("Open kukuri at the same time as jun once. After that you need not.")
+        Some(
+            "If jun uses the mailbox too, you need not be online together. With kukuri 0.3.0, you must be once."
+        )
     );
     assert_eq!(said(&mailbox, Standing::In), None);
     assert_eq!(said(&MailboxView::default(), Standing::Waiting), None);
@@ -244,4 +252,30 @@ fn the_command_that_undoes_a_browsers_change_holds_only_ids() {
         change.topic_id.short()
     );
     assert!(said.ends_with(&command), "{said}");
+}
+
+#[test]
+fn who_may_lack_messages_is_not_told_to_be_in_sync() {
+    const NOON_MS: u64 = 1_799_928_000_000;
+    let mailbox = MailboxView {
+        gap: Some(MailboxGap {
+            from: UnixMs(NOON_MS),
+            to: UnixMs(NOON_MS + 14 * 86_400_000),
+        }),
+        left_out: 3,
+        ..on(vec![ready("one.example")])
+    };
+    assert_eq!(synced(&mailbox), ["read the mailbox on one.example"]);
+    let [gap, left_out] = &notices(&family(&mailbox))[..] else {
+        panic!("two warnings");
+    };
+    assert!(
+        gap.starts_with("messages from 2027-01-1")
+            && gap.ends_with("topic mailbox family --dismiss"),
+        "{gap}"
+    );
+    assert!(
+        left_out.contains("not confirmed by everybody: 3 of your messages"),
+        "{left_out}"
+    );
 }

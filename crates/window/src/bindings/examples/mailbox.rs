@@ -3,7 +3,7 @@
 use kukuri_application::{
     ports::RelayError,
     views::{
-        MailboxFailure, MailboxPause, MailboxProposal, MailboxRelay, MailboxRelayState,
+        MailboxFailure, MailboxGap, MailboxPause, MailboxProposal, MailboxRelay, MailboxRelayState,
         MailboxView, SwitchedOnView, UnfitRelay,
     },
 };
@@ -21,6 +21,8 @@ fn relay(state: MailboxRelayState) -> MailboxRelay {
         url: url(),
         state,
         is_inherited: is_failing,
+        is_read: !is_failing,
+        is_replaceable: is_failing,
         read_at: is_failing.then_some(AT),
         stored_at: is_failing.then_some(AT),
         failure: is_failing.then_some(MailboxFailure {
@@ -48,6 +50,10 @@ fn paused(pause: MailboxPause) -> MailboxView {
         pause: Some(pause),
         waiting: 1,
         has_log: true,
+        gap: Some(MailboxGap { from: AT, to: AT }),
+        unsent: 1,
+        left_out: 1,
+        runs_twice: true,
     }
 }
 
@@ -61,6 +67,7 @@ pub(super) fn switched_on() -> SwitchedOnView {
     let detail = || "some words".to_owned();
     let errors = [
         RelayError::NotAllowed,
+        RelayError::FakeAddress,
         RelayError::SwitchedOff,
         RelayError::Unreachable { detail: detail() },
         RelayError::Closed,
@@ -68,6 +75,7 @@ pub(super) fn switched_on() -> SwitchedOnView {
         RelayError::Refused { detail: detail() },
         RelayError::RateLimited,
         RelayError::NotKept,
+        RelayError::KeepsOverwritten,
         RelayError::Flooding,
         RelayError::ClockDiffers,
     ];

@@ -5,7 +5,11 @@
 use std::time::Duration;
 
 use super::{Report, section};
-use crate::{ports::meters::Times, use_cases::doctor::NodeReports, views::ChecksView};
+use crate::{
+    ports::{RelayError, meters::Times},
+    use_cases::doctor::NodeReports,
+    views::ChecksView,
+};
 
 const INTRODUCTION: &str = "\
 # Trial of kukuri on the internet
@@ -19,6 +23,7 @@ and `address-1` are the same for the same thing; `…` is a text that was left o
 pub struct Trial {
     report: Report,
     steps: Vec<String>,
+    mailbox_servers: Vec<String>,
     /// The sections of the nodes.
     nodes: String,
 }
@@ -45,6 +50,21 @@ impl Trial {
         };
         let ms = time.as_millis();
         self.steps.push(format!("{result:<6}{ms:>6} ms  {what}"));
+    }
+
+    /// Records the trial of a mailbox's relay. `public_host` is `None` for one that the user has configured.
+    pub fn record_mailbox_server(&mut self, public_host: Option<&str>, error: Option<&RelayError>) {
+        let host = public_host.unwrap_or("a configured one");
+        let mut error = error.cloned();
+        if let Some(RelayError::Refused { detail } | RelayError::Unreachable { detail }) =
+            &mut error
+        {
+            *detail = self.report.placeholders.text(detail);
+        }
+        self.mailbox_servers.push(match error {
+            None => format!("ok    {host}"),
+            Some(error) => format!("fails {host}: {error}"),
+        });
     }
 
     /// Records what a running node says of itself and of its topic.
@@ -76,6 +96,9 @@ impl Trial {
         section(&mut text, "Checks", &lines);
         if !self.steps.is_empty() {
             section(&mut text, "Steps", &self.steps);
+        }
+        if !self.mailbox_servers.is_empty() {
+            section(&mut text, "Mailbox servers", &self.mailbox_servers);
         }
         text + &self.nodes
     }
@@ -114,6 +137,22 @@ fn summary(times: &Times) -> String {
 mod tests {
     use super::*;
     use crate::ports::meters::TimeMeter;
+
+    #[test]
+    fn the_words_of_a_relay_lose_the_address_in_them() {
+        let mut trial = Trial::default();
+        let refusal = RelayError::from_refusal("blocked: 203.0.113.7");
+        trial.record_mailbox_server(Some("relay.example"), Some(&refusal));
+        trial.record_mailbox_server(None, None);
+        let [refused, passed] = &trial.mailbox_servers[..] else {
+            panic!("two lines")
+        };
+        assert!(
+            refused.starts_with("fails relay.example: it refuses") && !refused.contains("203"),
+            "{refused}"
+        );
+        assert_eq!(passed, "ok    a configured one");
+    }
 
     #[test]
     fn the_figures_have_the_share_of_silence_and_the_times() {

@@ -1,0 +1,178 @@
+//! Until when this device has a topic's messages, and which warnings of its mailbox the user has dismissed.
+//!
+//! A parcel lives three weeks at least. Whoever stays away longer may have missed some.
+
+use std::collections::BTreeMap;
+
+use kukuri_domain::{TopicId, UnixMs, limits::PARCEL_LIFE_MS_LEAST};
+use kukuri_protocol::{json::record_key, safeguard::Safeguard};
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    engine::Engine,
+    ports::{RecordKey, StoreError, TopicBook},
+    views::MailboxGap,
+};
+
+/// Expendable: it is only shown.
+const WARNINGS: RecordKey<BTreeMap<TopicId, Warnings>> =
+    record_key("mailbox/warnings").expendable();
+
+/// The precision of the stored time, in milliseconds. It saves a write at each comparison.
+const STEP_MS: u64 = 60 * 60_000;
+
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Warnings {
+    /// When the topic was last read in its mailbox, or in sync with a member.
+    current_at: Option<UnixMs>,
+    /// What was missed before that.
+    gap: Option<MailboxGap>,
+    /// The user knows of the own messages up to this time that are left out.
+    dismissed_until: UnixMs,
+}
+
+impl Warnings {
+    /// The stored ones, with what a running topic knows.
+    pub(super) async fn load(
+        book: &dyn TopicBook,
+        engine: Option<&Engine>,
+        topic: TopicId,
+    ) -> Result<Self, StoreError> {
+        let mut this = book
+            .record(WARNINGS)
+            .await?
+            .unwrap_or_default()
+            .remove(&topic)
+            .unwrap_or_default();
+        if let Some(engine) = engine {
+            this.record_sync(last_in_sync(engine, topic).await);
+        }
+        Ok(this)
+    }
+
+    /// Stores what the running topic knows, and a `change`. Returns whether the stored gap is another now.
+    pub(super) async fn update(
+        book: &dyn TopicBook,
+        engine: &Engine,
+        topic: TopicId,
+        change: impl FnOnce(&mut Self),
+    ) -> Result<bool, StoreError> {
+        let synced_at = last_in_sync(engine, topic).await;
+        let update = |all: &mut BTreeMap<TopicId, Self>| {
+            let this = all.entry(topic).or_default();
+            let before = this.gap;
+            this.record_sync(synced_at);
+            change(this);
+            this.gap != before
+        };
+        book.update_record(WARNINGS, update).await
+    }
+
+    /// Forgets a topic that has no mailbox any more.
+    pub(super) async fn forget(book: &dyn TopicBook, topic: TopicId) -> Result<(), StoreError> {
+        book.update_record(WARNINGS, |all| all.remove(&topic))
+            .await
+            .map(drop)
+    }
+
+    /// What may be missing, also if the mailbox is read now.
+    pub(super) fn gap(&self, now: UnixMs) -> Option<MailboxGap> {
+        let to = UnixMs(now.0.saturating_sub(PARCEL_LIFE_MS_LEAST));
+        let from = self
+            .current_at
+            .filter(|at| *at < to && Safeguard::TellOfGaps.is_on());
+        let new = from.map(|from| MailboxGap {
+            from: self.gap.map_or(from, |earlier| earlier.from),
+            to,
+        });
+        new.or(self.gap)
+    }
+
+    /// How many of these messages the user does not know of.
+    pub(super) fn count_left_out(&self, written_at: &[UnixMs]) -> usize {
+        written_at
+            .iter()
+            .filter(|at| **at > self.dismissed_until)
+            .count()
+    }
+
+    /// A mailbox that was never read counts from its first use.
+    pub(super) fn begin(&mut self, now: UnixMs) {
+        self.current_at.get_or_insert(now);
+    }
+
+    pub(super) fn record_read(&mut self, now: UnixMs) {
+        self.gap = self.gap(now);
+        // A time that lies ahead came from a wrong clock.
+        self.current_at.take_if(|at| *at > now);
+        self.advance(now);
+    }
+
+    pub(super) fn dismiss(&mut self, left_out: &[UnixMs], now: UnixMs) {
+        self.gap = None;
+        self.current_at = Some(now);
+        self.dismissed_until = left_out
+            .iter()
+            .copied()
+            .fold(self.dismissed_until, UnixMs::max);
+    }
+
+    fn record_sync(&mut self, at: Option<UnixMs>) {
+        if let Some(at) = at {
+            self.gap.take_if(|gap| gap.to < at);
+            self.advance(at);
+        }
+    }
+
+    fn advance(&mut self, at: UnixMs) {
+        if self
+            .current_at
+            .is_none_or(|known| known.0.saturating_add(STEP_MS) <= at.0)
+        {
+            self.current_at = Some(at);
+        }
+    }
+}
+
+async fn last_in_sync(engine: &Engine, topic: TopicId) -> Option<UnixMs> {
+    engine.topic(&topic)?.last_in_sync().await
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn day(number: u64) -> UnixMs {
+        UnixMs(1_800_000_000_000 + number * 24 * 60 * 60_000)
+    }
+
+    fn gap(from: u64, to: u64) -> Option<MailboxGap> {
+        Some(MailboxGap {
+            from: day(from),
+            to: day(to),
+        })
+    }
+
+    #[test]
+    fn a_gap_stays_through_later_reads_and_ends_with_a_later_sync() {
+        let mut warnings = Warnings::default();
+        warnings.record_read(day(0));
+        assert_eq!(warnings.gap(day(21)), None);
+        warnings.record_read(day(35));
+        warnings.record_read(day(36));
+        assert_eq!(warnings.gap(day(36)), gap(0, 14));
+        assert_eq!(warnings.gap(day(60)), gap(0, 39));
+        warnings.record_sync(Some(day(0)));
+        assert_eq!(warnings.gap(day(36)), gap(0, 14));
+        warnings.record_sync(Some(day(37)));
+        assert_eq!(warnings.gap(day(58)), None);
+    }
+
+    #[test]
+    fn a_clock_that_was_ahead_hides_no_later_gap() {
+        let mut warnings = Warnings::default();
+        warnings.record_sync(Some(day(400)));
+        warnings.record_read(day(1));
+        assert_eq!(warnings.gap(day(30)), gap(1, 9));
+    }
+}

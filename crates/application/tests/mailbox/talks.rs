@@ -1,0 +1,224 @@
+//! Direct messages of people who seldom or never meet.
+
+use kukuri_application::views::{Hold, Loss, Standing, TalkView, TopicView};
+use kukuri_domain::{AuthorId, TopicRef};
+use rstest::rstest;
+
+use crate::support::*;
+
+async fn talk(from: &Person, to: AuthorId) -> TopicRef {
+    TopicRef::from(&from.client().talk(to).await.expect("a talk").named())
+}
+
+/// The only talk of a person.
+async fn show(person: &Person) -> (TopicView, TalkView) {
+    let mut topics = person.client().topics().await.expect("listed");
+    topics.retain(|topic| topic.talk.is_some());
+    let [topic] = <[TopicView; 1]>::try_from(topics).expect("one talk");
+    let talk = topic.talk.clone().expect("a talk");
+    (topic, talk)
+}
+
+async fn is_open(person: &Person) -> bool {
+    let (topic, talk) = show(person).await;
+    topic.standing == Some(Standing::In) && talk.has_come == Some(true)
+}
+
+async fn say(person: &Person, text: &str) {
+    person.say_in(&show(person).await.0.named(), text).await;
+}
+
+async fn texts(person: &Person) -> Vec<String> {
+    person.texts_in(&show(person).await.0.named()).await
+}
+
+#[tokio::test(start_paused = true)]
+async fn first_messages_get_their_dot_in_the_shared_topic() {
+    let world = World::default();
+    let [mut oma, mut jun] = world.family_using(&[ONE]).await;
+    let ask = async |oma: &Person| {
+        let talk = talk(oma, jun.author).await;
+        let id = oma.say_in(talk.clone(), "are you there?").await;
+        settle().await;
+        assert!(oma.delivery_in(talk, id).await.is_in_mailbox);
+    };
+    world.sit(&mut oma, ask).await;
+    let answer = async |jun: &Person| {
+        jun.say_in(talk(jun, oma.author).await, "in a moment").await;
+        settle().await;
+        let (topic, talk) = show(jun).await;
+        let lines = Vec::from_iter(
+            talk.lines
+                .iter()
+                .map(|line| (line.text.as_str(), line.is_in_mailbox)),
+        );
+        assert_eq!(lines, [("are you there?", false), ("in a moment", true)]);
+        assert!(topic.mailbox.expect("a mailbox").relays[0].is_inherited);
+    };
+    world.sit(&mut jun, answer).await;
+}
+
+#[rstest]
+#[case::daily(1, true, false)]
+#[case::every_twenty_days(10, true, false)]
+#[case::without_a_first_message(1, false, false)]
+#[case::with_crossing_requests(1, true, true)]
+#[tokio::test(start_paused = true)]
+async fn two_people_who_never_meet_exchange_30_messages_each(
+    #[case] days_apart: u32,
+    #[case] has_first_message: bool,
+    #[case] do_both_ask: bool,
+) {
+    let world = World::default();
+    let mut people: [Person; 2] = world.family_using(&[ONE]).await;
+    let authors = [people[1].author, people[0].author];
+    let mut expected = Vec::new();
+    for (person, other) in people.iter_mut().zip(authors) {
+        if do_both_ask {
+            world.start_without_relays(person).await;
+            talk(person, other).await;
+            person.stop().await;
+        }
+    }
+    for round in 0..6 {
+        for (number, (person, other)) in people.iter_mut().zip(authors).enumerate() {
+            let count = match round {
+                0 => usize::from(has_first_message),
+                3 => 30 - usize::from(has_first_message),
+                _ => 0,
+            };
+            let new = Vec::from_iter((0..count).map(|it| format!("{round} {number} {it}")));
+            let write = async |person: &Person| {
+                if round == 0 {
+                    talk(person, other).await;
+                }
+                for text in &new {
+                    say(person, text).await;
+                }
+                settle().await;
+            };
+            world.sit(person, write).await;
+            expected.extend(new);
+            pass_days(days_apart).await;
+        }
+    }
+    for person in &mut people {
+        assert_eq!(world.sit(person, texts).await, expected);
+    }
+}
+
+#[rstest]
+#[tokio::test(start_paused = true)]
+async fn without_a_common_relay_first_messages_travel_and_a_late_meeting_opens_it(
+    #[values(16, 60)] day: u32,
+) {
+    let world = World::default();
+    let mut all: [Person; 2] = world.family().await;
+    switch_on(&all, &[ONE]).await;
+    let [ken, oma] = &mut all;
+    oma.stop().await;
+    let with_oma = talk(ken, oma.author).await;
+    ken.client()
+        .drop_mailbox_relays(with_oma, Vec::new())
+        .await
+        .expect("switched off");
+    say(ken, "hello").await;
+    settle().await;
+    ken.stop().await;
+    let answer = async |oma: &Person| oma.say_in(talk(oma, ken.author).await, "hi").await;
+    world.sit(oma, answer).await;
+    let (_, view) = world.sit(ken, show).await;
+    assert_eq!(
+        (view.has_come, view.lines[0].text.as_str()),
+        (Some(false), "hi")
+    );
+
+    pass_days(day).await;
+    let (topic, view) = world.sit(oma, show).await;
+    assert_eq!(
+        (topic.standing, view.is_over, view.lines.len()),
+        (Some(Standing::Waiting), false, 2)
+    );
+    world.start(ken).await;
+    world.start(oma).await;
+    for _ in 0..4 {
+        settle().await;
+    }
+    for person in [&*ken, &*oma] {
+        assert!(is_open(person).await);
+        assert_eq!(texts(person).await, ["hello", "hi"]);
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_join_of_a_removed_device_is_refused() {
+    let world = World::default();
+    let mut all: [Person; 2] = world.family().await;
+    switch_on(&all, &[ONE]).await;
+    let [ken, laptop] = &mut all;
+    let backup = world.back_up(laptop).await;
+    laptop.stop().await;
+    talk(ken, laptop.author).await;
+    settle().await;
+    ken.stop().await;
+    world
+        .sit(laptop, async |thief| talk(thief, ken.author).await)
+        .await;
+
+    // Ken hears of the removal, and then finds the `Join` at the relay.
+    world.start_without_relays(ken).await;
+    let mut oma = world.restore(backup, Loss::default()).await;
+    settle().await;
+    settle().await;
+    oma.stop().await;
+    ken.stop().await;
+    assert!(!world.sit(ken, is_open).await);
+    assert!(!world.sit(laptop, is_open).await);
+}
+
+#[tokio::test(start_paused = true)]
+async fn renewals_stay_hidden_after_a_no_and_after_90_days_both_are_told_to_ask_again() {
+    let world = World::default();
+    let [mut ken, mut oma, mut jun] = world.family_using(&[ONE]).await;
+    let ask = async |ken: &Person| {
+        talk(ken, oma.author).await;
+        talk(ken, jun.author).await;
+    };
+    world.sit(&mut ken, ask).await;
+    let decline = async |oma: &Person| {
+        let id = oma.client().requests().await.expect("listed")[0].id;
+        oma.client().decline_request(id).await.expect("declined");
+    };
+    world.sit(&mut oma, decline).await;
+    let accept_and_leave = async |jun: &Person| {
+        jun.client()
+            .drop_mailbox_relays(home(), Vec::new())
+            .await
+            .expect("switched off");
+        jun.client()
+            .leave(talk(jun, ken.author).await)
+            .await
+            .expect("left");
+        jun.client()
+            .answer_mailbox(home(), true, Vec::new())
+            .await
+            .expect("accepted");
+    };
+    world.sit(&mut jun, accept_and_leave).await;
+    let holds = async |ken: &Person| {
+        let topics = ken.client().topics().await.expect("listed");
+        Vec::from_iter(topics.into_iter().filter_map(|topic| topic.talk?.hold))
+    };
+    for _ in 0..5 {
+        pass_days(15).await;
+        assert_eq!(world.sit(&mut ken, holds).await, []);
+        for person in [&mut oma, &mut jun] {
+            let requests = world
+                .sit(person, async |person| person.client().requests().await)
+                .await;
+            assert_eq!(requests.expect("listed"), []);
+        }
+    }
+    pass_days(16).await;
+    assert_eq!(world.sit(&mut ken, holds).await, [Hold::RequestEnded; 2]);
+}
