@@ -23,12 +23,12 @@ export function hasWrongClock(mailbox: MailboxView | undefined): boolean {
 }
 
 /**
- * Whether a talk has not opened, and its two people will need no further meeting once it has. Only the topics that
+ * Whether a talk has not opened, and can do so through the mailbox. Only the topics that
  * they share can tell whether the other uses a mailbox.
  */
-export function needsOneMeeting(topic: TopicView, topics: readonly TopicView[]): boolean {
+export function opensByMailbox(topic: TopicView, topics: readonly TopicView[]): boolean {
   const { talk, standing, mailbox } = topic;
-  if (talk === undefined || talk.is_over) return false;
+  if (talk === undefined || talk.is_over || (talk.hold ?? "over_limit") !== "over_limit") return false;
   if (standing !== "waiting" && talk.has_come !== false) return false;
   const isMissing = (other: TopicView) =>
     other.talk === undefined &&

@@ -5,8 +5,8 @@ import { conversationEn } from "./conversation.en";
 const listed = (names: readonly string[]) => conversationEn.among(names, 0);
 const servers = (hosts: readonly string[]) =>
   `${hosts.length === 1 ? "the server" : "the servers"} ${listed(hosts)}`;
-const meetOnce = (name: string) =>
-  `Open kukuri at the same time as ${name} once. After that you need not.`;
+const needNotMeet = (name: string) =>
+  `You need not be online together, unless ${name} still has kukuri 0.3.0.`;
 
 const SEEN = "They see your internet address, with whom you write, and when.";
 
@@ -61,6 +61,8 @@ export const mailboxEn = {
   failedAt: (why: string, when: string) => `${why} (${when})`,
   errors: {
     not_allowed: "Private or unencrypted, and not listed in the setting mailbox.allow",
+    fake_address:
+      "A VPN seems to give it a made-up address. Exempt it in the VPN, or list it in the setting mailbox.allow",
     switched_off: "Not contacted, because kukuri is set to use only the local network",
     unreachable: "Cannot be reached",
     closed: "The connection was closed",
@@ -68,6 +70,7 @@ export const mailboxEn = {
     refused: "Refused",
     rate_limited: "Asks to slow down",
     not_kept: "Does not keep messages",
+    keeps_overwritten: "Keeps messages that were deleted",
     flooding: "Sends too much unwanted data",
     clock_differs: "Its clock differs from this device’s. Check your date and time",
   },
@@ -81,6 +84,18 @@ export const mailboxEn = {
     `This device cannot open the messages of ${listed(names)}. They do not know it yet, or it was removed.`,
   waiting: (n: number) =>
     `${grouped(n)} ${n === 1 ? "update waits" : "updates wait"} to be sent. Keep kukuri running.`,
+  gap: (from: string, to: string) =>
+    `Messages from ${from} to ${to} may be missing. They come when you are online together with a member.`,
+  leftOut: (n: number) =>
+    `Not everybody has confirmed ${grouped(n)} of your messages that ${n === 1 ? "is" : "are"} too old for the mailbox, or found no room. Be online together to deliver them.`,
+  dismiss: "Dismiss",
+  runsTwice:
+    "A copy of this account runs on another computer, and the two overwrite each other’s messages in the mailbox. Quit one. To use both, pair them as two devices.",
+  failing: (hosts: readonly string[], others: readonly string[]) =>
+    `${listed(hosts)} ${hosts.length === 1 ? "has" : "have"} not worked for a week. kukuri can try ${servers(others)} instead.`,
+  replace: "Replace",
+  unconfirmed: (n: number) =>
+    `Not everybody has confirmed ${n === 1 ? "this message" : `these ${grouped(n)} messages`}. After you leave, only other members or the mailbox can deliver ${n === 1 ? "it" : "them"}.`,
   wrongClock:
     "This computer’s clock differs from the mailbox’s, so messages may not arrive. Check its date and time.",
   paused: "Your messages stay out of the mailbox for now.",
@@ -104,10 +119,12 @@ export const mailboxEn = {
     waitsWithoutFiles:
       "It waits in the mailbox without its files. Keep kukuri running for the files.",
   },
-  meetOnce,
-  writeAndMeetOnce: (name: string) => `You can write now. ${meetOnce(name)}`,
+  needNotMeet,
+  writeNow: (name: string) => `You can write now. ${needNotMeet(name)}`,
   theft: {
     risk: "It has a mailbox. Until this step is done, a thief can read there without being online with anybody.",
     paused: "This device puts no messages there meanwhile.",
+    skipped:
+      "Members may never get the last messages that the lost device left in the mailbox. Write again what matters.",
   },
 };

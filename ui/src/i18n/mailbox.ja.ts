@@ -2,8 +2,8 @@
 import { grouped } from "../domain/time";
 import type { mailboxEn } from "./mailbox.en";
 
-const meetOnce = (name: string) =>
-  `一度だけ、${name} さんと同時に kukuri を開いてください。その後は同時に開く必要はありません。`;
+const needNotMeet = (name: string) =>
+  `${name} さんの kukuri が 0.3.0 のままでなければ、同時にオンラインになる必要はありません。`;
 
 const SEEN = "ただし、あなたの IP アドレスと、いつ誰とやり取りしたかは分かります。";
 
@@ -59,6 +59,8 @@ export const mailboxJa: typeof mailboxEn = {
   failedAt: (why, when) => `${why}（${when}）`,
   errors: {
     not_allowed: "非公開のアドレスか暗号化のない接続のため、設定 mailbox.allow への追加が必要です",
+    fake_address:
+      "VPN が架空のアドレスを返しているようです。VPN の対象から外すか、設定 mailbox.allow に追加してください",
     switched_off: "ローカルネットワークだけを使う設定のため、接続しません",
     unreachable: "接続できません",
     closed: "接続が切れました",
@@ -66,6 +68,7 @@ export const mailboxJa: typeof mailboxEn = {
     refused: "拒否されました",
     rate_limited: "送信の間隔を空けるよう求められました",
     not_kept: "メッセージが保管されません",
+    keeps_overwritten: "削除したメッセージが残ります",
     flooding: "不要なデータを大量に送ってきます",
     clock_differs: "このデバイスと時計がずれています。日付と時刻を確認してください",
   },
@@ -78,6 +81,18 @@ export const mailboxJa: typeof mailboxEn = {
   unaware: (names) =>
     `${names.map((name) => `${name} さん`).join("、")}のメッセージは、このデバイスでは開けません。このデバイスがまだ知られていないか、トピックから外されています。`,
   waiting: (n) => `${grouped(n)} 件の更新が送信待ちです。kukuri は起動したままにしてください。`,
+  gap: (from, to) =>
+    `${from}から${to}までのメッセージが欠けているかもしれません。メンバーと同時にオンラインになると届きます。`,
+  leftOut: (n) =>
+    `全員の受信を確認できていないメッセージ ${grouped(n)} 件は、古くなったか入りきらないため、メールボックスにありません。同時にオンラインになると届きます。`,
+  dismiss: "表示しない",
+  runsTwice:
+    "このアカウントのコピーが別のパソコンでも動いていて、メールボックスのメッセージを互いに上書きしています。どちらかを終了してください。両方で使うには、別のデバイスとしてペアリングします。",
+  failing: (hosts, others) =>
+    `${hosts.join("、")} は 1 週間使えていません。代わりに ${others.join("、")} を試せます。`,
+  replace: "入れ替える",
+  unconfirmed: (n) =>
+    `次の ${grouped(n)} 件は、全員の受信を確認できていません。退出後は、ほかのメンバーかメールボックスからしか届きません。`,
   wrongClock:
     "このパソコンの時計がメールボックスの時計とずれているため、メッセージが届かないことがあります。日付と時刻を確認してください。",
   paused: "いまは、メッセージをメールボックスに預けません。",
@@ -102,10 +117,12 @@ export const mailboxJa: typeof mailboxEn = {
     waitsWithoutFiles:
       "メールボックスにファイルは入りません。ファイルが届くまで、kukuri は起動したままにしてください。",
   },
-  meetOnce,
-  writeAndMeetOnce: (name) => `メッセージは今から書けます。${meetOnce(name)}`,
+  needNotMeet,
+  writeNow: (name) => `メッセージは今から書けます。${needNotMeet(name)}`,
   theft: {
     risk: "ここにはメールボックスがあります。この手順が終わるまで、盗んだ人は誰ともつながらずに中身を読めます。",
     paused: "その間、このデバイスはメッセージを預けません。",
+    skipped:
+      "なくしたデバイスが最後に預けたメッセージは、届かないことがあります。大事な内容は書き直してください。",
   },
 };

@@ -124,6 +124,7 @@ export const setTopicNickname = (topic: TopicId, nickname: string | null) =>
 export const invitePerson = (topic: TopicId, person: string) =>
   call("topic.invite_person", { topic: ref(topic), person });
 export const leavePreview = (topic: TopicId) => call("topic.leave_preview", { topic: ref(topic) });
+export const unconfirmed = (topic: TopicId) => call("topic.unconfirmed", { topic: ref(topic) });
 export const leaveTopic = (topic: TopicId) => call("topic.leave", { topic: ref(topic) });
 export const leftTopics = () => call("topic.left", {});
 export const eraseTopic = (topic: TopicId) => call("topic.erase", { topic: ref(topic) });
@@ -180,6 +181,8 @@ export const answerMailbox = (topic: TopicId, accept: boolean, relays: string[])
 /** Without relays it switches the mailbox off. */
 export const dropRelays = (topic: TopicId, relays: string[]) =>
   call("mailbox.drop", { topic: ref(topic), relays });
+export const replaceRelays = (topic: TopicId) => call("mailbox.replace", { topic: ref(topic) });
+export const dismissMailbox = (topic: TopicId) => call("mailbox.dismiss", { topic: ref(topic) });
 export const revertMailbox = (topic: TopicId, browser: string) =>
   call("mailbox.revert", { topic: ref(topic), browser });
 export const readPosts = (query: ReadQuery) => call("read", { ...query, topic: ref(query.topic) });

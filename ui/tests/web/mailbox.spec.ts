@@ -104,7 +104,7 @@ test("a post waits in the mailbox while nobody is online", async ({
   await expect(postTexts(page)).toHaveText(["good morning"]);
 });
 
-test("a new talk asks both people to meet once @long", async ({ page, nodes, server }) => {
+test("a new talk opens although the two never meet @long", async ({ page, nodes, server }) => {
   const [mika, ken] = await family(nodes, server);
   await mika.request("mailbox.add", { topic });
   await expect.poll(async () => (await viewAt(ken))?.mailbox?.proposal, OFTEN).toBeTruthy();
@@ -116,7 +116,7 @@ test("a new talk asks both people to meet once @long", async ({ page, nodes, ser
   await mika.request("talk", { person });
   await mika.signIn(page);
   await page.locator(".list-scroll .row", { hasText: "Ken" }).first().click();
-  await expect(page.getByText(/Open kukuri at the same time as .Ken. once/)).toBeVisible();
+  await expect(page.getByText(/need not be online together, unless .Ken./)).toBeVisible();
   const writtenAt = Date.now();
   await write(page, "are you free?");
   // A first line has no dot, and the node may have to wait for its turn at the relay.
@@ -130,5 +130,15 @@ test("a new talk asks both people to meet once @long", async ({ page, nodes, ser
   await ken.start();
   await ken.signIn(page);
   await page.locator(".list-scroll .row", { hasText: "are you free?" }).click();
-  await expect(page.getByText(/Open kukuri at the same time as .Mika. once/)).toBeVisible();
+  await expect(page.getByText(/need not be online together, unless .Mika./)).toBeVisible();
+  await ken.request("mailbox.flush", { topic, timeout_ms: 60_000 });
+  await ken.stop();
+
+  await mika.start();
+  await mika.request("mailbox.flush", { topic, timeout_ms: 60_000 });
+  await mika.stop();
+  await ken.start();
+  await ken.signIn(page);
+  await page.locator(".list-scroll .row", { hasText: "Mika" }).filter({ hasText: "are you free?" }).click();
+  await expect(postTexts(page)).toHaveText(["are you free?"]);
 });

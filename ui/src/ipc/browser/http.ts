@@ -23,7 +23,7 @@ export type Method = keyof Methods;
 
 /** For the methods that encode pictures, check a large file or try servers. */
 const SLOW_ANSWER_MS = 180_000;
-const SLOW: readonly Method[] = ["post_files", "set_photo", "download", "mailbox.add"];
+const SLOW: readonly Method[] = ["post_files", "set_photo", "download", "mailbox.add", "mailbox.replace"];
 /** For all others. The tunnel's worker finds a dead connection itself. */
 const ANSWER_MS = isTunnel ? SLOW_ANSWER_MS : 30_000;
 /** The same while the node is lost. */
@@ -36,7 +36,7 @@ const REPEAT_AFTER_MS = [100, 700];
 
 /** The methods that change nothing if they come twice. All others get an id. */
 const IDEMPOTENT =
-  /^(?:read|posts|posts\.late|thread|receipts|search|inbox|status|session|peers|presence|explain|person|profile|muted|typing|active|mark_read|init_p2p|notifies|find_secret|check_cause|draft\.\w+|file\.look|mailbox\.(?:show|suggested)|topic\.(?:is_new|members|log|heard|unheard|key_requests|left|invites|preferences)|\w+\.(?:list|get))$/;
+  /^(?:read|posts|posts\.late|thread|receipts|search|inbox|status|session|peers|presence|explain|person|profile|muted|typing|active|mark_read|init_p2p|notifies|find_secret|check_cause|draft\.\w+|file\.look|mailbox\.(?:show|suggested)|topic\.(?:is_new|members|log|heard|unheard|unconfirmed|key_requests|left|invites|preferences)|\w+\.(?:list|get))$/;
 
 /** The user waits for these and for writes. A browser has six connections, and gives them out by priority. */
 const AWAITED: readonly Method[] = ["init_p2p", "read", "thread", "search", "find_secret"];

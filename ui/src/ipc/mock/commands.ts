@@ -344,7 +344,10 @@ export function answersOf(world: World): Answers {
     "mailbox.add": noServers,
     "mailbox.answer": noServers,
     "mailbox.drop": noServers,
+    "mailbox.replace": noServers,
+    "mailbox.dismiss": noServers,
     "mailbox.revert": noServers,
+    "topic.unconfirmed": () => [],
     "pin.list": () => [],
     "pin.set": () => null,
     "bookmark.add": ({ topic: name, id }) => {

@@ -1,19 +1,24 @@
-// Above the posts: what keeps the mailbox from working, and a member's proposal with its two answers.
+// Above the posts: what keeps the mailbox from working, what may not have arrived, and a member's proposal with its two answers.
 import { Button } from "../../components/Button";
 import { ErrorNotice, Notice } from "../../components/Notice";
 import { Told } from "../../components/Told";
 import { useAsking } from "../../components/useAsking";
-import { useText } from "../../i18n";
+import { useRead } from "../../components/useRead";
+import { hostOf } from "../../domain/mailbox";
+import { isolated } from "../../domain/names";
+import { useLanguage, useText } from "../../i18n";
+import * as ipc from "../../ipc";
 import type { MailboxProposal, TopicView } from "../../ipc/bindings";
 import { useOwn } from "../../stores/app/app";
-import { answerProposal } from "../../stores/private/mailbox";
-import { proposalText, warningsOf } from "./sentences";
+import { answerProposal, dismissWarnings, replaceServers } from "../../stores/private/mailbox";
+import { lossesOf, proposalText, warningsOf } from "./sentences";
 
 type NoticesProps = { topic: TopicView; onAnswered: () => void };
 
 export function MailboxNotices({ topic, onAnswered }: NoticesProps) {
   const t = useText();
   const proposal = topic.mailbox?.proposal ?? null;
+  const hasFailing = topic.mailbox?.relays.some((relay) => relay.is_replaceable === true) === true;
   return (
     <>
       {warningsOf(topic.mailbox, t).map((warning) => (
@@ -23,10 +28,67 @@ export function MailboxNotices({ topic, onAnswered }: NoticesProps) {
           </Notice>
         </div>
       ))}
+      <Losses topic={topic} onAnswered={onAnswered} />
+      {hasFailing ? <Replacement topic={topic} onAnswered={onAnswered} /> : null}
       {proposal === null ? null : (
         <Proposal topic={topic} proposal={proposal} onAnswered={onAnswered} />
       )}
     </>
+  );
+}
+
+function Losses({ topic, onAnswered }: NoticesProps) {
+  const t = useText();
+  const losses = lossesOf(topic.mailbox, t, useLanguage());
+  const { error, ask } = useAsking();
+  if (losses.length === 0) return null;
+  const dismiss = async () => {
+    await dismissWarnings(topic.id);
+    onAnswered();
+  };
+  const button = (
+    <Button size="small" onClick={() => void ask(dismiss)}>
+      {t.mailbox.dismiss}
+    </Button>
+  );
+  return (
+    <div className="timeline-notice">
+      <Notice kind="warn" actions={button}>
+        {losses.map((loss) => (
+          <p key={loss}>{loss}</p>
+        ))}
+      </Notice>
+      {error === null ? null : <ErrorNotice error={error} />}
+    </div>
+  );
+}
+
+/** It names the servers that the button makes the node contact. */
+function Replacement({ topic, onAnswered }: NoticesProps) {
+  const p = useText().mailbox;
+  const { value: suggested } = useRead(ipc.suggestedRelays, []);
+  const { isBusy, error, ask } = useAsking();
+  const relays = topic.mailbox?.relays ?? [];
+  const hosts = (urls: string[]) => urls.map((url) => isolated(hostOf(url)));
+  const failing = relays.filter((relay) => relay.is_replaceable === true).map(({ url }) => url);
+  const others = (suggested ?? []).filter((url) => relays.every((relay) => relay.url !== url));
+  if (others.length === 0) return null;
+  const replace = async () => {
+    await replaceServers(topic.id);
+    onAnswered();
+  };
+  const button = (
+    <Button size="small" aria-busy={isBusy} onClick={() => void ask(replace)}>
+      {p.replace}
+    </Button>
+  );
+  return (
+    <div className="timeline-notice">
+      <Notice kind="info" actions={button}>
+        {isBusy ? p.trying : <Told text={p.failing(hosts(failing), hosts(others))} />}
+      </Notice>
+      {error === null ? null : <ErrorNotice error={error} />}
+    </div>
   );
 }
 

@@ -107,7 +107,7 @@ function Failure({ error, when }: { error: RelayError; when?: string }) {
     <>
       <p className="person-how">{when === undefined ? text : t.mailbox.failedAt(text, when)}</p>
       {"detail" in error ? (
-        <p className="mailbox-detail selectable" lang="en">
+        <p className="mailbox-detail selectable" dir="auto">
           {error.detail}
         </p>
       ) : null}

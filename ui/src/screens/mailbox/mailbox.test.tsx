@@ -10,6 +10,7 @@ import { mockError } from "../../ipc/mock/errors";
 import { FAMILY, familyOf, KEN_TALK } from "../../ipc/mock/family";
 import { IN_USE, NO_MAILBOX, PROPOSED, WORKING } from "../../ipc/mock/mailbox";
 import { answerWith, applyEvents, argsOf, changeTopic, openFamily } from "../../testing/app";
+import { useView } from "../../stores/app/view";
 import { en } from "../../i18n/en";
 import { headerMenu } from "../shell/topicMenu";
 
@@ -219,10 +220,10 @@ it("a post gains and loses its dot, and no hint contradicts it", async () => {
   expect(document.querySelector(".timeline .reach-dot")).toBeNull();
 });
 
-it("both people of a talk that has not opened are told to meet once", async () => {
+it("both people of a talk that has not opened are told that they need not meet", async () => {
   const { mock } = await openWith(ON, KEN_TALK);
   const { ken } = familyOf(mock.world);
-  const sentence = () => screen.queryByText(/Open kukuri at the same time as .Ken. once/);
+  const sentence = () => screen.queryByText(/need not be online together, unless .Ken./);
   expect(sentence()).toBeNull();
   const talk = { with: ken, has_come: false, is_over: false, words: null };
   changeTopic(mock, KEN_TALK, { talk });
@@ -259,4 +260,36 @@ it("says whose messages this device cannot open", async () => {
   await waitFor(() =>
     expect(screen.getByRole("dialog")).toHaveTextContent(/cannot open the messages of .?Ken/),
   );
+});
+
+it("says what may not have arrived, until the user dismisses it", async () => {
+  const gap = { from: "2026-03-02T12:00:00Z", to: "2026-03-16T12:00:00Z" };
+  const { mock, user } = await openWith({ ...ON, gap, left_out: 3 });
+  const main = screen.getByRole("main");
+  expect(main).toHaveTextContent(/Messages from .*\b2\b.* to .*16.* may be missing/);
+  expect(main).toHaveTextContent("Not everybody has confirmed 3 of your messages");
+  answerWith(mock, "mailbox.dismiss", () => become(mock, ON));
+  await user.click(screen.getByRole("button", { name: "Dismiss" }));
+  await waitFor(() => expect(main).not.toHaveTextContent("may be missing"));
+});
+
+it("names the servers that it would try in place of one that has failed for a week", async () => {
+  const failing = { ...WORKING, url: "wss://one.example", is_replaceable: true };
+  const { mock, user } = await openWith({ ...ON, relays: [WORKING, failing] });
+  const button = await screen.findByRole("button", { name: "Replace" });
+  const main = screen.getByRole("main");
+  expect(main).toHaveTextContent(/one.example. has not worked for a week.*servers .two.example/);
+  answerWith(mock, "mailbox.replace", () => ({ mailbox: become(mock, ON), unfit: [] }));
+  await user.click(button);
+  await waitFor(() => expect(main).not.toHaveTextContent("has not worked"));
+});
+
+it("names the messages that somebody lacks before the user leaves", async () => {
+  const { mock } = await openWith(ON);
+  const lacking = [familyOf(mock.world).ken];
+  const message = { id: "1", text: "goodbye", lacking, is_confirmed_by_any: false };
+  answerWith(mock, "topic.unconfirmed", () => [message]);
+  act(() => useView.getState().setOverlay({ kind: "leave", topic: topicId(FAMILY) }));
+  const list = await screen.findByRole("list", { name: /Not everybody has confirmed this/ });
+  expect(list).toHaveTextContent(/goodbye.*not confirmed by .Ken/);
 });

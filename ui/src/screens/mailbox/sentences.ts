@@ -1,8 +1,9 @@
 // A mailbox in words. A newer node may send values that this page does not know.
 import { hasWrongClock, hostOf, isOn, pauseOf } from "../../domain/mailbox";
 import { isolated, nameOf } from "../../domain/names";
+import { shortDay } from "../../domain/time";
 import type { Text } from "../../i18n";
-import type { MailboxPause, MailboxProposal, MailboxView, RelayError } from "../../ipc/bindings";
+import type { Language, MailboxPause, MailboxProposal, MailboxView, RelayError } from "../../ipc/bindings";
 
 /** Who proposes which servers. `own` is the user's key. */
 export function proposalText(
@@ -27,6 +28,17 @@ export function warningsOf(mailbox: MailboxView | undefined, t: Text): string[] 
     ...(pause === null ? [] : [pauseText(pause, t)]),
     ...(hasWrongClock(mailbox) ? [t.mailbox.wrongClock] : []),
     ...(unaware.length === 0 ? [] : [t.mailbox.unaware(unaware)]),
+    ...(mailbox.runs_twice === true ? [t.mailbox.runsTwice] : []),
+  ];
+}
+
+/** What may not have arrived, here or at the others. The user can dismiss it. */
+export function lossesOf(mailbox: MailboxView | undefined, t: Text, language: Language): string[] {
+  const { gap, left_out: leftOut = 0 } = mailbox ?? {};
+  const day = (time: string) => shortDay(Date.parse(time), Date.now(), language);
+  return [
+    ...(gap === undefined ? [] : [t.mailbox.gap(day(gap.from), day(gap.to))]),
+    ...(leftOut === 0 ? [] : [t.mailbox.leftOut(leftOut)]),
   ];
 }
 

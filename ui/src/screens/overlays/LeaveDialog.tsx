@@ -16,6 +16,7 @@ import { useToasts } from "../../stores/app/toasts";
 import { useTopics } from "../../stores/topics/topics";
 import { useUnheard } from "../../stores/private/unheard";
 import { OnlyCopies, useOnlyHere } from "../files/OnlyCopies";
+import { Unconfirmed } from "../private/Unconfirmed";
 
 export function LeaveDialog({ topic, onClose }: { topic: TopicView; onClose: () => void }) {
   const t = useText();
@@ -66,6 +67,7 @@ export function LeaveDialog({ topic, onClose }: { topic: TopicView; onClose: () 
       )}
       {erases ? <FilesAtStake topic={id} /> : null}
       <WaitingRequests topic={id} />
+      {isMember(topic) ? <OwnMessages topic={id} /> : null}
       {preview?.has_owner_key === false ? <Notice kind="info">{p.cannot}</Notice> : null}
       {preview?.is_owner === true && (others > 0 || !preview.has_owner_key) ? (
         <Notice kind="warn">{p.owner(others)}</Notice>
@@ -92,6 +94,13 @@ function WaitingRequests({ topic }: { topic: string }) {
       </Notice>
     );
   });
+}
+
+function OwnMessages({ topic }: { topic: string }) {
+  const p = useText().mailbox;
+  // A node of an earlier release cannot tell.
+  const messages = useRead(ipc.unconfirmed, [topic]).value ?? [];
+  return <Unconfirmed title={p.unconfirmed(messages.length)} messages={messages} />;
 }
 
 function FilesAtStake({ topic }: { topic: string }) {

@@ -4,7 +4,7 @@ import { Button } from "../../components/Button";
 import { Composer } from "../../components/Composer";
 import { useRead } from "../../components/useRead";
 import { firstMessagesOf, withPosts } from "../../domain/first-messages";
-import { needsOneMeeting } from "../../domain/mailbox";
+import { opensByMailbox } from "../../domain/mailbox";
 import { isolated, titleOf } from "../../domain/names";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
@@ -28,7 +28,7 @@ export function EarlyTalk({ topic, talk }: { topic: TopicView; talk: TalkView })
   const { id } = topic;
   const { value, reload } = useRead(readNewest, [id], [topic]);
   const name = isolated(titleOf(topic));
-  const awaitsMeeting = useTopics(({ topics }) => needsOneMeeting(topic, topics));
+  const needsNoMeeting = useTopics(({ topics }) => opensByMailbox(topic, topics));
   const discard = () => {
     useView.getState().setOverlay({ kind: "leave", topic: id });
   };
@@ -36,7 +36,7 @@ export function EarlyTalk({ topic, talk }: { topic: TopicView; talk: TalkView })
     <section className="timeline conversation early-talk" aria-label={t.timeline}>
       <div className="timeline-notice">
         <p className="help" role="status">
-          {(awaitsMeeting ? t.mailbox.writeAndMeetOnce : t.reading.opensLater)(name)}
+          {(needsNoMeeting ? t.mailbox.writeNow : t.reading.opensLater)(name)}
         </p>
         {topic.standing === "waiting" ? (
           <Button size="small" look="quiet" onClick={discard}>

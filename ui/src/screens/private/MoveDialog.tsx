@@ -17,6 +17,7 @@ import { useTopic, useTopicName, useTopics } from "../../stores/topics/topics";
 import { useView } from "../../stores/app/view";
 import { Fact } from "./RemoveDialog";
 import { SafetyWords } from "./SafetyWords";
+import { Unconfirmed } from "./Unconfirmed";
 
 type MoveProps = { topic: string; onClose: () => void };
 
@@ -42,28 +43,14 @@ function LeftBehind({ offer, forwards, onForwards }: LeftBehindProps) {
   const messages = canForward
     ? offer.messages
     : offer.unconfirmed.map((text) => ({ text, lacking: [] }));
-  if (messages.length === 0) return null;
   return (
-    <section className="left-behind">
-      <p id="left-behind">{p.leftBehind(messages.length)}</p>
-      <ul aria-labelledby="left-behind" tabIndex={0}>
-        {messages.map(({ text, lacking }, index) => (
-          <li key={index}>
-            <p className="ellipsis" dir="auto">
-              {text}
-            </p>
-            {lacking.length === 0 ? null : (
-              <p className="help">{p.lacking(lacking.map((one) => isolated(nameOf(one))))}</p>
-            )}
-          </li>
-        ))}
-      </ul>
+    <Unconfirmed title={p.leftBehind(messages.length)} messages={messages}>
       {canForward ? (
         <Tick isOn={forwards} onChange={onForwards}>
           {p.forward}
         </Tick>
       ) : null}
-    </section>
+    </Unconfirmed>
   );
 }
 

@@ -1,4 +1,4 @@
-// What a mailbox means for a line of the checklist that is still open, unless the device was wiped.
+// What a mailbox means for a line of the checklist that is still open.
 import { areWiped } from "../../domain/checklist";
 import { pauseOf } from "../../domain/mailbox";
 import { useText } from "../../i18n";
@@ -10,10 +10,10 @@ export function MailboxRisk({ line }: { line: ChecklistLine }) {
   const p = useText().mailbox.theft;
   const isPaused = pauseOf(useTopic(line.topic_id)?.mailbox) !== null;
   const isWiped = useDevices(({ view }) => view !== null && areWiped(view.checklist));
-  if (line.has_mailbox !== true || isWiped) return null;
+  if (line.has_mailbox !== true) return null;
   return (
     <p className="checklist-cure mailbox-risk">
-      {p.risk} {isPaused ? p.paused : null}
+      {isWiped ? null : p.risk} {isPaused && !isWiped ? p.paused : null} {p.skipped}
     </p>
   );
 }

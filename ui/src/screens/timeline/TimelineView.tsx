@@ -9,7 +9,7 @@ import { changesOf, type Change } from "../../domain/changes";
 import { leavesFilesBehind, readersOf, unansweredIn } from "../../domain/delivery";
 import { filesOf } from "../../domain/files";
 import { isMember } from "../../domain/groups";
-import { needsOneMeeting } from "../../domain/mailbox";
+import { opensByMailbox } from "../../domain/mailbox";
 import { isEarlier, isOwnPost, successorOf } from "../../domain/moves";
 import { isNotes, isolated, titleOf } from "../../domain/names";
 import { isDatedAhead, newestOf, unreadAfterMark } from "../../domain/unread";
@@ -84,7 +84,7 @@ export function TimelineView({ topic, own }: TimelineProps) {
   const movedTo = useTopics(({ topics }) => successorOf(topics, id)?.id);
   const missingSince = topic.replaces?.missing_since;
   const hasComposer = isIn && movedTo === undefined && topic.replaced === undefined;
-  const awaitsMeeting = useTopics(({ topics }) => needsOneMeeting(topic, topics));
+  const needsNoMeeting = useTopics(({ topics }) => opensByMailbox(topic, topics));
   const isTalk = topic.talk !== undefined;
   const title = titleOf(topic);
   const log = isTalk ? undefined : roster?.log;
@@ -246,9 +246,9 @@ export function TimelineView({ topic, own }: TimelineProps) {
           <Notice kind="info">{t.private.receiving(inviterOf(topic.id))}</Notice>
         </div>
       ) : null}
-      {awaitsMeeting ? (
+      {needsNoMeeting ? (
         <div className="timeline-notice">
-          <Notice kind="info">{t.mailbox.meetOnce(isolated(title))}</Notice>
+          <Notice kind="info">{t.mailbox.needNotMeet(isolated(title))}</Notice>
         </div>
       ) : null}
       <Warnings topic={id} />
@@ -330,7 +330,7 @@ export function TimelineView({ topic, own }: TimelineProps) {
             <>
               <StatusLine
                 topic={topic}
-                waitingSince={areAllAway && !awaitsMeeting ? unanswered.waitingSince : null}
+                waitingSince={areAllAway && !needsNoMeeting ? unanswered.waitingSince : null}
               />
               <CommunityLine topic={id} />
               <Trouble topic={topic} />

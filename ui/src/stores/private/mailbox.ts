@@ -28,3 +28,14 @@ export async function answerProposal(
 export async function dropServers(id: TopicId, urls: string[]): Promise<void> {
   show(id, await ipc.dropRelays(id, urls));
 }
+
+/** Replaces the servers that have failed for a week. Returns the suggested ones that failed the trial. */
+export async function replaceServers(id: TopicId): Promise<UnfitRelay[]> {
+  const { mailbox, unfit } = await ipc.replaceRelays(id);
+  show(id, mailbox);
+  return unfit;
+}
+
+export async function dismissWarnings(id: TopicId): Promise<void> {
+  show(id, await ipc.dismissMailbox(id));
+}
