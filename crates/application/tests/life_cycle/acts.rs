@@ -140,6 +140,8 @@ pub enum Act {
     Visit(Device, Mode),
     /// `rounds`: all devices stop and are apart, and the relay `one` is honest. Its users visit until nothing is new.
     Rounds,
+    /// `mika.laptop runs-twice family`: a copy of its folder runs for a while on another machine, and posts.
+    RunTwice(Device, Topic),
     /// `relay RELAY MOOD`
     SetMood(Relay, Mood),
     /// `relay RELAY loses STEP`: it forgets one of every so many parcels.
@@ -538,6 +540,7 @@ impl<'a> Words<'a> {
             "stolen" => return Some(Act::Steal(device)),
             "new-profile" => return Some(Act::NewProfile(device)),
             "ignores-calls" => return Some(Act::IgnoreCalls(device)),
+            "runs-twice" => return Some(Act::RunTwice(device, self.topic()?)),
             "ceiling" => return Some(Act::Ceiling(device, self.number()?)),
             "clock" => return Some(Act::Clock(device, self.number()?)),
             "fetches" => {

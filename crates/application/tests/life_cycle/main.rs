@@ -81,6 +81,14 @@ fn generated_runs_keep_the_invariants() {
     assert!(failed.is_empty(), "these seeds fail: {failed:?}");
     if count >= MANY_SEEDS {
         check_limits_are_rare(&total);
+        for finding in [
+            Finding::FarewellRead,
+            Finding::ReaderTold,
+            Finding::WriterTold,
+            Finding::CopyTold,
+        ] {
+            assert!(total.of(finding) > 0, "{finding:?} in no run");
+        }
         for finding in [Finding::ThiefKeptOut, Finding::LateWriteKeptOut] {
             assert!(
                 total.of(finding) * 20 >= count,

@@ -165,15 +165,19 @@ impl Relays {
         let identity = FakeIdentity::from_secret(&keys.identity_secret);
         self.identities.insert(device, identity);
         let key = Arc::new(FakeIdentity::from_secret(&keys.device_key));
-        let (switch, is_up) = watch::channel(false);
-        self.keys.insert(device, key.clone());
-        self.lines.insert(device, switch);
+        self.keys.insert(device, key);
+        self.lines.insert(device, watch::Sender::new(false));
+        self.share_line(device, profile);
+    }
+
+    /// Lets a profile use the line and the key of a device.
+    pub fn share_line(&self, device: Device, profile: &mut FakeProfile) {
         let line = Route {
             device,
-            key,
+            key: self.keys[&device].clone(),
             store: profile.store(),
             book: profile.book(),
-            is_up,
+            is_up: self.lines[&device].subscribe(),
             fake: self.fake.clone(),
             ledger: self.ledger.clone(),
         };

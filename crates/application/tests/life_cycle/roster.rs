@@ -81,6 +81,25 @@ impl Roster {
         removals.map(Statement::id).collect()
     }
 
+    /// The statement by which the device has left, if nothing else removes it or its key.
+    pub fn leave_of(&self, peer: PeerId) -> Option<EventId> {
+        let ids = self.device_ids(peer);
+        let departures = self.log.departures();
+        let mut leave = None;
+        for one in self
+            .log
+            .statements()
+            .filter(|one| matches!(one.act(), Act::RemoveDevice(id) if ids.contains(id)))
+        {
+            let key = MemberKey(one.by().0);
+            if departures.get(&key) != Some(&one.id()) {
+                return None;
+            }
+            leave = leave.or(self.state.members.contains_key(&key).then_some(one.id()));
+        }
+        leave.filter(|_| !self.state.has_place(peer))
+    }
+
     /// The `Join` of a key, and the invite that it names.
     pub fn join_of(&self, key: MemberKey) -> Option<(EventId, InviteKey)> {
         self.log.statements().find_map(|one| match one.act() {

@@ -25,6 +25,7 @@ mod sealed;
 mod shifts;
 mod talks;
 mod thieves;
+mod told;
 mod values;
 mod visits;
 
@@ -361,6 +362,9 @@ impl Simulation {
             Act::Heal => self.world.heal(),
             Act::Visit(device, mode) if is_at_hand(device) => {
                 return self.visit(device, mode).await;
+            }
+            Act::RunTwice(device, topic) if is_at_hand(device) => {
+                return self.run_twice(device, topic).await;
             }
             Act::Rounds => self.make_rounds().await?,
             Act::SetMood(relay, mood) => self.set_mood(relay, mood),

@@ -120,6 +120,7 @@ stories! {
     ReadParcelsBack for 30: a_relay_says_ok_and_stores_nothing,
     RequireAnotherHead for 30: a_removed_member_goes_on_posting,
     HoldAfterLoss for 36: a_stolen_laptop_is_still_in_a_topic_with_a_mailbox,
+    TellOfGaps for 40: a_member_comes_after_five_weeks,
     GateSealedEvents for 38: the_owner_presses_invite_after_a_theft,
     CopyOnlyWhatWasHere for 39: a_thiefs_profile_writes_after_the_report,
 }
@@ -138,6 +139,18 @@ fn slow_an_admin_confirms_in_the_other_shift() {
     play(include_str!(
         "stories/an_admin_confirms_in_the_other_shift.txt"
     ));
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test slow"]
+fn slow_a_mailbox_is_strained() {
+    play(include_str!("stories/a_mailbox_is_strained.txt"));
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test slow"]
+fn slow_two_clocks_are_an_hour_back() {
+    play(include_str!("stories/two_clocks_are_an_hour_back.txt"));
 }
 
 #[test]

@@ -29,6 +29,14 @@ pub enum Finding {
     Dot,
     /// A device has all that another one has, although they no longer meet.
     Converged,
+    /// A visitor has the posts that had their dot when their writer left.
+    FarewellRead,
+    /// A visitor lacks a post that has expired at the relay, and says that some may be missing.
+    ReaderTold,
+    /// A post has lost its room in the mailbox, and its writer is told.
+    WriterTold,
+    /// One of two copies of a profile says that it runs twice.
+    CopyTold,
     /// A topic was recreated, somebody pressed *Invite* there, and a thief then opened all that he could.
     ThiefKeptOut,
     /// A topic was recreated, and the owner's device has a write of the thief that came after her report.

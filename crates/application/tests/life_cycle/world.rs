@@ -51,6 +51,8 @@ pub struct World {
     clock: Arc<TokioClock>,
     clocks: BTreeMap<Device, Arc<DeviceClock>>,
     slept_ms: i64,
+    /// When the node of each device last stopped, by the true time.
+    pub stopped_at: BTreeMap<Device, UnixMs>,
     cuts: Vec<(Device, Device)>,
     /// While devices are apart, the pairs that do not meet. Unlike cuts, these leave the way to the relays.
     apart: Option<Vec<(Device, Device)>>,
@@ -93,6 +95,7 @@ impl World {
             clock,
             clocks: BTreeMap::new(),
             slept_ms: 0,
+            stopped_at: BTreeMap::new(),
             cuts: Vec::new(),
             apart: None,
             backups: BTreeMap::new(),
@@ -196,8 +199,18 @@ impl World {
             node.stop().await;
             // Nothing that is left of the process reaches the disk.
             machine.profile = machine.profile.fork();
+            self.stopped_at.insert(device, self.now());
             self.record_network();
         }
+    }
+
+    /// Starts a device, and a copy of its folder that reaches only the relays.
+    pub async fn start_with_copy(&mut self, device: Device) -> FakeNode {
+        self.stop(device).await;
+        let mut copy = self.machines[&device].profile.fork();
+        self.start(device).await;
+        self.relays.share_line(device, &mut copy);
+        copy.start(&Hub::new(), &FakeLink::default()).await
     }
 
     pub fn ignore_calls(&self, device: Device) {

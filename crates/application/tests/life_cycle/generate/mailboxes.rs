@@ -11,7 +11,7 @@ use crate::acts::RELAYS;
 type Episode = fn(&mut Generator, &Model) -> Option<Vec<String>>;
 
 /// Each kind of episode with its weight.
-const EPISODES: [(u32, Episode); 7] = [
+const EPISODES: [(u32, Episode); 8] = [
     (12, Generator::live_apart),
     (3, Generator::visit_once),
     (4, Generator::disturb_relay),
@@ -19,6 +19,7 @@ const EPISODES: [(u32, Episode); 7] = [
     (2, Generator::propose_thiefs_relay),
     (2, Generator::restore_apart),
     (2, Generator::admit_apart),
+    (4, Generator::strain_mailbox),
 ];
 /// The episodes of a run that is apart.
 const APART_EPISODES: usize = 10;
@@ -169,6 +170,38 @@ impl Generator {
             acts.extend(self.sit(model, device, topic).unwrap_or_default());
             acts.push(format!("{device} {}visit", self.crash()));
         }
+        Some(acts)
+    }
+
+    /// A post gets its dot. Then its writer leaves, fills the mailbox or runs twice, or everybody stays away for weeks.
+    fn strain_mailbox(&mut self, model: &Model) -> Option<Vec<String>> {
+        let topic = self.pick(self.mailboxes.topics.clone())?;
+        let all = members(model, topic);
+        let writer = self.pick(all.clone())?;
+        let reader = self.pick(all.iter().filter(|it| it.person != writer.person))?;
+        let mut acts = vec!["apart".to_owned()];
+        acts.extend(all.iter().map(|device| format!("{device} stop")));
+        acts.extend([
+            format!("{writer} post-long {topic} 29500"),
+            format!("{writer} visit"),
+        ]);
+        match self.rng.random_range(0..4) {
+            0 if !model.topics[topic].admins.contains(writer.person) => {
+                acts.push(format!("{writer} leave {topic}"))
+            }
+            0 | 1 => {
+                return Some(
+                    [
+                        acts,
+                        vec!["sleep 840".to_owned(), format!("{reader} visit")],
+                    ]
+                    .concat(),
+                );
+            }
+            2 => acts.extend(vec![format!("{writer} post-long {topic} 29500"); 14]),
+            _ => acts.push(format!("{writer} runs-twice {topic}")),
+        }
+        acts.extend([format!("{writer} visit"), format!("{reader} visit")]);
         Some(acts)
     }
 

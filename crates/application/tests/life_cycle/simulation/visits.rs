@@ -26,7 +26,7 @@ const SHOWN_POSTS_MAX: usize = 20;
 
 #[derive(Default)]
 pub(super) struct Visits {
-    deposits: BTreeMap<(Device, TopicId, Relay), Deposit>,
+    pub(super) deposits: BTreeMap<(Device, TopicId, Relay), Deposit>,
     /// What each device showed at the end of its last visit.
     shown: BTreeMap<Device, Shown>,
 }
@@ -38,9 +38,13 @@ struct Shown {
     deliveries: BTreeMap<(TopicId, EventId), DeliveryView>,
 }
 
-struct Deposit {
-    at: UnixMs,
-    disk: Disk,
+pub(super) struct Deposit {
+    pub(super) at: UnixMs,
+    pub(super) disk: Disk,
+    /// Those of the posts that had the dot.
+    pub(super) dots: BTreeSet<EventId>,
+    /// Whether its device has added its leave since.
+    pub(super) has_leave: bool,
     /// With their dates.
     posts: BTreeMap<EventId, UnixMs>,
     /// The posts that it has deleted, each with the number of parcels that were sent before.
@@ -48,18 +52,20 @@ struct Deposit {
 }
 
 /// One topic in a visit that has ended.
-struct Visit<'a> {
-    device: Device,
-    topic: TopicId,
-    before: &'a Disk,
-    roster: Rc<Roster>,
+pub(super) struct Visit<'a> {
+    pub(super) device: Device,
+    pub(super) topic: TopicId,
+    pub(super) before: &'a Disk,
+    pub(super) roster: Rc<Roster>,
     /// The honest relays that the device uses.
-    relays: Vec<Relay>,
+    pub(super) relays: Vec<Relay>,
     pause: Option<MailboxPause>,
     /// The number of parcels that were sent before it.
     sent_before: usize,
     /// Whether it had a path to no running device.
-    is_alone: bool,
+    pub(super) is_alone: bool,
+    /// When the device had last run.
+    pub(super) away_since: UnixMs,
 }
 
 impl Visits {
@@ -71,11 +77,24 @@ impl Visits {
         self.deposits.retain(|(.., at), _| *at != relay);
     }
 
-    /// Whether a post had the dot at the end of the device's last visit.
+    /// The mailbox at the end of the device's last visit.
+    pub(super) fn mailbox(&self, device: Device, topic: TopicId) -> Option<&MailboxView> {
+        self.shown.get(&device)?.mailboxes.get(&topic)
+    }
+
+    /// The delivery of one of its newest posts at that time.
+    pub(super) fn delivery(
+        &self,
+        device: Device,
+        topic: TopicId,
+        post: EventId,
+    ) -> Option<&DeliveryView> {
+        self.shown.get(&device)?.deliveries.get(&(topic, post))
+    }
+
     pub(super) fn has_dot(&self, device: Device, topic: TopicId, post: EventId) -> bool {
-        let shown = self.shown.get(&device);
-        let delivery = shown.and_then(|shown| shown.deliveries.get(&(topic, post)));
-        delivery.is_some_and(|delivery| delivery.is_in_mailbox)
+        self.delivery(device, topic, post)
+            .is_some_and(|delivery| delivery.is_in_mailbox)
     }
 }
 
@@ -87,6 +106,7 @@ impl Simulation {
         let before = self.disks[&device].clone();
         let sent_before = self.world.relays.count_sent();
         let is_alone = self.world.is_alone(device);
+        let away_since = self.world.stopped_at[&device];
 
         self.world.start(device).await;
         if let Mode::Crash(writes) = mode {
@@ -122,9 +142,11 @@ impl Simulation {
                 pause,
                 sent_before,
                 is_alone,
+                away_since,
             };
             self.check_reading(&visit)?;
             self.check_swept(&visit)?;
+            self.check_told(&visit)?;
             self.record_deposits(&visit);
         }
         Ok(Outcome::Done)
@@ -262,7 +284,11 @@ impl Simulation {
     ) -> Vec<(Device, &Deposit, Rc<Roster>)> {
         let deposits = self.mailboxes.visits.deposits.iter();
         let deposits = deposits.filter(|((by, of, relay), deposit)| {
-            *by != reader && *of == topic && relays.contains(relay) && self.is_recent(deposit.at)
+            *by != reader
+                && *of == topic
+                && relays.contains(relay)
+                && self.is_recent(deposit.at)
+                && !deposit.has_leave
         });
         let with_roster = deposits.filter_map(|((by, ..), deposit)| {
             Some((*by, deposit, deposit.disk.roster(topic, &self.statements)?))
@@ -270,7 +296,7 @@ impl Simulation {
         with_roster.collect()
     }
 
-    fn is_recent(&self, at: UnixMs) -> bool {
+    pub(super) fn is_recent(&self, at: UnixMs) -> bool {
         self.world.now().0 < at.0 + WAITS_MS
     }
 
@@ -321,9 +347,12 @@ impl Simulation {
             let parcels = self.world.relays.sent_since(0);
             let carriers = parcels.iter().filter(|sent| sent.has_event(post));
             let carriers = BTreeSet::from_iter(carriers.map(|sent| sent.by));
+            let is_silenced = |one: &Device| {
+                removed.contains(one) && visit.roster.leave_of(self.world.peers[one]).is_none()
+            };
             ensure!(
                 28,
-                carriers.is_empty() || !carriers.iter().all(|one| removed.contains(one)),
+                carriers.is_empty() || !carriers.iter().all(is_silenced),
                 "{device} takes a post of {carriers:?} in {title}, whose removal {by} had left there"
             );
         }
@@ -438,7 +467,7 @@ impl Simulation {
     }
 
     /// A device that says why it keeps its posts out deposits only its log, or after a restore nothing. A post
-    /// with the dot belongs to the deposit in any case.
+    /// with the dot belongs to the deposit in any case, and into a full mailbox no other one does.
     fn record_deposits(&mut self, visit: &Visit<'_>) {
         let Visit { device, topic, .. } = *visit;
         let is_open = visit.pause.is_none();
@@ -449,7 +478,14 @@ impl Simulation {
                 Finding::Paused
             });
             let mut posts = self.list_own_posts(device, topic);
-            posts.retain(|id, _| is_open || self.mailboxes.visits.has_dot(device, topic, *id));
+            let dots = BTreeSet::from_iter(
+                posts
+                    .keys()
+                    .copied()
+                    .filter(|id| self.mailboxes.visits.has_dot(device, topic, *id)),
+            );
+            let has_room = !self.may_be_full(device, topic);
+            posts.retain(|id, _| is_open && has_room || dots.contains(id));
             if !is_open && visit.pause != Some(MailboxPause::LostDevice) && posts.is_empty() {
                 continue;
             }
@@ -458,6 +494,8 @@ impl Simulation {
             let deposit = Deposit {
                 at: self.world.now(),
                 disk: self.disks[&device].clone(),
+                dots,
+                has_leave: false,
                 posts,
                 deleted: own.filter_map(|it| it.deletes).collect(),
             };
@@ -467,17 +505,27 @@ impl Simulation {
     }
 
     /// A later parcel keeps what a deposit promises, unless its writer has learnt of other members or of a loss,
-    /// or has a wrong clock.
+    /// or has a wrong clock. Its own leave changes nothing. In a full mailbox, newer posts may take the room.
     pub(super) fn review_deposit(&mut self, sent: &Sent) {
+        let may_be_full = self.may_be_full(sent.by, sent.topic);
         let deposits = &mut self.mailboxes.visits.deposits;
-        if let Entry::Occupied(deposit) = deposits.entry((sent.by, sent.topic, sent.relay)) {
+        if let Entry::Occupied(mut deposit) = deposits.entry((sent.by, sent.topic, sent.relay)) {
             let then = &deposit.get().disk;
             let now = &self.disks[&sent.by];
-            if (&then.logs, &then.joined) != (&now.logs, &now.joined)
+            let roster = now.roster(sent.topic, &self.statements);
+            let leave = roster.and_then(|roster| roster.leave_of(self.world.peers[&sent.by]));
+            let has_only_left = leave.is_some_and(|leave| {
+                &now.log(sent.topic) - &then.log(sent.topic) == [leave].into()
+            });
+            if !has_only_left && (&then.logs, &then.joined) != (&now.logs, &now.joined)
                 || !self.removed_at.is_empty()
                 || self.world.has_wrong_clock(sent.by)
             {
                 deposit.remove();
+            } else if has_only_left {
+                deposit.get_mut().has_leave = true;
+            } else if may_be_full {
+                deposit.get_mut().posts.clear();
             }
         }
     }
@@ -584,7 +632,12 @@ impl Simulation {
         if is_holding {
             return Ok(());
         }
-        let mut posts = self.list_own_posts(writer, topic).into_iter();
+        let mut posts = self.list_own_posts(writer, topic);
+        // What one member or device has not confirmed may keep the room from what another one lacks.
+        posts.retain(|id, _| {
+            !self.may_be_full(writer, topic) || self.mailboxes.visits.has_dot(writer, topic, *id)
+        });
+        let mut posts = posts.into_iter();
         ensure!(
             35,
             posts.all(|(id, at)| !self.is_recent(at) || read.has_post(topic, id)),
