@@ -221,6 +221,7 @@ pub const GROUPS: &[Group] = &[
             NOSTR_RELAYS,
             FAKETIME,
             CADDY,
+            NGINX,
         ],
         stage: Stage::System,
         check: Check::Marked("nostr"),

@@ -207,6 +207,12 @@ pub(crate) const SCENARIOS: &[Scenario] = &[
         run: |options| Box::pin(mailbox::kill(options)),
     },
     Scenario {
+        name: "mailbox-proxy",
+        about: "a node stays connected to a mailbox behind nginx, 30 ms away",
+        in_ci: false,
+        run: |_| Box::pin(mailbox::proxy::stay_connected()),
+    },
+    Scenario {
         name: "restart",
         about: "everything loses power, the DHT too, and comes back",
         in_ci: true,

@@ -91,3 +91,11 @@ fn nostr_a_node_that_is_killed_after_send_has_delivered() {
     let ended = lab.arg("mailbox-kill").status();
     assert!(ended.expect("it starts").success());
 }
+
+#[test]
+#[ignore = "needs root, nginx and real Nostr relays: cargo xtask ci mailbox"]
+fn nostr_nginx_does_not_cut_an_idle_node() {
+    let mut lab = Command::new(env!("CARGO_BIN_EXE_lab"));
+    let ended = lab.arg("mailbox-proxy").status();
+    assert!(ended.expect("it starts").success());
+}

@@ -1,5 +1,7 @@
 //! Mailboxes at real relays behind a slow link: how soon a post is there, and what a read and an idle day cost.
 
+pub(super) mod proxy;
+
 use std::{
     fs,
     path::PathBuf,

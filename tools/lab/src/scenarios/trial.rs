@@ -59,6 +59,11 @@ async fn without_servers() -> anyhow::Result<Vec<Check>> {
     let has_cause = said.code == Some(5) && said.out.contains("cause  ");
     Ok(vec![
         check("without servers it fails with a cause", has_cause, &said),
+        check(
+            "it names the mailbox servers, and says how each did",
+            said.err.contains("nos.lol, relay.primal.net") && said.out.contains("fails nos.lol: "),
+            &said,
+        ),
         check("and without an address", is_redacted(&said.out), &said),
     ])
 }
