@@ -199,6 +199,10 @@ impl ProfileFiles for Place {
         Ok(is_recorded || self.home.database().is_file() || has_vault_file(self).await)
     }
 
+    fn set_aside(&self) -> Result<String, Failure> {
+        files::set_aside(&self.home).map(|folder| folder.display().to_string())
+    }
+
     async fn delete(&self) -> Result<Vec<String>, Failure> {
         let is_in_file = |file: IdentityFile| file.key_store == KeyringStore::File;
         let has_vault = keys::recorded(self)?.is_some_and(is_in_file) || has_vault_file(self).await;

@@ -4,6 +4,7 @@
 //! device that nobody has named.
 
 pub(super) mod automatic;
+pub(super) mod unused;
 
 use std::{collections::BTreeSet, path::Path, sync::Arc};
 
@@ -163,7 +164,8 @@ pub async fn restore(args: &ProfileArgs, options: &RestoreArgs) -> Result<(), Fa
     let console = Console::of_process(args.json);
     let file = in_home_folder(&options.file);
     // Before anything is made for the profile.
-    backup::check_restorable(&place, Replace::Never).await?;
+    let checked = backup::check_restorable(&place, Replace::Never).await;
+    unused::or_set_aside(&place, checked).await?;
     let input = if file == Path::new("-") {
         let stream = take_standard_input().map_err(|error| {
             Failure::new(

@@ -574,6 +574,11 @@ impl ProfileFiles for FakeProfile {
         Ok(folder.me.is_some() || folder.database.is_some() || !self.vault.is_empty())
     }
 
+    fn set_aside(&self) -> Result<String, Failure> {
+        *lock(&self.folder) = Folder::default();
+        Ok(format!("{}/unused-1", self.folder()))
+    }
+
     async fn delete(&self) -> Result<Vec<String>, Failure> {
         lock(&self.folder).database = None;
         self.pass(Fault::Delete)?;

@@ -44,7 +44,7 @@ pub use folder::{
     SealedFiles,
 };
 use packing::{Packer, Unpacker};
-pub use restore::{Replace, Restore, check_restorable};
+pub use restore::{Replace, Restore, check_restorable, is_never_used, set_aside_unused};
 
 /// What the user has chosen for a backup.
 #[derive(Debug, Clone, Copy, Default)]

@@ -144,6 +144,13 @@ pub trait ProfileFiles: Send + Sync {
     /// If the record of the keys cannot be read.
     async fn exists(&self) -> Result<bool, Failure>;
 
+    /// Moves the database and the keys of an [unused](Self::is_unused) profile into a new folder, and signs its
+    /// browsers out. Returns that folder, for people. The profile is new afterwards.
+    ///
+    /// # Errors
+    /// If a file cannot be moved; a second call finishes the work.
+    fn set_aside(&self) -> Result<String, Failure>;
+
     /// Deletes the files that kukuri made, the record of the keys last. Returns the paths of the other
     /// files in the profile's folders.
     ///

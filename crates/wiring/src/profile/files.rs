@@ -1,4 +1,4 @@
-//! Deletes the files of a profile.
+//! Deletes the files of a profile, or sets them aside.
 //!
 //! Owns the list of what kukuri writes into a profile's folders. The user may have named a folder with
 //! other files in it, so this must never delete by a wildcard, and never follow a link.
@@ -13,7 +13,7 @@ use kukuri_application::catalogue::problems::BackupProblem;
 use kukuri_node::{Failure, Home, IdentityFile};
 
 use super::{loss::DAMAGED, stored_files};
-use crate::{archive::remove_auto_settings, browsers::SESSIONS_FILE};
+use crate::{archive::remove_auto_settings, browsers::SESSIONS_FILE, user_file::not_written};
 
 /// What SQLite, the check for room and the spare room put beside a database.
 const DATABASE_ENDINGS: [&str; 5] = ["-wal", "-shm", "-journal", "-room", "-spare"];
@@ -71,6 +71,33 @@ pub(super) fn delete(home: &Home, has_vault: bool) -> Result<Vec<String>, Failur
         kept.extend(settings.exists().then_some(settings));
     }
     Ok(kept.iter().map(|path| path.display().to_string()).collect())
+}
+
+/// Moves the keys and the database into a new folder in the profile's, and returns that. The database goes last, so
+/// that a second call finishes an interrupted one.
+pub(super) fn set_aside(home: &Home) -> Result<PathBuf, Failure> {
+    remove_file(&home.web_folder().join(SESSIONS_FILE))?;
+    remove_auto_settings(home)?;
+    let data = home.folder();
+    let mut number = 1;
+    let aside = loop {
+        let folder = data.join(format!("unused-{number}"));
+        match fs::create_dir(&folder) {
+            Ok(()) => break folder,
+            Err(error) if error.kind() == io::ErrorKind::AlreadyExists => number += 1,
+            Err(error) => return Err(not_written(&folder, &error)),
+        }
+    };
+    let name = |path: &Path| Some(path.file_name()?.to_str()?.to_owned());
+    let mut paths = vec![home.identity_file(), home.vault(), home.names_file()];
+    let beside = entries(data).into_iter();
+    paths.extend(beside.filter(|path| name(path).is_some_and(|it| is_beside_database(&it))));
+    paths.push(home.database());
+    for path in paths.iter().filter(|path| path.symlink_metadata().is_ok()) {
+        let moved = fs::rename(path, aside.join(name(path).unwrap_or_default()));
+        moved.map_err(|error| not_written(path, &error))?;
+    }
+    Ok(aside)
 }
 
 /// Deletes what the desktop app keeps. Each of these names alone is too common to trust.

@@ -24,7 +24,7 @@ use crate::{
     access::{hold, place_of},
     args::ProfileArgs,
     commands::{
-        backup::automatic,
+        backup::{automatic, unused},
         members::secrets::{new_file, read_ticket, write_new},
         progress::watched,
         waiting::announced,
@@ -117,7 +117,8 @@ pub(super) async fn accept(args: &ProfileArgs, from: Option<&Path>) -> Result<()
     let link = pairing_link(&place.settings).await?;
     let clock = SystemClock::start();
     let ticket = pairing::parse_ticket(&text, &link, clock.now().unix)?;
-    pairing::check_ticket(&place, Replace::Never, &ticket).await?;
+    let checked = pairing::check_ticket(&place, Replace::Never, &ticket).await;
+    unused::or_set_aside(&place, checked).await?;
     let lock = hold(args, &place).await?;
     let console = Console::of_process(args.json);
     console.remark(&say!(

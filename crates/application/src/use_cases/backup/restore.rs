@@ -66,6 +66,27 @@ pub async fn check_restorable(profile: &dyn ProfileFiles, replace: Replace) -> R
     }
 }
 
+/// Whether the profile has an account that nobody has used. Keys whose database is lost may be anybody's.
+///
+/// # Errors
+/// If the profile cannot be read.
+pub async fn is_never_used(profile: &dyn ProfileFiles) -> Result<bool, Failure> {
+    Ok(profile.state()?.has_database && profile.is_unused().await?)
+}
+
+/// Makes room for a restore or a pairing in a profile whose account nobody has used. Returns the folder in which that
+/// account is now. The caller holds the profile's lock.
+///
+/// # Errors
+/// [`Code::ProfileExists`](crate::Code::ProfileExists) if the account was used.
+pub async fn set_aside_unused(profile: &dyn ProfileFiles) -> Result<String, Failure> {
+    if is_never_used(profile).await? {
+        profile.set_aside()
+    } else {
+        Err(exists(profile))
+    }
+}
+
 fn exists(profile: &dyn ProfileFiles) -> Failure {
     let folder = profile.folder();
     let profile = profile.name();
