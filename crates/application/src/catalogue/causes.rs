@@ -267,6 +267,8 @@ causes! {
     ClockOfMember = "clock_of_member",
     /// No member has answered since this device came from a backup or by the owner's file.
     Unanswered = "unanswered",
+    /// A private topic has other members, and none of them is online.
+    MembersOffline = "members_offline",
     /// Nobody else is there.
     NobodyElse = "nobody_else",
 }
@@ -287,6 +289,7 @@ impl Cause {
                 | Cause::TimeLimit
                 | Cause::Multicast
                 | Cause::Unanswered
+                | Cause::MembersOffline
                 | Cause::NobodyElse
         )
     }

@@ -255,6 +255,10 @@ impl Cause {
                 "no member has answered since this device was restored",
                 "このデバイスを復元してから、まだどのメンバーも応答していません"
             ),
+            Cause::MembersOffline => words!(
+                "everything works, and no other member is online",
+                "すべて正常ですが、ほかのメンバーは誰もオンラインではありません"
+            ),
             Cause::NobodyElse => words!(
                 "everything works, and nobody else is in the topic now",
                 "すべて正常ですが、今このトピックにはほかに誰もいません"
@@ -497,6 +501,10 @@ impl Cause {
                 "leave kukuri running: members who are online answer within half an hour. If none does, ask them to update kukuri, or get together again with a new invite",
                 "kukuri を動かしておいてください。オンラインのメンバーは 30 分以内に応答します。応答がなければ、kukuri を更新してもらうか、新しい招待でつながり直してください"
             ),
+            Cause::MembersOffline => words!(
+                "leave kukuri running until a member comes; with a mailbox you need not be online together",
+                "メンバーが来るまで kukuri を動かしておいてください。メールボックスを使えば、同時にオンラインでなくても届きます"
+            ),
             Cause::NobodyElse => words!(
                 "tell others the name of the topic, or invite them if it is private; leave kukuri running, and it connects when they come",
                 "トピックの名前をほかの人に伝えてください。非公開トピックには招待が必要です。kukuri を動かしておけば、来た人と自動でつながります"
@@ -516,6 +524,7 @@ impl Cause {
             Cause::DatedAhead => run("kukuri sync --resend"),
             Cause::WebApp => run("kukuri web site DIR"),
             Cause::LostDevice => run("kukuri device list"),
+            Cause::MembersOffline => run("kukuri topic mailbox TOPIC"),
             Cause::Removed
             | Cause::InviteEnded
             | Cause::InviteWithdrawn

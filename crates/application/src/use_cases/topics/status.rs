@@ -126,12 +126,15 @@ impl Running {
             let is_unanswered = roster.is_unanswered && found.is_some();
             // Nobody has the secret yet: a restored device begins an epoch a moment after its start.
             let found = found.filter(|it| !(is_unanswered && it.cause == Cause::NoSecretYet));
-            let of_loss = [
+            let is_alone = matches!(&found, Some(it) if it.cause == Cause::NobodyElse);
+            let are_offline = is_alone && roster.has_others(self.stored.profile.author);
+            let of_members = [
                 (!roster.unknown_to.is_empty()).then_some(Cause::UnknownToMember),
                 is_unanswered.then_some(Cause::Unanswered),
+                are_offline.then_some(Cause::MembersOffline),
             ];
-            let of_loss = of_loss.into_iter().flatten().map(Diagnosis::from);
-            explained.conclusion = Conclusion::of(of_loss.chain(found));
+            let of_members = of_members.into_iter().flatten().map(Diagnosis::from);
+            explained.conclusion = Conclusion::of(of_members.chain(found));
         }
         Ok(explained)
     }
