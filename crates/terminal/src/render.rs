@@ -83,7 +83,7 @@ pub use moves::{
 pub use new_keys::{key_request, remade};
 pub use people::person;
 pub use private::{
-    created, member_changed, return_waits, ticket, ticket_intro, unanswered, unknown_to,
+    created, member_changed, return_waits, ticket, ticket_intro, unanswered, unknown_to, unreviewed,
 };
 pub use rescue::rescued;
 pub use safety_words::safety_words;

@@ -13,7 +13,9 @@ use kukuri_application::{
     catalogue::{Words, causes::Cause, problems::MemberRemedy},
     views::{AuthorView, MemberWarning, Standing, TopicEvent, TopicView},
 };
-use kukuri_domain::{AuthorId, EventId, EventRef, TopicName, TopicRef, roster::Ticket, words};
+use kukuri_domain::{
+    AuthorId, EventId, EventRef, TopicName, TopicRef, roster::Ticket, topic::Visibility, words,
+};
 use kukuri_node::{Client, Code, Failure, home::in_home_folder};
 use kukuri_terminal::{
     asking::{ask, has_terminal, is_yes},
@@ -61,12 +63,15 @@ pub(super) async fn create(
     let name = name.parse::<TopicName>()?;
     with_client(args, Need::Node, async |access, console| {
         let asked = local_name.clone().unwrap_or_else(|| name.clone());
-        let topic = access
-            .client()
-            .create_as(name, local_name, spelling)
-            .await?;
+        let client = access.client();
+        let earlier = client.topics().await?;
+        let topic = client.create_as(name, local_name, spelling).await?;
         remark_on_number(console, &asked, &topic);
-        console.answer(&topic, render::created)
+        console.answer(&topic, render::created)?;
+        if earlier.iter().all(|it| it.visibility == Visibility::Public) {
+            console.remark(&render::unreviewed());
+        }
+        Ok(())
     })
     .await
 }

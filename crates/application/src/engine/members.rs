@@ -322,7 +322,7 @@ fn warnings(keys: &Keys<'_>) -> Vec<MemberWarning> {
     over_quota.chain(reused).chain(stranger).collect()
 }
 
-/// The invites that count, the closed ones too. Their labels are not known here.
+/// The invites that count, the closed ones too. Their labels and words are not known here.
 pub fn invites(roster: &Roster) -> Vec<InviteView> {
     let keys = Keys::of(roster);
     let mut newcomers = keys.newcomers();
@@ -340,6 +340,7 @@ pub fn invites(roster: &Roster) -> Vec<InviteView> {
             expires_at: end_of(*until),
             used_by: used_by.into_iter().map(AuthorView::from).collect(),
             label: None,
+            words: None,
             is_closed: !is_open_invite(statement, &roster.state, roster.at),
         })
     };

@@ -218,6 +218,10 @@ pub struct InviteView {
     /// What the inviter recorded, such as "for Oma". Only their own devices know it.
     #[serde(default)]
     pub label: Option<String>,
+    /// The safety words, while it is open. Only the device that made it to be handed over knows them.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub words: Option<String>,
     /// Whether it is used up, has ended or was revoked.
     #[serde(default)]
     pub is_closed: bool,

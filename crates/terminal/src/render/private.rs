@@ -25,15 +25,21 @@ pub fn created(topic: &TopicView) -> String {
         "{topic} is a private topic, and you own it\n\
          Only people whom you invite can find it, read it and post in it.\n\
          Members can copy what they read, and their database is not encrypted.\n\
-         This part of kukuri is new, and nobody outside has reviewed it.\n\
          invite somebody: kukuri topic invite {name}",
         "{topic} は非公開トピックで、所有者はあなたです\n\
          見つけて、読んで、投稿できるのは、あなたが招待した人だけです。\n\
          メンバーは読んだものを写せます。メンバーのデータベースは暗号化されません。\n\
-         この機能は新しく、外部の人による検証はまだ受けていません。\n\
          招待する: kukuri topic invite {name}",
         topic = format!("#{}", topic.name),
         name = argument(&topic.name)
+    )
+}
+
+/// What a profile is told with its first private topic.
+pub fn unreviewed() -> String {
+    say!(
+        "Private topics are new, and nobody outside has reviewed them.",
+        "非公開トピックは新しい機能で、外部の人による検証はまだ受けていません。"
     )
 }
 
@@ -283,7 +289,8 @@ impl<Tz: TimeZone> Render<Tz> {
             say!("for", "対象"),
             say!("ends", "期限"),
             say!("used by", "使った人"),
-            say!("label", "メモ"),
+            say!("label", "ラベル"),
+            say!("safety words", "照合ワード"),
         ]];
         rows.extend(invites.iter().map(|invite| {
             let used_by: Vec<String> = invite.used_by.iter().map(|who| self.who(who)).collect();
@@ -314,6 +321,7 @@ impl<Tz: TimeZone> Render<Tz> {
                     .label
                     .as_deref()
                     .map_or_else(|| "-".to_owned(), text::one_line),
+                invite.words.clone().unwrap_or_else(|| "-".to_owned()),
             ]
         }));
         table(&rows)
@@ -552,6 +560,7 @@ mod tests {
             expires_at: None,
             used_by: vec![ken()],
             label: Some("for\u{1b}[2J Ken".to_owned()),
+            words: None,
             is_closed: true,
         };
         let shown = render().invites(&[invite], UnixMs(1));

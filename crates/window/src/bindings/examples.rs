@@ -681,6 +681,7 @@ fn invites() -> Vec<InviteView> {
         expires_at: once.then_some(AT),
         used_by: vec![author(None)],
         label: once.then(|| "for Oma".to_owned()),
+        words: (!once).then(|| "heron weir lamp plum kite".to_owned()),
         is_closed: once,
     };
     vec![invite(true), invite(false)]

@@ -118,8 +118,12 @@ impl LocalEntries {
             .as_ref()
             == Some(received)
         {
-            let done = ReceivedOpening { is_done: true, ..received.clone() };
-            self.set(RECEIVED.join(done.talk), Some(&done), Some(done.until)).await?;
+            let done = ReceivedOpening {
+                is_done: true,
+                ..received.clone()
+            };
+            self.set(RECEIVED.join(done.talk), Some(&done), Some(done.until))
+                .await?;
         }
         Ok(())
     }

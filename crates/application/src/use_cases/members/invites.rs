@@ -6,12 +6,19 @@ use kukuri_domain::{
     TopicName, TopicRef, UnixMs,
     roster::{Act, Ticket},
 };
-use kukuri_protocol::membership::{Command, Done};
+use kukuri_protocol::{
+    json::record_key,
+    membership::{Command, Done},
+};
 
 use crate::{
     Failure,
     catalogue::problems::TalkProblem,
-    engine::{add_addresses, is_on_loopback, members, talks::all_talks, topic_names::naming},
+    engine::{
+        add_addresses, is_on_loopback, local::LocalReader, members, talks::all_talks,
+        topic_names::naming,
+    },
+    ports::RecordKey,
     use_cases::{
         context::{Local, Running, apart, safety_words},
         lookup::{people::NameCache, rosters::group_of},
@@ -19,6 +26,10 @@ use crate::{
     },
     views::{InviteView, TicketView, TopicView},
 };
+
+/// The safety words of an invite, before its id. They are stored, and not derived from the log, because the log also
+/// has invites whose words an admin must hear from somebody else.
+const WORDS: RecordKey<String> = record_key("invite-words/").expendable();
 
 impl Local {
     pub(crate) async fn list_invites(
@@ -30,8 +41,12 @@ impl Local {
         let mut names = NameCache::of(self.stored());
         invites.retain(|invite| all || !invite.is_closed);
         let preferences = self.stored().preferences().await?;
+        let local = LocalReader::new(self.stored().store.as_ref());
         for invite in &mut invites {
             invite.label = preferences.invite_label(invite.id).await?;
+            if !invite.is_closed {
+                invite.words = local.get(WORDS.join(invite.id)).await?;
+            }
             names.fill(&mut invite.by).await?;
             for author in &mut invite.used_by {
                 names.fill(author).await?;
@@ -107,11 +122,14 @@ impl Running {
         if let Some(label) = label {
             self.label_invite(id, label).await?;
         }
+        let expires_at = (until != 0).then(|| UnixMs(until * 1_000));
+        let local = self.engine.local();
+        local.set(WORDS.join(id), Some(&words), expires_at).await?;
         Ok(TicketView {
             ticket: ticket.encode(is_on_loopback)?.as_str().to_owned(),
             id,
             once,
-            expires_at: (until != 0).then(|| UnixMs(until * 1_000)),
+            expires_at,
             words,
             has_meeting_place: until != 0,
         })
