@@ -1,7 +1,8 @@
 // A small menu that floats at a button. Arrow keys move, Escape closes, the focus goes back.
 // On a touch screen it is a sheet.
-import { useEffect, useRef, type ReactNode } from "react";
-import { Check } from "lucide-react";
+import { useEffect, useRef, useState, type ReactNode } from "react";
+import { Check, ChevronRight, Ellipsis } from "lucide-react";
+import { useText } from "../i18n";
 import { useHasSheets } from "../stores/app/device";
 import { borrowFocus, moveFocus } from "./focus";
 import { Sheet } from "./Sheet";
@@ -14,6 +15,8 @@ export type MenuItem = {
   isDanger?: boolean;
   /** Makes it one of several choices, of which one is checked. */
   isChecked?: boolean;
+  /** A floating menu has it one level down, behind "More". */
+  isRare?: boolean;
   run: () => void;
 };
 
@@ -43,12 +46,13 @@ export function MenuItems({ label, items, onClose }: MenuProps) {
 }
 
 function FloatingMenu({ label, items, onClose, side = "down" }: MenuProps) {
+  const t = useText();
   const box = useRef<HTMLDivElement>(null);
+  const [showsRare, setShowsRare] = useState(false);
+  useEffect(() => borrowFocus(box.current), []);
   useEffect(() => {
-    const giveBack = borrowFocus(box.current);
     moveFocus(box.current?.querySelector<HTMLElement>("[role^=menuitem]"));
-    return giveBack;
-  }, []);
+  }, [showsRare]);
   useDismiss(box, onClose);
   const move = (by: number) => {
     const all = [...(box.current?.querySelectorAll<HTMLElement>("[role^=menuitem]") ?? [])];
@@ -61,6 +65,7 @@ function FloatingMenu({ label, items, onClose, side = "down" }: MenuProps) {
       className={`menu menu-${side}`}
       role="menu"
       aria-label={label}
+      tabIndex={-1}
       onBlur={(event) => {
         if (!event.currentTarget.contains(event.relatedTarget)) onClose();
       }}
@@ -73,7 +78,29 @@ function FloatingMenu({ label, items, onClose, side = "down" }: MenuProps) {
         event.preventDefault();
       }}
     >
-      <Buttons items={items} tabIndex={-1} onClose={onClose} />
+      <Buttons
+        items={items.filter(({ isRare = false }) => isRare === showsRare)}
+        tabIndex={-1}
+        onClose={onClose}
+      />
+      {showsRare || !items.some(({ isRare }) => isRare) ? null : (
+        <button
+          type="button"
+          role="menuitem"
+          aria-haspopup="menu"
+          tabIndex={-1}
+          className="menu-item"
+          onClick={() => {
+            // The button leaves the page, and the menu would close without the focus.
+            box.current?.focus();
+            setShowsRare(true);
+          }}
+        >
+          <Ellipsis size={16} strokeWidth={1.75} aria-hidden="true" />
+          <span className="grow">{t.more}</span>
+          <ChevronRight size={14} strokeWidth={2} aria-hidden="true" />
+        </button>
+      )}
     </div>
   );
 }

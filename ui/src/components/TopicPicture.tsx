@@ -1,5 +1,6 @@
 // The picture of a topic: the face of a talk, the photo or first letter of a private topic, otherwise its icon.
 import { NotebookPen } from "lucide-react";
+import { groundOf } from "../domain/avatar";
 import { isConversation } from "../domain/groups";
 import { initialOf, isNotes, titleOf } from "../domain/names";
 import type { TopicView } from "../ipc/bindings";
@@ -17,7 +18,7 @@ export function TopicPicture({ topic, size }: { topic: TopicView; size: number }
     const initial = initialOf(titleOf(topic));
     return (
       <Photo url={url} size={size}>
-        <span className="topic-picture" style={style} data-initial={initial} aria-hidden />
+        <span className="topic-picture" style={{ ...style, background: groundOf(topic.id) }} data-initial={initial} aria-hidden />
       </Photo>
     );
   }

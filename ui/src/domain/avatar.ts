@@ -21,9 +21,16 @@ const FORMS: readonly Form[] = ["dot", "diamond", "ring", "stitch"];
 const CELLS = 15;
 const CELLS_MIN = 5;
 
+const byteOf = (key: string, index: number) =>
+  Number.parseInt(key.slice(index * 2, index * 2 + 2), 16) || 0;
+
+/** The colour of a key or an id of 64 hexadecimal digits. */
+export const groundOf = (key: string): string =>
+  GROUNDS[byteOf(key, 31) % GROUNDS.length] ?? GROUNDS[0];
+
 /** The cloth of a key of 64 hexadecimal digits; `marks` are 5 rows of 5, row by row. */
 export function clothOf(pubkey: string): Cloth {
-  const byte = (index: number) => Number.parseInt(pubkey.slice(index * 2, index * 2 + 2), 16) || 0;
+  const byte = (index: number) => byteOf(pubkey, index);
   let pattern = (byte(30) * 256 + byte(29)) & 0x7fff;
   if (bitsSet(pattern) < CELLS_MIN) pattern = ~pattern & 0x7fff;
   const marks = Array.from({ length: 25 }, (_, cell) => {
@@ -32,7 +39,7 @@ export function clothOf(pubkey: string): Cloth {
     return ((pattern >> bit) & 1) === 1;
   });
   return {
-    ground: GROUNDS[byte(31) % GROUNDS.length] ?? GROUNDS[0],
+    ground: groundOf(pubkey),
     form: FORMS[byte(28) % FORMS.length] ?? "dot",
     marks,
   };

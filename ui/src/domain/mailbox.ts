@@ -12,6 +12,10 @@ export const canHaveMailbox = (topic: TopicView): boolean => isMember(topic) && 
 export const isOn = (mailbox: MailboxView | undefined): boolean =>
   mailbox?.relays.some(({ state }) => state !== "clearing") ?? false;
 
+/** Whether the topic could have a mailbox, and this device uses none. */
+export const lacksMailbox = (topic: TopicView): boolean =>
+  canHaveMailbox(topic) && !isOn(topic.mailbox);
+
 /** Why posts stay out of a mailbox that is on. */
 export const pauseOf = (mailbox: MailboxView | undefined): MailboxPause | null =>
   isOn(mailbox) ? (mailbox?.pause ?? null) : null;

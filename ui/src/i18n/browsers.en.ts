@@ -85,7 +85,9 @@ export const browsersEn = {
   },
   first: {
     title: "Welcome to kukuri",
-    keyStays: "Already have an account? Set it up on your computer.",
+    haveAccount: "Already have an account?",
+    comeBack:
+      "On your computer, stop kukuri with Ctrl-C. Then restore a backup, or pair with your other device, by one of these commands:",
   },
   away: {
     title: "Your computer cannot be reached",

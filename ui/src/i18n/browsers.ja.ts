@@ -85,7 +85,9 @@ export const browsersJa: typeof browsersEn = {
   },
   first: {
     title: "kukuri へようこそ",
-    keyStays: "アカウントをお持ちの場合は、パソコンで設定してください。",
+    haveAccount: "アカウントをお持ちですか？",
+    comeBack:
+      "パソコンの kukuri を Ctrl-C で止めてください。次のコマンドで、バックアップから復元するか、ほかのデバイスとペアリングできます。",
   },
   away: {
     title: "パソコンにつながりません",

@@ -14,8 +14,6 @@ export const conversationEn = {
   unread: (n: number) => `${grouped(n)} new`,
   emptyTalk: (name: string) => `No messages with ${name} yet`,
   writeToPerson: (name: string) => `Write to ${name}`,
-  online: "online",
-  away: "away",
   you: "you",
   among,
   typing: (names: readonly string[], more: number) =>

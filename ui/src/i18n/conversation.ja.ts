@@ -12,8 +12,6 @@ export const conversationJa: typeof conversationEn = {
   unread: (n) => `新着 ${grouped(n)} 件`,
   emptyTalk: (name) => `${name} さんとのやり取りはまだありません`,
   writeToPerson: (name) => `${name} さんにメッセージ`,
-  online: "オンライン",
-  away: "不在",
   you: "あなた",
   among: (names, more) => [...names, ...(more === 0 ? [] : [others(more)])].join("、"),
   typing: (names, more) => `${politely(names, more)}が入力中…`,

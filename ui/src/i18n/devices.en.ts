@@ -249,6 +249,11 @@ export const devicesEn = {
     failed: (why: string) => `The last automatic backup failed: ${why}`,
     unsaved: (topics: readonly string[], more: number) =>
       `No backup has the keys of ${all(more === 0 ? topics : [...topics, `${grouped(more)} more`])}. If you lose this device, they are lost too.`,
+    reminder: {
+      why: "Some private topics have no backup. If the computer is lost, you lose them.",
+      setUp: "Set up backups",
+      onComputer: "On the computer, run:",
+    },
     decline: "I want no backup",
     sameDisk:
       "This folder is on the same disk as your profile, and is lost with it. If you meant another disk, connect it and switch backups off and on again.",

@@ -241,6 +241,11 @@ export const devicesJa: typeof devicesEn = {
     failed: (why) => `前回の自動バックアップに失敗しました：${why}`,
     unsaved: (topics, more) =>
       `${topics.join("、")} ${more === 0 ? "" : `ほか ${grouped(more)} 件`}の鍵のバックアップがありません。このデバイスをなくすと、鍵も失われます。`,
+    reminder: {
+      why: "バックアップのない非公開トピックがあります。パソコンをなくすと失われます。",
+      setUp: "バックアップを設定",
+      onComputer: "パソコンで次を実行してください。",
+    },
     decline: "バックアップは不要",
     sameDisk:
       "このフォルダーはプロファイルと同じディスクにあり、ディスクと一緒に失われます。別のディスクのつもりなら、接続してからオンにし直してください。",

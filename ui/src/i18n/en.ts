@@ -76,7 +76,7 @@ export const en = {
     "Public: anyone who knows the name can read, and members see each other’s IP addresses.",
   openKukuri: "Open kukuri",
   opening: "Opening",
-  motto: "Topics, held together by the people in them.",
+  whatItIs: "kukuri is a messenger without a server: your messages live on the members’ own devices.",
 
   // Blocked.
   blockedKept: "kukuri has changed nothing, and makes no new key.",
@@ -478,7 +478,7 @@ export const en = {
   lookingAgain: "Looking again",
   /** A time on the axis. */
   tick: (time: string) => time,
-  now: (time: string) => `now ${time}`,
+  now: (time: string) => `after ${time}`,
   lanes: {
     ticket: "Invite",
     mdns: "This network",
@@ -545,9 +545,6 @@ export const en = {
     switchOn: "Switch it on",
     network: "Network settings",
   },
-  afterThat: "After that",
-  afterThatText:
-    "it looks again after a while and keeps listening all the time. What you write now is stored here and handed over when somebody comes.",
   asTable: "As a table",
   hideTable: "Hide the table",
   keptHere: "Kept on this device",
@@ -614,8 +611,7 @@ export const en = {
     keyring: "Keyring",
     network: "Network",
     finding: "Finding people",
-    appearance: "Appearance",
-    language: "Language",
+    appearance: "Appearance and language",
     notifications: "Notifications",
     privacy: "Privacy",
     files: "Photos and files",

@@ -24,8 +24,10 @@ export const frameEn = {
 
   // Who is online.
   online: "online",
-  away: (since: Moment | null) =>
-    since === null ? "away" : `away since ${since.isToday ? since.clock : since.day}`,
+  /** Their kukuri runs, so messages reach them. */
+  away: "away",
+  offline: (since: Moment | null) =>
+    since === null ? "offline" : `offline since ${since.isToday ? since.clock : since.day}`,
   areOnline: (names: readonly string[]) =>
     `${allOf(names)} ${names.length === 1 ? "is" : "are"} online`,
   manyOnline: (n: number) => `${people(n)} ${n === 1 ? "is" : "are"} online`,
@@ -49,7 +51,6 @@ export const frameEn = {
   onlineTitle: "Online",
   yourself: "you",
   sharedTopics: "Shared topics",
-  openInvites: (n: number) => `${grouped(n)} open`,
   /** Beside "Connection". */
   inStep: "up to date",
   catchingUp: "syncing",

@@ -17,8 +17,9 @@ export const frameJa: typeof frameEn = {
   openConnection: "接続の状況を開く",
 
   online: "オンライン",
-  away: (since) =>
-    since === null ? "不在" : `不在・最終接続 ${since.isToday ? since.clock : since.day}`,
+  away: "離席中",
+  offline: (since) =>
+    since === null ? "オフライン" : `オフライン・最終接続 ${since.isToday ? since.clock : since.day}`,
   areOnline: (names) => `${names.map(san).join("、")}がオンライン`,
   manyOnline: (n) => `${grouped(n)} 人がオンライン`,
   nobodyOnline: "ほかにオンラインの人はいません",
@@ -39,7 +40,6 @@ export const frameJa: typeof frameEn = {
   onlineTitle: "オンライン",
   yourself: "あなた",
   sharedTopics: "共通のトピック",
-  openInvites: (n) => `${grouped(n)} 件が有効`,
   inStep: "同期済み",
   catchingUp: "同期中",
 

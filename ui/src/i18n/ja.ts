@@ -75,7 +75,7 @@ export const ja: Text = {
   publicMeans: "公開：名前を知る人は誰でも読めます。メンバーには互いの IP アドレスが見えます。",
   openKukuri: "kukuri を開く",
   opening: "開いています",
-  motto: "トピックを、そこにいる人たちで束ねます。",
+  whatItIs: "kukuri はサーバーのいらないメッセンジャーです。メッセージは、参加する人のデバイスに保存されます。",
 
   blockedKept: "何も変更していません。新しい鍵も作りません。",
   keyringRefuses: "キーリングに鍵を保管できません",
@@ -449,7 +449,7 @@ export const ja: Text = {
   lookAgain: "いますぐ探す",
   lookingAgain: "探しています",
   tick: (time) => unitSaid(time),
-  now: (time) => `現在 ${time}`,
+  now: (time) => `${time} 経過`,
   lanes: {
     ticket: "招待",
     mdns: "この LAN",
@@ -514,9 +514,6 @@ export const ja: Text = {
     switchOn: "オンにする",
     network: "ネットワークの設定",
   },
-  afterThat: "このあと",
-  afterThatText:
-    "しばらくして、もう一度探します。待ち受けはずっと続けています。いま書いた内容はこのデバイスに保存し、誰かが来たときに渡します。",
   asTable: "表で見る",
   hideTable: "表を閉じる",
   keptHere: "このデバイスへの保存",
@@ -582,8 +579,7 @@ export const ja: Text = {
     keyring: "キーリング",
     network: "ネットワーク",
     finding: "メンバーの探し方",
-    appearance: "外観",
-    language: "言語",
+    appearance: "表示と言語",
     notifications: "通知",
     privacy: "プライバシー",
     files: "写真とファイル",

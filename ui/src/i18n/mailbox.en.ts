@@ -8,14 +8,21 @@ const servers = (hosts: readonly string[]) =>
 const needNotMeet = (name: string) =>
   `You need not be online together, unless ${name} still has kukuri 0.3.0.`;
 
-const SEEN = "They see your internet address, with whom you write, and when.";
+const SEEN = "They see your IP address, with whom you write, and when.";
 
 export const mailboxEn = {
   title: "Mailbox",
+  on: "On",
+  off: "Off",
+  offer: {
+    why: "Messages arrive only while two of you are online together. A mailbox keeps them meanwhile.",
+    open: "Set up a mailbox",
+    later: "Not now",
+  },
   facts: {
     waits: "Messages wait on servers for up to three weeks, so you need not be online together.",
-    locked: "Messages are locked. The servers’ owners cannot read them.",
-    seen: "The servers’ owners see your internet address, with whom you write, and when.",
+    encrypted: "Messages are encrypted. The servers’ owners cannot read them.",
+    seen: "The servers’ owners see your IP address, with whom you write, and when.",
     members: "Each member is asked first. It also covers your direct messages with them.",
     untried: "This is new, and untried on public servers.",
   },
@@ -37,12 +44,11 @@ export const mailboxEn = {
     add: "Add",
   },
   proposal: {
-    byOther: (name: string, hosts: readonly string[]) =>
-      `${name} suggests a mailbox on ${servers(hosts)}.`,
-    byOwn: (hosts: readonly string[]) =>
-      `One of your devices suggests a mailbox on ${servers(hosts)}.`,
-    means: (coversTalks: boolean) =>
-      `Messages wait there for up to three weeks, locked, so you need not be online together. The servers’ owners cannot read them. ${SEEN}${coversTalks ? " This also covers your direct messages with these members." : ""}`,
+    asks: (name: string | null) =>
+      `${name ?? "One of your devices"} suggests a mailbox, so you need not be online together.`,
+    seen: (hosts: readonly string[]) =>
+      `${listed(hosts)} would see your IP address, but not your messages.`,
+    listed: "Mailbox suggested",
     accept: "Use it",
     decline: "No",
   },
@@ -79,7 +85,7 @@ export const mailboxEn = {
   hideAddress: "Hide the address",
   remove: "Remove",
   missing: (names: readonly string[]) =>
-    `There is no sign that ${listed(names)} ${names.length === 1 ? "uses" : "use"} this mailbox.`,
+    `Waiting for ${listed(names)} to say yes. The question reaches them when you are online together.`,
   unaware: (names: readonly string[]) =>
     `This device cannot open the messages of ${listed(names)}. They do not know it yet, or it was removed.`,
   waiting: (n: number) =>

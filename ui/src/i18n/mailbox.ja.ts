@@ -9,9 +9,16 @@ const SEEN = "ただし、あなたの IP アドレスと、いつ誰とやり�
 
 export const mailboxJa: typeof mailboxEn = {
   title: "メールボックス",
+  on: "オン",
+  off: "オフ",
+  offer: {
+    why: "いまは、同時にオンラインのときだけメッセージが届きます。メールボックスを使えば、それまで預けておけます。",
+    open: "メールボックスを設定",
+    later: "あとで",
+  },
   facts: {
     waits: "メッセージをサーバーが最長 3 週間預かるので、同時にオンラインでなくても届きます。",
-    locked: "メッセージは暗号化され、サーバーの運営者には読めません。",
+    encrypted: "メッセージは暗号化され、サーバーの運営者には読めません。",
     seen: SEEN,
     members:
       "使うかどうかは、各メンバーが選びます。メンバーとのダイレクトメッセージにも使われます。",
@@ -35,12 +42,10 @@ export const mailboxJa: typeof mailboxEn = {
     add: "追加",
   },
   proposal: {
-    byOther: (name, hosts) =>
-      `${name} さんがメールボックスを提案しています。サーバーは ${hosts.join("、")} です。`,
-    byOwn: (hosts) =>
-      `自分のデバイスの 1 つがメールボックスを提案しています。サーバーは ${hosts.join("、")} です。`,
-    means: (coversTalks) =>
-      `暗号化したメッセージを最長 3 週間預かるので、同時にオンラインでなくても届きます。サーバーの運営者には読めません。${SEEN}${coversTalks ? "メンバーとのダイレクトメッセージにも使われます。" : ""}`,
+    asks: (name) =>
+      `${name === null ? "自分のデバイス" : `${name} さん`}がメールボックスを提案しています。同時にオンラインでなくても届きます。`,
+    seen: (hosts) => `${hosts.join("、")} には IP アドレスが分かりますが、メッセージは読めません。`,
+    listed: "メールボックスの提案",
     accept: "使う",
     decline: "使わない",
   },
@@ -77,7 +82,7 @@ export const mailboxJa: typeof mailboxEn = {
   hideAddress: "アドレスを隠す",
   remove: "外す",
   missing: (names) =>
-    `${names.map((name) => `${name} さん`).join("、")}がこのメールボックスを使っているかは、確認できていません。`,
+    `${names.map((name) => `${name} さん`).join("、")}の返事を待っています。提案は、同時にオンラインになったときに届きます。`,
   unaware: (names) =>
     `${names.map((name) => `${name} さん`).join("、")}のメッセージは、このデバイスでは開けません。このデバイスがまだ知られていないか、トピックから外されています。`,
   waiting: (n) => `${grouped(n)} 件の更新が送信待ちです。kukuri は起動したままにしてください。`,

@@ -16,10 +16,8 @@ export const phoneEn = {
     members: (n: number) => (n < 2 ? "For the members" : `For the ${grouped(n)} members`),
   },
   waitsFor: (names: string) => `Waiting for ${names}`,
-  getsRequest: "gets it in their inbox",
   save: { loading: "Downloading…", ready: "Ready to save" },
   largeVideo: (size: string) =>
     `This video is ${size}. From here it may load slowly, and delay your messages.`,
   playAnyway: "Play anyway",
-  showCode: "Show code",
 };

@@ -16,10 +16,8 @@ export const phoneJa: typeof phoneEn = {
     members: (n) => (n < 2 ? "メンバーに届きます" : `${grouped(n)} 人が読めます`),
   },
   waitsFor: (names) => `接続待ち：${names}`,
-  getsRequest: "受信箱に届きます",
   save: { loading: "ダウンロード中…", ready: "保存の準備ができました" },
   largeVideo: (size) =>
     `この動画は ${size} あります。読み込みに時間がかかり、メッセージが遅れることがあります。`,
   playAnyway: "再生する",
-  showCode: "コードを表示",
 };

@@ -34,7 +34,6 @@ export const privateEn = {
 
   // Adding a topic.
   add: {
-    kind: "Kind of topic",
     invite: "Use an invite",
     privateHelp: "Only for people you invite.",
     make: "Make the topic",
@@ -131,7 +130,7 @@ export const privateEn = {
   invite: {
     title: (name: string) => `Invite to ${name}`,
     options: "Options",
-    share: "Share an invite",
+    share: "Share invite",
     /** Shared above the invite. */
     message: {
       invites: (name: string | null, topic: string) =>
@@ -151,11 +150,14 @@ export const privateEn = {
     labelHelp: "Optional. Only you see it.",
     make: "Make the invite",
     making: "Making the invite",
+    another: "Invite somebody else",
+    howTo: "An invite is a text and a QR code. Send it by any other app, or let it be scanned.",
     code: "QR code",
     larger: "Show the code larger",
     smaller: "Show the code smaller",
     text: "Text",
-    copy: "Copy",
+    copy: "Copy invite",
+    textGone: "kukuri does not keep the text of an invite. If it is lost, make another one.",
     save: "Save file",
     saved: (path: string) => `Saved as ${path}`,
     notSaved: "Could not save the file",
@@ -200,7 +202,8 @@ export const privateEn = {
   open: {
     closed: "Earlier invites",
     neverUsed: "Nobody used it",
-    none: "No invite is open.",
+    title: "Open invites",
+    show: "Show",
     by: (name: string) => `by ${name}`,
     whom: (isOnce: boolean, until: Moment | null) =>
       `${isOnce ? "for one person" : "for anyone who has it"}${until === null ? "" : `, until ${until.full}`}`,

@@ -27,7 +27,6 @@ export const privateJa: PrivateText = {
   leftTopics: "退出したトピック",
 
   add: {
-    kind: "トピックの種類",
     invite: "招待を使う",
     privateHelp: "招待した人だけの場所です。",
     make: "トピックを作る",
@@ -133,11 +132,14 @@ export const privateJa: PrivateText = {
     labelHelp: "省略できます。あなたにだけ表示されます。",
     make: "招待を作る",
     making: "招待を作っています",
+    another: "ほかの人を招待",
+    howTo: "招待は文字列と QR コードです。ほかのアプリで送るか、読み取ってもらいます。",
     code: "QR コード",
     larger: "コードを大きく表示",
     smaller: "コードを小さく表示",
     text: "文字列",
-    copy: "コピー",
+    copy: "招待をコピー",
+    textGone: "招待の文字列は保存されません。なくしたときは、別の招待を作ってください。",
     save: "ファイルに保存",
     saved: (path) => `${path} に保存しました`,
     notSaved: "ファイルを保存できませんでした",
@@ -180,7 +182,8 @@ export const privateJa: PrivateText = {
   open: {
     closed: "以前の招待",
     neverUsed: "誰も使いませんでした",
-    none: "有効な招待はありません。",
+    title: "有効な招待",
+    show: "表示",
     by: (name) => `${san(name)}が作成`,
     whom: (isOnce, until) =>
       `${isOnce ? "一人用" : "招待を持つ人用"}${until === null ? "" : `・${until.full} まで`}`,

@@ -11,9 +11,10 @@ export const startEn = {
 
   /** The pencil, and the title of its dialog. */
   pencil: "New message or topic",
-  talkTo: "Send a message to",
-  newPrivate: "New private topic",
-  public: "Public topic",
+  find: "Search for a person or a topic",
+  notFound: (words: string) => `No person or topic is called ${words}.`,
+  ways: { private: "New private topic", invite: "Use an invite", public: "Public topic" },
+  firstMessage: (name: string) => `${name} gets a message request with what you write.`,
   joinPublic: (name: string) => `Join the public topic ${name}`,
   nothingYet: "No topics yet",
   nothingYetMore: "Start a private topic, use an invite, or join a public topic such as global.",

@@ -11,9 +11,10 @@ export const startJa: typeof startEn = {
   },
 
   pencil: "新しいメッセージ・トピック",
-  talkTo: "メッセージを送る相手",
-  newPrivate: "非公開トピックを作る",
-  public: "公開トピック",
+  find: "人やトピックを検索",
+  notFound: (words) => `${words} という人やトピックはありません。`,
+  ways: { private: "非公開トピックを作る", invite: "招待を使う", public: "公開トピック" },
+  firstMessage: (name) => `書いた内容は、メッセージリクエストとして ${name} さんに届きます。`,
   joinPublic: (name) => `公開トピック ${name} に参加`,
   nothingYet: "トピックはまだありません",
   nothingYetMore: "非公開トピックを作るか、招待を使うか、公開トピックに参加しましょう。",

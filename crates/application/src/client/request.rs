@@ -1440,7 +1440,7 @@ requests! {
     ///
     /// # Errors
     /// [`Code::NoNode`], [`Code::Database`].
-    "backup.unsaved" [Window] BackupUnsaved -> Vec<TopicName>,
+    "backup.unsaved" [Window, Browser] BackupUnsaved -> Vec<TopicName>,
     pub fn unsaved_topics = local.list_unsaved_topics();
 
     /// Ends the warnings of a missing backup, until the user makes one.

@@ -16,23 +16,6 @@ import { peopleOf } from "./Reactions";
 import { useRecipients } from "./Receipts";
 
 const REACTIONS = ["👍", "❤️", "😂", "😮", "😢", "🙏"];
-/** The items that the sheet shows at first, in their order. "More" shows the others. */
-const FIRST = [
-  "reply",
-  "forward",
-  "thread",
-  "address",
-  "save",
-  "save-all",
-  "text",
-  "edit",
-  "pin",
-  "bookmark",
-  "hide-post",
-  "hide",
-  "all",
-  "delete",
-];
 /** The sheet has controls of its own for these. */
 const APART = ["react", "receipts"];
 const NAMED_MAX = 3;
@@ -65,6 +48,7 @@ export function PostSheet({ topic, post, own, article, items, onReact, onClose }
     onClose();
     run();
   };
+  const listed = items.filter(({ key }) => !APART.includes(key));
   const tallies = tallied(post.reactions);
   return (
     <Sheet label={t.moreOf} aboveRef={above} onClose={onClose}>
@@ -80,7 +64,7 @@ export function PostSheet({ topic, post, own, article, items, onReact, onClose }
           </div>
           <MenuItems
             label={t.more}
-            items={items.filter(({ key }) => !FIRST.includes(key) && !APART.includes(key))}
+            items={listed.filter(({ isRare }) => isRare)}
             onClose={onClose}
           />
         </>
@@ -116,7 +100,7 @@ export function PostSheet({ topic, post, own, article, items, onReact, onClose }
           )}
           <MenuItems
             label={t.moreOf}
-            items={FIRST.flatMap((key) => item(key) ?? [])}
+            items={listed.filter(({ isRare = false }) => !isRare)}
             onClose={onClose}
           />
           <button

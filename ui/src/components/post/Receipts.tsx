@@ -7,7 +7,7 @@ import { useLanguage, useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { DeliveryView, PostView, RecipientView } from "../../ipc/bindings";
 import { useHasNamesake } from "../../stores/people/contacts";
-import { useIsOnline, useReadMarks } from "../../stores/people/presence";
+import { useWhereabouts, useReadMarks } from "../../stores/people/presence";
 import { useTopic } from "../../stores/topics/topics";
 import { Avatar } from "../Avatar";
 import { Name, NameKey } from "../Name";
@@ -95,9 +95,10 @@ export function Receipts({ topic, post, delivery, anchor, align, onClose }: Rece
 type RecipientProps = { recipient: RecipientView; isRead: boolean };
 
 function Recipient({ recipient: { author, has_it, at }, isRead }: RecipientProps) {
-  const { conversation: c, reading } = useText();
+  const { conversation: c, frame, reading } = useText();
   const language = useLanguage();
-  const isOnline = useIsOnline(author.pubkey);
+  const where = useWhereabouts(author.pubkey);
+  const state = where === "offline" ? frame.offline(null) : frame[where];
   const hasNamesake = useHasNamesake(author.pubkey);
   const when = at === null ? null : moment(Date.parse(at), Date.now(), language);
   const time = when === null ? "" : when.isToday ? when.clock : `${when.date} ${when.clock}`;
@@ -107,7 +108,7 @@ function Recipient({ recipient: { author, has_it, at }, isRead }: RecipientProps
       <Name author={author} />
       {hasNamesake ? <NameKey author={author} /> : null}
       <span className="receipts-when">
-        {isRead ? reading.read : has_it ? time : isOnline ? c.online : c.away}
+        {isRead ? reading.read : has_it ? time : state}
       </span>
       <ReachSign reach={has_it ? "everybody" : "waiting"} label={has_it ? c.hasIt : c.waiting} />
     </li>

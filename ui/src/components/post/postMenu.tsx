@@ -48,6 +48,9 @@ export const NOTHING_UNDER: Under = { marked: "", address: "", file: null };
 /** The items that write to the topic. */
 const WRITING = ["reply", "edit", "react", "quote", "pin", "delete"];
 
+/** The items that every menu has behind "More". */
+const RARE = ["quote", "pin", "bookmark", "person", "link", "details", "moderator", "mute"];
+
 export type Subject = { topic: string; post: PostView; isOwn: boolean; isTopicReadOnly: boolean };
 
 type Wishes = {
@@ -89,8 +92,8 @@ export function itemsOf(
     ...saveAllItems(topic, post, t),
     ...(address === "" ? [] : [of("address", t.link.copy, <Link {...ICON} />, copy(address))]),
     ...(marked === "" ? [] : [of("marked", t.copyMarked, <Copy {...ICON} />, copy(marked))]),
-    of("text", t.copyText, <Copy {...ICON} />, copy(shownTextOf(post))),
     of("reply", t.replyTo, <Reply {...ICON} />, wishes.onReply),
+    of("text", t.copyText, <Copy {...ICON} />, copy(shownTextOf(post))),
     ...(isOwn
       ? [
           of("edit", t.editPost, <Pencil {...ICON} />, () => {
@@ -155,5 +158,7 @@ export function itemsOf(
       : of("mute", t.muteAuthor(isolated(nameOf(post.author))), <VolumeX {...ICON} />, () => {
           void muteAuthor(post.author);
         }),
-  ].filter(({ key }) => !WRITING.includes(key) || mayWrite(key));
+  ]
+    .filter(({ key }) => !WRITING.includes(key) || mayWrite(key))
+    .map((item) => ({ ...item, isRare: RARE.includes(item.key) }));
 }

@@ -2,5 +2,5 @@
 import { useText } from "../../i18n";
 
 export function OnlineDot() {
-  return <span className="online-dot" role="img" aria-label={useText().conversation.online} />;
+  return <span className="online-dot" role="img" aria-label={useText().frame.online} />;
 }

@@ -304,6 +304,7 @@ export function privateAnswers(world: World): Answers {
         expires_at,
         used_by: [],
         label,
+        words: WORDS,
         is_closed: false,
       });
       recordChange(world, topic);

@@ -74,7 +74,7 @@ function Browser({ browser, onChanged, onRemove }: BrowserProps) {
   const use = browser.is_signed_out
     ? t.isSignedOut(browser.open_invites)
     : browser.is_online
-      ? text.conversation.online
+      ? text.frame.online
       : t.lastUsed(listTime(Date.parse(browser.last_used_at), Date.now(), language));
   return (
     <li ref={row}>

@@ -1,5 +1,7 @@
-// Above the composer of a community: its rules for a newcomer, where the user stands, and how many
-// newcomers wait. Without a founder: one who has welcomed the user.
+// Above the composer of a community: its rules for a newcomer, where the user stands, and for a moderator
+// how many newcomers wait. Without a founder: one who has approved the user.
+import { useLayoutEffect, useRef, useState } from "react";
+import { FoldButton } from "../../components/Button";
 import { PostText } from "../../components/post/PostText";
 import { isolated, nameOf } from "../../domain/names";
 import { useText } from "../../i18n";
@@ -14,7 +16,8 @@ export function CommunityLine({ topic }: { topic: string }) {
   const c = useText().community;
   const community = useCommunity(topic);
   if (community === undefined) return <Offer id={topic} />;
-  const { about, role, hidden_by, newcomers } = community;
+  const { about, role, hidden_by } = community;
+  const newcomers = role === "host" ? community.newcomers : 0;
   const standing =
     hidden_by !== null
       ? c.youAreHidden(isolated(nameOf(hidden_by)))
@@ -24,11 +27,7 @@ export function CommunityLine({ topic }: { topic: string }) {
   if (standing === null && newcomers === 0) return null;
   return (
     <div className="community-line">
-      {role !== "newcomer" || about === "" ? null : (
-        <section className="community-rules" aria-label={c.found.about}>
-          <PostText text={about} names={NO_NAMES} own={null} />
-        </section>
-      )}
+      {role !== "newcomer" || about === "" ? null : <Rules key={about} text={about} />}
       {standing === null ? null : <p>{standing}</p>}
       {newcomers === 0 ? null : (
         <button
@@ -42,6 +41,25 @@ export function CommunityLine({ topic }: { topic: string }) {
         </button>
       )}
     </div>
+  );
+}
+
+/** Long rules show their first lines until the user asks for all. */
+function Rules({ text }: { text: string }) {
+  const t = useText();
+  const box = useRef<HTMLDivElement>(null);
+  const [isCut, setCut] = useState(false);
+  const [isOpen, setOpen] = useState(false);
+  useLayoutEffect(() => {
+    setCut(box.current !== null && box.current.scrollHeight > box.current.clientHeight);
+  }, []);
+  return (
+    <section className="community-rules" aria-label={t.community.found.about}>
+      <div ref={box} className={isOpen ? "community-rules-all" : "community-rules-first"}>
+        <PostText text={text} names={NO_NAMES} own={null} />
+      </div>
+      {isCut ? <FoldButton isOpen={isOpen} onToggle={setOpen} words={[t.showAll, t.showLess]} /> : null}
+    </section>
   );
 }
 

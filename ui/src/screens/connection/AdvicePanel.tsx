@@ -16,12 +16,14 @@ import * as ipc from "../../ipc";
 import type { CheckResult, TopicView } from "../../ipc/bindings";
 import { useConnection } from "../../stores/topics/connection";
 import { useMembers } from "../../stores/people/members";
+import { useRosterOf } from "../../stores/private/roster";
 import { useSettings } from "../../stores/app/settings";
 
 export function AdvicePanel({ topic, onClose }: { topic: TopicView; onClose: () => void }) {
   const t = useText();
   const settings = useSettings((store) => store.settings);
   const { explain, checks } = useConnection();
+  const hasOthers = (useRosterOf(topic.id)?.members.length ?? 0) > 1;
   // Others do not know this person's own name for the topic.
   const spelling = originalTitleOf(topic) ?? titleOf(topic);
   return (
@@ -33,7 +35,7 @@ export function AdvicePanel({ topic, onClose }: { topic: TopicView; onClose: () 
         </IconButton>
       </header>
       <div className="panel-scroll panel-advice">
-        {topic.visibility === "private" ? (
+        {hasOthers ? null : topic.visibility === "private" ? (
           <section>
             <h3>{t.private.inviteSomebody}</h3>
             <p>{t.private.byInviteOnly}</p>

@@ -1,5 +1,5 @@
 // What has to be mended first for a topic, and how. Rust ranks the causes, as for `kukuri explain`.
-import { useEffect } from "react";
+import { useEffect, type ReactNode } from "react";
 import { Notice } from "../../components/Notice";
 import { useLanguage, useText } from "../../i18n";
 import { diagnosisOf } from "../../i18n/findings";
@@ -8,7 +8,7 @@ import type { ExplainView } from "../../ipc/bindings";
 import { useConnection } from "../../stores/topics/connection";
 import { useMembers } from "../../stores/people/members";
 
-export function CauseNotice({ explain }: { explain: ExplainView }) {
+export function CauseNotice({ explain, children }: { explain: ExplainView; children?: ReactNode }) {
   const t = useText();
   const language = useLanguage();
   const { behind, isLooking, watchBehind } = useConnection();
@@ -22,12 +22,14 @@ export function CauseNotice({ explain }: { explain: ExplainView }) {
   const found = behind?.shown === shown && behind.found.cause !== null ? behind.found : explain;
   const diagnosis = diagnosisOf(found, language);
   if (diagnosis === null) return null;
-  const isAlone = found.diagnosis?.cause === "nobody_else";
+  const cause = found.diagnosis?.cause;
+  const isAlone = cause === "nobody_else";
   const remedy =
     isAlone && explain.topic.visibility === "private" ? t.private.byInviteOnly : diagnosis.remedy;
   return (
-    <Notice kind={isAlone ? "info" : "warn"}>
-      {sentence(diagnosis.cause, language)} {remedy === null ? null : sentence(remedy, language)}
+    <Notice kind={isAlone || cause === "members_offline" ? "info" : "warn"}>
+      {sentence(diagnosis.cause, language)} {remedy === null ? null : sentence(remedy, language)}{" "}
+      {children}
     </Notice>
   );
 }

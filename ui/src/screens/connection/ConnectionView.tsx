@@ -1,9 +1,9 @@
-// How the people of a topic are looked for: a headline, a sentence, a lane for each way.
+// Who is here, what waits and what to do. How kukuri looks for people is behind "Details".
 import { useEffect, useState } from "react";
 import { RefreshCw } from "lucide-react";
 import { Button, FoldButton } from "../../components/Button";
 import { ErrorNotice, Notice } from "../../components/Notice";
-import { StatusIcon } from "../../components/signs/StatusIcon";
+import { markOf } from "../../domain/delivery";
 import { headcountOf, type Headcount } from "../../domain/headcount";
 import { lanesOf, tookOf } from "../../domain/lanes";
 import { isolated, nameOf, shortId } from "../../domain/names";
@@ -20,6 +20,7 @@ import { CauseNotice } from "./CauseNotice";
 import { DeviceList } from "./DeviceList";
 import { AttemptsTable, LaneList } from "./LaneList";
 import { LimitNotice } from "./LimitNotice";
+import { MailboxLink } from "../mailbox/Offer";
 
 export function ConnectionView({ topic }: { topic: TopicView }) {
   const t = useText();
@@ -38,6 +39,7 @@ export function ConnectionView({ topic }: { topic: TopicView }) {
   const members = useRosterOf(topic.id)?.members ?? [];
   const onlineMembers = members.filter(({ author }) => online.has(author.pubkey)).length;
   const elsewhere = headcountOf(everywhere, own);
+  const hasOthers = members.length > 1;
   return (
     <section className="connection" data-fields aria-label={t.connection}>
       <div className="connection-page">
@@ -47,22 +49,13 @@ export function ConnectionView({ topic }: { topic: TopicView }) {
               {isCutOff
                 ? t.connectionView.noNetwork
                 : isAlone
-                  ? t.alone
+                  ? hasOthers
+                    ? t.frame.nobodyOnline
+                    : t.alone
                   : t.connectedHere({ ...near, people: Math.max(near.people, onlineMembers) })}
             </h2>
             <p className="connection-sentence" role="status">
-              {axis === null || !isHere
-                ? null
-                : isCutOff
-                  ? t.connectionView.noNetworkText
-                  : isAlone
-                    ? aloneSentence(
-                        axis.lanes.filter((lane) => lane.isOn).length,
-                        axis.nowMs,
-                        elsewhere,
-                        t,
-                      )
-                    : null}
+              {isCutOff ? t.connectionView.noNetworkText : whatWaits(topic, t)}
             </p>
           </div>
           <Button
@@ -76,17 +69,35 @@ export function ConnectionView({ topic }: { topic: TopicView }) {
         {error === null ? null : <ErrorNotice error={error} />}
         <Clock clock={isHere ? explain.topic.clock : topic.clock} />
         <LimitNotice topic={topic} />
-        {isHere ? <CauseNotice explain={explain} /> : null}
+        {isHere ? (
+          <CauseNotice explain={explain}>
+            {hasOthers && isAlone ? <MailboxLink topic={topic} /> : null}
+          </CauseNotice>
+        ) : null}
         {isHere ? (
           <DeviceList topic={explain.topic} peers={explain.peers} hasDetails={hasDetails} />
         ) : null}
         {axis === null || !isHere ? null : (
-          <Lanes {...{ axis, isAlone, explain }} isOpen={hasDetails} onToggle={setDetails} />
+          <div className="folded">
+            <FoldButton
+              isOpen={hasDetails}
+              onToggle={setDetails}
+              words={[t.messages.details.title, t.messages.details.title]}
+            />
+            {hasDetails ? <Lanes {...{ axis, isAlone, explain, elsewhere }} /> : null}
+          </div>
         )}
         <Kept topic={isHere ? explain.topic : topic} />
       </div>
     </section>
   );
+}
+
+/** What has yet to come here, or else where the user's last message is. */
+function whatWaits({ flow, last_post }: TopicView, { connectionView: c }: Text): string {
+  if (flow.missing > 0) return c.fetching(flow.missing);
+  const delivery = last_post?.deleted_at === null ? last_post.delivery : undefined;
+  return delivery === undefined ? "" : c.lastMessage[markOf(delivery)];
 }
 
 /** What speaks against this device's clock. */
@@ -128,37 +139,19 @@ type LanesProps = {
   axis: ReturnType<typeof lanesOf>;
   isAlone: boolean;
   explain: ExplainView;
-  isOpen: boolean;
-  onToggle: (isOpen: boolean) => void;
+  elsewhere: Headcount;
 };
 
-function Lanes({ axis, isAlone, explain, isOpen, onToggle }: LanesProps) {
+function Lanes({ axis, isAlone, explain, elsewhere }: LanesProps) {
   const t = useText();
-  const table = <AttemptsTable attempts={explain.attempts} peers={explain.peers} />;
-  if (!isAlone) {
-    return (
-      <div className="folded">
-        <FoldButton
-          isOpen={isOpen}
-          onToggle={onToggle}
-          words={[t.messages.details.title, t.messages.details.title]}
-        />
-        {isOpen ? <p className="help">{firstSentence(explain, t)}</p> : null}
-        {isOpen ? <LaneList axis={axis} isAlone={isAlone} /> : null}
-        {isOpen ? table : null}
-      </div>
-    );
-  }
+  const ways = axis.lanes.filter((lane) => lane.isOn).length;
   return (
     <>
-      <LaneList axis={axis} isAlone={isAlone} />
-      <p className="after-that">
-        <StatusIcon kind="waiting" />
-        <span>
-          <strong>{t.afterThat}</strong> {t.afterThatText}
-        </span>
+      <p className="help">
+        {isAlone ? aloneSentence(ways, axis.nowMs, elsewhere, t) : firstSentence(explain, t)}
       </p>
-      {table}
+      <LaneList axis={axis} isAlone={isAlone} />
+      <AttemptsTable attempts={explain.attempts} peers={explain.peers} />
     </>
   );
 }

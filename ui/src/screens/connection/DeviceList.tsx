@@ -68,14 +68,14 @@ function DeviceRow({ id, author, device, peer, lastInStep, hasDetails }: DeviceR
   const isOnline = usePresence((store) => store.devices.has(id));
   const now = useConnection((store) => store.at);
   const seen = device?.last_seen ?? null;
-  const isAway = !isThis && !isOnline && peer === undefined;
+  const isOffline = !isThis && !isOnline && peer === undefined;
   const state = (): string => {
     if (isThis) return t.private.thisDevice;
     if (peer && !hasDetails) return t.frame.online;
     if (peer) return t.foundBy[peer.found_by](clock(Date.parse(peer.connected_at), language));
     if (isOnline) return t.connectionView.throughOthers;
     const at = seen === null ? null : moment(Date.parse(seen), now, language);
-    return t.private.lastHere(t.connectionView.away, at);
+    return t.private.lastHere(t.frame.offline(null), at);
   };
   return (
     <li className="route">
@@ -100,7 +100,7 @@ function DeviceRow({ id, author, device, peer, lastInStep, hasDetails }: DeviceR
             )}
           </p>
         )}
-        {isAway && seen !== null && device?.secret_since === null ? (
+        {isOffline && seen !== null && device?.secret_since === null ? (
           <p className="route-remark">{t.private.getsKey}</p>
         ) : null}
       </div>

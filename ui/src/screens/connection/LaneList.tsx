@@ -15,7 +15,7 @@ import { LaneAxis, positionOf } from "./LaneAxis";
 import { wordsOf } from "./sentences";
 
 /** Labels nearer than this to "now" are left out. */
-const LABEL_PX = 46;
+const LABEL_PX = 64;
 
 export function LaneList({ axis, isAlone }: { axis: Lanes; isAlone: boolean }) {
   const t = useText();

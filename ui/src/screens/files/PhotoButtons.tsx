@@ -1,20 +1,18 @@
-// Sets or removes a photo: the user's own, or that of a private topic.
+// Sets or removes the user's photo.
 import { Button } from "../../components/Button";
 import { useText } from "../../i18n";
 import { usePhotos } from "../../stores/people/photos";
 
-type PhotoButtonsProps = { topic: string | null; hasPhoto: boolean };
-
-export function PhotoButtons({ topic, hasPhoto }: PhotoButtonsProps) {
+export function PhotoButtons({ hasPhoto }: { hasPhoto: boolean }) {
   const t = useText().files.photo;
   const { choose, remove } = usePhotos.getState();
   return (
     <div className="photo-buttons">
-      <Button size="small" look="quiet" onClick={() => void choose(topic, t.choose)}>
+      <Button size="small" look="quiet" onClick={() => void choose(null, t.choose)}>
         {hasPhoto ? t.change : t.choose}
       </Button>
       {hasPhoto ? (
-        <Button size="small" look="quiet" onClick={() => void remove(topic)}>
+        <Button size="small" look="quiet" onClick={() => void remove(null)}>
           {t.remove}
         </Button>
       ) : null}

@@ -1,6 +1,5 @@
 // The mailbox of a private topic or a talk. It must name every server before a press makes the node contact it.
 import { useRef, useState } from "react";
-import { Eye, FlaskConical, Lock, Mailbox, Users } from "lucide-react";
 import { Button } from "../../components/Button";
 import { Dialog } from "../../components/Dialog";
 import { moveFocus } from "../../components/focus";
@@ -15,11 +14,10 @@ import { isolated, nameOf } from "../../domain/names";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { MailboxView, TopicView, UnfitRelay } from "../../ipc/bindings";
-import { useOwn } from "../../stores/app/app";
 import { useToasts } from "../../stores/app/toasts";
 import { addServers, answerProposal, dropServers } from "../../stores/private/mailbox";
-import { Fact } from "../private/RemoveDialog";
-import { proposalText, warningsOf } from "./sentences";
+import { Facts, ProposalLines } from "./Facts";
+import { warningsOf } from "./sentences";
 import { OwnServer, Servers, Unfit } from "./Servers";
 
 /** No event tells of a server's times and state. */
@@ -30,7 +28,6 @@ export function MailboxDialog({ topic, onClose }: { topic: TopicView; onClose: (
   const p = t.mailbox;
   const { id } = topic;
   const isTalk = topic.talk !== undefined;
-  const own = useOwn()?.pubkey;
   const { value: mailbox, error: unread, reload } = useRead(ipc.mailbox, [id]);
   const { value: suggested, error: unsuggested } = useRead(ipc.suggestedRelays, []);
   usePoll(true, ASK_MS, reload);
@@ -103,15 +100,11 @@ export function MailboxDialog({ topic, onClose }: { topic: TopicView; onClose: (
             {isOff && offer === null && suggested !== null && !isTyping ? (
               <Suggested urls={suggested} isTalk={isTalk} />
             ) : null}
-            {isOff && offer !== null ? (
-              <p>
-                <Told text={proposalText(offer, own, t)} />
-              </p>
-            ) : null}
+            {isOff && offer !== null ? <ProposalLines proposal={offer} /> : null}
             <Servers relays={mailbox.relays} onRemove={(url) => drop([url])} />
             {isOff || offer === null ? null : (
               <Notice kind="info">
-                <Told text={proposalText(offer, own, t)} />
+                <ProposalLines proposal={offer} />
                 <div className="notice-actions">
                   <Button size="small" onClick={switchOn}>
                     {p.proposal.accept}
@@ -153,19 +146,6 @@ function reveal(element: HTMLElement | null): void {
   element?.scrollIntoView({ block: "nearest" });
 }
 
-function Facts({ isTalk }: { isTalk: boolean }) {
-  const p = useText().mailbox.facts;
-  return (
-    <ul className="facts-list">
-      <Fact icon={Mailbox}>{p.waits}</Fact>
-      <Fact icon={Lock}>{p.locked}</Fact>
-      <Fact icon={Eye}>{p.seen}</Fact>
-      {isTalk ? null : <Fact icon={Users}>{p.members}</Fact>}
-      <Fact icon={FlaskConical}>{p.untried}</Fact>
-    </ul>
-  );
-}
-
 function Suggested({ urls, isTalk }: { urls: readonly string[]; isTalk: boolean }) {
   const p = useText().mailbox;
   if (urls.length === 0) return isTalk ? <p>{p.inherits}</p> : null;
@@ -197,9 +177,12 @@ function Summary({ mailbox }: { mailbox: MailboxView }) {
         </Notice>
       ))}
       {missing.length === 0 ? null : (
-        <Notice kind="info">
-          <Told text={p.missing(missing)} />
-        </Notice>
+        <p className="heard">
+          <StatusIcon kind="waiting" />
+          <span>
+            <Told text={p.missing(missing)} />
+          </span>
+        </p>
       )}
       {mailbox.waiting === 0 ? null : (
         <p className="heard">

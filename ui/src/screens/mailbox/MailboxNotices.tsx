@@ -1,5 +1,6 @@
 // Above the posts: what keeps the mailbox from working, what may not have arrived, and a member's proposal with its two answers.
 import { Button } from "../../components/Button";
+import { Details } from "../../components/Details";
 import { ErrorNotice, Notice } from "../../components/Notice";
 import { Told } from "../../components/Told";
 import { useAsking } from "../../components/useAsking";
@@ -9,9 +10,10 @@ import { isolated } from "../../domain/names";
 import { useLanguage, useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { MailboxProposal, TopicView } from "../../ipc/bindings";
-import { useOwn } from "../../stores/app/app";
 import { answerProposal, dismissWarnings, replaceServers } from "../../stores/private/mailbox";
-import { lossesOf, proposalText, warningsOf } from "./sentences";
+import { Facts, ProposalLines } from "./Facts";
+import { FirstOffer } from "./Offer";
+import { lossesOf, warningsOf } from "./sentences";
 
 type NoticesProps = { topic: TopicView; onAnswered: () => void };
 
@@ -30,7 +32,9 @@ export function MailboxNotices({ topic, onAnswered }: NoticesProps) {
       ))}
       <Losses topic={topic} onAnswered={onAnswered} />
       {hasFailing ? <Replacement topic={topic} onAnswered={onAnswered} /> : null}
-      {proposal === null ? null : (
+      {proposal === null ? (
+        <FirstOffer topic={topic} onAnswered={onAnswered} />
+      ) : (
         <Proposal topic={topic} proposal={proposal} onAnswered={onAnswered} />
       )}
     </>
@@ -95,7 +99,6 @@ function Replacement({ topic, onAnswered }: NoticesProps) {
 function Proposal({ topic, proposal, onAnswered }: NoticesProps & { proposal: MailboxProposal }) {
   const t = useText();
   const p = t.mailbox;
-  const own = useOwn()?.pubkey;
   const { isBusy, error, ask } = useAsking();
   const answer = (isAccepted: boolean) =>
     ask(async () => {
@@ -105,10 +108,10 @@ function Proposal({ topic, proposal, onAnswered }: NoticesProps & { proposal: Ma
   return (
     <section className="timeline-notice mailbox-proposal" aria-label={p.title}>
       <Notice kind="info">
-        <p>
-          <Told text={proposalText(proposal, own, t)} />
-        </p>
-        <p>{p.proposal.means(topic.talk === undefined)}</p>
+        <ProposalLines proposal={proposal} />
+        <Details label={t.more}>
+          <Facts isTalk={topic.talk !== undefined} />
+        </Details>
         <div className="notice-actions">
           <Button size="small" look="main" aria-busy={isBusy} onClick={() => void answer(true)}>
             {p.proposal.accept}

@@ -5,15 +5,15 @@ import { shortDay } from "../../domain/time";
 import type { Text } from "../../i18n";
 import type { Language, MailboxPause, MailboxProposal, MailboxView, RelayError } from "../../ipc/bindings";
 
-/** Who proposes which servers. `own` is the user's key. */
-export function proposalText(
+/** Who proposes a mailbox, and which servers would see the user. `own` is the user's key. */
+export function proposalLines(
   { by, relays }: MailboxProposal,
   own: string | undefined,
   t: Text,
-): string {
+): string[] {
   const hosts = relays.map((url) => isolated(hostOf(url)));
-  const { byOther, byOwn } = t.mailbox.proposal;
-  return by.pubkey === own ? byOwn(hosts) : byOther(isolated(nameOf(by)), hosts);
+  const { asks, seen } = t.mailbox.proposal;
+  return [asks(by.pubkey === own ? null : isolated(nameOf(by))), seen(hosts)];
 }
 
 const pauseText = (pause: MailboxPause, { mailbox }: Text): string =>

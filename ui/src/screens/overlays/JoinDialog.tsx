@@ -1,5 +1,5 @@
-// The pencil's dialog: begins a talk, makes a private topic, takes an invite, or joins a public topic by
-// its name or link. A name makes a public topic only after the user chose that kind.
+// Makes a private topic, takes an invite, or joins a public topic by its name or link. A name makes a
+// public topic only after the user chose that kind.
 import { useEffect, useRef, useState } from "react";
 import { ScanLine } from "lucide-react";
 import { Button } from "../../components/Button";
@@ -20,19 +20,16 @@ import { useTopics } from "../../stores/topics/topics";
 import { useView, type Adding, type Overlay } from "../../stores/app/view";
 import { readCode } from "../private/readCode";
 import { canScan, Scanner } from "../private/Scanner";
-import { TalkChoice } from "./TalkChoice";
 
 /** More than any message with an invite has. Rust has the same limit for a dropped file. */
 const FILE_BYTES_MAX = 1024 * 1024;
-
-const KINDS: readonly Adding[] = ["private", "invite", "public"];
 
 type JoinProps = { opened: Extract<Overlay, { kind: "join" }>; onClose: () => void };
 
 export function JoinDialog({ opened, onClose }: JoinProps) {
   const t = useText();
   const p = t.private.add;
-  const [kind, setKind] = useState(opened.as ?? "private");
+  const [kind, setKind] = useState(opened.as);
   const [name, setName] = useState(opened.name ?? "");
   const [ticket, setTicket] = useState("");
   const [error, setError] = useState(opened.error ?? null);
@@ -54,15 +51,12 @@ export function JoinDialog({ opened, onClose }: JoinProps) {
     setSecret(null);
     setOwn(null);
   };
-  const choose = (next: Adding) => {
-    setKind(next);
-    forget();
-  };
   /** Moves an invite into its own field, and names any other secret. */
   const takeSecret = (found: FoundSecret, text: string) => {
     setName("");
     if (found === "ticket") {
-      choose("invite");
+      setKind("invite");
+      forget();
       setTicket(text.trim());
     } else {
       setTicket("");
@@ -122,7 +116,7 @@ export function JoinDialog({ opened, onClose }: JoinProps) {
   };
   return (
     <Dialog
-      title={t.start.pencil}
+      title={t.start.ways[kind]}
       isAtTop
       isUnsaved={!isByInvite && name.trim() !== "" && name !== opened.name}
       onClose={onClose}
@@ -135,26 +129,6 @@ export function JoinDialog({ opened, onClose }: JoinProps) {
         </>
       }
     >
-      {opened.as === undefined ? <TalkChoice /> : null}
-      <fieldset>
-        <legend className="hidden-text">{p.kind}</legend>
-        <div className="segments join-kinds">
-          {KINDS.map((one) => (
-            <label key={one} className="segment">
-              <input
-                type="radio"
-                className="hidden-text"
-                name="join-kind"
-                checked={kind === one}
-                onChange={() => {
-                  choose(one);
-                }}
-              />
-              {{ private: t.start.newPrivate, invite: p.invite, public: t.start.public }[one]}
-            </label>
-          ))}
-        </div>
-      </fieldset>
       {isByInvite ? (
         <InviteField
           text={ticket}

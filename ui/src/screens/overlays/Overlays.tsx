@@ -14,8 +14,8 @@ import { ChangesDialog } from "../private/ChangesDialog";
 import { CheckInvite } from "../private/CheckInvite";
 import { ConfirmKeyDialog } from "../private/ConfirmKey";
 import { EraseDialog } from "../private/EraseDialog";
+import { FirstMessageDialog } from "../private/FirstMessageDialog";
 import { InviteDialog } from "../private/InviteDialog";
-import { InvitesDialog } from "../private/InvitesDialog";
 import { MoveDialog, UndoMoveDialog } from "../private/MoveDialog";
 import { RemovedDialog } from "../private/RemovedDialog";
 import { RemoveDialog } from "../private/RemoveDialog";
@@ -35,6 +35,7 @@ import { JoinDialog } from "./JoinDialog";
 import { LeaveDialog } from "./LeaveDialog";
 import { LinkDialog } from "./LinkDialog";
 import { Palette } from "./Palette";
+import { PencilDialog } from "./PencilDialog";
 import { PostDetails } from "./PostDetails";
 import { QuoteDialog } from "./QuoteDialog";
 import { RenamePersonDialog, RenameTopicDialog } from "./RenameDialog";
@@ -48,6 +49,10 @@ export function Overlays() {
   switch (overlay?.kind) {
     case undefined:
       return null;
+    case "pencil":
+      return <PencilDialog onClose={close} />;
+    case "first-message":
+      return <FirstMessageDialog person={overlay.person} onClose={close} />;
     case "join":
       return <JoinDialog key={overlay.as} opened={overlay} onClose={close} />;
     case "join-link":
@@ -69,8 +74,6 @@ export function Overlays() {
       return <CommunityOverlay overlay={overlay} onClose={close} />;
     case "check-invite":
       return <CheckInvite ticket={overlay.ticket} claims={overlay.claims} onClose={close} />;
-    case "invites":
-      return <InvitesDialog topic={overlay.topic} onClose={close} />;
     case "changes":
       return <ChangesDialog topic={overlay.topic} onClose={close} />;
     case "new-key":
@@ -82,7 +85,7 @@ export function Overlays() {
     case "move":
       return <MoveDialog key={overlay.topic} topic={overlay.topic} onClose={close} />;
     case "through-public":
-      return <ThroughPublicDialog person={overlay.person} onClose={close} />;
+      return <ThroughPublicDialog person={overlay.person} text={overlay.text} onClose={close} />;
     case "undo-move":
       return <UndoMoveDialog topic={overlay.topic} onClose={close} />;
     case "confirm-key":

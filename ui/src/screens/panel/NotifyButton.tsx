@@ -42,7 +42,6 @@ export function NotifyButton({ topic }: { topic: TopicView }) {
         </IconButton>
       ) : (
         <Button
-          look="quiet"
           icon={<Icon size={14} strokeWidth={2} aria-hidden="true" />}
           {...opener}
         >

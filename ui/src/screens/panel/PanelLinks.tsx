@@ -1,22 +1,22 @@
-// The foot of the panel: the ways to pictures, invites, changes, Entries and Connection.
+// The foot of the panel: the ways to pictures, the mailbox, changes, the key-value store and Connection.
 import { useEffect, type ReactNode } from "react";
 import {
   ArrowRightLeft,
   ChevronRight,
   Images,
+  Mailbox,
   ScrollText,
   TableProperties,
-  UserPlus,
   UserRound,
   Waypoints,
 } from "lucide-react";
 import { isOver } from "../../domain/groups";
+import { canHaveMailbox, isOn } from "../../domain/mailbox";
 import { isNotes, isolated, nameOf } from "../../domain/names";
 import { useText, type Text } from "../../i18n";
 import type { TopicView } from "../../ipc/bindings";
 import { showPerson } from "../../stores/posts/actions";
 import { useHasEntries } from "../../stores/entries/has-entries";
-import { useRosterOf } from "../../stores/private/roster";
 import { useSettings } from "../../stores/app/settings";
 import { useView } from "../../stores/app/view";
 
@@ -24,7 +24,6 @@ export function PanelLinks({ topic, onGallery }: { topic: TopicView; onGallery: 
   const t = useText();
   const { id, talk } = topic;
   const { setOverlay, openTab } = useView.getState();
-  const { invites = [], closedInvites = [] } = useRosterOf(id) ?? {};
   const isGroup = topic.visibility === "private" && talk === undefined;
   const hasMoved = topic.replaces?.state === "moved";
   return (
@@ -40,14 +39,14 @@ export function PanelLinks({ topic, onGallery }: { topic: TopicView; onGallery: 
           }}
         />
       )}
-      {isGroup && invites.length + closedInvites.length > 0 ? (
+      {canHaveMailbox(topic) ? (
         <Link
-          name="invites"
-          icon={UserPlus}
-          label={t.private.invites}
-          remark={invites.length === 0 ? null : t.frame.openInvites(invites.length)}
+          name="mailbox"
+          icon={Mailbox}
+          label={t.mailbox.title}
+          remark={isOn(topic.mailbox) ? t.mailbox.on : t.mailbox.off}
           onOpen={() => {
-            setOverlay({ kind: "invites", topic: id });
+            setOverlay({ kind: "mailbox", topic: id });
           }}
         />
       ) : null}

@@ -1,30 +1,26 @@
 // The panel of a topic or a talk: who it is, its people, and the ways to the machinery behind it.
 import { useState } from "react";
-import { Pencil, UserPlus, X } from "lucide-react";
+import { UserPlus, X } from "lucide-react";
 import { Button, IconButton } from "../../components/Button";
 import { focusComposer } from "../../components/focus";
-import { TopicPicture } from "../../components/TopicPicture";
-import { isMember, takesInvites } from "../../domain/groups";
+import { takesInvites } from "../../domain/groups";
 import { langOf } from "../../domain/language";
 import { isNotes, isolated, originalTitleOf, titleOf } from "../../domain/names";
 import { useLanguage, useText } from "../../i18n";
 import type { AuthorView, TopicView } from "../../ipc/bindings";
 import { useIsPhone } from "../../stores/app/device";
-import { usePhotos } from "../../stores/people/photos";
 import { useRosterOf } from "../../stores/private/roster";
 import { useView } from "../../stores/app/view";
 import { CommunitySection, Writers } from "../community/CommunitySection";
 import { Gallery } from "../files/Gallery";
-import { PhotoButtons } from "../files/PhotoButtons";
 import { BackButton } from "../shell/ListButton";
 import { More } from "../shell/TopicHeader";
-import { askForName } from "../shell/topicMenu";
 import { WhoIsOnline } from "../shell/Whereabouts";
-import { InviteCard } from "./InviteCard";
 import { Members } from "./Members";
 import { NotifyButton } from "./NotifyButton";
 import { OnlinePeople } from "./OnlinePeople";
 import { PanelLinks } from "./PanelLinks";
+import { PanelPicture } from "./PanelPicture";
 import { SharedTopics } from "./SharedTopics";
 
 const ICON = { size: 14, strokeWidth: 2, "aria-hidden": true } as const;
@@ -36,8 +32,6 @@ export function TopicPanel({ topic, own, onClose }: TopicPanelProps) {
   const language = useLanguage();
   const title = titleOf(topic);
   const [isGalleryOpen, setGalleryOpen] = useState(false);
-  const isAdmin = useRosterOf(topic.id)?.access === "admin";
-  const hasPhoto = usePhotos((store) => store.topics.has(topic.id));
   const isPhone = useIsPhone();
   if (isGalleryOpen) {
     const back = () => {
@@ -46,10 +40,6 @@ export function TopicPanel({ topic, own, onClose }: TopicPanelProps) {
     };
     return <Gallery topic={topic.id} own={own.pubkey} onBack={back} />;
   }
-  const photoButtons =
-    isAdmin && isMember(topic) && topic.talk === undefined ? (
-      <PhotoButtons topic={topic.id} hasPhoto={hasPhoto} />
-    ) : null;
   const people = isNotes(topic) ? null : topic.talk !== undefined ? (
     <SharedTopics person={topic.talk.with} />
   ) : topic.visibility === "private" ? (
@@ -68,6 +58,16 @@ export function TopicPanel({ topic, own, onClose }: TopicPanelProps) {
       }}
     />
   );
+  const invite = (
+    <Button
+      icon={<UserPlus {...ICON} />}
+      onClick={() => {
+        useView.getState().setOverlay({ kind: "invite", topic: topic.id });
+      }}
+    >
+      {t.frame.invite}
+    </Button>
+  );
   if (isPhone) {
     return (
       <>
@@ -78,7 +78,7 @@ export function TopicPanel({ topic, own, onClose }: TopicPanelProps) {
         </header>
         <div className="panel-scroll">
           <div className="panel-identity">
-            <TopicPicture topic={topic} size={56} />
+            <PanelPicture topic={topic} size={56} />
             <div className="grow">
               <h1 className="title">
                 <bdi lang={langOf(title, language)}>{title}</bdi>
@@ -87,10 +87,9 @@ export function TopicPanel({ topic, own, onClose }: TopicPanelProps) {
             </div>
           </div>
           <h2 className="hidden-text">{t.frame.details}</h2>
+          {takesInvites(topic) ? <div className="panel-actions">{invite}</div> : null}
           {people}
-          {takesInvites(topic) ? <InviteCard topic={topic} /> : null}
           {links}
-          {photoButtons}
         </div>
       </>
     );
@@ -102,37 +101,16 @@ export function TopicPanel({ topic, own, onClose }: TopicPanelProps) {
       </IconButton>
       <div className="panel-scroll">
         <div className="panel-identity">
-          <TopicPicture topic={topic} size={72} />
+          <PanelPicture topic={topic} size={72} />
           <h2 className="title">
             <bdi lang={langOf(title, language)}>{title}</bdi>
           </h2>
           <Description topic={topic} />
         </div>
         <div className="panel-actions">
-          {takesInvites(topic) ? (
-            <Button
-              icon={<UserPlus {...ICON} />}
-              onClick={() => {
-                useView.getState().setOverlay({ kind: "invite", topic: topic.id });
-              }}
-            >
-              {t.frame.invite}
-            </Button>
-          ) : null}
+          {takesInvites(topic) ? invite : null}
           <NotifyButton topic={topic} />
-          {isNotes(topic) ? null : (
-            <Button
-              look="quiet"
-              icon={<Pencil {...ICON} />}
-              onClick={() => {
-                askForName(topic);
-              }}
-            >
-              {t.frame.rename.do}
-            </Button>
-          )}
         </div>
-        {photoButtons}
         {people}
       </div>
       {links}

@@ -4,6 +4,7 @@ import { useState } from "react";
 import { KeyRound, Phone, UserPlus } from "lucide-react";
 import { Button } from "../../components/Button";
 import { Dialog } from "../../components/Dialog";
+import { Fact } from "../../components/Fact";
 import { Field } from "../../components/Field";
 import { isComposing } from "../../components/focus";
 import { ErrorNotice, Notice } from "../../components/Notice";
@@ -17,7 +18,6 @@ import { useRoster } from "../../stores/private/roster";
 import { useToasts } from "../../stores/app/toasts";
 import { useTopicName } from "../../stores/topics/topics";
 import { useView } from "../../stores/app/view";
-import { Fact } from "./RemoveDialog";
 
 /** In the inbox, where the notification leads. */
 export function KeyRequestNotices() {

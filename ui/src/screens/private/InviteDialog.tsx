@@ -1,5 +1,5 @@
-// Invites somebody whom the user knows, or makes an invite to hand over. Nothing is made before the button is
-// pressed, because all members see each invite in the log.
+// The one screen for inviting: the people whom the user knows, an invite to hand over, and all other invites.
+// Nothing is made before the button is pressed, because all members see each invite in the log.
 import { useState } from "react";
 import { Button } from "../../components/Button";
 import { Details } from "../../components/Details";
@@ -8,76 +8,96 @@ import { Field } from "../../components/Field";
 import { isComposing } from "../../components/focus";
 import { ErrorNotice } from "../../components/Notice";
 import { useAsking } from "../../components/useAsking";
+import { isolated, titleOf } from "../../domain/names";
 import { useLanguage, useText } from "../../i18n";
 import { meaningOf } from "../../i18n/errors";
-import * as ipc from "../../ipc";
-import type { TicketView, TopicView } from "../../ipc/bindings";
-import { useRoster } from "../../stores/private/roster";
+import type { TopicView } from "../../ipc/bindings";
+import { makeInvite } from "../../stores/private/invites";
+import { useRoster, useRosterOf } from "../../stores/private/roster";
 import { InviteKnown } from "./InviteKnown";
-import { useInviteMessage } from "./inviteMessage";
-import { InviteTitle, MadeInvite } from "./MadeInvite";
+import { InviteList } from "./InviteList";
+import { LockedTitle } from "./LockedTitle";
+import { MadeInvite } from "./MadeInvite";
 import { useHindrance } from "./useHindrance";
 
 const HOUR_MS = 3_600_000;
-export const SPANS = { hour: HOUR_MS, day: 24 * HOUR_MS, week: 7 * 24 * HOUR_MS } as const;
+const SPANS = { hour: HOUR_MS, day: 24 * HOUR_MS, week: 7 * 24 * HOUR_MS } as const;
 
 type Choice = { isOnce: boolean; span: keyof typeof SPANS; label: string };
+
+const USUAL: Choice = { isOnce: true, span: "day", label: "" };
 
 export function InviteDialog({ topic, onClose }: { topic: TopicView; onClose: () => void }) {
   const t = useText();
   const p = t.private.invite;
   const language = useLanguage();
   const why = useHindrance(topic);
-  const messageOf = useInviteMessage(topic);
-  const [choice, setChoice] = useState<Choice>({ isOnce: true, span: "day", label: "" });
-  const [invite, setInvite] = useState<TicketView | null>(null);
-  const { isBusy, error, ask } = useAsking();
+  const invites = useRosterOf(topic.id)?.invites ?? [];
+  const [choice, setChoice] = useState(USUAL);
+  // The id of the invite on screen: at first the newest open one that this device made.
+  const [shown, setShown] = useState(
+    () => invites.findLast(({ words }) => words !== undefined)?.id ?? null,
+  );
   const [reason, setReason] = useState<string | null>(null);
+  const { isBusy, error, ask } = useAsking();
+  const show = (id: string | null, because: string | null = null) => {
+    setShown(id);
+    setReason(because);
+    setChoice(USUAL);
+  };
   const makeFor = (name: string | null) =>
     void ask(() =>
       useRoster.getState().change(topic.id, async () => {
         const label = choice.label.trim() === "" ? null : choice.label.trim();
         const isOnce = choice.isOnce || name !== null;
-        setReason(name === null ? null : t.moves.noSafeTopic(name));
-        setInvite(await ipc.makeInvite(topic.id, isOnce, SPANS[choice.span], label));
+        const id = await makeInvite(topic.id, isOnce, SPANS[choice.span], label);
+        show(id, name === null ? null : t.moves.noSafeTopic(name));
       }),
     );
   const make = () => {
     makeFor(null);
   };
-  if (invite !== null) {
-    const message = messageOf(invite.ticket);
-    return <MadeInvite {...{ topic, invite, message, reason, onClose }} hasCode />;
-  }
-  const footer =
-    why === null ? (
-      <>
-        <Button onClick={onClose}>{t.cancel}</Button>
-        <Button look="main" data-first-focus aria-busy={isBusy} onClick={make}>
-          {isBusy ? p.making : p.make}
-        </Button>
-      </>
-    ) : (
-      <Button look="main" data-first-focus onClick={onClose}>
+  const isMaking = why === null && shown === null;
+  const footer = isMaking ? (
+    <>
+      <Button onClick={onClose}>{t.close}</Button>
+      <Button look="main" data-first-focus aria-busy={isBusy} onClick={make}>
+        {isBusy ? p.making : p.make}
+      </Button>
+    </>
+  ) : (
+    <>
+      {why === null ? <Button onClick={() => show(null)}>{p.another}</Button> : null}
+      <Button data-first-focus onClick={onClose}>
         {p.done}
       </Button>
-    );
+    </>
+  );
+  const title = titleOf(topic);
   return (
-    <Dialog isNarrow title={<InviteTitle topic={topic} />} onClose={onClose} footer={footer}>
-      {why === null ? (
+    <Dialog
+      // The pressed button goes, so the dialog takes the focus anew.
+      key={shown}
+      title={<LockedTitle text={p.title(isolated(title))} name={title} />}
+      onClose={onClose}
+      footer={footer}
+    >
+      {why === null ? null : <p className="dialog-text">{why}</p>}
+      {reason === null ? null : <p className="dialog-text">{reason}</p>}
+      {isMaking ? (
         <>
           <InviteKnown topic={topic.id} onNoSafeTopic={makeFor} />
-          <p className="dialog-text">{choice.isOnce ? p.warning : p.warningMany}</p>
+          <p className="dialog-text">{p.howTo}</p>
           <Details label={p.options}>
             <Options choice={choice} setChoice={setChoice} onEnter={make} />
           </Details>
         </>
-      ) : (
-        <p className="dialog-text">{why}</p>
-      )}
+      ) : null}
+      {shown === null ? null : <MadeInvite topic={topic} id={shown} />}
       {error === null ? null : (
         <ErrorNotice error={error} title={p.notMade(meaningOf(error, language))} />
       )}
+      <InviteList topic={topic.id} without={shown} onShow={show} />
     </Dialog>
   );
 }

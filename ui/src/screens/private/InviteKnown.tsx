@@ -11,7 +11,6 @@ import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { ContactView } from "../../ipc/bindings";
 import { knownPeople, useContacts } from "../../stores/people/contacts";
-import { useIsPhone } from "../../stores/app/device";
 import { useRoster, useRosterOf } from "../../stores/private/roster";
 import { useUnheard } from "../../stores/private/unheard";
 
@@ -52,7 +51,6 @@ function Known({ topic, contact, onNoSafeTopic }: InviteKnownProps & { contact: 
   const name = isolated(nameOf(author));
   const { isBusy, error, ask } = useAsking();
   const [isInvited, setInvited] = useState(false);
-  const isPhone = useIsPhone();
   const invite = async () => {
     try {
       await ipc.invitePerson(topic, author.pubkey);
@@ -74,7 +72,6 @@ function Known({ topic, contact, onNoSafeTopic }: InviteKnownProps & { contact: 
             <Name author={author} />
             {contact.has_namesake ? <NameKey author={author} /> : null}
           </span>
-          {isPhone ? <span className="member-remark">{t.phone.getsRequest}</span> : null}
         </span>
         {/* One button for both states, so that it keeps the focus. */}
         <Button

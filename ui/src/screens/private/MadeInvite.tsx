@@ -1,111 +1,112 @@
-// An invite that was just made: its code, the words to compare, and the ways to hand it over.
+// An invite to hand over: its code and text, the words to compare, when it ends, and what became of it.
+import { useState } from "react";
 import { Copy, Download, Share } from "lucide-react";
 import { Button } from "../../components/Button";
 import { copyText } from "../../components/clipboard";
 import { Details } from "../../components/Details";
-import { Dialog } from "../../components/Dialog";
-import { ErrorNotice, Notice } from "../../components/Notice";
+import { ErrorNotice } from "../../components/Notice";
 import { canShare, share } from "../../components/share";
 import { StatusIcon } from "../../components/signs/StatusIcon";
 import { QrCode } from "../../components/signs/QrCode";
 import { useAsking } from "../../components/useAsking";
 import { isArrival } from "../../domain/changes";
-import { isolated, titleOf } from "../../domain/names";
+import { givenName } from "../../domain/names";
 import { moment } from "../../domain/time";
 import { useLanguage, useText } from "../../i18n";
 import * as ipc from "../../ipc";
-import type { TicketView, TopicView } from "../../ipc/bindings";
-import { isTouch } from "../../stores/app/device";
+import type { TopicView } from "../../ipc/bindings";
 import { useToasts } from "../../stores/app/toasts";
+import { useTickets } from "../../stores/private/invites";
 import { useRoster, useRosterOf } from "../../stores/private/roster";
-import { HeardLine, useHeard } from "./Heard";
-import { LockedTitle } from "./LockedTitle";
+import { isPending, useHeard } from "./Heard";
+import { useInviteMessage } from "./inviteMessage";
 import { SafetyWords } from "./SafetyWords";
 import { called } from "./usePersons";
 
 const ICON = { size: 16, strokeWidth: 1.75, "aria-hidden": true } as const;
 
-export function InviteTitle({ topic }: { topic: TopicView }) {
+/** One that this device made. Only the page that made it has its text. */
+export function MadeInvite({ topic, id }: { topic: TopicView; id: string }) {
   const p = useText().private.invite;
-  return <LockedTitle text={p.title(isolated(titleOf(topic)))} name={titleOf(topic)} />;
+  const language = useLanguage();
+  const roster = useRosterOf(topic.id);
+  const made = useTickets((tickets) => tickets[id]);
+  const listed = [...(roster?.invites ?? []), ...(roster?.closedInvites ?? [])].find(
+    (one) => one.id === id,
+  );
+  // They stay on screen when somebody uses the invite meanwhile.
+  const [words] = useState(made?.words ?? listed?.words ?? "");
+  const { isOver, sentence } = useStanding(topic.id, id);
+  const heard = useHeard(topic.id, isOver ? null : id);
+  const { error, ask } = useAsking();
+  const invite = made ?? listed;
+  if (invite === undefined) return null;
+  const end = invite.expires_at === null ? null : Date.parse(invite.expires_at);
+  const label = givenName(listed?.label ?? null);
+  const revoke = () => useRoster.getState().change(topic.id, () => ipc.revokeInvite(topic.id, id));
+  return (
+    <div className="invite-made">
+      {isOver ? null : made === undefined ? (
+        <p className="dialog-text">{p.textGone}</p>
+      ) : (
+        <Ways topic={topic} ticket={made.ticket} />
+      )}
+      {isOver ? null : <p className="help">{invite.once ? p.warning : p.warningMany}</p>}
+      <h3 className="setting-label dialog-remark">{p.words}</h3>
+      <p className="help">{p.wordsMore}</p>
+      <SafetyWords words={words} />
+      <div className="invite-state">
+        <StatusIcon kind={isOver ? "done" : "waiting"} />
+        <div className="grow">
+          {label === null ? null : <bdi>{label}</bdi>}
+          <p role="status">{sentence}</p>
+          {isOver || end === null ? null : (
+            <p className="help">{p.until(moment(end, Date.now(), language))}</p>
+          )}
+        </div>
+        {isOver ? null : (
+          <Button look="danger" size="small" onClick={() => void ask(revoke)}>
+            {p.revoke}
+          </Button>
+        )}
+      </div>
+      {isOver ? null : (
+        <p className="help dialog-remark">
+          {end === null || (heard !== null && isPending(heard)) ? p.onlyNamed : p.mustBeHere}
+        </p>
+      )}
+      {isOver || made === undefined ? null : (
+        <Details>
+          <BareInvite ticket={made.ticket} />
+        </Details>
+      )}
+      {error === null ? null : <ErrorNotice error={error} title={p.notRevoked} />}
+    </div>
+  );
 }
 
-type MadeInviteProps = {
-  topic: TopicView;
-  invite: TicketView;
-  /** What is shared or copied. */
-  message: string;
-  /** Why the user got this in place of a request. */
-  reason?: string | null;
-  hasCode: boolean;
-  onClose: () => void;
-};
-
-export function MadeInvite({ topic, invite, message, reason, hasCode, onClose }: MadeInviteProps) {
+function Ways({ topic, ticket }: { topic: TopicView; ticket: string }) {
   const p = useText().private.invite;
-  const end = moment(Date.parse(invite.expires_at ?? ""), Date.now(), useLanguage());
-  const { isOver, sentence } = useStanding(topic.id, invite);
-  const heard = useHeard(topic.id, isOver ? null : invite.id);
-  const { error, ask } = useAsking();
-  const revoke = () =>
-    useRoster.getState().change(topic.id, () => ipc.revokeInvite(topic.id, invite.id));
+  const message = useInviteMessage(topic)(ticket);
   return (
-    <Dialog
-      title={<InviteTitle topic={topic} />}
-      onClose={onClose}
-      footer={
-        <>
-          <span className="invite-state grow" role="status">
-            <StatusIcon kind={isOver ? "done" : "waiting"} />
-            {sentence}
-          </span>
-          {isOver ? null : (
-            <Button look="danger" onClick={() => void ask(revoke)}>
-              {p.revoke}
-            </Button>
-          )}
-          <Button onClick={onClose}>{p.done}</Button>
-        </>
-      }
-    >
-      {reason == null ? null : <p className="dialog-text">{reason}</p>}
-      <div className="invite-made">
-        {hasCode && !isOver ? <QrCode text={invite.ticket} /> : null}
-        <h3 className="setting-label">{p.words}</h3>
-        <p className="help">{p.wordsMore}</p>
-        <SafetyWords words={invite.words} />
-        {isOver ? null : (
-          <>
-            <div className="invite-ways">
-              {canShare() ? (
-                <Button look="main" icon={<Share {...ICON} />} onClick={() => void share(message)}>
-                  {p.share}
-                </Button>
-              ) : null}
-              <Button
-                look={canShare() ? "plain" : "main"}
-                // On a low screen the focus would scroll the code away.
-                data-first-focus={isTouch() ? undefined : true}
-                icon={<Copy {...ICON} />}
-                onClick={() => void copyText(message)}
-              >
-                {p.copy}
-              </Button>
-            </div>
-            <Notice kind="warn">{invite.once ? p.warning : p.warningMany}</Notice>
-            <p className="help dialog-remark">
-              {invite.has_meeting_place ? p.mustBeHere : p.onlyNamed}
-            </p>
-            {heard === null ? null : <HeardLine view={heard} />}
-            <Details>
-              <p className="help">{p.until(end)}</p>
-              <BareInvite ticket={invite.ticket} />
-            </Details>
-          </>
-        )}
-        {error === null ? null : <ErrorNotice error={error} title={p.notRevoked} />}
+    <>
+      <QrCode text={ticket} />
+      <div className="invite-ways">
+        {canShare() ? (
+          <Button look="main" icon={<Share {...ICON} />} onClick={() => void share(message)}>
+            {p.share}
+          </Button>
+        ) : null}
+        <Button
+          look={canShare() ? "plain" : "main"}
+          data-first-focus
+          icon={<Copy {...ICON} />}
+          onClick={() => void copyText(message)}
+        >
+          {p.copy}
+        </Button>
       </div>
-    </Dialog>
+    </>
   );
 }
 
@@ -143,21 +144,21 @@ async function saveInvite(ticket: string): Promise<void> {
 }
 
 /** What became of the invite, as the log of the topic says. */
-function useStanding(topic: string, made: TicketView): { isOver: boolean; sentence: string } {
+function useStanding(topic: string, id: string): { isOver: boolean; sentence: string } {
   const t = useText();
   const p = t.private.invite;
   const roster = useRosterOf(topic);
   if (roster === undefined) return { isOver: false, sentence: p.unused };
-  const isOpen = roster.invites.some((invite) => invite.id === made.id);
+  const isOpen = roster.invites.some((invite) => invite.id === id);
   const guests = roster.log.flatMap((entry) =>
-    isArrival(entry) && entry.invite === made.id ? [called(entry.by, t)] : [],
+    isArrival(entry) && entry.invite === id ? [called(entry.by, t)] : [],
   );
   if (guests.length > 0) return { isOver: !isOpen, sentence: p.usedBy(guests) };
   // The log that says of it may not be here yet.
-  const isKnown = roster.log.some((entry) => entry.id === made.id);
+  const isKnown = roster.log.some((entry) => entry.id === id);
   if (isOpen || !isKnown) return { isOver: false, sentence: p.unused };
   const isRevoked = roster.log.some(
-    (entry) => entry.what === "withdrew" && entry.invite === made.id,
+    (entry) => entry.what === "withdrew" && entry.invite === id,
   );
   return { isOver: true, sentence: isRevoked ? p.revoked : p.over };
 }

@@ -3,6 +3,7 @@ import { useState } from "react";
 import { History, Phone, TriangleAlert, Undo2 } from "lucide-react";
 import { Button } from "../../components/Button";
 import { Dialog } from "../../components/Dialog";
+import { Fact } from "../../components/Fact";
 import { ErrorNotice } from "../../components/Notice";
 import { Tick } from "../../components/Tick";
 import { useAsking } from "../../components/useAsking";
@@ -15,7 +16,6 @@ import { useToasts } from "../../stores/app/toasts";
 import { forwardUnconfirmed } from "../../stores/private/moves";
 import { useTopic, useTopicName, useTopics } from "../../stores/topics/topics";
 import { useView } from "../../stores/app/view";
-import { Fact } from "./RemoveDialog";
 import { SafetyWords } from "./SafetyWords";
 import { Unconfirmed } from "./Unconfirmed";
 

@@ -1,10 +1,11 @@
 // Before a removal: what it does, and what it cannot undo. The first focus is on the button that
 // changes nothing.
-import { useState, type ReactNode } from "react";
+import { useState } from "react";
 import { Archive, Clock, Eye, KeyRound, Lock, MessageCircle, UserPlus } from "lucide-react";
 import { Avatar } from "../../components/Avatar";
 import { Button } from "../../components/Button";
 import { Dialog } from "../../components/Dialog";
+import { Fact } from "../../components/Fact";
 import { Name, NameKey } from "../../components/Name";
 import { ErrorNotice } from "../../components/Notice";
 import { useAsking } from "../../components/useAsking";
@@ -147,15 +148,5 @@ function Removal({ topic, person, persons, hindrance, onClose }: RemovalProps) {
       )}
       <p className="help dialog-remark">{p.who}</p>
     </Dialog>
-  );
-}
-
-/** One thing that follows from a step, or does not. */
-export function Fact({ icon: Icon, children }: { icon: typeof Lock; children: ReactNode }) {
-  return (
-    <li>
-      <Icon size={16} strokeWidth={1.75} aria-hidden="true" />
-      <span>{children}</span>
-    </li>
   );
 }

@@ -3,6 +3,7 @@
 import { Eye, KeyRound, Shield, UserMinus, UserPlus } from "lucide-react";
 import { Button } from "../../components/Button";
 import { Dialog } from "../../components/Dialog";
+import { Fact } from "../../components/Fact";
 import { ErrorNotice } from "../../components/Notice";
 import { useAsking } from "../../components/useAsking";
 import { isolated, nameOf } from "../../domain/names";
@@ -15,7 +16,6 @@ import { useDevices } from "../../stores/devices/devices";
 import { useRoster } from "../../stores/private/roster";
 import { useToasts } from "../../stores/app/toasts";
 import { LockedTitle } from "./LockedTitle";
-import { Fact } from "./RemoveDialog";
 import { called, usePersons } from "./usePersons";
 import { useTopicName, useTopics } from "../../stores/topics/topics";
 

@@ -8,9 +8,9 @@ import { useText } from "../../i18n";
 import type { AuthorView } from "../../ipc/bindings";
 import { talkThroughPublic } from "../../stores/private/requests";
 
-type ThroughPublicProps = { person: AuthorView; onClose: () => void };
+type ThroughPublicProps = { person: AuthorView; text: string; onClose: () => void };
 
-export function ThroughPublicDialog({ person, onClose }: ThroughPublicProps) {
+export function ThroughPublicDialog({ person, text, onClose }: ThroughPublicProps) {
   const t = useText();
   const p = t.moves.throughPublic;
   const { isBusy, error, ask } = useAsking();
@@ -29,7 +29,7 @@ export function ThroughPublicDialog({ person, onClose }: ThroughPublicProps) {
             aria-busy={isBusy}
             onClick={({ detail }) => {
               // The second half of a double click is no answer.
-              if (detail <= 1) void ask(() => talkThroughPublic(person));
+              if (detail <= 1) void ask(() => talkThroughPublic(person, text));
             }}
           >
             {p.send}

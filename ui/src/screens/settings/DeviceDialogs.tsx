@@ -3,6 +3,7 @@ import { useState } from "react";
 import { Archive, Lock, Unlink } from "lucide-react";
 import { Button } from "../../components/Button";
 import { Dialog } from "../../components/Dialog";
+import { Fact } from "../../components/Fact";
 import { Field } from "../../components/Field";
 import { isComposing, moveFocus } from "../../components/focus";
 import { LossQuestions } from "../../components/LossQuestions";
@@ -16,7 +17,6 @@ import { useDevices } from "../../stores/devices/devices";
 import { useToasts } from "../../stores/app/toasts";
 import { useUnheard } from "../../stores/private/unheard";
 import { OnlyCopies, useOnlyOn } from "../files/OnlyCopies";
-import { Fact } from "../private/RemoveDialog";
 import { CHECKLIST_ID } from "./Checklist";
 
 type DeviceProps = { peer: string; onClose: () => void };

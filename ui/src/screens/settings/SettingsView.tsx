@@ -40,7 +40,6 @@ const GROUPS: readonly SettingsGroup[] = [
   "network",
   "finding",
   "appearance",
-  "language",
   "notifications",
   "privacy",
   "files",
@@ -52,7 +51,6 @@ const BROWSER_GROUPS: readonly SettingsGroup[] = [
   "you",
   "browser",
   "appearance",
-  "language",
   "notifications",
   "privacy",
   "files",
@@ -187,8 +185,6 @@ function Chosen({
       return <Finding />;
     case "appearance":
       return <Appearance />;
-    case "language":
-      return <LanguageGroup />;
     case "notifications":
       return <Notifications />;
     case "privacy":
@@ -296,8 +292,19 @@ function Appearance() {
     value,
     label: t.themes[value],
   }));
+  const languages = (["en", "ja"] as const).map((value) => ({
+    value,
+    label: t.languages[value],
+    lang: value,
+  }));
   return (
     <Group title={t.groups.appearance}>
+      <Choice
+        label={t.languageSetting}
+        value={settings.language}
+        options={languages}
+        onChange={(language) => void change({ language })}
+      />
       <Choice
         label={t.theme}
         value={settings.theme}
@@ -374,26 +381,6 @@ function Privacy() {
         />
       )}
       {error === null ? null : <ErrorNotice error={error} title={t.notSaved} />}
-    </Group>
-  );
-}
-
-function LanguageGroup() {
-  const t = useText();
-  const { settings, change } = useSettings();
-  const languages = (["en", "ja"] as const).map((value) => ({
-    value,
-    label: t.languages[value],
-    lang: value,
-  }));
-  return (
-    <Group title={t.groups.language}>
-      <Choice
-        label={t.languageSetting}
-        value={settings.language}
-        options={languages}
-        onChange={(language) => void change({ language })}
-      />
     </Group>
   );
 }

@@ -34,7 +34,6 @@ export function ThisBrowser() {
           <p className="help">{t.settings.staysThere}</p>
         </div>
       </div>
-      <Push />
       <Switch {...anywhere.keep} isOn={keepsPosts} onChange={setKeepsPosts} />
       <SignOut />
     </Group>

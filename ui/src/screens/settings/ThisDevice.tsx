@@ -3,6 +3,7 @@ import { useState } from "react";
 import { Archive, KeyRound, Trash2, Users } from "lucide-react";
 import { Button } from "../../components/Button";
 import { Dialog } from "../../components/Dialog";
+import { Fact } from "../../components/Fact";
 import { ErrorNotice, Notice } from "../../components/Notice";
 import { SecretField } from "../../components/SecretField";
 import { useAsking } from "../../components/useAsking";
@@ -18,7 +19,6 @@ import { useToasts } from "../../stores/app/toasts";
 import { useUnheard } from "../../stores/private/unheard";
 import { useView } from "../../stores/app/view";
 import { OnlyCopies, useOnlyHere } from "../files/OnlyCopies";
-import { Fact } from "../private/RemoveDialog";
 
 export function ThisDevice() {
   const p = useText().devices;

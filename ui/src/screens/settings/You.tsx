@@ -98,7 +98,7 @@ export function You({ own }: { own: AuthorView }) {
       <div className="setting">
         <h3 className="setting-label">{t.files.photo.title}</h3>
         <p className="help">{t.files.photo.help}</p>
-        <PhotoButtons topic={null} hasPhoto={hasPhoto} />
+        <PhotoButtons hasPhoto={hasPhoto} />
       </div>
       <Muted />
       <Details>

@@ -12,6 +12,7 @@ import { useTopicName, useTopics } from "../../stores/topics/topics";
 import { useUndelivered } from "../../stores/private/undelivered";
 import { useReminded, useUnheard } from "../../stores/private/unheard";
 import { useView } from "../../stores/app/view";
+import { BackupReminder } from "./BackupReminder";
 
 /** No event tells that a member has heard. */
 const ASK_MS = 5000;
@@ -68,6 +69,7 @@ export function Reminders() {
       <TopicWarnings />
       <KeyReminder />
       <RoomReminder />
+      <BackupReminder />
     </div>
   );
 }

@@ -282,7 +282,7 @@ function NoTopic() {
           <Button
             look="main"
             onClick={() => {
-              useView.getState().setOverlay({ kind: "join" });
+              useView.getState().setOverlay({ kind: "pencil" });
             }}
           >
             {t.start.pencil}

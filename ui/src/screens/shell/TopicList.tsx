@@ -65,7 +65,7 @@ export function TopicList({ own }: { own: AuthorView }) {
         <IconButton
           label={t.start.pencil}
           onClick={() => {
-            setOverlay({ kind: "join" });
+            setOverlay({ kind: "pencil" });
           }}
         >
           <SquarePen size={18} strokeWidth={1.75} />

@@ -1,6 +1,6 @@
 // One topic in the list. A conversation has a tall row with its last line, any other topic a short one.
 import { memo, useEffect, useRef, useState, type ReactNode } from "react";
-import { BellOff, Lock, Pin } from "lucide-react";
+import { BellOff, Lock, Mailbox, Pin } from "lucide-react";
 import { ContextMenu, pointOf, type Point } from "../../components/ContextMenu";
 import { NameKey } from "../../components/Name";
 import { DeliveryMark } from "../../components/signs/DeliveryMark";
@@ -126,8 +126,10 @@ function Conversation({ topic, signs, count }: BodyProps) {
   useNicknames();
   const title = titleOf(topic);
   const waiting = useWaiting(topic);
+  const hasProposal = topic.mailbox?.proposal != null;
   const isOwnLast =
     waiting === undefined &&
+    !hasProposal &&
     firstMessagesOf(topic).length === 0 &&
     last !== undefined &&
     isOwnPost(last, own) &&
@@ -148,17 +150,29 @@ function Conversation({ topic, signs, count }: BodyProps) {
           )}
         </span>
         <span className="row-line">
-          {waiting === undefined ? (
-            <LastLine topic={topic} isOwn={isOwnLast} />
-          ) : (
+          {waiting !== undefined ? (
             <>
               <UnsentPreview message={waiting} />
               <WaitingSign message={waiting} />
             </>
+          ) : hasProposal ? (
+            <Proposed />
+          ) : (
+            <LastLine topic={topic} isOwn={isOwnLast} />
           )}
           {count ?? (isOwnLast ? <DeliveryMark delivery={last.delivery} /> : null)}
         </span>
       </span>
+    </>
+  );
+}
+
+/** Stands for the last line until the user has answered a member who suggests a mailbox. */
+function Proposed() {
+  return (
+    <>
+      <Mailbox {...SIGN} aria-hidden="true" />
+      <span className="row-last row-typing ellipsis">{useText().mailbox.proposal.listed}</span>
     </>
   );
 }

@@ -9,10 +9,10 @@ import { useOwn } from "../../stores/app/app";
 import { useIsPhone } from "../../stores/app/device";
 import { useMembers } from "../../stores/people/members";
 import {
-  useIsOnline,
   useKnowsPresence,
   useLastSeen,
   useOnline,
+  useWhereabouts,
 } from "../../stores/people/presence";
 import { useRosterOf } from "../../stores/private/roster";
 import { useToday } from "./useToday";
@@ -22,16 +22,16 @@ const NAMED_MAX = 3;
 
 const SEARCHING: readonly (ConnectionState | null)[] = ["starting", "discovering", "connecting"];
 
-/** "online", or "away since 14:10". */
+/** "online", "away", or "offline since 14:10". */
 export function Whereabouts({ pubkey }: { pubkey: string }) {
   const p = useText().frame;
   const language = useLanguage();
   const today = useToday();
-  const isOnline = useIsOnline(pubkey);
+  const where = useWhereabouts(pubkey);
   const lastSeen = useLastSeen(pubkey);
   if (!useKnowsPresence()) return null;
-  if (isOnline) return p.online;
-  return p.away(lastSeen === null ? null : moment(lastSeen, today, language));
+  if (where !== "offline") return p[where];
+  return p.offline(lastSeen === null ? null : moment(lastSeen, today, language));
 }
 
 /** Who else is online in the topic on screen. Nothing until the node has answered. */

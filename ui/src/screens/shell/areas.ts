@@ -8,7 +8,12 @@ import { FOCUSABLE, focusComposer, isTyping, moveFocus } from "../../components/
  */
 const AREA = "[data-arrows]";
 
-const isShown = (element: Element) => element.closest("[hidden]") === null;
+/** Whether neither an attribute nor the layout of this width hides it. */
+function isShown(element: Element | null): boolean {
+  if (element === null) return true;
+  const isHidden = element.hasAttribute("hidden") || getComputedStyle(element).display === "none";
+  return !isHidden && isShown(element.parentElement);
+}
 
 /** What had the focus last in each area. */
 const left = new WeakMap<Element, HTMLElement>();

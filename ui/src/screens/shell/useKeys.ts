@@ -87,7 +87,7 @@ function withControl(event: KeyboardEvent): boolean {
       view.setOverlay({ kind: "palette" });
       return true;
     case "n":
-      view.setOverlay({ kind: "join" });
+      view.setOverlay({ kind: "pencil" });
       return true;
     case "f":
       useSearch.getState().setTopic(event.shiftKey ? null : view.topic);

@@ -13,6 +13,7 @@ import {
 import { Avatar } from "../../components/Avatar";
 import { Button } from "../../components/Button";
 import { isComposing } from "../../components/focus";
+import { Details } from "../../components/Details";
 import { Field } from "../../components/Field";
 import { ErrorNotice, Notice } from "../../components/Notice";
 import { onPastedSecret } from "../../components/onPastedSecret";
@@ -138,13 +139,10 @@ export function FirstStart({ author, keyStore, suggested }: FirstStartProps) {
     <div className="first">
       <aside className="first-side" aria-label="kukuri">
         <Cloth />
-        <div className="first-motto">
-          <p className="first-brand">
-            <Mark size={24} />
-            <span>kukuri</span>
-          </p>
-          <p className="first-motto-line">{t.motto}</p>
-        </div>
+        <p className="first-brand">
+          <Mark size={24} />
+          <span>kukuri</span>
+        </p>
       </aside>
       <main className="first-main">
         <Switches />
@@ -156,8 +154,16 @@ export function FirstStart({ author, keyStore, suggested }: FirstStartProps) {
           }}
         >
           <h1 className="display">{ipc.isBrowser() ? t.browsers.first.title : t.howToBegin}</h1>
+          <p className="first-about">{t.whatItIs}</p>
           {ipc.isBrowser() ? (
-            <p className="help">{t.browsers.first.keyStays}</p>
+            <Details label={t.browsers.first.haveAccount}>
+              <p className="help">{t.browsers.first.comeBack}</p>
+              <p className="help selectable">
+                <code>kukuri restore FILE</code>
+                <br />
+                <code>kukuri device accept</code>
+              </p>
+            </Details>
           ) : (
             <Ways
               way={way}

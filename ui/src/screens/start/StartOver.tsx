@@ -4,12 +4,12 @@ import { useState } from "react";
 import { Archive, KeyRound, Trash2, UserPlus } from "lucide-react";
 import { Button } from "../../components/Button";
 import { Dialog } from "../../components/Dialog";
+import { Fact } from "../../components/Fact";
 import { ErrorNotice } from "../../components/Notice";
 import { useAsking } from "../../components/useAsking";
 import { Tick } from "../../components/Tick";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
-import { Fact } from "../private/RemoveDialog";
 
 export function StartOver({ onClose }: { onClose: () => void }) {
   const t = useText();

@@ -4,6 +4,7 @@ import { isolated, nameOf } from "../../domain/names";
 import { useText } from "../../i18n";
 import type { TopicView } from "../../ipc/bindings";
 import { useTyping } from "../../stores/people/presence";
+import { MailboxLink } from "../mailbox/Offer";
 
 /** A post waits this long before the line explains why. */
 const EXPLAIN_AFTER_MS = 60_000;
@@ -33,9 +34,12 @@ export function StatusLine({ topic, waitingSince }: StatusLineProps) {
         </p>
       )}
       <p className="why-waiting" aria-live="polite">
-        {isLong && names.length === 0
-          ? c.whyWaiting[topic.talk === undefined ? topic.visibility : "talk"]
-          : null}
+        {isLong && names.length === 0 ? (
+          <>
+            {c.whyWaiting[topic.talk === undefined ? topic.visibility : "talk"]}{" "}
+            <MailboxLink topic={topic} />
+          </>
+        ) : null}
       </p>
     </div>
   );

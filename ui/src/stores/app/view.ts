@@ -26,7 +26,6 @@ export type SettingsGroup =
   | "network"
   | "finding"
   | "appearance"
-  | "language"
   | "notifications"
   | "privacy"
   | "files"
@@ -50,15 +49,19 @@ export type Overlay =
   | CommunityOverlay
   /** A link to a public topic before it is used. */
   | { kind: "join-link"; link: string; preview: LinkPreview }
+  /** Finds a person or a topic, or leads to a new one. */
+  | { kind: "pencil" }
+  /** To a person with whom the user has no talk yet. */
+  | { kind: "first-message"; person: AuthorView }
   /** With `name` and `error` after a join by name has failed elsewhere. */
-  | { kind: "join"; as?: Adding; name?: string; error?: AppError }
+  | { kind: "join"; as: Adding; name?: string; error?: AppError }
   | { kind: "palette" }
   | { kind: "shortcuts" }
   | { kind: "leave"; topic: TopicId }
   /** With `taken` if the topic is new, and the user has another one of that name. */
   | { kind: "rename"; topic: TopicId; taken?: string }
   /** Asks whether a request to talk may go through a public topic after a theft. */
-  | { kind: "through-public"; person: AuthorView }
+  | { kind: "through-public"; person: AuthorView; text: string }
   | { kind: "rename-person"; author: AuthorView }
   /** Deletes a private topic that this device is not in. */
   | { kind: "erase"; topic: TopicId }
@@ -76,9 +79,9 @@ export type Overlay =
   | { kind: "closing" }
   /** An invite before it is used. Its text is a secret. */
   | { kind: "check-invite"; ticket: string; claims: TicketPreview }
-  /** In a private topic: makes an invite, shows the open ones, and what was changed. */
+  /** In a private topic: its invites, what was changed, and a new key. */
   | { kind: "invite"; topic: TopicId }
-  | { kind: "invites" | "changes" | "new-key"; topic: TopicId }
+  | { kind: "changes" | "new-key"; topic: TopicId }
   | { kind: "mailbox"; topic: TopicId }
   /** A member of a private topic, who is removed or made an admin. */
   | { kind: "remove" | "admin"; topic: TopicId; pubkey: string }

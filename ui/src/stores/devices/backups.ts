@@ -10,6 +10,7 @@ type BackupsStore = {
   /** Whether the form that switches automatic backups on is open. */
   isChoosing: boolean;
   setChoosing: (isChoosing: boolean) => void;
+  loadUnsaved: () => Promise<void>;
   /** Reads `unsaved`, and the checklist for its last line. */
   load: () => Promise<void>;
   /** Ends the warnings until the user makes a backup. Throws if that fails. */
@@ -22,9 +23,12 @@ export const useBackups = create<BackupsStore>((set, get) => ({
   setChoosing: (isChoosing) => {
     set({ isChoosing });
   },
-  load: async () => {
+  loadUnsaved: async () => {
     // A node of an earlier release cannot tell.
     set({ unsaved: await ipc.unsavedTopics().catch(() => []) });
+  },
+  load: async () => {
+    await get().loadUnsaved();
     await useDevices.getState().load();
   },
   decline: async () => {

@@ -110,6 +110,12 @@ export function forgetPresence(): void {
 export const useIsOnline = (pubkey: string): boolean =>
   usePresence((store) => store.online.has(pubkey));
 
+/** `online` while a person uses kukuri, and `away` while it only runs. Oneself and strangers are `offline`. */
+export const useWhereabouts = (pubkey: string): "online" | "away" | "offline" =>
+  usePresence(({ online, connected }) =>
+    online.has(pubkey) ? "online" : connected.has(pubkey) ? "away" : "offline",
+  );
+
 /** False until the node has answered. A node of an earlier release never does. */
 export const useKnowsPresence = (): boolean => usePresence((store) => store.sharesTyping !== null);
 
@@ -123,10 +129,10 @@ export const useConnected = (): ReadonlySet<string> => usePresence((store) => st
 export const useReadMarks = (topic: string): readonly ReadView[] =>
   usePresence((store) => store.read[topic] ?? UNREAD);
 
-/** When an absent person was last online, in milliseconds; null if this device never saw them. */
+/** When a device of an offline person was last connected, in milliseconds; null if this device never saw one. */
 export const useLastSeen = (pubkey: string): number | null =>
   usePresence((store) => {
-    const at = store.people.get(pubkey)?.last_active ?? null;
+    const at = store.people.get(pubkey)?.last_seen ?? null;
     return at === null ? null : Date.parse(at);
   });
 

@@ -13,6 +13,8 @@ import { openAdded } from "../topics/joining";
 import { useToasts } from "../app/toasts";
 import { useTopics } from "../topics/topics";
 import { useView } from "../app/view";
+import { useDrafts } from "../writing/drafts";
+import { sendDraft } from "../writing/sending";
 
 const REFRESH_MS = 1000;
 
@@ -116,9 +118,15 @@ export async function acceptAnew({ id, by }: RequestView): Promise<void> {
   if (await openTalk(by)) forget(id);
 }
 
-/** Opens the talk with a person. If there is none yet, they are asked. */
+/** Opens the talk with a person. If neither has begun one, the user first writes a message. */
 export async function talkTo(person: AuthorView): Promise<void> {
-  if (await mayTalkTo(person)) await openTalk(person);
+  if (!(await mayTalkTo(person))) return;
+  const isTheirs = (one: AuthorView | undefined) => one?.pubkey === person.pubkey;
+  const isBegun =
+    useTopics.getState().topics.some(({ talk }) => isTheirs(talk?.with)) ||
+    useRequests.getState().requests.some((one) => isTheirs(one.by) && one.invited_to === null);
+  if (isBegun) await openTalk(person);
+  else useView.getState().setOverlay({ kind: "first-message", person });
 }
 
 /** Starts a new talk in place of one that is over, although a meeting might mend that. */
@@ -175,32 +183,43 @@ async function hasNoRestartRequest(person: AuthorView): Promise<boolean> {
   return false;
 }
 
-/** Asks the node for a person's talk. Null if the user is first asked about the way through a public topic. */
-export async function requestTalk(person: AuthorView): Promise<TopicView | null> {
+/**
+ * Asks the node for a person's talk. Null if the user is first asked about the way through a public topic;
+ * that question keeps their first message, `text`.
+ */
+export async function requestTalk(person: AuthorView, text = ""): Promise<TopicView | null> {
   try {
     const talk = await ipc.talk(person.pubkey);
     void useUndelivered.getState().load();
     return talk;
   } catch (thrown) {
     if (ipc.errorOf(thrown).remedy?.kind !== "send_ticket_or_agree") throw thrown;
-    useView.getState().setOverlay({ kind: "through-public", person });
+    useView.getState().setOverlay({ kind: "through-public", person, text });
     return null;
   }
 }
 
 /** Opens a talk after the user's yes to that way. */
-export async function talkThroughPublic(person: AuthorView): Promise<void> {
+export async function talkThroughPublic(person: AuthorView, text: string): Promise<void> {
   const talk = await ipc.talk(person.pubkey, true);
   useView.getState().setOverlay(null);
-  opened(talk);
+  begun(talk, text);
 }
 
-/** Returns whether the talk is open. */
-async function openTalk(person: AuthorView): Promise<boolean> {
+function begun(talk: TopicView, text: string): void {
+  opened(talk);
+  if (text === "") return;
+  const destination = { topic: talk.id, root: null };
+  useDrafts.getState().write(destination, text);
+  sendDraft(destination, null);
+}
+
+/** Returns whether the talk is open. Then `text` is on its way, if there is any. */
+export async function openTalk(person: AuthorView, text = ""): Promise<boolean> {
   const name = isolated(nameOf(person));
   try {
-    const talk = await requestTalk(person);
-    if (talk !== null) opened(talk);
+    const talk = await requestTalk(person, text);
+    if (talk !== null) begun(talk, text);
     return talk !== null;
   } catch (thrown) {
     useToasts.getState().show({

@@ -1,9 +1,8 @@
 // The invites of a private topic, and who used them. An open one can be revoked.
 import { useState } from "react";
-import { UserPlus } from "lucide-react";
 import { Avatar } from "../../components/Avatar";
 import { Button } from "../../components/Button";
-import { Dialog } from "../../components/Dialog";
+import { Details } from "../../components/Details";
 import { ErrorNotice } from "../../components/Notice";
 import { Told } from "../../components/Told";
 import { givenName } from "../../domain/names";
@@ -12,78 +11,69 @@ import { useLanguage, useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { AppError, InviteView } from "../../ipc/bindings";
 import { useRoster, useRosterOf } from "../../stores/private/roster";
-import { useView } from "../../stores/app/view";
 import { called } from "./usePersons";
 
 /** Closed invites at first, and added by each press. */
 const CLOSED_SHOWN = 20;
 
-export function InvitesDialog({ topic, onClose }: { topic: string; onClose: () => void }) {
+type InviteListProps = {
+  topic: string;
+  /** The id of the invite that is on screen already. */
+  without: string | null;
+  onShow: (id: string) => void;
+};
+
+export function InviteList({ topic, without, onShow }: InviteListProps) {
   const t = useText();
   const p = t.private;
   const roster = useRosterOf(topic);
-  const invites = roster?.invites ?? [];
-  const closed = [...(roster?.closedInvites ?? [])].sort((a, b) => b.at.localeCompare(a.at));
+  const others = (invites: readonly InviteView[] = []) => invites.filter(({ id }) => id !== without);
+  const open = others(roster?.invites);
+  const closed = others(roster?.closedInvites).sort((a, b) => b.at.localeCompare(a.at));
   const [limit, setLimit] = useState(CLOSED_SHOWN);
   const [error, setError] = useState<AppError | null>(null);
   const revoke = async (id: string) => {
     setError(await useRoster.getState().change(topic, () => ipc.revokeInvite(topic, id)));
   };
   return (
-    <Dialog
-      title={p.invites}
-      onClose={onClose}
-      footer={
+    <>
+      {open.length === 0 ? null : (
         <>
-          <Button
-            icon={<UserPlus size={14} strokeWidth={2} aria-hidden="true" />}
-            onClick={() => {
-              useView.getState().setOverlay({ kind: "invite", topic });
-            }}
-          >
-            {p.inviteSomebody}
-          </Button>
-          <Button look="main" data-first-focus onClick={onClose}>
-            {p.invite.done}
-          </Button>
-        </>
-      }
-    >
-      {invites.length === 0 ? <p className="dialog-text">{p.open.none}</p> : null}
-      <ul className="invites">
-        {invites.map((invite) => (
-          <OneInvite key={invite.id} invite={invite} onRevoke={() => void revoke(invite.id)} />
-        ))}
-      </ul>
-      {error === null ? null : <ErrorNotice error={error} title={p.invite.notRevoked} />}
-      {closed.length === 0 ? null : (
-        <>
-          <h3 className="setting-label dialog-remark">{p.open.closed}</h3>
+          <h3 className="setting-label dialog-remark">{p.open.title}</h3>
           <ul className="invites">
-            {closed.slice(0, limit).map((invite) => (
-              <OneInvite key={invite.id} invite={invite} onRevoke={null} />
+            {open.map((invite) => (
+              <OneInvite
+                key={invite.id}
+                invite={invite}
+                onShow={() => onShow(invite.id)}
+                onRevoke={() => void revoke(invite.id)}
+              />
             ))}
           </ul>
         </>
       )}
-      {closed.length > limit ? (
-        <button
-          type="button"
-          className="link"
-          onClick={() => {
-            setLimit(limit + CLOSED_SHOWN);
-          }}
-        >
-          {t.showMore}
-        </button>
-      ) : null}
-    </Dialog>
+      {error === null ? null : <ErrorNotice error={error} title={p.invite.notRevoked} />}
+      {closed.length === 0 ? null : (
+        <Details label={p.open.closed}>
+          <ul className="invites">
+            {closed.slice(0, limit).map((invite) => (
+              <OneInvite key={invite.id} invite={invite} />
+            ))}
+          </ul>
+          {closed.length > limit ? (
+            <button type="button" className="link" onClick={() => setLimit(limit + CLOSED_SHOWN)}>
+              {t.showMore}
+            </button>
+          ) : null}
+        </Details>
+      )}
+    </>
   );
 }
 
-type OneInviteProps = { invite: InviteView; onRevoke: (() => void) | null };
+type OneInviteProps = { invite: InviteView; onShow?: () => void; onRevoke?: () => void };
 
-function OneInvite({ invite, onRevoke }: OneInviteProps) {
+function OneInvite({ invite, onShow, onRevoke }: OneInviteProps) {
   const t = useText();
   const language = useLanguage();
   const p = t.private;
@@ -112,7 +102,11 @@ function OneInvite({ invite, onRevoke }: OneInviteProps) {
           </p>
         )}
       </div>
-      {onRevoke === null ? null : (
+      {invite.words !== undefined ? (
+        <Button size="small" aria-label={`${p.open.show}: ${label ?? whom}`} onClick={onShow}>
+          {p.open.show}
+        </Button>
+      ) : onRevoke === undefined ? null : (
         <Button
           look="danger"
           size="small"

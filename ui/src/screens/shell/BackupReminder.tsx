@@ -1,0 +1,47 @@
+// Reminds of keys that no backup has, once somebody else depends on them. Only the window can make a backup.
+import { useEffect } from "react";
+import { ArchiveRestore } from "lucide-react";
+import { usePoll } from "../../components/usePoll";
+import { useText } from "../../i18n";
+import * as ipc from "../../ipc";
+import { useView } from "../../stores/app/view";
+import { useBackups } from "../../stores/devices/backups";
+import { knownPeople, useContacts } from "../../stores/people/contacts";
+import { useTopics } from "../../stores/topics/topics";
+
+/** No event tells of a backup that a command has made. */
+const ASK_MS = 10_000;
+
+export function BackupReminder() {
+  const p = useText().devices.auto.reminder;
+  const knowsSomebody = useContacts((store) => knownPeople(store.contacts).length > 0);
+  const topics = useTopics((store) => store.topics.length);
+  const { unsaved, loadUnsaved } = useBackups();
+  const isDue = knowsSomebody && unsaved.length > 0;
+  useEffect(() => {
+    if (knowsSomebody) void loadUnsaved();
+  }, [knowsSomebody, topics, loadUnsaved]);
+  usePoll(isDue, ASK_MS, loadUnsaved);
+  if (!isDue) return null;
+  const setUp = () => {
+    useView.getState().openSettings("devices");
+    useBackups.getState().setChoosing(true);
+  };
+  return (
+    <div className="reminder">
+      <ArchiveRestore size={16} strokeWidth={1.75} aria-hidden="true" />
+      <div>
+        <p>{p.why}</p>
+        {ipc.isBrowser() ? (
+          <p>
+            {p.onComputer} <code className="selectable">kukuri backup --auto FOLDER</code>
+          </p>
+        ) : (
+          <button type="button" className="link" onClick={setUp}>
+            {p.setUp}
+          </button>
+        )}
+      </div>
+    </div>
+  );
+}

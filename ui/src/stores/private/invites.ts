@@ -1,0 +1,14 @@
+// The texts of the invites that this page has made. They are secrets, and last only as long as the page.
+import { create } from "zustand";
+import * as ipc from "../../ipc";
+import type { TicketView } from "../../ipc/bindings";
+
+/** By the id of the invite. */
+export const useTickets = create<Readonly<Record<string, TicketView>>>(() => ({}));
+
+/** Makes an invite, and returns its id. */
+export async function makeInvite(...asked: Parameters<typeof ipc.makeInvite>): Promise<string> {
+  const made = await ipc.makeInvite(...asked);
+  useTickets.setState({ [made.id]: made });
+  return made.id;
+}
