@@ -33,13 +33,13 @@ const EXAMPLES: AfterHelp = AfterHelp(&[
         "Examples:\n\
          \x20 kukuri demo                          # three nodes on this machine find each other and talk\n\
          \x20 kukuri join lobby                    # chat in the topic #lobby\n\
-         \x20 echo hello | kukuri join lobby       # post a line and end\n\
+         \x20 echo hello | kukuri join lobby       # send a line and end\n\
          \x20 kukuri --profile work join team      # as another person, with another database\n\
          \x20 kukuri post --help                   # the options and examples of a command",
         "例:\n\
          \x20 kukuri demo                          # このマシンの三つのノードが互いを見つけて話す\n\
          \x20 kukuri join lobby                    # トピック #lobby でチャットする\n\
-         \x20 echo hello | kukuri join lobby       # 一行を投稿して終わる\n\
+         \x20 echo hello | kukuri join lobby       # 一行を送信して終わる\n\
          \x20 kukuri --profile work join team      # 別の人として、別のデータベースで参加する\n\
          \x20 kukuri post --help                   # コマンドのオプションと例を表示する",
     ),
@@ -78,7 +78,7 @@ pub struct ProfileArgs {
     #[arg(long, value_name = "DIR", env = "KUKURI_HOME", global = true)]
     pub home: Option<PathBuf>,
     #[arg(help = pick(
-        "Profile: its own identity, database and port",
+        "Profile: its own account, database and port",
         "プロファイル。アカウント、データベース、ポートを別に持つ",
     ))]
     #[arg(
@@ -176,8 +176,8 @@ pub enum Command {
     #[command(after_help = web::WEB_EXAMPLES)]
     Web(WebArgs),
     #[command(about = pick(
-        "Post a text, pictures or files in a joined topic",
-        "参加しているトピックに文章、画像、ファイルを投稿する",
+        "Send a text, pictures or files to a joined topic",
+        "参加しているトピックに文章、画像、ファイルを送信する",
     ))]
     #[command(after_help = POST_EXAMPLES)]
     Post(PostArgs),
@@ -205,7 +205,7 @@ pub enum Command {
         #[arg(help = pick(
             "Only messages of this author: a name that only one author has, at least 8 digits of the \
              key, npub1... or 'you'",
-            "この投稿者のメッセージだけ。一人だけの名前、鍵の先頭 8 桁以上、npub1...、自分なら 'you'",
+            "この人のメッセージだけ。一人だけの名前、鍵の先頭 8 桁以上、npub1...、自分なら 'you'",
         ))]
         #[arg(long, value_name = "AUTHOR")]
         author: Option<String>,
@@ -228,7 +228,7 @@ pub enum Command {
         #[arg(long, conflicts_with = "circle")]
         all: bool,
         #[arg(help = pick(
-            "With a founder: only the messages of welcomed people, also with --json",
+            "With a founder: only the messages of approved people, also with --json",
             "創設者がいるとき、--json でも承認された人のメッセージだけを表示する",
         ))]
         #[arg(long)]
@@ -455,16 +455,16 @@ pub enum Command {
     },
     #[command(about = pick(
         "Hide somebody's messages on your devices; without a name, list the muted people",
-        "投稿者のメッセージを自分のデバイスで隠す。省略すると、ミュートしている人を表示する",
+        "指定した人のメッセージを自分のデバイスで隠す。省略すると、ミュートしている人を表示する",
     ))]
     #[command(after_help = MUTE_EXAMPLES)]
     Mute {
         #[arg(help = shared::author())]
         author: Option<String>,
         #[arg(help = pick(
-            "Also remove the files that they have posted from this device, as 'kukuri file forget' \
+            "Also remove the files that they have sent from this device, as 'kukuri file forget' \
              does",
-            "その人が投稿したファイルも、'kukuri file forget' と同じようにこのデバイスから破棄する",
+            "その人が送信したファイルも、'kukuri file forget' と同じようにこのデバイスから破棄する",
         ))]
         #[arg(long, requires = "author")]
         forget_files: bool,
@@ -482,7 +482,7 @@ pub enum Command {
         author: String,
     },
     #[command(about = pick(
-        "List the people who wait for a welcome in a topic with a founder",
+        "List the people who wait for approval in a topic with a founder",
         "創設者のいるトピックで、承認を待っている人を表示する",
     ))]
     #[command(after_help = community::NEWCOMERS_EXAMPLES)]
@@ -491,7 +491,7 @@ pub enum Command {
         "As a moderator, show the messages of a person to everybody",
         "モデレーターとして人を承認し、そのメッセージを全員に表示する",
     ))]
-    #[command(after_help = community::LABEL_EXAMPLES)]
+    #[command(name = "approve", alias = "welcome", after_help = community::LABEL_EXAMPLES)]
     Welcome(LabelArgs),
     #[command(about = pick(
         "As a moderator, hide a person or a message from everybody who follows the founder",
@@ -585,12 +585,12 @@ pub enum Command {
         topic: String,
     },
     #[command(about = pick(
-        "Your identity: show it, set your name, copy or replace your key, move your keys",
+        "Your account: show it, set your name, copy or replace your key, move your keys",
         "自分の名前と鍵。表示、名前の設定、鍵の書き出しと入れ替え、保管場所の移動",
     ))]
     Identity(IdentityArgs),
     #[command(about = pick(
-        "Make a backup: your identity, your topics and all messages in one encrypted file",
+        "Make a backup: your account, your topics and all messages in one encrypted file",
         "バックアップを作る。アカウント、トピック、すべてのメッセージを一つの暗号化したファイルに入れる",
     ))]
     #[command(after_help = backup::BACKUP_EXAMPLES)]
@@ -626,7 +626,7 @@ pub enum Command {
     #[command(after_help = DOCTOR_EXAMPLES)]
     Doctor {
         #[arg(help = pick(
-            "Also write a report to this new file, which is safe to post in public",
+            "Also write a report to this new file, which is safe to share in public",
             "公開しても安全な報告を、この新しいファイルにも書く",
         ))]
         #[arg(long, value_name = "FILE")]
@@ -843,7 +843,7 @@ const INBOX_EXAMPLES: AfterHelp = AfterHelp(&[
         "Replies to other people in a thread of yours are listed too. Reactions to one message\n\
          are one item. Muted authors are left out.",
         "あなたのいるスレッドで、ほかの人への返信も表示する。一つのメッセージへのリアクションは 1 件にまとめる。\n\
-         ミュートした投稿者は表示しない。",
+         ミュートした人は表示しない。",
     ),
     Examples(&[
         "kukuri inbox",
@@ -988,10 +988,10 @@ const MAN_EXAMPLES: AfterHelp = AfterHelp(&[Examples(&["kukuri man ~/.local/shar
 
 const JOIN_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
-        "In the chat, /help lists the commands, such as /reply, /react and /search. To post a line that\n\
+        "In the chat, /help lists the commands, such as /reply, /react and /search. To send a line that\n\
          begins with /, type //. Ctrl-C or Ctrl-D ends the chat, and you stay a member. /leave, or kukuri\n\
          topic leave, leaves the topic. If standard input is a pipe, each line becomes a message.",
-        "チャットでは /help でコマンドの一覧が見られる。/reply、/react、/search など。/ で始まる行を投稿するには\n\
+        "チャットでは /help でコマンドの一覧が見られる。/reply、/react、/search など。/ で始まる行を送信するには\n\
          // と書く。Ctrl-C か Ctrl-D でチャットを終えても、参加は続く。退出するには /leave か\n\
          kukuri topic leave を使う。標準入力がパイプなら、一行が一つのメッセージになる。",
     ),

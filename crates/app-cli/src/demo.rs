@@ -191,7 +191,7 @@ async fn talk(nodes: &[Running], topic: &TopicName) -> Result<Report, Failure> {
     for member in &members {
         line(&say!(
             "  {name}  author {author}, endpoint {endpoint}",
-            "  {name}  投稿者 {author}、エンドポイント {endpoint}",
+            "  {name}  アカウント {author}、エンドポイント {endpoint}",
             name = padded(member.name, 5),
             author = member.client.author().short(),
             endpoint = member.client.peer_id().short()
@@ -204,8 +204,8 @@ async fn talk(nodes: &[Running], topic: &TopicName) -> Result<Report, Failure> {
     }
     let posts = POSTS_EACH * NAMES.len();
     line(&say!(
-        "each posts {n} times: {posts} messages, {deliveries} deliveries",
-        "それぞれ {n} 件ずつ投稿して、メッセージ {posts} 件、配信 {deliveries} 件",
+        "{n} from each: {posts} messages, {deliveries} deliveries",
+        "それぞれ {n} 件ずつ送信して、メッセージ {posts} 件、配信 {deliveries} 件",
         n = POSTS_EACH,
         posts = posts,
         deliveries = posts * (NAMES.len() - 1)

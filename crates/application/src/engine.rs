@@ -485,7 +485,13 @@ impl Engine {
         let events = newest.iter().map(|stored| &stored.event);
         for event in events.filter(|event| matches!(event.meaning(), Meaning::Invitation(_))) {
             let inner = &self.inner;
-            let taking = tasks::take_sealed(inner.ports.book.as_ref(), &inner.local, &inner.audience, topic.keys(), event);
+            let taking = tasks::take_sealed(
+                inner.ports.book.as_ref(),
+                &inner.local,
+                &inner.audience,
+                topic.keys(),
+                event,
+            );
             if let Some(news) = Box::pin(taking).await? {
                 topic.announce(news);
             }

@@ -339,8 +339,8 @@ impl Chat {
             let n = render::grouped(self.refused);
             let lines = if self.refused == 1 { "line" } else { "lines" };
             let message = words!(
-                "{n} {lines} could not be posted",
-                "{n} 行を投稿できませんでした"
+                "{n} {lines} could not be sent",
+                "{n} 行を送信できませんでした"
             );
             return Err(Failure::new(Code::LinesRefused, message));
         }

@@ -28,7 +28,7 @@ pub async fn found(
     let keys = people.iter().map(|person| person.pubkey).collect();
     let announcement = posts_link.then(|| {
         say!(
-            "I moderate this topic now. Open this link to see only welcomed people:",
+            "I moderate this topic now. Open this link to see only approved people:",
             "このトピックのモデレーターになりました。このリンクを開くと、承認された人のメッセージだけが表示されます:"
         )
     });

@@ -162,7 +162,7 @@ pub async fn author_of(client: &Client, who: &str) -> Result<AuthorView, Failure
         let who = text::one_line(who);
         let message = words!(
             "'{who}' is not an author's name or key",
-            "'{who}' は投稿者の名前でも鍵でもありません"
+            "'{who}' は人の名前でも鍵でもありません"
         );
         Failure::new(Code::Usage, message).hint(
             "give a name that only one author has, the first eight digits of a key, or npub1...",

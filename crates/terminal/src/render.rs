@@ -475,7 +475,7 @@ pub fn help() -> String {
      /react ID SIGN   react to a message with a sign or a short word\n\
      /edit ID TEXT    edit one of your messages\n\
      /delete ID       delete one of your messages\n\
-     /attach PATH     post a picture or a file; a description may follow the path\n\
+     /attach PATH     send a picture or a file; a description may follow the path\n\
      /save ID[/N]     save the files of a message, or one of them; a path may follow\n\
      /show ID         show all of a long message\n\
      /older           show older messages\n\
@@ -487,8 +487,8 @@ pub fn help() -> String {
      /found           become the founder of this public topic\n\
      /about [TEXT]    show its moderators and description, or set the description\n\
      /pin ID          pin a message, or unpin it\n\
-     /newcomers       list who waits for a welcome; /newcomers hidden: who is hidden\n\
-     /welcome WHO|ID  as a moderator, show a person or a message to everybody\n\
+     /newcomers       list who waits for approval; /newcomers hidden: who is hidden\n\
+     /approve WHO|ID  as a moderator, show a person or a message to everybody\n\
      /hide WHO|ID     as a moderator, hide a person or a message from everybody\n\
      /moderator WHO   as the founder, name a moderator\n\
      /dismiss WHO     as the founder, end a moderator's role\n\
@@ -498,7 +498,7 @@ pub fn help() -> String {
      /leave           leave the topic; its messages stay here\n\
      /quit            end the chat and stay a member (also Ctrl-D and Ctrl-C)\n\
      /help            show this list\n\
-     //text           post a line that begins with /",
+     //text           send a line that begins with /",
         "/reply ID 本文   メッセージに返信する。ID はメッセージの前にある文字\n\
          /react ID 記号   記号か短い言葉でメッセージにリアクションする\n\
          /edit ID 本文    自分のメッセージを編集する\n\

@@ -29,7 +29,7 @@ export function useRemedyAction(error: AppError | null): Action | null {
     case "create_private_topic":
     case "create_another_topic":
     case "send_ticket":
-      return leavingDialog(t.start.newPrivate, () => {
+      return leavingDialog(t.start.ways.private, () => {
         view.setOverlay({ kind: "join", as: "private" });
       });
     default:

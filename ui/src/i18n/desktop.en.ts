@@ -6,8 +6,8 @@ export const desktopEn = {
   typing: "Typing indicators",
   typingHelp:
     "In private topics and direct messages. If it is off, you do not see others type either.",
-  showEntries: "Always show Entries",
-  showEntriesHelp: "Otherwise a topic offers Entries only when it has one.",
+  showEntries: "Always show the key-value store",
+  showEntriesHelp: "Otherwise a topic offers it only when it has a value.",
   closing: {
     title: "Keep kukuri running?",
     why: "No server keeps your messages. They come and go only while kukuri runs.",

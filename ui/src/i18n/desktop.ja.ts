@@ -7,8 +7,8 @@ export const desktopJa: typeof desktopEn = {
   typing: "入力中の表示",
   typingHelp:
     "非公開トピックとダイレクトメッセージに適用されます。オフにすると、相手の入力中も表示されません。",
-  showEntries: "エントリを常に表示する",
-  showEntriesHelp: "オフのときは、エントリのあるトピックにだけ表示します。",
+  showEntries: "キーと値を常に表示する",
+  showEntriesHelp: "オフのときは、値のあるトピックにだけ表示します。",
   closing: {
     title: "kukuri を動かしておきますか？",
     why: "メッセージを預かるサーバーはありません。送受信できるのは、kukuri が動いている間だけです。",

@@ -140,7 +140,7 @@ export const devicesEn = {
       `The removed device could still accept the open requests${names.length === 0 ? "" : ` of ${all(names)}`} in your name. Warn their senders.`,
     unseen: "Topics that only the removed device knew are not on this list.",
     identity:
-      "Anybody who gets into it can still write as you in public topics, and act there as a founder or moderator if you are one. Only a new identity ends that.",
+      "Anybody who gets into it can still write as you in public topics, and act there as a founder or moderator if you are one. Only a new account ends that.",
     phone:
       "If your phone was signed in there, sign out in its settings. What you write on it goes to that device.",
   },

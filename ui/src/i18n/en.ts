@@ -161,7 +161,7 @@ export const en = {
 
   // Header.
   timeline: "Timeline",
-  entriesTab: "Entries",
+  entriesTab: "Key-value store",
   connection: "Connection",
   searchHere: "Search in this topic",
   members: "Members",
@@ -252,12 +252,12 @@ export const en = {
 
   // Entries: values under keys.
   entries: {
-    of: (name: string) => `Entries of ${name}`,
-    readFailed: "Could not load the entries",
+    of: (name: string) => `Key-value store of ${name}`,
+    readFailed: "Could not load the values",
     filter: "Key begins with",
     clearFilter: "Show all keys",
     goneShown: (n: number) => `${grouped(n)} without a value`,
-    add: "New entry",
+    add: "New value",
     columns: {
       key: "Key",
       value: "Value",
@@ -270,10 +270,10 @@ export const en = {
     between: ", ",
     keysSoFar: (n: number) => `The first ${s(n, "key", "keys")}. Scroll to see more.`,
     sameAs: (n: number) => `The same as with ${people(n)}`,
-    emptyTitle: (name: string) => `No entries in ${name} yet`,
+    emptyTitle: (name: string) => `No values in ${name} yet`,
     emptyText:
-      "An entry is a value under a key that everybody here shares, such as rooftop/ip. Of several writes the newest counts, on every device alike.",
-    addFirst: "Write the first entry",
+      "Everybody here shares values under keys, such as rooftop/ip. Of several writes the newest counts, on every device alike.",
+    addFirst: "Write the first value",
     nothingTitle: (prefix: string) => `No key begins with ${prefix}`,
     nothingText: "Keys are case-sensitive.",
     bytes: (n: number) => s(n, "byte", "bytes"),
@@ -286,7 +286,7 @@ export const en = {
     states: { here: "stored here", waits: "waiting" },
 
     // The panel of one key.
-    panel: "Entry",
+    panel: "Value",
     copyValue: "Copy the value",
     copyBase64: "Copy the value in base64",
     edit: "Change the value",
@@ -353,7 +353,7 @@ export const en = {
       `${time}; counter ${grouped(counter)}. This is the clock of the author, or of a write that the author had seen.`,
 
     // Writing.
-    addTitle: "New entry",
+    addTitle: "New value",
     editTitle: "Change the value",
     keyHelp: "1 to 256 bytes. A slash groups keys: rooftop/ip.",
     keyMissing: "Type a key first.",
@@ -555,7 +555,7 @@ export const en = {
   keptFrom: (day: string) => `It is complete since ${day}. This device keeps nothing from before.`,
   keptSomeFrom: (day: string) =>
     `It is complete since ${day}. This device keeps only some messages from before.`,
-  keptBeside: (size: string) => `Entries, profiles and older messages take another ${size}.`,
+  keptBeside: (size: string) => `Values, profiles and older messages take another ${size}.`,
   attemptsTable: "Attempts",
   attemptHead: { source: "Method", who: "Who", at: "At", took: "Took", result: "Result" },
   results: {
@@ -705,7 +705,7 @@ export const en = {
     neighbours: "Previous, next topic",
     unreadNeighbours: "Previous, next unread topic",
     numbered: "The first nine topics",
-    tabs: "Timeline, entries, connection",
+    tabs: "Timeline, key-value store, connection",
     home: "Home",
     inbox: "Inbox",
     bookmarks: "Bookmarks",
@@ -721,9 +721,9 @@ export const en = {
     regions: "Next, previous area; arrows within it",
     posts: "Next, previous message",
     postActions: "Reply, react, open thread, bookmark, who has it",
-    openPost: "Open the photo, thread or entry",
-    entryActions: "Change, delete an entry",
-    entryFilter: "Filter the entries",
+    openPost: "Open the photo, thread or value",
+    entryActions: "Change, delete a value",
+    entryFilter: "Filter the keys",
     escape: "Close, or back to the message box",
     post: "Send",
     lastOwn: "Edit your last message, if the message box is empty",

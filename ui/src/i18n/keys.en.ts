@@ -24,8 +24,8 @@ export const keysEn = {
       `This device did not know ${name} (${key}) when you reported the theft. They may have joined after your backup, or be the thief. Ask by voice.`,
     joined: (name: string) => `${name} has joined, and needs these words to move:`,
     doubtful:
-      "These entries have changed since you reported the theft, perhaps by the thief, and that change is not in the new topic. A member’s own change comes when they move.",
-    showOld: "Show the old entries",
+      "These values have changed since you reported the theft, perhaps by the thief, and that change is not in the new topic. A member’s own change comes when they move.",
+    showOld: "Show the old values",
     complete: "Recreated. It waits for nobody, and the old topic has stopped.",
     nobodyKnown:
       "Recreated. Keep kukuri running until it has met the members. If there are none, leave the old topic.",

@@ -248,7 +248,7 @@ export const privateEn = {
     member: (day: string, by: string | null, all: number) =>
       `Member since ${day}${by === null ? "" : `, invited by ${by}`}. ${devices(all)}.`,
     does: "What happens",
-    noPosts: (name: string) => `New messages and entries no longer reach ${name}.`,
+    noPosts: (name: string) => `New messages and values no longer reach ${name}.`,
     newKey: "The topic’s encryption is renewed for everybody who stays.",
     invites: (n: number) =>
       n === 1

@@ -225,7 +225,7 @@ export const privateJa: PrivateText = {
     member: (day, by, all) =>
       `${day}からメンバー${by === null ? "" : `（${san(by)}の招待）`}・デバイス ${g(all)} 台`,
     does: "外すと、こうなります",
-    noPosts: (name) => `新しいメッセージとエントリは ${san(name)}に届かなくなります。`,
+    noPosts: (name) => `新しいメッセージと値は ${san(name)}に届かなくなります。`,
     newKey: "残るメンバー全員の暗号化が更新されます。",
     invites: (n) =>
       `有効な招待 ${g(n)} 件が使えなくなります。使う予定だった人には新しい招待が必要です。`,

@@ -30,7 +30,7 @@ export const startJa: typeof startEn = {
 
   accept: {
     from: (name) => `${name} さんからの招待`,
-    same: (name) => `${name === null ? "招待した人" : `${name} さん`}の 5 つの言葉と同じです`,
+    same: (name) => `${name === null ? "招待した人" : `${name} さん`}の照合ワードと同じです`,
     why: "言葉が違うときは参加しないでください。偽の招待かもしれません。",
     seen: "メンバーには、あなたの名前と IP アドレスが見えます。",
   },

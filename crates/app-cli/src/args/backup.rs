@@ -11,12 +11,12 @@ use super::after_help::{AfterHelp, Examples, Text};
 
 pub(super) const BACKUP_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
-        "The file holds your identity, the keys of your private topics, the whole database, and those files on\n\
-         this device that you posted from any device or keep. A passphrase protects it. You can make a backup while\n\
+        "The file holds your account, the keys of your private topics, the whole database, and those files on\n\
+         this device that you sent from any device or keep. A passphrase protects it. You can make a backup while\n\
          your node runs. kukuri reads the file back before it says that it is done, names each key that the file\n\
          lacks, and counts the files that it leaves out. The file does not hold config.toml.",
         "バックアップには、あなたのアカウント、非公開トピックの鍵、データベース全体と、このデバイスにあるファイルのうち\n\
-         自分が投稿したもの（どのデバイスからでも）と残すと決めたものが入り、パスフレーズで暗号化されます。ノードが動いて\n\
+         自分が送信したもの（どのデバイスからでも）と残すと決めたものが入り、パスフレーズで暗号化されます。ノードが動いて\n\
          いる間も作れます。kukuri は読み返してから、できたと伝えます。入っていない鍵と、入れなかったファイルの数も\n\
          知らせます。config.toml は入りません。",
     ),
@@ -37,7 +37,7 @@ pub(super) const BACKUP_EXAMPLES: AfterHelp = AfterHelp(&[
 
 pub(super) const RESTORE_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
-        "kukuri never replaces a profile: the profile that you name must be a new one. It gets the identity, the\n\
+        "kukuri never replaces a profile: the profile that you name must be a new one. It gets the account, the\n\
          topics and the messages of the backup, and device keys of its own. A lost device can still read your\n\
          private topics until you remove it with --lost; on a terminal, kukuri asks. Then follow the checklist\n\
          of 'kukuri device list'.",

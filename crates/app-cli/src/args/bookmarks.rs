@@ -14,7 +14,7 @@ pub(super) const BOOKMARK_EXAMPLES: AfterHelp = AfterHelp(&[
          the message even if the topic becomes too large for older ones. If its author deletes it, the bookmark\n\
          says so. The list ends with the latest bookmark; with --json, that comes first.",
         "ブックマークはほかの人には見えない。自分のほかのデバイスにも、バックアップにも入る。トピックが大きくなって\n\
-         古いものが消えても、ブックマークしたメッセージは残る。投稿者が削除すると、そう表示する。\n\
+         古いものが消えても、ブックマークしたメッセージは残る。書いた人が削除すると、そう表示する。\n\
          一覧では最新のブックマークが一番下に、--json では先頭に出る。",
     ),
     Examples(&[

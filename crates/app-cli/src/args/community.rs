@@ -10,7 +10,7 @@ use super::{
 
 pub(super) const FOUNDER_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
-        "With a founder, a public topic shows only the people whom the founder or a moderator has welcomed.\n\
+        "With a founder, a public topic shows only the people whom the founder or a moderator has approved.\n\
          The choice is yours alone, and holds on all your devices. Others make it by opening the link.",
         "創設者を選ぶと、公開トピックには創設者かモデレーターが承認した人だけが表示される。\n\
          この選択は自分だけのもので、自分のすべてのデバイスに反映される。ほかの人はリンクを開いて選ぶ。",
@@ -32,16 +32,16 @@ pub(super) const PAGE_EXAMPLES: AfterHelp = AfterHelp(&[Examples(&[
 
 pub(super) const LABEL_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
-        "Only the founder and the moderators can do this, and everybody can see who did it. 'welcome' undoes\n\
+        "Only the founder and the moderators can do this, and everybody can see who did it. 'approve' undoes\n\
          'hide'. To hide somebody only for yourself, use 'kukuri mute'.",
-        "できるのは創設者とモデレーターだけで、誰がしたかは全員が確認できる。'hide' は 'welcome' で取り消す。\n\
+        "できるのは創設者とモデレーターだけで、誰がしたかは全員が確認できる。'hide' は 'approve' で取り消す。\n\
          自分にだけ見えなくするには 'kukuri mute' を使う。",
     ),
     Examples(&[
         "kukuri topic join birds",
         "kukuri topic founder birds --me --yes --wait 0",
         "kukuri hide birds npub10elfcs4fr0l0r8af98jlmgdh9c8tcxjvz9qkw038js35mp4dma8qzvjptg --wait 0",
-        "kukuri welcome birds npub10elfcs4fr0l0r8af98jlmgdh9c8tcxjvz9qkw038js35mp4dma8qzvjptg --wait 0",
+        "kukuri approve birds npub10elfcs4fr0l0r8af98jlmgdh9c8tcxjvz9qkw038js35mp4dma8qzvjptg --wait 0",
         "kukuri post birds oops --wait 0",
         "kukuri hide birds --post last --wait 0",
     ]),
@@ -77,15 +77,15 @@ pub struct FounderArgs {
     #[arg(conflicts_with_all = ["me", "none"])]
     pub person: Option<String>,
     #[arg(help = pick(
-        "Become the founder, choose whom to welcome, and post the link if others have written",
-        "自分が創設者になり、承認する人を選ぶ。ほかの人が書いていれば、リンクを投稿する",
+        "Become the founder, choose whom to approve, and send the link if others have written",
+        "自分が創設者になり、承認する人を選ぶ。ほかの人が書いていれば、リンクを送信する",
     ))]
     #[arg(long, conflicts_with = "none")]
     pub me: bool,
-    #[arg(help = pick("With --me: welcome nobody", "--me と一緒に使う。誰も承認しない"))]
+    #[arg(help = pick("With --me: approve nobody", "--me と一緒に使う。誰も承認しない"))]
     #[arg(long, requires = "me")]
     pub no_welcome: bool,
-    #[arg(help = pick("With --me: do not post the link", "--me と一緒に使う。リンクを投稿しない"))]
+    #[arg(help = pick("With --me: do not send the link", "--me と一緒に使う。リンクを送信しない"))]
     #[arg(long, requires = "me")]
     pub no_post: bool,
     #[arg(help = pick(
@@ -95,7 +95,7 @@ pub struct FounderArgs {
     #[arg(long = "undo", alias = "none")]
     pub none: bool,
     #[arg(help = pick(
-        "Do not ask. With --me, only the members of an earlier community are welcomed",
+        "Do not ask. With --me, only the members of an earlier community are approved",
         "確認しない。--me と一緒に使うと、前のコミュニティのメンバーだけを承認する",
     ))]
     #[arg(long)]
@@ -120,7 +120,7 @@ pub struct TopicPageArgs {
 #[derive(Debug, Subcommand)]
 pub enum ModeratorCommand {
     #[command(about = pick(
-        "Let somebody welcome and hide people",
+        "Let somebody approve and hide people",
         "人を承認したり非表示にしたりできるようにする",
     ))]
     Add {
@@ -152,7 +152,7 @@ pub enum ModeratorCommand {
     },
 }
 
-/// What `kukuri welcome` and `kukuri hide` take.
+/// What `kukuri approve` and `kukuri hide` take.
 #[derive(Debug, Args)]
 pub struct LabelArgs {
     /// Where.

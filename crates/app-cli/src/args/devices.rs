@@ -46,7 +46,7 @@ const ADD_EXAMPLES: AfterHelp = AfterHelp(&[
 const ACCEPT_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
         "Make the code on a full device with 'kukuri device add'. The profile here is a new one, or one with the\n\
-         same identity, which keeps all its data. Stop its node first.",
+         same account, which keeps all its data. Stop its node first.",
         "コードは全機能のデバイスで kukuri device add を実行して作ります。ここでは新しいプロファイルか、同じアカウントの\n\
          プロファイルを使います。後者のデータはすべて残ります。先にそのノードを止めてください。",
     ),
@@ -83,7 +83,7 @@ const RENAME_EXAMPLES: AfterHelp = AfterHelp(&[
 
 const REMOVE_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
-        "The device keeps what it has read, and your identity key. Somebody who gets into it may also find keys\n\
+        "The device keeps what it has read, and your account key. Somebody who gets into it may also find keys\n\
          of your private topics, so kukuri shows a checklist of what is left to do. Without --wiped, it asks\n\
          whether that is possible; with --yes, it assumes so. The same goes for owner keys, unless the device\n\
          was limited and never reported one.",

@@ -106,7 +106,7 @@ pub enum KvCommand {
         key: String,
     },
     #[command(about = pick(
-        "Write the entries of a JSON object, or of JSON lines",
+        "Write the keys and values of a JSON object, or of JSON lines",
         "JSON のオブジェクトか、一行に一つの JSON を読み、書き込む",
     ))]
     #[command(after_help = IMPORT_EXAMPLES)]
@@ -119,7 +119,7 @@ pub enum KvCommand {
         ))]
         file: Option<PathBuf>,
         #[arg(help = pick(
-            "Take the files of entries from this folder, which 'kv export --files' has filled",
+            "Take the files of keys from this folder, which 'kv export --files' has filled",
             "値のファイルを、'kv export --files' で保存したこのフォルダーから読む",
         ))]
         #[arg(long, value_name = "DIR")]
@@ -132,7 +132,7 @@ pub enum KvCommand {
         wait: u64,
     },
     #[command(about = pick(
-        "Print the entries as JSON lines",
+        "Print the keys and values as JSON lines",
         "キーと値を一行に一つの JSON で出力する",
     ))]
     #[command(after_help = EXPORT_EXAMPLES)]
@@ -143,7 +143,7 @@ pub enum KvCommand {
         #[arg(default_value = "", hide_default_value = true)]
         prefix: String,
         #[arg(help = pick(
-            "Save the files that entries hold in this folder; fetch them first if they are not \
+            "Save the files that keys hold in this folder; fetch them first if they are not \
              here",
             "値のファイルをこのフォルダーに保存する。このデバイスになければ先に取得する",
         ))]
@@ -246,9 +246,9 @@ pub struct PutArgs {
     #[arg(help = pick("The key: 1 to 256 bytes of UTF-8", "キー。UTF-8 で 1 から 256 バイト"))]
     pub key: String,
     #[arg(help = pick(
-        "The value, up to 65 kB ('' is an empty one); leave it out or write - to read standard \
+        "The value, up to 65.5 kB ('' is an empty one); leave it out or write - to read standard \
          input, byte for byte",
-        "値。65 kB まで。'' で空の値。- または省略で、標準入力をそのまま読む",
+        "値。65.5 kB まで。'' で空の値。- または省略で、標準入力をそのまま読む",
     ))]
     #[arg(conflicts_with = "file", allow_negative_numbers = true)]
     pub value: Option<String>,
@@ -332,7 +332,7 @@ pub(super) const KV_EXAMPLES: AfterHelp = AfterHelp(&[
         "kukuri kv list lobby config/",
         "kukuri kv watch lobby config/ --current",
         "kukuri kv why lobby config/colour",
-        "kukuri kv export lobby > entries.jsonl",
+        "kukuri kv export lobby > values.jsonl",
     ]),
 ]);
 
@@ -344,9 +344,9 @@ const PUT_EXAMPLES: AfterHelp = AfterHelp(&[
          自分のノードが動き、ほかのメンバーがオンラインになったときに送られる。",
     ),
     Text(
-        "More than 65 kB from a file or from standard input become a file of up to 4.2 GB. Members fetch it from\n\
+        "More than 65.5 kB from a file or from standard input become a file of up to 4.2 GB. Members fetch it from\n\
          your node, so keep that running until somebody has it.",
-        "ファイルや標準入力の値が 65 kB を超えると、ファイル（4.2 GB まで）として保存する。メンバーは自分の\n\
+        "ファイルや標準入力の値が 65.5 kB を超えると、ファイル（4.2 GB まで）として保存する。メンバーは自分の\n\
          ノードから取得するので、誰かが受け取るまでノードを動かしておく。",
     ),
     Text(
@@ -473,7 +473,7 @@ const IMPORT_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
         "A JSON line is an object with 'key', and 'value' or 'value_base64'. It may have 'expires_at'; kukuri\n\
          ignores other fields. The file may also hold an array of such objects. kukuri checks all lines\n\
-         before it writes the first entry, and skips keys that have the same value already. After Ctrl-C, run\n\
+         before it writes the first value, and skips keys that have the same value already. After Ctrl-C, run\n\
          the same command again to write the rest.",
         "一行に一つの JSON では、一行は key と、value か value_base64 を持つオブジェクト。expires_at もあってよく、ほかの項目は無視する。\n\
          そのようなオブジェクトの配列でもよい。\n\
@@ -482,7 +482,7 @@ const IMPORT_EXAMPLES: AfterHelp = AfterHelp(&[
     ),
     Examples(&[
         "kukuri topic join lobby",
-        "kukuri kv import lobby entries.jsonl",
+        "kukuri kv import lobby values.jsonl",
         "kukuri --profile work topic join team",
         "kukuri kv export lobby | kukuri --profile work kv import team -",
     ]),
@@ -490,15 +490,15 @@ const IMPORT_EXAMPLES: AfterHelp = AfterHelp(&[
 
 const EXPORT_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
-        "If somebody changes an entry during the export, you get either the old or the new value.",
+        "If somebody changes a value during the export, you get either the old or the new value.",
         "出力している間に誰かが値を変えると、古い値か新しい値のどちらかが出る。",
     ),
     Examples(&[
         "kukuri topic join lobby",
-        "kukuri kv export lobby > entries.jsonl",
+        "kukuri kv export lobby > values.jsonl",
         "kukuri kv export lobby config/",
-        "kukuri kv export lobby --files exported > entries.jsonl",
-        "kukuri kv import lobby entries.jsonl --files exported",
+        "kukuri kv export lobby --files exported > values.jsonl",
+        "kukuri kv import lobby values.jsonl --files exported",
     ]),
 ]);
 

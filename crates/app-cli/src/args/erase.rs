@@ -7,7 +7,7 @@ use super::after_help::{AfterHelp, Examples, Text};
 
 pub(super) const ERASE_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
-        "kukuri deletes your identity key, the keys of your private topics and all messages from this device, and\n\
+        "kukuri deletes your account key, the keys of your private topics and all messages from this device, and\n\
          tells nobody. Make a backup first, and stop the node. Your settings stay, and so does every file that\n\
          kukuri did not make. If something interrupts the command, run it again.",
         "アカウントの鍵、非公開トピックの鍵、すべてのメッセージをこのデバイスから消します。ほかの人には知らせません。先に\n\

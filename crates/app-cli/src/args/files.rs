@@ -21,7 +21,7 @@ pub const FILE_WAIT_SECS: u64 = 30;
 pub enum FileCommand {
     #[command(about = pick(
         "List the files of a topic's messages, oldest first; with --json newest first",
-        "トピックに投稿されたファイルを古い順に表示する。--json では新しい順",
+        "トピックに送信されたファイルを古い順に表示する。--json では新しい順",
     ))]
     #[command(alias = "ls", after_help = LIST_EXAMPLES)]
     List {
@@ -312,8 +312,8 @@ const KEEP_EXAMPLES: AfterHelp = AfterHelp(&[
 
 const FORGET_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
-        "It stays forgotten, whoever posts it again. Other members keep their copies, and the message stays.",
-        "誰かがまた投稿しても、破棄したままになる。ほかのメンバーのコピーと、メッセージそのものは残る。",
+        "It stays forgotten, whoever sends it again. Other members keep their copies, and the message stays.",
+        "誰かがまた送信しても、破棄したままになる。ほかのメンバーのコピーと、メッセージそのものは残る。",
     ),
     Examples(&[
         "kukuri topic join lobby",

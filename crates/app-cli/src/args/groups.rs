@@ -11,7 +11,7 @@ use super::Cli;
 #[rustfmt::skip]
 const GROUPS: [(&str, &str, &[&str]); 5] = [
     ("Topics and people", "トピックと人", &[
-        "join", "topic", "talk", "profile", "mute", "newcomers", "welcome", "hide",
+        "join", "topic", "talk", "profile", "mute", "newcomers", "approve", "hide",
     ]),
     ("Messages", "メッセージ", &[
         "post", "read", "inbox", "search", "thread", "edit", "delete", "react", "quote", "repost",

@@ -114,13 +114,13 @@ pub enum IdentityCommand {
     Photo(PhotoArgs),
     #[command(about = pick(
         "Print the secret key of the author, encrypted with a passphrase",
-        "投稿者の秘密鍵をパスフレーズで暗号化して出力する",
+        "アカウントの秘密鍵をパスフレーズで暗号化して出力する",
     ))]
     #[command(after_help = EXPORT_EXAMPLES)]
     Export(ExportArgs),
     #[command(about = pick(
         "Make another key the author of this profile",
-        "別の鍵をこのプロファイルの投稿者にする",
+        "別の鍵をこのプロファイルのアカウントにする",
     ))]
     #[command(after_help = IMPORT_EXAMPLES)]
     Import(ImportArgs),
@@ -159,8 +159,8 @@ pub struct NameArgs {
 #[derive(Debug, Args)]
 pub struct ExportArgs {
     #[arg(help = pick(
-        "Print the key in the clear (nsec1...): anyone who sees it can post as you for ever",
-        "鍵をそのまま出力する（nsec1...）。見た人はずっとあなたとして投稿できる",
+        "Print the key in the clear (nsec1...): anyone who sees it can write as you for ever",
+        "鍵をそのまま出力する（nsec1...）。見た人はずっとあなたとして書き込める",
     ))]
     #[arg(long)]
     pub nsec: bool,
@@ -189,7 +189,7 @@ pub struct ImportArgs {
     #[arg(value_name = "-")]
     pub from: Option<String>,
     #[arg(help = pick(
-        "Do not ask whether the present identity may be replaced",
+        "Do not ask whether the present account may be replaced",
         "今の鍵を入れ替えてよいか尋ねない",
     ))]
     #[arg(long)]

@@ -75,7 +75,7 @@ pub struct MailboxArgs {
 
 pub(super) const MAILBOX_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
-        "Messages wait for up to three weeks, locked, on servers (Nostr relays), so members need not be online\n\
+        "Messages wait for up to three weeks, encrypted, on servers (Nostr relays), so members need not be online\n\
          together. The servers' owners cannot read them. They see your internet address, with whom you write,\n\
          and when. Files do not go there. The mailbox is untried on public relays.",
         "メッセージを暗号化したまま最長 3 週間サーバー（Nostr リレー）に預けるので、同時にオンラインになる\n\

@@ -12,7 +12,7 @@ pub(super) const FORWARD_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
         "The copy is a new message of yours, with the current text and the files. It does not say who wrote the\n\
          original, or where. kukuri asks before it goes from a private topic to a public one.",
-        "今の本文とファイルを、あなたの新しいメッセージとして送る。元の投稿者やトピックは表示されない。\n\
+        "今の本文とファイルを、あなたの新しいメッセージとして送る。元の送信者やトピックは表示されない。\n\
          非公開トピックから公開トピックへ送るときは、先に確認する。",
     ),
     Examples(&[

@@ -85,7 +85,7 @@ pub enum ShellCommand {
         #[arg(help = pick("The key", "キー"))]
         key: String,
     },
-    #[command(about = pick("Post a text", "投稿する"))]
+    #[command(about = pick("Send a message", "送信する"))]
     Post {
         #[arg(help = pick(
             "The text: the rest of the line as it is, or in quotes",

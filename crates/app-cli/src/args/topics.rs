@@ -153,9 +153,9 @@ pub enum TopicCommand {
         photo: PhotoArgs,
     },
     #[command(about = pick(
-        "Make a private topic: only people with an invite from you can find it, read it and post in \
+        "Make a private topic: only people with an invite from you can find it, read it and write in \
          it",
-        "非公開トピックを作る。見つけて、読んで、投稿できるのは、あなたの招待を持つ人だけ",
+        "非公開トピックを作る。見つけて、読んで、書き込めるのは、あなたの招待を持つ人だけ",
     ))]
     #[command(after_help = CREATE_EXAMPLES)]
     Create {
@@ -261,7 +261,7 @@ pub enum TopicCommand {
         "Recreate a private topic after its owner key was stolen, with an invite for each member",
         "所有者の鍵を盗まれた非公開トピックを作り直し、メンバーごとの招待を表示する",
     ))]
-    #[command(after_help = REMAKE_EXAMPLES)]
+    #[command(name = "recreate", alias = "remake", after_help = REMAKE_EXAMPLES)]
     Remake(RemakeArgs),
     #[command(about = pick(
         "Move to a private topic that its owner has recreated",
@@ -502,7 +502,7 @@ pub struct MoveArgs {
     pub stay: bool,
 }
 
-/// What `kukuri topic remake` takes.
+/// What `kukuri topic recreate` takes.
 #[derive(Debug, Args)]
 pub struct RemakeArgs {
     #[arg(help = shared::topic())]
@@ -597,16 +597,16 @@ const RENAME_EXAMPLES: AfterHelp = AfterHelp(&[
 
 const CREATE_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
-        "You own the topic. Only members can find it, read it and post in it. A member can copy what they\n\
+        "You own the topic. Only members can find it, read it and write in it. A member can copy what they\n\
          read, and their database is not encrypted. A public topic need not be made: join it by its name.",
-        "トピックの所有者はあなたです。見つけて、読んで、投稿できるのはメンバーだけです。メンバーは読んだものを\n\
+        "トピックの所有者はあなたです。見つけて、読んで、書き込めるのはメンバーだけです。メンバーは読んだものを\n\
          写せます。メンバーのデータベースは暗号化されません。公開トピックは作らずに、名前で参加します。",
     ),
     Text(
         "With --from, everybody in the other topic gets a request: all its members, or in a public topic those who\n\
-         wrote there lately or are connected. Use it if you lost the owner key. After a theft use 'kukuri topic remake'.",
+         wrote there lately or are connected. Use it if you lost the owner key. After a theft use 'kukuri topic recreate'.",
         "--from を付けると、元のトピックの全員に招待が届きます。公開トピックでは、最近書いた人と接続中の人に\n\
-         届きます。所有者の鍵をなくしたときに使ってください。盗まれたときは kukuri topic remake を使います。",
+         届きます。所有者の鍵をなくしたときに使ってください。盗まれたときは kukuri topic recreate を使います。",
     ),
     Examples(&[
         "kukuri topic create family",
@@ -621,7 +621,7 @@ const INVITE_EXAMPLES: AfterHelp = AfterHelp(&[
         "Anybody who sees the invite can join, so send it only to the person whom you invite. Read the five\n\
          words to each other: if they are the same on both sides, nobody has replaced the invite. One member\n\
          must be online when somebody joins.",
-        "招待を見た人は誰でも参加できます。招待する相手だけに送ってください。五つの言葉を互いに読み上げて、\n\
+        "招待を見た人は誰でも参加できます。招待する相手だけに送ってください。照合ワードを互いに読み上げて、\n\
          両方で同じなら、招待はすり替えられていません。参加するときは、メンバーが一人オンラインでいる必要が\n\
          あります。",
     ),
@@ -639,7 +639,7 @@ const ACCEPT_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
         "kukuri shows the topic, who invites you and five words, and asks before it joins. If no member is\n\
          online, your node asks again whenever it runs.",
-        "kukuri はトピック、招待した人、五つの言葉を示し、参加する前に尋ねます。オンラインのメンバーがいなければ、\n\
+        "kukuri はトピック、招待した人、照合ワードを示し、参加する前に尋ねます。オンラインのメンバーがいなければ、\n\
          ノードが動いているときに何度でも頼みます。",
     ),
     Examples(&[
@@ -708,7 +708,7 @@ const MOVE_EXAMPLES: AfterHelp = AfterHelp(&[
     ),
     Examples(&[
         "kukuri topic create family",
-        "kukuri topic remake family",
+        "kukuri topic recreate family",
         "kukuri topic move family --undo",
         "kukuri topic move family --yes",
     ]),
@@ -716,17 +716,17 @@ const MOVE_EXAMPLES: AfterHelp = AfterHelp(&[
 
 const REMAKE_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
-        "Send the invites outside kukuri, because a thief who has your identity can open what you send in it.\n\
-         Run it again for new invites for those who have not come. The new topic gets the entries and the\n\
+        "Send the invites outside kukuri, because a thief who has your account can open what you send in it.\n\
+         Run it again for new invites for those who have not come. The new topic gets the values and the\n\
          photo, and shows the earlier messages. The old one gets a notice, and stops when everybody has come.",
         "招待は kukuri 以外の方法で送ってください。あなたのアカウントの鍵を持つ人は、kukuri で送ったものを開けます。\n\
-         もう一度実行すると、まだ参加していない人の招待を新しく作ります。新しいトピックはエントリーと写真を\n\
+         もう一度実行すると、まだ参加していない人の招待を新しく作ります。新しいトピックは値と写真を\n\
          引き継ぎ、以前のメッセージも表示します。元のトピックにはお知らせが残り、全員がそろうと止まります。",
     ),
     Examples(&[
         "kukuri topic create family",
-        "kukuri topic remake family home",
-        "kukuri topic remake family --skip ken",
+        "kukuri topic recreate family home",
+        "kukuri topic recreate family --skip ken",
     ]),
 ]);
 

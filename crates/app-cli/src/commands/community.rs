@@ -59,7 +59,7 @@ pub async fn founder(args: &ProfileArgs, options: &FounderArgs) -> Result<(), Fa
                     "ここでは、創設者を設定してよいか確認できません"
                 );
                 return Err(Failure::new(Code::NotConfirmed, message).hint(
-                    "only welcomed people will be shown; to agree, add --yes",
+                    "only approved people will be shown; to agree, add --yes",
                     "承認された人だけが表示されるようになります。よければ --yes を付けてください",
                 ));
             }
@@ -119,8 +119,8 @@ async fn found(
         choose_writers(client, &offered.writers).await?
     };
     let question = say!(
-        "Post the link in #{topic}?",
-        "#{topic} にリンクを投稿しますか?",
+        "Send the link to #{topic}?",
+        "#{topic} にリンクを送信しますか?",
         topic = view.name
     );
     let posts =
@@ -145,7 +145,7 @@ async fn choose_writers(
         let line = lines::writer(one, marks.get(index).copied());
         aside(&format!("{}/{}  {line}", index + 1, writers.len()));
         let answer = ask(say!(
-            "Welcome them? [y/N/stop] ",
+            "Approve them? [y/N/stop] ",
             "承認しますか? [y/N/stop] "
         ));
         match answer.await?.to_lowercase().as_str() {
@@ -215,7 +215,7 @@ pub async fn offer_founder(
         return Ok(view.clone());
     }
     console.remark(&say!(
-        "you do not follow the link's founder; to see only the people whom they welcome: kukuri topic founder {topic} {key}",
+        "you do not follow the link's founder; to see only the people whom they approve: kukuri topic founder {topic} {key}",
         "リンクの創設者は選んでいません。その人が承認した人だけを表示するには: kukuri topic founder {topic} {key}",
         topic = argument(&view.name),
         key = founder.npub()
@@ -353,7 +353,7 @@ async fn dismiss(
     .await
 }
 
-/// `kukuri welcome` and `kukuri hide`
+/// `kukuri approve` and `kukuri hide`
 pub async fn label(args: &ProfileArgs, options: &LabelArgs, word: Word) -> Result<(), Failure> {
     let Some(post) = &options.post else {
         return label_people(args, &options.host, &options.people, word).await;

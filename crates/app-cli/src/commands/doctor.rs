@@ -82,7 +82,7 @@ pub async fn run(args: &ProfileArgs, bundle: Option<Bundle>) -> Result<(), Failu
             "\nkukuri wrote a report to {path}\n\
              It has the version, the system, the settings, these checks, how members were looked for, and\n\
              the end of the log. Names, ids, addresses and paths have stand-ins such as topic-1.\n\
-             Read it before you post it.",
+             Read it before you share it.",
             "\n{path} に報告を書きました\n\
              バージョン、システム、設定、この検査、メンバーの探し方、ログの終わりが入っています。\n\
              名前、ID、アドレス、パスは topic-1 のような仮の名前に置き換えてあります。\n\

@@ -72,9 +72,9 @@ async fn confirm(options: &ExportArgs) -> Result<(), Failure> {
         ));
     }
     let question = say!(
-        "This prints the secret key in the clear. Anyone who sees it can post as you for ever, and\n\
+        "This prints the secret key in the clear. Anyone who sees it can write as you for ever, and\n\
          nobody can undo that. Without --nsec, kukuri encrypts the key with a passphrase.",
-        "秘密鍵をそのまま表示します。見た人はずっとあなたとして投稿でき、取り消すことはできません。\n\
+        "秘密鍵をそのまま表示します。見た人はずっとあなたとして書き込め、取り消すことはできません。\n\
          --nsec を付けなければ、パスフレーズで暗号化されます。"
     );
     if is_confirmed(question).await? {

@@ -112,10 +112,10 @@ async fn confirm(
     }
     let question = say!(
         "This profile is {who}.\n\
-         The import replaces this key. Without a copy (kukuri identity export), nobody can post\n\
+         The import replaces this key. Without a copy (kukuri identity export), nobody can write\n\
          with it any more.",
         "このプロファイルは {who} です。\n取り込むと、写し（kukuri identity export）がない限り、\n\
-         今の鍵では誰も投稿できなくなります。",
+         今の鍵では誰も書き込めなくなります。",
         who = npub.unwrap_or_else(|| say!("somebody already", "すでに別の人のもの"))
     );
     if is_confirmed(question).await? {
@@ -127,7 +127,7 @@ async fn confirm(
 
 fn not_confirmed() -> Failure {
     let message = words!(
-        "replacing the identity was not confirmed",
+        "replacing the account was not confirmed",
         "確認が取れなかったため、アカウントは置き換えていません"
     );
     Failure::new(Code::NotConfirmed, message).detail(nothing_changed())

@@ -226,7 +226,6 @@ fn slow_a_guessed_command_leads_to_the_real_one() {
         ("invite family", "kukuri topic invite TOPIC"),
         ("dm ken hello", "kukuri talk PERSON"),
         ("reply lobby last hi", "--reply-to ID"),
-        ("approve birds ken", "kukuri welcome TOPIC PERSON"),
         ("ban ken", "kukuri mute PERSON"),
         ("--json send lobby hi", "kukuri post TOPIC TEXT\""),
         ("accept", "kukuri topic accept, kukuri device accept"),

@@ -46,7 +46,7 @@ pub(super) const NAMES: [&str; 27] = [
     "/about",
     "/pin",
     "/newcomers",
-    "/welcome",
+    "/approve",
     "/hide",
     "/moderator",
     "/dismiss",
@@ -140,7 +140,7 @@ impl Chat {
             "/about" => self.about(rest).await?,
             "/pin" => self.pin(needed(name, rest)?).await?,
             "/newcomers" => self.newcomers(rest).await?,
-            "/welcome" => self.label(Word::Welcome, needed(name, rest)?).await?,
+            "/approve" | "/welcome" => self.label(Word::Welcome, needed(name, rest)?).await?,
             "/hide" => self.label(Word::Hide, needed(name, rest)?).await?,
             "/moderator" => self.label(Word::Moderator, needed(name, rest)?).await?,
             "/dismiss" => self.dismiss(needed(name, rest)?).await?,
@@ -170,8 +170,8 @@ impl Chat {
             other => {
                 let other = text::one_line(other);
                 self.remark(&say!(
-                    "there is no command {other}; /help lists them, and //text posts text that begins with /",
-                    "{other} というコマンドはありません。/help で一覧を表示します。/ で始まる文は //text と書くと投稿できます",
+                    "there is no command {other}; /help lists them, and //text sends text that begins with /",
+                    "{other} というコマンドはありません。/help で一覧を表示します。/ で始まる文は //text と書くと送信できます",
                     other = other
                 ));
             }
@@ -192,7 +192,7 @@ impl Chat {
             _ if is_command => NAMES.iter().copied().map(str::to_owned).collect(),
             "/reply" | "/react" | "/edit" | "/delete" | "/show" | "/save" | "/bookmark"
             | "/pin" => self.render.seen.labels(),
-            "/mute" | "/unmute" | "/welcome" | "/hide" | "/moderator" | "/dismiss" => {
+            "/mute" | "/unmute" | "/approve" | "/welcome" | "/hide" | "/moderator" | "/dismiss" => {
                 self.render.seen.names()
             }
             _ => return,

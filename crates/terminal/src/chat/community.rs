@@ -184,7 +184,7 @@ impl Chat {
         Ok(())
     }
 
-    /// `/welcome`, `/hide` and `/moderator`
+    /// `/approve`, `/hide` and `/moderator`
     pub(super) async fn label(&self, word: Word, subject: &str) -> Result<(), Failure> {
         if let Some(post) = self.shown_post(subject).filter(|_| word != Word::Moderator) {
             let is_hidden = word == Word::Hide;
@@ -239,14 +239,14 @@ impl Chat {
 fn ways_to_found(offered: &CandidatesView) -> String {
     let whole = if offered.is_earlier_circle {
         say!(
-            "To found it, take over {what}, and post its link: /found yes",
-            "創設して、{what}を引き継ぎ、リンクを投稿するには: /found yes",
+            "To found it, take over {what}, and send its link: /found yes",
+            "創設して、{what}を引き継ぎ、リンクを送信するには: /found yes",
             what = lines::inheritance(offered.people.len())
         )
     } else if offered.has_others {
         say!(
-            "To found it and post its link: /found yes\nThose who have written here then wait for your welcome.",
-            "創設してリンクを投稿するには: /found yes\nここに書いたことのある人は、承認待ちになります。"
+            "To found it and send its link: /found yes\nThose who have written here then wait for your approval.",
+            "創設してリンクを送信するには: /found yes\nここに書いたことのある人は、承認待ちになります。"
         )
     } else {
         return say!("To found it: /found yes", "創設するには: /found yes");

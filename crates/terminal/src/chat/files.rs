@@ -78,8 +78,8 @@ impl Chat {
         if files::reveals_location(&form, &file) && !form.with_location {
             self.transfers.held_back = Some(form.path);
             self.remark_plainly(&say!(
-                "{name} includes its location, and kukuri cannot remove it. To post it anyway, send the line again",
-                "{name} には撮影場所が入っていて、kukuri では取り除けません。それでも投稿するには、同じ行をもう一度送ってください",
+                "{name} includes its location, and kukuri cannot remove it. To send it anyway, send the line again",
+                "{name} には撮影場所が入っていて、kukuri では取り除けません。それでも送信するには、同じ行をもう一度送ってください",
                 name = text::one_line(&file.name)
             ));
             return Ok(());
@@ -101,7 +101,7 @@ impl Chat {
         } else {
             self.remark(&say!(
                 "copying {name}; the message follows when that is done",
-                "{name} をコピーしています。終わったら投稿します",
+                "{name} をコピーしています。終わったら送信します",
                 name = text::one_line(&file.name)
             ));
             self.transfers.running.spawn(posting);

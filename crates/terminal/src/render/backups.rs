@@ -215,7 +215,7 @@ pub fn backup_after_pairing(own: &OwnDevicesView, last: Option<&BackupView>) -> 
 /// What `kukuri erase` is about to delete.
 pub fn erase_warning(profile: &str, folder: &str, preview: &ErasePreview) -> String {
     let mut lines = vec![say!(
-        "This deletes the profile \"{profile}\" in {folder}: its identity key, the keys of its private topics, all messages and their files. Only a backup brings them back.",
+        "This deletes the profile \"{profile}\" in {folder}: its account key, the keys of its private topics, all messages and their files. Only a backup brings them back.",
         "{folder} のプロファイル「{profile}」を消します。アカウントの鍵、非公開トピックの鍵、すべてのメッセージとそのファイルがなくなり、バックアップがなければ戻せません。",
         profile = profile,
         folder = text::one_line(folder)

@@ -123,7 +123,7 @@ pub fn page(topic: &TopicName, view: &CommunityView) -> String {
 pub fn outside(role: CircleRole, hidden_by: Option<&AuthorView>) -> Option<String> {
     match (role, hidden_by) {
         (CircleRole::Newcomer, _) => Some(say!(
-            "Your messages wait until a moderator welcomes you.",
+            "Your messages wait until a moderator approves you.",
             "あなたのメッセージは、モデレーターに承認されるまで待機します。"
         )),
         (CircleRole::Hidden, Some(host)) => Some(role_changed(role, host)),
@@ -136,12 +136,12 @@ pub fn role_changed(role: CircleRole, by: &AuthorView) -> String {
     let host = name(by);
     match role {
         CircleRole::Host => say!(
-            "{host} made you a moderator: you can welcome and hide people.",
+            "{host} made you a moderator: you can approve and hide people.",
             "{host} さんがあなたをモデレーターにしました。人を承認したり非表示にしたりできます。",
             host = host
         ),
         CircleRole::Member => say!(
-            "{host} welcomed you as a member: everybody sees your messages.",
+            "{host} approved you as a member: everybody sees your messages.",
             "{host} さんがあなたをメンバーとして承認しました。メッセージは全員に表示されます。",
             host = host
         ),
@@ -151,7 +151,7 @@ pub fn role_changed(role: CircleRole, by: &AuthorView) -> String {
             host = host
         ),
         CircleRole::Newcomer => say!(
-            "{host} changed the moderators: your messages wait until a moderator welcomes you again.",
+            "{host} changed the moderators: your messages wait until a moderator approves you again.",
             "{host} さんがモデレーターを変更しました。あなたのメッセージは、再び承認されるまで待機します。",
             host = host
         ),
@@ -162,7 +162,7 @@ pub fn role_changed(role: CircleRole, by: &AuthorView) -> String {
 pub(super) fn post_state(post: &PostView) -> Option<String> {
     match (&post.hidden_by, post.role) {
         (Some(host), _) => Some(hidden_by(host)),
-        (None, Some(CircleRole::Newcomer)) => Some(say!("waits for a welcome", "承認待ち")),
+        (None, Some(CircleRole::Newcomer)) => Some(say!("waits for approval", "承認待ち")),
         _ => None,
     }
 }
@@ -283,13 +283,13 @@ pub fn consequences(
 ) -> String {
     let mut line = if founder.pubkey == own {
         say!(
-            "With you as its founder, #{topic} shows only the people whom you or your moderators welcome.",
+            "With you as its founder, #{topic} shows only the people whom you or your moderators approve.",
             "あなたが創設者になると、#{topic} には、あなたかモデレーターが承認した人だけが表示されます。",
             topic = topic
         )
     } else {
         say!(
-            "With {founder} as its founder, #{topic} shows only the people whom they or their moderators welcome.",
+            "With {founder} as its founder, #{topic} shows only the people whom they or their moderators approve.",
             "{founder} さんを創設者に選ぶと、#{topic} には、その人かモデレーターが承認した人だけが表示されます。",
             topic = topic,
             founder = name_and_key(founder)
@@ -309,7 +309,7 @@ pub fn consequences(
 /// A founder has welcomed the reader, who does not follow them.
 pub fn offer(topic: &TopicName, founder: &AuthorView) -> String {
     say!(
-        "{founder} has welcomed you to their community. To follow them: kukuri topic founder {topic} {key}",
+        "{founder} has approved you for their community. To follow them: kukuri topic founder {topic} {key}",
         "{founder} さんのコミュニティで、あなたが承認されました。この創設者を選ぶには: kukuri topic founder {topic} {key}",
         founder = name_and_key(founder),
         topic = argument(topic),
@@ -392,12 +392,12 @@ pub fn labelled(people: &[AuthorView], word: Word, changed: usize) -> String {
     let who = names(people, name);
     match (word, changed) {
         (Word::Welcome, 0) => say!(
-            "Nothing changed: {who} had been welcomed.",
+            "Nothing changed: {who} had been approved.",
             "{who} さんはすでに承認されています。",
             who = who
         ),
         (Word::Welcome, _) => say!(
-            "You welcomed {who}. Everybody sees their messages now.",
+            "You approved {who}. Everybody sees their messages now.",
             "{who} さんを承認しました。メッセージが全員に表示されます。",
             who = who
         ),
@@ -417,7 +417,7 @@ pub fn labelled(people: &[AuthorView], word: Word, changed: usize) -> String {
             who = who
         ),
         (Word::Moderator, _) => say!(
-            "{who} is a moderator, and can welcome and hide people once they have opened your link.",
+            "{who} is a moderator, and can approve and hide people once they have opened your link.",
             "{who} さんをモデレーターにしました。あなたのリンクを開いてもらうと、人を承認したり非表示にしたりできるようになります。",
             who = who
         ),

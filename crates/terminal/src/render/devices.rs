@@ -337,9 +337,9 @@ fn backup_line(is_backed_up: bool, are_wiped: bool) -> String {
 /// What a theft costs outside the private topics.
 pub fn after_theft() -> String {
     say!(
-        "A thief can still post as you in public topics; only a new identity ends that. Where you are a founder or moderator, so is the thief: have somebody else found that community, or ask its founder to end your role.\n\
+        "A thief can still write as you in public topics; only a new account ends that. Where you are a founder or moderator, so is the thief: have somebody else found that community, or ask its founder to end your role.\n\
          If your phone was signed in at that device, sign out in the phone's settings: what you write there goes to the thief.",
-        "盗んだ人は公開トピックにあなたとして投稿できます。これを止めるにはアカウントを作り直すしかありません。あなたが創設者やモデレーターのコミュニティでは、盗んだ人も同じことができます。別の人に創設し直してもらうか、創設者にモデレーターから外してもらってください。\n\
+        "盗んだ人は公開トピックにあなたとして書き込めます。これを止めるにはアカウントを作り直すしかありません。あなたが創設者やモデレーターのコミュニティでは、盗んだ人も同じことができます。別の人に創設し直してもらうか、創設者にモデレーターから外してもらってください。\n\
          そのデバイスにスマートフォンでサインインしていたら、スマートフォンの設定からサインアウトしてください。そこで書いたものは盗んだ人に届きます。"
     )
 }

@@ -274,8 +274,8 @@ fn reason(lost_by: LostBy) -> String {
 /// "1 entry", "1,204 entries".
 pub fn entries_counted(n: u64) -> String {
     match n {
-        1 => say!("1 entry", "値 1 件"),
-        n => say!("{n} entries", "値 {n} 件", n = grouped(n)),
+        1 => say!("1 value", "値 1 件"),
+        n => say!("{n} values", "値 {n} 件", n = grouped(n)),
     }
 }
 

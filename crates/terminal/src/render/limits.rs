@@ -10,7 +10,7 @@ pub(super) fn of_topic(topic: &TopicView) -> Vec<String> {
     let mut lines = reached(topic.limits);
     if topic.founder.is_some() && topic.limits.is_some_and(|it| !it.is_circle_flooded) {
         lines.push(say!(
-            "the messages and names of welcomed people still arrive",
+            "the messages and names of approved people still arrive",
             "承認された人のメッセージと名前は、引き続き届きます"
         ));
     }
@@ -27,8 +27,8 @@ fn reached(limits: Option<LimitsView>) -> Vec<String> {
     }
     if limits.is_some_and(|limits| limits.is_full) {
         lines.push(say!(
-            "the topic is full, so kukuri takes messages from others, but no entries or profiles; raise storage.topic_bytes_max above their size or use a private topic",
-            "トピックがいっぱいのため、ほかの人のメッセージは受け取りますが、エントリとプロフィールは受け取りません。storage.topic_bytes_max をその合計より大きくするか、非公開トピックを使ってください"
+            "the topic is full, so kukuri takes messages from others, but no values or profiles; raise storage.topic_bytes_max above their size or use a private topic",
+            "トピックがいっぱいのため、ほかの人のメッセージは受け取りますが、値とプロフィールは受け取りません。storage.topic_bytes_max をその合計より大きくするか、非公開トピックを使ってください"
         ));
     }
     lines

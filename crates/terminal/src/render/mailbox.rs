@@ -102,7 +102,7 @@ pub fn page(topic: &TopicView, mailbox: &MailboxView, now: UnixMs) -> String {
 /// What a mailbox does, and what its servers learn.
 pub fn warning() -> String {
     say!(
-        "Messages wait there for up to three weeks, locked, so you need not be online together.\n\
+        "Messages wait there for up to three weeks, encrypted, so you need not be online together.\n\
          The servers' owners cannot read them. They see your internet address, with whom you write, and when.\n\
          This also covers your direct messages with these members.",
         "メッセージは暗号化されたまま最長 3 週間保管されるので、同時にオンラインになる必要がなくなります。\n\

@@ -37,8 +37,8 @@ pub fn remade(old: &TopicName, remade: &RemadeView) -> String {
         );
     }
     say!(
-        "recreated as #{new}, which waits for {people}. New invites: kukuri topic remake {topic} (add --skip PERSON to go on without somebody)",
-        "#{new} として作り直しました。{people} さんの参加を待っています。招待を作り直すには: kukuri topic remake {topic}（待たない人には --skip 相手 を付けます）",
+        "recreated as #{new}, which waits for {people}. New invites: kukuri topic recreate {topic} (add --skip PERSON to go on without somebody)",
+        "#{new} として作り直しました。{people} さんの参加を待っています。招待を作り直すには: kukuri topic recreate {topic}（待たない人には --skip 相手 を付けます）",
         new = remade.topic,
         people = names(&remade.missing, ", "),
         topic = argument(old)
@@ -51,8 +51,8 @@ pub(super) fn replacement(line: &ChecklistLine) -> Option<String> {
     Some(match line.replacement.as_ref()? {
         Replacement::Remake { remade: Some(view) } => remade(&line.topic, view),
         Replacement::Remake { remade: None } => say!(
-            "the device had the owner key. Recreate the topic, with an invite for each member: kukuri topic remake {topic}",
-            "デバイスに所有者の鍵がありました。トピックを作り直し、メンバーそれぞれに招待を送ってください: kukuri topic remake {topic}",
+            "the device had the owner key. Recreate the topic, with an invite for each member: kukuri topic recreate {topic}",
+            "デバイスに所有者の鍵がありました。トピックを作り直し、メンバーそれぞれに招待を送ってください: kukuri topic recreate {topic}",
             topic = topic
         ),
         Replacement::Returning { is_alone: false } => say!(
@@ -65,8 +65,8 @@ pub(super) fn replacement(line: &ChecklistLine) -> Option<String> {
             topic = topic
         ),
         Replacement::FetchOwnerKey => say!(
-            "the device had your member key, and only the owner key replaces it. Bring that here: kukuri topic owner {topic} --from FILE\n    Or, on the device that has it: kukuri topic owner {topic} --return\n    If it is lost: kukuri topic remake {topic}",
-            "デバイスにあなたのメンバーの鍵がありました。取り替えるには所有者の鍵が必要です。ここに戻すには: kukuri topic owner {topic} --from ファイル\n    鍵のあるデバイスで取り替えるには: kukuri topic owner {topic} --return\n    鍵をなくした場合は: kukuri topic remake {topic}",
+            "the device had your member key, and only the owner key replaces it. Bring that here: kukuri topic owner {topic} --from FILE\n    Or, on the device that has it: kukuri topic owner {topic} --return\n    If it is lost: kukuri topic recreate {topic}",
+            "デバイスにあなたのメンバーの鍵がありました。取り替えるには所有者の鍵が必要です。ここに戻すには: kukuri topic owner {topic} --from ファイル\n    鍵のあるデバイスで取り替えるには: kukuri topic owner {topic} --return\n    鍵をなくした場合は: kukuri topic recreate {topic}",
             topic = topic
         ),
         Replacement::Phone { people, words } => {

@@ -450,8 +450,8 @@ pub(super) fn kept(topic: &TopicView) -> String {
     if topic.current_bytes > 0 {
         let size = size_text(topic.current_bytes);
         parts.push(say!(
-            "entries and profiles: {size}",
-            "エントリとプロフィール: {size}",
+            "values and profiles: {size}",
+            "値とプロフィール: {size}",
             size = size
         ));
     }

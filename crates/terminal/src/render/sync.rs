@@ -17,8 +17,8 @@ pub fn synced(view: &SyncView) -> String {
             )
         }
         (true, true) => say!(
-            "#{topic}: exchanged all messages and entries with a member, but not all files",
-            "#{topic}: メッセージとエントリはメンバーと同じになりましたが、届いていないファイルがあります",
+            "#{topic}: exchanged all messages and values with a member, but not all files",
+            "#{topic}: メッセージと値はメンバーと同じになりましたが、届いていないファイルがあります",
             topic = topic
         ),
         (true, false) => say!(

@@ -71,7 +71,7 @@ fn warn_of_left_out(files: usize, is_json: bool) {
         0 => {}
         n if is_json => console::aside(&json!({ "files_left_out": n }).to_string()),
         n => console::aside(&say!(
-            "entries that hold a file: {n}. The lines only name the files; to save them too, add --files DIR",
+            "keys that hold a file: {n}. The lines only name the files; to save them too, add --files DIR",
             "値がファイルのキーが {n} 件あります。出力にファイルの中身は入りません。中身も保存するには --files DIR を付けてください",
             n = n
         )),

@@ -46,8 +46,8 @@ impl KvTopic<'_> {
         found.ok_or_else(|| {
             let name = key.as_str().escape_debug();
             let message = words!(
-                "the entry '{name}' has no value at revision {revision} here",
-                "エントリ '{name}' のリビジョン {revision} の値はここにありません"
+                "the key '{name}' has no value at revision {revision} here",
+                "キー '{name}' のリビジョン {revision} の値はここにありません"
             );
             Failure::new(Code::NoEntry, message).detail(say!(
                 "to list its revisions: kukuri kv history {topic} {key}",
@@ -147,12 +147,12 @@ impl KvTopic<'_> {
         if page.entries.is_empty() {
             let what = match (query.prefix.is_empty(), &query.after) {
                 (true, None) => say!(
-                    "no entries in #{topic}",
+                    "no values in #{topic}",
                     "#{topic} に値はありません",
                     topic = self.topic
                 ),
                 _ => say!(
-                    "no such entries in #{topic}",
+                    "no such keys in #{topic}",
                     "#{topic} に当てはまる値はありません",
                     topic = self.topic
                 ),

@@ -25,7 +25,7 @@ pub fn refusal(file: &str) -> Failure {
         "--attach に指定できるファイルは一つですが、'{file}' も続いています"
     );
     Failure::new(Code::Usage, message)
-    .detail(say!("nothing was posted", "何も投稿していません"))
+    .detail(say!("nothing was sent", "何も送信していません"))
     .hint(
         "repeat the flag, and put a text before it: kukuri post TOPIC TEXT --attach FILE --attach FILE",
         "ファイルごとに --attach を付け、本文はその前に書いてください: kukuri post TOPIC TEXT --attach FILE --attach FILE",

@@ -1,4 +1,4 @@
-//! `kukuri topic confirm` and `kukuri topic remake`
+//! `kukuri topic confirm` and `kukuri topic recreate`
 //!
 //! Must never print the words of a request, and a ticket only as the answer.
 
@@ -67,7 +67,7 @@ pub async fn confirm(args: &ProfileArgs, options: &ConfirmArgs) -> Result<(), Fa
     .await
 }
 
-/// `kukuri topic remake`
+/// `kukuri topic recreate`
 pub async fn remake(args: &ProfileArgs, options: &RemakeArgs) -> Result<(), Failure> {
     let name: Option<TopicName> = options.name.as_deref().map(str::parse).transpose()?;
     with_topic(args, &options.topic, async |access, console, old| {
@@ -163,8 +163,8 @@ fn joined(member: &JoinedView) -> String {
 fn doubtful_entries(old: &TopicName, keys: &[EntryKey]) -> String {
     let keys = Vec::from_iter(keys.iter().map(|key| text::one_line(key.as_str())));
     say!(
-        "These entries have changed since you reported the theft, perhaps by the thief, and that change is not in the new topic. A member's own change comes when they move: {keys}\nTo see it: kukuri kv history {old} KEY",
-        "次のエントリーは盗難の報告より後に変更されています。盗んだ人の変更かもしれないため、新しいトピックには引き継いでいません。メンバー本人による変更は、その人が移動すると届きます: {keys}\n確かめるには: kukuri kv history {old} KEY",
+        "These values have changed since you reported the theft, perhaps by the thief, and that change is not in the new topic. A member's own change comes when they move: {keys}\nTo see it: kukuri kv history {old} KEY",
+        "次の値は盗難の報告より後に変更されています。盗んだ人の変更かもしれないため、新しいトピックには引き継いでいません。メンバー本人による変更は、その人が移動すると届きます: {keys}\n確かめるには: kukuri kv history {old} KEY",
         keys = keys.join(", "),
         old = argument(old)
     )

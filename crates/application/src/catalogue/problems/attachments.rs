@@ -28,10 +28,10 @@ problems! {
         LocationInFile { name: String } => Refused,
             "{name} includes its location, and would be sent unchanged",
             "{name} には撮影場所が記録されていて、そのまま送られます",
-            note = ("nothing was posted", "何も投稿していません");
+            note = ("nothing was sent", "何も送信していません");
         NoSuchFile => NotFound,
-            "no message or entry of this topic has that file",
-            "このトピックのメッセージにもエントリにも、そのファイルはありません";
+            "no message or value of this topic has that file",
+            "このトピックのメッセージにも値にも、そのファイルはありません";
         FileNotHere => FileNotHere,
             "the file is not on this device",
             "そのファイルはこのデバイスにありません",

@@ -61,7 +61,7 @@ meanings! {
     Ticket => "the invite or code cannot be used", "招待やコードを使えません";
     NotPrivate => "the topic is public", "公開トピックではできません";
     Refused => "that is not allowed", "許可されていません";
-    LinesRefused => "some lines were not posted", "投稿できなかった行があります";
+    LinesRefused => "some lines were not sent", "送信できなかった行があります";
     NotConfirmed => "it was not confirmed", "確認されませんでした";
     StoreOccupied => "the store holds other keys", "移す先に別の鍵があります";
     ProfileExists => "this profile is there already", "このプロファイルはもうあります";

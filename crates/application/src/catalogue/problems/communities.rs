@@ -16,7 +16,7 @@ problems! {
             "#{topic} is a private topic; only a public one has a founder and moderators",
             "#{topic} は非公開トピックです。創設者やモデレーターがいるのは公開トピックだけです";
         NotAHost { topic: TopicName } => Refused,
-            "only the founder and the moderators of #{topic} can welcome and hide",
+            "only the founder and the moderators of #{topic} can approve and hide",
             "#{topic} で承認や非表示ができるのは、創設者とモデレーターだけです",
             remedy = CommunityRemedy::MuteInstead;
         NotTheFounder { topic: TopicName } => Refused,
@@ -42,8 +42,8 @@ problems! {
             "a moderator has hidden the author of this message",
             "このメッセージを書いた人は、モデレーターが非表示にしています";
         PinNotShown { id: EventId } => Refused,
-            "the message {id} cannot be pinned: it is hidden, or its author is not welcomed",
-            "メッセージ {id} はピン留めできません。非表示になっているか、投稿者がまだ承認されていません";
+            "the message {id} cannot be pinned: it is hidden, or its author is not approved",
+            "メッセージ {id} はピン留めできません。非表示になっているか、書いた人がまだ承認されていません";
     }
 }
 

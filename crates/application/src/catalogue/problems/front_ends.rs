@@ -30,8 +30,8 @@ problems! {
             "the invite cannot be saved in {folder}: {cause}",
             "招待を {folder} に保存できません: {cause}";
         DraftsFull { limit: usize } => Refused,
-            "your drafts hold {limit} files; post or remove some first",
-            "下書きのファイルが {limit} 件に達しました。先に投稿するか、いくつか外してください";
+            "your drafts hold {limit} files; send or remove some first",
+            "下書きのファイルが {limit} 件に達しました。先に送信するか、いくつか外してください";
         DraftFileGone => NotFound,
             "a file is no longer in the draft; add it again",
             "下書きに残っていないファイルがあります。もう一度追加してください";

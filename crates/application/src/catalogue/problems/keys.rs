@@ -15,7 +15,7 @@ problems! {
     /// A problem with the keys of a profile.
     KeyProblem {
         NoIdentity { profile: String } => NoIdentity,
-            "profile \"{profile}\" has no identity yet",
+            "profile \"{profile}\" has no account yet",
             "プロファイル「{profile}」にはまだ鍵がありません",
             remedy = KeyRemedy::MakeIdentity;
         KeysMissing { secret: String } => KeysMissing,
@@ -59,10 +59,10 @@ problems! {
             "鍵の保管場所を読み書きできません",
             remedy = FileRemedy::AllowFolderAccess;
         VaultEntryExists => Vault,
-            "the vault has an entry of this name already",
+            "the vault has an item of this name already",
             "鍵の保管場所に同じ名前の項目がすでにあります";
         VaultEntryChanged => Vault,
-            "the entry in the vault has changed meanwhile",
+            "the item in the vault has changed meanwhile",
             "鍵の保管場所の項目が途中で変更されました";
         VaultFailed { cause: String } => Vault, "{cause}", "鍵の保管場所を使えません: {cause}";
 
@@ -99,7 +99,7 @@ problems! {
             remedy = KeyRemedy::TryAgain,
             note = ("kukuri has not changed the keys in it", "キーリングの鍵は変更していません");
         NotAKey { entry: String, cause: String } => NotAKey,
-            "the keyring's entry '{entry}' is not a key: {cause}",
+            "the keyring's item '{entry}' is not a key: {cause}",
             "キーリングの項目 '{entry}' は鍵ではありません: {cause}",
             remedy = KeyRemedy::RepairKeyringEntry,
             note = ("kukuri has not changed it", "この項目は変更していません");
@@ -197,7 +197,7 @@ remedies! {
             "look for a window of the keyring that waits for you, or restart the keyring, and try again",
             "入力を待っているキーリングのウィンドウがないか探すか、キーリングを再起動して、もう一度試してください";
         RepairKeyringEntry =>
-            "open the keyring's own program, look at the entry of the service 'kukuri', and put back the right one or remove it",
+            "open the keyring's own program, look at the item of the service 'kukuri', and put back the right one or remove it",
             "キーリングのプログラムでサービス 'kukuri' の項目を開き、正しいものに戻すか削除してください";
         KeepKeysInFile =>
             "to keep them in a file encrypted with a passphrase, {FILE_SETTINGS}",
@@ -206,7 +206,7 @@ remedies! {
             "{repair}; or to do without the keyring, {FILE_SETTINGS}",
             "{repair}。キーリングを使わないなら、{FILE_SETTINGS_JA}";
         MoveOtherKeysAway =>
-            "this may be the only copy of another identity: move it away before you try again",
+            "this may be the only copy of another account: move it away before you try again",
             "別のアカウントの唯一の鍵かもしれません。別の場所に移してから、もう一度試してください";
         MoveKeys { store: KeyStore } =>
             "remove the setting, or move the keys", "設定を削除するか、鍵を移してください";

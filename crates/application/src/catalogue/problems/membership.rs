@@ -184,7 +184,7 @@ remedies! {
             "まだ誰も確認していなければ、届くまで双方で kukuri を動かしておいてください";
         AskToSpell =>
             "ask them to spell the five English words letter by letter",
-            "5 つの言葉をゆっくり読み上げてもらい、スペースで区切って入力してください。カタカナでも英字でもかまいません";
+            "照合ワードをゆっくり読み上げてもらい、スペースで区切って入力してください。カタカナでも英字でもかまいません";
         CheckWordsAndTopic =>
             "ask for the words of this topic again; if they are right, keep kukuri running on both sides until the request arrives",
             "このトピックの照合ワードをもう一度聞いてください。合っていれば、リクエストが届くまで双方で kukuri を動かしておいてください";

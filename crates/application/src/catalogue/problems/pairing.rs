@@ -26,11 +26,11 @@ problems! {
             note = ("pair it again to make it full", "もう一度追加すると、全機能にできます");
 
         HasIdentity { profile: String, folder: String } => ProfileExists,
-            "profile \"{profile}\" has an identity already, in {folder}",
+            "profile \"{profile}\" has an account already, in {folder}",
             "{folder} のプロファイル「{profile}」にはすでにアカウントがあります",
             remedy = PairingRemedy::PairNewProfile,
             note = (
-                "it is not replaced; only an up-to-date device with the same identity can pair it again",
+                "it is not replaced; only an up-to-date device with the same account can pair it again",
                 "上書きはしません。追加し直せるのは、同じアカウントを持つ最新版のデバイスだけです"
             );
         DeviceTicketExpired => Ticket,

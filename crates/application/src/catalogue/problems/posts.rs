@@ -18,26 +18,26 @@ problems! {
             "メッセージは {EVENT_BYTES_MAX} バイトまでですが、{bytes} バイトあります",
             remedy = PostRemedy::SplitPost;
         SecretInPost => Refused,
-            "this line has an invite or a key in it, and was not posted",
-            "招待か鍵が含まれているため、この行は投稿しませんでした";
+            "this line has an invite or a key in it, and was not sent",
+            "招待か鍵が含まれているため、この行は送信しませんでした";
         PostForOtherTopic => Refused,
             "the message was refused: the event is for another topic",
-            "別のトピック宛てのイベントは投稿できません";
+            "別のトピック宛てのイベントは送信できません";
         PostFromFuture => Refused,
             "the message was refused: the event's time is more than 10 minutes in the future",
-            "時刻が 10 分より先のイベントは投稿できません";
+            "時刻が 10 分より先のイベントは送信できません";
         EphemeralPost => Refused,
             "the message was refused: events of this kind are not kept",
-            "この種類のイベントは保存されないため、投稿できません";
+            "この種類のイベントは保存されないため、送信できません";
         MalformedPost { cause: String } => Refused,
             "the message was refused: not a Nostr event: {cause}",
-            "Nostr のイベントではないため、投稿できません: {cause}";
+            "Nostr のイベントではないため、送信できません: {cause}";
         TooManyTags { tags: usize } => Refused,
             "the message was refused: the event has {tags} tags, at most {EVENT_TAGS_MAX} are allowed",
             "メッセージのタグは {EVENT_TAGS_MAX} 個までですが、{tags} 個あります";
         EmptyTag => Refused,
             "the message was refused: the event has an empty tag",
-            "空のタグがあるため、投稿できません";
+            "空のタグがあるため、送信できません";
         PostNotSigned => Signing, "the message could not be signed", "メッセージに署名できませんでした";
         NoEvent { id: EventId } => NoEvent,
             "there is no event {id} here",
@@ -85,7 +85,7 @@ problems! {
 
         AmbiguousAuthor { name: String } => Ambiguous,
             "'{name}' fits more than one author",
-            "'{name}' は複数の投稿者に当てはまります",
+            "'{name}' は複数の人に当てはまります",
             remedy = PostRemedy::NameAuthorByKey;
         EmptyAuthorName => Profile,
             "a name has at least one character that can be seen",
@@ -101,16 +101,16 @@ problems! {
             "自己紹介は {PROFILE_ABOUT_CHARS_MAX} 文字までですが、{chars} 文字あります";
 
         NoEntry { key: EntryKey } => NoEntry,
-            "there is no entry '{key}' here",
-            "エントリ '{key}' はここにありません",
+            "there is no key '{key}' here",
+            "キー '{key}' はここにありません",
             remedy = PostRemedy::ListEntries;
         EntryChanged { key: EntryKey, revision: EventId } => Conflict,
-            "the entry '{key}' is at revision {revision}",
-            "エントリ '{key}' はリビジョン {revision} に書き換えられています",
+            "the key '{key}' is at revision {revision}",
+            "キー '{key}' はリビジョン {revision} に書き換えられています",
             remedy = PostRemedy::ReadEntry;
         EntryGone { key: EntryKey } => Conflict,
-            "the entry '{key}' holds nothing",
-            "エントリ '{key}' には値がありません",
+            "the key '{key}' holds nothing",
+            "キー '{key}' には値がありません",
             remedy = PostRemedy::ReadEntry;
         BadLabel { limit: usize } => Usage,
             "a label is one line of 1 to {limit} characters",

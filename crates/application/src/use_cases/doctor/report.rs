@@ -36,7 +36,7 @@ const ATTEMPTS_MAX: usize = 40;
 const INTRODUCTION: &str = "\
 # Report of kukuri
 
-Read this before you post it. It has no messages, values, names or secrets. Stand-ins such as `topic-1`,
+Read this before you share it. It has no messages, values, names or secrets. Stand-ins such as `topic-1`,
 `person-1`, `peer-1` and `address-1` are the same for the same thing; `…` is a text that was left out.
 ";
 

@@ -100,7 +100,7 @@ fn deed(kind: NoticeKind, topic: &str, language: Language) -> String {
         (English, Role(CircleRole::Member)) => format!("welcomed you to {topic}"),
         (English, Role(CircleRole::Hidden)) => format!("hid your messages in {topic}"),
         (English, Role(CircleRole::Newcomer)) => {
-            format!("changed the moderators of {topic}; your messages wait for a new welcome")
+            format!("changed the moderators of {topic}; your messages wait for approval again")
         }
         (Japanese, Role(CircleRole::Host)) => format!("あなたを {topic} のモデレーターにしました"),
         (Japanese, Role(CircleRole::Member)) => format!("あなたを {topic} に承認しました"),
@@ -113,7 +113,7 @@ fn deed(kind: NoticeKind, topic: &str, language: Language) -> String {
             )
         }
         (Japanese, Talk) => "メッセージが届きました".to_owned(),
-        (Japanese, Post) => format!("{topic} に投稿しました"),
+        (Japanese, Post) => format!("{topic} に送信しました"),
         (Japanese, ForMe) => format!("{topic} であなた宛てのメッセージがあります"),
         (Japanese, TalkRequest) => "メッセージリクエストが届きました".to_owned(),
         (Japanese, Invite) => format!("{topic} への招待が届きました"),
