@@ -81,7 +81,7 @@ use crate::{
         Clock, EventStore, Identity, JoinedTopic, Limits, NetworkError, PeerSource, StoreError,
         StoredEvent, StoredGroup, TopicBook, TopicLink, TopicNetwork,
     },
-    views::{Changed, NodeEvent, TopicEvent},
+    views::{NodeEvent, TopicEvent},
 };
 use actor::{Actor, Setup};
 use audience::{Audience, NAMES_MAX};

@@ -19,7 +19,8 @@ use tokio::{
 use crate::{
     Failure,
     engine::{Engine, Ports, members},
-    ports::Page,
+    ports::{Page, Receipt},
+    views::MemberView,
 };
 
 /// The time that gossip and the neighbours' receipts get before anybody is asked.
@@ -30,6 +31,18 @@ const DELAY_MAX: Duration = Duration::from_secs(64);
 
 /// The devices of one topic that are asked at once.
 const ASKED_MAX: usize = 16;
+
+/// Size of the newest own events that are checked: some thousand short posts.
+pub(crate) const CHECKED_BYTES_MAX: usize = 1 << 20;
+
+/// Whether a device of this member is among the receipts.
+pub(crate) fn has_confirmed(member: &MemberView, receipts: &[Receipt]) -> bool {
+    member.devices.iter().any(|device| {
+        receipts
+            .iter()
+            .any(|receipt| receipt.peer == device.peer_id)
+    })
+}
 
 /// Collects the receipts that do not come by themselves. Cheap to clone.
 #[derive(Clone)]

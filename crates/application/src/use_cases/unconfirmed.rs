@@ -11,22 +11,13 @@ use kukuri_domain::{
 use crate::{
     Failure,
     engine::members,
-    ports::{OwnEvents, Receipt},
-    use_cases::context::Running,
-    views::{MemberView, UnconfirmedMessage},
+    ports::OwnEvents,
+    use_cases::{
+        confirmations::{CHECKED_BYTES_MAX, has_confirmed},
+        context::Running,
+    },
+    views::UnconfirmedMessage,
 };
-
-/// Size of the newest own events that are checked: some thousand short posts.
-pub(crate) const CHECKED_BYTES_MAX: usize = 1 << 20;
-
-/// Whether a device of this member is among the receipts.
-pub(crate) fn has_confirmed(member: &MemberView, receipts: &[Receipt]) -> bool {
-    member.devices.iter().any(|device| {
-        receipts
-            .iter()
-            .any(|receipt| receipt.peer == device.peer_id)
-    })
-}
 
 impl Running {
     pub(crate) async fn show_unconfirmed(

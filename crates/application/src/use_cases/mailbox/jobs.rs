@@ -22,10 +22,10 @@ use crate::{
     engine::{Engine, Ports, Stopped, members, reserved_keys::describes_topic, talks::find_talk},
     ports::{Identity, OwnEvents, StoreError},
     use_cases::{
+        confirmations::{CHECKED_BYTES_MAX, has_confirmed},
         mailbox_record::{CHOICES, Choices, OUTCOMES, TopicChoice},
         recovery::{MailboxHolds, is_notice, is_warning},
         talks::Talks,
-        unconfirmed::{CHECKED_BYTES_MAX, has_confirmed},
     },
     views::{Changed, NodeEvent, TopicEvent},
 };
