@@ -245,7 +245,7 @@ fn slow_own_and_kept_files_come_back_and_go_with_the_profile() {
 #[ignore = "starts the program: cargo xtask test slow"]
 fn slow_a_backup_says_what_is_wrong_and_leaves_everything_as_it_is() {
     let home = Home::new();
-    says(&home, &["backup", path(&home.beside("x"))]).check(8, &["has no identity"]);
+    says(&home, &["backup", path(&home.beside("x"))]).check(8, &["has no account"]);
     says(&home, &["topic", "join", "lobby"]).check(0, &[]);
     says(&home, &["backup", path(&home.beside("x"))]).check(6, &["--passphrase-file"]);
     let nowhere = says(&home, &["backup", "/no/such/folder/x"]);
@@ -354,7 +354,7 @@ fn slow_a_theft_is_explained_also_without_a_private_topic() {
         let said = restore(&Home::new(), &file, args);
         said.check(0, &[]);
         assert_eq!(
-            said.err.contains("can still post as you"),
+            said.err.contains("can still write as you"),
             is_theft,
             "{said:?}"
         );

@@ -29,7 +29,7 @@ fn a_newcomer_waits_is_welcomed_and_is_hidden() {
     let _ken = up_near(&ken, &aoi);
     let posted = ok(&ken, &["post", "birds", "a heron"]).out;
     assert!(
-        posted.contains("wait until a moderator welcomes you"),
+        posted.contains("wait until a moderator approves you"),
         "{posted}"
     );
     until("Ken waits", || {
@@ -51,10 +51,10 @@ fn a_newcomer_waits_is_welcomed_and_is_hidden() {
     );
     says(&ken, &["welcome", "birds", "you"]).check(9, &["only the founder"]);
 
-    ok(&aoi, &["welcome", "birds", "Ken"]);
+    ok(&aoi, &["approve", "birds", "Ken"]);
     assert!(ok(&aoi, &["read", "birds"]).out.contains("a heron"));
     until("Ken is told", || {
-        ok(&ken, &["inbox"]).out.contains("Aoi welcomed you")
+        ok(&ken, &["inbox"]).out.contains("Aoi approved you")
     });
 
     ok(&aoi, &["hide", "birds", "Ken"]);
@@ -125,7 +125,7 @@ fn slow_a_moderator_who_joined_by_name_learns_of_the_founder_and_tells_namesakes
     assert!(named.out.contains("opened your link"), "{named:?}");
     until("Ben is told", || {
         let inbox = ok(&ben, &["inbox"]).out;
-        inbox.contains("has welcomed you to their community")
+        inbox.contains("has approved you for their community")
     });
     ok(&ben, &["read", "birds"]).check(0, &["To follow them: kukuri topic founder birds"]);
     ok(&ben, &["topic", "founder", "birds"]).check(0, &["Aoi (", "first seen here"]);

@@ -175,7 +175,7 @@ fn slow_a_device_is_not_added_by_wrong_input() {
     // It has another identity, which stays.
     let stranger = Home::new();
     says(&stranger, &["topic", "join", "lobby"]).check(0, &[]);
-    accept(&stranger, &text).check(9, &["has an identity already", "--profile NAME"]);
+    accept(&stranger, &text).check(9, &["has an account already", "--profile NAME"]);
     // Its node runs.
     accept(&laptop, &text).check(4, &["in use"]);
     says(&laptop, &["device", "add", "--full", "--limited"]).check(2, &["--limited"]);

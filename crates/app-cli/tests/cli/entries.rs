@@ -336,7 +336,7 @@ fn slow_a_list_is_read_page_by_page_and_by_its_beginning() {
         let whole = scene.run(&["kv", "list", "lobby", "a/", "--limit", "3"]);
         assert!(!whole.err.contains("there are more"), "{whole:#?}");
         let none = scene.run(&["kv", "list", "lobby", "z"]);
-        none.check(0, &["no such entries in #lobby"]);
+        none.check(0, &["no such keys in #lobby"]);
         scene.error(&["kv", "list", "lobby", "--limit", "0"], 2);
     }
 }

@@ -89,7 +89,7 @@ const FILES: [(&str, &str); 7] = [
     ("logo.png", "\u{1}\u{2}"),
     ("motd.txt", "Maintenance on Sunday.\nBring cables.\n"),
     ("commands.txt", "post hello\nadd config/colour indigo\n"),
-    ("entries.jsonl", "{\"key\":\"a\",\"value\":\"b\"}\n"),
+    ("values.jsonl", "{\"key\":\"a\",\"value\":\"b\"}\n"),
     (".export-passphrase", "correct horse\n"),
 ];
 

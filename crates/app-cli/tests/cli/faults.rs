@@ -154,7 +154,7 @@ fn slow_input_that_is_no_text_is_refused_with_its_place() {
         b"one\nzzz\xe9\nthree\n",
     );
     let refused = "line 2 of standard input is not UTF-8 at byte 3";
-    said.check(9, &[refused, "  do: ", "1 line could not be posted"]);
+    said.check(9, &[refused, "  do: ", "1 line could not be sent"]);
     let read = run(&mut home.kukuri(&["read", "lobby"]), "");
     let has = |text| read.out.contains(text);
     assert!(has("one") && has("three") && !has("zzz"), "{read:#?}");
@@ -167,7 +167,7 @@ fn slow_a_line_of_ten_megabytes_is_refused_and_the_next_one_posted() {
     let mut input = vec![b'x'; 10_000_000];
     input.extend_from_slice(b"\nafter\n");
     let said = run_with_bytes(&mut home.kukuri(&["join", "lobby"]), &input);
-    said.check(9, &["at most 131072", "1 line could not be posted"]);
+    said.check(9, &["at most 131072", "1 line could not be sent"]);
     assert!(said.out.contains("after"), "{} bytes", said.out.len());
     assert!(said.out.len() < 10_000, "{} bytes", said.out.len());
 }

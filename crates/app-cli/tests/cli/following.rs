@@ -268,10 +268,11 @@ fn slow_bots_run_what_they_held_only_when_the_user_stays() {
     for words in BOTS {
         assert!(!start_held(&ken, words).stop().out.contains("held-back"));
     }
-    let bots = BOTS.map(|words| start_held(&ken, words));
+    let mut bots = BOTS.map(|words| start_held(&ken, words));
     ok(&ken, &["topic", "move", "family", "--stay"]);
+    // The second one warns at its start, and may not have come to anything that it holds back.
+    bots[0].wait_for("you stay in the old topic");
     for mut bot in bots {
-        bot.wait_for("you stay in the old topic");
         bot.wait_for("held-back");
         assert_eq!(bot.stop().out.matches("has recreated it").count(), 1);
     }

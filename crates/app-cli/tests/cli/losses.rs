@@ -106,6 +106,8 @@ fn slow_five_words_replace_a_stolen_key() {
     let status = || ok(&mika, &["status"]).out;
     until("Mika is told", || status().contains("ken lost a device"));
     assert!(!status().contains(words));
+    let invites = ok(&mika, &["topic", "invites", "family", "--all"]).out;
+    assert!(!invites.contains(words));
 
     let confirm = |words| ["topic", "confirm", "family", "ken", words];
     let wrong = confirm("able acorn actor adobe agent");

@@ -25,6 +25,8 @@ mod faults;
 #[cfg(unix)]
 mod files;
 #[cfg(unix)]
+mod first_hour;
+#[cfg(unix)]
 mod following;
 #[cfg(target_os = "linux")]
 mod foreign;

@@ -75,7 +75,7 @@ fn slow_a_line_that_is_too_long_is_refused_and_the_others_are_posted() {
         &[
             "the message has 200",
             "at most 131072",
-            "1 line could not be posted",
+            "1 line could not be sent",
         ],
     );
     assert!(

@@ -161,7 +161,10 @@ fn write_report(home: &Home, path: &Path, more: &[&str]) -> String {
     command.env("KUKURI_NETWORK__EXTERNAL_ADDRS", format!("{ADDRESS}:4001"));
     let said = run(&mut command, "");
     said.check(0, &[]);
-    assert!(said.out.contains("Read it before you post it"), "{said:#?}");
+    assert!(
+        said.out.contains("Read it before you share it"),
+        "{said:#?}"
+    );
     fs::read_to_string(path).expect("written")
 }
 

@@ -55,7 +55,7 @@ fn lines_of_a_pipe_are_commands() {
 fn slow_the_first_line_that_fails_ends_a_pipe_with_its_exit_code() {
     for scene in joined() {
         let said = shell(&scene, &[], "add a 1\nget never\nadd b 2\n");
-        said.check(8, &["there is no entry 'never' here", "line 2: get never"]);
+        said.check(8, &["there is no key 'never' here", "line 2: get never"]);
         assert_eq!(scene.json(&["kv", "get", "lobby", "a"])["value"], "1");
         assert_eq!(
             scene.error(&["kv", "get", "lobby", "b"], 8)["code"],
@@ -69,7 +69,7 @@ fn slow_the_first_line_that_fails_ends_a_pipe_with_its_exit_code() {
             (
                 "add a 2 --if-revision none",
                 9,
-                "the entry 'a' is at revision",
+                "the key 'a' is at revision",
             ),
             ("use nowhere", 8, "#nowhere is not joined"),
             ("post ''", 9, "an empty message is not sent"),
@@ -128,7 +128,7 @@ fn slow_a_shell_on_a_terminal_completes_remembers_and_goes_on_after_an_error() {
     terminal.wait_for(&answer("odd"));
     // What fails does not end it, and Ctrl-C clears the line.
     terminal.press("get never\r");
-    terminal.wait_for("there is no entry 'never' here");
+    terminal.wait_for("there is no key 'never' here");
     terminal.wait_for("#lobby");
     terminal.press("rubbish");
     terminal.wait_for("rubbish");
@@ -144,7 +144,7 @@ fn slow_a_shell_on_a_terminal_completes_remembers_and_goes_on_after_an_error() {
     terminal.wait_for("#lobby");
     // Ctrl-C ends a command that goes on, and not the shell.
     terminal.press("watch b\r");
-    terminal.wait_for("watching #lobby, 1 entry now");
+    terminal.wait_for("watching #lobby, 1 value now");
     put(&scene, "b live", "x");
     terminal.wait_for("\"b live\" = \"x\"");
     terminal.signal(rustix::process::Signal::INT);

@@ -13,13 +13,13 @@ use crate::program::{Home, json_of, run, says, up, write_private};
 
 const PASSPHRASE: &str = "correct horse battery";
 
-struct Script {
+pub struct Script {
     stream: BufReader<UnixStream>,
     events: VecDeque<Value>,
 }
 
 impl Script {
-    fn subscribed(home: &Home, params: &Value) -> Self {
+    pub fn subscribed(home: &Home, params: &Value) -> Self {
         let stream = UnixStream::connect(home.path().join("control.sock")).expect("a node runs");
         stream.set_read_timeout(Some(deadline())).expect("set");
         let stream = BufReader::new(stream);
@@ -38,7 +38,7 @@ impl Script {
     }
 
     /// The result, or the code of the failure.
-    fn call(&mut self, method: &str, params: &Value) -> Result<Value, Value> {
+    pub fn call(&mut self, method: &str, params: &Value) -> Result<Value, Value> {
         let request = json!({ "jsonrpc": "2.0", "id": 1, "method": method, "params": params });
         writeln!(self.stream.get_mut(), "{request}").expect("the node reads");
         loop {

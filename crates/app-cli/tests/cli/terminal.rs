@@ -237,7 +237,7 @@ fn commands_are_answered_and_a_post_says_how_far_it_came() {
     let mut terminal = Terminal::start(&mut home.kukuri(&["join", "lobby"]));
     terminal.wait_for("looking for members");
     terminal.press("/help\r");
-    terminal.wait_for("//text           post a line that begins with /");
+    terminal.wait_for("//text           send a line that begins with /");
     terminal.press("/dance\r");
     terminal.wait_for("there is no command /dance");
     terminal.press("/status\r");

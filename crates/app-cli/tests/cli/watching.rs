@@ -97,7 +97,7 @@ fn slow_without_current_only_what_changes_is_told() {
     let command = scene.home.kukuri(&["kv", "watch", "lobby"]);
     let mut watch = Running::start(&mut through_shell(&command, with_errors));
     let first = watch.wait_for("");
-    assert_eq!(first, "watching #lobby, 1 entry now; Ctrl-C ends it");
+    assert_eq!(first, "watching #lobby, 1 value now; Ctrl-C ends it");
     put(&scene, "new", "2");
     assert!(watch.wait_for("").contains("new = \"2\"  by you"));
 }

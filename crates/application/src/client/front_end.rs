@@ -158,11 +158,20 @@ mod tests {
 
     #[test]
     fn a_browser_reaches_no_key_no_path_no_device_and_no_other_browser() {
-        let areas = ["backup.", "pairing.", "operation.", "web.", "doctor"];
+        let areas = [
+            "backup.",
+            "device.",
+            "pairing.",
+            "operation.",
+            "web.",
+            "doctor",
+        ];
+        // These only name devices and topics.
+        let lists = ["device.list", "backup.unsaved"];
         for row in Request::METHODS {
             let names_path = format!("{:?}", row.params).contains("\"path\"");
-            let is_closed = areas.iter().any(|area| row.name.starts_with(area))
-                || (row.name.starts_with("device.") && row.name != "device.list")
+            let is_closed = (areas.iter().any(|area| row.name.starts_with(area))
+                && !lists.contains(&row.name))
                 || [
                     "topic.return",
                     "topic.return_alone",

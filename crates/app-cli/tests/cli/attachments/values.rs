@@ -69,7 +69,7 @@ fn slow_an_export_takes_its_files_along_or_says_that_it_does_not() {
         json(&mika, &format!("kv put lobby {key} {value} --wait 0"));
     }
     let lines = says(&mika, "kv export lobby");
-    lines.check(0, &["entries that hold a file: 1", "--files DIR"]);
+    lines.check(0, &["keys that hold a file: 1", "--files DIR"]);
     give(&mika, "lines", lines.out.into_bytes());
     assert_eq!(
         json(&mika, "kv import lobby lines --wait 0")["unchanged"],

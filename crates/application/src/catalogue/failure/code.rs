@@ -159,7 +159,7 @@ codes! {
     NotPrivate = "not_private" => Refused,
     /// The topic's rules do not allow it.
     Refused = "refused" => Refused,
-    /// Some lines of a pipe could not be posted.
+    /// Some lines of a pipe could not be sent.
     LinesRefused = "lines_refused" => Refused,
     /// Nobody confirmed it.
     NotConfirmed = "not_confirmed" => Refused,

@@ -49,7 +49,7 @@ fn only_recent_events_are_shown_against_the_ceiling() {
     (topic.stored_bytes, topic.spared_bytes, topic.current_bytes) = (9 << 20, 1 << 20, 5 << 20);
     assert_eq!(
         kept(&topic),
-        "kept here: 3.1 MB of at most 1 GB, and 1 MB of messages from before 2026-03-01; entries and profiles: 5.2 MB"
+        "kept here: 3.1 MB of at most 1 GB, and 1 MB of messages from before 2026-03-01; values and profiles: 5.2 MB"
     );
     let remark = not_kept(&topic).expect("something is not kept");
     assert!(remark.starts_with("this machine keeps only some messages from before 2026-03-01"));
@@ -117,7 +117,7 @@ fn japanese_headings_keep_the_columns() {
         let table = topics(&[view], NOW);
         let lines: Vec<&str> = table.lines().collect();
         assert!(
-            lines[0].starts_with("トピック  状態    メンバー"),
+            lines[0].starts_with("トピック  状態    オンライン"),
             "{table}"
         );
         assert!(lines[1].starts_with("#lobby    参加中  1 "), "{table}");
