@@ -140,20 +140,6 @@ test("the emoji leave the typed text in sight", async ({ page }) => {
   expect(picker.y + picker.height).toBeLessThanOrEqual(text.y);
 });
 
-test("the kinds of topic stay in place while one is chosen", async ({ page }) => {
-  await page.setViewportSize({ width: 720, height: 520 });
-  await open(page, "");
-  await page.keyboard.press("Control+N");
-  const dialog = page.getByRole("dialog");
-  const before = await dialog.locator(".segments").boundingBox();
-  for (const kind of ["Public topic", "Use an invite"]) {
-    await dialog.getByText(kind).click();
-    await expect(dialog.getByRole("radio", { name: kind })).toBeChecked();
-    expect(await dialog.locator(".segments").boundingBox()).toEqual(before);
-    await expect(dialog.getByRole("button", { name: "Cancel" })).toBeInViewport({ ratio: 1 });
-  }
-});
-
 test("a tall composer leaves the last post in sight", async ({ page }) => {
   await page.setViewportSize({ width: 720, height: 520 });
   await open(page, "");

@@ -165,7 +165,8 @@ test("an address opens its post, with the list behind it", async ({ page }) => {
 test("Back asks before it drops what was typed into a dialog", async ({ page }) => {
   await open(page, "browser&family");
   await button(page, "New message or topic").tap();
-  await page.keyboard.type("kites");
+  await button(page, "New private topic").tap();
+  await page.locator("#join-name").fill("kites");
   await page.goBack();
   await expect(page.getByRole("dialog").getByRole("alert")).toBeVisible();
   await button(page, "Discard").tap();
@@ -175,7 +176,8 @@ test("Back asks before it drops what was typed into a dialog", async ({ page }) 
 test("the large view and the cropper follow the fingers", async ({ page }) => {
   const fingers = await openFamily(page, "album");
   await button(page, "Kitamura Family").tap();
-  await page.locator(".photo-buttons button").first().tap();
+  await page.locator(".panel-picture").tap();
+  await page.getByRole("menuitem", { name: "Choose a photo" }).tap();
   await page.locator(".crop-stage img[style*='width: 133']").waitFor();
   await fingers.pinch(page.locator(".crop-stage"), 2);
   await expect(page.getByRole("slider")).toHaveValue("2");
@@ -210,13 +212,13 @@ test("an invite for one person is shared, with its five words", async ({ page })
   });
   await openFamily(page);
   await button(page, "Kitamura Family").tap();
-  await button(page, "Share an invite").tap();
+  await button(page, /^Invite$/).tap();
+  await button(page, "Make the invite").tap();
+  await button(page, "Share invite").tap();
   await expect(page.locator("body")).toHaveAttribute(
     "data-shared",
     /invites you to “Kitamura Family”.*\nkukuri1/s,
   );
   await expect(page.locator(".safety-words span")).toHaveCount(5);
-  await button(page, "Done").tap();
-  await button(page, "Show code").tap();
   await check(page, "code-light");
 });

@@ -53,7 +53,7 @@ const search = (text: string) => async (page: Page) => {
 };
 const connection = inOrder(chooseTopic("写真フィルム"), async (page) => {
   await page.keyboard.press("Alt+3");
-  await page.locator(".lane").nth(4).waitFor();
+  await page.locator(".folded .link").waitFor();
   await page.locator(".kept").waitFor();
 });
 const entries = inOrder(feed, async (page) => {
@@ -208,11 +208,11 @@ const invite = inOrder(homelab, async (page) => {
 });
 /** The invite of the mock, as somebody else would paste it. */
 const checkInvite = inOrder(invite, async (page) => {
-  await page.locator(".dialog .details > .link").click();
+  await page.locator(".invite-made .details > .link").click();
   const text = await page.locator("#invite-text").inputValue();
   await page.keyboard.press("Escape");
   await page.keyboard.press("Control+N");
-  await page.locator(".dialog .segment").nth(1).click();
+  await page.locator(".pencil-rows:last-child button").nth(1).click();
   await page.locator("#join-invite").fill(text);
   await page.keyboard.press("Enter");
   await page.locator(".claims-tick input").check();
@@ -234,7 +234,7 @@ const topicMenu = (item: number) =>
   });
 
 const invites = inOrder(homelab, async (page) => {
-  await page.locator("#open-invites").click();
+  await page.keyboard.press("Control+I");
   await page.getByRole("dialog").waitFor();
 });
 const makeBackup = inOrder(devices, async (page) => {
@@ -347,7 +347,8 @@ const inviteKnown = inOrder(family, chooseTopic("Book Circle"), async (page) => 
   await page.locator(".invite-known [aria-disabled=true]").waitFor();
 });
 const rename = inOrder(family, async (page) => {
-  await page.locator(".panel-actions .button").last().click();
+  await page.locator(".head-topic [aria-haspopup=menu]").click();
+  await page.locator("[role=menuitem]:has(.lucide-pencil)").click();
   await page.getByRole("dialog").waitFor();
 });
 
@@ -447,7 +448,7 @@ const PICTURES: readonly Picture[] = [
     name: "settings-files-light-ja",
     query: "family&album&lang=ja",
     size: NARROW,
-    steps: settings(9),
+    steps: settings(8),
   },
   { name: "invite-known-dark", query: "family&theme=dark", steps: inviteKnown },
   { name: "rename-light-ja", query: "family&talk&lang=ja", steps: rename },
@@ -604,11 +605,11 @@ const PICTURES: readonly Picture[] = [
   { name: "settings-finding-light", query: "", steps: settings(4) },
   { name: "settings-you-dark-ja", query: "lang=ja&theme=dark", steps: settings(0) },
   { name: "settings-appearance-small-ja", query: "lang=ja", size: SMALL, steps: settings(5) },
-  { name: "settings-about-narrow", query: "", size: NARROW, steps: settings(10) },
+  { name: "settings-about-narrow", query: "", size: NARROW, steps: settings(9) },
   { name: "settings-devices-light", query: "private", steps: devices },
   { name: "settings-devices-dark-ja", query: "private&lang=ja&theme=dark", steps: devices },
-  { name: "settings-notifications-dark", query: "private&theme=dark", steps: settings(7) },
-  { name: "settings-notifications-light-ja", query: "lang=ja", size: NARROW, steps: settings(7) },
+  { name: "settings-notifications-dark", query: "private&theme=dark", steps: settings(6) },
+  { name: "settings-notifications-light-ja", query: "lang=ja", size: NARROW, steps: settings(6) },
   { name: "add-device-light", query: "private", steps: addDevice },
   { name: "add-device-dark-ja", query: "private&lang=ja&theme=dark", steps: addDevice },
   { name: "add-device-small", query: "private", size: SMALL, steps: addDevice },

@@ -18,7 +18,12 @@ export function TopicPicture({ topic, size }: { topic: TopicView; size: number }
     const initial = initialOf(titleOf(topic));
     return (
       <Photo url={url} size={size}>
-        <span className="topic-picture" style={{ ...style, background: groundOf(topic.id) }} data-initial={initial} aria-hidden />
+        <span
+          className="topic-picture"
+          style={{ ...style, background: groundOf(topic.id) }}
+          data-initial={initial}
+          aria-hidden
+        />
       </Photo>
     );
   }

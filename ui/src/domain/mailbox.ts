@@ -32,7 +32,8 @@ export function hasWrongClock(mailbox: MailboxView | undefined): boolean {
  */
 export function opensByMailbox(topic: TopicView, topics: readonly TopicView[]): boolean {
   const { talk, standing, mailbox } = topic;
-  if (talk === undefined || talk.is_over || (talk.hold ?? "over_limit") !== "over_limit") return false;
+  if (talk === undefined || talk.is_over || (talk.hold ?? "over_limit") !== "over_limit")
+    return false;
   if (standing !== "waiting" && talk.has_come !== false) return false;
   const isMissing = (other: TopicView) =>
     other.talk === undefined &&

@@ -5,7 +5,8 @@ export const connectionEn = {
   devices: "Devices",
   throughOthers: "online, through other members",
   lastInStep: (day: string, time: string) => `Last known to be up to date on ${day} at ${time}`,
-  fetching: (n: number) => `${grouped(n)} ${n === 1 ? "update is" : "updates are"} on the way here.`,
+  fetching: (n: number) =>
+    `${grouped(n)} ${n === 1 ? "update is" : "updates are"} on the way here.`,
   lastMessage: {
     waiting: "Your last message waits on this device.",
     mailbox: "Your last message waits in the mailbox.",

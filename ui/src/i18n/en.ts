@@ -50,6 +50,7 @@ export const en = {
   back: "Back",
   undo: "Undo",
   copyDetails: "Copy details",
+  copy: "Copy",
   copied: "Copied",
   tryAgain: "Try again",
   /** Between two things that are said in one line. */
@@ -76,7 +77,8 @@ export const en = {
     "Public: anyone who knows the name can read, and members see each other’s IP addresses.",
   openKukuri: "Open kukuri",
   opening: "Opening",
-  whatItIs: "kukuri is a messenger without a server: your messages live on the members’ own devices.",
+  whatItIs:
+    "kukuri is a messenger without a server: your messages live on the members’ own devices.",
 
   // Blocked.
   blockedKept: "kukuri has changed nothing, and makes no new key.",

@@ -19,7 +19,9 @@ export const frameJa: typeof frameEn = {
   online: "オンライン",
   away: "離席中",
   offline: (since) =>
-    since === null ? "オフライン" : `オフライン・最終接続 ${since.isToday ? since.clock : since.day}`,
+    since === null
+      ? "オフライン"
+      : `オフライン・最終接続 ${since.isToday ? since.clock : since.day}`,
   areOnline: (names) => `${names.map(san).join("、")}がオンライン`,
   manyOnline: (n) => `${grouped(n)} 人がオンライン`,
   nobodyOnline: "ほかにオンラインの人はいません",

@@ -53,6 +53,7 @@ export const ja: Text = {
   back: "戻る",
   undo: "取り消す",
   copyDetails: "詳細をコピー",
+  copy: "コピー",
   copied: "コピーしました",
   tryAgain: "もう一度試す",
   between: "・",
@@ -75,7 +76,8 @@ export const ja: Text = {
   publicMeans: "公開：名前を知る人は誰でも読めます。メンバーには互いの IP アドレスが見えます。",
   openKukuri: "kukuri を開く",
   opening: "開いています",
-  whatItIs: "kukuri はサーバーのいらないメッセンジャーです。メッセージは、参加する人のデバイスに保存されます。",
+  whatItIs:
+    "kukuri はサーバーのいらないメッセンジャーです。メッセージは、参加する人のデバイスに保存されます。",
 
   blockedKept: "何も変更していません。新しい鍵も作りません。",
   keyringRefuses: "キーリングに鍵を保管できません",

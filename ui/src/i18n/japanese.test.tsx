@@ -73,6 +73,7 @@ const rightClick =
   };
 const alone: Step = async (user) => {
   await press("{Control>}k{/Control}", "写真{Enter}", "{Alt>}3{/Alt}")(user);
+  await user.click(await screen.findByText("詳細", { selector: ".folded .link" }));
   await screen.findByText(/手動のアドレスの設定/);
 };
 
@@ -183,7 +184,8 @@ it.each([FAMILY, KEN_TALK])("the conversation %s and its rename: all Japanese", 
   const { user } = await openFamily(key, { language: "ja" });
   await screen.findByText(/^(元の名前|本人の表示名)/, { selector: ".panel-identity p" });
   await screen.findByText("1月は第9章から？", { ignore: false });
-  await user.click(screen.getByRole("button", { name: "呼び名を変更" }));
+  await user.click(document.querySelector(".head-topic [aria-haspopup=menu]") as HTMLElement);
+  await user.click(screen.getByRole("menuitem", { name: "呼び名を変更" }));
   expect(english()).toEqual([]);
 });
 

@@ -297,7 +297,7 @@ export type CandidatesView = {
  * Something that has to be mended. Of several the least is named: what is greater may follow
  * from it.
  */
-export type Cause = "disk_full" | "read_only" | "database_damaged" | "old_program" | "database" | "disk_low" | "keyring_locked" | "keyring_slow" | "no_keyring" | "keys" | "profile_in_use" | "node_version" | "node" | "node_killed" | "port_taken" | "wrong_interface" | "clock_ahead" | "clock_behind" | "false_names" | "proxy" | "proxy_ignored" | "relay_certificate" | "no_internet" | "no_network" | "udp_blocked" | "dht" | "removed" | "invite_ended" | "invite_withdrawn" | "invite_used" | "not_in_topic" | "unknown_to_member" | "other_secret" | "no_secret_yet" | "no_log_yet" | "no_member_online" | "other_version" | "peer_elsewhere" | "relay_only" | "relay_refuses" | "relay_down" | "no_way_through" | "search_timed_out" | "no_address" | "name_or_clock" | "all_off" | "check_hangs" | "lost_device" | "web_closed" | "web_certificate" | "web_public_url" | "web_loopback" | "web_app" | "push_contact" | "push_failed" | "clock_off" | "dated_ahead" | "time_limit" | "pkarr_relay_down" | "multicast" | "clocks_differ" | "clock_of_member" | "unanswered" | "nobody_else";
+export type Cause = "disk_full" | "read_only" | "database_damaged" | "old_program" | "database" | "disk_low" | "keyring_locked" | "keyring_slow" | "no_keyring" | "keys" | "profile_in_use" | "node_version" | "node" | "node_killed" | "port_taken" | "wrong_interface" | "clock_ahead" | "clock_behind" | "false_names" | "proxy" | "proxy_ignored" | "relay_certificate" | "no_internet" | "no_network" | "udp_blocked" | "dht" | "removed" | "invite_ended" | "invite_withdrawn" | "invite_used" | "not_in_topic" | "unknown_to_member" | "other_secret" | "no_secret_yet" | "no_log_yet" | "no_member_online" | "other_version" | "peer_elsewhere" | "relay_only" | "relay_refuses" | "relay_down" | "no_way_through" | "search_timed_out" | "no_address" | "name_or_clock" | "all_off" | "check_hangs" | "lost_device" | "web_closed" | "web_certificate" | "web_public_url" | "web_loopback" | "web_app" | "push_contact" | "push_failed" | "clock_off" | "dated_ahead" | "time_limit" | "pkarr_relay_down" | "multicast" | "clocks_differ" | "clock_of_member" | "unanswered" | "members_offline" | "nobody_else";
 
 /** What to read again after a change on any device of this person. */
 export type Changed = "inbox" | "preferences" | "drafts" | "names" | "presence" | "photos" | "key_requests";
@@ -345,13 +345,10 @@ export type ChecklistLine = {
    * which earlier clients know.
    */
   open_invites?: OpenInvites;
-  /** The members who have joined since the theft by such an invite. They are no witnesses. */
+  /** The members who came by such an invite, and whom this device did not know at the report. They are no witnesses. */
   newcomers?: Array<AuthorView>;
-  /**
-   * For 30 days, the other members whom this device did not know at the report. Only their own clock says that they
-   * joined before it.
-   */
-  unknown?: Array<AuthorView>;
+  /** The code for `topic.all_clear` that vouches for all of them. Only this device's own lines have it. */
+  all_clear?: string;
   /** Whether the line is open and the topic has a mailbox. A thief can then read without meeting a member. */
   has_mailbox?: boolean;
 };
@@ -1676,6 +1673,8 @@ export type InviteView = {
   used_by: Array<AuthorView>;
   /** What the inviter recorded, such as "for Oma". Only their own devices know it. */
   label: string | null;
+  /** The safety words, while it is open. Only the device that made it to be handed over knows them. */
+  words?: string;
   /** Whether it is used up, has ended or was revoked. */
   is_closed: boolean;
 };
@@ -1888,6 +1887,14 @@ export type MailboxFailure = {
   at: string;
 };
 
+/** A time from which messages may be missing. */
+export type MailboxGap = {
+  /** Its start. */
+  from: string;
+  /** Its end. */
+  to: string;
+};
+
 /** Why a device keeps its posts out of a mailbox. It still reads. */
 export type MailboxPause = "lost_device" | "restored" | "too_many_devices" | "flooded_log";
 
@@ -1913,6 +1920,10 @@ export type MailboxRelay = {
   stored_at: string | null;
   /** Its last failure, unless it has recovered. */
   failure: MailboxFailure | null;
+  /** Whether this topic was read there to the end on the present connection, also if the relay refuses writes. */
+  is_read?: boolean;
+  /** Whether it has failed for a week while another relay worked. */
+  is_replaceable?: boolean;
 };
 
 /** Where a relay stands for one topic. */
@@ -1936,6 +1947,14 @@ export type MailboxView = {
   waiting: number;
   /** Whether the topic's log, with every removal, is in the mailbox. */
   has_log: boolean;
+  /** The time from which messages may be missing here, because the mailbox was not read for three weeks. */
+  gap?: MailboxGap;
+  /** How many own messages that a member has not confirmed are not in the mailbox yet. */
+  unsent?: number;
+  /** How many have left it or found no room, among the newest few thousand. They may have arrived all the same. */
+  left_out?: number;
+  /** Whether a copy of this profile runs elsewhere. The two overwrite each other's parcels. */
+  runs_twice?: boolean;
 };
 
 /** Where discovery on the local network stands. */
@@ -2984,6 +3003,9 @@ export type RelayError =
     "kind": "not_allowed"
   }
   | {
+    "kind": "fake_address"
+  }
+  | {
     "kind": "switched_off"
   }
   | {
@@ -3007,6 +3029,9 @@ export type RelayError =
   }
   | {
     "kind": "not_kept"
+  }
+  | {
+    "kind": "keeps_overwritten"
   }
   | {
     "kind": "flooding"
@@ -4042,11 +4067,18 @@ export type Requests = {
    * any, it answers the present proposal.
    */
   "mailbox.answer": { args: { topic: TopicRef; accept: boolean; relays: Array<string> }; result: MailboxView };
+  /** Dismisses the warnings that messages may be missing here, and that own ones have left the mailbox. */
+  "mailbox.dismiss": { args: { topic: TopicRef }; result: MailboxView };
   /**
    * Takes relays from a topic's mailbox and from the talks that have them through it, or without `relays`
    * switches it off. The node then tries once to erase its parcels there.
    */
   "mailbox.drop": { args: { topic: TopicRef; relays: Array<string> }; result: MailboxView };
+  /**
+   * Replaces the relays of a topic's mailbox that have failed for a week with suggested ones that pass the trial,
+   * and proposes these to the members.
+   */
+  "mailbox.replace": { args: { topic: TopicRef }; result: SwitchedOnView };
   /**
    * Reverts what the browser with this id has changed of a topic's mailbox, and returns that. What was changed
    * elsewhere since stays.
@@ -4170,7 +4202,7 @@ export type Requests = {
   "topic.accept": { args: { ticket: string; local_name: TopicName | null }; result: TopicView };
   /** Names an admin of a private topic. */
   "topic.admin": { args: { topic: TopicRef; person: AuthorId }; result: null };
-  /** Ends the warning of crossed removals that has this `code`, on all devices. What comes later warns again. */
+  /** Ends the warning of crossed removals, or of newcomers after a theft, that has this `code`, on all devices. What comes later warns again. */
   "topic.all_clear": { args: { topic: TopicRef; code: string }; result: null };
   /**
    * Confirms the request of `person` that has these safety words: lets their new member key in, closes
@@ -4256,6 +4288,11 @@ export type Requests = {
   "topic.skip": { args: { topic: TopicRef; person: AuthorId }; result: RemadeView };
   /** Dismisses the warning that a topic was recreated, on all devices, so that it can be written to. Returns it. */
   "topic.stay": { args: { topic: TopicRef }; result: TopicView };
+  /**
+   * The messages of the last 90 days that this device has written in a private topic, and that a member has not
+   * confirmed, newest first.
+   */
+  "topic.unconfirmed": { args: { topic: TopicRef }; result: Array<UnconfirmedMessage> };
   /** Undoes a move on all devices, and returns the old topic. The new one stays joined. */
   "topic.undo_move": { args: { topic: TopicRef }; result: TopicView };
   /** The private topics, joined or left, in which other members have yet to hear of such a change. */
@@ -4357,7 +4394,9 @@ export const METHODS: readonly string[] = [
   "look_again",
   "mailbox.add",
   "mailbox.answer",
+  "mailbox.dismiss",
   "mailbox.drop",
+  "mailbox.replace",
   "mailbox.revert",
   "mailbox.show",
   "mailbox.suggested",
@@ -4428,6 +4467,7 @@ export const METHODS: readonly string[] = [
   "topic.set_preferences",
   "topic.skip",
   "topic.stay",
+  "topic.unconfirmed",
   "topic.undo_move",
   "topic.unheard",
   "topic.writers",
@@ -4472,6 +4512,7 @@ export const SHARED_COMMANDS: readonly string[] = [
 /** The requests that a browser may make. */
 export const BROWSER_METHODS: readonly string[] = [
   "active",
+  "backup.unsaved",
   "bookmark.add",
   "bookmark.list",
   "bookmark.remove",
@@ -4523,7 +4564,9 @@ export const BROWSER_METHODS: readonly string[] = [
   "look_again",
   "mailbox.add",
   "mailbox.answer",
+  "mailbox.dismiss",
   "mailbox.drop",
+  "mailbox.replace",
   "mailbox.show",
   "mailbox.suggested",
   "mark_read",
@@ -4584,6 +4627,7 @@ export const BROWSER_METHODS: readonly string[] = [
   "topic.set_nickname",
   "topic.set_preferences",
   "topic.stay",
+  "topic.unconfirmed",
   "topic.undo_move",
   "topic.unheard",
   "topic.writers",

@@ -9,7 +9,16 @@ import { useThread } from "../stores/posts/thread";
 import { useTimeline } from "../stores/posts/timeline";
 import { useTopics } from "../stores/topics/topics";
 import { useView } from "../stores/app/view";
-import { changeTopic, composer, openApp, openMeshLab, postWith, topics } from "../testing/app";
+import {
+  byPencil,
+  chooseRare,
+  changeTopic,
+  composer,
+  openApp,
+  openMeshLab,
+  postWith,
+  topics,
+} from "../testing/app";
 import { peopleOf } from "./timeline/people";
 import { topicId } from "../ipc/mock/ids";
 
@@ -134,7 +143,7 @@ describe("the timeline", () => {
     const { user } = await openMeshLab();
     await user.hover(postWith(/出町柳/));
     await user.click(within(postWith(/出町柳/)).getByRole("button", { name: "More" }));
-    await user.click(screen.getByRole("menuitem", { name: /Mute/ }));
+    await chooseRare(user, /Mute/);
     await waitFor(() => {
       expect(screen.queryByText(/出町柳/)).toBeNull();
     });
@@ -316,7 +325,8 @@ describe("topics and overlays", () => {
   it("says a wrong name in place", async () => {
     const { user, mock } = await openMeshLab();
     mock.failNext("topic.create", "usage");
-    await user.keyboard("{Control>}n{/Control}x{Enter}");
+    await byPencil(user, "New private topic");
+    await user.keyboard("x{Enter}");
     expect(await screen.findByRole("alert")).toHaveTextContent("It failed: usage");
   });
 });
@@ -345,6 +355,9 @@ describe("connection", () => {
     await user.click(row(/写真フィルム/));
     await user.click(screen.getByRole("button", { name: "Connection" }));
     expect(await screen.findByText("You are alone here so far")).toBeVisible();
+    expect(screen.queryByText(/nobody has published a record/)).toBeNull();
+    const view = within(screen.getByRole("region", { name: "Connection" }));
+    await user.click(await view.findByRole("button", { name: "Details" }));
     expect(await screen.findByText(/nobody has published a record/)).toBeVisible();
     expect(screen.getByText("1 unreachable")).toBeVisible();
     await user.click(screen.getByRole("button", { name: "Edit bootstrap nodes" }));
@@ -425,7 +438,7 @@ describe("settings", () => {
   it("give back what could not be saved", async () => {
     const { user, mock } = await openMeshLab();
     await user.keyboard("{Control>},{/Control}");
-    await user.click(screen.getByRole("button", { name: "Appearance" }));
+    await user.click(screen.getByRole("button", { name: "Appearance and language" }));
     mock.failNext("change_settings", "read_only");
     await user.click(screen.getByRole("radio", { name: "Dark" }));
     expect(await screen.findByRole("alert")).toHaveTextContent("Could not save");

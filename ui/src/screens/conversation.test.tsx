@@ -135,7 +135,9 @@ describe("the mark", () => {
     expect(statusLine()).toBe("");
     await act(() => vi.advanceTimersByTimeAsync(60_000));
     await waitFor(() => {
-      expect(statusLine()).toBe("It arrives when you are both online. Keep kukuri running.");
+      expect(statusLine()).toBe(
+        "It arrives when you are both online. Keep kukuri running. Set up a mailbox",
+      );
     });
     setOnline(mock.world, ken);
     await waitFor(() => {

@@ -8,7 +8,7 @@ import { arrive } from "../ipc/mock/world";
 import { useMembers } from "../stores/people/members";
 import { useTopics } from "../stores/topics/topics";
 import { useView } from "../stores/app/view";
-import { composer, openApp, openMeshLab, postWith, topics } from "../testing/app";
+import { chooseRare, composer, openApp, openMeshLab, postWith, topics } from "../testing/app";
 import { topicId } from "../ipc/mock/ids";
 
 const row = (name: RegExp) => topics().getByRole("button", { name });
@@ -106,7 +106,7 @@ describe("a right click on a post", () => {
     await user.click(await screen.findByRole("menuitem", { name: "Copy text" }));
     expect(copy).toHaveBeenLastCalledWith(expect.stringMatching(/^13:00 works/));
     fireEvent.contextMenu(postWith(/13:00 works/));
-    await user.click(await screen.findByRole("menuitem", { name: "Copy link to message" }));
+    await chooseRare(user, "Copy link to message");
     expect(copy).toHaveBeenLastCalledWith(
       expect.stringMatching(/^kukuri:topic\/mesh-lab\/[0-9a-f]{64}\/note1/),
     );

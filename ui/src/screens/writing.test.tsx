@@ -3,7 +3,7 @@ import { act, fireEvent, screen, waitFor, within } from "@testing-library/react"
 import { describe, expect, it } from "vitest";
 import { useSettings } from "../stores/app/settings";
 import { useView } from "../stores/app/view";
-import { composer, openMeshLab, postWith, topics } from "../testing/app";
+import { byPencil, composer, openMeshLab, postWith, topics } from "../testing/app";
 import { topicId } from "../ipc/mock/ids";
 
 type User = Awaited<ReturnType<typeof openMeshLab>>["user"];
@@ -12,7 +12,7 @@ describe("the composer has the focus", () => {
   it("after a topic was joined, and what is typed then joins no other", async () => {
     const { user, mock } = await openMeshLab();
     await user.click(topics().getByRole("button", { name: "New message or topic" }));
-    await user.click(screen.getByRole("radio", { name: "Public topic" }));
+    await user.click(screen.getByRole("button", { name: "Public topic" }));
     await user.type(screen.getByLabelText("Name of the topic"), "tea-club{Enter}");
     await waitFor(() => {
       expect(useView.getState().topic).toBe(topicId("tea-club"));
@@ -124,7 +124,8 @@ describe("a letter", () => {
 describe("a dialog with something typed", () => {
   it("asks each time before it drops it", async () => {
     const { user, view } = await openMeshLab();
-    await user.keyboard("{Control>}n{/Control}tea");
+    await byPencil(user, "New private topic");
+    await user.keyboard("tea");
     const field = screen.getByRole("textbox", { name: "Name of the topic" });
     const beside = view.container.querySelector(".scrim") as HTMLElement;
     for (let times = 0; times < 3; times += 1) {

@@ -142,3 +142,17 @@ export function changeTopic({ world }: Mock, key: string, fields: Partial<TopicV
     store.set(store.topics.map((one) => (one.id === topic.id ? { ...one, ...fields } : one)));
   });
 }
+
+type User = ReturnType<typeof userEvent.setup>;
+
+/** Chooses an item of the open menu that is behind "More". */
+export async function chooseRare(user: User, name: string | RegExp): Promise<void> {
+  await user.click(await screen.findByRole("menuitem", { name: "More" }));
+  await user.click(screen.getByRole("menuitem", { name }));
+}
+
+/** Presses the pencil's key, and then one of its rows. */
+export async function byPencil(user: User, name: string): Promise<void> {
+  await user.keyboard("{Control>}n{/Control}");
+  await user.click(within(screen.getByRole("dialog")).getByRole("button", { name }));
+}

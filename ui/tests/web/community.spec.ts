@@ -53,12 +53,14 @@ test.describe("on a phone", () => {
 
     await composer(page).fill("Hello, I am new");
     await button(page, /^Send$/).tap();
-    await expect(post(page, "I am new")).toContainText("Waiting for a moderator’s welcome");
+    await expect(post(page, "I am new")).toContainText("Waiting for a moderator’s approval");
     await expect(page.locator(".community-line")).toContainText(
       "Your messages wait until a moderator",
     );
+    // That is for moderators.
+    await expect(page.locator(".community-line")).not.toContainText("newcomer wait");
     await label(aoi, nina, "welcome");
-    await expect(page.getByText("A moderator welcomed you.")).toBeVisible();
+    await expect(page.getByText("A moderator approved you.")).toBeVisible();
     await expect(page.locator(".post-standing, .community-line")).toHaveCount(0);
     await label(aoi, nina, "hide");
     await expect(post(page, "I am new")).toContainText(/Hidden by .Aoi/);
@@ -107,11 +109,12 @@ test("@long a founder pins, names a moderator, and ends that role", async ({ pag
   await dialog(page)
     .getByRole("textbox")
     .fill((await keyOf(ben)).npub);
-  await button(page, "Welcome").click();
-  await expect(page.getByText(/You welcomed/)).toBeVisible();
+  await button(page, "Approve").click();
+  await expect(page.getByText(/You approved/)).toBeVisible();
   await page.keyboard.press("Escape");
   await ben.request("post", { topic, text: "The rules are simple" });
   await post(page, "The rules").click({ button: "right" });
+  await page.getByRole("menuitem", { name: "More" }).click();
   await page.getByRole("menuitem", { name: "Pin", exact: true }).click();
   await expect(page.locator(".pinned")).toContainText("The rules");
   await expect(page.locator(".community-rows").first()).toContainText("The rules");
@@ -213,7 +216,7 @@ test("a founder welcomes whom she ticks, and he is offered her community", async
   await ben.signIn(phone);
   await phone.goto(ben.url + (await ben.pathOf(topic)));
   await expect(postTexts(phone)).toHaveCount(4);
-  await expect(phone.locator(".community-line")).toContainText(/Aoi.* welcomed you/);
+  await expect(phone.locator(".community-line")).toContainText(/Aoi.* approved you/);
   await button(phone, "View").tap();
   await expect(phone.locator(".community-founders li")).toHaveCount(2);
   await button(phone, "Follow").tap();

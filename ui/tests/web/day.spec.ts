@@ -56,8 +56,12 @@ test("a family's day on two phones", async ({ page: mika, browser, nodes }) => {
       .getByRole("dialog")
       .getByRole("button", { name: /^Message / })
       .tap();
+    await ken
+      .getByRole("dialog")
+      .getByRole("textbox")
+      .fill("Shall we make a topic for the family?");
+    await ken.locator(".dialog-foot .button-main").tap();
     await expect(title(ken)).toContainText("Mika");
-    await write(ken, "Shall we make a topic for the family?");
 
     await backToList(mika);
     await button(mika, /^Inbox/).tap();
@@ -74,12 +78,15 @@ test("a family's day on two phones", async ({ page: mika, browser, nodes }) => {
     await backToList(mika);
     await button(mika, "Topics").tap();
     await button(mika, "New message or topic").tap();
+    await button(mika, "New private topic").tap();
     await mika.getByRole("dialog").getByRole("textbox").tap();
     await mika.keyboard.insertText("Kitamura Family");
     await mika.locator(".dialog-foot .button-main").tap();
     await title(mika).getByRole("button", { name: "Kitamura Family" }).tap();
+    await button(mika, /^Invite$/).tap();
     await button(mika, /^Invite .Ken/).tap();
     await expect(button(mika, /^Invited/)).toBeVisible();
+    await mika.locator(".dialog-foot button").first().tap();
 
     await button(ken, /^Back/).tap();
     await expect(title(ken)).toContainText("lobby");

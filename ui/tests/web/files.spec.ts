@@ -53,7 +53,7 @@ test("a topic that was left shows its pictures and its values", async ({ page, n
   await button(page, "Photos and files").click();
   await expect(page.locator(".gallery").locator('[data-state="loaded"]')).toHaveCount(1);
   await page.goBack();
-  await button(page, "Entries").click();
+  await button(page, "Key-value store").click();
   await page.locator(".entry-row", { hasText: "door" }).click();
   await expect(page.locator(".entry-value").first()).toHaveText("1234");
 });

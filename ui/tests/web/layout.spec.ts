@@ -66,7 +66,7 @@ for (const { name, context, size } of SCREENS) {
 
     await page.locator(".row-tall").waitFor();
     await go("#/settings");
-    await page.getByRole("button", { name: /^(Appearance|外観)$/ }).click();
+    await page.getByRole("button", { name: /^(Appearance|表示と言語)/ }).click();
     await page.locator("#text-size").selectOption(String(size));
     await holds(".settings-content");
     await go("#/");
@@ -74,6 +74,8 @@ for (const { name, context, size } of SCREENS) {
     await expect(page.locator(".tab-bar")).toHaveCount(isPhone ? 1 : 0);
     await page.locator(".list-head .icon-button").last().click();
     await holds(".dialog");
+    await page.locator(".pencil-rows:last-child button").first().click();
+    await holds("#join-name");
     await expect(page.locator(".dialog-foot .button-main")).toBeInViewport({ ratio: 1 });
     await page.keyboard.press("Escape");
     await page.locator(".list .row", { hasText: "lobby" }).click();

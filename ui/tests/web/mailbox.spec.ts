@@ -44,15 +44,18 @@ const button = (page: Page, name: string) => page.getByRole("button", { name, ex
 const viewAt = async (node: KukuriNode) =>
   (await node.request("topic.list", {})).find((one) => one.name === topic);
 
-/** Mika and Ken in a private topic. Their nodes know no server but this one. */
+/** Nodes with these settings know no server but this one. */
+const settingsFor = (server: string) => ({
+  // The mode `lan` dials no relay.
+  "network.mode": "serverless",
+  "discovery.dht.enabled": "false",
+  "mailbox.suggested": server,
+  "mailbox.allow": server,
+});
+
+/** Mika and Ken in a private topic. */
 async function family(nodes: Nodes, server: string): Promise<[KukuriNode, KukuriNode]> {
-  const [mika, ken] = await nodes.pair({
-    // The mode `lan` dials no relay.
-    "network.mode": "serverless",
-    "discovery.dht.enabled": "false",
-    "mailbox.suggested": server,
-    "mailbox.allow": server,
-  });
+  const [mika, ken] = await nodes.pair(settingsFor(server));
   await mika.request("topic.create", { name: topic });
   const { ticket } = await mika.request("topic.invite", { topic, once: true });
   await ken.request("topic.accept", { ticket });
@@ -79,15 +82,15 @@ test("a post waits in the mailbox while nobody is online", async ({
   const dialog = page.getByRole("dialog");
   await expect(dialog).toContainText(host);
   await button(page, "Switch on").click();
-  await expect(dialog).toContainText("no sign that Ken uses this mailbox");
+  await expect(dialog).toContainText("Waiting for Ken to say yes");
 
   const kens = await browser.newPage();
   await open(ken, kens);
   const question = kens.getByRole("region", { name: "Mailbox" });
-  await expect(question).toContainText(`Mika suggests a mailbox on the server ${host}`);
+  await expect(question).toContainText(`${host} would see your IP address`);
   await button(kens, "Use it").click();
   await expect(question).toBeHidden();
-  await expect(dialog).not.toContainText("no sign");
+  await expect(dialog).not.toContainText("to say yes");
   await expect(dialog).toContainText("Working");
   await kens.close();
   await ken.stop();
@@ -131,14 +134,88 @@ test("a new talk opens although the two never meet @long", async ({ page, nodes,
   await ken.signIn(page);
   await page.locator(".list-scroll .row", { hasText: "are you free?" }).click();
   await expect(page.getByText(/need not be online together, unless .Mika./)).toBeVisible();
-  await ken.request("mailbox.flush", { topic, timeout_ms: 60_000 });
+  await ken.json("sync", topic, "--mailbox");
   await ken.stop();
 
   await mika.start();
-  await mika.request("mailbox.flush", { topic, timeout_ms: 60_000 });
+  await mika.json("sync", topic, "--mailbox");
+  await mika.json("sync", "@ken", "--mailbox");
   await mika.stop();
   await ken.start();
-  await ken.signIn(page);
-  await page.locator(".list-scroll .row", { hasText: "Mika" }).filter({ hasText: "are you free?" }).click();
+  await page.goto(ken.url);
+  await page
+    .locator(".list-scroll .row", { hasText: "Mika" })
+    .filter({ hasText: "are you free?" })
+    .click();
   await expect(postTexts(page)).toHaveText(["are you free?"]);
+});
+
+test("the page leads from the first start to a family with a mailbox and a backup @long", async ({
+  browser,
+  nodes,
+  server,
+}) => {
+  const press = (page: Page, name: string) => button(page, name).first().press("Enter");
+  const keep = (page: Page, name: string) =>
+    page.screenshot({ path: test.info().outputPath(`${name}.png`) });
+  const begin = async (name: string, purpose: RegExp) => {
+    const node = await nodes.start({ settings: settingsFor(server) });
+    const page = await browser.newPage();
+    await node.signIn(page);
+    await page.locator("#first-name").fill(name);
+    await page.getByRole("radio", { name: purpose }).press("Space");
+    await keep(page, "first-start");
+    await press(page, "Open kukuri");
+    return { node, page };
+  };
+  const { node, page: mika } = await begin("Mika", /Start a private topic/);
+  await mika.locator("#join-name").fill(topic);
+  await mika.keyboard.press("Enter");
+
+  const guests = [];
+  for (const name of ["Ken", "Oma"]) {
+    await press(mika, "Invite");
+    await press(mika, "Make the invite");
+    await mika.locator(".invite-made .details > .link").press("Enter");
+    const ticket = await mika.locator("#invite-text").inputValue();
+    await mika.keyboard.press("Escape");
+    const guest = await begin(name, /Join with an invite/);
+    await guest.page.locator("#join-invite").fill(ticket);
+    await guest.page.keyboard.press("Enter");
+    // They phone later.
+    await press(mika, "Invite");
+    const words = await mika.locator(".safety-words").innerText();
+    await expect(guest.page.locator(".safety-words")).toHaveText(words, { useInnerText: true });
+    await keep(mika, "invite");
+    await guest.page.getByRole("checkbox").press("Space");
+    await guest.page.locator(".dialog-foot .button-main").press("Enter");
+    await expect(mika.getByRole("dialog")).toContainText("Used by");
+    await press(mika, "Done");
+    guests.push(guest);
+  }
+
+  await expect(mika.locator(".reminders")).toContainText("kukuri backup --auto");
+  await keep(mika, "offers");
+  await press(mika, "Set up a mailbox");
+  await press(mika, "Switch on");
+  await expect(mika.getByRole("dialog")).toContainText("to say yes");
+  await keep(mika, "mailbox");
+  for (const guest of guests) {
+    await expect(guest.page.locator(".list-scroll")).toContainText("Mailbox suggested");
+    await keep(guest.page, "proposal");
+    await press(guest.page, "Use it");
+  }
+  await expect(mika.getByRole("dialog")).not.toContainText("to say yes");
+  await mika.keyboard.press("Escape");
+
+  const passphrase = node.settings["keyring.passphrase_file"] ?? "";
+  await node.json("backup", "--auto", node.folder, "--passphrase-file", passphrase);
+  await expect(mika.locator(".reminders")).not.toContainText("backup");
+
+  for (const guest of guests) await guest.node.stop();
+  await write(mika, "good night");
+  await mika.keyboard.press("Alt+3");
+  await expect(mika.locator(".connection")).toContainText("waits in the mailbox");
+  await expect(mika.locator(".connection h2")).toHaveText("Nobody else is online");
+  await keep(mika, "connection");
 });

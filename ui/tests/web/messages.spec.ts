@@ -41,6 +41,7 @@ test("pins follow their posts, and a private post goes public only when confirme
   await ken.request("pin.set", { topic: "family", id: door, is_pinned: true });
   await expect(bar(page)).toContainText("The door code is 1234");
   await post(page, "At the lake").locator(".post-text").click({ button: "right" });
+  await page.getByRole("menuitem", { name: "More" }).click();
   await item(page, "Pin").click();
   await expect(bar(page)).toContainText("1 of 2 At the lake");
   await expect.poll(() => ken.request("pin.list", { topic: "family" })).toHaveLength(2);
@@ -74,6 +75,7 @@ test.describe("on a phone", () => {
     const fingers = await Fingers.on(page);
     await button(page, /^family/).tap();
     await fingers.hold(post(page, "Dinner"), page.locator(".sheet"));
+    await page.locator(".sheet").getByRole("button", { name: "More" }).tap();
     await item(page, "Pin").tap();
     await expect(bar(page)).toContainText("Dinner is at seven");
 

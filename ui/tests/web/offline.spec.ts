@@ -105,6 +105,7 @@ test("what was written survives a reload without the node @both", async ({ page,
   await expect(waitingTexts(page)).toHaveText(["I do", "By train"]);
   await page.locator("main article").focus();
   await page.locator("main article").click({ button: "right" });
+  await page.getByRole("menuitem", { name: "More" }).click();
   await page.getByRole("menuitem", { name: /Bookmark/i }).click();
   await expect(page.locator(".toast")).toContainText("Your computer cannot be reached");
 

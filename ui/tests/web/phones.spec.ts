@@ -33,7 +33,9 @@ async function openFamily(page: Page, node: KukuriNode, ...files: string[]): Pro
 
 async function shareInvite(page: Page): Promise<string> {
   await page.locator(".head-open").tap();
-  await button(page, "Share an invite").tap();
+  await button(page, /^Invite$/).tap();
+  await button(page, "Make the invite").tap();
+  await button(page, "Share invite").tap();
   await expect.poll(() => shared(page), OFTEN).toContain("Mika invites you to “family” on kukuri.");
   return shared(page);
 }

@@ -19,7 +19,7 @@ const pushSwitch = (page: Page) => page.getByRole("switch", { name: /while this 
 
 async function openSettings(page: Page): Promise<void> {
   await page.getByRole("button", { name: "Settings" }).click();
-  await page.getByRole("button", { name: "This browser" }).click();
+  await page.getByRole("button", { name: "Notifications" }).click();
 }
 
 const shownOn = (page: Page) =>

@@ -41,7 +41,8 @@ test("a family begins with a private topic and a QR code", async ({ page, browse
     await mika.locator("#join-name").fill("Tanaka Family");
     await mika.keyboard.press("Enter");
     await title(mika).getByRole("button", { name: "Tanaka Family" }).tap();
-    await button(mika, "Show code").tap();
+    await button(mika, /^Invite$/).tap();
+    await button(mika, "Make the invite").tap();
     await mika.locator(".qr path").waitFor();
     await mika.locator(".qr").screenshot({ path: CAMERA, type: "jpeg", quality: 60 });
     expect(await topicsOf(mikasNode)).toEqual(["private"]);
@@ -67,6 +68,7 @@ test("a family begins with a private topic and a QR code", async ({ page, browse
     await mika.goto("about:blank");
     await mika.goto(mikasNode.url);
     await button(mika, "New message or topic").tap();
+    await button(mika, "New private topic").tap();
     await expect(mika.locator("#join-name")).toBeFocused();
     await mika.keyboard.type("Cousins\n");
     await expect(title(mika)).toContainText("Cousins");
@@ -74,7 +76,11 @@ test("a family begins with a private topic and a QR code", async ({ page, browse
     await button(mika, /^Back/).tap();
     await button(mika, "New message or topic").tap();
     await mika.getByRole("dialog").getByRole("button", { name: "おばあちゃん" }).tap();
+    await mika.getByRole("dialog").getByRole("textbox").fill("Are you well?");
+    expect(await topicsOf(mikasNode)).toHaveLength(2);
+    await button(mika, /^Send$/).tap();
     await expect(title(mika)).toContainText("おばあちゃん");
+    await expect(mika.locator("main").getByText("Are you well?")).toBeVisible();
   });
   await obasPhone.close();
 });

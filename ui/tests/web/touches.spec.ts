@@ -169,6 +169,7 @@ test("saving all fetches a stranger's photos, and an error goes with its cause @
 
   await mika.stop();
   await hold();
+  await page.locator(".sheet").getByRole("button", { name: "More" }).tap();
   await page.getByRole("menuitem", { name: "Bookmark" }).tap();
   await expect(page.locator(".toast[role=alert]")).toBeVisible();
   await expect(page.locator("main .node-notice")).toBeVisible();

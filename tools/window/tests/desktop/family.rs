@@ -99,6 +99,7 @@ pub(super) async fn no_dialog(window: &Window) -> anyhow::Result<()> {
 
 async fn found(window: &Window, topic: &str) -> anyhow::Result<()> {
     window.click("New message or topic").await?;
+    window.click("New private topic").await?;
     press(window, "#join-name").await?;
     type_keys(window, &format!("{topic}{ENTER}")).await?;
     window.find(&format!("h1 bdi[title='{topic}']")).await?;
@@ -225,6 +226,9 @@ async fn evening(mika: &Window, ken: &Window, at_ken: &KensDesktop<'_>) -> anyho
     mika.find_by_path(row).await?.click().await?;
     let talk = "//*[@role='menuitem' and starts-with(normalize-space(.), 'Message ')]";
     mika.find_by_path(talk).await?.click().await?;
+    press(mika, ".dialog textarea").await?;
+    type_keys(mika, "are you there?").await?;
+    press(mika, ".dialog-foot .button-main").await?;
     let request = at_ken.notice("メッセージリクエスト").await?;
     ensure!(request.summary == "Mika", "{request:?}");
     at_ken.desktop.click(&request).await?;

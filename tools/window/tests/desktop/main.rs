@@ -317,7 +317,7 @@ async fn desktop_entries_in_two_windows() -> anyhow::Result<()> {
     }
 
     // An entry that one writes is in the other's table.
-    aya.click("New entry").await?;
+    aya.click("New value").await?;
     fill_in(&aya, "#entry-key", "rooftop/連絡先").await?;
     fill_in(&aya, "#entry-text", "内線 12").await?;
     aya.click("Write").await?;
@@ -352,7 +352,7 @@ async fn desktop_entries_in_two_windows() -> anyhow::Result<()> {
     let ren = Window::open(&place.screen, &place.ren).await?;
     open_topic(&ren, "mesh-lab").await?;
     open_entries(&ren).await?;
-    ren.wait_for_text("にはまだエントリがありません").await?;
+    ren.wait_for_text("にはまだ値がありません").await?;
     aya.quit().await?;
     ren.quit().await
 }

@@ -67,8 +67,7 @@ async fn desktop_topics_of_one_name_stay_apart() -> anyhow::Result<()> {
 
     // The public topic takes an explicit choice.
     window.click("New message or topic").await?;
-    let public = window.find(".join-kinds label:last-child").await?;
-    public.click().await?;
+    window.click("Public topic").await?;
     type_line(&window, "#join-name", "family").await?;
     window.wait_for_text("is a private topic of yours").await?;
     keep(&window, "names-ask.png").await?;
@@ -78,6 +77,7 @@ async fn desktop_topics_of_one_name_stay_apart() -> anyhow::Result<()> {
     // An invite in the field for names leads to the invite.
     let ticket = kukuri(&ken, &["topic", "invite", "family"]).await?;
     window.click("New message or topic").await?;
+    window.click("New private topic").await?;
     type_line(
         &window,
         "#join-name",

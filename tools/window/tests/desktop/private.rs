@@ -61,6 +61,7 @@ async fn desktop_a_private_topic_in_three_windows() -> anyhow::Result<()> {
 
     // Mika makes the topic and an invite.
     at_mika.click("New message or topic").await?;
+    at_mika.click("New private topic").await?;
     at_mika
         .find("#join-name")
         .await?

@@ -107,9 +107,7 @@ function Recipient({ recipient: { author, has_it, at }, isRead }: RecipientProps
       <Avatar pubkey={author.pubkey} size={20} />
       <Name author={author} />
       {hasNamesake ? <NameKey author={author} /> : null}
-      <span className="receipts-when">
-        {isRead ? reading.read : has_it ? time : state}
-      </span>
+      <span className="receipts-when">{isRead ? reading.read : has_it ? time : state}</span>
       <ReachSign reach={has_it ? "everybody" : "waiting"} label={has_it ? c.hasIt : c.waiting} />
     </li>
   );

@@ -23,7 +23,13 @@ export type Method = keyof Methods;
 
 /** For the methods that encode pictures, check a large file or try servers. */
 const SLOW_ANSWER_MS = 180_000;
-const SLOW: readonly Method[] = ["post_files", "set_photo", "download", "mailbox.add", "mailbox.replace"];
+const SLOW: readonly Method[] = [
+  "post_files",
+  "set_photo",
+  "download",
+  "mailbox.add",
+  "mailbox.replace",
+];
 /** For all others. The tunnel's worker finds a dead connection itself. */
 const ANSWER_MS = isTunnel ? SLOW_ANSWER_MS : 30_000;
 /** The same while the node is lost. */

@@ -5,7 +5,7 @@ import { LEA } from "../../ipc/mock/people";
 import { made } from "../../ipc/mock/posts";
 import { arrive } from "../../ipc/mock/world";
 import { useView } from "../../stores/app/view";
-import { composer, openMeshLab, postWith, topics } from "../../testing/app";
+import { chooseRare, composer, openMeshLab, postWith, topics } from "../../testing/app";
 import { topicId } from "../../ipc/mock/ids";
 
 type User = Awaited<ReturnType<typeof openMeshLab>>["user"];
@@ -15,7 +15,7 @@ const sign = (post: HTMLElement) => within(post).queryByRole("img", { name: "boo
 async function choose(user: User, post: HTMLElement, item: string): Promise<void> {
   await user.hover(post);
   await user.click(within(post).getByRole("button", { name: "More" }));
-  await user.click(screen.getByRole("menuitem", { name: item }));
+  await chooseRare(user, item);
 }
 
 async function openBookmarks(user: User) {

@@ -58,7 +58,9 @@ function Rules({ text }: { text: string }) {
       <div ref={box} className={isOpen ? "community-rules-all" : "community-rules-first"}>
         <PostText text={text} names={NO_NAMES} own={null} />
       </div>
-      {isCut ? <FoldButton isOpen={isOpen} onToggle={setOpen} words={[t.showAll, t.showLess]} /> : null}
+      {isCut ? (
+        <FoldButton isOpen={isOpen} onToggle={setOpen} words={[t.showAll, t.showLess]} />
+      ) : null}
     </section>
   );
 }

@@ -126,7 +126,9 @@ function Candidate({ topic, person, writer }: CandidateProps) {
       <span className="member-head">
         <Name author={person} />
         {person.name === null ? null : <AuthorKey author={person} topic={topic} />}
-        {writer === undefined ? null : <span className="member-remark">{c.posts(writer.posts)}</span>}
+        {writer === undefined ? null : (
+          <span className="member-remark">{c.posts(writer.posts)}</span>
+        )}
       </span>
       {writer === undefined ? null : (
         <bdi className="member-remark ellipsis">{shownTextOf(writer.last_post)}</bdi>

@@ -143,7 +143,8 @@ function Newcomers({ topic, role }: ListProps) {
 /** Keeps the rows in the order in which they first came, so that no button moves under the pointer. */
 function useSteadyOrder<T>(items: T[] | null, keyOf: (item: T) => string): T[] | undefined {
   const [positions] = useState(() => new Map<string, number>());
-  for (const key of items?.map(keyOf) ?? []) if (!positions.has(key)) positions.set(key, positions.size);
+  for (const key of items?.map(keyOf) ?? [])
+    if (!positions.has(key)) positions.set(key, positions.size);
   const positionOf = (item: T) => positions.get(keyOf(item)) ?? 0;
   return items?.slice().sort((a, b) => positionOf(a) - positionOf(b));
 }

@@ -8,7 +8,13 @@ import type { ExplainView } from "../../ipc/bindings";
 import { useConnection } from "../../stores/topics/connection";
 import { useMembers } from "../../stores/people/members";
 
-export function CauseNotice({ explain, children }: { explain: ExplainView; children?: ReactNode }) {
+export function CauseNotice({
+  explain,
+  children = null,
+}: {
+  explain: ExplainView;
+  children?: ReactNode;
+}) {
   const t = useText();
   const language = useLanguage();
   const { behind, isLooking, watchBehind } = useConnection();
@@ -28,8 +34,8 @@ export function CauseNotice({ explain, children }: { explain: ExplainView; child
     isAlone && explain.topic.visibility === "private" ? t.private.byInviteOnly : diagnosis.remedy;
   return (
     <Notice kind={isAlone || cause === "members_offline" ? "info" : "warn"}>
-      {sentence(diagnosis.cause, language)} {remedy === null ? null : sentence(remedy, language)}{" "}
-      {children}
+      {sentence(diagnosis.cause, language)} {remedy === null ? null : sentence(remedy, language)}
+      {children === null ? null : <p>{children}</p>}
     </Notice>
   );
 }

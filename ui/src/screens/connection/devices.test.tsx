@@ -36,7 +36,9 @@ it("shows every member device of a private topic, also one behind other members"
   expect(rows()).toHaveLength(5);
   expect(rows()[0]).toMatch(/^Mika.*direct18\sms$/);
   expect(rows()[1]).toMatch(/^Aya Kitamura.*this device$/);
-  expect(rows()[4]).toMatch(/^Ken.*away, last here on .*Gets the update when it is back online\.$/);
+  expect(rows()[4]).toMatch(
+    /^Ken.*offline, last here on .*Gets the update when it is back online\.$/,
+  );
 
   setOnline(world, KEN);
   usePresence.getState().refresh();

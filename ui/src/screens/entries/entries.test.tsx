@@ -169,7 +169,7 @@ describe("the table of entries", () => {
       useView.getState().openTopic(topicId("mesh-lab"));
       useView.getState().openTab("entries");
     });
-    expect(await screen.findByRole("alert")).toHaveTextContent("Could not load the entries");
+    expect(await screen.findByRole("alert")).toHaveTextContent("Could not load the values");
     await app.user.click(screen.getByRole("button", { name: "Try again" }));
     await screen.findByRole("grid");
     expect(screen.queryByRole("alert")).toBeNull();
@@ -177,8 +177,8 @@ describe("the table of entries", () => {
 
   it("offers the first step where no entry is", async () => {
     const { user } = await openEntries("写真フィルム");
-    expect(screen.getByText(/^No entries in/)).toBeVisible();
-    await user.click(screen.getByRole("button", { name: "Write the first entry" }));
+    expect(screen.getByText(/^No values in/)).toBeVisible();
+    await user.click(screen.getByRole("button", { name: "Write the first value" }));
     expect(dialog().getByRole("textbox", { name: "Key" })).toHaveFocus();
     await user.keyboard("{Escape}");
     await user.type(screen.getByRole("textbox", { name: "Key begins with" }), "zz");
@@ -287,7 +287,7 @@ describe("writing", () => {
 
   it("leaves what is there if the person wants that", async () => {
     const app = await openEntries();
-    await app.user.click(screen.getByRole("button", { name: "New entry" }));
+    await app.user.click(screen.getByRole("button", { name: "New value" }));
     await app.user.keyboard("channel");
     await app.user.type(screen.getByRole("textbox", { name: "Value" }), "1");
     await app.user.click(screen.getByRole("button", { name: "Write" }));
@@ -300,7 +300,7 @@ describe("writing", () => {
 
   it("adds a key, and chooses it", async () => {
     const app = await openEntries();
-    await app.user.click(screen.getByRole("button", { name: "New entry" }));
+    await app.user.click(screen.getByRole("button", { name: "New value" }));
     await app.user.click(screen.getByRole("button", { name: "Write" }));
     expect(dialog().getByRole("alert")).toHaveTextContent("Type a key first.");
     await app.user.type(screen.getByRole("textbox", { name: "Key" }), "駅/改札");
@@ -313,7 +313,7 @@ describe("writing", () => {
 
   it("refuses what is too long before it is sent, and counts bytes", async () => {
     const app = await openEntries();
-    await app.user.click(screen.getByRole("button", { name: "New entry" }));
+    await app.user.click(screen.getByRole("button", { name: "New value" }));
     fireEvent.change(screen.getByRole("textbox", { name: "Key" }), {
       target: { value: "漢".repeat(86) },
     });
@@ -514,6 +514,9 @@ describe("the entries, for everybody", () => {
   it("are reached by Alt 2, from wherever one is", async () => {
     const { user } = await openApp();
     await user.keyboard("{Alt>}2{/Alt}");
-    expect(screen.getByRole("button", { name: "Entries" })).toHaveAttribute("aria-current", "page");
+    expect(screen.getByRole("button", { name: "Key-value store" })).toHaveAttribute(
+      "aria-current",
+      "page",
+    );
   });
 });

@@ -144,7 +144,9 @@ export function Viewer({ topic, first, walks, onClose }: ViewerProps) {
     ? capitalised(text.todayAt(when.clock), language)
     : `${when.date} ${when.clock}`;
   const position =
-    nth < 0 || counted.length < 2 ? "" : text.between + t.position(nth + 1, counted.length, hasMore);
+    nth < 0 || counted.length < 2
+      ? ""
+      : text.between + t.position(nth + 1, counted.length, hasMore);
   const from = Math.max(0, Math.min(nth - STRIP / 2, counted.length - STRIP));
   const picture = (
     <Picture key={file.id} topic={topic} file={file} author={post.author} look="large" />

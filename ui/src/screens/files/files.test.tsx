@@ -15,7 +15,15 @@ import { useRoom } from "../../stores/files/room";
 import { DROPPED } from "../../stores/private/secrets";
 import { useTopics } from "../../stores/topics/topics";
 import { useView, type Overlay } from "../../stores/app/view";
-import { answerWith, argsOf, composer, holdBack, openFamily, postWith } from "../../testing/app";
+import {
+  chooseRare,
+  answerWith,
+  argsOf,
+  composer,
+  holdBack,
+  openFamily,
+  postWith,
+} from "../../testing/app";
 
 const FILM = "film photography";
 
@@ -422,7 +430,8 @@ describe("a photo", () => {
 
   it("is removed and set, for a private topic and for oneself", async () => {
     const { user, mock } = await openAlbum();
-    await user.click(await screen.findByRole("button", { name: "Remove the photo" }));
+    await user.click(await screen.findByRole("button", { name: "Change the photo" }));
+    await user.click(screen.getByRole("menuitem", { name: "Remove the photo" }));
     await user.click(await screen.findByRole("button", { name: "Choose a photo" }));
     await screen.findByText("The members of this topic see it.");
     await user.click(button("Use this photo"));
@@ -496,7 +505,7 @@ describe("a photo", () => {
 it("muting offers to forget the author's files", async () => {
   const { user, mock } = await openAlbum(FILM);
   fireEvent.contextMenu(postWith(/at the shrine/));
-  await user.click(screen.getByRole("menuitem", { name: /^Mute/ }));
+  await chooseRare(user, /^Mute/);
   await user.click(await screen.findByRole("button", { name: "Delete and block their files" }));
   await screen.findByText(/Deleted and blocked 2 files/);
   expect(mock.world.files.forgotten.size).toBe(2);
@@ -550,10 +559,10 @@ it("a topic that was left shows its pictures, files and entries, and changes non
   await user.click(screen.getByRole("menuitem", { name: /timeline/ }));
   await screen.findByText(/You have left this topic/);
 
-  await user.click(await screen.findByRole("button", { name: "Entries" }));
+  await user.click(await screen.findByRole("button", { name: "Key-value store" }));
   await user.click(await screen.findByText("1234"));
   await within(await screen.findByRole("complementary")).findAllByText("1234");
-  expect(screen.queryByRole("button", { name: /^(New entry|Change|Edit|Delete)/ })).toBeNull();
+  expect(screen.queryByRole("button", { name: /^(New value|Change|Edit|Delete)/ })).toBeNull();
   document.querySelector<HTMLElement>(".entry-row")?.focus();
   await user.keyboard("{F2}{Delete}");
   expect(argsOf(mock, "kv.get")).toEqual([]);

@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest";
 import { LEA } from "../../ipc/mock/people";
 import { ANEW, REQUESTS } from "../../ipc/mock/talks";
 import type { Mock } from "../../ipc/mock";
-import { talkTo } from "../../stores/private/requests";
+import { openTalk } from "../../stores/private/requests";
 import { useView } from "../../stores/app/view";
 import { argsOf, openMeshLab, postWith, topics } from "../../testing/app";
 import { topicId } from "../../ipc/mock/ids";
@@ -61,11 +61,13 @@ describe("a person", () => {
     const post = within(postWith(/13:00 works/));
     await user.click(post.getByRole("button", { name: /About.*Léa Fournier/ }));
     await user.click(await screen.findByRole("button", { name: /^Message .*Léa Fournier/ }));
+    await screen.findByText(/gets a message request/);
+    await user.keyboard("Bonjour{Enter}");
     await waitFor(() => {
       expect(useView.getState().topic).toBe(topicId("@léa fournier"));
     });
     expect(screen.queryByRole("dialog")).toBeNull();
-    await screen.findByRole("heading", { name: /^Say hello to .*Léa Fournier/ });
+    await screen.findByText("Bonjour");
     screen.getByText(/^Private: for you and .*Léa Fournier/);
   });
 });
@@ -90,7 +92,7 @@ describe("a talk that begins anew", () => {
 
   it("shows its words to who asks, and is offered when the old talk is over", async () => {
     const { user, mock } = await openMeshLab();
-    await act(() => talkTo(LEA));
+    await act(() => openTalk(LEA));
     const key = "@léa fournier";
     const change = (talk: { is_over: boolean; words: string | null }) => {
       const topic = mock.world.topics.get(key);

@@ -135,7 +135,9 @@ export function MailboxDialog({ topic, onClose }: { topic: TopicView; onClose: (
             <ErrorNotice error={failure} />
           </div>
         )}
-        {mailbox === null || isOff ? null : <p className="help dialog-remark">{p.seenAndUntried}</p>}
+        {mailbox === null || isOff ? null : (
+          <p className="help dialog-remark">{p.seenAndUntried}</p>
+        )}
       </div>
     </Dialog>
   );

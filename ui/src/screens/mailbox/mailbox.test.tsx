@@ -9,7 +9,14 @@ import { completed } from "../../ipc/mock/conversation";
 import { mockError } from "../../ipc/mock/errors";
 import { FAMILY, familyOf, KEN_TALK } from "../../ipc/mock/family";
 import { IN_USE, NO_MAILBOX, PROPOSED, WORKING } from "../../ipc/mock/mailbox";
-import { answerWith, applyEvents, argsOf, changeTopic, openFamily } from "../../testing/app";
+import {
+  topics,
+  answerWith,
+  applyEvents,
+  argsOf,
+  changeTopic,
+  openFamily,
+} from "../../testing/app";
 import { useView } from "../../stores/app/view";
 import { en } from "../../i18n/en";
 import { headerMenu } from "../shell/topicMenu";
@@ -65,7 +72,7 @@ it("names the servers before it switches on, and then tells which failed", async
   answerWith(app.mock, { "mailbox.add": add });
   const { dialog, press } = await openDialog(app);
   await dialog.findByText("five.example");
-  dialog.getByText(/see your internet address/);
+  dialog.getByText(/see your IP address/);
   dialog.getByText(/untried on public servers/);
   await app.user.keyboard("{Enter}");
   expect(add).not.toHaveBeenCalled();
@@ -109,7 +116,7 @@ it("shows each server's state as text, and its path only on request", async () =
   await dialog.findByText("blocked: <b>pay</b> at https://two.example");
   const text = () => screen.getByRole("dialog").innerHTML;
   expect(screen.getByRole("dialog")).toHaveTextContent(
-    /no sign that Ken uses this mailbox.*2\supdates wait/,
+    /Waiting for Ken to say yes.*2\supdates wait/,
   );
   expect(text()).not.toContain("k7Qx2");
   await press("Show the address");
@@ -137,9 +144,12 @@ it("one tap answers for the servers that were shown, and a no can be taken back"
   answerWith(app.mock, { "mailbox.answer": answer });
   const question = screen.getByRole("region", { name: "Mailbox" });
   expect(question).toHaveTextContent(
-    /Mika suggests a mailbox on the servers one.example and two.example/,
+    /Mika suggests a mailbox.*one.example and two.example would see your IP address/,
   );
-  expect(question).toHaveTextContent(/see your internet address.*covers your direct messages/);
+  topics().getByText("Mailbox suggested");
+  expect(question).not.toHaveTextContent("covers your direct messages");
+  await app.user.click(within(question).getByRole("button", { name: "More" }));
+  expect(question).toHaveTextContent("covers your direct messages");
   await app.user.click(within(question).getByRole("button", { name: "No" }));
   await waitFor(() => expect(question).not.toBeInTheDocument());
 
@@ -268,7 +278,7 @@ it("says what may not have arrived, until the user dismisses it", async () => {
   const main = screen.getByRole("main");
   expect(main).toHaveTextContent(/Messages from .*\b2\b.* to .*16.* may be missing/);
   expect(main).toHaveTextContent("Not everybody has confirmed 3 of your messages");
-  answerWith(mock, "mailbox.dismiss", () => become(mock, ON));
+  answerWith(mock, { "mailbox.dismiss": () => become(mock, ON) });
   await user.click(screen.getByRole("button", { name: "Dismiss" }));
   await waitFor(() => expect(main).not.toHaveTextContent("may be missing"));
 });
@@ -278,8 +288,8 @@ it("names the servers that it would try in place of one that has failed for a we
   const { mock, user } = await openWith({ ...ON, relays: [WORKING, failing] });
   const button = await screen.findByRole("button", { name: "Replace" });
   const main = screen.getByRole("main");
-  expect(main).toHaveTextContent(/one.example. has not worked for a week.*servers .two.example/);
-  answerWith(mock, "mailbox.replace", () => ({ mailbox: become(mock, ON), unfit: [] }));
+  expect(main).toHaveTextContent(/one.example has not worked for a week.*servers two.example/);
+  answerWith(mock, { "mailbox.replace": () => ({ mailbox: become(mock, ON), unfit: [] }) });
   await user.click(button);
   await waitFor(() => expect(main).not.toHaveTextContent("has not worked"));
 });
@@ -288,7 +298,7 @@ it("names the messages that somebody lacks before the user leaves", async () => 
   const { mock } = await openWith(ON);
   const lacking = [familyOf(mock.world).ken];
   const message = { id: "1", text: "goodbye", lacking, is_confirmed_by_any: false };
-  answerWith(mock, "topic.unconfirmed", () => [message]);
+  answerWith(mock, { "topic.unconfirmed": () => [message] });
   act(() => useView.getState().setOverlay({ kind: "leave", topic: topicId(FAMILY) }));
   const list = await screen.findByRole("list", { name: /Not everybody has confirmed this/ });
   expect(list).toHaveTextContent(/goodbye.*not confirmed by .Ken/);

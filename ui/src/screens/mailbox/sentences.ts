@@ -3,7 +3,13 @@ import { hasWrongClock, hostOf, isOn, pauseOf } from "../../domain/mailbox";
 import { isolated, nameOf } from "../../domain/names";
 import { shortDay } from "../../domain/time";
 import type { Text } from "../../i18n";
-import type { Language, MailboxPause, MailboxProposal, MailboxView, RelayError } from "../../ipc/bindings";
+import type {
+  Language,
+  MailboxPause,
+  MailboxProposal,
+  MailboxView,
+  RelayError,
+} from "../../ipc/bindings";
 
 /** Who proposes a mailbox, and which servers would see the user. `own` is the user's key. */
 export function proposalLines(

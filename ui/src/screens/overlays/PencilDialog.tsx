@@ -11,6 +11,8 @@ import { folded } from "../../domain/folded";
 import { isTopicLink } from "../../domain/link";
 import { isolated, nameOf, titleOf } from "../../domain/names";
 import { useText } from "../../i18n";
+import * as ipc from "../../ipc";
+import type { FoundSecret } from "../../ipc/bindings";
 import { useOwn } from "../../stores/app/app";
 import { isTouch } from "../../stores/app/device";
 import { useView } from "../../stores/app/view";
@@ -34,10 +36,16 @@ export function PencilDialog({ onClose }: { onClose: () => void }) {
   const [text, setText] = useState("");
   const words = text.trim();
   const found = useRows(words !== "").filter(({ name }) => folded(name).includes(folded(words)));
-  const openFirst = () => {
-    if (isTopicLink(words)) {
+  const takeSecret = (secret: FoundSecret, within: string) => {
+    onClose();
+    void receiveSecret(secret, within);
+  };
+  const openFirst = async () => {
+    const secret = await ipc.findSecret(words).catch(() => null);
+    if (secret !== null) takeSecret(secret, words);
+    else if (isTopicLink(words)) {
       onClose();
-      void openTopicLink(words);
+      await openTopicLink(words);
     } else if (words !== "") found[0]?.open();
   };
   const ways = WAYS.map(([as, Icon]) => ({
@@ -61,14 +69,11 @@ export function PencilDialog({ onClose }: { onClose: () => void }) {
         placeholder={t.start.find}
         value={text}
         onChange={(event) => setText(event.target.value)}
-        onPaste={onPastedSecret((secret, pasted) => {
-          onClose();
-          void receiveSecret(secret, pasted);
-        })}
+        onPaste={onPastedSecret(takeSecret)}
         onKeyDown={(event) => {
           if (event.key !== "Enter" || isComposing(event.nativeEvent)) return;
           event.preventDefault();
-          openFirst();
+          void openFirst();
         }}
       />
       <Rows rows={found} />
@@ -105,7 +110,12 @@ function useRows(withTopics: boolean): Row[] {
   }
   if (own !== null) {
     const open = () => void openNotes(own.pubkey);
-    rows.push({ key: "notes", name: t.messages.notes.title, picture: <NotesPicture size={32} />, open });
+    rows.push({
+      key: "notes",
+      name: t.messages.notes.title,
+      picture: <NotesPicture size={32} />,
+      open,
+    });
   }
   return rows;
 }
@@ -117,7 +127,9 @@ function Rows({ rows }: { rows: readonly Row[] }) {
         <li key={key}>
           <button type="button" className="member" onClick={open}>
             {picture}
-            <span className="member-head grow">{label ?? <bdi className="name ellipsis">{name}</bdi>}</span>
+            <span className="member-head grow">
+              {label ?? <bdi className="name ellipsis">{name}</bdi>}
+            </span>
           </button>
         </li>
       ))}

@@ -4,14 +4,14 @@ import { describe, expect, it } from "vitest";
 import { LEA } from "../../ipc/mock/people";
 import { made } from "../../ipc/mock/posts";
 import { useView } from "../../stores/app/view";
-import { openApp, openMeshLab, postWith } from "../../testing/app";
+import { chooseRare, openApp, openMeshLab, postWith } from "../../testing/app";
 import { topicId } from "../../ipc/mock/ids";
 
 type User = Awaited<ReturnType<typeof openMeshLab>>["user"];
 
 async function quote(user: User, post: HTMLElement) {
   fireEvent.contextMenu(post);
-  await user.click(screen.getByRole("menuitem", { name: "Quote or repost" }));
+  await chooseRare(user, "Quote or repost");
   return within(await screen.findByRole("dialog", { name: "Quote or repost" }));
 }
 

@@ -41,10 +41,7 @@ export function NotifyButton({ topic }: { topic: TopicView }) {
           <Icon size={18} strokeWidth={1.75} />
         </IconButton>
       ) : (
-        <Button
-          icon={<Icon size={14} strokeWidth={2} aria-hidden="true" />}
-          {...opener}
-        >
+        <Button icon={<Icon size={14} strokeWidth={2} aria-hidden="true" />} {...opener}>
           {label}
         </Button>
       )}

@@ -27,14 +27,19 @@ const dialog = () => within(screen.getByRole("dialog"));
 const header = () => within(document.querySelector(".head-topic") as HTMLElement);
 const members = () => [...document.querySelectorAll("[data-person]")].map((one) => one.textContent);
 
+async function rename(user: Awaited<ReturnType<typeof openFamily>>["user"]): Promise<void> {
+  await user.click(header().getByRole("button", { name: "More" }));
+  await user.click(screen.getByRole("menuitem", { name: "Rename" }));
+}
+
 describe("a private topic", () => {
-  it("names who is online, and since when the others are away", async () => {
+  it("names who is online, and since when the others are offline", async () => {
     const { mock } = await openFamily();
     await header().findByText(`${isolated("Minato")} and ${isolated("Grandpa")} are online`);
     setAway(mock.world, familyOf(mock.world).minato, new Date(FAMILY_NOW).toISOString());
     await header().findByText(`${isolated("Grandpa")} is online`);
     expect(members().slice(0, 2)).toEqual(["Aya you owner", "Grandpa online "]);
-    expect(members()[3]).toBe(`Minato away since ${clock(FAMILY_NOW, "en")} `);
+    expect(members()[3]).toBe(`Minato offline since ${clock(FAMILY_NOW, "en")} `);
     expect(screen.getByRole("complementary")).not.toHaveTextContent(/device|\bms\b/);
   });
 
@@ -51,13 +56,13 @@ describe("a private topic", () => {
     await waitFor(() => {
       expect(useHasEntries.getState().byTopic[topicId("book circle")]).toBe(false);
     });
-    expect(panel().queryByRole("button", { name: "Entries" })).toBeNull();
+    expect(panel().queryByRole("button", { name: "Key-value store" })).toBeNull();
     await act(() => useSettings.getState().change({ show_entries: true }));
-    panel().getByRole("button", { name: "Entries" });
+    panel().getByRole("button", { name: "Key-value store" });
     await act(() => useSettings.getState().change({ show_entries: false }));
     const write = written("next", familyOf(mock.world).yui, FAMILY_NOW, "chapter 9");
     arriveWrite(mock.world, "book circle", write);
-    await user.click(await panel().findByRole("button", { name: "Entries" }));
+    await user.click(await panel().findByRole("button", { name: "Key-value store" }));
     await screen.findByText("chapter 9");
     await user.click(header().getByRole("button", { name: "Back to the conversation" }));
     await screen.findByText("No spoilers, please.");
@@ -77,11 +82,11 @@ describe("a private topic", () => {
 
   it("takes a name of the user's own, and shows the original", async () => {
     const { user } = await openFamily();
-    await user.click(panel().getByRole("button", { name: "Rename" }));
+    await rename(user);
     await user.keyboard("Our <b>Home</b>{Enter}");
     await header().findByRole("button", { name: "Our <b>Home</b>" });
     panel().getByText(`Original name: ${isolated("Kitamura Family")}`);
-    await user.click(panel().getByRole("button", { name: "Rename" }));
+    await rename(user);
     await user.click(dialog().getByRole("button", { name: "Use the original name" }));
     await header().findByRole("button", { name: "Kitamura Family" });
     expect(panel().queryByText(/Original name/)).toBeNull();
@@ -89,7 +94,7 @@ describe("a private topic", () => {
 
   it("says why a name is refused, and keeps it in the field", async () => {
     const { mock, user } = await openFamily();
-    await user.click(panel().getByRole("button", { name: "Rename" }));
+    await rename(user);
     mock.failNext("topic.set_nickname", "disk_full");
     await user.keyboard("Ours{Enter}");
     expect(await dialog().findByRole("alert")).toHaveTextContent("Could not change the name");
@@ -117,10 +122,10 @@ describe("a private topic", () => {
 describe("a talk", () => {
   it("is a person, without roles, invites or Entries", async () => {
     const { user } = await openFamily(KEN_TALK);
-    await header().findByText(/^away since/);
+    await header().findByText(/^offline since/);
     await panel().findByText(`Their own name: ${isolated("Ken Kitamura")}`);
     await panel().findByRole("button", { name: /Book Circle/ });
-    expect(screen.getByRole("complementary")).not.toHaveTextContent(/owner|Invite|Entries/);
+    expect(screen.getByRole("complementary")).not.toHaveTextContent(/owner|Invite|Key-value/);
     await user.keyboard("{Control>}i{/Control}{Alt>}2{/Alt}");
     expect(useView.getState()).toMatchObject({ overlay: null, tab: "timeline" });
   });
@@ -137,7 +142,7 @@ describe("a talk", () => {
   it("renames its person everywhere", async () => {
     const { user } = await openFamily(KEN_TALK);
     await header().findByRole("button", { name: "Ken" });
-    await user.click(panel().getByRole("button", { name: "Rename" }));
+    await rename(user);
     await user.keyboard("Papa{Enter}");
     await header().findByRole("button", { name: "Papa" });
     topics().getByTitle("Papa");
@@ -163,5 +168,5 @@ it("calls nobody away where the node knows nothing of presence and contacts", as
   });
   header().getByText("Private topic", { selector: "p" });
   expect(members()).toContain("Ken Kitamura  admin");
-  expect(screen.getByRole("complementary")).not.toHaveTextContent(/away|online/);
+  expect(screen.getByRole("complementary")).not.toHaveTextContent(/away|offline|online/);
 });

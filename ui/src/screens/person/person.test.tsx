@@ -2,7 +2,7 @@
 import { fireEvent, screen, waitFor, within } from "@testing-library/react";
 import { describe, expect, it } from "vitest";
 import { useView } from "../../stores/app/view";
-import { openMeshLab, postWith } from "../../testing/app";
+import { chooseRare, openMeshLab, postWith } from "../../testing/app";
 import { topicId } from "../../ipc/mock/ids";
 
 const card = async (name: string) => within(await screen.findByRole("dialog", { name }));
@@ -23,7 +23,7 @@ describe("the card of a person", () => {
   it("mutes the person, whose posts are then gone, and shows them again", async () => {
     const { user, mock } = await openMeshLab();
     fireEvent.contextMenu(postWith(/13:00 works/));
-    await user.click(screen.getByRole("menuitem", { name: /^About/ }));
+    await chooseRare(user, /^About/);
     const lea = await card("\u2068Léa Fournier\u2069");
     await user.click(await lea.findByRole("button", { name: "Mute" }));
     await lea.findByText("You do not see their messages.");

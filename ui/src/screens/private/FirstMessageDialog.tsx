@@ -4,18 +4,23 @@ import { Button } from "../../components/Button";
 import { Dialog } from "../../components/Dialog";
 import { isComposing } from "../../components/focus";
 import { useAsking } from "../../components/useAsking";
+import { useEnterPosts } from "../../components/useEnterPosts";
 import { isolated, nameOf } from "../../domain/names";
 import { useText } from "../../i18n";
 import type { AuthorView } from "../../ipc/bindings";
-import { isTouch } from "../../stores/app/device";
-import { useSettings } from "../../stores/app/settings";
 import { openTalk } from "../../stores/private/requests";
 
-export function FirstMessageDialog({ person, onClose }: { person: AuthorView; onClose: () => void }) {
+export function FirstMessageDialog({
+  person,
+  onClose,
+}: {
+  person: AuthorView;
+  onClose: () => void;
+}) {
   const t = useText();
   const name = isolated(nameOf(person));
   const [text, setText] = useState("");
-  const entersSend = useSettings((store) => store.settings.enter_posts) && !isTouch();
+  const entersSend = useEnterPosts();
   const { isBusy, ask } = useAsking();
   const isEmpty = text.trim() === "";
   const send = () => {

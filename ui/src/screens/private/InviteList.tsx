@@ -27,7 +27,8 @@ export function InviteList({ topic, without, onShow }: InviteListProps) {
   const t = useText();
   const p = t.private;
   const roster = useRosterOf(topic);
-  const others = (invites: readonly InviteView[] = []) => invites.filter(({ id }) => id !== without);
+  const others = (invites: readonly InviteView[] = []) =>
+    invites.filter(({ id }) => id !== without);
   const open = others(roster?.invites);
   const closed = others(roster?.closedInvites).sort((a, b) => b.at.localeCompare(a.at));
   const [limit, setLimit] = useState(CLOSED_SHOWN);
@@ -102,7 +103,7 @@ function OneInvite({ invite, onShow, onRevoke }: OneInviteProps) {
           </p>
         )}
       </div>
-      {invite.words !== undefined ? (
+      {invite.words !== undefined && !invite.is_closed ? (
         <Button size="small" aria-label={`${p.open.show}: ${label ?? whom}`} onClick={onShow}>
           {p.open.show}
         </Button>

@@ -8,6 +8,7 @@ import { ErrorNotice } from "../../components/Notice";
 import { canShare, share } from "../../components/share";
 import { StatusIcon } from "../../components/signs/StatusIcon";
 import { QrCode } from "../../components/signs/QrCode";
+import { Told } from "../../components/Told";
 import { useAsking } from "../../components/useAsking";
 import { isArrival } from "../../domain/changes";
 import { givenName } from "../../domain/names";
@@ -42,6 +43,7 @@ export function MadeInvite({ topic, id }: { topic: TopicView; id: string }) {
   const invite = made ?? listed;
   if (invite === undefined) return null;
   const end = invite.expires_at === null ? null : Date.parse(invite.expires_at);
+  const isOnlyHere = made?.has_meeting_place === false || (heard !== null && isPending(heard));
   const label = givenName(listed?.label ?? null);
   const revoke = () => useRoster.getState().change(topic.id, () => ipc.revokeInvite(topic.id, id));
   return (
@@ -58,7 +60,7 @@ export function MadeInvite({ topic, id }: { topic: TopicView; id: string }) {
       <div className="invite-state">
         <StatusIcon kind={isOver ? "done" : "waiting"} />
         <div className="grow">
-          {label === null ? null : <bdi>{label}</bdi>}
+          {label === null ? null : <Told text={label} />}
           <p role="status">{sentence}</p>
           {isOver || end === null ? null : (
             <p className="help">{p.until(moment(end, Date.now(), language))}</p>
@@ -71,9 +73,7 @@ export function MadeInvite({ topic, id }: { topic: TopicView; id: string }) {
         )}
       </div>
       {isOver ? null : (
-        <p className="help dialog-remark">
-          {end === null || (heard !== null && isPending(heard)) ? p.onlyNamed : p.mustBeHere}
-        </p>
+        <p className="help dialog-remark">{isOnlyHere ? p.onlyNamed : p.mustBeHere}</p>
       )}
       {isOver || made === undefined ? null : (
         <Details>
@@ -157,8 +157,6 @@ function useStanding(topic: string, id: string): { isOver: boolean; sentence: st
   // The log that says of it may not be here yet.
   const isKnown = roster.log.some((entry) => entry.id === id);
   if (isOpen || !isKnown) return { isOver: false, sentence: p.unused };
-  const isRevoked = roster.log.some(
-    (entry) => entry.what === "withdrew" && entry.invite === id,
-  );
+  const isRevoked = roster.log.some((entry) => entry.what === "withdrew" && entry.invite === id);
   return { isOver: true, sentence: isRevoked ? p.revoked : p.over };
 }

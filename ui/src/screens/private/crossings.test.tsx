@@ -1,5 +1,5 @@
 // Removals that crossed, as the other members see them.
-import { act, screen, waitFor } from "@testing-library/react";
+import { act, fireEvent, screen, waitFor } from "@testing-library/react";
 import { expect, it } from "vitest";
 import { topicId } from "../../ipc/mock";
 import { FAMILY } from "../../ipc/mock/family";
@@ -25,7 +25,8 @@ it("an all-clear ends only the warning that was on screen", async () => {
   expect(text()).toMatch(/came in: the device 3f3f3f3f\. Ask .* by voice/);
 
   mock.world.checklist.disputes = [{ ...dispute, people: [LEA], code: "second" }];
-  await user.click(screen.getByRole("button", { name: "All is well" }));
+  // At once, before the page reads the checklist again.
+  fireEvent.click(screen.getByRole("button", { name: "All is well" }));
   await screen.findByText("The warning could not be ended");
   expect(text()).toContain(LEA.name);
 

@@ -171,9 +171,9 @@ describe("a change that no member has heard of", () => {
   it("is told beside a new invite", async () => {
     const { user, mock } = await open("北村家");
     await user.keyboard("{Control>}i{/Control}{Enter}");
-    await screen.findByText(NOT_YET);
+    await screen.findByText("Keep kukuri running until it is used.");
     mock.world.unheard.clear();
-    await dialog().findByText("Another member has received the change.");
+    await dialog().findByText("A member must be online when it is used.");
   });
 
   it("is no finished removal", async () => {

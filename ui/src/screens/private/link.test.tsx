@@ -2,7 +2,7 @@
 import { screen, within } from "@testing-library/react";
 import { describe, expect, it } from "vitest";
 import * as ipc from "../../ipc";
-import { composer, openApp } from "../../testing/app";
+import { byPencil, composer, openApp } from "../../testing/app";
 import { topicId } from "../../ipc/mock/ids";
 
 const dialog = (name: string) => screen.findByRole("dialog", { name });
@@ -36,7 +36,7 @@ describe("a link to an invite", () => {
     const { user, mock } = await openApp({ hasPrivate: true });
     const link = await linkOf("kobo homelab");
     await user.click(composer());
-    await user.keyboard("{Control>}n{/Control}");
+    await byPencil(user, "New private topic");
     const field = within(screen.getByRole("dialog")).getByRole("textbox");
     await user.type(field, "lob");
     mock.open(link);

@@ -8,7 +8,7 @@ import { enterFirst } from "../../ipc/mock/private";
 import { arrive } from "../../ipc/mock/world";
 import { applyBatch } from "../../stores/app/news";
 import { useView } from "../../stores/app/view";
-import { argsOf, composer, openApp } from "../../testing/app";
+import { byPencil, argsOf, composer, openApp } from "../../testing/app";
 
 const NAME = "北村家";
 const dialog = () => within(screen.getByRole("dialog"));
@@ -31,8 +31,7 @@ async function openPrivate() {
 }
 
 async function joinPublic(user: Awaited<ReturnType<typeof openPrivate>>["user"], name: string) {
-  await user.keyboard("{Control>}n{/Control}");
-  await user.click(dialog().getByRole("radio", { name: "Public topic" }));
+  await byPencil(user, "Public topic");
   await user.type(dialog().getByRole("textbox"), `${name}{Enter}`);
 }
 
@@ -61,7 +60,7 @@ describe("two topics of one name", () => {
 
   it("are told apart by a name that the window asks for", async () => {
     const { user } = await openPrivate();
-    await user.keyboard("{Control>}n{/Control}");
+    await byPencil(user, "New private topic");
     await user.type(dialog().getByRole("textbox"), `${NAME}{Enter}`);
     await screen.findByText(
       `You already have a topic called ${isolated(NAME)}. Give this one another name.`,

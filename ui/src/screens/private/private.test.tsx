@@ -8,9 +8,10 @@ import { enter } from "../../ipc/mock/private";
 import { made } from "../../ipc/mock/posts";
 import type { CommandName } from "../../ipc/transport";
 import { useDevices } from "../../stores/devices/devices";
+import { useTickets } from "../../stores/private/invites";
 import { useRoster } from "../../stores/private/roster";
 import { useTopics } from "../../stores/topics/topics";
-import { composer, openApp, postWith, topics } from "../../testing/app";
+import { byPencil, composer, openApp, postWith, topics } from "../../testing/app";
 import { EmptyTimeline } from "../timeline/EmptyTimeline";
 import { topicId } from "../../ipc/mock/ids";
 
@@ -156,7 +157,7 @@ describe("an invite", () => {
     await user.click(dialog().getByRole("radio", { name: "7 days" }));
     await user.click(make);
     await screen.findByText("Not used yet");
-    expect(document.activeElement?.textContent).toBe("Copy");
+    expect(document.activeElement?.textContent).toBe("Copy invite");
     await user.keyboard("{Enter}");
     expect(await navigator.clipboard.readText()).toMatch(
       /^Aya Kitamura invites you to “kobo homelab” on kukuri\.\nCopy this whole .*\n\nkukuri1\w+$/,
@@ -175,6 +176,22 @@ describe("an invite", () => {
     dialog().getByText("Not used yet");
     await user.click(dialog().getByRole("button", { name: "Revoke" }));
     await dialog().findByText("Revoked");
+  });
+
+  it("is there when the screen is opened again; after a reload only its words are", async () => {
+    const { user, mock } = await openHomelab();
+    await user.keyboard("{Control>}i{/Control}{Enter}");
+    await screen.findByText("Not used yet");
+    await user.keyboard("{Escape}{Control>}i{/Control}");
+    dialog().getByRole("button", { name: "Copy invite" });
+    dialog().getByText(/^Until /);
+    await user.keyboard("{Escape}");
+    expect(JSON.stringify({ ...localStorage })).not.toContain("kukuri1");
+    useTickets.setState({}, true);
+    await user.keyboard("{Control>}i{/Control}");
+    dialog().getByText(/harbour/);
+    dialog().getByText(/does not keep the text/);
+    expect(called(mock, "topic.invite")).toHaveLength(1);
   });
 
   it("can be for many people, and then says so", async () => {
@@ -205,9 +222,10 @@ describe("an invite", () => {
     await screen.findByText(/^A member must be online/);
     expect(called(mock, "topic.invite")).toMatchObject([{ label: "for <i>Priya</i>" }]);
     enter(mock.world, NAME, PRIYA, mock.world.rosters.get(NAME)?.invites.at(-1)?.id ?? "");
-    await dialog().findByText(/^Used by/);
-    await user.keyboard("{Escape}");
-    await user.click(panelLink(/^Invites/));
+    await waitFor(() => expect(dialog().queryByRole("button", { name: "Revoke" })).toBeNull());
+    await user.click(dialog().getByRole("button", { name: "Done" }));
+    await user.click(panelLink("Invite"));
+    await user.click(dialog().getByRole("button", { name: "Earlier invites" }));
     const row = dialog().getByText("for <i>Priya</i>").closest("li") as HTMLElement;
     expect(row).toHaveTextContent("Used by Priya Raman");
     expect(within(row).queryByRole("button")).toBeNull();
@@ -228,7 +246,8 @@ describe("an invite", () => {
     await user.click(dialog().getByRole("button", { name: "Details" }));
     const text = await dialog().findByRole<HTMLInputElement>("textbox", { name: "Text" });
     const ticket = text.value;
-    await user.keyboard("{Escape}{Control>}n{/Control}");
+    await user.keyboard("{Escape}");
+    await byPencil(user, "New private topic");
     // Pasted where a name belongs, it is known all the same.
     await user.click(dialog().getByRole("textbox"));
     await user.paste(`kukuri1zz${ticket.slice(9)}`);
@@ -250,8 +269,7 @@ describe("an invite", () => {
 
   it("comes out of a file that is chosen", async () => {
     const { user } = await openHomelab();
-    await user.keyboard("{Control>}n{/Control}");
-    await user.click(dialog().getByRole("radio", { name: "Use an invite" }));
+    await byPencil(user, "Use an invite");
     const field = () => dialog().getByRole<HTMLTextAreaElement>("textbox");
     const choose = (text: string) => {
       const chooser = document.querySelector("input[type=file]") as HTMLInputElement;
@@ -287,7 +305,7 @@ describe("an invite", () => {
 describe("a new private topic", () => {
   it("has its maker in it alone, who invites next", async () => {
     const { user, mock } = await openHomelab();
-    await user.keyboard("{Control>}n{/Control}");
+    await byPencil(user, "New private topic");
     await waitFor(() => {
       expect(dialog().getByRole("textbox")).toHaveFocus();
     });
@@ -313,7 +331,7 @@ describe("a removal", () => {
     const { user, mock } = await ask();
     const name = isolated("みなと");
     for (const text of [
-      `New messages and entries no longer reach ${name}.`,
+      `New messages and values no longer reach ${name}.`,
       "The open invite stops working. The person it was for needs a new one.",
       `${name} keeps what was read here, and can show it to others.`,
       `${isolated("Ken")}’s device is offline. Until it gets this change, it can still send messages to ${name}.`,

@@ -5,7 +5,7 @@ import type { Mock } from "../../ipc/mock";
 import { PAIRING_TEXT } from "../../ipc/mock/devices";
 import { TICKET } from "../../ipc/mock/private";
 import { DROPPED } from "../../stores/private/secrets";
-import { argsOf, composer, openApp, openMeshLab } from "../../testing/app";
+import { byPencil, argsOf, composer, openApp, openMeshLab } from "../../testing/app";
 
 const MAIL = `Mika wrote:\n> ${TICKET}.\nSee you`;
 const OWNER_KEY = `kukuriowner1${"a2".repeat(40)}`;
@@ -22,8 +22,7 @@ function drop(mock: Mock, text: string) {
 describe("an invite within a text", () => {
   it.each(["Public topic", "New private topic"])("is no name under “%s”", async (kind) => {
     const { user, mock } = await openMeshLab();
-    await user.keyboard("{Control>}n{/Control}");
-    await user.click(screen.getByRole("radio", { name: kind }));
+    await byPencil(user, kind);
     await user.click(within(screen.getByRole("dialog")).getByRole("textbox"));
     await user.paste(MAIL);
     await user.click(await screen.findByRole("button", { name: "Check the invite" }));
@@ -32,9 +31,9 @@ describe("an invite within a text", () => {
     expect([...argsOf(mock, "topic.join"), ...argsOf(mock, "topic.create")]).toEqual([]);
   });
 
-  it("opens from the palette", async () => {
+  it.each(["k", "n"])("opens from the field of Ctrl %s", async (key) => {
     const { user } = await openMeshLab();
-    await user.keyboard("{Control>}k{/Control}");
+    await user.keyboard(`{Control>}${key}{/Control}`);
     await user.paste(MAIL);
     (await invite()).getByText("boat-share");
   });

@@ -131,7 +131,7 @@ function Offer({ offer, kind, onCancel }: OfferProps) {
             icon={<Copy size={14} strokeWidth={2} aria-hidden="true" />}
             onClick={() => void copyText(offer.ticket)}
           >
-            {t.private.invite.copy}
+            {t.copy}
           </Button>
         </div>
         <Notice kind="warn">{p.becomesYou}</Notice>

@@ -24,15 +24,7 @@ type LineProps = {
   children?: ReactNode;
 };
 
-export function Line({
-  status,
-  name,
-  actions,
-  step,
-  remark,
-  newcomers = [],
-  children,
-}: LineProps) {
+export function Line({ status, name, actions, step, remark, newcomers = [], children }: LineProps) {
   const p = useText().devices.checklist;
   const withKey = (one: AuthorView) => `${isolated(nameOf(one))} (${shortNpub(one.npub)})`;
   const nameId = useId();

@@ -72,7 +72,7 @@ describe("settings", () => {
 
   it("always show Entries", async () => {
     const { user, mock, page } = await openGroup("appearance");
-    await user.click(page.getByRole("switch", { name: "Always show Entries" }));
+    await user.click(page.getByRole("switch", { name: "Always show the key-value store" }));
     expect(argsOf(mock, "change_settings")).toEqual([{ change: { show_entries: true } }]);
   });
 

@@ -77,14 +77,15 @@ it("open invites are revoked in one step, or by whom the line names", async () =
 
 it("whoever may be the thief is named, and the user can vouch for them", async () => {
   const line: ChecklistLine = { ...LINE, cure: { what: "shut_out" }, newcomers: [KEN] };
-  const { mock, checklist, press } = await openChecklist(
+  const allClear = vi.fn(() => null);
+  const { checklist, press } = await openChecklist(
     { lines: [{ ...line, all_clear: "3f3f" }] },
-    { "topic.all_clear": () => null },
+    { "topic.all_clear": allClear },
   );
   checklist.getByText(/Ken.*came by an invite that the thief may have read/);
   checklist.getByRole("button", { name: "Show the members" });
   await press("All is well");
-  expect(argsOf(mock, "topic.all_clear")).toEqual([{ topic: TOPIC, code: "3f3f" }]);
+  expect(allClear.mock.calls).toEqual([[{ topic: `id:${topicId(TOPIC)}`, code: "3f3f" }]]);
 });
 
 it("recreating makes the invites, but none for a newcomer", async () => {

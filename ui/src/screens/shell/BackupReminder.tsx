@@ -34,7 +34,9 @@ export function BackupReminder() {
         <p>{p.why}</p>
         {ipc.isBrowser() ? (
           <p>
-            {p.onComputer} <code className="selectable">kukuri backup --auto FOLDER</code>
+            {p.onComputer}
+            <br />
+            <code className="selectable">kukuri backup --auto FOLDER</code>
           </p>
         ) : (
           <button type="button" className="link" onClick={setUp}>

@@ -77,7 +77,8 @@ async function takeDropped(): Promise<void> {
       return;
     }
     // The join dialog asks for this very file.
-    if (dropped.secret === "ticket" && (overlay?.kind === "join" || overlay?.kind === "pencil")) setOverlay(null);
+    if (dropped.secret === "ticket" && (overlay?.kind === "join" || overlay?.kind === "pencil"))
+      setOverlay(null);
     await receiveSecret(dropped.secret, dropped.ticket ?? "");
   } catch (thrown) {
     fail((t) => t.private.add.notOpened, ipc.errorOf(thrown));
