@@ -31,11 +31,20 @@ export function ContextMenu({ at, label, items, onClose }: ContextMenuProps) {
     const box = frame.current;
     const menu = box?.firstElementChild;
     if (box == null || menu == null) return;
-    const { width, height } = menu.getBoundingClientRect();
-    const x = Math.min(at.x, window.innerWidth - width - EDGE_PX);
-    const y = Math.min(at.y, window.innerHeight - height - EDGE_PX);
-    box.style.left = `${String(Math.max(EDGE_PX, x))}px`;
-    box.style.top = `${String(Math.max(EDGE_PX, y))}px`;
+    const place = () => {
+      const { width, height } = menu.getBoundingClientRect();
+      const x = Math.min(at.x, window.innerWidth - width - EDGE_PX);
+      const y = Math.min(at.y, window.innerHeight - height - EDGE_PX);
+      box.style.left = `${String(Math.max(EDGE_PX, x))}px`;
+      box.style.top = `${String(Math.max(EDGE_PX, y))}px`;
+    };
+    place();
+    // The items behind "More" take another room.
+    const observer = new ResizeObserver(place);
+    observer.observe(menu);
+    return () => {
+      observer.disconnect();
+    };
   }, [at]);
   if (useHasSheets()) {
     // A sheet stands far from what was pressed, and so names it.

@@ -120,14 +120,8 @@ test("a new talk opens although the two never meet @long", async ({ page, nodes,
   await mika.signIn(page);
   await page.locator(".list-scroll .row", { hasText: "Ken" }).first().click();
   await expect(page.getByText(/need not be online together, unless .Ken./)).toBeVisible();
-  const writtenAt = Date.now();
   await write(page, "are you free?");
-  // A first line has no dot, and the node may have to wait for its turn at the relay.
-  const isStored = async () => {
-    const [relay] = (await mika.request("mailbox.show", { topic })).relays;
-    return relay?.state === "ready" && Date.parse(relay.stored_at ?? "") > writtenAt;
-  };
-  await expect.poll(isStored, OFTEN).toBe(true);
+  await expect(page.locator("main").getByRole("img", { name: "In the mailbox" })).toBeVisible();
   await mika.stop();
 
   await ken.start();
@@ -139,7 +133,10 @@ test("a new talk opens although the two never meet @long", async ({ page, nodes,
 
   await mika.start();
   await mika.json("sync", topic, "--mailbox");
-  await mika.json("sync", "@ken", "--mailbox");
+  const talk = () => mika.request("topic.list", {}).then((all) => all.find((it) => it.talk));
+  await expect.poll(async () => (await talk())?.talk?.has_come, OFTEN).toBe(true);
+  const showMailbox = () => mika.request("mailbox.show", { topic: "@ken" });
+  await expect.poll(showMailbox, OFTEN).toMatchObject({ waiting: 0, relays: [{ state: "ready" }] });
   await mika.stop();
   await ken.start();
   await page.goto(ken.url);

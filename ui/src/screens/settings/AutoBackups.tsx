@@ -1,5 +1,5 @@
 // Automatic backups: where they go, how the last one went, and the switch.
-import { useEffect, useState } from "react";
+import { useEffect, useRef, useState } from "react";
 import { CalendarClock } from "lucide-react";
 import { Button } from "../../components/Button";
 import { FileField } from "../../components/FileField";
@@ -125,8 +125,13 @@ function SwitchOn({ onEnd }: { onEnd: () => void }) {
     await ipc.startAutoBackups(folder.trim(), passphrase);
     onEnd();
   };
+  const form = useRef<HTMLFormElement>(null);
+  useEffect(() => {
+    form.current?.scrollIntoView({ block: "nearest" });
+  }, []);
   return (
     <form
+      ref={form}
       className="backup-form"
       onSubmit={(event) => {
         event.preventDefault();

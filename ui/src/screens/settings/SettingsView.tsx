@@ -1,5 +1,5 @@
 // The settings: one page, its groups at the left. A phone shows the list of groups, or one of them.
-import { lazy, Suspense, useEffect, useRef } from "react";
+import { lazy, Suspense, useEffect, useLayoutEffect, useRef } from "react";
 import { ChevronRight, KeyRound, X } from "lucide-react";
 import { Avatar } from "../../components/Avatar";
 import { IconButton } from "../../components/Button";
@@ -76,7 +76,8 @@ export function SettingsView({ own, status }: { own: AuthorView; status: StatusV
   const error = useSettings((store) => store.error);
   const page = useRef<HTMLDivElement>(null);
   const { openSettings, backToTopic } = useView.getState();
-  useEffect(() => {
+  // Before the page's own effects, which may scroll to a form.
+  useLayoutEffect(() => {
     page.current?.scrollTo({ top: 0 });
   }, [group]);
   return (
