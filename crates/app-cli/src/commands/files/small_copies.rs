@@ -43,7 +43,10 @@ pub(super) async fn save(
             pictures.push(bytes);
         }
         if copies.is_empty() {
-            let message = words!("no small copy is here; only a photo that has not come has one", "縮小版はありません。縮小版があるのは、まだ届いていない写真だけです");
+            let message = words!(
+                "no small copy is here; only a photo that has not come has one",
+                "縮小版はありません。縮小版があるのは、まだ届いていない写真だけです"
+            );
             return Err(Failure::new(Code::NotFound, message).hint(
                 "save the file itself: leave out --small-copy",
                 "ファイルそのものを保存するには、--small-copy を外してください",
