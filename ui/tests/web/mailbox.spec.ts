@@ -1,10 +1,11 @@
 // People who are never online together, with a real Nostr relay on the loopback as their mailbox.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Page } from "@playwright/test";
+import { DEADLINE_MS } from "../../src/testing/deadline";
 import {
   end,
   expect,
@@ -20,6 +21,7 @@ import { postTexts, write } from "./page";
 /** A Python with the packages of the relay. `cargo xtask ci web` installs one. */
 const PYTHON = process.env["NOSTR_RELAY_PYTHON"] ?? "";
 const SCRIPT = join(import.meta.dirname, "../../../tools/harness/mailbox_relay.py");
+const PHOTO = join(import.meta.dirname, "../../../docs/images/entries-en.png");
 
 const topic = "family";
 
@@ -145,6 +147,39 @@ test("a new talk opens although the two never meet @long", async ({ page, nodes,
     .filter({ hasText: "are you free?" })
     .click();
   await expect(postTexts(page)).toHaveText(["are you free?"]);
+});
+
+test("the terminal saves a small copy, and says at Ctrl-C what waits @long", async ({
+  nodes,
+  server,
+}) => {
+  const [mika, ken] = await family(nodes, server);
+  await mika.request("mailbox.add", { topic });
+  await expect.poll(async () => (await viewAt(ken))?.mailbox?.proposal, OFTEN).toBeTruthy();
+  await ken.request("mailbox.answer", { topic, accept: true });
+  await expect.poll(async () => (await viewAt(mika))?.mailbox?.missing, OFTEN).toEqual([]);
+  await ken.stop();
+  await mika.json("post", topic, "--attach", PHOTO, "--wait", "0");
+  await mika.stop();
+  // The copy follows its post, so they may need more than one turn.
+  const takeTurns = async () => {
+    await mika.start();
+    const show = () => mika.request("mailbox.show", { topic });
+    const isEmpty = { waiting: 0, relays: [{ state: "ready" }] };
+    await expect.poll(show, { ...OFTEN, timeout: 2 * DEADLINE_MS }).toMatchObject(isEmpty);
+    await mika.stop();
+    await ken.json("sync", topic, "--mailbox");
+    return (await ken.run("file", "get", topic, "last", "--small-copy", "-o", "small")).code;
+  };
+  await expect.poll(takeTurns, { timeout: 2 * DEADLINE_MS }).toBe(0);
+  expect(statSync(join(ken.folder, "small")).size).toBeLessThan(statSync(PHOTO).size / 2);
+
+  // Without this permission, the node cannot see the photo's post at the server either.
+  delete mika.settings["mailbox.allow"];
+  await mika.start();
+  await mika.request("post", { topic, text: "good night" });
+  await mika.stop();
+  expect(mika.log).toContain("not yet in the mailbox: 2 messages");
 });
 
 test("the page leads from the first start to a family with a mailbox and a backup @long", async ({
