@@ -204,6 +204,7 @@ pub async fn start(plan: Plan) -> Result<Running, Failure> {
     let clock: Arc<dyn Clock> = Arc::new(SystemClock::start());
     let mut services = Services {
         files: Some(file_services(&database, &settings)),
+        mailbox: Some(mailbox::services(&settings, &https)),
         ..Services::default()
     };
     let database = Database::open(&database, options(&settings), clock.clone()).await?;
@@ -217,7 +218,6 @@ pub async fn start(plan: Plan) -> Result<Running, Failure> {
         database.keep_names_in(names, false).await;
         services.doctor = Some(checks::doctor(place));
         services.host_name = host_name();
-        services.mailbox = Some(mailbox::services(&settings, &https));
         services.metering = Some(Arc::new(SystemMetering::default()));
         services.profile = Some(Arc::new(place.unattended()));
         services.archives = Some(Arc::new(BackupFiles(place.home.clone())));
