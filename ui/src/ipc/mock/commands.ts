@@ -59,6 +59,11 @@ export function answersOf(world: World): Answers {
   };
   const readable = (name: string) => (world.left.has(name) ? name : joined(name));
   const own = (name: string) => world.posts.get(name) ?? [];
+  const store = (name: string, post: PostView) => {
+    const posts = own(name);
+    posts.push(post);
+    world.posts.set(name, posts);
+  };
   const find = (name: string, id: string): PostView => {
     const index = name === "global" ? generatedIndex(id) : null;
     const post = own(name).find((one) => one.event.id === id);
@@ -140,7 +145,7 @@ export function answersOf(world: World): Answers {
     const sent = topic(name).neighbours;
     const bare = made(world.own, Date.now(), text, { ...reply, sent, held: 0 });
     const post = withFiles(bare, takeDrafted(world, files));
-    own(name).push(post);
+    store(name, post);
     world.emit({ topic: name, type: "post", arrival: "local", ...post });
     if (post.reply !== null) changed(name, post.reply.root);
     confirm(world, name, post.event.id, sent);
@@ -248,7 +253,7 @@ export function answersOf(world: World): Answers {
         post: shown(name, quoted),
         is_muted: false,
       };
-      own(target).push(post);
+      store(target, post);
       world.emit({ topic: target, type: "post", arrival: "local", ...post });
       return post;
     },
