@@ -7,6 +7,7 @@
 mod compact;
 mod draft;
 mod entry_tags;
+mod erased;
 mod files;
 #[cfg(feature = "typescript")]
 mod form;
@@ -39,6 +40,7 @@ use crate::{
 pub use crate::id::{AuthorId, DeviceId, EventId, IdError};
 pub use compact::WireEvent;
 pub use draft::Draft;
+pub use erased::ERASABLE_KINDS;
 pub use files::{PHOTO_KIND, PhotoOf, without_urls};
 pub use invitation::{INVITATION_KIND, Invitation};
 pub use label::{Label, Page, Subject, Word};

@@ -118,7 +118,16 @@ pub(crate) fn writer(path: &Path) -> rusqlite::Result<Connection> {
     conn.pragma_update(None, "journal_size_limit", LOG_BYTES_MAX)?;
     // A negative number is one of KiB, a positive one of pages.
     conn.pragma_update(None, "cache_size", -WRITER_CACHE_KIB)?;
+    set_overwriting(&conn, true)?;
     Ok(conn)
+}
+
+/// Has SQLite overwrite all that it frees, or only what costs no further write, which a full disk has no room for.
+///
+/// It must be on long before an event is erased: any write may move the event's row, and free its old page.
+pub(crate) fn set_overwriting(conn: &Connection, is_thorough: bool) -> rusqlite::Result<()> {
+    let level = if is_thorough { "ON" } else { "FAST" };
+    conn.pragma_update(None, "secure_delete", level)
 }
 
 /// Bytes of the log before its first frame, and of a frame before its page

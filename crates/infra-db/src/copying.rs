@@ -2,9 +2,10 @@
 //!
 //! Owns the copy that is read while others go on writing, beside the database, where the same people
 //! can read it. Must never leave a sealed secret in it: the key of those stays with this device, and
-//! their clear form goes into the backup by another way.
+//! their clear form goes into the backup by another way. Nor a message that is to be erased.
 
 use std::{
+    collections::BTreeSet,
     fs::{self, File},
     io,
     path::{Path, PathBuf},
@@ -17,15 +18,19 @@ use std::{
 };
 
 use kukuri_domain::{AuthorId, UnixMs, topic::GroupId};
-use kukuri_ports::{FileRecord, FileUse, FileUseQuery, GroupSecret, SecretBytes, StoreError};
+use kukuri_ports::{
+    FileChange, FileRecord, FileUse, FileUseQuery, GroupSecret, SecretBytes, StoreError,
+};
 use rusqlite::Connection;
 
 use crate::{
     connection::{self, beside},
     convert::to_column,
+    erasing::{Batch, list_ending_messages},
     error::{file_error, sqlite_error},
     files, groups, migrations,
     sealing::Sealer,
+    writer::erasing::erase,
 };
 
 /// How often it is looked how far a copy is.
@@ -36,6 +41,9 @@ const SCHEMA_WITH_SECRETS: i64 = 8;
 
 /// The first schema that has files.
 const SCHEMA_WITH_FILES: i64 = 15;
+
+/// The first schema that has a queue of deleted events.
+const SCHEMA_WITH_QUEUE: i64 = 20;
 
 /// The secrets of a private topic that were in a copy.
 pub type CopiedSecrets = (GroupId, Vec<GroupSecret>);
@@ -50,7 +58,8 @@ pub struct DatabaseCopy {
 
 impl DatabaseCopy {
     /// Copies the database at `path` as it is at this moment, also while a node writes to it, and takes
-    /// the secrets of private topics out of the copy; `key` is the profile's database key. `go_on` is
+    /// out of the copy the secrets of private topics, the messages with an end and the queued events.
+    /// `key` is the profile's database key. `go_on` is
     /// told every now and then how many bytes are copied, and of how many; `false` ends it. Blocks.
     ///
     /// # Errors
@@ -71,6 +80,7 @@ impl DatabaseCopy {
         } else {
             copy.take_secrets(key)?
         };
+        copy.erase_ending(schema, go_on)?;
         Ok((copy, secrets))
     }
 
@@ -120,7 +130,7 @@ impl DatabaseCopy {
         });
         // SQLite ignores an interrupt that comes while it writes the last pages.
         if is_cancelled.load(Ordering::Relaxed) {
-            return Err(StoreError::Other("the copy was cancelled".into()));
+            return Err(cancelled());
         }
         copied.map(drop).map_err(sqlite_error)
     }
@@ -137,11 +147,36 @@ impl DatabaseCopy {
         let opened = opened.collect::<Result<Vec<_>, StoreError>>()?;
         let emptied = conn.execute_batch(
             "PRAGMA journal_mode = MEMORY;
-             PRAGMA secure_delete = ON;
              DELETE FROM topic_secrets;",
         );
         emptied.map_err(sqlite_error)?;
         Ok(opened)
+    }
+
+    fn erase_ending(
+        &self,
+        schema: i64,
+        go_on: &dyn Fn(u64, u64) -> bool,
+    ) -> Result<(), StoreError> {
+        let mut conn = connection::writer(&self.path).map_err(sqlite_error)?;
+        // A journal on the disk would get the erased pages. After a crash, nobody uses the copy.
+        let unjournalled =
+            conn.execute_batch("PRAGMA journal_mode = MEMORY; PRAGMA synchronous = OFF");
+        unjournalled.map_err(sqlite_error)?;
+        if schema < SCHEMA_WITH_QUEUE {
+            // If it can, the copy stays one that the earlier release restores.
+            if schema == 0
+                || list_ending_messages(&conn)
+                    .map_err(sqlite_error)?
+                    .is_empty()
+            {
+                return Ok(());
+            }
+            migrations::migrate(&mut conn)?;
+        }
+        let bytes = bytes_of(&conn).map_err(sqlite_error)?;
+        let is_done = erase_batches(&mut conn, || go_on(bytes, bytes)).map_err(sqlite_error)?;
+        is_done.then_some(()).ok_or_else(cancelled)
     }
 
     /// The records of files in the copy, and the uses by `author` that have not expired at `now`. Blocks.
@@ -180,6 +215,33 @@ impl Drop for DatabaseCopy {
             tracing::warn!(%error, copy = %self.path.display(), "a copy of the database stays behind");
         }
     }
+}
+
+/// Erases what a backup leaves out, with the records of its files. Returns `false` if `go_on` has ended that.
+fn erase_batches(conn: &mut Connection, go_on: impl Fn() -> bool) -> rusqlite::Result<bool> {
+    let mut named = BTreeSet::new();
+    loop {
+        let transaction = conn.transaction()?;
+        let erased = erase(&transaction, Batch::select_for_backup(&transaction)?)?;
+        transaction.commit()?;
+        if erased.topics.is_empty() {
+            break;
+        }
+        named.extend(erased.files.iter().map(|key| key.file));
+        if !go_on() {
+            return Ok(false);
+        }
+    }
+    for FileRecord { key, .. } in files::records::unused(conn, 0)? {
+        if named.contains(&key.file) {
+            files::records::change(conn, &[(key, FileChange::Remove)])?;
+        }
+    }
+    Ok(true)
+}
+
+fn cancelled() -> StoreError {
+    StoreError::Other("the copy was cancelled".into())
 }
 
 /// Locks the copy until the returned file is dropped. `None` if another has locked it.

@@ -40,6 +40,8 @@ pub struct OpenOptions {
     /// About how many bytes each topic may take, [`u64::MAX`] for no ceiling. With `None` horizons
     /// stay where they are.
     pub topic_bytes_max: Option<u64>,
+    /// The writer begins without overwriting what it frees, so erased text may stay. Only to measure what that costs.
+    pub skips_overwriting: bool,
 }
 
 /// An open database. It implements the ports `EventStore` and `TopicBook`. Dropping it without
@@ -88,15 +90,16 @@ impl Database {
         if options.read_only {
             Self::open_read_only(path, options.topic_bytes_max, clock).await
         } else {
-            Self::open_writable(path, options.topic_bytes_max, clock).await
+            Self::open_writable(path, options, clock).await
         }
     }
 
     async fn open_writable(
         path: &Path,
-        ceiling: Option<u64>,
+        options: OpenOptions,
         clock: Arc<dyn Clock>,
     ) -> Result<Self, StoreError> {
+        let ceiling = options.topic_bytes_max;
         connection::prepare_file(path).map_err(file_error)?;
         let is_log_left = connection::has_log(path);
         let sets = Arc::new(SyncSets::new(clock.clone()));
@@ -104,6 +107,10 @@ impl Database {
         let known = sets.clone();
         let prepared = spawn_blocking(move || {
             let conn = prepared(&file, ceiling)?;
+            if options.skips_overwriting {
+                conn.pragma_update(None, "secure_delete", false)
+                    .map_err(sqlite_error)?;
+            }
             record_horizons(&conn, &known).map_err(sqlite_error)?;
             Ok::<_, StoreError>(conn)
         });

@@ -75,25 +75,12 @@ macro_rules! ended_posts {
 
 pub(crate) use {end, ended_posts, has_end, has_expired, is_there};
 
-/// Posts by their end. Few posts have one, so that the others cost next to nothing.
+/// Posts by their end, as schemas 7 to 19 have them. Schema 20 adds other kinds.
 pub(crate) const INDEX: &str = concat!(
     "CREATE INDEX IF NOT EXISTS events_expiring ON events (",
     end!(""),
     ") WHERE kind IN (1, 9) AND ",
     has_end!("")
-);
-
-/// Those that ended before a time, to be removed.
-pub(crate) const ENDED: &str = concat!(
-    "SELECT e.*, totals.topic
-    FROM events e
-    CROSS JOIN topic_totals totals
-    CROSS JOIN topic_events t
-        ON t.topic = totals.topic AND t.created_at = e.created_at AND t.ms = e.ms AND t.id = e.id
-    WHERE ",
-    ended_posts!("e.", "?1"),
-    " AND t.until <= ?1
-    LIMIT ?2"
 );
 
 /// How many of a topic are still counted in its totals.

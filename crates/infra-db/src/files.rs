@@ -36,7 +36,9 @@ pub(crate) use has_file_tag;
 macro_rules! uses {
     ($condition:literal) => {
         concat!(
-            "SELECT created_at, ms, id, hash, size, topic, seq, author, used_by FROM file_uses
+            "SELECT created_at, ms, id, hash, size, topic, seq, author, used_by,
+                used_by = 'post' AND expires_at IS NOT NULL
+            FROM file_uses
             WHERE (expires_at IS NULL OR expires_at > ?1) AND ",
             $condition
         )
@@ -208,6 +210,7 @@ fn file_use(row: &Row<'_>) -> rusqlite::Result<FileUse> {
         author: AuthorId(row.get(7)?),
         by: by.ok_or_else(|| damaged(format!("'{used_by}' is no use of a file")))?,
         is_overwritten: false,
+        is_disappearing: row.get(9)?,
     })
 }
 

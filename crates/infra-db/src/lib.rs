@@ -17,6 +17,7 @@ mod copying;
 mod database;
 mod edits;
 mod entities;
+mod erasing;
 mod error;
 mod expiry;
 mod files;

@@ -23,6 +23,7 @@ mod m0016_spared;
 mod m0017_late_and_unsent;
 mod m0018_arrivals;
 mod m0019_word_starts;
+mod m0020_erasing;
 
 use kukuri_ports::StoreError;
 use rusqlite::Connection;
@@ -33,7 +34,7 @@ use crate::error::sqlite_error;
 /// Marks the file as ours in its header ("kuku"), see `PRAGMA application_id`.
 const APPLICATION_ID: i64 = 0x6b75_6b75;
 
-fn all() -> [M<'static>; 19] {
+fn all() -> [M<'static>; 20] {
     [
         M::up_with_hook(m0001_events::SQL, |conn| {
             Ok(conn.pragma_update(None, "application_id", APPLICATION_ID)?)
@@ -66,6 +67,7 @@ fn all() -> [M<'static>; 19] {
         M::up(m0017_late_and_unsent::SQL),
         M::up(m0018_arrivals::SQL),
         M::up(m0019_word_starts::SQL),
+        M::up(m0020_erasing::SQL),
     ]
 }
 
@@ -133,7 +135,8 @@ pub(crate) fn missing_in(schema: i64) -> Option<&'static [&'static str]> {
         m0007_edits::EMPTY,
     ];
     let missing = match schema {
-        19 => 0,
+        // Only a running node reads the queue of schema 20.
+        19 | 20 => 0,
         // Only a running node reads the arrival numbers of schema 18.
         17 | 18 => 1,
         16 => 2,

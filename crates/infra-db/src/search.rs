@@ -108,7 +108,7 @@ pub(crate) const EDITED: &str = concat!(
         AND (p.until IS NULL OR p.until > ?3)"
 );
 
-/// The edited posts with files in a topic, with the texts that they have now. Deleted posts have no uses.
+/// The edited posts with files in a topic, with the texts that they have now. The uses of deleted posts have ended.
 pub(crate) const EDITED_WITH_FILES: &str = concat!(
     "
     SELECT e.created_at, e.ms, e.id, f.topic, x.content, f.seq, e.kind, 1

@@ -1,9 +1,10 @@
-//! The five ports of the store, one file each.
+//! The six ports of the store, one file each.
 //!
 //! A method goes to a reader's thread once, however many statements it runs there: the hop takes
 //! longer than most statements.
 
 mod entries;
+mod erasing;
 mod files;
 mod log;
 mod preferences;
@@ -101,6 +102,7 @@ mod tests {
         let more = [
             crate::arrivals::QUERIES,
             circles::QUERIES,
+            crate::erasing::QUERIES,
             files::QUERIES,
             files::records::QUERIES,
             files::forgotten::QUERIES,

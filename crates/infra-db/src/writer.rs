@@ -11,6 +11,7 @@ mod aside;
 mod bookmarks;
 pub(crate) mod conversation;
 pub(crate) mod entries;
+pub(crate) mod erasing;
 mod erasure;
 mod events;
 pub(crate) mod file_uses;
@@ -47,9 +48,9 @@ use kukuri_domain::{
     VerifiedEvent, event::Profile, file::FileHash, topic::GroupId,
 };
 use kukuri_ports::{
-    BookChange, BookmarkRecord, Clock, Commit, FileChange, FileKey, ForgottenFile, GroupSecretName,
-    JoinedTopic, Origin, PeerContact, PostState, Reading, RecordChanges, StoreError,
-    meters::TimeMeter,
+    BookChange, BookmarkRecord, Clock, Commit, Erased, FileChange, FileKey, ForgottenFile,
+    GroupSecretName, JoinedTopic, Origin, PeerContact, PostState, Reading, RecordChanges,
+    StoreError, meters::TimeMeter,
 };
 use rusqlite::Connection;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore, oneshot};
@@ -57,9 +58,11 @@ use tokio::sync::{OwnedSemaphorePermit, Semaphore, oneshot};
 use crate::{
     clocks::EntryClocks,
     connection,
+    erasing::Selection,
     error::write_error,
     groups::SealedSecret,
     limits::{self, Sizes, TopicLimits},
+    room::scarce_bytes,
     search::WAITING,
     sets::SyncSets,
     sql,
@@ -147,6 +150,10 @@ pub(crate) enum Write {
     User(AuthorId),
     /// A topic was erased.
     Erase(TopicId),
+    /// A batch of events is erased.
+    EraseEvents(Selection),
+    /// An author's deletions in a topic only hide.
+    CancelErasing { topic: TopicId, author: AuthorId },
     /// A topic was joined.
     Join(JoinedTopic),
     /// A private topic got a name.
@@ -233,6 +240,7 @@ impl Write {
             | Write::Transfer { .. }
             | Write::Records(_)
             | Write::Erase(_)
+            | Write::CancelErasing { .. }
             | Write::Join(_)
             | Write::NamePrivate(..)
             | Write::Leave(_)
@@ -249,6 +257,7 @@ impl Write {
             | Write::Complete { .. }
             | Write::Contact { .. }
             | Write::DhtNodes(_)
+            | Write::EraseEvents(_)
             | Write::User(_)
             | Write::Read { .. }
             | Write::ReadElsewhere { .. } => false,
@@ -267,6 +276,8 @@ pub(crate) enum Written {
     /// Of [`Write::Leave`], [`Write::Mute`], [`Write::Bookmark`] and [`Write::UnforgetFile`]: whether that
     /// was not so before. Of [`Write::Group`]: whether events left the topic or came back.
     Changed(bool),
+    /// Of [`Write::EraseEvents`].
+    Erased(Erased),
     /// Of all others.
     Done,
 }
@@ -368,7 +379,7 @@ struct Writer {
     splitting: Option<index::Splitting>,
     clock: Arc<dyn Clock>,
     retention: Retention,
-    /// Whether the log may still show secrets that were forgotten.
+    /// Whether the log may still show forgotten secrets or erased events.
     shows_secrets: bool,
 }
 
@@ -463,6 +474,9 @@ const UNINDEXED_MAX: u64 = 200_000;
 /// Events of a group for which another step towards the ceiling follows it while a topic is above:
 /// as many as a step removes.
 const EVENTS_PER_STEP: usize = retention::BATCH as usize;
+
+/// The most that such a step writes into the log while it overwrites what it frees.
+const STEP_BYTES_MAX: u64 = 32 << 20;
 
 /// Starts the writer's thread; returns the way to it, and where it says how it ended.
 pub(crate) fn start(
@@ -615,10 +629,16 @@ impl Writer {
         }
     }
 
-    /// Applies the topics' limits to the events of peers, and answers the commits that are refused whole.
+    /// Applies the topics' limits to the events of peers, and answers the commits that are refused whole. Erasing
+    /// joins no group, and is done here.
     fn admit(&mut self, writes: Vec<Write>, replies: Vec<Reply>) -> (Vec<Write>, Vec<Reply>) {
         let mut admitted = (Vec::new(), Vec::new());
         for (mut write, reply) in writes.into_iter().zip(replies) {
+            if let Write::EraseEvents(selection) = &write {
+                // A caller that has gone does not want its answer.
+                let _ = reply.send(self.erase(selection).map(Written::Erased));
+                continue;
+            }
             if let Write::User(user) = write {
                 self.retention.set_user(user);
             }
@@ -678,7 +698,7 @@ impl Writer {
             Ok(is_empty) => !is_empty,
             Err(error) => {
                 // The end of the writer empties it, or the next start.
-                tracing::warn!(%error, "secrets that were forgotten are still in the log");
+                tracing::warn!(%error, "forgotten secrets or erased events are still in the log");
                 self.access.give_up();
                 false
             }
@@ -698,7 +718,10 @@ impl Writer {
 
     fn try_retain(&mut self) -> rusqlite::Result<()> {
         let now = self.clock.now().unix;
-        let advance = |conn: &Connection| self.retention.advance(conn, now);
+        let has_room = scarce_bytes(&self.access.path).is_none_or(|free| free > STEP_BYTES_MAX);
+        let advance = |conn: &Connection| {
+            erasure::overwriting(conn, has_room, || self.retention.advance(conn, now))
+        };
         match self.access.transact(true, advance)? {
             Outcome::Nothing => {}
             Outcome::Moved(topic, horizon) => self.sets.forget_before(topic, horizon),

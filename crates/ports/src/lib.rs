@@ -79,6 +79,9 @@ pub use store::{
     horizon_max, kept_bytes, spared_authors,
 };
 pub use store::{
+    ERASED_AFTER_MS, Erased, Erasing, QUEUED_MS_LEAST, erasable_until, is_long_expired,
+};
+pub use store::{
     FileChange, FileIndex, FileKey, FileRecord, FileStatus, FileUse, FileUseQuery, ForgottenFile,
     HOLDERS_MAX, UsedBy,
 };

@@ -1,9 +1,10 @@
-//! The store of events, as five ports: the log, the timeline, entries, files and preferences.
+//! The store of events, as six ports: the log, the timeline, entries, files, preferences and erasing.
 //!
-//! One adapter implements all five, because a commit to the log updates the timeline and the entries
+//! One adapter implements all six, because a commit to the log updates the timeline and the entries
 //! in the same transaction. Code that needs one concern takes only that trait.
 
 mod entries;
+mod erasing;
 mod files;
 mod limits;
 mod log;
@@ -18,6 +19,9 @@ use thiserror::Error;
 use super::Source;
 
 pub use entries::{EntryPage, EntryStore, StoredEntry};
+pub use erasing::{
+    ERASED_AFTER_MS, Erased, Erasing, QUEUED_MS_LEAST, erasable_until, is_long_expired,
+};
 pub use files::{
     FileChange, FileIndex, FileKey, FileRecord, FileStatus, FileUse, FileUseQuery, ForgottenFile,
     HOLDERS_MAX, UsedBy,
@@ -39,7 +43,9 @@ pub use timeline::{
 
 /// A whole store.
 #[async_trait]
-pub trait EventStore: EventLog + Timeline + EntryStore + FileIndex + PreferenceStore {
+pub trait EventStore:
+    EventLog + Timeline + EntryStore + FileIndex + PreferenceStore + Erasing
+{
     /// Writes what is buffered and closes; later calls return [`StoreError::Closed`].
     ///
     /// # Errors

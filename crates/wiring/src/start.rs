@@ -170,8 +170,8 @@ fn host_name() -> Option<String> {
 
 fn options(settings: &Settings) -> OpenOptions {
     OpenOptions {
-        read_only: false,
         topic_bytes_max: Some(settings.storage.topic_bytes_max.unwrap_or(u64::MAX)),
+        ..OpenOptions::default()
     }
 }
 

@@ -68,8 +68,16 @@ struct Node {
 
 impl Node {
     async fn start(path: &Path, topic: TopicName) -> anyhow::Result<Self> {
+        Self::start_with(path, topic, OpenOptions::default()).await
+    }
+
+    async fn start_with(
+        path: &Path,
+        topic: TopicName,
+        options: OpenOptions,
+    ) -> anyhow::Result<Self> {
         let clock = Arc::new(SystemClock::start());
-        let database = Database::open(path, OpenOptions::default(), clock.clone()).await?;
+        let database = Database::open(path, options, clock.clone()).await?;
         let database = Arc::new(database);
         let keys = open_or_create_keys(&MemoryVault::throw_away(), true).await?;
         let archive = Arc::new(Archive::default());
@@ -192,12 +200,61 @@ pub(crate) async fn ingest(trials: usize, events: u64) -> anyhow::Result<Report>
     let rate = median(&mut rates);
     let cheaper = median(&mut cheaper);
     report.remark(format!("{rate:.0} new events/s"));
+    report.remark(compare_overwriting(trials, &topic, &posts).await?);
     report.check(Check::new(
         format!("duplicates {cheaper:.0} times cheaper (target: {DUPLICATES_PER_EVENT_MIN})"),
         cheaper >= DUPLICATES_PER_EVENT_MIN,
     ));
     report.check(Check::percentile(&lag, 100, INDEX_LAG_MAX));
     Ok(report)
+}
+
+/// Ingests and indexes with and without SQLite's `secure_delete`. Returns a remark with the medians of the ratios.
+async fn compare_overwriting(
+    trials: usize,
+    topic: &TopicName,
+    posts: &[Bytes],
+) -> anyhow::Result<String> {
+    let mut times = Vec::new();
+    let mut cpu_times = Vec::new();
+    for trial in 0..trials {
+        // Each goes first in turn, so that a warm cache favours neither.
+        let skips_first = trial % 2 == 1;
+        let first = measure_ingest(topic, posts, skips_first).await?;
+        let second = measure_ingest(topic, posts, !skips_first).await?;
+        let (with, without) = if skips_first {
+            (second, first)
+        } else {
+            (first, second)
+        };
+        times.push(with.0.div_duration_f64(without.0));
+        cpu_times.push(with.1.div_duration_f64(without.1));
+    }
+    Ok(format!(
+        "overwriting what is freed: {:.2} times the time, {:.2} times the CPU time (ingest, index and close)",
+        median(&mut times),
+        median(&mut cpu_times),
+    ))
+}
+
+/// The time and the CPU time until the posts and their index are in the database's file.
+async fn measure_ingest(
+    topic: &TopicName,
+    posts: &[Bytes],
+    skips_overwriting: bool,
+) -> anyhow::Result<(Duration, Duration)> {
+    let home = tempfile::tempdir()?;
+    let options = OpenOptions {
+        skips_overwriting,
+        ..OpenOptions::default()
+    };
+    let node = Node::start_with(&home.path().join("kukuri.db"), topic.clone(), options).await?;
+    let start = Instant::now();
+    let cpu_before = cpu_time()?;
+    node.take_new(posts).await?;
+    indexed(&node.database).await?;
+    node.stop().await?;
+    Ok((start.elapsed(), cpu_time()? - cpu_before))
 }
 
 /// The CPU time that each step of a trial takes in the whole process. Other programs of the machine

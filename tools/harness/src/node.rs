@@ -252,8 +252,8 @@ impl TestNode {
         let clock: Arc<dyn Clock> = Arc::new(SystemClock::start());
         let path = profile.home().join("kukuri.db");
         let open = OpenOptions {
-            read_only: false,
             topic_bytes_max: options.topic_bytes_max,
+            ..OpenOptions::default()
         };
         let database = Database::open(&path, open, clock.clone()).await?;
         let database = Arc::new(database);

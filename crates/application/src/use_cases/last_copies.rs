@@ -100,6 +100,7 @@ mod tests {
             author: AuthorId([0; 32]),
             by,
             is_overwritten: by == UsedBy::Entry && size != CURRENT_VALUE,
+            is_disappearing: false,
         }
     }
 

@@ -10,6 +10,7 @@ use thiserror::Error;
 
 use super::{
     CHAT_KIND, EDIT_KIND, ENDPOINT_KIND, ENDPOINT_TAG, EventId, entry_tags,
+    erased::is_erased,
     invitation::{self, INVITATION_KIND, Invitation},
     is_post, order_of,
 };
@@ -75,6 +76,8 @@ impl<'a> Meaning<'a> {
             Kind::EventDeletion => Self::Deletion {
                 targets: ids(event, "e").collect(),
             },
+            // Without its content, it would read as approval.
+            Kind::Reaction if is_erased(event) => Self::Other,
             Kind::Reaction => reaction(event),
             kind if kind.as_u16() == EDIT_KIND => edit(event),
             kind if kind.as_u16() == ENDPOINT_KIND => {

@@ -13,6 +13,7 @@ use rusqlite::{Connection, Row, params};
 
 use super::{Values, file_key, is_in_a_circle, of_file};
 use crate::{
+    circles,
     convert::{from_column, number, to_column},
     sql::{self, damaged},
 };
@@ -30,6 +31,10 @@ const UNUSED: &str = "
         WHERE u.topic = record.topic AND u.hash = record.hash AND u.size = record.size
             AND u.used_by <> 'entry' AND (u.expires_at IS NULL OR u.expires_at > ?1))";
 
+const OF_ENDED_POST: &str = "
+    SELECT 1 FROM file_uses
+    WHERE hash = ?1 AND size = ?2 AND topic = ?3 AND +used_by = 'post' AND expires_at IS NOT NULL";
+
 const PUT: &str = "
     INSERT OR REPLACE INTO file_records
         (hash, size, topic, status, pieces, is_own, is_kept, used_at, unused_since, holders, is_hidden)
@@ -38,7 +43,7 @@ const PUT: &str = "
 const REMOVE: &str = "DELETE FROM file_records WHERE hash = ?1 AND size = ?2 AND topic = ?3";
 
 #[cfg(test)]
-pub(crate) const QUERIES: &[&str] = &[ONE, OF_HASH, ALL, UNUSED, REMOVE];
+pub(crate) const QUERIES: &[&str] = &[ONE, OF_HASH, ALL, UNUSED, OF_ENDED_POST, REMOVE];
 
 /// The record of a key, if it has one.
 pub(crate) fn one(conn: &Connection, key: FileKey) -> rusqlite::Result<Option<FileRecord>> {
@@ -58,13 +63,30 @@ pub(crate) fn unused(conn: &Connection, now: i64) -> rusqlite::Result<Vec<FileRe
     let mut records = sql::rows(conn, UNUSED, [now], record)?;
     let mut values = Values::new(conn);
     let mut used = BTreeSet::new();
-    for FileRecord { key, .. } in &records {
-        if !of_file(&mut values, conn, *key, now)?.is_empty() || is_in_a_circle(conn, *key, now)? {
+    for record @ FileRecord { key, .. } in &records {
+        if !of_file(&mut values, conn, *key, now)?.is_empty()
+            || is_in_a_circle(conn, *key, now)?
+            || (record.is_whole() && awaits_erasing(conn, *key)?)
+        {
             used.insert(*key);
         }
     }
     records.retain(|record| !used.contains(&record.key));
     Ok(records)
+}
+
+/// Whether a post that has ended keeps this file until it is erased.
+fn awaits_erasing(conn: &Connection, key: FileKey) -> rusqlite::Result<bool> {
+    for topic in [key.topic]
+        .into_iter()
+        .chain(circles::circle_of(conn, key.topic)?)
+    {
+        let values = key_columns(FileKey { topic, ..key });
+        if sql::first(conn, OF_ENDED_POST, values, |_| Ok(()))?.is_some() {
+            return Ok(true);
+        }
+    }
+    Ok(false)
 }
 
 /// Applies changes in order. One that changes nothing writes nothing, and so waits for no disk.

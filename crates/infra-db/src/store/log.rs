@@ -42,6 +42,8 @@ macro_rules! is_live {
         concat!(
             "(t.until IS NULL OR (t.until > ",
             $now,
+            " AND NOT ",
+            crate::erasing::is_erased!(),
             " AND NOT (o.id IS NOT NULL AND NOT t.keyed AND e.kind <> 5 AND EXISTS (
                 SELECT 1 FROM taken_back b
                 WHERE b.topic = t.topic AND b.target = t.id AND b.author = e.author

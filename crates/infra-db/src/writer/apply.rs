@@ -22,7 +22,7 @@ use super::{
 use crate::{
     circles,
     convert::{event_id, to_column, visibility_column},
-    files, records,
+    erasing, files, records,
     sets::SyncSets,
     sql,
 };
@@ -132,6 +132,11 @@ pub(super) fn all(
             Write::User(_) => Written::Done,
             Write::Erase(topic) => {
                 erasure::erase(conn, *topic, room)?;
+                Written::Done
+            }
+            Write::EraseEvents(_) => unreachable!("erasing joins no group"),
+            Write::CancelErasing { topic, author } => {
+                erasing::cancel(conn, *topic, *author)?;
                 Written::Done
             }
             Write::Join(topic) => join(conn, topic)?,

@@ -7,7 +7,6 @@
 use std::collections::BTreeSet;
 
 use kukuri_domain::{AuthorId, SignedEvent, TopicId, UnixMs};
-use kukuri_ports::Origin;
 use rusqlite::{Connection, Row, params};
 
 use super::{
@@ -91,11 +90,15 @@ fn move_events(
         after = mark_of(last.order());
         // First into the other topic: an event that no topic has is deleted.
         let genuine = page.iter().cloned().map(SignedEvent::verify);
-        let moved = Write::Commit {
-            topic: to,
-            // One that is damaged nobody takes.
-            events: genuine.filter_map(Result::ok).collect(),
-            origin: Origin::Peer,
+        // Nobody takes one that is damaged or erased.
+        let mut events = Vec::from_iter(genuine.filter_map(Result::ok));
+        events.retain(|event| !event.member().is_behind(sets.horizon(&to)));
+        // A commit would drop what has expired by this clock alone.
+        let moved = Write::Transfer {
+            from,
+            to,
+            events,
+            is_move: true,
             received_at: now,
         };
         let inserted = events::insert(conn, &[moved], sets, user)?;

@@ -7,7 +7,7 @@ use kukuri_domain::TopicId;
 use rusqlite::{Connection, params};
 
 use super::{full_disk::Room, removal};
-use crate::{convert::signed_event, sql};
+use crate::{connection::set_overwriting, convert::signed_event, sql};
 
 /// Events that are removed at a time.
 const PAGE: u32 = 256;
@@ -36,6 +36,7 @@ const TABLES: &[&str] = &[
     "edits",
     "entries",
     "entry_writes",
+    "erase_queue",
     "file_uses",
     "first_seen",
     "known_peers",
@@ -70,24 +71,22 @@ pub(super) fn erase(conn: &Connection, topic: TopicId, room: Room) -> rusqlite::
         overwriting(conn, room == Room::Enough, || remove_events(conn, topic))?;
         for table in TABLES {
             let delete = format!("DELETE FROM {table} WHERE topic = ?1");
-            overwriting(conn, true, || conn.execute(&delete, [topic.0]))?;
+            conn.execute(&delete, [topic.0])?;
         }
     }
-    overwriting(conn, true, || {
-        conn.execute("DELETE FROM topics WHERE id = ?1", [topic.0])?;
-        if room == Room::Enough {
-            // FTS5 keeps deleted terms until it merges their segments.
-            conn.execute("INSERT INTO terms (terms) VALUES ('optimize')", [])?;
-        }
-        Ok(())
-    })
+    conn.execute("DELETE FROM topics WHERE id = ?1", [topic.0])?;
+    if room == Room::Enough {
+        // FTS5 keeps deleted terms until it merges their segments.
+        conn.execute("INSERT INTO terms (terms) VALUES ('optimize')", [])?;
+    }
+    Ok(())
 }
 
 /// Removes up to so many events of a topic that is being erased. Returns whether there were any.
 pub(super) fn remove_some(conn: &Connection, topic: TopicId, limit: u32) -> rusqlite::Result<bool> {
     let values = params![topic.0, limit];
     let events = sql::rows(conn, EVENTS_BUT_STATEMENTS, values, signed_event)?;
-    overwriting(conn, true, || removal::remove(conn, topic, &events))?;
+    removal::remove(conn, topic, &events)?;
     Ok(!events.is_empty())
 }
 
@@ -110,16 +109,18 @@ pub(super) fn merge_some_terms(
 }
 
 /// Runs `delete` while SQLite overwrites what it frees: all of it, or what costs no further write.
-fn overwriting<T>(
+pub(super) fn overwriting<T>(
     conn: &Connection,
     is_thorough: bool,
     delete: impl FnOnce() -> rusqlite::Result<T>,
 ) -> rusqlite::Result<T> {
-    let level = if is_thorough { "ON" } else { "FAST" };
-    conn.pragma_update(None, "secure_delete", level)?;
+    if is_thorough {
+        return delete();
+    }
+    set_overwriting(conn, false)?;
     let deleted = delete()?;
     // An error ends the connection, and this setting with it.
-    conn.pragma_update(None, "secure_delete", false)?;
+    set_overwriting(conn, true)?;
     Ok(deleted)
 }
 

@@ -7,11 +7,11 @@
 use std::collections::{BTreeSet, HashMap, HashSet};
 
 use kukuri_domain::{AuthorId, EventId, TopicId, UnixMs, VerifiedEvent, event::is_post};
-use kukuri_ports::{Commit, sync_set::LEFT_REMEMBERED_MS};
+use kukuri_ports::{Commit, is_long_expired};
 use rusqlite::{Connection, params};
 
 use super::{
-    Write, aside, file_uses, late, marks,
+    Write, aside, erasing, file_uses, late, marks,
     membership::{self, Change, Fresh},
     reading::{self, Total},
     sizes,
@@ -75,6 +75,7 @@ pub(super) fn insert(
     first_seen::record(conn, authors)?;
     let members = fresh.iter().map(|c| Fresh::of_verified(c.topic, c.event));
     let changes = membership::record(conn, &members.collect::<Vec<_>>())?;
+    erasing::queue_deleted(conn, &fresh, &changes)?;
     sizes::record_current(conn, &changes)?;
     // Of a peer's events, none behind the horizon is taken.
     for new in fresh.iter().filter(|c| c.is_promised) {
@@ -101,7 +102,7 @@ pub(super) fn insert(
 }
 
 /// The events of the commits, each once, without those of peers that lie behind the horizon, or
-/// expired so long ago that they were removed. Those of people who are `shut_out` go beside the topic.
+/// expired so long ago that they were erased. Those of people who are `shut_out` go beside the topic.
 fn candidates<'a>(
     writes: &'a [Write],
     sets: &SyncSets,
@@ -141,13 +142,7 @@ fn candidates<'a>(
         let is_behind = |event: &VerifiedEvent| {
             event.order().at() < horizon && event.member().is_behind(horizon)
         };
-        let removed_until = if is_promised {
-            UnixMs(0)
-        } else {
-            UnixMs(received_at.0.saturating_sub(LEFT_REMEMBERED_MS))
-        };
-        let is_gone =
-            |event: &VerifiedEvent| is_post(event.kind()) && event.has_expired(removed_until);
+        let is_gone = |event: &VerifiedEvent| !is_promised && is_long_expired(event, *received_at);
         for event in events
             .iter()
             .filter(|event| !is_behind(event) && !is_gone(event))
@@ -238,7 +233,7 @@ fn insert_events(conn: &Connection, fresh: &[&Candidate<'_>]) -> rusqlite::Resul
         let (created_at, ms, id) = position_of(event.order());
         let tags = tags_column(event.tags());
         let content = event.content();
-        insert.execute(params![
+        let inserted = insert.execute(params![
             id,
             event.author().0,
             created_at,
@@ -249,6 +244,9 @@ fn insert_events(conn: &Connection, fresh: &[&Candidate<'_>]) -> rusqlite::Resul
             event.as_nostr().sig.as_bytes(),
             to_column(new.received_at.0),
         ])?;
+        if inserted == 0 {
+            erasing::restore(conn, new, fresh)?;
+        }
         let room = reading::bytes_of(event.kind(), tags.len(), content.len());
         bytes.push(room);
     }

@@ -1,7 +1,7 @@
 //! Which events name which files, and which set photos.
 //!
 //! Owns the rows of `file_uses` and `photos`, in the transaction of the events. Whatever the order of
-//! arrival, the same rows result. Must never run a statement for a post without files.
+//! arrival, the same uses count. Must never run a statement for a post without files.
 
 use kukuri_domain::{
     SignedEvent, TopicId,
@@ -17,11 +17,19 @@ use crate::{
     sql,
 };
 
-// No deletion ends a write to an entry.
+// No query returns a use that ended at 0, but its file stays until the post is erased.
+const END_USES: &str = "
+    UPDATE file_uses INDEXED BY file_uses_by_id SET expires_at = 0
+    WHERE topic = ?1 AND id IN (SELECT unhex(wanted.value) FROM json_each(?2) wanted)
+        AND author = ?3 AND used_by = 'post'";
+
+// No deletion ends a write to an entry. `?4` says whether it was written here: any other in a private topic may
+// be a thief's.
 const DELETE_USES: &str = "
     DELETE FROM file_uses INDEXED BY file_uses_by_id
     WHERE topic = ?1 AND id IN (SELECT unhex(wanted.value) FROM json_each(?2) wanted)
-        AND author = ?3 AND used_by <> 'entry'";
+        AND author = ?3 AND used_by <> 'entry'
+        AND (?4 OR used_by = 'photo' OR ?1 NOT IN (SELECT topic FROM private_topics))";
 
 const DELETE_PHOTOS: &str = "
     DELETE FROM photos INDEXED BY photos_by_id
@@ -48,18 +56,29 @@ const INSERT_PHOTO: &str = "
     VALUES (?1, ?2, ?3, ?4, ?5, ?6, ?7)";
 
 #[cfg(test)]
-pub(super) const QUERIES: &[&str] = &[DELETE_USES, DELETE_PHOTOS, MARK_EDITED, HISTORY];
+pub(super) const QUERIES: &[&str] = &[END_USES, DELETE_USES, DELETE_PHOTOS, MARK_EDITED, HISTORY];
 
 /// Records new events. The tables `deletions` and `edits` must have them already.
 pub(super) fn record(conn: &Connection, fresh: &[&Candidate<'_>]) -> rusqlite::Result<()> {
-    for Candidate { topic, event, .. } in fresh {
+    for Candidate {
+        topic,
+        event,
+        is_own,
+        ..
+    } in fresh
+    {
         // The kind first: what every other event means would be read for nothing.
         let has_targets = is_deletion(event.kind()) || event.kind() == EDIT_KIND;
         match has_targets.then(|| event.meaning()) {
             Some(Meaning::Deletion { targets }) => {
                 let targets = ids_column(&targets);
                 let author = event.author();
-                for statement in [DELETE_USES, DELETE_PHOTOS] {
+                sql::execute(
+                    conn,
+                    DELETE_USES,
+                    params![topic.0, targets, author.0, is_own],
+                )?;
+                for statement in [END_USES, DELETE_PHOTOS] {
                     sql::execute(conn, statement, params![topic.0, targets, author.0])?;
                 }
             }

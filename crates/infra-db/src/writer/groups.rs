@@ -37,8 +37,6 @@ pub(super) fn change(
     for statement in statements {
         sql::execute(conn, RECORD_STATEMENT, [topic.0, statement.id().0])?;
     }
-    // Also while one is added: that may move others to another page.
-    conn.pragma_update(None, "secure_delete", true)?;
     for name in forgotten {
         let (kind, name) = secret_columns(name);
         sql::execute(conn, FORGET, params![topic.0, kind, name])?;
@@ -47,6 +45,5 @@ pub(super) fn change(
         let (kind, name) = secret_columns(name);
         sql::execute(conn, LEARN, params![topic.0, kind, name, sealed])?;
     }
-    // Events are no secrets, and there are many. An error ends the connection.
-    conn.pragma_update(None, "secure_delete", false)
+    Ok(())
 }

@@ -23,6 +23,7 @@ use super::{
 };
 use crate::{
     convert::{event_order, position_of, to_column},
+    erasing::is_erased,
     files::{self, has_file_tag},
     sql,
 };
@@ -240,7 +241,9 @@ const WAITING: &str = concat!(
     FROM unindexed u CROSS JOIN events e ON e.id = u.id
     CROSS JOIN topic_events t
         ON t.topic = u.topic AND t.created_at = e.created_at AND t.ms = e.ms AND t.id = e.id
-    WHERE u.seq > ?1 ORDER BY u.seq LIMIT ?2"
+    WHERE u.seq > ?1 AND NOT ",
+    is_erased!(),
+    " ORDER BY u.seq LIMIT ?2"
 );
 
 #[cfg(test)]

@@ -33,6 +33,21 @@ pub(super) fn remove(
     removal.forget()
 }
 
+/// Removes the rows that follow from what an event says. Its place in the topic and in its thread stays.
+pub(super) fn remove_content(
+    conn: &Connection,
+    topic: TopicId,
+    event: &SignedEvent,
+) -> rusqlite::Result<()> {
+    let removal = Removal {
+        conn,
+        topic,
+        ids: ids_column(&[event.id()]),
+        events: std::slice::from_ref(event),
+    };
+    removal.forget_content()
+}
+
 /// Events that go together.
 struct Removal<'a> {
     conn: &'a Connection,
@@ -82,6 +97,10 @@ const FORGET_FILE_USES: &str = "
 
 const FORGET_PHOTOS: &str = "
     DELETE FROM photos INDEXED BY photos_by_id
+    WHERE topic = ?1 AND id IN (SELECT unhex(wanted.value) FROM json_each(?2) wanted)";
+
+const FORGET_QUEUED: &str = "
+    DELETE FROM erase_queue
     WHERE topic = ?1 AND id IN (SELECT unhex(wanted.value) FROM json_each(?2) wanted)";
 
 const FORGET_OWN: &str = "
@@ -157,6 +176,7 @@ pub(super) const QUERIES: &[&str] = &[
     FORGET_QUOTES,
     FORGET_FILE_USES,
     FORGET_PHOTOS,
+    FORGET_QUEUED,
     FORGET_OWN,
     FORGET_RECEIPTS,
     FORGET_AUTHOR_POSTS,
@@ -173,12 +193,9 @@ impl Removal<'_> {
     fn forget(&self) -> rusqlite::Result<()> {
         sizes::subtract(self.conn, self.topic, &self.ids)?;
         late::clear_removed(self.conn, self.topic, &self.ids)?;
-        self.unindex()?;
+        self.forget_content()?;
         self.forget_answers()?;
-        self.of_topic(FORGET_REACTIONS, &self.ids)?;
-        self.of_topic(FORGET_EDITS, &self.ids)?;
         self.of_topic(FORGET_QUOTES, &self.ids)?;
-        self.of_topic(FORGET_FILE_USES, &self.ids)?;
         self.of_topic(FORGET_PHOTOS, &self.ids)?;
         self.of_topic(FORGET_OWN, &self.ids)?;
         self.of_topic(FORGET_RECEIPTS, &self.ids)?;
@@ -189,6 +206,14 @@ impl Removal<'_> {
         let authors = self.events.iter().map(SignedEvent::author);
         first_seen::forget_gone(self.conn, self.topic, authors.collect())?;
         self.count()
+    }
+
+    fn forget_content(&self) -> rusqlite::Result<()> {
+        self.unindex()?;
+        self.of_topic(FORGET_REACTIONS, &self.ids)?;
+        self.of_topic(FORGET_EDITS, &self.ids)?;
+        self.of_topic(FORGET_FILE_USES, &self.ids)?;
+        self.of_topic(FORGET_QUEUED, &self.ids)
     }
 
     fn run(&self, text: &str, values: impl Params) -> rusqlite::Result<()> {

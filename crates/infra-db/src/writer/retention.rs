@@ -1,39 +1,28 @@
-//! Keeping topics to their ceiling, and removing what expired.
+//! Keeping topics to their ceiling.
 //!
 //! Owns the horizon of each topic, and the order of the steps that follow its move: counting what lies
-//! behind it (`sizes`) and removing that (`sweep`). Posts that expired (NIP-40) go too. Steps run between
+//! behind it (`sizes`) and removing that (`sweep`). Steps run between
 //! the commits, and each is one transaction. The file has the horizon before anything behind it goes, and
 //! the next start goes on from there. Must never touch a horizon before it knows who the user is.
 
-use std::{
-    collections::{BTreeMap, VecDeque},
-    time::Duration,
-};
+use std::{collections::VecDeque, time::Duration};
 
-use kukuri_domain::{AuthorId, SignedEvent, TopicId, UnixMs};
-use kukuri_ports::{horizon_max, kept_bytes, sync_set::LEFT_REMEMBERED_MS};
+use kukuri_domain::{AuthorId, TopicId, UnixMs};
+use kukuri_ports::{horizon_max, kept_bytes};
 use rusqlite::{Connection, Row, params};
 
 use super::{
     membership::time,
-    removal,
     sizes::{self, size},
     sweep::{self, Sweep},
 };
-use crate::{
-    convert::{EVENT_COLUMNS, signed_event, to_column},
-    expiry::ENDED,
-    sql,
-};
+use crate::{convert::to_column, sql};
 
 /// Events that are removed in one transaction, for which a local post may have to wait.
 pub(super) const BATCH: u32 = 256;
 
 /// Events that are measured at a time, at most.
 const MEASURED_MAX: u64 = 4_096;
-
-/// Between two searches for expired posts, in milliseconds. No reader sees these posts meanwhile.
-const EXPIRED_EVERY_MS: u64 = 60_000;
 
 /// How long a topic is let be that is above its ceiling with nothing to remove, in milliseconds.
 const QUIET_MS: u64 = 60_000;
@@ -73,10 +62,6 @@ pub(super) struct Retention {
     due: VecDeque<TopicId>,
     /// Let be until then.
     quiet: Vec<(TopicId, u64)>,
-    /// Whether a search for expired posts is due.
-    is_expiry_due: bool,
-    /// When the next one is.
-    next_expiry_at: UnixMs,
 }
 
 const LEFT_TO_DO: &str = "
@@ -93,8 +78,6 @@ impl Retention {
             work: None,
             due: VecDeque::new(),
             quiet: Vec::new(),
-            is_expiry_due: true,
-            next_expiry_at: UnixMs(0),
         }
     }
 
@@ -128,13 +111,12 @@ impl Retention {
     }
 
     pub(super) fn has_work(&self) -> bool {
-        self.is_expiry_due || (self.user.is_some() && (self.work.is_some() || !self.due.is_empty()))
+        self.user.is_some() && (self.work.is_some() || !self.due.is_empty())
     }
 
     /// The recent events of topics take this much now.
     pub(super) fn record(&mut self, totals: impl IntoIterator<Item = (TopicId, u64)>, now: UnixMs) {
         self.wake(now);
-        self.is_expiry_due |= now >= self.next_expiry_at || self.next_expiry_at.is_ahead_of(now);
         for (topic, bytes) in totals {
             if bytes > self.ceiling
                 && !self.due.contains(&topic)
@@ -162,7 +144,6 @@ impl Retention {
 
     /// Begins anew after an error, of which the caller has told.
     pub(super) fn give_up(&mut self, now: UnixMs) {
-        self.record_expiry(false, now);
         if let Some((topic, _)) = self.work.take() {
             self.quiet.push((topic, now.0.saturating_add(QUIET_MS)));
         }
@@ -171,11 +152,11 @@ impl Retention {
     /// Does one step in the transaction `conn`.
     pub(super) fn advance(&mut self, conn: &Connection, now: UnixMs) -> rusqlite::Result<Outcome> {
         let Some(user) = self.user else {
-            return self.look_for_expired(conn, now);
+            return Ok(Outcome::Nothing);
         };
         let next = || Some((self.due.pop_front()?, Step::Look));
         let Some((topic, step)) = self.work.take().or_else(next) else {
-            return self.look_for_expired(conn, now);
+            return Ok(Outcome::Nothing);
         };
         // After an error, `give_up` finds the topic here.
         self.work = Some((topic, Step::Look));
@@ -245,23 +226,6 @@ impl Retention {
         let values = params![topic.0, to_column(horizon.0), to_column(self.ceiling)];
         sql::execute(conn, SET_HORIZON, values)?;
         Ok((Outcome::Moved(topic, horizon), Some(Step::Look)))
-    }
-
-    /// Removes the next posts that expired.
-    fn look_for_expired(&mut self, conn: &Connection, now: UnixMs) -> rusqlite::Result<Outcome> {
-        let removed = remove_expired(conn, now)?;
-        let goes_on = removed == BATCH as usize;
-        self.record_expiry(goes_on, now);
-        Ok(match removed {
-            0 => Outcome::Nothing,
-            _ => Outcome::Removed,
-        })
-    }
-
-    /// Records a search for expired posts, which `goes_on` if there may be more of them.
-    fn record_expiry(&mut self, goes_on: bool, now: UnixMs) {
-        self.is_expiry_due = goes_on;
-        self.next_expiry_at = UnixMs(now.0.saturating_add(EXPIRED_EVERY_MS));
     }
 }
 
@@ -343,46 +307,5 @@ fn measure_page(
     Ok((found, Measured { horizon, freed }))
 }
 
-/// Removes the next posts that expired so long ago that no member compares a set with them any more.
-/// Returns how many.
-fn remove_expired(conn: &Connection, now: UnixMs) -> rusqlite::Result<usize> {
-    let before = to_column(now.0.saturating_sub(LEFT_REMEMBERED_MS));
-    let read = |row: &Row<'_>| Ok((TopicId(row.get(EVENT_COLUMNS)?), signed_event(row)?));
-    let ended = sql::rows(conn, ENDED, params![before, BATCH], read)?;
-    let removed = ended.len();
-    let mut topics: BTreeMap<TopicId, Vec<SignedEvent>> = BTreeMap::new();
-    for (topic, event) in ended {
-        topics.entry(topic).or_default().push(event);
-    }
-    for (topic, events) in topics {
-        removal::remove(conn, topic, &events)?;
-    }
-    Ok(removed)
-}
-
 #[cfg(test)]
-pub(super) const QUERIES: &[&str] = &[
-    LEFT_TO_DO,
-    SET_HORIZON,
-    TOTALS,
-    MEASURE,
-    MEASURE_REPLACED,
-    ENDED,
-];
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn expired_posts_are_searched_again_after_a_clock_that_was_ahead() {
-        let now = UnixMs(1_800_000_000_000);
-        let ahead = UnixMs(now.0 + 60 * EXPIRED_EVERY_MS);
-        let mut retention = Retention::new(None);
-        retention.record_expiry(false, ahead);
-        retention.record([], ahead);
-        assert!(!retention.has_work());
-        retention.record([], now);
-        assert!(retention.has_work());
-    }
-}
+pub(super) const QUERIES: &[&str] = &[LEFT_TO_DO, SET_HORIZON, TOTALS, MEASURE, MEASURE_REPLACED];

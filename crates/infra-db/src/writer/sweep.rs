@@ -42,7 +42,7 @@ const BEHIND: &str = concat!(
     SELECT t.created_at, t.ms, t.id, e.author, t.keyed OR o.sent_to IS 0 OR ",
     is_kept!(),
     " OR EXISTS (SELECT 1 FROM file_uses u INDEXED BY file_uses_by_id
-            WHERE u.topic = t.topic AND u.author = e.author AND u.used_by = 'post'
+            WHERE u.topic = t.topic AND u.author = e.author AND u.used_by = 'post' AND u.expires_at IS NOT 0
                 AND u.id = COALESCE(
                     (SELECT c.target FROM edits c INDEXED BY edits_by_id
                         WHERE c.topic = t.topic AND c.id = t.id), t.id)

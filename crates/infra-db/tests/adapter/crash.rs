@@ -11,11 +11,12 @@ use std::{
 
 use kukuri_domain::{EventId, UnixMs};
 use kukuri_ports::{
-    EventLog as _, EventStore as _, GroupChange, GroupSecretName, Origin, TopicBook as _,
-    testing::contract,
+    Erasing as _, EventLog as _, EventStore as _, GroupChange, GroupSecretName, Origin,
+    TopicBook as _,
+    testing::{contract, eventually},
 };
 
-use crate::{NOW, TOPIC, home, open, private_topics::unlocked};
+use crate::{NOW, TOPIC, erasing, home, open, private_topics::unlocked};
 
 /// Names the home of a child; a test that finds it set is that child.
 const CHILD: &str = "KUKURI_TEST_CHILD";
@@ -140,6 +141,29 @@ async fn a_private_topic_is_as_before_a_change_or_after_it_whenever_the_process_
             db.close().await.expect("close");
         }
     }
+}
+
+#[tokio::test]
+async fn erasing_goes_on_after_kill_9() {
+    if let Some(home) = child_home() {
+        let db = erasing::open_later(&home).await;
+        loop {
+            db.erase_ended(Some(erasing::LATER)).await.expect("erased");
+            say(&format!("ok {}", EventId([0; 32])));
+        }
+    }
+    let home = home();
+    erasing::fill(home.path(), 0..450).await;
+    for _ in 0..3 {
+        kill_after(home.path(), "crash::erasing_goes_on_after_kill_9", 1);
+    }
+    let db = erasing::open_later(home.path()).await;
+    erasing::erase_all(&db).await.expect("erased");
+    // The child may have been killed between its last commit and the emptying of the log.
+    let log = home.path().join("kukuri.db-wal");
+    let is_empty = async || (std::fs::metadata(&log).ok()?.len() == 0).then_some(());
+    eventually("the log is empty", is_empty).await;
+    erasing::check_erased(&db, home.path(), 450).await;
 }
 
 /// Starts a test as a child, kills it after `oks` acknowledgements, and returns all that it acknowledged.

@@ -1,16 +1,15 @@
-//! Posts that expire, on real files: their room comes free, and what earlier programs left is found.
+//! What programs from before the index of expiring posts left is found.
 
-use std::{sync::Arc, time::Duration};
+use std::sync::Arc;
 
 use kukuri_domain::{UnixMs, VerifiedEvent, event::Draft};
 use kukuri_infra_db::{Database, OpenOptions};
 use kukuri_ports::{
     EventLog as _, EventStore as _, Origin, Timeline as _,
-    testing::{clock::ManualClock, deadline, vault::FakeIdentity},
+    testing::{clock::ManualClock, vault::FakeIdentity},
 };
-use tokio::time::{Instant, sleep};
 
-use crate::{NOW, TOPIC, change, count, files::AS_IN_SCHEMA_14, home};
+use crate::{NOW, TOPIC, change, files::AS_IN_SCHEMA_14, home};
 
 fn said(kind: u16, tags: &[[&str; 2]], content: &str, at: UnixMs) -> VerifiedEvent {
     let mut draft = Draft::post(&"lobby".parse().expect("a name"), content, at);
@@ -26,40 +25,6 @@ async fn open_at(home: &std::path::Path, now: UnixMs) -> Database {
     let path = home.join("kukuri.db");
     let opened = Database::open(&path, OpenOptions::default(), clock).await;
     opened.expect("opens")
-}
-
-#[tokio::test]
-async fn what_expired_is_removed_and_does_not_come_back() {
-    let home = home();
-    let end = (NOW.secs() + 60).to_string();
-    let short = said(1, &[["expiration", &end]], "short", NOW);
-    let long = said(1, &[], "long", NOW);
-    let db = open_at(home.path(), NOW).await;
-    let events = vec![short.clone(), long.clone()];
-    db.commit(TOPIC, events, Origin::Peer)
-        .await
-        .expect("stored");
-    assert_eq!(count(&db).await, 2);
-    db.close().await.expect("close");
-
-    // As long as members may compare sets in which it was, it is kept.
-    let db = open_at(home.path(), UnixMs(NOW.0 + 120_000)).await;
-    db.commit(TOPIC, vec![short.clone()], Origin::Peer)
-        .await
-        .expect("known");
-    assert_eq!(count(&db).await, 2);
-    db.close().await.expect("close");
-
-    let db = open_at(home.path(), UnixMs(NOW.0 + 3_600_000)).await;
-    let end = Instant::now() + deadline();
-    while count(&db).await > 1 {
-        assert!(Instant::now() < end, "it was not removed");
-        sleep(Duration::from_millis(2)).await;
-    }
-    let again = db.commit(TOPIC, vec![short], Origin::Peer).await;
-    assert!(!again.expect("passed over")[0].is_new);
-    assert_eq!(count(&db).await, 1);
-    db.close().await.expect("close");
 }
 
 /// An earlier program left a database without the index, and did not record profiles without a name.

@@ -83,7 +83,7 @@ async fn the_database_of_a_newer_program_is_refused() {
     let home = home();
     make(home.path()).await;
     let path = home.path().join("kukuri.db");
-    change(&path, "PRAGMA user_version = 20");
+    change(&path, "PRAGMA user_version = 21");
     let bytes = fs::read(&path).expect("readable");
     for opened in [open(home.path()).await, open_read_only(home.path()).await] {
         let error = opened.err().expect("it is refused");
@@ -91,8 +91,8 @@ async fn the_database_of_a_newer_program_is_refused() {
             matches!(
                 error,
                 StoreError::NewerSchema {
-                    found: 20,
-                    known: 19
+                    found: 21,
+                    known: 20
                 }
             ),
             "{error}"
@@ -238,4 +238,26 @@ async fn netns_a_read_only_disk_can_be_read() {
         "{refused:?}"
     );
     db.close().await.expect("close");
+}
+
+#[cfg(target_os = "linux")]
+#[tokio::test]
+#[ignore = "needs root and network namespaces: cargo xtask test netns"]
+async fn netns_erasing_waits_for_room_on_a_full_disk() {
+    use crate::erasing::{check_erased, erase_all, fill, open_later};
+
+    let disk = Tmpfs::new("4m");
+    let home = disk.0.path();
+    fill(home, 0..90).await;
+    let db = open_later(home).await;
+    let before = count(&db).await;
+    let ballast = home.join("ballast");
+    fs::write(&ballast, vec![0; 4 << 20]).expect_err("it takes all room");
+    let failed = erase_all(&db).await;
+    assert!(matches!(failed, Err(StoreError::DiskFull(_))), "{failed:?}");
+    assert_eq!(count(&db).await, before);
+
+    fs::remove_file(&ballast).expect("room again");
+    erase_all(&db).await.expect("erased");
+    check_erased(&db, home, 90).await;
 }

@@ -21,6 +21,7 @@ use crate::{NOW, TOPIC, change, home, indexed, number, open, private_topics::KEY
 
 /// Removes what later schemas added.
 pub(crate) const AS_IN_SCHEMA_14: &str = "
+    DROP TABLE erase_queue;
     DROP INDEX topic_events_arrival;
     ALTER TABLE topic_events DROP COLUMN arrival;
     ALTER TABLE topic_totals DROP COLUMN last_arrival;

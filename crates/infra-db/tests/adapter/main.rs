@@ -2,6 +2,7 @@
 
 mod copying;
 mod crash;
+mod erasing;
 mod expiry;
 mod faults;
 mod file;
@@ -41,8 +42,8 @@ async fn open_with(home: &Path, ceiling: u64) -> Database {
 
 async fn open_without_user(home: &Path, ceiling: u64, clock: Arc<ManualClock>) -> Database {
     let options = OpenOptions {
-        read_only: false,
         topic_bytes_max: Some(ceiling),
+        ..OpenOptions::default()
     };
     let db = Database::open(&home.join("kukuri.db"), options, clock).await;
     db.expect("opens")

@@ -2,7 +2,7 @@
 //! when that does not work.
 //!
 //! `fixtures/schema-N.db` was made by the program whose schema was N, with the same content in
-//! each; those of schemas 12 to 18 are the one before after that migration. To add a schema, check
+//! each; those of schemas 12 to 19 are the one before after that migration. To add a schema, check
 //! in a file of the one before it.
 
 use std::{
@@ -32,7 +32,7 @@ const CONVERSATION: TopicId = TopicId([4; 32]);
 const EDITS: TopicId = TopicId([5; 32]);
 
 /// The newest schema, of which there is no fixture.
-const KNOWN: i64 = 19;
+const KNOWN: i64 = 20;
 
 fn fixture_of(schema: i64) -> PathBuf {
     let fixtures = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/fixtures");

@@ -46,6 +46,9 @@ pub trait FileIndex: Send + Sync {
     /// The records whose file no event of their topic names, in any order. A post in an earlier founder's circle, or
     /// one that has moved aside, counts here until its author deletes it: it may return, and be the last copy.
     ///
+    /// A whole file also stays until its post is [erased](crate::Erasing), if that has expired, or another device has
+    /// deleted it in a private topic. The clock may be wrong, or the device stolen.
+    ///
     /// # Errors
     /// [`StoreError`].
     async fn unused_file_records(&self) -> Result<Vec<FileRecord>, StoreError>;
@@ -102,6 +105,8 @@ pub struct FileUse {
     pub by: UsedBy,
     /// Whether it is a write to an entry that has lost to another value.
     pub is_overwritten: bool,
+    /// Whether it is a post that will expire. Backups leave those out.
+    pub is_disappearing: bool,
 }
 
 /// What kind of event names a file.

@@ -42,7 +42,8 @@ pub trait EventLog: Send + Sync {
     /// Stores events in one transaction and returns, in the same order, which were new. When it
     /// returns, they are committed; with [`Origin::Local`] they also survive a power cut.
     /// Storing an event again changes nothing, and neither does one of a peer that lies behind
-    /// the horizon, or another author's entry or profile in a [full](Self::set_limits) topic.
+    /// the horizon or [expired long ago](crate::is_long_expired), or another author's entry
+    /// or profile in a [full](Self::set_limits) topic.
     ///
     /// # Errors
     /// [`StoreError`]; then none of the events was stored by this call. [`StoreError::Flooded`] only if
@@ -75,7 +76,8 @@ pub trait EventLog: Send + Sync {
     /// Those of `ids` that are live, in any order. Peers get no others.
     ///
     /// An event is live until it ends: it is deleted, expires or is replaced. An event that was written
-    /// here is not live once its deletion is stored, even if the deletion's time lies ahead.
+    /// here is not live once its deletion is stored, even if the deletion's time lies ahead. An
+    /// [erased](crate::Erasing) one never is.
     ///
     /// # Errors
     /// [`StoreError`].

@@ -7,6 +7,7 @@
 mod book;
 mod calls;
 mod entries;
+mod erasing;
 mod file_index;
 mod file_store;
 mod group_questions;
@@ -24,6 +25,7 @@ use crate::{EventLog, Origin, StoreError, StoredEvent};
 pub use book::topic_book;
 pub use calls::calls;
 pub use entries::entry_store;
+pub use erasing::{erasing, fill_for_backup, what_a_backup_holds};
 pub use file_index::{
     file_index,
     search::{posts_with_files, what_is_found_of_files},

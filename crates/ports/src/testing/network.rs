@@ -291,7 +291,7 @@ impl Hub {
         self.lock().channel_capacity = capacity;
     }
 
-    /// What calls of `peer` say that its clock shows, minus the receiver's.
+    /// Sets how far the clock of `peer` is ahead. A call tells the difference between the caller's and the receiver's.
     pub fn set_clock_skew_ms(&self, peer: PeerId, skew_ms: i64) {
         self.lock().skew_ms.insert(peer, skew_ms);
     }
@@ -491,10 +491,8 @@ impl State {
         to: PeerId,
     ) -> Option<(mpsc::Sender<PeerEvent>, i64)> {
         let member = self.members.get(&(topic, to))?;
-        Some((
-            member.events.clone(),
-            self.skew_ms.get(&from).copied().unwrap_or_default(),
-        ))
+        let skew_ms = |peer| self.skew_ms.get(&peer).copied().unwrap_or_default();
+        Some((member.events.clone(), skew_ms(from) - skew_ms(to)))
     }
 }
 

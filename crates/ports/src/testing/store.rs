@@ -1,10 +1,11 @@
 //! A store of events in memory that fails, or lets its caller wait, as told.
 //!
-//! Owns the state that the fakes of the five store ports share. Must never be used outside tests:
+//! Owns the state that the fakes of the six store ports share. Must never be used outside tests:
 //! nothing in it survives.
 
 mod circles;
 mod entries;
+mod erasing;
 mod files;
 mod index;
 mod log;
@@ -114,6 +115,7 @@ struct Topic {
     rows: BTreeMap<EventOrder, Row>,
     positions: HashMap<EventId, EventOrder>,
     index: index::Index,
+    queue: erasing::Queue,
     marks: marks::Marks,
     bookmarks: BTreeMap<EventId, BookmarkRecord>,
     horizon: watch::Sender<UnixMs>,
@@ -144,6 +146,8 @@ struct Row {
     arrival: u64,
     received_at: UnixMs,
     own: Option<Own>,
+    /// When it was deleted, once it is erased. Its deletion may leave the topic without it.
+    deleted_at: Option<UnixMs>,
     /// The files that it names, each with the sequence number of that use.
     files: Vec<(u64, FileId)>,
 }
@@ -198,6 +202,7 @@ impl Topic {
             rows: self.rows.clone(),
             positions: self.positions.clone(),
             index: self.index.clone(),
+            queue: self.queue.clone(),
             marks: self.marks.clone(),
             bookmarks: self.bookmarks.clone(),
             horizon: watch::Sender::new(self.horizon()),
@@ -255,14 +260,16 @@ impl Topic {
                 arrival: 0,
                 received_at,
                 own,
+                deleted_at: None,
                 alone: event.member(),
                 bytes: retention::bytes_of(&event),
                 named_root: timeline::named_root(&event),
-                event,
+                event: event.clone(),
             };
             self.marks.arrived.push(row.event.order());
             self.index.add(&row);
             self.rows.insert(row.event.order(), row);
+            self.queue_deleted(&event, received_at, origin == Origin::Local);
         }
         Commit { id, is_new }
     }
@@ -293,8 +300,14 @@ impl Topic {
         let aside = self.shut_out.entry(author).or_default();
         for row in gone {
             self.positions.remove(&row.event.id());
-            let event = row.event.verify().expect("it was verified before");
-            aside.push((event, row.received_at));
+            self.queue.remove(&row.event.id());
+            // An erased one does not verify.
+            aside.extend(
+                row.event
+                    .verify()
+                    .ok()
+                    .map(|event| (event, row.received_at)),
+            );
         }
     }
 
@@ -485,6 +498,7 @@ impl MemoryStore {
             return Err(fault.error());
         }
         let written = write(&mut state);
+        state.restore_erased();
         let now = state.now;
         for topic in state.topics.values_mut() {
             topic.number_arrivals(now);
@@ -544,6 +558,23 @@ mod tests {
             (store.clone(), Box::new(MemoryBook::beside(store)))
         })
         .await;
+    }
+
+    #[tokio::test]
+    async fn the_fake_keeps_the_contract_of_erasing() {
+        contract::erasing(|clock| async move {
+            let store = Arc::new(MemoryStore::new(clock));
+            (store.clone(), Box::new(MemoryBook::beside(store)))
+        })
+        .await;
+    }
+
+    #[tokio::test]
+    async fn the_fake_leaves_out_of_a_backup_what_erasing_will_take() {
+        let store = store();
+        contract::fill_for_backup(&store).await;
+        store.prepare_backup();
+        contract::what_a_backup_holds(&store).await;
     }
 
     #[tokio::test]

@@ -127,7 +127,6 @@ async fn a_node_whose_clock_is_ahead_writes_what_members_take() {
     let b = node(&hub, 2, vec![]);
     a.clock.set_ahead_ms(HOUR_MS);
     hub.set_clock_skew_ms(a.id, HOUR_MS);
-    hub.set_clock_skew_ms(b.id, -HOUR_MS);
     let at_a = a.engine.join(lobby()).await.expect("joins");
     let at_b = b.engine.join(lobby()).await.expect("joins");
     hub.link(at_a.keys().swarm, a.id, b.id);

@@ -67,18 +67,18 @@ fn picture(n: u8) -> Attachment {
     }
 }
 
-fn file(n: u8) -> FileId {
+pub(super) fn file(n: u8) -> FileId {
     picture(n).id
 }
 
-fn key(topic: TopicId, n: u8) -> FileKey {
+pub(super) fn key(topic: TopicId, n: u8) -> FileKey {
     FileKey {
         topic,
         file: file(n),
     }
 }
 
-fn lobby() -> TopicName {
+pub(super) fn lobby() -> TopicName {
     "lobby".parse().expect("a name")
 }
 
@@ -87,12 +87,12 @@ fn at(second: u64) -> UnixMs {
     UnixMs(BASE.0 - 60_000 + second * 1_000)
 }
 
-fn signed(who: u64, draft: Draft) -> VerifiedEvent {
+pub(super) fn signed(who: u64, draft: Draft) -> VerifiedEvent {
     let signed = FakeIdentity::from_seed(who).sign_now(draft);
     signed.expect("fine").verify().expect("genuine")
 }
 
-fn post(pictures: &[u8], at: UnixMs) -> Draft {
+pub(super) fn post(pictures: &[u8], at: UnixMs) -> Draft {
     Draft::post(&lobby(), "look", at)
         .with_files(&Vec::from_iter(pictures.iter().copied().map(picture)))
 }
@@ -119,7 +119,7 @@ fn deletion(who: u64, target: &VerifiedEvent) -> VerifiedEvent {
     )
 }
 
-fn expiring(mut draft: Draft, second: u64) -> Draft {
+pub(super) fn expiring(mut draft: Draft, second: u64) -> Draft {
     draft
         .tags
         .push(vec!["expiration".to_owned(), second.to_string()]);

@@ -61,11 +61,26 @@ impl State {
                     author: row.event.author(),
                     by: UsedBy::of(&row.event),
                     is_overwritten,
+                    is_disappearing: row.event.is_message_part() && row.alone.until.is_some(),
                 }));
             }
         }
         uses.sort_by_key(|named| named.sequence);
         uses
+    }
+
+    /// See [`FileIndex::unused_file_records`].
+    pub(super) fn list_unused_files(&self) -> Vec<FileRecord> {
+        let mut unused = self.files.clone();
+        if !unused.is_empty() {
+            let mut uses = self.uses();
+            merge_uses(&mut uses, &self.plains);
+            uses.iter()
+                .for_each(|named| drop(unused.remove(&named.key)));
+            unused.retain(|key, _| !self.is_in_a_circle(*key, &uses));
+            unused.retain(|key, record| !record.is_whole() || !self.awaits_erasing(*key));
+        }
+        unused.into_values().collect()
     }
 
     /// Whether one of `uses` names the file in any circle that its topic has or had, and is deleted in none of these.
@@ -153,17 +168,7 @@ impl FileIndex for MemoryStore {
     }
 
     async fn unused_file_records(&self) -> Result<Vec<FileRecord>, StoreError> {
-        self.read_all(|state| {
-            let mut unused = state.files.clone();
-            if !unused.is_empty() {
-                let mut uses = state.uses();
-                merge_uses(&mut uses, &state.plains);
-                uses.iter()
-                    .for_each(|named| drop(unused.remove(&named.key)));
-                unused.retain(|key, _| !state.is_in_a_circle(*key, &uses));
-            }
-            unused.into_values().collect()
-        })
+        self.read_all(State::list_unused_files)
     }
 
     async fn change_files(&self, changes: Vec<(FileKey, FileChange)>) -> Result<(), StoreError> {

@@ -33,6 +33,10 @@ pub(super) struct Index {
 impl Index {
     /// Takes in a new row.
     pub(super) fn add(&mut self, row: &Row) {
+        if let Some(at) = row.deleted_at {
+            let key = (row.event.author(), row.event.id());
+            self.deletions.entry(key).or_default().push(at);
+        }
         if self.record(&row.event) {
             self.set = None;
         } else if let Some((mut set, at)) = self.set.take() {
@@ -67,6 +71,13 @@ impl Index {
     pub(super) fn deletions_of(&self, id: EventId, author: AuthorId) -> &[UnixMs] {
         let dates = self.deletions.get(&(author, id));
         dates.map(Vec::as_slice).unwrap_or_default()
+    }
+
+    /// The writes to the keys with this prefix.
+    pub(super) fn writes_under(&self, prefix: &str) -> impl Iterator<Item = EventId> {
+        let keys = self.writes.iter();
+        let under = keys.filter(move |(key, _)| key.as_str().starts_with(prefix));
+        under.flat_map(|(_, writes)| writes.iter().map(|rank| rank.id))
     }
 
     fn member(&self, row: &Row) -> Member {

@@ -17,7 +17,7 @@ use tokio::sync::watch;
 use super::{MemoryStore, Row, StoreFault, Topic};
 use crate::{
     COMPLETE_SHOWN_MAX, Commit, EventLog, Limits, Origin, OwnEvents, PostState,
-    RECEIVED_SEARCHED_MAX, Receipt, ReconcileError, StoreError, StoredEvent,
+    RECEIVED_SEARCHED_MAX, Receipt, ReconcileError, StoreError, StoredEvent, is_long_expired,
     sync_set::{Step, SyncSet},
 };
 
@@ -54,7 +54,8 @@ impl EventLog for MemoryStore {
         let received_at = self.clock.now().unix;
         let commits = self.write(topic, |t| {
             let put = |e: VerifiedEvent| {
-                if is_full && is_limited(&e) && e.member().is_keyed() {
+                let is_gone = origin == Origin::Peer && is_long_expired(&e, received_at);
+                if is_gone || (is_full && is_limited(&e) && e.member().is_keyed()) {
                     Commit {
                         id: e.id(),
                         is_new: false,
@@ -384,7 +385,8 @@ impl Topic {
                 && dates.iter().any(|at| *at >= row.event.order().at())
         };
         let until = self.member(row).until;
-        until.is_none_or(|until| until > self.now && !(row.own.is_some() && is_deleted()))
+        !row.event.is_erased()
+            && until.is_none_or(|until| until > self.now && !(row.own.is_some() && is_deleted()))
     }
 
     pub(super) fn horizon(&self) -> UnixMs {

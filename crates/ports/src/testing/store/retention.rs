@@ -161,6 +161,7 @@ impl Topic {
         for order in gone {
             authors.extend(self.rows.remove(order).map(|row| row.event.author()));
             self.positions.remove(&order.id);
+            self.queue.remove(&order.id);
         }
         self.reindex();
         for Row { event, .. } in self.rows.values() {

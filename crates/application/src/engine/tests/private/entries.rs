@@ -99,13 +99,12 @@ async fn a_clock_that_runs_ahead_deletes_nothing_alone_or_beside_a_member() {
     let lonely = finding(&hub, 9, &[]);
     let alone = lonely.engine.found(home()).await.expect("founds");
     put(&alone, "s3cret", Some(1_000)).await;
-    let ((a, at_a), (b, _at_b)) = two(&hub).await;
+    let ((a, at_a), (_b, _at_b)) = two(&hub).await;
     put(&at_a, "s3cret", Some(HOUR_MS / 4)).await;
     // Less than members refuse, so the two stay in step.
     let ahead_ms: i64 = 8 * 60_000;
     a.clock.set_ahead_ms(ahead_ms);
     hub.set_clock_skew_ms(a.id, ahead_ms);
-    hub.set_clock_skew_ms(b.id, -ahead_ms);
     sleep(SEARCH).await;
     assert_eq!(history(&lonely, &alone).await, ["s3cret"]);
     assert_eq!(history(&a, &at_a).await, ["s3cret"]);

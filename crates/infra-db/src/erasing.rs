@@ -1,0 +1,270 @@
+//! Which events are to be erased.
+//!
+//! Owns the queue of deleted events, and the queries for what is due. `writer::erasing` erases. Must never select an event
+//! that has no end of its own and that its author has not deleted, except in the copy for a backup.
+
+use kukuri_domain::{AuthorId, EventId, SignedEvent, TopicId, UnixMs};
+use kukuri_ports::{QUEUED_MS_LEAST, erasable_until};
+use rusqlite::{Connection, Row, params};
+
+use crate::{
+    convert::{event_id, signed_event, to_column},
+    expiry::{end, has_end},
+    sql,
+};
+
+/// Events of each sort in one transaction, for which a local post may have to wait. A post takes about 3 ms.
+pub(crate) const BATCH: u32 = 32;
+
+/// Whether the event in `e` was erased. See `SignedEvent::is_erased`.
+macro_rules! is_erased {
+    () => {
+        "(e.sig = zeroblob(64))"
+    };
+}
+
+pub(crate) use is_erased;
+
+/// Whether the event in `e` has one of the `ERASABLE_KINDS`, in the words of the index `events_expiring`.
+macro_rules! is_erasable {
+    () => {
+        "(e.kind IN (1, 9) OR e.kind IN (7, 1010, 9479, 9481))"
+    };
+}
+
+/// The rows `t` of the event in `e`, in all topics.
+macro_rules! holders {
+    () => {
+        " topic_totals totals CROSS JOIN topic_events t
+            ON t.topic = totals.topic AND t.created_at = e.created_at AND t.ms = e.ms AND t.id = e.id "
+    };
+}
+
+const QUEUE: &str = concat!(
+    "
+    INSERT INTO erase_queue (id, topic, author, ended_at, queued_at, is_own)
+    SELECT e.id, t.topic, e.author, b.at, ?4, ?5 FROM events e
+    CROSS JOIN topic_events t
+        ON t.topic = ?1 AND t.created_at = e.created_at AND t.ms = e.ms AND t.id = e.id
+    CROSS JOIN taken_back b ON b.topic = ?1 AND b.target = e.id AND b.author = e.author
+    WHERE e.id = ?2 AND e.author = ?3 AND b.at >= e.created_at * 1000 + e.ms AND ",
+    is_erasable!(),
+    " AND NOT ",
+    is_erased!(),
+    "
+    ON CONFLICT DO UPDATE SET
+        ended_at = min(ended_at, excluded.ended_at), is_own = is_own OR excluded.is_own"
+);
+
+// A row that was queued after the present was queued under another clock, and waits no longer.
+const DELETED: &str = concat!(
+    "
+    SELECT e.* FROM erase_queue q CROSS JOIN events e ON e.id = q.id
+    WHERE q.ended_at <= ?1 AND NOT (q.queued_at > ?2 AND q.queued_at <= ?3)
+        AND NOT EXISTS (SELECT 1 FROM",
+    holders!(),
+    "WHERE t.until IS NULL OR t.until > ?1)
+    LIMIT ?4"
+);
+
+const EXPIRED: &str = concat!(
+    "SELECT e.* FROM events e WHERE ",
+    is_erasable!(),
+    " AND ",
+    has_end!("e."),
+    " AND ",
+    end!("e."),
+    " <= ?1 / 1000"
+);
+
+const REPLACED: &str = "
+    SELECT e.* FROM entry_writes w
+    CROSS JOIN topic_events t
+        ON t.topic = w.topic AND t.created_at = w.ms / 1000 AND t.ms = w.ms % 1000 AND t.id = w.id
+    CROSS JOIN events e ON e.id = w.id
+    WHERE w.topic = ?1 AND w.key >= ?2 AND w.key < ?3 AND t.replaced_at IS NOT NULL AND t.until <= ?4
+    LIMIT ?5";
+
+const HOLDERS: &str = concat!(
+    "SELECT t.topic FROM events e CROSS JOIN",
+    holders!(),
+    "WHERE e.id = ?1"
+);
+
+// These two go through the queue, which has the deletions of some minutes.
+const DELETERS: &str = "SELECT DISTINCT topic, author FROM erase_queue WHERE NOT is_own";
+const CANCEL: &str = "DELETE FROM erase_queue WHERE topic = ?1 AND author = ?2 AND NOT is_own";
+
+// Goes through the edits of a topic.
+const STRAY_EDITS: &str = concat!(
+    "
+    SELECT c.id FROM edits c
+    CROSS JOIN deletions p ON p.topic = c.topic AND p.target = c.target AND p.author = c.author
+    CROSS JOIN events e ON e.id = c.target AND e.author = c.author
+    WHERE c.topic = ?1 AND c.author = ?2
+        AND NOT EXISTS (SELECT 1 FROM deletions d
+            WHERE d.topic = c.topic AND d.target = c.id AND d.author = c.author)
+        AND (EXISTS (SELECT 1 FROM erase_queue q WHERE q.id = e.id AND q.topic = c.topic) OR ",
+    is_erased!(),
+    ")"
+);
+
+/// The edits, reactions and small copies of the post `?2`. A small copy has the time of its post.
+const PARTS: &str = "
+    SELECT e.* FROM events e WHERE e.id IN (
+        SELECT id FROM edits WHERE topic = ?1 AND target = ?2
+        UNION ALL SELECT id FROM reactions WHERE topic = ?1 AND target = ?2
+        UNION ALL SELECT c.id FROM events p
+            CROSS JOIN topic_events t ON t.topic = ?1 AND t.created_at = p.created_at AND t.ms = p.ms
+            CROSS JOIN events c ON c.id = t.id
+            WHERE p.id = ?2 AND c.kind = 9481 AND c.author = p.author)";
+
+#[cfg(test)]
+pub(crate) const QUERIES: &[&str] = &[QUEUE, DELETED, EXPIRED, REPLACED, HOLDERS, PARTS];
+
+/// What a batch is chosen from.
+#[derive(Clone)]
+pub(crate) enum Selection {
+    /// See `Erasing::erase_ended`.
+    Ended {
+        now: UnixMs,
+        agreed_now: Option<UnixMs>,
+    },
+    /// See `Erasing::erase_replaced`.
+    Replaced {
+        topic: TopicId,
+        prefix: String,
+        until: UnixMs,
+    },
+}
+
+/// The events of one transaction. An event may be in it twice.
+#[derive(Default)]
+pub(crate) struct Batch {
+    /// These keep their rows.
+    pub(crate) deleted: Vec<SignedEvent>,
+    /// These lose their rows in a topic.
+    pub(crate) removed: Vec<(TopicId, SignedEvent)>,
+}
+
+impl Batch {
+    pub(crate) fn select(conn: &Connection, selection: &Selection) -> rusqlite::Result<Self> {
+        let mut batch = Self::default();
+        match selection {
+            Selection::Ended { now, agreed_now } => {
+                if let Some(agreed_now) = agreed_now {
+                    let until = erasable_until((*now).min(*agreed_now));
+                    for event in list_expired(conn, until, |_| true)? {
+                        batch.remove_everywhere(conn, &event)?;
+                    }
+                }
+                batch.deleted = list_deleted(conn, *now)?;
+            }
+            Selection::Replaced {
+                topic,
+                prefix,
+                until,
+            } => {
+                // No text has this byte.
+                let end = [prefix.as_bytes(), &[0xff]].concat();
+                let values = params![topic.0, prefix.as_bytes(), end, to_column(until.0), BATCH];
+                let read = |row: &Row<'_>| Ok((*topic, signed_event(row)?));
+                batch.removed = sql::rows(conn, REPLACED, values, read)?;
+            }
+        }
+        Ok(batch)
+    }
+
+    /// The next events that a backup leaves out, whenever they end.
+    pub(crate) fn select_for_backup(conn: &Connection) -> rusqlite::Result<Self> {
+        let mut batch = Self {
+            deleted: list_deleted(conn, UnixMs(u64::MAX))?,
+            removed: Vec::new(),
+        };
+        for event in list_ending_messages(conn)? {
+            for topic in list_holders(conn, event.id())? {
+                let parts = sql::rows(conn, PARTS, [topic.0, event.id().0], signed_event)?;
+                let all = parts.into_iter().chain([event.clone()]);
+                batch.removed.extend(all.map(|event| (topic, event)));
+            }
+        }
+        Ok(batch)
+    }
+
+    pub(crate) fn is_empty(&self) -> bool {
+        self.deleted.is_empty() && self.removed.is_empty()
+    }
+
+    fn remove_everywhere(
+        &mut self,
+        conn: &Connection,
+        event: &SignedEvent,
+    ) -> rusqlite::Result<()> {
+        for topic in list_holders(conn, event.id())? {
+            self.removed.push((topic, event.clone()));
+        }
+        Ok(())
+    }
+}
+
+/// Queues an event of `author`, if the topic holds it and a deletion that ends it.
+pub(crate) fn queue(
+    conn: &Connection,
+    (topic, id): (TopicId, EventId),
+    author: AuthorId,
+    now: UnixMs,
+    is_own: bool,
+) -> rusqlite::Result<()> {
+    let values = params![topic.0, id.0, author.0, to_column(now.0), is_own];
+    sql::execute(conn, QUEUE, values).map(drop)
+}
+
+/// See `Erasing::cancel_erasing`.
+pub(crate) fn cancel(conn: &Connection, topic: TopicId, author: AuthorId) -> rusqlite::Result<()> {
+    sql::execute(conn, CANCEL, [topic.0, author.0]).map(drop)
+}
+
+/// See `Erasing::list_deleters`.
+pub(crate) fn list_deleters(conn: &Connection) -> rusqlite::Result<Vec<(TopicId, AuthorId)>> {
+    let read = |row: &Row<'_>| Ok((TopicId(row.get(0)?), AuthorId(row.get(1)?)));
+    sql::rows(conn, DELETERS, [], read)
+}
+
+/// See `Erasing::list_stray_edits`.
+pub(crate) fn list_stray_edits(
+    conn: &Connection,
+    topic: TopicId,
+    author: AuthorId,
+) -> rusqlite::Result<Vec<EventId>> {
+    sql::rows(conn, STRAY_EDITS, [topic.0, author.0], event_id)
+}
+
+/// The topics that hold an event.
+pub(crate) fn list_holders(conn: &Connection, id: EventId) -> rusqlite::Result<Vec<TopicId>> {
+    sql::rows(conn, HOLDERS, [id.0], |row| row.get(0).map(TopicId))
+}
+
+/// The next posts, edits and reactions that have an end. It reads every schema.
+pub(crate) fn list_ending_messages(conn: &Connection) -> rusqlite::Result<Vec<SignedEvent>> {
+    list_expired(conn, UnixMs(u64::MAX), SignedEvent::is_message_part)
+}
+
+fn list_deleted(conn: &Connection, now: UnixMs) -> rusqlite::Result<Vec<SignedEvent>> {
+    let until = to_column(erasable_until(now).0);
+    let lately = to_column(now.0.saturating_sub(QUEUED_MS_LEAST));
+    let values = params![until, lately, to_column(now.0), BATCH];
+    sql::rows(conn, DELETED, values, signed_event)
+}
+
+fn list_expired(
+    conn: &Connection,
+    until: UnixMs,
+    is_meant: impl Fn(&SignedEvent) -> bool,
+) -> rusqlite::Result<Vec<SignedEvent>> {
+    let mut statement = conn.prepare_cached(EXPIRED)?;
+    let events = statement.query_map([to_column(until.0)], signed_event)?;
+    // SQL takes a tag that is no number for a time long ago, so the event itself decides.
+    let stays = |event: &SignedEvent| !event.has_expired(until) || !is_meant(event);
+    let events = events.filter(|event| !event.as_ref().is_ok_and(stays));
+    events.take(BATCH as usize).collect()
+}

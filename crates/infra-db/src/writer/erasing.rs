@@ -1,0 +1,165 @@
+//! Erasing events, so that no file of the database holds their words.
+//!
+//! That has three parts. The connection overwrites what it frees (`connection::set_overwriting`). FTS5 takes the words out
+//! of its pages, where it would only mark them as deleted. And the write-ahead log is emptied. Must never decide which
+//! events go.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kukuri_domain::{
+    EventId, SignedEvent, TopicId,
+    event::{ERASABLE_KINDS, Meaning, has_words, membership::is_deletion},
+};
+use kukuri_ports::{Erased, StoreError};
+use rusqlite::{Connection, params};
+
+use super::{Writer, events::Candidate, membership::Change, reading::bytes_of, removal, sizes};
+use crate::{
+    convert::{EVENT, ids_column, signed_event, tags_column, to_column},
+    erasing::{Batch, Selection, list_holders, queue},
+    error::write_error,
+    sql,
+};
+
+// It makes a removal some 26 times slower, so quotas and the erasure of a topic do without it.
+const SET_SECURE_DELETE: &str = "INSERT INTO terms (terms, rank) VALUES ('secure-delete', ?1)";
+
+const REWRITE: &str = "UPDATE events SET tags = ?2, content = ?3, sig = ?4 WHERE id = ?1";
+
+const ADD_BYTES: &str = "UPDATE topic_totals SET bytes = MAX(bytes + ?2, 0) WHERE topic = ?1";
+
+impl Writer {
+    /// Erases one batch in a transaction of its own, so that its failure fails no post.
+    pub(super) fn erase(&mut self, selection: &Selection) -> Result<Erased, StoreError> {
+        let work = |conn: &Connection| erase(conn, Batch::select(conn, selection)?);
+        let erased = self.access.transact(true, work).map_err(|error| {
+            self.access.give_up();
+            write_error(&self.access.path, error).told()
+        })?;
+        for topic in &erased.topics {
+            self.forget_work_on(*topic);
+        }
+        self.empty_log();
+        Ok(erased)
+    }
+}
+
+/// Erases a batch in the transaction `conn`.
+pub(crate) fn erase(conn: &Connection, batch: Batch) -> rusqlite::Result<Erased> {
+    let removed = batch.removed.iter().map(|(_, event)| event);
+    let is_indexed = (removed.chain(&batch.deleted)).any(|event| has_words(event.kind()));
+    if !is_indexed {
+        return erase_rows(conn, batch);
+    }
+    sql::execute(conn, SET_SECURE_DELETE, [1])?;
+    let erased = erase_rows(conn, batch)?;
+    // FTS5 writes its pending deletions before it changes an option.
+    sql::execute(conn, SET_SECURE_DELETE, [0])?;
+    Ok(erased)
+}
+
+fn erase_rows(conn: &Connection, batch: Batch) -> rusqlite::Result<Erased> {
+    let mut erased = Erased::default();
+    let mut topics = BTreeMap::<TopicId, BTreeMap<EventId, SignedEvent>>::new();
+    for (topic, event) in batch.removed {
+        erased.add(topic, &event);
+        topics.entry(topic).or_default().insert(event.id(), event);
+    }
+    for (topic, events) in topics {
+        removal::remove(conn, topic, &Vec::from_iter(events.into_values()))?;
+    }
+    let deleted = BTreeMap::from_iter(batch.deleted.iter().map(|event| (event.id(), event)));
+    for (id, event) in deleted {
+        let holders = list_holders(conn, id)?;
+        for topic in &holders {
+            erased.add_deleted(*topic, event);
+            removal::remove_content(conn, *topic, event)?;
+        }
+        rewrite(conn, &holders, event, &event.erased())?;
+    }
+    Ok(erased)
+}
+
+/// Queues what new deletions name, and the new events whose deletion came first. `changes` are those of `fresh`.
+pub(super) fn queue_deleted(
+    conn: &Connection,
+    fresh: &[&Candidate<'_>],
+    changes: &[Change],
+) -> rusqlite::Result<()> {
+    let ending = changes.iter().filter(|it| it.member.until.is_some());
+    let ending = BTreeSet::from_iter(ending.map(|change| change.member.order.id));
+    for new in fresh {
+        let event = new.event;
+        let add = |id, is_own| {
+            queue(
+                conn,
+                (new.topic, id),
+                event.author(),
+                new.received_at,
+                is_own,
+            )
+        };
+        if is_deletion(event.kind())
+            && let Meaning::Deletion { targets } = event.meaning()
+        {
+            for target in targets {
+                add(target, new.is_own)?;
+            }
+        } else if ERASABLE_KINDS.contains(&event.kind()) && ending.contains(&event.id()) {
+            add(event.id(), false)?;
+        }
+    }
+    Ok(())
+}
+
+/// Makes an erased event whole again for a further topic, which must serve it until it has ended there too.
+pub(super) fn restore(
+    conn: &Connection,
+    new: &Candidate<'_>,
+    fresh: &[&Candidate<'_>],
+) -> rusqlite::Result<()> {
+    let id = new.event.id();
+    let stored = sql::first(conn, EVENT, [id.0], signed_event)?;
+    let Some(erased) = stored.filter(SignedEvent::is_erased) else {
+        return Ok(());
+    };
+    let mut earlier = list_holders(conn, id)?;
+    earlier.retain(|topic| !(fresh.iter()).any(|it| it.topic == *topic && it.event.id() == id));
+    rewrite(conn, &earlier, &erased, &new.event.clone().into_signed())?;
+    for topic in earlier {
+        queue(conn, (topic, id), erased.author(), new.received_at, false)?;
+    }
+    Ok(())
+}
+
+/// Stores another form of an event, and corrects the sizes of the topics that have counted the old one.
+fn rewrite(
+    conn: &Connection,
+    topics: &[TopicId],
+    old: &SignedEvent,
+    new: &SignedEvent,
+) -> rusqlite::Result<()> {
+    let size = |event: &SignedEvent| {
+        let tags = tags_column(event.tags());
+        to_column(bytes_of(event.kind(), tags.len(), event.content().len()))
+    };
+    let ids = ids_column(&[new.id()]);
+    for topic in topics {
+        sizes::subtract(conn, *topic, &ids)?;
+    }
+    let signature = new.as_nostr().sig.as_bytes();
+    let tags = tags_column(new.tags());
+    sql::execute(
+        conn,
+        REWRITE,
+        params![new.id().0, tags, new.content(), signature],
+    )?;
+    for topic in topics {
+        sizes::add_late(conn, *topic, &ids)?;
+        sql::execute(conn, ADD_BYTES, params![topic.0, size(new) - size(old)])?;
+    }
+    Ok(())
+}
+
+#[cfg(test)]
+mod tests;

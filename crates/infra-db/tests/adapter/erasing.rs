@@ -1,0 +1,132 @@
+//! Erasing on real files: no byte of an erased text stays, and all else does.
+
+use std::{fs, io, ops::Range, path::Path, sync::Arc};
+
+use kukuri_domain::{UnixMs, VerifiedEvent, event::Draft, search::SearchQuery};
+use kukuri_infra_db::{Database, DatabaseCopy};
+use kukuri_ports::{
+    Erasing as _, EventLog as _, EventStore as _, Origin, SecretBytes, StoreError, Timeline as _,
+    testing::{clock::ManualClock, contract, vault::FakeIdentity},
+};
+
+use crate::{
+    Fixture, NOW, Shared, TOPIC, change, home, indexed, open, open_without_user,
+    private_topics::KEY,
+};
+
+/// When all that [`fill`] ends is due.
+pub(crate) const LATER: UnixMs = UnixMs(NOW.0 + 3_600_000);
+
+/// A character that only the ended posts have.
+const MARK: &str = "𠮷";
+
+pub(crate) async fn open_later(home: &Path) -> Database {
+    open_without_user(home, u64::MAX, Arc::new(ManualClock::new(LATER))).await
+}
+
+fn sign(draft: Draft) -> VerifiedEvent {
+    let signed = FakeIdentity::from_seed(1).sign_now(draft);
+    signed.expect("fine").verify().expect("genuine")
+}
+
+/// Stores and indexes posts of many lengths. A third stays, a third is deleted and a third expires, in a scattered order.
+pub(crate) async fn fill(home: &Path, numbers: Range<u64>) {
+    let lobby = "lobby".parse().expect("a name");
+    let mut events = Vec::new();
+    for n in numbers {
+        let end = UnixMs(NOW.0 + (n * 7_919 % 601 + 10) * 1_000);
+        let word = if n % 3 == 0 { "stays " } else { "goes 𠮷 " };
+        let words = if n % 50 == 1 { 900 } else { n * 31 % 40 + 1 };
+        let mut draft = Draft::post(&lobby, &word.repeat(words as usize), UnixMs(NOW.0 + n));
+        if n % 3 == 1 {
+            draft
+                .tags
+                .push(vec!["expiration".to_owned(), end.secs().to_string()]);
+        }
+        let post = sign(draft);
+        events.extend((n % 3 == 2).then(|| sign(Draft::deletion(&lobby, &[(post.id(), 1)], end))));
+        events.push(post);
+    }
+    let db = open(home).await.expect("opens");
+    db.commit(TOPIC, events, Origin::Peer)
+        .await
+        .expect("stored");
+    indexed(&db).await;
+    db.close().await.expect("closed");
+    assert!(count_in_files(home, MARK) > 0);
+}
+
+pub(crate) async fn erase_all(db: &Database) -> Result<(), StoreError> {
+    while !db.erase_ended(Some(LATER)).await?.topics.is_empty() {}
+    Ok(())
+}
+
+/// Checks an open database in which all that [`fill`] has ended is erased.
+pub(crate) async fn check_erased(db: &Database, home: &Path, posts: usize) {
+    db.check_integrity().await.expect("sound");
+    let query = SearchQuery::parse("stays").expect("a word");
+    let reader = contract::event(9, "", NOW).author();
+    let found = db.search(vec![TOPIC], query, 10_000, None, reader).await;
+    assert_eq!(found.expect("searched").len(), posts / 3);
+    assert_eq!(count_in_files(home, MARK), 0);
+}
+
+fn count_in_files(home: &Path, text: &str) -> usize {
+    let count = |name: &str| {
+        // A closed database has no log.
+        let bytes = fs::read(home.join(name)).unwrap_or_default();
+        String::from_utf8_lossy(&bytes).matches(text).count()
+    };
+    count("kukuri.db") + count("kukuri.db-wal")
+}
+
+/// A home with the copy that a backup would seal.
+fn copy_of(source: &Path) -> tempfile::TempDir {
+    let made = DatabaseCopy::make(
+        &source.join("kukuri.db"),
+        &SecretBytes::new(KEY),
+        &|_, _| true,
+    );
+    let (copy, _) = made.expect("copied");
+    let restored = home();
+    let mut file = fs::File::create(restored.path().join("kukuri.db")).expect("a file");
+    io::copy(&mut copy.open().expect("opens").0, &mut file).expect("written");
+    restored
+}
+
+#[tokio::test]
+async fn the_store_keeps_the_contract_of_erasing() {
+    contract::erasing(|clock| async move {
+        let home = home();
+        let db = open_without_user(home.path(), u64::MAX, clock).await;
+        db.unlock(&SecretBytes::new(KEY));
+        let store = Shared(Arc::new(Fixture { db, _home: home }));
+        (store.clone(), store)
+    })
+    .await;
+}
+
+#[tokio::test]
+async fn a_backup_leaves_out_only_what_ends() {
+    let home = home();
+    let db = open(home.path()).await.expect("opens");
+    contract::fill_for_backup(&db).await;
+    let restored = copy_of(home.path());
+    contract::what_a_backup_holds(&open(restored.path()).await.expect("opens")).await;
+}
+
+#[tokio::test]
+async fn what_was_deleted_before_the_upgrade_stays() {
+    let home = home();
+    fill(home.path(), 0..3).await;
+    change(
+        &home.path().join("kukuri.db"),
+        "DROP TABLE erase_queue; PRAGMA user_version = 19",
+    );
+    let restored = copy_of(home.path());
+    assert_eq!(crate::count(&open_later(restored.path()).await).await, 3);
+    let db = open_later(home.path()).await;
+    erase_all(&db).await.expect("erased");
+    assert_eq!(crate::count(&db).await, 3, "the expired post has gone");
+    assert!(count_in_files(home.path(), MARK) > 0);
+}
