@@ -173,7 +173,7 @@ pub const GROUPS: &[Group] = &[
     Group {
         name: "slow",
         about: "the tests that start the program, simulate many members, or take long",
-        needs: &[C_COMPILER, JQ, PYTHON],
+        needs: &[C_COMPILER, JQ, PYTHON, FAKETIME],
         stage: Stage::System,
         check: Check::Counted("slow"),
     },

@@ -331,8 +331,8 @@ pub enum Command {
     #[command(after_help = messages::NOTE_EXAMPLES)]
     Note(NoteArgs),
     #[command(about = pick(
-        "Delete one of your messages, and ask everybody who has it to hide it",
-        "自分のメッセージを削除し、持っている人全員に、隠すように頼む",
+        "Delete one of your messages, and ask everybody who has it to do so too",
+        "自分のメッセージを削除し、持っている人全員にも削除を頼む",
     ))]
     #[command(after_help = DELETE_EXAMPLES)]
     Delete {
@@ -826,10 +826,12 @@ const REACT_EXAMPLES: AfterHelp = AfterHelp(&[
 
 const DELETE_EXAMPLES: AfterHelp = AfterHelp(&[
     Text(
-        "kukuri hides the text here, and asks everybody who has the message to hide it too (NIP-09). It cannot\n\
-         force them to, and others may have read the message already. 'last' is your newest message in the topic.",
-        "kukuri はここで本文を隠し、メッセージを持っている人全員に、隠すように頼む（NIP-09）。強制はできず、\n\
-         すでに読んだ人もいるかもしれない。'last' はこのトピックの自分の最新のメッセージを指す。",
+        "kukuri hides the message at once, and erases it from this device after about 20 minutes, if it runs then,\n\
+         or else at its next start. It asks everybody who has the message to delete it too (NIP-09), but cannot\n\
+         force them to. A quote or a forward keeps its words. 'last' is your newest message in the topic.",
+        "kukuri はメッセージをすぐに隠し、約 20 分後（止まっていれば次の起動時）にこのデバイスから消去する。\n\
+         持っている人全員にも削除を頼む（NIP-09）が、強制はできない。引用や転送には本文が残る。\n\
+         'last' はこのトピックの自分の最新のメッセージを指す。",
     ),
     Examples(&[
         "kukuri topic join lobby",

@@ -36,6 +36,7 @@ mod resending;
 pub(crate) mod reserve;
 pub(crate) mod reserved_keys;
 mod roster;
+mod second_clock;
 mod sources;
 mod stopped;
 pub(crate) mod talks;
@@ -265,6 +266,11 @@ impl Engine {
     /// The disk's reserve, if the node has one.
     pub(crate) fn reserve(&self) -> Option<&DiskReserve> {
         self.inner.reserve.get()
+    }
+
+    /// The clock that members and relays confirm.
+    pub(crate) fn second_clock(&self) -> &second_clock::SecondClock {
+        &self.inner.audience.second_clock
     }
 
     /// The meter of the attempts to find members, in all topics.

@@ -26,6 +26,7 @@ pub(crate) mod devices;
 pub mod doctor;
 pub(crate) mod entries;
 pub mod erase;
+pub(crate) mod erasing;
 pub mod files;
 pub mod keys;
 pub(crate) mod last_copies;

@@ -357,6 +357,10 @@ pub struct PostView {
     #[serde(default, with = "json::time_option")]
     #[cfg_attr(feature = "typescript", ts(type = "string | null"))]
     pub deleted_at: Option<UnixMs>,
+    /// Whether this device has erased it after its deletion. Its event then has no content, and does not verify.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
+    pub is_erased: bool,
     /// What its author made of it since.
     #[serde(default)]
     pub edited: Option<EditedView>,
@@ -500,6 +504,7 @@ impl PostView {
         });
         Self {
             author: event.author().into(),
+            is_erased: event.is_erased(),
             files: FileView::all_of(&event),
             external_files: Vec::from_iter(event.external_files().into_iter().map(str::to_owned)),
             event,

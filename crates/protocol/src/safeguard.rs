@@ -159,6 +159,10 @@ safeguards! {
     TellOfGaps,
     /// While a topic warns of a lost device, only statements and warnings go into its mailbox.
     HoldAfterLoss,
+    /// A node erases what was deleted or has expired.
+    EraseEnded,
+    /// It erases what has expired only when a second clock agrees.
+    RequireSecondClock,
 }
 
 #[cfg(not(any(test, feature = "testing")))]

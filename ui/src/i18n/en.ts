@@ -193,7 +193,7 @@ export const en = {
   editHint: "Others can still see the original text.",
   edited: "edited",
   deletePost: "Delete for everybody",
-  deletingIn: "Deleting your message for everybody in 5 s",
+  deletingIn: "Deleting your message for everybody in 5 s. Quotes and forwards keep its words.",
   deleted: "This message was deleted",
   youDeleted: "You deleted this message",
   showAll: "Show all",

@@ -185,7 +185,7 @@ export const ja: Text = {
   editHint: "編集前の本文も、ほかの人から見られます。",
   edited: "編集済み",
   deletePost: "全員から削除",
-  deletingIn: "5 秒後にあなたのメッセージを全員から削除します",
+  deletingIn: "5 秒後にあなたのメッセージを全員から削除します。引用や転送には本文が残ります。",
   deleted: "このメッセージは削除されました",
   youDeleted: "メッセージを削除しました",
   showAll: "すべて表示",

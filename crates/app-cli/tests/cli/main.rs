@@ -16,6 +16,8 @@ mod demo;
 mod devices;
 mod entries;
 mod erase;
+#[cfg(target_os = "linux")]
+mod erasing;
 mod errors;
 #[cfg(unix)]
 mod examples;

@@ -23,6 +23,8 @@ pub struct Home {
     cheap_keys: Option<Once>,
     /// The program, after what starts it.
     program: Vec<OsString>,
+    /// How its clock differs, as `faketime` takes it: `+15m`.
+    pub clock_shift: Option<&'static str>,
 }
 
 impl Home {
@@ -40,6 +42,7 @@ impl Home {
         let home = Self {
             folder: tempfile::tempdir().expect("a temporary folder"),
             cheap_keys: None,
+            clock_shift: None,
             program: vec![env!("CARGO_BIN_EXE_kukuri").into()],
         };
         write_private(&home.passphrase(), key_file::PASSPHRASE);
@@ -83,6 +86,12 @@ impl Home {
             if name.starts_with("KUKURI_") || name.starts_with("DHT_") || name == "RUST_LOG" {
                 command.env_remove(name);
             }
+        }
+        if let Some(shift) = self.clock_shift {
+            command
+                .env("LD_PRELOAD", "/usr/$LIB/faketime/libfaketime.so.1")
+                .env("FAKETIME", shift)
+                .env("FAKETIME_DONT_FAKE_MONOTONIC", "1");
         }
         command
             .args(args)

@@ -1,6 +1,6 @@
 //! Removes what deleted posts said from the JSON that a page gets.
 //!
-//! A signed event cannot lose its text, so the control socket and `--json` carry it whole. A page checks no
+//! Until a deleted post is erased, the control socket and `--json` carry its signed event whole. A page checks no
 //! signature, and needs only the place of a deleted post.
 
 use serde_json::{Map, Value, json};

@@ -454,6 +454,9 @@ impl Actor {
             PeerEvent::Request(incoming) => {
                 let peer = incoming.peer;
                 let ahead_ms = incoming.clock_skew_ms;
+                self.audience
+                    .second_clock
+                    .record(ahead_ms, self.ports.clock.now());
                 self.tell_session(session::Input::ClockTold { peer, ahead_ms });
                 if matches!(incoming.request, SyncRequest::Receipt(_)) {
                     self.tell_session(session::Input::Receipt(peer));

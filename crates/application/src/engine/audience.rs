@@ -13,7 +13,10 @@ use kukuri_domain::{AuthorId, PeerId, TopicId, TopicKeys, TopicName};
 use tokio::sync::{Notify, OwnedMutexGuard, broadcast};
 
 use crate::{
-    engine::{changes::ChangeLog, pins::pinned_by, reserved_keys::describes_topic},
+    engine::{
+        changes::ChangeLog, pins::pinned_by, reserved_keys::describes_topic,
+        second_clock::SecondClock,
+    },
     views::{AuthorView, Changed, NamedTopic, NodeEvent, TopicEvent},
 };
 
@@ -39,6 +42,7 @@ pub(super) struct Audience {
     /// Tasks that sleep until the log of a private topic changes.
     log_sleepers: RwLock<Vec<Weak<Notify>>>,
     pub(super) changes: ChangeLog,
+    pub(super) second_clock: SecondClock,
     muted: RwLock<HashSet<AuthorId>>,
     names: RwLock<HashMap<AuthorId, String>>,
     /// Private topics that were renamed after they started.
@@ -56,6 +60,7 @@ impl Audience {
             sleepers: RwLock::default(),
             log_sleepers: RwLock::default(),
             changes: ChangeLog::default(),
+            second_clock: SecondClock::default(),
             muted: RwLock::default(),
             names: RwLock::default(),
             renamed: RwLock::default(),

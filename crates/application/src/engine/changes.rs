@@ -14,7 +14,7 @@ use tokio::sync::Notify;
 /// Changes that nobody has taken yet.
 #[derive(Debug, Default)]
 pub(crate) struct Changes {
-    /// The topics that have stored events.
+    /// The topics that have stored or erased events.
     pub(crate) events: BTreeSet<TopicId>,
     /// The topics whose membership has stored something.
     pub(crate) members: BTreeSet<TopicId>,
@@ -30,7 +30,7 @@ pub(crate) struct ChangeLog {
 }
 
 impl ChangeLog {
-    pub(super) fn add(&self, change: impl FnOnce(&mut Changes)) {
+    pub(crate) fn add(&self, change: impl FnOnce(&mut Changes)) {
         change(&mut self.pending.lock().unwrap_or_else(PoisonError::into_inner));
         self.added.notify_one();
     }

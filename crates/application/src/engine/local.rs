@@ -183,6 +183,27 @@ impl LocalEntries {
         let stored = self.store.commit(LOCAL_TOPIC, vec![event], Origin::Local);
         stored.await.map(drop)
     }
+
+    /// Like [`set`](Self::set), for an entry with the text of a message or a draft: it erases the earlier versions.
+    pub(crate) async fn overwrite<T>(
+        &self,
+        key: RecordKey<T>,
+        value: Option<&T>,
+    ) -> Result<(), StoreError> {
+        let name = key.name().to_owned();
+        self.set(key, value, None).await?;
+        if let Err(error) = self.erase_replaced(&name).await {
+            tracing::debug!(%error, "a replaced entry is erased later");
+        }
+        Ok(())
+    }
+
+    /// Erases the earlier versions of the entries under a prefix. No sync set needs them.
+    pub(crate) async fn erase_replaced(&self, prefix: &str) -> Result<(), StoreError> {
+        self.store
+            .erase_replaced(LOCAL_TOPIC, prefix, UnixMs(u64::MAX))
+            .await
+    }
 }
 
 fn other(error: impl Error + Send + Sync + 'static) -> StoreError {

@@ -65,7 +65,7 @@ impl TopicHandle {
         let unwanted = never_to_be_seen(&[events.clone(), small_copies.concat()].concat());
         for (event, small_copies) in events.into_iter().zip(small_copies) {
             let mut resent = None;
-            if !unwanted.contains(&event.id()) {
+            if !unwanted.contains(&event.id()) && !event.is_erased() {
                 let copy = Draft::copy_of(&event, self.next_own_time(), copies);
                 let posted = self.publish(copy).await?;
                 copies.insert(event.id(), posted.id);

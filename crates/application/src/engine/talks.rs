@@ -17,6 +17,9 @@ use crate::{
     ports::{EntryStore, RecordKey, StoreError},
 };
 
+/// The prefixes of the local entries that hold the text of messages.
+pub(crate) const MESSAGE_PREFIXES: [&str; 2] = [first_messages::PREFIX, unsent::PREFIX];
+
 /// Before the topic of a talk. Not expendable: without it a talk would pass for a topic of several.
 const TALK: RecordKey<Talk> = record_key("talk/");
 

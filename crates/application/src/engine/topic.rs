@@ -150,7 +150,9 @@ impl TopicHandle {
             return Ok(Vec::new());
         }
         let mut copies = self.ports.store.small_copies(self.keys.id, post).await?;
-        copies.retain(|event| SmallCopy::read(event).is_some_and(|copy| copy.belongs_to(post)));
+        copies.retain(|event| {
+            event.is_erased() || SmallCopy::read(event).is_some_and(|copy| copy.belongs_to(post))
+        });
         Ok(copies)
     }
 

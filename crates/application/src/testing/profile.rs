@@ -490,6 +490,7 @@ impl ProfileFiles for FakeProfile {
         report(progress, Step::Copying)?;
         let database = self.database().expect("the profile has a database");
         let copy = database.fork(&self.clock);
+        copy.store.prepare_backup();
         let mut groups = Vec::new();
         let (files, own_uses) = Handle::current().block_on(async {
             for stored in copy.book.groups().await? {

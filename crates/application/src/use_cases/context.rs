@@ -29,6 +29,7 @@ use crate::{
         confirmations::Confirmations,
         devices::Devices,
         doctor::Doctor,
+        erasing::Eraser,
         files::{FileServices, Files, Library},
         mailbox::{MailboxServices, Mailboxes},
         operations::Operations,
@@ -242,6 +243,14 @@ impl Running {
             tasks.spawn(running.instrument(error_span!("mailbox")));
             mailboxes
         });
+        let eraser = Eraser {
+            engine: engine.clone(),
+            ports: ports.clone(),
+            recovery: recovery.clone(),
+            talks: talks.clone(),
+            files: files.clone(),
+        };
+        tasks.spawn(eraser.run().instrument(error_span!("erasing")));
         let browsers = services.browsers.clone();
         let browsers = browsers.map(|it| Arc::new(Browsers::new(it, ports.clock.clone())));
         Self {

@@ -40,6 +40,7 @@ mod views;
 mod wanting;
 
 use std::{
+    collections::BTreeSet,
     sync::{Arc, Mutex, MutexGuard, PoisonError},
     time::Duration,
 };
@@ -252,6 +253,14 @@ impl Files {
         self.announce(keys).await;
     }
 
+    /// Removes the files of erased posts, unless another event names them.
+    pub(crate) async fn remove_erased(&self, keys: &BTreeSet<FileKey>) -> Result<(), Failure> {
+        let grace_ms = |key: FileKey| keys.contains(&key).then_some(0);
+        let sweep = self.library.remove_unused(grace_ms).await?;
+        self.cancel(&sweep.removed).await;
+        Ok(())
+    }
+
     /// Takes up what an earlier process left.
     async fn resume(&self) -> Result<(), Failure> {
         self.library.recover().await?;
@@ -295,7 +304,7 @@ impl Files {
         }
     }
 
-    /// Removes the files of deleted and expired events.
+    /// Removes the files that no event names any more.
     async fn sweep(&self) {
         let changed = self.woken_by(|_, event| match event {
             TopicEvent::Entry { entry } => entry.value.is_none() && entry.value_base64.is_none(),
@@ -304,13 +313,13 @@ impl Files {
             event => matches!(event, TopicEvent::TopicJoined | TopicEvent::Standing { .. }),
         });
         // The events of a device that is out of a private topic may be set aside, and come back.
-        let grace_ms = |id| {
+        let grace_ms = |key: FileKey| {
             let is_in = |topic: TopicHandle| {
                 topic
                     .group()
                     .is_none_or(|group| group.standing() == Standing::In)
             };
-            let is_in = self.engine.topic(&id).is_some_and(is_in);
+            let is_in = self.engine.topic(&key.topic).is_some_and(is_in);
             is_in.then_some(OWN_GRACE.as_millis() as u64)
         };
         loop {

@@ -284,6 +284,10 @@ impl Writer {
             EntryValue::new(text.into())?;
         }
         let text = text.map(str::to_owned);
+        if drafts::is_draft(key) {
+            let local = self.engine.local();
+            return Ok(local.overwrite(PENDING.join(key), text.as_ref()).await?);
+        }
         self.set_local(PENDING.join(key), text.as_ref()).await
     }
 

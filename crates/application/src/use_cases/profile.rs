@@ -220,6 +220,7 @@ impl FileCensus {
     ) -> Result<Self, Failure> {
         let records = store.all_file_records(None).await?;
         let mut uses = store.file_uses(FileUseQuery::ALL).await?;
+        uses.retain(|one| !one.is_disappearing);
         let forgotten = store.forgotten_files(None).await?;
         let forgotten = BTreeSet::from_iter(forgotten.iter().map(|one| one.file.hash().0));
         let kept = records.iter().filter(|record| record.is_kept);

@@ -14,11 +14,12 @@
 //! 6. Each member *moves* to the new topic and brings their own values, or stays (`moving`).
 //!
 //! Meanwhile the other use cases ask where a thief can read (`thefts`): the `gate` for what is sealed to an identity,
-//! and the `mailbox_holds` for posts.
+//! and the `mailbox_holds` for posts. His `deletions` erase nothing.
 
 mod all_clear;
 mod checklist;
 mod copying;
+mod deletions;
 mod disputes;
 mod gate;
 mod mailbox_holds;

@@ -254,7 +254,8 @@ async fn write_events(store: &dyn EventStore, mut events: SalvagedEvents) -> Res
     let mut has_lost = false;
     loop {
         let reading = tokio::task::spawn_blocking(move || {
-            let batch = events.next().map(|(topic, batch)| {
+            let batch = events.next().map(|(topic, mut batch)| {
+                batch.retain(|event| event.as_ref().is_none_or(|event| !event.is_erased()));
                 let verified = batch.into_iter().map(|event| event?.verify().ok());
                 (topic, Vec::from_iter(verified))
             });
@@ -266,8 +267,14 @@ async fn write_events(store: &dyn EventStore, mut events: SalvagedEvents) -> Res
             return Ok(has_lost);
         };
         has_lost |= batch.iter().any(Option::is_none);
-        let genuine = batch.into_iter().flatten().collect();
-        store.commit(topic, genuine, Origin::Peer).await?;
+        let genuine = batch.into_iter().flatten();
+        let (lasting, ending): (Vec<_>, Vec<_>) =
+            genuine.partition(|it| it.member().until.is_none());
+        store.commit(topic, lasting, Origin::Peer).await?;
+        if !ending.is_empty() {
+            // A commit would drop what has expired by this clock alone.
+            store.transfer(topic, topic, ending, false).await?;
+        }
     }
 }
 

@@ -13,6 +13,7 @@ mod joined;
 mod losses;
 mod names;
 mod opening;
+mod originals;
 mod requests;
 mod resending;
 mod resolving;

@@ -6,6 +6,7 @@ mod choices;
 mod clocks;
 mod crossings;
 mod delivery;
+mod erasing;
 mod losses;
 mod relays;
 mod support;

@@ -35,6 +35,8 @@ pub(super) struct Summary {
     pub(super) events: Vec<EventId>,
     /// The receipt that stands for all of them.
     pub(super) receipt: Option<EventId>,
+    /// When its events expire, by their tags. The store may have erased them by then.
+    ends: BTreeMap<EventId, UnixMs>,
     epoch: Option<EventId>,
     receipts: BTreeSet<EventId>,
 }
@@ -64,6 +66,9 @@ impl OwnParcel {
             sealed_for: contents.sealed_for,
             events: contents.events.iter().map(SignedEvent::id).collect(),
             receipt: contents.receipt(),
+            ends: (contents.events.iter())
+                .filter_map(|event| Some((event.id(), event.member().until?)))
+                .collect(),
             epoch: contents.secret.as_ref().map(|(epoch, _)| *epoch),
             receipts: contents.receipts.iter().copied().collect(),
         });
@@ -72,6 +77,11 @@ impl OwnParcel {
 
     pub(super) fn events(&self) -> impl Iterator<Item = EventId> {
         self.summary.iter().flat_map(|it| it.events.iter().copied())
+    }
+
+    fn has_expired(&self, event: EventId, now: UnixMs) -> bool {
+        let end = self.summary.as_ref().and_then(|it| it.ends.get(&event));
+        end.is_some_and(|end| *end <= now)
     }
 
     fn is_for_other_devices(&self, wanted: &Wanted) -> bool {
@@ -176,7 +186,9 @@ fn pack(role: Role, own: &OwnParcels, wanted: &Wanted, now: UnixMs) -> Vec<Due> 
         for id in old.into_iter().flat_map(OwnParcel::events) {
             match wanted.get(id) {
                 Some(event) => kept.push(event),
-                None if wanted.ended.contains(&id) => {
+                None if wanted.ended.contains(&id)
+                    || old.is_some_and(|old| old.has_expired(id, now)) =>
+                {
                     must_erase |= Safeguard::EraseFromParcels.is_on()
                 }
                 None => must_erase |= wanted.has_lost_device(),

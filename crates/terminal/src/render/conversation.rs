@@ -232,15 +232,22 @@ pub fn reaction_undone(to: EventId, sent: Option<Delivery>) -> String {
     }
 }
 
+/// What a deletion does, and what it cannot do.
+pub fn deletion_limits() -> String {
+    say!(
+        "kukuri erases the message from this device in about 20 minutes, or when it next runs after that\n\
+         it asks everybody who has it to delete it (NIP-09), but cannot force them to\n\
+         a quote or a forward keeps its words",
+        "約 20 分後に、このデバイスから消去します（kukuri が止まっていれば、次に動いたとき）\n\
+         持っている人には削除を頼みます（NIP-09）。強制はできません\n\
+         引用や転送には、本文が残ります"
+    )
+}
+
 /// `kukuri delete`; `sent` where something was sent for it.
 pub fn deleted(id: EventId, sent: Option<Delivery>) -> String {
     match sent {
-        Some(sent) => say!(
-            "{state}\n\
-             kukuri asks everybody who has the message to hide it (NIP-09), but cannot force them to",
-            "{state}\n持っている人に、隠すように頼みます（NIP-09）。強制はできません",
-            state = sent.sentence()
-        ),
+        Some(sent) => format!("{}\n{}", sent.sentence(), deletion_limits()),
         None => say!(
             "{id} was deleted already",
             "{id} はすでに削除しています",

@@ -611,6 +611,7 @@ fn full_post() -> PostView {
         files: vec![files::picture()],
         external_files: vec!["a url".to_owned()],
         earlier_topic_id: Some(TopicId([4; 32])),
+        is_erased: true,
         is_undelivered: true,
         is_doubtful: true,
         ..bare_post()

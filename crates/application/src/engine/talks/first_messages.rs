@@ -20,7 +20,8 @@ use crate::{
 };
 
 /// Before the author. Each other person has one entry. This person has one for each talk.
-const RECEIVED: RecordKey<ReceivedMessages> = record_key("first-message/");
+const RECEIVED: RecordKey<ReceivedMessages> = record_key(PREFIX);
+pub(super) const PREFIX: &str = "first-message/";
 
 /// Most messages of one person that travel so.
 pub(crate) const MESSAGES_MAX: usize = 20;
@@ -326,7 +327,7 @@ impl LocalEntries {
             return Ok(false);
         }
         // It has no end: the messages of an accepted talk stay until it opens.
-        self.set(key(), Some(&merged), None).await?;
+        self.overwrite(key(), Some(&merged)).await?;
         Ok(true)
     }
 
@@ -382,7 +383,7 @@ impl LocalEntries {
         };
         match change(known.clone()) {
             Some(new) if new == known => Ok(()),
-            new => self.set(key(), new.as_ref(), None).await,
+            new => self.overwrite(key(), new.as_ref()).await,
         }
     }
 

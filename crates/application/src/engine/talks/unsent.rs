@@ -13,7 +13,8 @@ use crate::{
 };
 
 /// Before the other person and the time. Not expendable: it may be the only copy of the message.
-const UNSENT: RecordKey<UnsentMessage> = record_key("waiting-line/");
+const UNSENT: RecordKey<UnsentMessage> = record_key(PREFIX);
+pub(super) const PREFIX: &str = "waiting-line/";
 
 /// An own post that its talk does not take yet.
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -62,12 +63,12 @@ impl LocalEntries {
     /// Stores a message, in place of its earlier version.
     pub(crate) async fn store_unsent(&self, message: &UnsentMessage) -> Result<(), StoreError> {
         let _one_at_a_time = self.writing.lock().await;
-        self.set(message.key(), Some(message), None).await
+        self.overwrite(message.key(), Some(message)).await
     }
 
     pub(crate) async fn forget_unsent(&self, message: &UnsentMessage) -> Result<(), StoreError> {
         let _one_at_a_time = self.writing.lock().await;
-        self.set(message.key(), None, None).await
+        self.overwrite(message.key(), None).await
     }
 }
 

@@ -30,6 +30,8 @@ pub(super) struct Inventory {
     overwritten: BTreeSet<FileKey>,
     /// The private files that no author can give again.
     last_copies: BTreeSet<FileKey>,
+    /// The files that belong into a backup: an event names them that does not disappear.
+    pub(super) lasting: BTreeSet<FileId>,
     pub(super) preview_bytes: u64,
 }
 
@@ -130,8 +132,11 @@ impl Inventory {
             overwritten.remove(&named.key);
         }
         let private = private_topics(book).await?;
+        let lasting = uses.iter().filter(|named| !named.is_disappearing);
+        let lasting = BTreeSet::from_iter(lasting.map(|named| named.key.file));
         Ok(Self {
             records,
+            lasting,
             last_copies: find_last_copies(book, authors, &private, &uses).await?,
             private,
             overwritten,

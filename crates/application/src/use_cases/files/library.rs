@@ -203,7 +203,7 @@ impl Library {
 
     /// Removes the files of a topic that no event names, after the user has deleted something there.
     pub(crate) async fn release(&self, topic: TopicId) -> Result<Vec<FileKey>, Failure> {
-        let grace_ms = |of| (of == topic).then_some(0);
+        let grace_ms = |key: FileKey| (key.topic == topic).then_some(0);
         let removed = self.remove_unused(grace_ms).await?.removed;
         if !removed.is_empty() {
             self.tidy_claims(&self.index.all_file_records(None).await?)
@@ -212,11 +212,11 @@ impl Library {
         Ok(removed)
     }
 
-    /// Removes the files that no event names. Own ones first stay for the grace period of their topic, and for good
-    /// where it has none.
+    /// Removes the files that no event names. Own ones first stay for their grace period, and for good if
+    /// they have none.
     pub(super) async fn remove_unused(
         &self,
-        grace_ms: impl Fn(TopicId) -> Option<u64>,
+        grace_ms: impl Fn(FileKey) -> Option<u64>,
     ) -> Result<Sweep, Failure> {
         let now = self.now();
         let mut due = Vec::new();
@@ -229,7 +229,7 @@ impl Library {
             ..
         } in self.index.unused_file_records().await?
         {
-            match (grace_ms(key.topic), unused_since) {
+            match (grace_ms(key), unused_since) {
                 _ if key.topic == NO_TOPIC || self.room.is_pinned(&key) => {}
                 (grace, _) if !is_own || grace == Some(0) => due.push(key),
                 (None, _) => {}

@@ -222,6 +222,7 @@ impl Library {
                 used -= item.bytes();
                 evicted.extend(item.records.iter().map(|record| record.key));
             }
+            private.retain(|file| inventory.lasting.contains(file));
             self.back_up(private).await;
             self.discard(&evicted, FileChange::Evict).await?;
         }

@@ -218,6 +218,10 @@ impl Driver {
 
     fn drive(&mut self, input: Input) {
         let now = self.jobs.ports.clock.now();
+        if let Input::Connected(_, Some(date)) = &input {
+            let ahead_ms = date.0.wrapping_sub(now.unix.0).cast_signed();
+            self.jobs.engine.second_clock().record(ahead_ms, now);
+        }
         for effect in self.machine.handle(input, now) {
             self.carry_out(effect);
         }

@@ -4,12 +4,13 @@
 //! copy there. The copy expires and their own writes do not, which tells the two apart. Must never read a
 //! copy back: its name may belong to another topic by then.
 
-use kukuri_domain::{EntryKey, EntryValue, EventId, SignedEvent, TopicId};
+use kukuri_domain::{EntryKey, EntryValue, EventId, SignedEvent, TopicId, UnixMs};
 
 use super::{PENDING, Reader, Writer, text_of};
 use crate::{
     Failure,
     engine::{EntryWrite, TopicHandle},
+    use_cases::device_record::Record,
 };
 
 const BY_ID: &str = "topic-draft/";
@@ -92,5 +93,22 @@ impl Writer {
         text: &str,
     ) -> Result<(), Failure> {
         self.set(shared, &key_of(topic, thread), text).await
+    }
+
+    /// Erases the replaced drafts that were never shared, and those that left the sync set by `until`.
+    pub(crate) async fn erase_replaced_drafts(&self, until: Option<UnixMs>) -> Result<(), Failure> {
+        let local = self.engine.local();
+        local.erase_replaced(PENDING.join(BY_ID).name()).await?;
+        let Some(until) = until else { return Ok(()) };
+        let record = Record::load(self.ports.book.as_ref()).await?;
+        for topic in record.topics.into_keys() {
+            for prefix in [BY_ID, BY_NAME] {
+                self.ports
+                    .store
+                    .erase_replaced(topic, prefix, until)
+                    .await?;
+            }
+        }
+        Ok(())
     }
 }

@@ -1,5 +1,6 @@
 //! Recoveries on fake ports.
 
+mod deletions;
 mod evidence;
 mod exposed_invites;
 mod gate;

@@ -14,7 +14,7 @@ use crate::{
 
 impl Device {
     /// The thief comes back by the owner key, and ignores the notice.
-    async fn break_in(&self) {
+    pub(super) async fn break_in(&self) {
         let returned = self.client.return_as_owner(name("family")).await;
         returned.expect("he has the owner key");
         sleep(OUTAGE).await;

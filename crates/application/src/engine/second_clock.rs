@@ -1,0 +1,103 @@
+//! The present, as far as a second clock has confirmed it.
+//!
+//! One hour under a clock that is a year ahead must not erase the messages that would expire in that year. From the last
+//! agreement on, only monotonic time counts, so a later jump of the wall clock changes nothing.
+
+use std::sync::{Mutex, MutexGuard, PoisonError};
+
+use kukuri_domain::{Now, UnixMs, limits::EVENT_FUTURE_MS_MAX};
+use tokio::sync::Notify;
+
+use crate::ports::Clock;
+
+#[derive(Debug, Default)]
+pub(crate) struct SecondClock {
+    /// The last agreement, with the earlier of the two wall times.
+    last: Mutex<Option<Now>>,
+    caught_up: Notify,
+}
+
+impl SecondClock {
+    /// Records that the clock of a member or a relay is so far ahead of our `now`, if the two agree.
+    pub(crate) fn record(&self, ahead_ms: i64, now: Now) {
+        let theirs = UnixMs(now.unix.0.saturating_add_signed(ahead_ms));
+        if !agree(theirs, now.unix) {
+            return;
+        }
+        let unix = theirs.min(now.unix);
+        let earlier = self.last().replace(Now { unix, ..now });
+        if earlier.is_none_or(|earlier| !agree(advance(earlier, now), now.unix)) {
+            self.caught_up.notify_one();
+        }
+    }
+
+    /// A time that has passed by both clocks. `None` if no second clock has agreed since the start.
+    pub(crate) fn agreed_now(&self, clock: &dyn Clock) -> Option<UnixMs> {
+        let now = clock.now();
+        if clock.is_synchronised() == Some(true) {
+            return Some(now.unix);
+        }
+        self.last().map(|last| advance(last, now).min(now.unix))
+    }
+
+    /// Waits for the first agreement after a start, a sleep or a jump of the clock. Cancel safe.
+    pub(crate) async fn caught_up(&self) {
+        self.caught_up.notified().await;
+    }
+
+    fn last(&self) -> MutexGuard<'_, Option<Now>> {
+        self.last.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+/// Whether two clocks are near enough to take each other's events.
+fn agree(one: UnixMs, other: UnixMs) -> bool {
+    one.0.abs_diff(other.0) <= EVENT_FUTURE_MS_MAX
+}
+
+/// The wall time of `then`, plus the monotonic time since.
+fn advance(then: Now, now: Now) -> UnixMs {
+    UnixMs(then.unix.0 + now.mono_ms.saturating_sub(then.mono_ms))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::testing::clock::ManualClock;
+
+    const START: u64 = 1_800_000_000_000;
+    const YEAR_MS: u64 = 365 * 24 * 60 * 60_000;
+
+    #[test]
+    fn a_jump_of_one_clock_does_not_move_the_agreed_time_forward() {
+        let clock = ManualClock::new(UnixMs(START));
+        let second = SecondClock::default();
+        second.record(YEAR_MS.cast_signed(), clock.now());
+        assert_eq!(second.agreed_now(&clock), None);
+
+        second.record(-7, clock.now());
+        clock.advance(10);
+        clock.set(UnixMs(START + YEAR_MS));
+        second.record(-YEAR_MS.cast_signed(), clock.now());
+        assert_eq!(second.agreed_now(&clock), Some(UnixMs(START + 3)));
+
+        clock.set(UnixMs(START - YEAR_MS));
+        assert_eq!(second.agreed_now(&clock), Some(UnixMs(START - YEAR_MS)));
+    }
+
+    #[test]
+    fn a_time_server_is_a_second_clock() {
+        struct Synchronised;
+        impl Clock for Synchronised {
+            fn now(&self) -> Now {
+                ManualClock::new(UnixMs(START)).now()
+            }
+
+            fn is_synchronised(&self) -> Option<bool> {
+                Some(true)
+            }
+        }
+        let agreed = SecondClock::default().agreed_now(&Synchronised);
+        assert_eq!(agreed, Some(UnixMs(START)));
+    }
+}

@@ -1,0 +1,56 @@
+//! Whose deletions a thief may have written. They hide their messages, and erase nothing.
+
+use std::collections::BTreeSet;
+
+use kukuri_domain::{AuthorId, TopicId, topic::Visibility};
+
+use super::{Recovery, still_in::still_in};
+use crate::Failure;
+
+/// People, each in a topic.
+type People = BTreeSet<(TopicId, AuthorId)>;
+
+impl Recovery {
+    /// Those of `people` of whose lost device their topic warns, or who have recreated it. `None` if that cannot be
+    /// told, because a joined private topic does not run.
+    pub(crate) async fn find_robbed(&self, mut people: People) -> Result<Option<People>, Failure> {
+        if people.is_empty() {
+            return Ok(Some(people));
+        }
+        let me = self.ports.identity.author();
+        let topics = self.devices.private_topics().await;
+        let own = Box::pin(self.find_thefts()).await?.readable;
+        let mut robbed = People::from_iter(own.into_iter().map(|topic| (topic, me)));
+        for warning in still_in(&topics, me) {
+            robbed.insert((warning.topic_id, warning.person.pubkey));
+        }
+        for dispute in self.list_disputes_in(&topics).await? {
+            robbed.insert((dispute.topic, dispute.person));
+        }
+        for talk in self.list_talks_with_lost_device().await? {
+            robbed.insert((talk.topic, talk.person));
+        }
+        let offers = self.notices().list_offers().await?;
+        let dismissed = self.devices.preferences.reader().await?.dismissed().await?;
+        // The events of somebody who is shut out lie in the topic beside theirs.
+        let named = people.iter().flat_map(|(topic, _)| [*topic, topic.aside()]);
+        let named = BTreeSet::from_iter(named);
+        for topic in named {
+            let mut claims = self.notices().claims_on(topic, &offers).await?;
+            claims.retain(|claim| !dismissed.contains(&claim.event));
+            robbed.extend(claims.iter().map(|claim| (topic, claim.by)));
+        }
+        people.retain(|&(topic, person)| {
+            robbed.contains(&(topic, person)) || robbed.contains(&(topic.aside(), person))
+        });
+
+        // Last, so that it also notices a node that has begun to stop.
+        let mut joined = self.ports.book.list_joined().await?;
+        joined.retain(|topic| topic.visibility == Visibility::Private);
+        let has_seen_all = joined.iter().all(|joined| {
+            topics.iter().any(|topic| topic.id() == joined.id)
+                && self.engine.topic(&joined.id).is_some()
+        });
+        Ok(has_seen_all.then_some(people))
+    }
+}

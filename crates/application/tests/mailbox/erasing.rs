@@ -1,0 +1,141 @@
+//! Erasing on whole nodes: with wrong clocks, several devices, backups and parcels.
+
+use kukuri_application::{
+    client::{FileForm, ReadQuery},
+    views::Loss,
+};
+use kukuri_domain::{EventId, FileId, TopicName};
+use tokio::time::sleep;
+
+use crate::support::*;
+
+async fn pass_minutes(minutes: u32) {
+    sleep(minutes * 60 * SECOND).await;
+}
+
+impl Person {
+    /// Whether any stored event has this text, shown or not.
+    fn stores(&self, text: &str) -> bool {
+        let events = self.profile.store().all_events();
+        events.iter().any(|event| event.to_json().contains(text))
+    }
+
+    fn has(&self, file: FileId) -> bool {
+        self.profile.files().bytes_of(file).is_some()
+    }
+
+    async fn say_with_file(&self, text: &str) -> (EventId, FileId) {
+        let path = format!("/{text}.txt");
+        self.profile.files().add_user_file(&path, text.to_owned());
+        let post = self
+            .client()
+            .publish(home(), text, None, vec![FileForm::new(path)])
+            .await;
+        let post = post.expect("posted");
+        settle().await;
+        (post.event.id(), post.files[0].id)
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_late_edit_of_a_paired_device_is_deleted_and_erased_too() {
+    let world = World::default();
+    let [mut mika, mut jun] = world.family().await;
+    let mut phone = world.pair(&mika).await;
+    let (id, file) = mika.say_with_file("the code").await;
+    phone.stop().await;
+    mika.client().delete(home(), id).await.expect("deleted");
+    settle().await;
+    assert!(!mika.has(file) && jun.has(file));
+    mika.stop().await;
+    jun.stop().await;
+    world.start(&mut phone).await;
+    phone
+        .client()
+        .edit(home(), id, "the code again")
+        .await
+        .expect("edited");
+    world.start(&mut mika).await;
+    world.start(&mut jun).await;
+    pass_minutes(25).await;
+    for device in [&mika, &phone, &jun] {
+        assert!(!device.stores("the code") && !device.has(file));
+        assert!(device.client().posts(home(), vec![id]).await.expect("read")[0].is_erased);
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_restored_device_erases_what_was_deleted_since_its_backup() {
+    let world = World::default();
+    let [mika, mut jun] = world.family().await;
+    let id = mika.say("the code").await;
+    settle().await;
+    let backup = world.back_up(&jun).await;
+    jun.stop().await;
+    mika.client().delete(home(), id).await.expect("deleted");
+    let jun = world.restore(backup, Loss::default()).await;
+    assert!(jun.stores("the code"));
+    pass_minutes(22).await;
+    assert!(!jun.stores("the code"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_replaced_draft_goes_at_once_or_when_it_has_left_the_sync_set() {
+    let world = World::default();
+    let [mut mika] = world.family().await;
+    let write = async |device: &Person, text: &str| {
+        device
+            .client()
+            .set_draft(home(), None, text)
+            .await
+            .expect("saved");
+    };
+    write(&mika, "never shared").await;
+    write(&mika, "was shared").await;
+    assert!(!mika.stores("never shared"));
+    let mut phone = world.pair(&mika).await;
+    write(&mika, "still wanted").await;
+    settle().await;
+    for (days, is_stored) in [(29, true), (2, false)] {
+        mika.stop().await;
+        phone.stop().await;
+        pass_days(days).await;
+        world.start(&mut mika).await;
+        world.start(&mut phone).await;
+        pass_minutes(2).await;
+        for device in [&mika, &phone] {
+            assert_eq!(device.stores("was shared"), is_stored);
+            let draft = device.client().draft(home(), None).await.expect("read");
+            assert_eq!(draft.as_deref(), Some("still wanted"));
+        }
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_merged_note_is_erased_in_the_notes_that_it_came_from_too() {
+    let world = World::default();
+    let notes: TopicName = "@me".parse().expect("a name");
+    let [mut mika] = world.family().await;
+    let mut phone = world.pair(&mika).await;
+    mika.stop().await;
+    phone.stop().await;
+    for (device, text) in [(&mut mika, "buy milk"), (&mut phone, "the code")] {
+        let write = async |device: &Person| {
+            device.client().talk(device.author).await.expect("opened");
+            device.say_in(&notes, text).await;
+        };
+        world.sit(device, write).await;
+    }
+    world.start(&mut mika).await;
+    world.start(&mut phone).await;
+    pass_minutes(5).await;
+    assert_eq!(mika.texts_in(&notes).await, ["buy milk", "the code"]);
+    let newest = mika.client().read(ReadQuery::newest(&notes, 1)).await;
+    let id = newest.expect("read").posts[0].event.id();
+    mika.client().delete(&notes, id).await.expect("deleted");
+    pass_minutes(25).await;
+    for device in [&mika, &phone] {
+        assert_eq!(device.texts_in(&notes).await, ["buy milk"]);
+        assert!(!device.stores("the code"));
+    }
+}
