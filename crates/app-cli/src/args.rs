@@ -1049,6 +1049,7 @@ mod messages;
 mod quotes;
 mod shared;
 mod shell;
+mod timer;
 mod topics;
 mod web;
 
@@ -1073,6 +1074,7 @@ pub use mailbox::MailboxArgs;
 pub use messages::{ForwardArgs, NoteArgs, PinArgs};
 pub use quotes::QuoteArgs;
 pub use shell::{ShellCommand, ShellLine};
+pub use timer::TimerArgs;
 pub use topics::{
     AcceptArgs, AdminCommand, ConfirmArgs, InviteArgs, InvitesCommand, MoveArgs, OwnerArgs,
     RemakeArgs, RemoveArgs, TopicCommand,

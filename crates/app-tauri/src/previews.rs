@@ -88,7 +88,7 @@ mod tests {
             });
         }
         let files = &app.draft_files;
-        let post = files.post(&client, lobby(), "", None, choices);
+        let post = files.post(&client, lobby(), "", None, choices, None);
         let post = post.await.expect("posted");
         let picture = post.files[0].id;
         let svg = post.files[1].id;

@@ -46,6 +46,7 @@ pub(crate) mod recovery;
 pub mod rescue;
 pub(crate) mod scope;
 pub(crate) mod talks;
+pub(crate) mod timer;
 pub(crate) mod topic_views;
 pub(crate) mod topics;
 pub(crate) mod unconfirmed;

@@ -29,6 +29,7 @@ mod people;
 mod preferences;
 mod presence;
 mod process;
+mod timer;
 mod topics;
 
 use std::{collections::BTreeMap, net::SocketAddr, ops::Range};
@@ -103,6 +104,7 @@ pub use people::{ContactView, NameMark, PersonView};
 pub use preferences::{Changed, NotificationView, NotifyLevel, TopicPreferences};
 pub use presence::{PersonPresence, PresenceView, ReadView, TypingView};
 pub use process::ProcessView;
+pub use timer::TimerView;
 pub use topics::{LeavePreview, LeftTopicView, LimitsView, LinkPreview, NamedTopic, SyncView};
 
 /// Something that happened in a topic, told to subscribers.
@@ -122,8 +124,8 @@ pub enum TopicEvent {
         /// How it came.
         arrival: Arrival,
     },
-    /// What is shown with a post changed: answers, reactions, its pin, its deletion, or whether the reader keeps
-    /// it. It is to be read again.
+    /// What is shown with a post changed: answers, reactions, its pin, its deletion, its end, or whether the
+    /// reader keeps it. It is to be read again.
     PostChanged {
         /// Which.
         id: EventId,
@@ -361,6 +363,14 @@ pub struct PostView {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_erased: bool,
+    /// When it disappears.
+    #[serde(
+        default,
+        with = "json::time_option",
+        skip_serializing_if = "Option::is_none"
+    )]
+    #[cfg_attr(feature = "typescript", ts(optional, type = "string"))]
+    pub expires_at: Option<UnixMs>,
     /// What its author made of it since.
     #[serde(default)]
     pub edited: Option<EditedView>,
@@ -424,6 +434,14 @@ pub struct ParentView {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<MediaKind>>", optional))]
     pub files: Vec<MediaKind>,
+    /// When it disappears, and this line with it.
+    #[serde(
+        default,
+        with = "json::time_option",
+        skip_serializing_if = "Option::is_none"
+    )]
+    #[cfg_attr(feature = "typescript", ts(optional, type = "string"))]
+    pub expires_at: Option<UnixMs>,
 }
 
 /// Whether the post that a reply names can be shown.
@@ -440,6 +458,9 @@ pub enum ParentState {
     /// The reader has muted its author.
     Muted,
 }
+
+/// The year 9999. An author may sign a later end, which JSON could not hold as a time.
+const LATEST_END: UnixMs = UnixMs(253_370_764_800_000);
 
 /// Most characters of a line that stands for a post.
 const LINE_CHARS_MAX: usize = 200;
@@ -505,6 +526,7 @@ impl PostView {
         Self {
             author: event.author().into(),
             is_erased: event.is_erased(),
+            expires_at: event.expires_at().map(|end| end.min(LATEST_END)),
             files: FileView::all_of(&event),
             external_files: Vec::from_iter(event.external_files().into_iter().map(str::to_owned)),
             event,
@@ -832,6 +854,18 @@ pub struct TopicView {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub mailbox: Option<Box<MailboxView>>,
+    /// The timer of new messages; absent while it is off.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub timer: Option<Box<TimerView>>,
+    /// The last change of the timer, if another device made it and the user has not seen it here.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "typescript", ts(optional))]
+    pub timer_change: Option<Box<TimerView>>,
+    /// Messages of this device that disappeared before every member had confirmed them. Absent if there are none.
+    #[serde(default, skip_serializing_if = "is_zero")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<u64>", optional))]
+    pub expired_unconfirmed: u64,
     /// The founder whom the user follows in a public topic.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]

@@ -263,8 +263,9 @@ impl DraftFiles {
         text: &str,
         reply_to: Option<EventId>,
         choices: Vec<FileChoice>,
+        timer_ms: Option<u64>,
     ) -> Result<PostView, AppError> {
-        let publish = |forms| client.publish(topic, text, reply_to, forms);
+        let publish = |forms| client.publish_with_timer(topic, text, reply_to, forms, timer_ms);
         self.post_by(choices, publish).await
     }
 

@@ -289,6 +289,11 @@ macro_rules! event_fields {
                 membership::Member::of(&self.0, self.order())
             }
 
+            /// The time at which it ends by itself (NIP-40).
+            pub fn expires_at(&self) -> Option<UnixMs> {
+                self.member().until
+            }
+
             /// Whether it has ended by itself at `now`, as it says (NIP-40).
             pub fn has_expired(&self, now: UnixMs) -> bool {
                 self.member().until.is_some_and(|until| until <= now)

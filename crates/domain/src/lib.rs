@@ -27,6 +27,7 @@ pub mod search;
 mod secret_text;
 mod text_form;
 pub mod time;
+pub mod timer;
 pub mod topic;
 pub mod wire;
 

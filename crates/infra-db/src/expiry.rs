@@ -93,3 +93,19 @@ pub(crate) const COUNTED: &str = concat!(
     ended_posts!("e.", "?2"),
     " AND t.until <= ?2"
 );
+
+/// The posts of all topics that expire between two times, each with its end and its `until`.
+pub(crate) const EXPIRING: &str = concat!(
+    "SELECT t.topic, e.id, 1000 * ",
+    end!("e."),
+    ", t.until
+    FROM events e
+    CROSS JOIN topic_totals totals
+    CROSS JOIN topic_events t
+        ON t.topic = totals.topic AND t.created_at = e.created_at AND t.ms = e.ms AND t.id = e.id
+    WHERE ",
+    ended_posts!("e.", "?2"),
+    " AND ",
+    end!("e."),
+    " > ?1 / 1000 AND t.until <= ?2"
+);

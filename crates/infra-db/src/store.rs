@@ -52,6 +52,7 @@ mod tests {
             log::HELD,
             log::COUNT,
             expiry::COUNTED,
+            expiry::EXPIRING,
             log::UNSENT,
             log::OWN,
             log::OWN_EVENTS,

@@ -71,8 +71,8 @@ pub use store::{ARRIVALS_PER_MS, StoredArrivals, next_arrival};
 pub use store::{
     AuthorBehind, BookmarkRecord, COMPLETE_SHOWN_MAX, Commit, DATED_AHEAD_COUNTED_MAX,
     DELETED_SHOWN_MS, EDITS_DELETED_MAX, Edited, EntryPage, EntryStore, EventLog, EventStore,
-    InboxItem, InboxReason, LISTED_POSTS_MAX, LISTED_POSTS_MIN, LastReply, Limits, Origin,
-    OwnEvents, Page, PostState, PreferenceStore, REACTIONS_COUNTED_MAX, REACTORS_NAMED_MAX,
+    ExpiringPost, InboxItem, InboxReason, LISTED_POSTS_MAX, LISTED_POSTS_MIN, LastReply, Limits,
+    Origin, OwnEvents, Page, PostState, PreferenceStore, REACTIONS_COUNTED_MAX, REACTORS_NAMED_MAX,
     RECEIVED_SEARCHED_MAX, REPLIES_COUNTED_MAX, ReactionCount, Reading, Readings, Receipt,
     ReconcileError, ReplySummary, SearchHit, StoreError, StoreTrouble, StoredBookmark, StoredEntry,
     StoredEvent, StoredPost, StoredProfile, StoredQuote, Timeline, TopicSummary, Writer,

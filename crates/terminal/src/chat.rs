@@ -15,6 +15,7 @@ mod output;
 mod own_posts;
 mod posts;
 mod shown;
+mod timer;
 
 use std::{collections::BTreeSet, time::Duration};
 
@@ -51,6 +52,7 @@ use mailbox::MailboxWatch;
 use members::{Arrival as MemberArrival, Members, News};
 use own_posts::OwnPosts;
 use shown::Shown;
+use timer::TimerWatch;
 
 pub use files::CopyFile;
 pub use output::{Output, open_terminal};
@@ -97,6 +99,7 @@ pub struct Chat {
     key_requests: KeyRequests,
     community: community::Told,
     mailbox: MailboxWatch,
+    timer: TimerWatch,
     own: OwnPosts,
     transfers: Transfers,
     members: Members,
@@ -167,6 +170,7 @@ impl Chat {
             key_requests: KeyRequests::default(),
             community: community::Told::default(),
             mailbox: MailboxWatch::default(),
+            timer: TimerWatch::default(),
             own: OwnPosts::default(),
             transfers: Transfers::new(copy),
             members: Members::default(),
@@ -198,6 +202,7 @@ impl Chat {
                 () = guard.asked() => Step::Signal,
                 () = sleep_until(due.unwrap_or_else(Instant::now)), if due.is_some() => Step::Due,
             };
+            self.drop_ended_posts().await?;
             if let Some(ended) = self.handle(step).await? {
                 return self.end(ended).await;
             }
@@ -235,7 +240,7 @@ impl Chat {
         self.tell_members();
         self.show_key_requests().await;
         self.mailbox.listen(&self.client, joined).await;
-        self.show_mailbox().await;
+        self.show_notices().await;
         Ok(events)
     }
 
@@ -264,8 +269,8 @@ impl Chat {
         match marking.await {
             // A topic that was left is not known here any more.
             Err(failure) if self.has_left && failure.code == Code::NotJoined => Ok(()),
-            // The newest is an own line that waits for its talk to open.
-            Err(failure) if self.is_talk && failure.code == Code::NoEvent => Ok(()),
+            // The newest is an own line that waits for its talk to open, or it has disappeared.
+            Err(failure) if failure.code == Code::NoEvent => Ok(()),
             marked => marked,
         }
     }
@@ -306,7 +311,7 @@ impl Chat {
                 None => return Err(Failure::closed()),
             },
             Step::Transfer(ended) => self.finish_transfer(*ended),
-            Step::Mailbox => self.show_mailbox().await,
+            Step::Mailbox => self.show_notices().await,
             Step::Due => self.take_due().await?,
         }
         let has_time_left = self.leaving_by.is_none_or(|by| Instant::now() < by);
@@ -357,7 +362,7 @@ impl Chat {
             let _ = self.client.set_active(true).await;
         }
         if !self.has_commands {
-            self.post(line).await?;
+            self.post(line, line).await?;
         } else if let Some(kind) = self.hold_back(text) {
             let failure = Failure::secret_in_post(kind);
             self.output.complain(failure::shown(&failure).trim_end());
@@ -367,11 +372,11 @@ impl Chat {
                 topic = self.topic
             ));
         } else if let Some(rest) = text.strip_prefix("//") {
-            self.post(&format!("/{rest}")).await?;
+            self.post(&format!("/{rest}"), line).await?;
         } else if text.starts_with('/') {
             return Ok(self.command(text).await);
         } else {
-            self.post(line).await?;
+            self.post(line, line).await?;
         }
         Ok(None)
     }
@@ -386,8 +391,13 @@ impl Chat {
 
     /// Posts. What is wrong with this post alone is told; a database that takes no posts ends a
     /// chat through pipes, whose lines would be lost one by one.
-    async fn post(&mut self, text: &str) -> Result<(), Failure> {
-        match self.client.post(&self.topic, text).await {
+    async fn post(&mut self, text: &str, typed: &str) -> Result<(), Failure> {
+        let timer_ms = self.shown_timer_ms();
+        let posted = self
+            .client
+            .publish_with_timer(&self.topic, text, None, Vec::new(), timer_ms)
+            .await;
+        match posted {
             Ok(posted) => {
                 self.show_own(posted);
                 self.look_for_first_messages().await
@@ -399,6 +409,7 @@ impl Chat {
                     return Err(failure);
                 }
                 self.refuse(&failure);
+                self.restore_if_timer_changed(&failure, typed).await;
                 Ok(())
             }
         }

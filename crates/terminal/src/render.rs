@@ -36,6 +36,7 @@ mod sent;
 mod standing;
 mod sync;
 mod talks;
+pub mod timer;
 mod words;
 
 use chrono::{DateTime, Days, NaiveDate, TimeZone};
@@ -294,6 +295,9 @@ impl<Tz: TimeZone> Render<Tz> {
         }
         if let Some(state) = community::post_state(post) {
             add(state);
+        }
+        if let Some(end) = self.end_of(post) {
+            add(end);
         }
         if self.seen.removals.is_late(post) {
             add(say!(

@@ -79,6 +79,7 @@ struct Shared {
 
 #[derive(Debug)]
 struct State {
+    prompt: String,
     line: Line,
     columns: usize,
     /// Whether the terminal is ours; afterwards lines are printed plainly.
@@ -97,6 +98,7 @@ impl Screen {
         execute!(io::stdout(), EnableBracketedPaste)?;
         let columns = terminal::size().map_or(COLUMNS_DEFAULT, |(columns, _)| usize::from(columns));
         let state = State {
+            prompt: PROMPT.to_owned(),
             line: Line::default(),
             columns,
             active: true,
@@ -164,6 +166,31 @@ impl Screen {
             state.replaceable = None;
         }
         state.redraw(&listed);
+    }
+
+    /// Shows a label before the prompt, or none.
+    pub(crate) fn label_prompt(&self, label: Option<&str>) {
+        let mut state = self.state();
+        state.prompt =
+            label.map_or_else(|| PROMPT.to_owned(), |label| format!("[{label}] {PROMPT}"));
+        state.redraw("");
+    }
+
+    /// Puts a line that was not sent back before what was typed since.
+    pub(crate) fn restore_line(&self, text: &str) {
+        let mut state = self.state();
+        state.line.home();
+        state.line.insert(text);
+        state.redraw("");
+    }
+
+    /// Clears the screen, its scrollback, and the lines that the arrow keys bring back.
+    pub(crate) fn forget_all(&self) {
+        let mut state = self.state();
+        state.line.clear_history();
+        state.clear();
+        write_out(b"\x1b[3J");
+        state.redraw("");
     }
 
     /// Columns of the terminal.
@@ -279,9 +306,9 @@ impl State {
             bytes.push_str(line);
             bytes.push_str("\r\n");
         }
-        let prompt = text::width(PROMPT);
+        let prompt = text::width(&self.prompt);
         let view = self.line.view(self.columns.saturating_sub(prompt));
-        bytes.push_str(PROMPT);
+        bytes.push_str(&self.prompt);
         bytes.push_str(&view.shown);
         bytes.push_str(&format!("\r\x1b[{}C", prompt + view.cursor));
         bytes
@@ -447,6 +474,7 @@ mod tests {
         let mut line = Line::default();
         line.insert(typed);
         State {
+            prompt: PROMPT.to_owned(),
             line,
             columns,
             active: true,

@@ -78,7 +78,7 @@ commands! {
     "init_p2p" State {}
     "notifies" Notifies { topic: TopicRef, post: EventId }
     "play" Play { topic: TopicRef, file: FileId }
-    "post_files" PostFiles { topic: TopicRef, text: String, reply_to: Option<EventId>, files: Vec<FileChoice> }
+    "post_files" PostFiles { topic: TopicRef, text: String, reply_to: Option<EventId>, files: Vec<FileChoice>, timer_ms: Option<u64> }
     "rotate_topic_secret" Rotate { topic: TopicRef }
     "session" Session {}
     "set_photo" SetPhoto { topic: Option<TopicRef>, n: u64, crop: Crop }
@@ -187,9 +187,11 @@ async fn run(
             text,
             reply_to,
             files,
+            timer_ms,
         } => {
             let key = key.map_or_else(|| RequestKey::new(browser.clone(), random_name()), Ok)?;
-            let publish = |files| client.post_once(&key, &topic, &text, reply_to, files);
+            let publish =
+                |files| client.post_once_with_timer(&key, &topic, &text, reply_to, files, timer_ms);
             match drafts.post_by(files, publish).await {
                 Ok(post) => post,
                 // The first try of a repeated request has used the files up.

@@ -1533,6 +1533,10 @@ export type FoundView = {
   reactions: Array<ReactionView>;
   /** When its author took it back; then its text is not to be shown. */
   deleted_at: string | null;
+  /** Whether this device has erased it after its deletion. Its event then has no content, and does not verify. */
+  is_erased?: boolean;
+  /** When it disappears. */
+  expires_at?: string;
   /** What its author made of it since. */
   edited: EditedView | null;
   /** Since when the reader keeps it. */
@@ -2130,6 +2134,10 @@ export type NodeEvent = {
     reactions: Array<ReactionView>;
     /** When its author took it back; then its text is not to be shown. */
     deleted_at: string | null;
+    /** Whether this device has erased it after its deletion. Its event then has no content, and does not verify. */
+    is_erased?: boolean;
+    /** When it disappears. */
+    expires_at?: string;
     /** What its author made of it since. */
     edited: EditedView | null;
     /** Since when the reader keeps it. */
@@ -2495,6 +2503,8 @@ export type ParentView = {
   line: string;
   /** The kinds of its files, if it has no text. `line` then names the first of them. */
   files?: Array<MediaKind>;
+  /** When it disappears, and this line with it. */
+  expires_at?: string;
 };
 
 /** The kind of path that packets to a peer take. */
@@ -2624,6 +2634,10 @@ export type PostView = {
   reactions: Array<ReactionView>;
   /** When its author took it back; then its text is not to be shown. */
   deleted_at: string | null;
+  /** Whether this device has erased it after its deletion. Its event then has no content, and does not verify. */
+  is_erased?: boolean;
+  /** When it disappears. */
+  expires_at?: string;
   /** What its author made of it since. */
   edited: EditedView | null;
   /** Since when the reader keeps it. */
@@ -3543,6 +3557,16 @@ export type TicketView = {
   has_meeting_place: boolean;
 };
 
+/** A setting of the timer. */
+export type TimerView = {
+  /** The lifetime of new messages; 0 if the timer was switched off. */
+  duration_ms: number;
+  /** The member who chose it. */
+  by: AuthorView;
+  /** The write that set it. */
+  revision: EventId;
+};
+
 /** A file, and a topic for which it is here. */
 export type TopicFile = {
   /** The topic. */
@@ -3624,6 +3648,12 @@ export type TopicView = {
   replaces?: ReplacesView;
   /** Its mailbox; absent if this device uses no relay for it, and nobody proposes one. */
   mailbox?: MailboxView;
+  /** The timer of new messages; absent while it is off. */
+  timer?: TimerView;
+  /** The last change of the timer, if another device made it and the user has not seen it here. */
+  timer_change?: TimerView;
+  /** Messages of this device that disappeared before every member had confirmed them. Absent if there are none. */
+  expired_unconfirmed?: number;
   /** The founder whom the user follows in a public topic. */
   founder?: AuthorView;
   /** The id of that founder's circle topic. */
@@ -3715,6 +3745,8 @@ export type UnconfirmedMessage = {
   lacking: Array<AuthorView>;
   /** Whether any member has. */
   is_confirmed_by_any: boolean;
+  /** When it disappears. */
+  expires_at?: string;
 };
 
 /** A relay that has failed the trial. */
@@ -3846,7 +3878,7 @@ export type Commands = {
   /** The bytes of a video, of sound or of a GIF in a private topic. */
   play_file: { args: { topic: TopicRef; file: FileId }; result: ArrayBuffer };
   /** Posts with files of a draft. Success frees their numbers, and a failure keeps them. */
-  post_files: { args: { topic: TopicRef; text: string; reply_to: EventId | null; files: Array<FileChoice> }; result: PostView };
+  post_files: { args: { topic: TopicRef; text: string; reply_to: EventId | null; files: Array<FileChoice>; timer_ms: number | null }; result: PostView };
   /** Makes a request with the method and parameters of the control socket. */
   request: { args: { method: string; params: unknown }; result: unknown };
   /** Brings back the profile of the opened backup. The lost devices are removed. */
@@ -4126,9 +4158,9 @@ export type Requests = {
   "pin.set": { args: { topic: TopicRef; id: EventId; is_pinned: boolean }; result: SentView | null };
   /**
    * Posts, or answers the post `reply_to`. The node copies the `files` before it answers; with files the
-   * text may be empty. No front end may name any.
+   * text may be empty. No front end may name any. `timer_ms` is the timer that the user was shown, 0 for none.
    */
-  "post": { args: { topic: TopicRef; text: string; reply_to: EventId | null }; result: PostView };
+  "post": { args: { topic: TopicRef; text: string; reply_to: EventId | null; timer_ms: number | null }; result: PostView };
   /**
    * Those of the ids that are posts which the topic holds, in any order; at most
    * `PAGE_POSTS_MAX`.
@@ -4215,6 +4247,11 @@ export type Requests = {
    * `spelling` is the name as it was typed, which all members see as the title.
    */
   "topic.create": { args: { name: TopicName; local_name: TopicName | null; spelling: string | null }; result: TopicView };
+  /**
+   * Records on this device what the user has seen: the `change` of the timer with this revision, and the count of
+   * messages that disappeared `unconfirmed`.
+   */
+  "topic.dismiss_timer_notices": { args: { topic: TopicRef; change: EventId | null; unconfirmed: number }; result: null };
   /** Deletes the posts, the log and the keys of a topic that this device is not in. Nobody is told. */
   "topic.erase": { args: { topic: TopicRef }; result: null };
   /** Whether another member has heard of this device's latest removal, invite or leave. */
@@ -4284,6 +4321,11 @@ export type Requests = {
   "topic.set_nickname": { args: { topic: TopicRef; nickname: string | null }; result: TopicView };
   /** Mutes or unmutes a topic on all devices, and sets which posts notify on this one. `None` changes nothing. */
   "topic.set_preferences": { args: { topic: TopicRef; is_muted: boolean | null; notify: NotifyLevel | null }; result: null };
+  /**
+   * Sets how long the new messages of a private topic last, for all members: from a day to four weeks, or with 0
+   * for ever. `None` if it was so already.
+   */
+  "topic.set_timer": { args: { topic: TopicRef; duration_ms: number }; result: SentView | null };
   /** Stops waiting for a member of `topic` to come to the one that took its place. */
   "topic.skip": { args: { topic: TopicRef; person: AuthorId }; result: RemadeView };
   /** Dismisses the warning that a topic was recreated, on all devices, so that it can be written to. Returns it. */
@@ -4441,6 +4483,7 @@ export const METHODS: readonly string[] = [
   "topic.all_clear",
   "topic.confirm",
   "topic.create",
+  "topic.dismiss_timer_notices",
   "topic.erase",
   "topic.heard",
   "topic.invite",
@@ -4465,6 +4508,7 @@ export const METHODS: readonly string[] = [
   "topic.revoke",
   "topic.set_nickname",
   "topic.set_preferences",
+  "topic.set_timer",
   "topic.skip",
   "topic.stay",
   "topic.unconfirmed",
@@ -4606,6 +4650,7 @@ export const BROWSER_METHODS: readonly string[] = [
   "topic.all_clear",
   "topic.confirm",
   "topic.create",
+  "topic.dismiss_timer_notices",
   "topic.heard",
   "topic.invite",
   "topic.invite_person",
@@ -4626,6 +4671,7 @@ export const BROWSER_METHODS: readonly string[] = [
   "topic.revoke",
   "topic.set_nickname",
   "topic.set_preferences",
+  "topic.set_timer",
   "topic.stay",
   "topic.unconfirmed",
   "topic.undo_move",

@@ -14,6 +14,7 @@ use super::{
     files::{PhotoArgs, TOPIC_PHOTO_EXAMPLES},
     mailbox::{MAILBOX_EXAMPLES, MailboxArgs},
     shared,
+    timer::{TIMER_EXAMPLES, TimerArgs},
 };
 
 /// `kukuri topic`
@@ -245,6 +246,12 @@ pub enum TopicCommand {
     ))]
     #[command(after_help = MAILBOX_EXAMPLES)]
     Mailbox(MailboxArgs),
+    #[command(about = pick(
+        "Show or set the timer after which new messages disappear",
+        "新しいメッセージが消えるまでのタイマーを表示、設定する",
+    ))]
+    #[command(after_help = TIMER_EXAMPLES)]
+    Timer(TimerArgs),
     #[command(about = pick(
         "Remove somebody from a private topic, and give the others a new secret",
         "非公開トピックから人を外し、ほかのメンバーに新しい秘密を渡す",

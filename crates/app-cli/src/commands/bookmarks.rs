@@ -5,6 +5,7 @@ use kukuri_node::{Client, Code, Failure, client::BookmarkQuery};
 use kukuri_terminal::{
     language::say,
     references::{PostName, learn, post_ref},
+    render::timer::still_disappears,
 };
 use kukuri_wiring::Need;
 use serde_json::json;
@@ -30,8 +31,12 @@ async fn add(args: &ProfileArgs, topic: &str, id: &str) -> Result<(), Failure> {
     let id = post_ref(id)?;
     with_client(args, Need::Note, async |access, console| {
         let client = access.client();
-        let id = id.found(client, &topic, None).await?.event.id();
+        let post = id.found(client, &topic, None).await?;
+        let id = post.event.id();
         let changed = client.add_bookmark(&topic, id).await?;
+        if let Some(warning) = still_disappears(&post) {
+            console.remark(&warning);
+        }
         let answer = json!({ "bookmarked": true, "changed": changed, "id": id });
         console.answer(&answer, |_| {
             if changed {

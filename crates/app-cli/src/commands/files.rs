@@ -68,6 +68,8 @@ struct Chosen {
     /// Who posted or wrote them.
     author: AuthorId,
     files: Vec<FileView>,
+    /// Says that they go with their post, if it has an end.
+    end_warning: Option<String>,
 }
 
 impl Chosen {
@@ -88,6 +90,7 @@ impl Chosen {
                 topic: kv.topic,
                 author: entry.author.pubkey,
                 files: vec![*file],
+                end_warning: None,
             });
         }
         let (post, number) = files::split_number(which.post.as_deref().unwrap_or_default())?;
@@ -108,6 +111,7 @@ impl Chosen {
             topic: client.readable_topic(&topic).await?.named(),
             author: post.author.pubkey,
             files: files::of_post(&post, number)?,
+            end_warning: render::timer::still_disappears(&post),
         })
     }
 
@@ -258,6 +262,9 @@ async fn keep(args: &ProfileArgs, which: &WhichFiles, is_kept: bool) -> Result<(
                 .keep_file(&chosen.topic, file.id, is_kept)
                 .await?
                 .availability;
+        }
+        if is_kept && let Some(warning) = &chosen.end_warning {
+            console.remark(warning);
         }
         chosen.answer(console, |file, name| {
             match (is_kept, file.availability.state) {

@@ -8,6 +8,7 @@ use kukuri_terminal::{
     delivery::in_the_mailbox,
     language::say,
     references::{learn, post_ref},
+    render::timer::still_disappears,
 };
 use kukuri_wiring::Need;
 use serde_json::json;
@@ -34,7 +35,8 @@ pub async fn pin(args: &ProfileArgs, options: &PinArgs) -> Result<(), Failure> {
             sync::events(client, console, topic.clone(), wait).await?;
         }
         let mut sending = Sending::begin(access, &topic, wait).await?;
-        let id = post.found(client, &topic, None).await?.event.id();
+        let post = post.found(client, &topic, None).await?;
+        let id = post.event.id();
         let mut sent = client.set_pin(&topic, id, is_pinned).await?;
         let mut delivery = None;
         if let Some(sent) = &mut sent {
@@ -46,6 +48,9 @@ pub async fn pin(args: &ProfileArgs, options: &PinArgs) -> Result<(), Failure> {
         let answer = with_deposit(answer, delivery);
         if delivery.is_some_and(|it| it.people.is_in_mailbox) {
             console.remark(&in_the_mailbox());
+        }
+        if is_pinned && let Some(warning) = still_disappears(&post) {
+            console.remark(&warning);
         }
         let id = id.short();
         console.answer(&answer, |_| match (is_pinned, changed) {

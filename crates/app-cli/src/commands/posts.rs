@@ -103,7 +103,8 @@ pub fn answer_posted(
         let outside = posted
             .role
             .and_then(|role| render::community::outside(role, hidden_by));
-        let lines = files.chain([delivery]).chain(outside);
+        let end = console.render(posted.author.pubkey).end_of(posted);
+        let lines = files.chain([delivery]).chain(end).chain(outside);
         lines.collect::<Vec<_>>().join("\n")
     })
 }

@@ -249,7 +249,8 @@ async fn show_page(
     if let Some(hold) = messages.take_hold(&page.topic) {
         console.remark(&render::hold(hold));
     }
-    for notice in render::mailbox::notices(&page.topic) {
+    let notices = render::mailbox::notices(&page.topic).into_iter();
+    for notice in notices.chain(render::timer::status(&page.topic)) {
         console.remark(&notice);
     }
     if console.is_terminal && !client.has_node() && mailbox::in_use(&page.topic).is_some() {

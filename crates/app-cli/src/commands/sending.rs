@@ -366,6 +366,9 @@ impl<'a> Sending<'a> {
                     notes = notes
                 ),
             });
+            if let Some(end) = console.render(post.author.pubkey).end_of(&post) {
+                console.remark(&end);
+            }
             return answered.and(confirmed);
         }
         answer_posted(console, &post, self.has_mailbox())?;

@@ -4,6 +4,7 @@ mod erasing;
 mod leaving;
 pub mod links;
 mod mailbox;
+mod timer;
 
 use kukuri_domain::{TopicKeys, TopicName, TopicRef, topic::Visibility};
 use kukuri_node::{Client, Failure};
@@ -78,6 +79,7 @@ pub async fn run(args: &ProfileArgs, command: &TopicCommand) -> Result<(), Failu
             None => members::members(args, topic).await,
         },
         TopicCommand::Mailbox(options) => mailbox::run(args, options).await,
+        TopicCommand::Timer(options) => timer::run(args, options).await,
         TopicCommand::Remove(options) => members::remove(args, options).await,
         TopicCommand::Confirm(options) => members::new_keys::confirm(args, options).await,
         TopicCommand::Remake(options) => members::new_keys::remake(args, options).await,

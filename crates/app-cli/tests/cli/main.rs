@@ -76,6 +76,7 @@ mod talks;
 #[cfg(unix)]
 mod terminal;
 mod tickets;
+mod timer;
 mod transfer;
 mod twice;
 mod watching;

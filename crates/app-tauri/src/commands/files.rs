@@ -84,9 +84,12 @@ pub async fn post_files(
     text: String,
     reply_to: Option<EventId>,
     files: Vec<FileChoice>,
+    timer_ms: Option<u64>,
 ) -> Answer<PostView> {
     let client = app.client_for(&topic).await?;
-    let posted = app.draft_files.post(&client, topic, &text, reply_to, files);
+    let posted = app
+        .draft_files
+        .post(&client, topic, &text, reply_to, files, timer_ms);
     posted.await
 }
 

@@ -45,7 +45,7 @@ fn choices(numbers: &[u64]) -> Vec<FileChoice> {
 pub async fn post(app: &App, client: &Client, numbers: &[u64]) -> Result<PostView, AppError> {
     let files = &app.draft_files;
     let choices = choices(numbers);
-    files.post(client, lobby(), "", None, choices).await
+    files.post(client, lobby(), "", None, choices, None).await
 }
 
 fn pasted_count(app: &App) -> usize {
@@ -135,7 +135,7 @@ async fn the_next_start_has_the_files_and_posts_them_once() {
 
     let files = start();
     assert_eq!(pasted_count(&app), 1);
-    let post = || files.post(&client, lobby(), "", None, choices(&numbers));
+    let post = || files.post(&client, lobby(), "", None, choices(&numbers), None);
     let (first, second) = tokio::join!(post(), post());
     let posts = Vec::from_iter([first, second].into_iter().flatten());
     assert_eq!(Vec::from_iter(posts.iter().map(|it| it.files.len())), [2]);

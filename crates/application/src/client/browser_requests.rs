@@ -153,8 +153,13 @@ impl Client {
                         text,
                         reply_to,
                         files,
+                        timer_ms,
                     },
-                ) => return self.post_once(key, &topic, &text, reply_to, files).await,
+                ) => {
+                    return self
+                        .post_once_with_timer(key, &topic, &text, reply_to, files, timer_ms)
+                        .await;
+                }
                 (_, request) => Box::pin(self.call_recording(browser, request)),
             };
             match key {
@@ -178,12 +183,28 @@ impl Client {
         reply_to: Option<EventId>,
         files: Vec<FileForm>,
     ) -> Pending<'a, Value> {
+        self.post_once_with_timer(key, topic, text, reply_to, files, None)
+    }
+
+    /// The same for [`publish_with_timer`](Self::publish_with_timer).
+    ///
+    /// # Errors
+    /// Those of that request.
+    pub fn post_once_with_timer<'a>(
+        &'a self,
+        key: &'a RequestKey,
+        topic: &'a TopicRef,
+        text: &'a str,
+        reply_to: Option<EventId>,
+        files: Vec<FileForm>,
+        timer_ms: Option<u64>,
+    ) -> Pending<'a, Value> {
         let work = Box::pin(async move {
             if let Some(post) = self.posted(key).await? {
                 return Ok(json!(post));
             }
             let node = self.local()?.node()?;
-            let post = node.publish_post(topic, text, reply_to, files, Some(key));
+            let post = node.publish_post(topic, text, reply_to, files, timer_ms, Some(key));
             Ok(json!(post.await?))
         });
         let once = async move { self.sessions()?.once(key, work).await.map(for_page) };

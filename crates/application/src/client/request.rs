@@ -198,6 +198,27 @@ requests! {
     } -> TopicView,
     pub fn set_topic_nickname = local.node()?.set_topic_nickname(&topic, nickname.as_deref());
 
+    /// Sets how long the new messages of a private topic last, for all members: from a day to four weeks, or with 0
+    /// for ever. `None` if it was so already.
+    ///
+    /// # Errors
+    /// [`Code::Usage`] for another duration; [`Code::NotPrivate`]; [`Code::Refused`] for a talk that has not opened;
+    /// those of [`post`](Self::post).
+    "topic.set_timer" [Window, Browser] TopicSetTimer { topic: TopicRef, duration_ms: u64 } -> Option<SentView>,
+    pub fn set_timer = local.node()?.set_timer(&topic, duration_ms);
+
+    /// Records on this device what the user has seen: the `change` of the timer with this revision, and the count of
+    /// messages that disappeared `unconfirmed`.
+    ///
+    /// # Errors
+    /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::DiskFull`] and its kin.
+    "topic.dismiss_timer_notices" [Window, Browser] TopicDismissTimerNotices {
+        topic: TopicRef,
+        #[serde(default)] change: Option<EventId>,
+        #[serde(default)] unconfirmed: u64,
+    } -> (),
+    pub fn dismiss_timer_notices = local.stored().dismiss_timer_notices(&topic, change, unconfirmed);
+
     // Mailboxes
 
     /// The mailbox of a private topic on this device.
@@ -788,23 +809,25 @@ requests! {
     // Writing
 
     /// Posts, or answers the post `reply_to`. The node copies the `files` before it answers; with files the
-    /// text may be empty. No front end may name any.
+    /// text may be empty. No front end may name any. `timer_ms` is the timer that the user was shown, 0 for none.
     ///
     /// # Errors
     /// Those of [`post`](Self::post), [`reply`](Self::reply) and [`inspect_file`](Self::inspect_file);
-    /// [`Code::Refused`] for unchanged bytes with a location, unless `with_location` allows it.
+    /// [`Code::Refused`] for unchanged bytes with a location, unless `with_location` allows it;
+    /// [`Code::Conflict`] if the topic has another timer by now.
     "post" [Window, Browser] Post {
         topic: TopicRef,
         text: String,
         #[serde(default)] reply_to: Option<EventId>,
         #[serde(default, skip_serializing_if = "Vec::is_empty")] files: Vec<FileForm>,
+        #[serde(default, skip_serializing_if = "Option::is_none")] timer_ms: Option<u64>,
     } -> PostView,
-    pub fn publish = local.node()?.publish_post(&topic, &text, reply_to, files, None);
+    pub fn publish_with_timer = local.node()?.publish_post(&topic, &text, reply_to, files, timer_ms, None);
 
     /// Shows a post of `topic` again in the topic `into`, or in its own, with these words or without any.
     ///
     /// # Errors
-    /// [`Code::Refused`] if it would leave a private topic; [`Code::NoEvent`] also where it was deleted;
+    /// [`Code::Refused`] if it would leave a private topic, or has an end; [`Code::NoEvent`] also where it was deleted;
     /// those of [`post`](Self::post).
     "quote" [Window, Browser] Quote {
         topic: TopicRef,
@@ -818,8 +841,8 @@ requests! {
     ///
     /// # Errors
     /// [`Code::NotConfirmed`] from a private topic into a public one, unless `to_public` allows it;
-    /// [`Code::Refused`] for a file with a location, unless `with_location` allows it; [`Code::FileNotHere`];
-    /// [`Code::NoEvent`] also where it was deleted; those of [`post`](Self::post).
+    /// [`Code::Refused`] for a post with an end, and for a file with a location, unless `with_location` allows it;
+    /// [`Code::FileNotHere`]; [`Code::NoEvent`] also where it was deleted; those of [`post`](Self::post).
     "forward" [Window, Browser] Forward {
         topic: TopicRef,
         id: EventId,
@@ -887,7 +910,8 @@ requests! {
     /// Saves a draft for all devices of this person. An empty text clears it.
     ///
     /// # Errors
-    /// [`Code::TooLong`], [`Code::NotJoined`], [`Code::NoNode`], [`Code::DiskFull`] and its kin.
+    /// [`Code::TooLong`], [`Code::NotJoined`], [`Code::NoNode`], [`Code::DiskFull`] and its kin;
+    /// [`Code::Refused`] for a text in a topic with a timer.
     "draft.set" [Window, Browser] DraftSet {
         topic: TopicRef,
         #[serde(default)] thread: Option<EventId>,

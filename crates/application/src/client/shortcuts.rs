@@ -3,7 +3,7 @@
 use kukuri_domain::{AuthorId, EventId, TopicName, TopicRef, UnixMs};
 use zeroize::Zeroizing;
 
-use super::{Client, Pending};
+use super::{Client, FileForm, Pending};
 #[cfg(doc)]
 use crate::Code;
 use crate::{
@@ -104,6 +104,20 @@ impl Client {
     /// [`Code::Refused`], [`Code::DiskFull`] and its kin; then the post is not stored.
     pub fn post(&self, topic: impl Into<TopicRef>, text: &str) -> Pending<'_, PostView> {
         self.publish(topic, text, None, Vec::new())
+    }
+
+    /// [`publish_with_timer`](Self::publish_with_timer) with whichever timer the topic has.
+    ///
+    /// # Errors
+    /// Those of [`publish_with_timer`](Self::publish_with_timer).
+    pub fn publish(
+        &self,
+        topic: impl Into<TopicRef>,
+        text: &str,
+        reply_to: Option<EventId>,
+        files: Vec<FileForm>,
+    ) -> Pending<'_, PostView> {
+        self.publish_with_timer(topic, text, reply_to, files, None)
     }
 
     /// Answers a post of the topic; otherwise as [`post`](Self::post).

@@ -5,6 +5,7 @@ mod community;
 mod in_step;
 mod late;
 mod resending;
+mod timer;
 
 use std::time::Duration;
 

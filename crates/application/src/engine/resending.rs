@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use kukuri_domain::{
-    EventId, SignedEvent,
+    EventId, SignedEvent, UnixMs,
     event::{Draft, Meaning},
     mailbox::SmallCopy,
 };
@@ -67,24 +67,50 @@ impl TopicHandle {
             let mut resent = None;
             if !unwanted.contains(&event.id()) && !event.is_erased() {
                 let copy = Draft::copy_of(&event, self.next_own_time(), copies);
-                let posted = self.publish(copy).await?;
+                let end = self.find_new_end(&event, copy.at, copies).await?;
+                let posted = self.publish(copy.ending_by(end)).await?;
                 copies.insert(event.id(), posted.id);
-                resent = Some(posted.event.order());
+                resent = Some((posted.event.order(), end));
             }
             replaced.push(event);
             replaced.extend(small_copies.iter().cloned());
             // A small copy has the time of its post, so it moves with the post.
             for event in &small_copies {
                 if let Some(small) = SmallCopy::read(event)
-                    && let Some((post, jpeg)) = resent.zip(small.jpeg())
+                    && let Some(((post, end), jpeg)) = resent.zip(small.jpeg())
                     && !unwanted.contains(&small.id())
                 {
                     let draft = Draft::small_copy(self.keys.tag(), post, small.file, &jpeg);
-                    self.publish(draft).await?;
+                    self.publish(draft.ending_by(end)).await?;
                 }
             }
         }
         Ok(())
+    }
+
+    /// The end of a copy that is written `at` this time. A post keeps its lifetime. An edit or a reaction ends with
+    /// the copy of its post.
+    async fn find_new_end(
+        &self,
+        event: &SignedEvent,
+        at: UnixMs,
+        copies: &BTreeMap<EventId, EventId>,
+    ) -> Result<Option<UnixMs>, PostError> {
+        let Some(end) = event.expires_at() else {
+            return Ok(None);
+        };
+        match event.meaning() {
+            Meaning::Edit { target, .. } | Meaning::Reaction { target, .. } => {
+                match copies.get(&target) {
+                    Some(post) => Ok(self.event_of(*post).await?.expires_at()),
+                    None => Ok(Some(end)),
+                }
+            }
+            _ => {
+                let lifetime_secs = end.secs().saturating_sub(event.order().created_at);
+                Ok(Some(UnixMs(at.0.saturating_add(lifetime_secs * 1_000))))
+            }
+        }
     }
 
     async fn withdraw(&self, events: Vec<SignedEvent>) -> Result<(), PostError> {

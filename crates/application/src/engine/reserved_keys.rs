@@ -1,6 +1,6 @@
 //! The keys of entries by which kukuri describes a topic. Lists of entries and their events leave them out.
 
-use kukuri_domain::{EntryKey, mailbox::PROPOSAL_KEY};
+use kukuri_domain::{EntryKey, mailbox::PROPOSAL_KEY, timer::TIMER_KEY};
 
 use super::topic_names::SPELLING_KEY;
 
@@ -12,5 +12,5 @@ pub(crate) const NOTICE_KEY: &str = ".kukuri/replaced";
 
 /// Whether a write to this key changes the view of its topic.
 pub(crate) fn describes_topic(key: &EntryKey) -> bool {
-    [SPELLING_KEY, PROPOSAL_KEY, OFFER_KEY, NOTICE_KEY].contains(&key.as_str())
+    [SPELLING_KEY, PROPOSAL_KEY, OFFER_KEY, NOTICE_KEY, TIMER_KEY].contains(&key.as_str())
 }

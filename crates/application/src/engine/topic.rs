@@ -10,6 +10,7 @@ use kukuri_domain::{
     limits::{EVENT_BYTES_MAX, REACTION_BYTES_MAX},
     mailbox::SmallCopy,
     roster::KeyRequest,
+    timer::Timer,
 };
 use kukuri_protocol::{discovery::Neighbour, safeguard::Safeguard};
 use tokio::sync::{broadcast, oneshot};
@@ -74,12 +75,13 @@ impl TopicHandle {
     }
 
     /// Signs and stores a post, and hands it to the neighbours. When it returns `Ok`, the post is
-    /// on the disk.
+    /// on the disk. It has no end, whatever the topic's timer is.
     ///
     /// # Errors
     /// [`PostError`]; then the post is not stored.
     pub async fn post(&self, text: &str) -> Result<Posted, PostError> {
-        self.submit(self.sign_post(text, None, &[]).await?).await
+        self.submit(self.sign_post(text, None, &[], None).await?)
+            .await
     }
 
     /// Like [`post`](Self::post), as an answer to a post of the topic.
@@ -87,7 +89,7 @@ impl TopicHandle {
     /// # Errors
     /// [`PostError`]; then the post is not stored.
     pub async fn reply(&self, to: EventId, text: &str) -> Result<Posted, PostError> {
-        self.submit(self.sign_post(text, Some(to), &[]).await?)
+        self.submit(self.sign_post(text, Some(to), &[], None).await?)
             .await
     }
 
@@ -97,6 +99,7 @@ impl TopicHandle {
         text: &str,
         reply_to: Option<EventId>,
         files: &[Attachment],
+        timer: Option<Timer>,
     ) -> Result<SignedEvent, PostError> {
         let text = match check_text(text) {
             Err(PostError::Empty) if !files.is_empty() => "",
@@ -110,7 +113,8 @@ impl TopicHandle {
                 Draft::reply_in(self.keys.tag(), root, &to, text, self.next_own_time())
             }
         };
-        Ok(self.ports.identity.sign(draft.with_files(files)).await?)
+        let draft = draft.with_files(files).with_timer(timer);
+        Ok(self.ports.identity.sign(draft).await?)
     }
 
     /// Sets a photo, or removes it. Doing it again with the same time changes nothing.
@@ -134,9 +138,10 @@ impl TopicHandle {
     ) -> Result<(), PostError> {
         let _one_at_a_time = self.entry_writing.lock().await;
         let live = self.ports.store.get_live(self.keys.id, vec![post.id]);
-        if !live.await?.is_empty() {
+        if let Some(stored) = live.await?.pop() {
             let draft = Draft::small_copy(self.keys.tag(), post, file, jpeg);
-            self.publish(draft).await?;
+            self.publish(draft.ending_by(stored.event.expires_at()))
+                .await?;
         }
         Ok(())
     }
@@ -160,9 +165,14 @@ impl TopicHandle {
     ///
     /// # Errors
     /// [`PostError`]; then the post is not stored.
-    pub async fn quote(&self, quoted: Quoted<'_>, words: &str) -> Result<Posted, PostError> {
+    pub async fn quote(
+        &self,
+        quoted: Quoted<'_>,
+        words: &str,
+        timer: Option<Timer>,
+    ) -> Result<Posted, PostError> {
         let at = self.next_own_time();
-        let draft = Draft::quote(self.keys.tag(), quoted, words, at);
+        let draft = Draft::quote(self.keys.tag(), quoted, words, at).with_timer(timer);
         self.publish(draft).await
     }
 
@@ -181,7 +191,7 @@ impl TopicHandle {
         let to = self.post_of(to).await?;
         let at = self.next_own_time();
         let draft = Draft::reaction(self.keys.tag(), &to, content, at);
-        self.publish(draft).await
+        self.publish(draft.ending_by(to.expires_at())).await
     }
 
     /// Gives an own post of the topic another text. The first one stays to be seen.
@@ -206,8 +216,8 @@ impl TopicHandle {
         let last = edited.map(|edited| edited.at).max();
         let last = last.unwrap_or_default().max(post.order().at());
         let at = self.next_own_time().max(UnixMs(last.0 + 1));
-        self.publish(Draft::edit(self.keys.tag(), id, text, at))
-            .await
+        let draft = Draft::edit(self.keys.tag(), id, text, at);
+        self.publish(draft.ending_by(post.expires_at())).await
     }
 
     /// Asks everybody to delete an own event of the topic: a post with its edits and small copies, one edit, or a
@@ -283,7 +293,8 @@ impl TopicHandle {
             .await
     }
 
-    /// Posts once more what this author wrote in another topic at `at`. Doing it again changes nothing.
+    /// Posts once more what this author wrote in another topic at `at`, with the `end` that it had there. Doing it
+    /// again changes nothing.
     ///
     /// # Errors
     /// [`PostError`].
@@ -292,9 +303,10 @@ impl TopicHandle {
         text: &str,
         files: &[Attachment],
         at: UnixMs,
+        end: Option<UnixMs>,
     ) -> Result<Posted, PostError> {
-        self.publish(Draft::post(self.keys.tag(), text, at).with_files(files))
-            .await
+        let draft = Draft::post(self.keys.tag(), text, at).with_files(files);
+        self.publish(draft.ending_by(end)).await
     }
 
     /// Tells the topic what this author says about themselves, unless it was told that last.
@@ -318,7 +330,7 @@ impl TopicHandle {
         self.publish_replacing(at, replaced, draft).await.map(drop)
     }
 
-    async fn event_of(&self, id: EventId) -> Result<SignedEvent, PostError> {
+    pub(super) async fn event_of(&self, id: EventId) -> Result<SignedEvent, PostError> {
         let topic = self.half_with(id).await?;
         let found = self.ports.store.get(topic, vec![id]).await?;
         let found = found.into_iter().next();
@@ -583,6 +595,9 @@ impl TopicHandle {
             replaced: None,
             replaces: None,
             mailbox: None,
+            timer: None,
+            timer_change: None,
+            expired_unconfirmed: 0,
             circle_id: None,
             title: None,
             original_title: None,

@@ -37,6 +37,7 @@ use crate::{
         profile::ProfileFiles,
         recovery::Recovery,
         talks::Talks,
+        timer::{announce_ends, unconfirmed::UnconfirmedCounter},
     },
     views::ProcessView,
 };
@@ -173,6 +174,8 @@ impl Running {
                 .run()
                 .instrument(error_span!("confirmations")),
         );
+        let ends = announce_ends(engine.clone(), ports.clone());
+        tasks.spawn(ends.instrument(error_span!("timer")));
         let backups = services.auto_backups.clone().map(|(backups, vault)| {
             let schedule = Schedule::new(backups, vault, engine.clone(), ports.book.clone());
             tasks.spawn(schedule.clone().run().instrument(error_span!("backups")));
@@ -244,6 +247,11 @@ impl Running {
             mailboxes
         });
         let eraser = Eraser {
+            unconfirmed: UnconfirmedCounter {
+                engine: engine.clone(),
+                ports: ports.clone(),
+                mailboxes: mailboxes.clone(),
+            },
             engine: engine.clone(),
             ports: ports.clone(),
             recovery: recovery.clone(),

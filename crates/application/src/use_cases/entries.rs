@@ -3,7 +3,7 @@
 //! Owns the requests as plain data and their limits. Must never decide which write wins.
 
 use data_encoding::BASE64;
-use kukuri_domain::{Attachment, EntryKey, EntryValue, TopicRef};
+use kukuri_domain::{Attachment, EntryKey, EntryValue, TopicRef, timer::TIMER_KEY};
 use serde::{Deserialize, Serialize};
 
 use crate::{
@@ -152,6 +152,16 @@ impl Running {
             |write: &EntryWrite| preferences::changed_by(write.key.as_str()).is_some();
         if handle.keys().is_of_devices() && !writes.iter().all(is_preference) {
             return Err(FrontEndProblem::DevicesTopic.into());
+        }
+        let sets_timer =
+            |write: &EntryWrite| write.key.as_str() == TIMER_KEY && write.value.is_some();
+        if writes.iter().any(sets_timer) {
+            // The first messages of a talk travel through another topic, where they would outlast their end.
+            let talk = Box::pin(self.build_topic_view(&handle)).await?.talk;
+            let me = self.stored.profile.author;
+            if talk.is_some_and(|talk| talk.with.pubkey != me && talk.has_come != Some(true)) {
+                return Err(PostProblem::TimerNeedsOpenTalk.into());
+            }
         }
         let has_deletion = writes.iter().any(|write| write.value.is_none());
         let posted = handle.write_entries(writes).await?;

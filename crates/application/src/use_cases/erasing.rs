@@ -17,7 +17,9 @@ use crate::{
     Failure,
     engine::{Engine, Ports, talks::MESSAGE_PREFIXES},
     ports::erasable_until,
-    use_cases::{files::Files, recovery::Recovery, talks::Talks},
+    use_cases::{
+        files::Files, recovery::Recovery, talks::Talks, timer::unconfirmed::UnconfirmedCounter,
+    },
     views::TopicEvent,
 };
 
@@ -35,6 +37,7 @@ pub(crate) struct Eraser {
     pub(crate) ports: Ports,
     pub(crate) recovery: Recovery,
     pub(crate) talks: Talks,
+    pub(crate) unconfirmed: UnconfirmedCounter,
     pub(crate) files: Option<Arc<Files>>,
 }
 
@@ -80,6 +83,11 @@ impl Eraser {
     }
 
     async fn erase_messages(&self) -> Result<Round, Failure> {
+        let agreed_now = self.agreed_now();
+        if let Some(now) = agreed_now {
+            // A count that cannot be stored must not keep posts on the disk.
+            log_failure(Box::pin(self.unconfirmed.count_until(now)).await);
+        }
         let began = Instant::now();
         let store = &self.ports.store;
         let deleters = store.list_deleters().await?;
@@ -91,7 +99,7 @@ impl Eraser {
         }
         let mut named = BTreeSet::new();
         let round = loop {
-            let erased = store.erase_ended(self.agreed_now()).await?;
+            let erased = store.erase_ended(agreed_now).await?;
             if erased.topics.is_empty() {
                 break Round::Done;
             }

@@ -107,6 +107,9 @@ impl Stored {
             replaced: None,
             replaces: None,
             mailbox: None,
+            timer: None,
+            timer_change: None,
+            expired_unconfirmed: 0,
             circle_id: None,
             title: None,
             original_title: None,
@@ -137,6 +140,7 @@ impl Stored {
         Box::pin(self.add_founders(topics)).await?;
         Box::pin(self.add_moves(topics)).await?;
         Box::pin(self.add_mailboxes(topics)).await?;
+        Box::pin(self.add_timers(topics)).await?;
         Box::pin(self.add_titles(topics)).await
     }
 

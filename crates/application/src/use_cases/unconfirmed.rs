@@ -65,6 +65,7 @@ impl Running {
                 text: post.text().to_owned(),
                 is_confirmed_by_any: lacking.len() < others.len(),
                 lacking,
+                expires_at: post.event.expires_at(),
             })
         });
         Ok(messages.collect())

@@ -93,4 +93,12 @@ pub struct UnconfirmedMessage {
     pub lacking: Vec<AuthorView>,
     /// Whether any member has.
     pub is_confirmed_by_any: bool,
+    /// When it disappears.
+    #[serde(
+        default,
+        with = "json::time_option",
+        skip_serializing_if = "Option::is_none"
+    )]
+    #[cfg_attr(feature = "typescript", ts(optional, type = "string"))]
+    pub expires_at: Option<UnixMs>,
 }

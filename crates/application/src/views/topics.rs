@@ -32,6 +32,11 @@ pub struct NamedTopic {
 }
 
 impl TopicView {
+    /// The lifetime of new messages; 0 without a timer.
+    pub fn timer_ms(&self) -> u64 {
+        self.timer.as_ref().map_or(0, |timer| timer.duration_ms)
+    }
+
     /// Its id and name.
     pub fn named(&self) -> NamedTopic {
         NamedTopic {

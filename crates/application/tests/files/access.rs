@@ -208,6 +208,7 @@ async fn the_window_names_no_path() {
         topic: lobby().into(),
         text: "hi".to_owned(),
         reply_to: None,
+        timer_ms: None,
         files,
     };
     let refused = ann.client.call_as(FrontEnd::Window, request).await;

@@ -263,3 +263,20 @@ async fn a_post_that_is_sent_again_takes_its_copy_along() {
     settle().await;
     assert_eq!(load(&ben, home(), copy.id()).await, Ok(picture(1, KIB)));
 }
+
+#[tokio::test(start_paused = true)]
+async fn a_copy_ends_with_its_post() {
+    let world = World::default();
+    let [(ann, _), (ben, _)] = family(&world).await;
+    ann.client
+        .set_timer(home(), DAY_MS.cast_unsigned())
+        .await
+        .expect("set");
+    let (post, _) = post_picture(&ann, &ben, 1).await;
+    let copies = stored(&ben, home(), SMALL_COPY_KIND).await;
+    assert_eq!(
+        copies[0].expires_at(),
+        Some(post.expires_at.expect("an end"))
+    );
+    assert_eq!(post.event.tags().last().expect("a tag")[0], "expiration");
+}

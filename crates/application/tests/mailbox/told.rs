@@ -258,3 +258,55 @@ async fn a_newcomer_is_warned_of_a_head_that_does_not_open_only_after_a_day() {
         1
     );
 }
+
+#[tokio::test(start_paused = true)]
+async fn posts_that_a_timer_ends_unconfirmed_are_counted_once_after_the_receipts_were_read() {
+    let world = World::default();
+    let [mut mika, mut oma] = world.family_using(&[ONE]).await;
+    let count = async |mika: &Person| {
+        mika.client()
+            .topic(home())
+            .await
+            .expect("joined")
+            .expired_unconfirmed
+    };
+    let begin = async |mika: &Person| {
+        mika.client()
+            .set_timer(home(), DAY_MS.cast_unsigned())
+            .await
+            .expect("set");
+        mika.say("in time").await;
+    };
+    world.sit(&mut mika, begin).await;
+    world
+        .sit(&mut oma, async |oma| oma.client().flush_mailboxes().await)
+        .await;
+    // Her receipt waits at the relay until after the end.
+    pass_days(2).await;
+    let write = async |mika: &Person| {
+        mika.say("too late").await;
+        mika.say("this too").await;
+        let regretted = mika.say("regretted").await;
+        mika.client()
+            .delete(home(), regretted)
+            .await
+            .expect("deleted");
+    };
+    world.sit(&mut mika, write).await;
+    mika.clock.set_ahead_ms(365 * DAY_MS);
+    world.sit(&mut mika, async |_| {}).await;
+    mika.clock.set_ahead_ms(0);
+    assert_eq!(world.sit(&mut mika, count).await, 0);
+
+    pass_days(2).await;
+    world.sit(&mut mika, async |_| {}).await;
+    let dismiss = async |mika: &Person| {
+        assert_eq!(count(mika).await, 2);
+        mika.client()
+            .dismiss_timer_notices(home(), None, 2)
+            .await
+            .expect("dismissed");
+    };
+    world.sit(&mut mika, dismiss).await;
+    assert_eq!(world.sit(&mut mika, count).await, 0);
+}

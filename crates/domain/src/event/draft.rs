@@ -13,10 +13,10 @@ use nostr::{
 };
 
 use super::{
-    AuthorId, CHAT_KIND, EDIT_KIND, ENDPOINT_KIND, ENDPOINT_TAG, EventId, MS_TAG, Meaning,
-    NOTE_KIND, PROTECTED_TAG, Profile, Quoted, ShapeError, SignedEvent, TopicTag,
+    AuthorId, CHAT_KIND, EDIT_KIND, ENDPOINT_KIND, ENDPOINT_TAG, EXPIRATION_TAG, EventId, MS_TAG,
+    Meaning, NOTE_KIND, PROTECTED_TAG, Profile, Quoted, ShapeError, SignedEvent, TopicTag,
 };
-use crate::{limits::REPLY_AUTHORS_MAX, peer::PeerId, time::UnixMs};
+use crate::{limits::REPLY_AUTHORS_MAX, peer::PeerId, time::UnixMs, timer::Timer};
 
 /// What is to be signed.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -166,6 +166,27 @@ impl Draft {
             content: event.content().to_owned(),
             at,
         }
+    }
+
+    /// Makes it expire (NIP-40) at `end`, unless it expires earlier already.
+    #[must_use]
+    pub fn ending_by(mut self, end: Option<UnixMs>) -> Self {
+        if let Some(end) = end {
+            let is_end =
+                |tag: &mut Vec<String>| tag.first().is_some_and(|name| name == EXPIRATION_TAG);
+            let ends = self.tags.extract_if(.., is_end);
+            let ends = ends.filter_map(|tag| tag.get(1)?.parse::<u64>().ok());
+            let earliest = ends.fold(end.secs(), u64::min);
+            self.tags.push(pair(EXPIRATION_TAG, &earliest.to_string()));
+        }
+        self
+    }
+
+    /// Makes it expire when the timer has run out, counted from its own time.
+    #[must_use]
+    pub fn with_timer(self, timer: Option<Timer>) -> Self {
+        let end = timer.map(|timer| timer.end_after(self.at));
+        self.ending_by(end)
     }
 
     /// What an author tells about themselves (kind 0, NIP-01). It is protected (NIP-70) in every topic: at

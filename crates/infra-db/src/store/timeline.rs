@@ -7,15 +7,15 @@ use kukuri_domain::{
     AuthorId, EventId, EventOrder, TopicId, UnixMs, event::Profile, search::SearchQuery,
 };
 use kukuri_ports::{
-    InboxItem, Page, SearchHit, StoreError, StoredArrivals, StoredPost, StoredProfile, Timeline,
-    TopicSummary, Writer,
+    ExpiringPost, InboxItem, Page, SearchHit, StoreError, StoredArrivals, StoredPost,
+    StoredProfile, Timeline, TopicSummary, Writer,
 };
 use rusqlite::{Connection, Row, params};
 
 use super::log::count_dated_ahead;
 use crate::{
     arrivals,
-    convert::{author_id, event_order, from_column, number},
+    convert::{author_id, event_order, from_column, number, to_column},
     database::Database,
     edits,
     expiry::{self, is_there},
@@ -88,6 +88,26 @@ impl Timeline for Database {
     ) -> Result<StoredArrivals, StoreError> {
         self.read(move |conn| arrivals::list(conn, topic, after, limit))
             .await
+    }
+
+    async fn expiring_posts(
+        &self,
+        after: UnixMs,
+        until: UnixMs,
+    ) -> Result<Vec<ExpiringPost>, StoreError> {
+        self.read(move |conn| {
+            let values = params![to_column(after.0), to_column(until.0)];
+            sql::rows(conn, expiry::EXPIRING, values, |row| {
+                let expires_at = UnixMs(number(row, 2)?);
+                Ok(ExpiringPost {
+                    topic: TopicId(row.get(0)?),
+                    id: EventId(row.get(1)?),
+                    expires_at,
+                    is_deleted: number(row, 3)? < expires_at.0,
+                })
+            })
+        })
+        .await
     }
 
     async fn thread(

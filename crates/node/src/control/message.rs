@@ -268,6 +268,7 @@ mod tests {
             topic: "lobby".parse().expect("a name"),
             text: "a\nb".to_owned(),
             reply_to: None,
+            timer_ms: None,
             files: Vec::new(),
         };
         let line = request_line(Some(7), &post, Scope::Plain);

@@ -57,6 +57,17 @@ pub trait Timeline: Send + Sync {
         limit: u32,
     ) -> Result<StoredArrivals, StoreError>;
 
+    /// The stored posts of all topics that expire later than `after` and by `until`, in any order, muted and deleted
+    /// ones included.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn expiring_posts(
+        &self,
+        after: UnixMs,
+        until: UnixMs,
+    ) -> Result<Vec<ExpiringPost>, StoreError>;
+
     /// A post and its replies, oldest first. Of more than `limit` replies, returns the newest.
     ///
     /// # Errors
@@ -218,6 +229,19 @@ pub trait Timeline: Send + Sync {
     /// # Errors
     /// [`StoreError`].
     async fn summary(&self, topic: TopicId, reader: AuthorId) -> Result<TopicSummary, StoreError>;
+}
+
+/// A post that has an end (NIP-40).
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct ExpiringPost {
+    /// The topic that holds it.
+    pub topic: TopicId,
+    /// Its id.
+    pub id: EventId,
+    /// Its end.
+    pub expires_at: UnixMs,
+    /// Whether its author deleted it before that.
+    pub is_deleted: bool,
 }
 
 /// Arrival numbers for each millisecond.

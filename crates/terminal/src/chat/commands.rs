@@ -65,6 +65,7 @@ impl Chat {
             Ok(ended) => ended,
             Err(failure) => {
                 self.output.complain(failure::shown(&failure).trim_end());
+                self.restore_if_timer_changed(&failure, text).await;
                 None
             }
         }
@@ -89,7 +90,14 @@ impl Chat {
             "/reply" => {
                 let (id, answer) = with_id(name, rest)?;
                 let post = self.post_called(id, None).await?;
-                let posted = self.client.reply(&self.topic, post.event.id(), answer);
+                let to = Some(post.event.id());
+                let posted = self.client.publish_with_timer(
+                    &self.topic,
+                    answer,
+                    to,
+                    Vec::new(),
+                    self.shown_timer_ms(),
+                );
                 let posted = posted.await?;
                 learn(&self.client, &self.topic, [&posted], &mut self.render).await?;
                 self.show_own(posted);
@@ -121,6 +129,7 @@ impl Chat {
                 let (id, _) = with_id(name, rest)?;
                 let post = self.post_called(id, None).await?;
                 learn(&self.client, &self.topic, [&post], &mut self.render).await?;
+                self.timer.add_post(&post);
                 let cut = self.render.layout.rest.take();
                 self.render.seen.shows_hidden = true;
                 let whole = self.render.post(&post, None, self.output.columns());
@@ -301,6 +310,7 @@ impl Chat {
                 self.output.print(&day);
             }
             last_at = Some(at);
+            self.timer.add_post(&found.post);
             self.output.print(&self.render.found(found, columns));
         }
         // What is posted next stands below another day.
@@ -324,6 +334,9 @@ impl Chat {
             }
             None => {
                 self.client.add_bookmark(&self.topic, id).await?;
+                if let Some(warning) = render::timer::still_disappears(&post) {
+                    self.remark(&warning);
+                }
                 say!(
                     "{id} is bookmarked",
                     "{id} をブックマークしました",

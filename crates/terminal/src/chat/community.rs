@@ -153,10 +153,14 @@ impl Chat {
 
     /// `/pin`: pins a post, or unpins it.
     pub(super) async fn pin(&self, digits: &str) -> Result<(), Failure> {
-        let id = self.post_called(digits, None).await?.event.id();
+        let post = self.post_called(digits, None).await?;
+        let id = post.event.id();
         let pins = self.client.pins(&self.topic).await?;
         let is_pinned = pins.iter().all(|post| post.event.id() != id);
         self.client.set_pin(&self.topic, id, is_pinned).await?;
+        if is_pinned && let Some(warning) = crate::render::timer::still_disappears(&post) {
+            self.remark(&warning);
+        }
         let id = self.render.seen.id_of(id);
         self.remark(&if is_pinned {
             say!("pinned {id}", "{id} をピン留めしました", id = id)

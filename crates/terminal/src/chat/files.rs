@@ -92,8 +92,11 @@ impl Chat {
         }
         let client = self.client.clone();
         let topic = self.topic.clone();
+        let timer_ms = self.shown_timer_ms();
         let posting = async move {
-            let posted = client.publish(&topic, "", None, vec![form]).await?;
+            let posted = client
+                .publish_with_timer(&topic, "", None, vec![form], timer_ms)
+                .await?;
             Ok(Finished::Posted(Box::new(posted)))
         };
         if file.size <= IN_ORDER_BYTES_MAX {

@@ -54,13 +54,14 @@ impl MailboxWatch {
 }
 
 impl Chat {
-    /// Shows a new proposal or pause.
-    pub(super) async fn show_mailbox(&mut self) {
+    /// Shows a new proposal or pause, and the news of the timer, which the same event announces.
+    pub(super) async fn show_notices(&mut self) {
         // A topic that was left meanwhile has none.
         if let Ok(topic) = self.client.topic(&self.topic).await {
             for line in self.mailbox.take_news(&topic) {
                 self.remark(&line);
             }
+            self.show_timer(&topic).await;
         }
     }
 }

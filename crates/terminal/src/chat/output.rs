@@ -74,6 +74,13 @@ impl Output {
         }
     }
 
+    /// Does something that only a terminal can do.
+    pub(super) fn on_screen(&self, act: impl FnOnce(&Screen)) {
+        if let Output::Screen(screen) = self {
+            tokio::task::block_in_place(|| act(screen));
+        }
+    }
+
     /// Something that is no part of the conversation: on a terminal above the typed line,
     /// otherwise on standard error, so that standard output holds posts and remarks only.
     pub(super) fn complain(&self, lines: &str) {

@@ -210,6 +210,7 @@ impl Chat {
         if !self.shown.add(post) {
             return false;
         }
+        self.timer.add_post(post);
         let event = &post.event;
         let at = event.order().at();
         let columns = self.output.columns();
@@ -228,6 +229,9 @@ impl Chat {
     }
 
     pub(super) fn show_later_state(&self, event: &SignedEvent, people: DeliveryView) {
+        if event.has_expired(self.client.now()) {
+            return;
+        }
         let line = self
             .render
             .later_state(event, people, self.output.columns());

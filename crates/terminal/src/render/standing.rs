@@ -163,6 +163,8 @@ pub fn node_status(status: &StatusView, peers: &[PeerView], now: UnixMs) -> Stri
         lines.push(format!("{name}: {}", kept(topic)));
         lines.extend(stalled(topic, now).map(|stalled| format!("{name}: {stalled}")));
         lines.extend(dated_ahead(topic.dated_ahead).map(|line| format!("{name}: {line}")));
+        let timer = super::timer::status(topic).into_iter();
+        lines.extend(timer.map(|line| format!("{name}: {line}")));
         let limits = super::limits::of_topic(topic).into_iter();
         lines.extend(limits.map(|line| format!("{name}: {line}")));
         let members = compared_members(topic, peers, now).into_iter();
@@ -191,6 +193,7 @@ pub fn status(status: &StatusView, topic: &TopicView, peers: &[PeerView], now: U
     lines.extend(super::limits::of_topic(topic));
     lines.extend(clock(&topic.clock));
     lines.extend(dated_ahead(topic.dated_ahead));
+    lines.extend(super::timer::status(topic));
     lines.push(say!(
         "you are {npub}, keys in {store}, up {time}",
         "あなたは {npub}、鍵の場所: {store}、稼働 {time}",
@@ -377,6 +380,12 @@ pub fn topic(topic: &TopicView, now: UnixMs) -> String {
         row(say!("members", "メンバー"), members),
         row(say!("messages", "メッセージ"), posts),
     ];
+    lines.extend(
+        topic
+            .timer
+            .as_ref()
+            .map(|_| row(say!("timer", "タイマー"), super::timer::setting(topic))),
+    );
     if let Some(founder) = &topic.founder {
         lines.push(row(
             say!("founder", "創設者"),

@@ -181,6 +181,12 @@ impl Line {
         }
     }
 
+    /// Forgets the earlier lines.
+    pub fn clear_history(&mut self) {
+        self.history.clear();
+        self.recalled = None;
+    }
+
     /// Ends the line: it is returned, remembered, and a new one begins.
     pub fn take(&mut self) -> String {
         self.recalled = None;

@@ -28,8 +28,8 @@ use kukuri_application::{
         ParentView, PeerView, PersonView, PostView, ProcessView, ProfileView, ProgressView,
         QuoteView, ReactionView, ReceiptsView, RecipientView, RelayView, RemovedDeviceView,
         RepliesView, RequestView, Role, SourceReasons, SourceState, SourceView, StalledView,
-        Standing, StatusView, Step, StillInView, TicketPreview, TicketView, TopicEvent, TopicView,
-        TrafficView,
+        Standing, StatusView, Step, StillInView, TicketPreview, TicketView, TimerView, TopicEvent,
+        TopicView, TrafficView,
     },
 };
 use kukuri_bridge::{AppError, news::NewsBatch, start::AppState, start::KeyStep};
@@ -412,6 +412,13 @@ fn clocks() -> [ClockView; 3] {
 
 fn topic(state: Option<ConnectionState>) -> TopicView {
     let is_known = state.is_some();
+    let timer = (!is_known).then(|| {
+        Box::new(TimerView {
+            duration_ms: 86_400_000,
+            by: author(None),
+            revision: EventId([4; 32]),
+        })
+    });
     TopicView {
         name: "lobby".parse().expect("a name"),
         id: TopicId([3; 32]),
@@ -427,6 +434,9 @@ fn topic(state: Option<ConnectionState>) -> TopicView {
         replaced: None,
         replaces: None,
         mailbox: (!is_known).then(Box::default),
+        timer: timer.clone(),
+        timer_change: timer,
+        expired_unconfirmed: is_known.into(),
         circle_id: None,
         title: is_known.then(|| "Hall".to_owned()),
         original_title: is_known.then(|| "Lobby".to_owned()),
@@ -587,6 +597,7 @@ fn full_post() -> PostView {
         },
         reactions: vec![own(None), own(Some(EventId([6; 32])))],
         deleted_at: Some(AT),
+        expires_at: Some(AT),
         edited: Some(EditedView {
             id: EventId([7; 32]),
             text: "other words".to_owned(),
@@ -605,6 +616,7 @@ fn full_post() -> PostView {
             state: ParentState::Here,
             author: Some(author(None)),
             line: "words".to_owned(),
+            expires_at: Some(AT),
             files: Vec::new(),
         }),
         delivery: Some(DeliveryView::public(true)),

@@ -74,6 +74,25 @@ problems! {
             "ブックマーク {post} はありません",
             remedy = PostRemedy::ListBookmarks;
 
+        TimerNeedsPrivateTopic { topic: TopicName } => NotPrivate,
+            "#{topic} is public, and only private topics, direct messages and notes have a timer",
+            "#{topic} は公開トピックです。タイマーは非公開トピック、トーク、メモでのみ使えます";
+        TimerNeedsOpenTalk => Refused,
+            "a direct message can have a timer only when both people have joined it",
+            "トークのタイマーは、二人とも参加してから設定できます";
+        InvalidTimer => Usage,
+            "a timer lasts from one day to four weeks, in whole seconds",
+            "タイマーは 1 日から 4 週間まで、秒単位で指定してください";
+        TimerChanged => Conflict,
+            "the timer for disappearing messages has changed, so this message was not sent",
+            "消えるメッセージのタイマーが変更されたため、このメッセージは送信しませんでした";
+        CopyOfExpiringPost => Refused,
+            "a disappearing message cannot be quoted, reposted or forwarded",
+            "消えるメッセージは、引用、リポスト、転送ができません";
+        DraftWithTimer => Refused,
+            "drafts are not saved in a topic with a timer",
+            "タイマーのあるトピックでは、下書きを保存しません";
+
         EmptyQuery => Query,
             "there is no word in it to search for",
             "検索できる言葉が含まれていません",

@@ -24,7 +24,7 @@ use crate::{
     use_cases::{context::PAGE_POSTS_MAX, scope::Scope},
     views::{
         Alert, Arrival, AuthorView, Changed, FirstLine, NameMark, NodeEvent, Notice, NoticeKind,
-        NotificationView, NotifyLevel, RequestView, TopicEvent, Withdrawal, one_line,
+        NotificationView, NotifyLevel, PostView, RequestView, TopicEvent, Withdrawal, one_line,
     },
 };
 
@@ -322,6 +322,8 @@ impl Watcher {
         let posts = earlier.split_off(earlier.len().saturating_sub(REPORTED_MAX));
         self.reported.insert(topic_id, Reported { shown, posts });
         let mark = mark_of(&self.client, &view.post.author).await;
+        // The system keeps a notification beyond the end of its post.
+        let lasting = view.post.expires_at.is_none().then_some(&view.post);
         Some(Notice {
             kind: match (view.is_talk, view.is_for_me) {
                 (true, _) => NoticeKind::Talk,
@@ -334,8 +336,10 @@ impl Watcher {
             topic_id,
             topic: one_line(view.title.as_deref().unwrap_or(view.topic.as_str())),
             post: Some(view.post.event.id()),
-            text: Some(view.post.line()).filter(|line| !line.is_empty()),
-            files: view.post.kinds_without_text(),
+            text: lasting.map(PostView::line).filter(|line| !line.is_empty()),
+            files: lasting
+                .map(PostView::kinds_without_text)
+                .unwrap_or_default(),
             more,
         })
     }

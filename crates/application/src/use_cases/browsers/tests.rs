@@ -143,6 +143,7 @@ fn post() -> Request {
         topic: family().into(),
         text: "ok".to_owned(),
         reply_to: None,
+        timer_ms: None,
         files: Vec::new(),
     }
 }

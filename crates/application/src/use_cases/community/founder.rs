@@ -40,7 +40,8 @@ impl Local {
                 post: None,
             };
             let text = format!("{announcement} {link}");
-            Box::pin(node.publish_post(topic, text.trim_start(), None, Vec::new(), None)).await?;
+            Box::pin(node.publish_post(topic, text.trim_start(), None, Vec::new(), None, None))
+                .await?;
         }
         Ok(founded)
     }

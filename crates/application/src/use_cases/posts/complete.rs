@@ -152,6 +152,7 @@ impl Stored {
                     state: ParentState::Here,
                     line: parent.line(),
                     files: parent.kinds_without_text(),
+                    expires_at: parent.expires_at,
                     author: Some(parent.author),
                 },
             };
@@ -187,5 +188,6 @@ fn hidden(state: ParentState) -> ParentView {
         author: None,
         line: String::new(),
         files: Vec::new(),
+        expires_at: None,
     }
 }

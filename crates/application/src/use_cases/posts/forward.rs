@@ -39,6 +39,9 @@ impl Running {
             let id = post.event.id();
             return Err(PostProblem::PostDeleted { id }.into());
         }
+        if post.event.expires_at().is_some() {
+            return Err(PostProblem::CopyOfExpiringPost.into());
+        }
         let mut files = post.event.files();
         let mut lines = Vec::<&str>::new();
         if let Some(file) = file {
@@ -63,8 +66,9 @@ impl Running {
         };
         let text = &lines.join("\n");
         let to = target.keys().id;
+        let timer = self.stored.find_timer(target).await?;
         let publish = |files: Vec<Attachment>| async move {
-            let event = target.sign_post(text, None, &files).await?;
+            let event = target.sign_post(text, None, &files, timer).await?;
             Ok::<_, Failure>(target.submit(event).await?)
         };
         let posted = if files.is_empty() {

@@ -40,6 +40,9 @@ impl Running {
             let id = post.event.id();
             return Err(PostProblem::PostDeleted { id }.into());
         }
+        if post.event.expires_at().is_some() {
+            return Err(PostProblem::CopyOfExpiringPost.into());
+        }
         let key = post.event.author().short();
         let view = PostView::from(post.clone());
         let quoted = Quoted {
@@ -48,7 +51,8 @@ impl Running {
             text: view.words(),
             is_foreign,
         };
-        let posted = target.quote(quoted, text).await?;
+        let timer = self.stored.find_timer(&target).await?;
+        let posted = target.quote(quoted, text, timer).await?;
         // Read the new post back, to return the same view as `read`.
         let topic = target.keys().id;
         let ids = vec![posted.id];

@@ -1,9 +1,10 @@
 //! Posts, edits, reacts and deletes.
 
-use kukuri_domain::{EventId, TopicRef};
+use kukuri_domain::{EventId, TopicRef, timer::Timer};
 
 use crate::{
     Failure,
+    catalogue::problems::PostProblem,
     engine::{Posted, TopicHandle, topic_names::notes_name},
     use_cases::{
         browsers::RequestKey,
@@ -17,12 +18,14 @@ use crate::{
 
 impl Running {
     /// Posts. With a `key`, the browsers' journal has the event before the store has it.
+    /// `shown_timer_ms` is the timer that the user saw while writing.
     pub(crate) async fn publish_post(
         &self,
         topic: &TopicRef,
         text: &str,
         reply_to: Option<EventId>,
         files: Vec<FileForm>,
+        shown_timer_ms: Option<u64>,
         key: Option<&RequestKey>,
     ) -> Result<PostView, Failure> {
         if *topic == TopicRef::Name(notes_name(self.stored.profile.author)) {
@@ -33,12 +36,16 @@ impl Running {
         if let Some(id) = reply_to {
             Box::pin(self.stored.refuse_earlier(handle, id)).await?;
         }
+        let timer = self.stored.find_timer(handle).await?;
+        if shown_timer_ms.is_some_and(|shown| shown != timer.map_or(0, Timer::ms)) {
+            return Err(PostProblem::TimerChanged.into());
+        }
         let is_plain = reply_to.is_none() && files.is_empty();
         if let Some(unsent) = Box::pin(self.write_unsent(handle, text, is_plain, key)).await? {
             return Ok(unsent);
         }
         let publish = |files: Vec<_>| async move {
-            let event = handle.sign_post(text, reply_to, &files).await?;
+            let event = handle.sign_post(text, reply_to, &files, timer).await?;
             if let Some(key) = key {
                 let browsers = self.stored.browsers()?;
                 browsers.journal(key, handle.keys().id, event.id()).await?;

@@ -37,7 +37,7 @@ impl Talks {
             return Err(not_open());
         }
         check_message(text)?;
-        let event = topic.sign_post(text, None, &[]).await?;
+        let event = topic.sign_post(text, None, &[], None).await?;
         // The time names the message, and the clock may have gone back since the last start.
         let event = match messages.last() {
             Some(last) if last.at >= event.order().at() => {
@@ -116,7 +116,9 @@ impl Talks {
             let is_done = match (open, message.talk) {
                 (Some(topic), _) => {
                     if let Some(post) = &message.post {
-                        topic.post_again(post.content(), &[], message.at).await?;
+                        topic
+                            .post_again(post.content(), &[], message.at, None)
+                            .await?;
                     }
                     true
                 }

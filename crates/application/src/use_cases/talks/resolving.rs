@@ -161,7 +161,12 @@ impl Talks {
                     }
                 }
                 topic
-                    .post_again(post.text(), &files, post.event.order().at())
+                    .post_again(
+                        post.text(),
+                        &files,
+                        post.event.order().at(),
+                        post.event.expires_at(),
+                    )
                     .await?;
             }
         }

@@ -15,9 +15,9 @@ use kukuri_domain::{
 
 use super::{MemoryStore, Row, State, Topic};
 use crate::{
-    DATED_AHEAD_COUNTED_MAX, DELETED_SHOWN_MS, Edited, InboxItem, InboxReason, LastReply, Page,
-    REACTORS_NAMED_MAX, ReactionCount, ReplySummary, SearchHit, StoreError, StoredArrivals,
-    StoredPost, StoredProfile, Timeline, TopicSummary, Writer,
+    DATED_AHEAD_COUNTED_MAX, DELETED_SHOWN_MS, Edited, ExpiringPost, InboxItem, InboxReason,
+    LastReply, Page, REACTORS_NAMED_MAX, ReactionCount, ReplySummary, SearchHit, StoreError,
+    StoredArrivals, StoredPost, StoredProfile, Timeline, TopicSummary, Writer,
 };
 
 #[async_trait]
@@ -61,6 +61,28 @@ impl Timeline for MemoryStore {
                 posts,
                 last: t.last_arrival,
             }
+        })
+    }
+
+    async fn expiring_posts(
+        &self,
+        after: UnixMs,
+        until: UnixMs,
+    ) -> Result<Vec<ExpiringPost>, StoreError> {
+        self.read_all(|state| {
+            let mut posts = Vec::new();
+            for (topic, t) in &state.topics {
+                for row in t.rows.values().filter(|row| is_post(row.event.kind())) {
+                    let end = row.alone.until.filter(|end| after < *end && *end <= until);
+                    posts.extend(end.map(|expires_at| ExpiringPost {
+                        topic: *topic,
+                        id: row.event.id(),
+                        expires_at,
+                        is_deleted: t.member(row).until != end,
+                    }));
+                }
+            }
+            posts
         })
     }
 

@@ -67,6 +67,7 @@ fn a_move_names_who_lacks_each_message() {
     };
     assert!(move_offer(&offer).ends_with("\n  of an older node"));
     offer.messages.push(UnconfirmedMessage {
+        expires_at: None,
         id: EventId([0xab; 32]),
         text: "dinner at six".to_owned(),
         lacking: vec![named(3, "ken"), named(4, "baba")],

@@ -38,7 +38,9 @@ impl Running {
             ),
             None => None,
         };
-        let messages = Box::pin(self.list_unconfirmed(old.id)).await?;
+        let mut messages = Box::pin(self.list_unconfirmed(old.id)).await?;
+        // The offer is to forward them.
+        messages.retain(|message| message.expires_at.is_none());
         Ok(MoveOfferView {
             topic: new.name,
             topic_id: new.id,

@@ -1,6 +1,6 @@
 //! A topic that is recreated after the theft of its owner's device takes the old one's place.
 
-use kukuri_domain::{EntryValue, TopicId};
+use kukuri_domain::{EntryValue, TopicId, timer::Timer};
 
 use super::{losses::WIPED, *};
 use crate::{
@@ -392,4 +392,58 @@ async fn an_offer_names_what_the_move_would_leave_behind() {
         .await
         .expect("offered");
     assert_eq!(offer.unconfirmed, ["stranded"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_timer_moves_along_but_not_its_posts_and_the_announcement_has_no_end() {
+    let Family {
+        mika,
+        thief,
+        ken,
+        jun,
+        ..
+    } = &after_theft().await;
+    let week = Timer::WEEK.ms();
+    mika.client
+        .set_timer(name("family"), week)
+        .await
+        .expect("set");
+    sleep(OUTAGE).await;
+    for other in [mika, thief, ken] {
+        jun.set_connected(other, false);
+    }
+    let timed = ken.post("family", "4711").await.event.id();
+    mika.remake().await;
+    assert_eq!(
+        mika.client
+            .topic(name("family"))
+            .await
+            .expect("joined")
+            .timer_ms(),
+        week
+    );
+    let old = mika
+        .client
+        .read(crate::client::ReadQuery::newest(name("family-old"), 9))
+        .await
+        .expect("read");
+    let announcement = old
+        .posts
+        .iter()
+        .find(|post| post.author.pubkey == mika.client.author());
+    assert_eq!(announcement.expect("posted").expires_at, None);
+
+    ken.follow(mika).await;
+    let unconfirmed = ken
+        .client
+        .unconfirmed_messages(name("family"))
+        .await
+        .expect("listed");
+    assert_eq!(unconfirmed[0].id, timed);
+    let offer = ken
+        .client
+        .move_offer(name("family"))
+        .await
+        .expect("offered");
+    assert!(offer.messages.iter().all(|message| message.id != timed));
 }

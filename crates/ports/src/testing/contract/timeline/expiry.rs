@@ -6,7 +6,7 @@
 use kukuri_domain::{UnixMs, VerifiedEvent, search::SearchQuery};
 
 use crate::{
-    EventStore, Origin, Page, SearchHit, StoredPost,
+    EventStore, ExpiringPost, Origin, Page, SearchHit, StoredPost,
     testing::contract::{BASE, TOPIC, author, put, tagged_at},
 };
 
@@ -110,4 +110,28 @@ pub(super) async fn what_expired_is_not_seen(store: &impl EventStore) {
         .expect("read");
     let rest = store.summary(TOPIC, reader).await.expect("summary");
     assert_eq!((rest.posts, rest.unread), (5, 2));
+
+    let end = UnixMs((now + 1) * 1_000);
+    let expiring = async |until| {
+        store
+            .expiring_posts(BASE, until)
+            .await
+            .expect("expiring_posts")
+    };
+    let post = |is_deleted| ExpiringPost {
+        topic: TOPIC,
+        id: root.id(),
+        expires_at: end,
+        is_deleted,
+    };
+    assert_eq!(expiring(UnixMs(end.0 - 1)).await, []);
+    assert_eq!(expiring(end).await, [post(false)]);
+    put(
+        store,
+        TOPIC,
+        &[said(0, 5, &[&["e", &id]], "", 5)],
+        Origin::Peer,
+    )
+    .await;
+    assert_eq!(expiring(end).await, [post(true)]);
 }

@@ -1,0 +1,306 @@
+//! The timer of a private topic.
+
+use std::sync::Arc;
+
+use kukuri_domain::{
+    EntryValue, UnixMs,
+    timer::{TIMER_KEY, Timer},
+};
+
+use super::*;
+use crate::{
+    Failure, catalogue::problems::PostProblem, ports::EventLog as _, testing::clock::TokioClock,
+    views::TopicEvent,
+};
+
+const DAY: u64 = Timer::DAY.ms();
+const WEEK: u64 = Timer::WEEK.ms();
+
+/// Aya and Ken in the family, and Ken's clock.
+async fn family(hub: &Hub) -> (Device, Device, Arc<TokioClock>) {
+    let aya = Device::new(hub, "Aya", None).await;
+    let clock = Arc::new(TokioClock::new(aya.client.now()));
+    let ken = Device::start(FakeProfile::with_clock(clock.clone()), hub, None).await;
+    aya.found_family(&[&ken]).await;
+    (aya, ken, clock)
+}
+
+fn lifetime(post: &PostView) -> Option<u64> {
+    Some(post.expires_at?.0 - post.event.order().created_at * 1_000)
+}
+
+fn a_day() -> EntryWrite {
+    EntryWrite::new(
+        TIMER_KEY.parse().expect("a key"),
+        Some(EntryValue::Text("86400".into())),
+    )
+}
+
+fn refusal(problem: PostProblem) -> Option<Failure> {
+    Some(problem.into())
+}
+
+impl Device {
+    async fn set_timer(&self, topic: &str, ms: u64) {
+        self.client.set_timer(name(topic), ms).await.expect("set");
+        settle().await;
+    }
+
+    async fn end_of(&self, id: EventId) -> Option<UnixMs> {
+        let topic = self.topic(FAMILY).await.id;
+        self.profile
+            .store()
+            .get(topic, vec![id])
+            .await
+            .expect("read")[0]
+            .event
+            .expires_at()
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_post_gets_the_timer_that_its_writer_knows_and_passes_its_end_on() {
+    let hub = Hub::new();
+    let (aya, ken, _) = family(&hub).await;
+    let earlier = aya.post(FAMILY, "earlier").await;
+    aya.connect(&hub, &[&ken], false).await;
+    ken.set_timer(FAMILY, WEEK).await;
+    let unaware = aya.post(FAMILY, "unaware").await;
+    let timed = ken.post(FAMILY, "timed").await;
+    aya.connect(&hub, &[&ken], true).await;
+    aya.set_timer(FAMILY, DAY).await;
+    for (id, expected) in [(earlier, None), (unaware, None), (timed, Some(WEEK))] {
+        for device in [&aya, &ken] {
+            assert_eq!(lifetime(&device.find(FAMILY, id).await), expected);
+        }
+    }
+    for (author, id) in [(&aya, earlier), (&ken, timed)] {
+        let edit = author.client.edit(name(FAMILY), id, "new").await;
+        let reaction = author.client.react(name(FAMILY), id, "+").await;
+        for part in [edit, reaction] {
+            assert_eq!(
+                author.end_of(part.expect("sent").id).await,
+                author.end_of(id).await
+            );
+        }
+    }
+    let query = EntryQuery {
+        topic: name(FAMILY).into(),
+        prefix: String::new(),
+        after: None,
+        limit: 9,
+    };
+    assert_eq!(ken.client.entries(query).await.expect("listed").entries, []);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_change_is_told_until_it_was_seen_and_stops_a_post_that_was_written_before() {
+    let hub = Hub::new();
+    let (aya, ken, _) = family(&hub).await;
+    let laptop = aya.pair(&hub).await;
+    aya.set_timer(FAMILY, WEEK).await;
+    assert_eq!(aya.client.set_timer(name(FAMILY), WEEK).await, Ok(None));
+    assert_eq!(aya.topic(FAMILY).await.timer_change, None);
+    let change = ken.topic(FAMILY).await.timer_change.expect("told");
+    assert_eq!(
+        (change.by.pubkey, change.duration_ms),
+        (aya.client.author(), WEEK)
+    );
+    let dismiss = || {
+        ken.client
+            .dismiss_timer_notices(name(FAMILY), Some(change.revision), 0)
+    };
+    dismiss().await.expect("dismissed");
+    assert_eq!(ken.topic(FAMILY).await.timer_change, None);
+
+    // Another device of hers may be in a thief's hands.
+    laptop.set_timer(FAMILY, 0).await;
+    dismiss().await.expect("dismissed");
+    for device in [&aya, &ken] {
+        let view = device.topic(FAMILY).await;
+        assert_eq!(
+            (view.timer, view.timer_change.expect("told").duration_ms),
+            (None, 0)
+        );
+    }
+    let post = |shown| {
+        ken.client
+            .publish_with_timer(name(FAMILY), "hi", None, Vec::new(), Some(shown))
+    };
+    assert_eq!(post(WEEK).await.err(), refusal(PostProblem::TimerChanged));
+    assert_eq!(ken.topic(FAMILY).await.posts, 0);
+    assert_eq!(post(0).await.expect("posted").expires_at, None);
+}
+
+#[tokio::test(start_paused = true)]
+async fn nothing_makes_a_lasting_copy() {
+    let hub = Hub::new();
+    let (aya, ken, _) = family(&hub).await;
+    let topic = &name(FAMILY);
+    let client = &aya.client;
+    let lasting = aya.post(FAMILY, "lasting").await;
+    aya.set_timer(FAMILY, DAY).await;
+    let mut alerts = client.alerts().await.expect("a node");
+    let timed = ken.post(FAMILY, "4711").await;
+    let notified = async {
+        loop {
+            if let Alert::Notice(notice) = alerts.next().await.expect("a node") {
+                return notice;
+            }
+        }
+    };
+    let notice = timeout(Duration::from_secs(60), notified)
+        .await
+        .expect("notified");
+    assert_eq!((notice.post, notice.text), (Some(timed), None));
+
+    let copies = |id| {
+        [
+            client.quote(topic, id, "look", None),
+            client.quote(topic, id, "", None),
+            client.forward(topic, id, topic, None, false, false),
+        ]
+    };
+    for copy in copies(timed) {
+        assert_eq!(copy.await.err(), refusal(PostProblem::CopyOfExpiringPost));
+    }
+    for copy in copies(lasting) {
+        assert_eq!(lifetime(&copy.await.expect("copied")), Some(DAY));
+    }
+    assert_eq!(
+        client.set_draft(topic, None, "47").await.err(),
+        refusal(PostProblem::DraftWithTimer)
+    );
+    client.set_draft(topic, None, "").await.expect("cleared");
+}
+
+#[tokio::test(start_paused = true)]
+async fn the_end_is_announced_and_takes_the_post_out_of_pins_and_replies() {
+    let hub = Hub::new();
+    let (aya, ken, clock) = family(&hub).await;
+    let topic = &name(FAMILY);
+    aya.set_timer(FAMILY, DAY).await;
+    let id = aya.post(FAMILY, "4711").await;
+    aya.set_timer(FAMILY, 0).await;
+    let end = aya.end_of(id).await.expect("an end");
+    ken.client.set_pin(topic, id, true).await.expect("pinned");
+    let reply = ken.client.reply(topic, id, "thanks").await.expect("sent");
+    assert_eq!(reply.parent.expect("a parent").expires_at, Some(end));
+    settle().await;
+
+    let mut events = ken.client.subscribe(topic).await.expect("a node");
+    clock.set_ahead_ms((end.0 - ken.client.now().0 - 100_000).cast_signed());
+    let announced =
+        async { while events.next().await.expect("a node") != (TopicEvent::PostChanged { id }) {} };
+    timeout(Duration::from_secs(102), announced)
+        .await
+        .expect("announced");
+    assert!(ken.client.now() >= end);
+    assert_eq!(ken.client.pins(topic).await.expect("listed"), []);
+    let parent = ken
+        .find(FAMILY, reply.event.id())
+        .await
+        .parent
+        .expect("a parent");
+    assert_eq!(
+        (parent.state, parent.line.as_str()),
+        (ParentState::Missing, "")
+    );
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_post_that_is_sent_again_keeps_its_lifetime() {
+    let hub = Hub::new();
+    let (aya, ken, clock) = family(&hub).await;
+    ken.set_timer(FAMILY, WEEK).await;
+    ken.connect(&hub, &[&aya], false).await;
+    clock.set_ahead_ms(365 * DAY.cast_signed());
+    let id = ken.post(FAMILY, "diner?").await;
+    settle().await;
+    ken.client
+        .edit(name(FAMILY), id, "dinner?")
+        .await
+        .expect("edited");
+    clock.set_ahead_ms(0);
+    ken.connect(&hub, &[&aya], true).await;
+    aya.set_timer(FAMILY, DAY).await;
+    assert_eq!(ken.client.resend(name(FAMILY)).await, Ok(2));
+    settle().await;
+    let post = *aya.topic(FAMILY).await.last_post.expect("arrived");
+    assert_eq!(lifetime(&post), Some(WEEK));
+    assert_eq!(
+        aya.end_of(post.edited.expect("edited").id).await,
+        post.expires_at
+    );
+}
+
+#[tokio::test(start_paused = true)]
+async fn merged_notes_keep_their_ends() {
+    let aya = Device::new(&Hub::new(), "Aya", None).await;
+    aya.talk(&aya).await;
+    aya.post("@me", "lasting").await;
+    aya.set_timer("@me", WEEK).await;
+    aya.post("@me", "timed").await;
+    aya.client.leave(name("@me")).await.expect("left");
+    aya.talk(&aya).await;
+    let page = aya
+        .client
+        .read(ReadQuery::newest(name("@me"), 9))
+        .await
+        .expect("read");
+    assert_eq!(
+        Vec::from_iter(page.posts.iter().map(lifetime)),
+        [Some(WEEK), None]
+    );
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_public_topic_has_no_timer_and_a_talk_only_once_it_is_open() {
+    let hub = Hub::new();
+    let [aya, ken, _yui] = three(&hub).await;
+    let client = &aya.client;
+    let refused = client
+        .set_timer(name("lobby"), DAY)
+        .await
+        .expect_err("public");
+    assert_eq!(refused.code, Code::NotPrivate);
+    client
+        .write_entries(name("lobby"), vec![a_day()])
+        .await
+        .expect("written");
+    assert_eq!(
+        client
+            .post(name("lobby"), "hi")
+            .await
+            .expect("posted")
+            .expires_at,
+        None
+    );
+    assert_eq!(aya.topic("lobby").await.timer, None);
+
+    aya.talk(&ken).await;
+    let talk = &name("@ken");
+    let not_open = refusal(PostProblem::TimerNeedsOpenTalk);
+    assert_eq!(client.set_timer(talk, DAY).await.err(), not_open);
+    assert_eq!(
+        client.write_entries(talk, vec![a_day()]).await.err(),
+        not_open
+    );
+    ken.talk(&aya).await;
+    assert_eq!(
+        client.set_timer(talk, 60_000).await.err(),
+        refusal(PostProblem::InvalidTimer)
+    );
+    aya.set_timer("@ken", DAY).await;
+    assert_eq!(ken.topic("@aya").await.timer_ms(), DAY);
+
+    let fleeting = EntryWrite {
+        ttl_ms: Some(WEEK),
+        ..a_day()
+    };
+    client
+        .write_entries(talk, vec![fleeting])
+        .await
+        .expect("written");
+    assert_eq!(aya.topic("@ken").await.timer, None);
+}

@@ -1,0 +1,64 @@
+//! Sets the timer, and dismisses its notices.
+
+use kukuri_domain::{
+    EventId, TopicRef,
+    timer::{TIMER_KEY, Timer},
+};
+
+use super::update_notices;
+use crate::{
+    Failure,
+    catalogue::problems::PostProblem,
+    use_cases::{
+        context::{Running, Stored},
+        preferences::write,
+    },
+    views::{Changed, NodeEvent, SentView},
+};
+
+impl Running {
+    pub(crate) async fn set_timer(
+        &self,
+        topic: &TopicRef,
+        duration_ms: u64,
+    ) -> Result<Option<SentView>, Failure> {
+        let timer = match duration_ms {
+            0 => None,
+            ms => Some(Timer::from_ms(ms).ok_or(PostProblem::InvalidTimer)?),
+        };
+        let handle = self.resolve_handle(topic).await?;
+        if handle.group().is_none() {
+            let topic = handle.name();
+            return Err(PostProblem::TimerNeedsPrivateTopic { topic }.into());
+        }
+        if self.stored.find_timer(&handle).await? == timer {
+            return Ok(None);
+        }
+        let change = write(TIMER_KEY, timer.map(Timer::to_value))?;
+        let mut written = Box::pin(self.write_entries(topic, vec![change.into()])).await?;
+        Ok(written.pop().map(|entry| SentView {
+            id: entry.revision,
+            state: entry.state,
+        }))
+    }
+}
+
+impl Stored {
+    pub(crate) async fn dismiss_timer_notices(
+        &self,
+        topic: &TopicRef,
+        change: Option<EventId>,
+        unconfirmed: u64,
+    ) -> Result<(), Failure> {
+        let topic = self.find_readable(topic).await?.id;
+        update_notices(self.book.as_ref(), topic, |notices| {
+            notices.seen_change = change.or(notices.seen_change);
+            notices.expired_unconfirmed = notices.expired_unconfirmed.saturating_sub(unconfirmed);
+        })
+        .await?;
+        if let Some(engine) = &self.engine {
+            engine.broadcast(NodeEvent::changed(Changed::Names));
+        }
+        Ok(())
+    }
+}

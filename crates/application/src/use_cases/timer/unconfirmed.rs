@@ -1,0 +1,107 @@
+//! Counts the own posts that expired before every member had confirmed them.
+//!
+//! Erasing a post takes its receipts along, so the eraser counts first. Must never count a post twice.
+
+use std::{collections::BTreeMap, sync::Arc, time::Duration};
+
+use kukuri_domain::{TopicId, UnixMs};
+use tokio::{
+    sync::Notify,
+    time::{Instant, timeout_at},
+};
+
+use super::{NOTICES, update_notices};
+use crate::{
+    Failure,
+    engine::{Engine, Ports, members},
+    ports::ExpiringPost,
+    use_cases::{confirmations::has_confirmed, mailbox::Mailboxes},
+    views::{Changed, NodeEvent, TopicEvent},
+};
+
+/// The longest wait for the receipts in the mailboxes. A relay that is down must not keep posts on the disk.
+const MAILBOX_PATIENCE: Duration = Duration::from_secs(30);
+
+pub(crate) struct UnconfirmedCounter {
+    pub(crate) engine: Engine,
+    pub(crate) ports: Ports,
+    pub(crate) mailboxes: Option<Mailboxes>,
+}
+
+impl UnconfirmedCounter {
+    /// Adds the posts that have expired by `now` to the counts of their topics.
+    pub(crate) async fn count_until(&self, now: UnixMs) -> Result<(), Failure> {
+        let deadline = Instant::now() + MAILBOX_PATIENCE;
+        for (topic, posts) in self.list_uncounted(now).await? {
+            let Some(mut count) = self.count_among(topic, &posts).await? else {
+                continue;
+            };
+            if count > 0 && self.ports.book.joined_topic(topic).await?.is_some() {
+                // After the deadline, the receipts that are here decide.
+                let _ = timeout_at(deadline, self.read_mailbox(topic)).await;
+                count = self.count_among(topic, &posts).await?.unwrap_or(0);
+            }
+            let last_end = posts.iter().map(|post| post.expires_at).max();
+            update_notices(self.ports.book.as_ref(), topic, |notices| {
+                notices.expired_unconfirmed += count;
+                notices.counted_until = last_end.unwrap_or(now);
+            })
+            .await?;
+            if count > 0 {
+                self.engine.broadcast(NodeEvent::changed(Changed::Names));
+            }
+        }
+        Ok(())
+    }
+
+    async fn list_uncounted(
+        &self,
+        now: UnixMs,
+    ) -> Result<BTreeMap<TopicId, Vec<ExpiringPost>>, Failure> {
+        let notices = self.ports.book.record(NOTICES).await?.unwrap_or_default();
+        let mut by_topic = BTreeMap::<_, Vec<_>>::new();
+        for post in self.ports.store.expiring_posts(UnixMs(0), now).await? {
+            let is_counted = notices
+                .get(&post.topic)
+                .is_some_and(|it| post.expires_at <= it.counted_until);
+            if !is_counted && !post.is_deleted {
+                by_topic.entry(post.topic).or_default().push(post);
+            }
+        }
+        Ok(by_topic)
+    }
+
+    /// The number of these posts that lack a member's receipt; `None` if this device wrote none of them.
+    async fn count_among(
+        &self,
+        topic: TopicId,
+        posts: &[ExpiringPost],
+    ) -> Result<Option<u64>, Failure> {
+        let ids = posts.iter().map(|post| post.id).collect();
+        let own = self.ports.store.receipts(topic, ids, u32::MAX).await?;
+        if own.is_empty() {
+            return Ok(None);
+        }
+        let roster = self.engine.roster(topic).await?.unwrap_or_default();
+        let mut others = members::members(&roster).members;
+        others.retain(|member| member.author.pubkey != self.ports.identity.author());
+        let unconfirmed = own
+            .values()
+            .filter(|receipts| !others.iter().all(|member| has_confirmed(member, receipts)));
+        Ok(Some(unconfirmed.count() as u64))
+    }
+
+    /// Waits until the topic has started, and has read its relays.
+    async fn read_mailbox(&self, topic: TopicId) {
+        let Some(mailboxes) = &self.mailboxes else {
+            return;
+        };
+        let joined = Arc::new(Notify::new());
+        self.engine
+            .notify_on(|_, event| *event == TopicEvent::TopicJoined, &joined);
+        while self.engine.topic(&topic).is_none() {
+            joined.notified().await;
+        }
+        mailboxes.flush(Some(topic), MAILBOX_PATIENCE).await;
+    }
+}

@@ -1,0 +1,67 @@
+//! Reads the timer of a private topic, and adds it to the topic's view.
+
+use kukuri_domain::{
+    EntryKey, SignedEvent, TopicId,
+    timer::{TIMER_KEY, Timer},
+    topic::Visibility,
+};
+
+use super::NOTICES;
+use crate::{
+    Failure,
+    engine::TopicHandle,
+    use_cases::context::Stored,
+    views::{TimerView, TopicView},
+};
+
+impl Stored {
+    /// The timer for a new post. A public topic has none: any stranger can write its entries.
+    pub(crate) async fn find_timer(&self, topic: &TopicHandle) -> Result<Option<Timer>, Failure> {
+        if topic.group().is_none() {
+            return Ok(None);
+        }
+        let write = self.find_timer_write(topic.keys().id).await?;
+        Ok(write.as_ref().and_then(timer_of))
+    }
+
+    /// Adds the timer and its notices to the view of each private topic.
+    pub(crate) async fn add_timers(&self, views: &mut [TopicView]) -> Result<(), Failure> {
+        let is_private = |view: &TopicView| view.visibility == Visibility::Private;
+        if !views.iter().any(is_private) {
+            return Ok(());
+        }
+        let mut all = self.book.record(NOTICES).await?.unwrap_or_default();
+        for view in views.iter_mut().filter(|view| is_private(view)) {
+            let notices = all.remove(&view.id).unwrap_or_default();
+            view.expired_unconfirmed = notices.expired_unconfirmed;
+            let Some(write) = self.find_timer_write(view.id).await? else {
+                continue;
+            };
+            let timer = Box::new(TimerView {
+                duration_ms: timer_of(&write).map_or(0, Timer::ms),
+                by: self.get_author(write.author()).await?,
+                revision: write.id(),
+            });
+            // A thief writes in the user's name too. Only an event that was written here has a list of receipts.
+            let is_new = notices.seen_change != Some(write.id())
+                && self
+                    .store
+                    .receipts(view.id, vec![write.id()], 1)
+                    .await?
+                    .is_empty();
+            view.timer_change = is_new.then(|| timer.clone());
+            view.timer = (timer.duration_ms > 0).then_some(timer);
+        }
+        Ok(())
+    }
+
+    async fn find_timer_write(&self, topic: TopicId) -> Result<Option<SignedEvent>, Failure> {
+        let key = EntryKey::new(TIMER_KEY).map_err(Failure::unexpected)?;
+        let write = self.store.entries_of(topic, vec![key]).await?.pop();
+        Ok(write.map(|stored| stored.event))
+    }
+}
+
+fn timer_of(write: &SignedEvent) -> Option<Timer> {
+    Timer::from_entry(&write.entry()?)
+}

@@ -1,0 +1,18 @@
+//! The timer of a private topic.
+
+use kukuri_domain::EventId;
+use serde::{Deserialize, Serialize};
+
+use super::AuthorView;
+
+/// A setting of the timer.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct TimerView {
+    /// The lifetime of new messages; 0 if the timer was switched off.
+    pub duration_ms: u64,
+    /// The member who chose it.
+    pub by: AuthorView,
+    /// The write that set it.
+    pub revision: EventId,
+}
