@@ -50,6 +50,7 @@ import { MentionList } from "./MentionList";
 import { Outbox } from "./Outbox";
 import { RefusedPosts } from "./RefusedPosts";
 import { SecretNotice } from "./SecretNotice";
+import { TimerLine } from "./TimerLine";
 import { useEnterPosts } from "./useEnterPosts";
 import { useHasFocus } from "./useHasFocus";
 
@@ -299,6 +300,7 @@ export function Composer(props: ComposerProps) {
           }}
         />
       )}
+      <TimerLine id={destination.topic} onDismissed={refocus} />
       <div
         ref={frame}
         className="composer composer-grid"

@@ -47,7 +47,7 @@ export const conversationEn = {
   // Replies.
   cancelReply: "Cancel the reply",
   inReplyTo: "In reply to",
-  parentMissing: "The message is not here yet.",
+  parentMissing: "The message is not here.",
   parentDeleted: "This message was deleted.",
 
   reactWith: (emoji: string) => `React with ${emoji}`,

@@ -42,7 +42,7 @@ export const conversationJa: typeof conversationEn = {
 
   cancelReply: "返信をやめる",
   inReplyTo: "返信先：",
-  parentMissing: "元のメッセージはまだ届いていません。",
+  parentMissing: "元のメッセージはここにありません。",
   parentDeleted: "このメッセージは削除されました。",
 
   reactWith: (emoji) => `${emoji} でリアクション`,

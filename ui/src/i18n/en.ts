@@ -17,6 +17,7 @@ import { frameEn } from "./frame.en";
 import { homeEn, inboxEn } from "./inbox.en";
 import { keysEn } from "./keys.en";
 import { mailboxEn } from "./mailbox.en";
+import { timerEn } from "./timer.en";
 import { movesEn } from "./moves.en";
 import { limitsEn } from "./limits.en";
 import { messagesEn } from "./messages.en";
@@ -742,6 +743,7 @@ export const en = {
   newKeys: keysEn,
   moves: movesEn,
   mailbox: mailboxEn,
+  timer: timerEn,
   frame: frameEn,
   home: homeEn,
   inbox: inboxEn,

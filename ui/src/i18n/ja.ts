@@ -17,6 +17,7 @@ import { frameJa } from "./frame.ja";
 import { homeJa, inboxJa } from "./inbox.ja";
 import { keysJa } from "./keys.ja";
 import { mailboxJa } from "./mailbox.ja";
+import { timerJa } from "./timer.ja";
 import { movesJa } from "./moves.ja";
 import { limitsJa } from "./limits.ja";
 import { messagesJa } from "./messages.ja";
@@ -708,6 +709,7 @@ export const ja: Text = {
   newKeys: keysJa,
   moves: movesJa,
   mailbox: mailboxJa,
+  timer: timerJa,
   frame: frameJa,
   home: homeJa,
   inbox: inboxJa,

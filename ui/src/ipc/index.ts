@@ -193,8 +193,17 @@ export const readThread = (topic: TopicId, root: string) =>
 export const readSome = (topic: TopicId, ids: string[]) =>
   call("posts", { topic: ref(topic), ids });
 export const receipts = (topic: TopicId, id: string) => call("receipts", { topic: ref(topic), id });
-export const post = (topic: TopicId, text: string, reply_to: string | null, id?: string) =>
-  call("post", { topic: ref(topic), text, reply_to }, id);
+export const post = (
+  topic: TopicId,
+  text: string,
+  reply_to: string | null,
+  id?: string,
+  timer_ms: number | null = null,
+) => call("post", { topic: ref(topic), text, reply_to, timer_ms }, id);
+export const setTimer = (topic: TopicId, duration_ms: number) =>
+  call("topic.set_timer", { topic: ref(topic), duration_ms });
+export const dismissTimerNotices = (topic: TopicId, change: string | null, unconfirmed: number) =>
+  call("topic.dismiss_timer_notices", { topic: ref(topic), change, unconfirmed });
 export const quote = (topic: TopicId, id: string, text: string, into: TopicId | null) =>
   call("quote", { topic: ref(topic), id, text, into: refOrAll(into) });
 export const forward = (
@@ -248,7 +257,8 @@ export const postFiles = (
   reply_to: string | null,
   files: FileChoice[],
   id?: string,
-) => call("post_files", { topic: ref(topic), text, reply_to, files }, id);
+  timer_ms: number | null = null,
+) => call("post_files", { topic: ref(topic), text, reply_to, files, timer_ms }, id);
 export const postsWithFiles = (topic: TopicId, limit: number, before: string | null) =>
   call("file.list", { topic: ref(topic), limit, before });
 export const lookAtFiles = (topic: TopicId, files: FileId[]) =>

@@ -165,7 +165,7 @@ describe("a reply", () => {
     const late = made(ken, Date.now() - 1000, "**Soup** or rice?");
     const root = late.event.id;
     deliver(mock, FAMILY, made(yui, Date.now(), "Rice", { reply: { root, parent: root } }));
-    await screen.findByText("The message is not here yet.");
+    await screen.findByText("The message is not here.");
     deliver(mock, FAMILY, late);
     await within(post("Rice")).findByText("Soup or rice?");
     mock.world.posts.get(FAMILY)?.splice(-1, 1, { ...late, deleted_at: late.received_at });

@@ -21,6 +21,7 @@ import {
   saveFile,
   stopFile,
 } from "../../stores/files/files";
+import { findPostWith, warnOfEnd } from "../../stores/posts/end-warning";
 import { leftTopic } from "../../stores/topics/left";
 import { useView } from "../../stores/app/view";
 import type { MenuItem } from "../Menu";
@@ -64,9 +65,10 @@ export function fileItemsOf(topic: string, file: FileView, text: Text): FileItem
   });
   return [
     ...stepsOf(topic, file, text),
-    item("keep", isKept ? t.unkeep : t.keep, isKept ? PinOff : Pin, () =>
-      keepFile(topic, file.id, !isKept),
-    ),
+    item("keep", isKept ? t.unkeep : t.keep, isKept ? PinOff : Pin, () => {
+      if (!isKept) warnOfEnd(findPostWith(topic, file.id));
+      return keepFile(topic, file.id, !isKept);
+    }),
     { ...forget, isDanger: true },
   ];
 }

@@ -215,6 +215,7 @@ export const Post = memo(function Post(props: PostProps) {
     edit === null &&
     (isBubble || isContinued) &&
     ((isBubble && props.isFollowed !== true) ||
+      post.expires_at !== undefined ||
       (hasMark && delivery !== undefined) ||
       (post.edited !== null && !isDeleted && !isHidden));
   const { reply } = post;

@@ -1,4 +1,5 @@
-// "edited", the time of a post, and the mark of who has it.
+// "edited", the time of a post, and the marks of its end and of who has it.
+import { Timer } from "lucide-react";
 import { markOf } from "../../domain/delivery";
 import { writtenAt } from "../../domain/post";
 import { clock, fullTime } from "../../domain/time";
@@ -24,6 +25,7 @@ export function Stamp(props: StampProps) {
   const at = writtenAt(post);
   const isDeleted = post.deleted_at !== null;
   const delivery = post.is_doubtful === true ? undefined : post.delivery;
+  const end = post.expires_at && t.timer.mark(fullTime(Date.parse(post.expires_at), language));
   const time = (
     <time
       dateTime={new Date(at).toISOString()}
@@ -45,6 +47,11 @@ export function Stamp(props: StampProps) {
         >
           {t.edited}
         </button>
+      )}
+      {end === undefined ? null : (
+        <span className="timer-mark" role="img" aria-label={end} title={end}>
+          <Timer size={12} strokeWidth={2} aria-hidden="true" />
+        </span>
       )}
       {props.hasMark && !isDeleted && delivery !== undefined ? (
         <button

@@ -28,6 +28,7 @@ import { muteAuthor, showPerson } from "../../stores/posts/actions";
 import { toggleBookmark } from "../../stores/posts/bookmarks";
 import { deleteSoon } from "../../stores/writing/deletions";
 import { useEdits } from "../../stores/writing/edits";
+import { warnOfEnd } from "../../stores/posts/end-warning";
 import { isPinned, setPin } from "../../stores/posts/pins";
 import { useTopics } from "../../stores/topics/topics";
 import { useView } from "../../stores/app/view";
@@ -35,7 +36,7 @@ import { copyText } from "../clipboard";
 import { fileItemsOf } from "../files/fileMenu";
 import { saveAllItems } from "../files/saveAll";
 import type { MenuItem } from "../Menu";
-import { forwardItem } from "./forwardItem";
+import { forwardItems } from "./forwardItem";
 import { followsOther, hostItems } from "./hostItems";
 
 const ICON = { size: 16, strokeWidth: 1.75, "aria-hidden": true } as const;
@@ -102,8 +103,8 @@ export function itemsOf(
         ]
       : []),
     of("react", t.reactTo, <SmilePlus {...ICON} />, wishes.onReact),
-    forwardItem(topic, post, null, t),
-    ...(file === null ? [] : [forwardItem(topic, post, file, t)]),
+    ...forwardItems(topic, post, null, t),
+    ...(file === null ? [] : forwardItems(topic, post, file, t)),
     ...(pinned === null
       ? []
       : [
@@ -111,7 +112,10 @@ export function itemsOf(
             "pin",
             pinned ? t.messages.pins.unpin : t.messages.pins.pin,
             pinned ? <PinOff {...ICON} /> : <Pin {...ICON} />,
-            () => void setPin(topic, id, !pinned),
+            () => {
+              if (!pinned) warnOfEnd(post);
+              void setPin(topic, id, !pinned);
+            },
           ),
         ]),
     of("quote", t.quote.item, <Quote {...ICON} />, () => {
@@ -160,5 +164,6 @@ export function itemsOf(
         }),
   ]
     .filter(({ key }) => !WRITING.includes(key) || mayWrite(key))
+    .filter(({ key }) => key !== "quote" || post.expires_at === undefined)
     .map((item) => ({ ...item, isRare: RARE.includes(item.key) }));
 }

@@ -48,6 +48,7 @@ const BLOCKED = {
 };
 
 const noFounders = () => fail("refused", "the mock has no founders");
+const noTimers = () => fail("refused", "the mock has no timers");
 const noServers = () => fail("refused", "the mock has no servers");
 
 export function answersOf(world: World): Answers {
@@ -351,6 +352,8 @@ export function answersOf(world: World): Answers {
     "mailbox.drop": noServers,
     "mailbox.replace": noServers,
     "mailbox.dismiss": noServers,
+    "topic.set_timer": noTimers,
+    "topic.dismiss_timer_notices": noTimers,
     "mailbox.revert": noServers,
     "topic.unconfirmed": () => [],
     "pin.list": () => [],

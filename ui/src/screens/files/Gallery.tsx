@@ -4,7 +4,7 @@ import { ArrowLeft } from "lucide-react";
 import { Button, IconButton } from "../../components/Button";
 import { ContextMenu, pointOf, type Point } from "../../components/ContextMenu";
 import { FileCard } from "../../components/files/FileCard";
-import { forwardItem } from "../../components/post/forwardItem";
+import { forwardItems } from "../../components/post/forwardItem";
 import { fileItemsOf } from "../../components/files/fileMenu";
 import { Picture } from "../../components/files/Picture";
 import { isChosenByKeys, moveFocus } from "../../components/focus";
@@ -142,7 +142,7 @@ function GalleryPicture({ topic, item }: { topic: string; item: PostFile }) {
           label={text.files.more}
           items={[
             showPostItem(topic, post, text),
-            forwardItem(topic, post, file, text),
+            ...forwardItems(topic, post, file, text),
             ...fileItemsOf(topic, file, text),
           ]}
           onClose={() => {

@@ -22,7 +22,7 @@ import {
 } from "lucide-react";
 import { Avatar } from "../../components/Avatar";
 import { IconButton } from "../../components/Button";
-import { forwardItem } from "../../components/post/forwardItem";
+import { forwardItems } from "../../components/post/forwardItem";
 import { fileItemsOf } from "../../components/files/fileMenu";
 import { Picture } from "../../components/files/Picture";
 import { saveAllItems } from "../../components/files/saveAll";
@@ -48,6 +48,7 @@ import { showInContext } from "../../stores/posts/navigation";
 import { useIsReadOnly } from "../../stores/topics/topics";
 import { ARROWS } from "./arrows";
 import { TouchStage } from "./TouchStage";
+import { useEnded } from "./useEnded";
 import { useNearbyPictures } from "./useNearbyPictures";
 
 const ICON = { size: 18, strokeWidth: 1.75 } as const;
@@ -88,6 +89,10 @@ export function Viewer({ topic, first, walks, onClose }: ViewerProps) {
   const gallery = useGallery((store) => (walks === "gallery" ? store.posts : null));
   const hasMore = useGallery((store) => walks === "gallery" && store.hasMore);
   const { post, file } = current;
+  const isEnded = useEnded([post])(post);
+  useEffect(() => {
+    if (isEnded) onClose();
+  }, [isEnded, onClose]);
   const nearby = useNearbyPictures(topic, post, walks === "post");
   const all = useMemo(
     () => (gallery === null ? nearby : postFilesOf(gallery).filter(({ file }) => isPicture(file))),
@@ -230,7 +235,7 @@ export function Viewer({ topic, first, walks, onClose }: ViewerProps) {
               label={t.more}
               items={[
                 showPostItem(topic, post, text),
-                forwardItem(topic, post, file, text),
+                ...forwardItems(topic, post, file, text),
                 ...saveAllItems(topic, post, text),
                 ...fileItemsOf(topic, file, text),
               ]}

@@ -81,7 +81,7 @@ describe("the composer", () => {
       { ...plain, n: 3 },
     ];
     expect(argsOf(mock, "post_files")).toEqual([
-      { topic: FAMILY, text: "", reply_to: null, files },
+      { topic: FAMILY, text: "", reply_to: null, files, timer_ms: 0 },
     ]);
   });
 

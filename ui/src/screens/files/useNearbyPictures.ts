@@ -5,6 +5,7 @@ import { PAGE } from "../../domain/window";
 import * as ipc from "../../ipc";
 import type { PostView } from "../../ipc/bindings";
 import { useTimeline } from "../../stores/posts/timeline";
+import { useEnded } from "./useEnded";
 
 /** Posts with files that are read at once. */
 const OLDER_PAGE = 20;
@@ -17,9 +18,10 @@ export function useNearbyPictures(topic: string, post: PostView, isOn: boolean):
     const isHeld = window?.posts.some((one) => one.event.id === id) === true;
     return isHeld ? window : { posts: [post], hasOlder: true, hasNewer: true };
   });
+  const isEnded = useEnded(held.posts);
   const pictures = useMemo(
-    () => postFilesOf(held.posts).filter(({ file }) => isPicture(file)),
-    [held.posts],
+    () => postFilesOf(held.posts).filter((one) => isPicture(one.file) && !isEnded(one.post)),
+    [held.posts, isEnded],
   );
   const [first, last] = [held.posts[0]?.event.id, held.posts.at(-1)?.event.id];
   const before = isOn && held.hasOlder && pictures[0]?.post.event.id === id ? first : undefined;

@@ -9,6 +9,7 @@ import { ForgetDialog } from "../files/ForgetDialog";
 import { PhotoDialog } from "../files/PhotoDialog";
 import { Viewer } from "../files/Viewer";
 import { MailboxDialog } from "../mailbox/MailboxDialog";
+import { TimerDialog } from "../timer/TimerDialog";
 import { PersonCard } from "../person/PersonCard";
 import { ChangesDialog } from "../private/ChangesDialog";
 import { CheckInvite } from "../private/CheckInvite";
@@ -112,6 +113,7 @@ export function Overlays() {
     case "removed":
     case "admin":
     case "mailbox":
+    case "timer":
       return <TopicOverlay overlay={overlay} onClose={close} />;
     case "palette":
       return <Palette onClose={close} />;
@@ -175,7 +177,18 @@ export function Overlays() {
 type TopicOverlayProps = {
   overlay: Extract<
     Overlay,
-    { kind: "leave" | "erase" | "rename" | "invite" | "remove" | "removed" | "admin" | "mailbox" }
+    {
+      kind:
+        | "leave"
+        | "erase"
+        | "rename"
+        | "invite"
+        | "remove"
+        | "removed"
+        | "admin"
+        | "mailbox"
+        | "timer";
+    }
   >;
   onClose: () => void;
 };
@@ -201,6 +214,8 @@ function TopicOverlay({ overlay, onClose }: TopicOverlayProps) {
       );
     case "admin":
       return <AdminDialog topic={topic} pubkey={overlay.pubkey} onClose={onClose} />;
+    case "timer":
+      return <TimerDialog key={topic.id} topic={topic} onClose={onClose} />;
     case "mailbox":
       return <MailboxDialog key={topic.id} topic={topic} onClose={onClose} />;
   }

@@ -25,6 +25,11 @@ export function PostDetails({ post, onClose }: { post: PostView; onClose: () => 
   return (
     <Dialog isNarrow title={d.title} onClose={onClose}>
       <p className="dialog-text">{fullTime(writtenAt(post), language)}</p>
+      {post.expires_at === undefined ? null : (
+        <p className="dialog-text">
+          {t.timer.mark(fullTime(Date.parse(post.expires_at), language))}
+        </p>
+      )}
       {line(d.id, shortId(post.event.id), t.copyId, post.event.id)}
       {line(d.key, shortNpub(post.author.npub), t.copyKey, post.author.npub)}
     </Dialog>

@@ -7,16 +7,19 @@ import {
   Mailbox,
   ScrollText,
   TableProperties,
+  Timer,
   UserRound,
   Waypoints,
 } from "lucide-react";
 import { isOver } from "../../domain/groups";
 import { canHaveMailbox, isOn } from "../../domain/mailbox";
 import { isNotes, isolated, nameOf } from "../../domain/names";
+import { canHaveTimer, daysOf } from "../../domain/timer";
 import { useText, type Text } from "../../i18n";
 import type { TopicView } from "../../ipc/bindings";
 import { showPerson } from "../../stores/posts/actions";
 import { useHasEntries } from "../../stores/entries/has-entries";
+import { useIsPhone } from "../../stores/app/device";
 import { useSettings } from "../../stores/app/settings";
 import { useView } from "../../stores/app/view";
 
@@ -25,6 +28,8 @@ export function PanelLinks({ topic, onGallery }: { topic: TopicView; onGallery: 
   const { id, talk } = topic;
   const { setOverlay, openTab } = useView.getState();
   const isGroup = topic.visibility === "private" && talk === undefined;
+  // A phone has no menu in its header.
+  const showsTimer = useIsPhone() && canHaveTimer(topic);
   const hasMoved = topic.replaces?.state === "moved";
   return (
     <footer className="panel-links">
@@ -39,6 +44,19 @@ export function PanelLinks({ topic, onGallery }: { topic: TopicView; onGallery: 
           }}
         />
       )}
+      {showsTimer ? (
+        <Link
+          name="timer"
+          icon={Timer}
+          label={t.timer.title}
+          remark={
+            topic.timer === undefined ? t.timer.off : t.timer.time(daysOf(topic.timer.duration_ms))
+          }
+          onOpen={() => {
+            setOverlay({ kind: "timer", topic: id });
+          }}
+        />
+      ) : null}
       {canHaveMailbox(topic) ? (
         <Link
           name="mailbox"

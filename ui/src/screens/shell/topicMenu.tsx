@@ -14,6 +14,7 @@ import {
   Pin,
   PinOff,
   ScrollText,
+  Timer,
   UserPlus,
 } from "lucide-react";
 import { copyText } from "../../components/clipboard";
@@ -21,6 +22,7 @@ import type { MenuItem } from "../../components/Menu";
 import { groupOf, isMember, takesInvites } from "../../domain/groups";
 import { canHaveMailbox } from "../../domain/mailbox";
 import { isNotes, originalTitleOf, titleOf } from "../../domain/names";
+import { canHaveTimer } from "../../domain/timer";
 import type { Text } from "../../i18n";
 import type { TopicView } from "../../ipc/bindings";
 import { markTopicRead } from "../../stores/posts/actions";
@@ -61,7 +63,7 @@ function renameAndLeave(topic: TopicView, t: Text): MenuItem[] {
 }
 
 export function headerMenu(topic: TopicView, t: Text): MenuItem[] {
-  const open = (kind: "invite" | "changes" | "new-key" | "mailbox") =>
+  const open = (kind: "invite" | "changes" | "new-key" | "mailbox" | "timer") =>
     opens({ kind, topic: topic.id });
   const items: MenuItem[] = [];
   if (takesInvites(topic)) {
@@ -71,6 +73,7 @@ export function headerMenu(topic: TopicView, t: Text): MenuItem[] {
     );
   }
   if (isMember(topic)) items.push(item("key", t.private.newKey, KeyRound, open("new-key")));
+  if (canHaveTimer(topic)) items.push(item("timer", t.timer.title, Timer, open("timer")));
   if (canHaveMailbox(topic)) items.push(item("mailbox", t.mailbox.title, Mailbox, open("mailbox")));
   if (!isTouch())
     items.push(item("keys", t.frame.shortcuts, Keyboard, opens({ kind: "shortcuts" })));

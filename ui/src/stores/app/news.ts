@@ -23,6 +23,7 @@ import { useEntry } from "../entries/entry";
 import { applyProgress, refreshFiles } from "../files/files";
 import { useGallery } from "../files/gallery";
 import { useHasEntries } from "../entries/has-entries";
+import { watchEnds } from "../posts/ending";
 import { useHome } from "../posts/home";
 import { countNew, useInbox } from "../posts/inbox";
 import { openByName } from "../topics/joining";
@@ -62,6 +63,7 @@ let stop: (() => void) | null = null;
 let stopWatching: (() => void) | null = null;
 let stopWatchingLate: (() => void) | null = null;
 let stopWatchingMoves: (() => void) | null = null;
+let stopWatchingEnds: (() => void) | null = null;
 let lookTimer: ReturnType<typeof setTimeout> | undefined;
 let onAuthor: (author: AuthorView) => void = () => undefined;
 let isForMe: (post: PostView) => boolean = () => false;
@@ -113,6 +115,7 @@ export async function begin(
   stopWatching ??= watchFounders();
   stopWatchingLate ??= watchLateMentions();
   stopWatchingMoves ??= watchMoves(own);
+  stopWatchingEnds ??= watchEnds();
   useMembers.getState().refresh();
   useContacts.getState().refresh();
   usePresence.getState().refresh();
@@ -144,6 +147,8 @@ export function listenAnew(): void {
   stopWatchingLate = null;
   stopWatchingMoves?.();
   stopWatchingMoves = null;
+  stopWatchingEnds?.();
+  stopWatchingEnds = null;
   clearTimeout(lookTimer);
   lookAgain.cancel();
 }

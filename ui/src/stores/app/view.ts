@@ -83,6 +83,7 @@ export type Overlay =
   | { kind: "invite"; topic: TopicId }
   | { kind: "changes" | "new-key"; topic: TopicId }
   | { kind: "mailbox"; topic: TopicId }
+  | { kind: "timer"; topic: TopicId }
   /** A member of a private topic, who is removed or made an admin. */
   | { kind: "remove" | "admin"; topic: TopicId; pubkey: string }
   /** A member who lost a device, and whose new key is confirmed. */

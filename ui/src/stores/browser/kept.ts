@@ -1,9 +1,11 @@
 // The list, the latest posts and the pins, kept for the node's absence. The page shows them only while the node
 // gives no answer, and says how old they are. They go with the session, and a switch keeps none.
+// Must never keep a post that has an end, nor its line in a reply.
 import { create } from "zustand";
 import { filesOf, isPicture, phaseOf } from "../../domain/files";
 import { groupOf } from "../../domain/groups";
 import { paced } from "../../domain/pace";
+import { hasEnd, remainingPosts, remainingTopic } from "../../domain/timer";
 import { reachesNewest, withNewest, type Window } from "../../domain/window";
 import * as ipc from "../../ipc";
 import { INTERFACE } from "../../ipc/bindings";
@@ -194,16 +196,16 @@ function save(): void {
   const pinned: Copy["posts"] = {};
   for (const id of keptTopics()) {
     const known = shownPosts(id) ?? latest.get(id) ?? copy?.posts[id];
-    const now = known?.map((post) => withFileStates(id, post));
+    const now = known && remainingPosts(known, hasEnd).map((post) => withFileStates(id, post));
     if (now !== undefined) latest.set(id, (posts[id] = now));
-    pinned[id] = pinsOf(id);
+    pinned[id] = remainingPosts(pinsOf(id), hasEnd);
   }
   copy = {
     interface: INTERFACE,
     at: lastHeardAt() ?? Date.now(),
     // Its topics are those of the start, and one of them may have been erased since.
     state: { ...state, status: { ...state.status, topics: [] } },
-    topics: useTopics.getState().topics,
+    topics: useTopics.getState().topics.map((topic) => remainingTopic(topic, hasEnd)),
     contacts: [...(useContacts.getState().contacts?.values() ?? [])],
     posts,
     pins: pinned,

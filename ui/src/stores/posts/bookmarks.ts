@@ -4,6 +4,7 @@ import { paced, type Paced } from "../../domain/pace";
 import * as ipc from "../../ipc";
 import type { AppError, BookmarkView, PostView } from "../../ipc/bindings";
 import { showCopies } from "./copies";
+import { warnOfEnd } from "./end-warning";
 import { PAGE, withOlder } from "./older";
 import { attempt } from "../files/files";
 
@@ -60,6 +61,7 @@ export async function toggleBookmark(topic: string, post: PostView): Promise<voi
     (t) => t.bookmarks.notKept,
     async () => {
       await ipc.addBookmark(topic, id);
+      warnOfEnd(post);
       showCopies(topic, [{ ...post, bookmarked_at: new Date().toISOString() }]);
       useBookmarks.getState().refresh();
     },

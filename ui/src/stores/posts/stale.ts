@@ -17,7 +17,7 @@ const COLLECT_MS = 100;
 /** The ids of the posts that wait to be read, by topic. */
 export const useStale = create<Readonly<Record<string, ReadonlySet<string>>>>(() => ({}));
 
-function heldIn(topic: string): PostView[] {
+export function heldIn(topic: string): PostView[] {
   const thread = useThread.getState();
   return [
     ...(useTimeline.getState().timelines[topic]?.window.posts ?? []),

@@ -1,5 +1,5 @@
 // Drafts by topic and thread: their text, and what they answer. The node keeps the text for all devices. The
-// page's storage has each key press until then.
+// page's storage has each key press until then. In a topic with a timer, the text stays in memory.
 import { create } from "zustand";
 import * as ipc from "../../ipc";
 import type { PostView, FoundSecret, TopicId } from "../../ipc/bindings";
@@ -47,9 +47,19 @@ type DraftStore = {
 export const draftKey = ({ topic, root }: Destination) =>
   root === null ? topic : `${topic}\n${root}`;
 
-function destinationOf(key: string): Destination {
+export function destinationOf(key: string): Destination {
   const [topic = "", root = null] = key.split("\n");
   return { topic, root };
+}
+
+/** Whether each topic had a timer when it was last in the list. A draft may outlast that. */
+const timers = new Map<TopicId, boolean>();
+
+function hasTimer(key: string): boolean {
+  const { topic } = destinationOf(key);
+  const listed = useTopics.getState().topics.find(({ id }) => id === topic);
+  if (listed !== undefined) timers.set(topic, listed.timer !== undefined);
+  return timers.get(topic) === true;
 }
 
 function without<T>(all: ByDraft<T>, key: string): Record<string, T> {
@@ -166,10 +176,12 @@ async function save(): Promise<void> {
     const { topic, root } = destinationOf(key);
     const isJoined = useTopics.getState().topics.some(({ id }) => id === topic);
     const current = () => useDrafts.getState().texts[key] ?? "";
-    const text = current();
+    const isTimed = hasTimer(key);
+    // With a timer, the node only loses what it has from before.
+    const text = isTimed ? "" : current();
     if (!isJoined) continue;
     try {
-      await ipc.setDraft(topic, root, text);
+      if (!isTimed || (await ipc.draft(topic, root))) await ipc.setDraft(topic, root, text);
       if (current() === text) useDrafts.setState({ unsaved: unsavedExcept(key) });
     } catch {
       // It stays in the window, and the next save tries again.
@@ -179,6 +191,8 @@ async function save(): Promise<void> {
 
 useDrafts.subscribe(({ texts, answers, unsaved }, before) => {
   if (unsaved !== before.unsaved) keep("unsaved-drafts", unsaved);
-  if (texts !== before.texts) keep("drafts", texts);
+  if (texts !== before.texts) {
+    keep("drafts", Object.fromEntries(Object.entries(texts).filter(([key]) => !hasTimer(key))));
+  }
   if (answers !== before.answers) keep("draft-answers", answers);
 });

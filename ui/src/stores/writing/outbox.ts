@@ -28,6 +28,8 @@ export type Message = Destination & {
   replyTo: string | null;
   text: string;
   hasFiles?: boolean;
+  /** The timer that the composer showed, 0 for none. The node refuses the message if it has changed. */
+  timerMs?: number;
   /** The secret that the user agreed to have in it. */
   allowed: string;
   /** How many of its files have left in earlier posts. */
@@ -145,7 +147,7 @@ export function enqueue<T>(send: () => Promise<T>, topic = ""): Promise<T> {
 
 /** Adds a message. `attach` first gives it its files, so that no tab sees it without them. */
 export function addMessage(
-  content: Pick<Message, "topic" | "root" | "replyTo" | "text" | "allowed">,
+  content: Pick<Message, "topic" | "root" | "replyTo" | "text" | "allowed" | "timerMs">,
   attach: (key: string) => void,
 ): void {
   const { key, id, at } = keyBehind(MESSAGE_PREFIX, readOutbox().at(-1));

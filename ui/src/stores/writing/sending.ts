@@ -3,6 +3,7 @@
 // may send a message: the node knows a repeated id, so it leaves once without a lock between tabs.
 import { filesOf, inPosts } from "../../domain/files";
 import { textOf } from "../../domain/post";
+import { timerOf } from "../../domain/timer";
 import * as ipc from "../../ipc";
 import type { AppError, PostView, FoundSecret, TopicId } from "../../ipc/bindings";
 import { fileGone, isUnreachable } from "../../ipc/browser/errors";
@@ -38,6 +39,7 @@ import {
 } from "./outbox";
 import { useThread } from "../posts/thread";
 import { useTimeline } from "../posts/timeline";
+import { useTopics } from "../topics/topics";
 import { useToasts } from "../app/toasts";
 
 /** Text waits this long behind files that are still on their way. */
@@ -54,6 +56,9 @@ const lastPosts = new Map<TopicId, string>();
 /** The keys of the messages that have left their line until Rust has their files. */
 const slow = new Set<string>();
 
+const shownTimer = (topic: TopicId) =>
+  timerOf(useTopics.getState().topics.find(({ id }) => id === topic));
+
 /** Makes the whole draft a message, which answers its target or else `replyTo`. False if it is empty. */
 export function sendDraft(destination: Destination, replyTo: string | null): boolean {
   const draft = draftKey(destination);
@@ -61,7 +66,7 @@ export function sendDraft(destination: Destination, replyTo: string | null): boo
   const [text, files] = [texts[draft] ?? "", attachmentsOf(draft)];
   if (text.trim() === "" && files.length === 0) return false;
   const content = { text, replyTo: answers[draft] ?? replyTo, allowed: allowed[draft] ?? "" };
-  addMessage({ ...destination, ...content }, (key) => {
+  addMessage({ ...destination, ...content, timerMs: shownTimer(destination.topic) }, (key) => {
     if (files.length > 0) setAttachments(key, files);
     setAttachments(draft, null);
   });
@@ -71,7 +76,8 @@ export function sendDraft(destination: Destination, replyTo: string | null): boo
 }
 
 export function sendAgain(messages: readonly Message[]): void {
-  for (const { key } of messages) changeMessage(key, { error: undefined });
+  for (const { key, topic } of messages)
+    changeMessage(key, { error: undefined, timerMs: shownTimer(topic) });
   sendOutbox();
 }
 
@@ -206,14 +212,14 @@ async function prepareFiles(key: string): Promise<void> {
 async function publish(message: Message, files: readonly Attachment[]) {
   // The storage shows another tab's message a moment late.
   if (!isCurrent(message) || firstIn(message.topic)?.key !== message.key) return undefined;
-  const { key, topic, text, replyTo, filesPosted } = message;
+  const { key, topic, text, replyTo, filesPosted, timerMs } = message;
   const choices = files.map(choiceOf);
   const tried = message.tried ?? { at: Date.now(), after: lastPosts.get(topic) ?? null };
   changeMessage(key, { tried });
   const id = filesPosted === undefined ? message.id : `${message.id}.${String(filesPosted)}`;
   return files.length === 0
-    ? ipc.post(topic, text, replyTo, id)
-    : ipc.postFiles(topic, text, replyTo, choices, id);
+    ? ipc.post(topic, text, replyTo, id, timerMs)
+    : ipc.postFiles(topic, text, replyTo, choices, id, timerMs);
 }
 
 /** The post of an earlier try whose answer was lost. Only a browser's requests have ids: the window looks. */

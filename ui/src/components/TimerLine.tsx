@@ -1,0 +1,64 @@
+// Above a composer: the topic's timer, who has changed it, and how many own messages ended unconfirmed.
+import { Timer } from "lucide-react";
+import { isolated, nameOf } from "../domain/names";
+import { daysOf } from "../domain/timer";
+import { useText } from "../i18n";
+import * as ipc from "../ipc";
+import type { TimerView, TopicId } from "../ipc/bindings";
+import { useApp } from "../stores/app/app";
+import { useView } from "../stores/app/view";
+import { attempt } from "../stores/files/files";
+import { useTopics } from "../stores/topics/topics";
+import { Button } from "./Button";
+import { Notice } from "./Notice";
+
+export function TimerLine({ id, onDismissed }: { id: TopicId; onDismissed: () => void }) {
+  const t = useText().timer;
+  const topic = useTopics((store) => store.topics.find((one) => one.id === id));
+  const own = useApp(({ state }) => (state.stage === "ready" ? state.status.author.pubkey : null));
+  if (topic === undefined) return null;
+  const { timer, timer_change: change, expired_unconfirmed: unconfirmed } = topic;
+  const button = (revision: string | null, count: number) => {
+    const dismiss = () => {
+      onDismissed();
+      void attempt(
+        (text) => text.timer.notDismissed,
+        () => ipc.dismissTimerNotices(id, revision, count),
+      );
+    };
+    return (
+      <Button size="small" onClick={dismiss}>
+        {t.dismiss}
+      </Button>
+    );
+  };
+  const describe = ({ by, duration_ms: ms }: TimerView) => {
+    const name = by.pubkey === own ? t.ownDevice : t.person(isolated(nameOf(by)));
+    return ms === 0 ? t.turnedOff(name) : t.changed(name, daysOf(ms));
+  };
+  return (
+    <>
+      {unconfirmed === undefined ? null : (
+        <Notice kind="warn" actions={button(null, unconfirmed)}>
+          {t.unconfirmed(unconfirmed)}
+        </Notice>
+      )}
+      {change === undefined ? null : (
+        <Notice kind="info" isAlert actions={button(change.revision, 0)}>
+          {describe(change)}
+        </Notice>
+      )}
+      {timer === undefined ? null : (
+        <button
+          type="button"
+          className="timer-line"
+          aria-haspopup="dialog"
+          onClick={() => useView.getState().setOverlay({ kind: "timer", topic: id })}
+        >
+          <Timer size={14} strokeWidth={2} aria-hidden="true" />
+          {t.composer(daysOf(timer.duration_ms))}
+        </button>
+      )}
+    </>
+  );
+}

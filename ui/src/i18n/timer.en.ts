@@ -1,0 +1,27 @@
+// Disappearing messages.
+const counted = (n: number, unit: string) => `${String(n)} ${unit}${n === 1 ? "" : "s"}`;
+const time = (days: number) => (days % 7 === 0 ? counted(days / 7, "week") : counted(days, "day"));
+
+export const timerEn = {
+  title: "Disappearing messages",
+  choose: "New messages disappear after",
+  time,
+  off: "Off",
+  about:
+    "The time counts from sending, and any member can change it. Earlier messages stay, and so do those written with kukuri 0.3.0 or older. Readers can still copy or photograph a message.",
+  risk: (days: number) => `A message reaches only those who fetch it within ${time(days)}.`,
+  dayRisk: "Without a mailbox or a computer that is always on, many will come too late.",
+  save: "Save",
+  notSet: "The timer was not changed",
+  composer: (days: number) => `Disappears after ${time(days)}`,
+  mark: (when: string) => `Disappears: ${when}`,
+  person: (name: string) => name,
+  ownDevice: "Another device of yours",
+  changed: (name: string, days: number) => `${name} set disappearing messages to ${time(days)}.`,
+  turnedOff: (name: string) => `${name} turned off disappearing messages.`,
+  unconfirmed: (n: number) =>
+    `${counted(n, "message")} disappeared before everybody had confirmed ${n === 1 ? "it" : "them"}.`,
+  dismiss: "OK",
+  notDismissed: "The notice could not be hidden",
+  stillDisappears: "The message and its files will still disappear when its timer ends.",
+};

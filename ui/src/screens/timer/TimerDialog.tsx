@@ -1,0 +1,66 @@
+// Chooses how long the new messages of a topic last, and names the risk.
+import { useState } from "react";
+import { Button } from "../../components/Button";
+import { Dialog } from "../../components/Dialog";
+import { ErrorNotice, Notice } from "../../components/Notice";
+import { useAsking } from "../../components/useAsking";
+import { daysOf, timerOf, TIMERS_MS } from "../../domain/timer";
+import { useText } from "../../i18n";
+import * as ipc from "../../ipc";
+import type { TopicView } from "../../ipc/bindings";
+import { useTopics } from "../../stores/topics/topics";
+
+export function TimerDialog({ topic, onClose }: { topic: TopicView; onClose: () => void }) {
+  const text = useText();
+  const t = text.timer;
+  const [chosen, setChosen] = useState(timerOf(topic));
+  const { isBusy, error, ask } = useAsking();
+  // A script may have set another time.
+  const choices = new Set([...TIMERS_MS, timerOf(topic), 0]);
+  const save = async () => {
+    await ipc.setTimer(topic.id, chosen);
+    // The composer must have the new timer before the next message.
+    useTopics.getState().set(await ipc.topics());
+    onClose();
+  };
+  return (
+    <Dialog
+      isNarrow
+      title={t.title}
+      onClose={onClose}
+      footer={
+        <>
+          <Button onClick={onClose}>{text.cancel}</Button>
+          <Button look="main" aria-busy={isBusy} onClick={() => void ask(save)}>
+            {t.save}
+          </Button>
+        </>
+      }
+    >
+      <div className="timer-form">
+        <fieldset className="question">
+          <legend className="setting-label">{t.choose}</legend>
+          {[...choices].map((ms) => (
+            <label key={ms} className="choice">
+              <input
+                type="radio"
+                name="timer"
+                checked={ms === chosen}
+                data-first-focus={ms === chosen ? true : undefined}
+                onChange={() => setChosen(ms)}
+              />
+              {ms === 0 ? t.off : t.time(daysOf(ms))}
+            </label>
+          ))}
+        </fieldset>
+        {chosen === 0 ? null : (
+          <Notice kind="warn">
+            {t.risk(daysOf(chosen))} {daysOf(chosen) === 1 ? t.dayRisk : null}
+          </Notice>
+        )}
+        <p className="help">{t.about}</p>
+        {error === null ? null : <ErrorNotice error={error} title={t.notSet} />}
+      </div>
+    </Dialog>
+  );
+}

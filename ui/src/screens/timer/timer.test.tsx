@@ -1,0 +1,120 @@
+// Disappearing messages: choosing a timer, seeing it before sending, and forgetting.
+import { act, fireEvent, screen, waitFor } from "@testing-library/react";
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { en } from "../../i18n/en";
+import type { TopicView } from "../../ipc/bindings";
+import type { World } from "../../ipc/mock";
+import { fail } from "../../ipc/mock/world";
+import { FAMILY, FAMILY_NOW } from "../../ipc/mock/family";
+import { useView } from "../../stores/app/view";
+import { useTopics } from "../../stores/topics/topics";
+import { saveDrafts } from "../../stores/writing/drafts";
+import {
+  answerWith,
+  argsOf,
+  changeTopic,
+  chooseRare,
+  composer,
+  openFamily,
+} from "../../testing/app";
+import { headerMenu } from "../shell/topicMenu";
+
+const DAY_MS = 86_400_000;
+const KEN = { pubkey: "ab".repeat(32), npub: "npub1ken", name: "Kenji" };
+const timer = (days: number) => ({ duration_ms: days * DAY_MS, by: KEN, revision: "cd" });
+const button = (name: string | RegExp) => screen.getByRole("button", { name });
+const catText = () => screen.getByText(/keep the cat/, { selector: ".post-text" });
+
+/** Gives the post about the cat an end in an hour. */
+function withEnd(world: World): void {
+  const post = world.posts.get(FAMILY)?.find(({ event }) => event.content.includes("keep the cat"));
+  if (post !== undefined) post.expires_at = new Date(FAMILY_NOW + 3_600_000).toISOString();
+}
+
+beforeEach(() => {
+  vi.useFakeTimers({ now: FAMILY_NOW, shouldAdvanceTime: true });
+});
+afterEach(() => {
+  vi.useRealTimers();
+});
+
+it("the menu of a private topic offers a week first, and names the risk", async () => {
+  const { mock, user } = await openFamily();
+  const itemOf = (topic: TopicView) => headerMenu(topic, en).find(({ key }) => key === "timer");
+  const family = useTopics
+    .getState()
+    .topics.find(({ id }) => id === useView.getState().topic) as TopicView;
+  const talk = { with: KEN, has_come: false, is_over: false, words: null };
+  expect(itemOf({ ...family, visibility: "public" })).toBeUndefined();
+  expect(itemOf({ ...family, talk })).toBeUndefined();
+  const set = vi.fn(() => null);
+  answerWith(mock, { "topic.set_timer": set });
+  act(() => itemOf(family)?.run());
+  expect((await screen.findAllByRole("radio"))[0]).toHaveAccessibleName(/1.week/);
+  await user.click(screen.getByRole("radio", { name: /1.day/ }));
+  expect(screen.getByRole("dialog")).toHaveTextContent("only those who fetch it within 1 day");
+  await user.click(button("Save"));
+  expect(set).toHaveBeenCalledWith(expect.objectContaining({ duration_ms: DAY_MS }));
+});
+
+it("a message goes with the timer that was shown, and stays if that has changed", async () => {
+  const { mock, user } = await openFamily();
+  changeTopic(mock, FAMILY, { timer: timer(1) });
+  expect(button(/Disappears after 1.day/)).toBeVisible();
+  const post = vi.fn(() => fail("conflict", "the timer has changed"));
+  answerWith(mock, { post });
+  await user.type(composer(), "4711{Enter}");
+  await screen.findByText("4711", { selector: ".refused-text" });
+  expect(post).toHaveBeenCalledWith(expect.objectContaining({ timer_ms: DAY_MS }));
+  changeTopic(mock, FAMILY, { timer: timer(7) });
+  answerWith(mock, {});
+  await user.click(button(en.conversation.tryAgain));
+  await waitFor(() => expect(argsOf(mock, "post")).toMatchObject([{ timer_ms: 7 * DAY_MS }]));
+});
+
+it("each notice dismisses only what it shows", async () => {
+  const { mock, user } = await openFamily();
+  const dismiss = vi.fn(() => null);
+  answerWith(mock, { "topic.dismiss_timer_notices": dismiss });
+  changeTopic(mock, FAMILY, { timer_change: timer(0), expired_unconfirmed: 3 });
+  expect(screen.getByText(/Kenji.* turned off disappearing messages/)).toBeVisible();
+  expect(screen.getByText(/3 messages disappeared before everybody/)).toBeVisible();
+  for (const ok of screen.getAllByRole("button", { name: "OK" })) await user.click(ok);
+  expect(dismiss.mock.calls).toMatchObject([
+    [{ change: null, unconfirmed: 3 }],
+    [{ change: "cd", unconfirmed: 0 }],
+  ]);
+});
+
+it("a draft stays in memory, and the one from before the timer goes", async () => {
+  const { mock, user } = await openFamily();
+  await user.type(composer(), "door");
+  await act(saveDrafts);
+  changeTopic(mock, FAMILY, { timer: timer(7) });
+  await user.type(composer(), "key");
+  await act(saveDrafts);
+  expect(argsOf(mock, "draft.set").slice(-2)).toMatchObject([{ text: "door" }, { text: "" }]);
+  expect(JSON.stringify({ ...localStorage })).not.toContain("door");
+  expect(composer()).toHaveValue("doorkey");
+});
+
+it("a post with an end has a mark, and cannot be copied or held back", async () => {
+  const { user } = await openFamily(FAMILY, {}, withEnd);
+  expect(screen.getAllByRole("img", { name: /Disappears/ })).toHaveLength(1);
+  fireEvent.contextMenu(catText());
+  expect(screen.queryByRole("menuitem", { name: en.messages.forward.item })).toBeNull();
+  await chooseRare(user, en.bookmarks.add);
+  await screen.findByText(/will still disappear/);
+});
+
+it("it leaves the page and the reply that is being written, without a word from the node", async () => {
+  const { user } = await openFamily(FAMILY, {}, withEnd);
+  fireEvent.contextMenu(catText());
+  await user.click(await screen.findByRole("menuitem", { name: en.replyTo }));
+  await act(() => vi.advanceTimersByTimeAsync(2000));
+  expect(screen.getAllByText(/keep the cat/)).toHaveLength(2);
+  vi.setSystemTime(FAMILY_NOW + 3_600_000);
+  await act(() => vi.advanceTimersByTimeAsync(10_000));
+  expect(document.body).not.toHaveTextContent("keep the cat");
+  expect(screen.getByText(/I arrive on Sunday/, { selector: ".post-text" })).toBeVisible();
+});
