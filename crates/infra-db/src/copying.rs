@@ -109,6 +109,8 @@ impl DatabaseCopy {
             let cause = "the path of the profile is not UTF-8, so the database cannot be copied";
             return Err(StoreError::Other(cause.into()));
         };
+        // The copy inherits it. Otherwise the root page of each table would keep the first rows.
+        connection::set_overwriting(conn, true).map_err(sqlite_error)?;
         let all = bytes_of(conn).map_err(sqlite_error)?;
         let interrupt = conn.get_interrupt_handle();
         let (over, is_over) = mpsc::channel::<()>();

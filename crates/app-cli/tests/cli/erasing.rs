@@ -124,7 +124,8 @@ impl Family {
         with_backup(&self.ken, &["backup", "--all-files"], &self.ken);
         let restored = Home::new();
         with_backup(&restored, &["restore"], &self.ken);
-        assert!(!has_mark(&restored) && list_attachments(&restored).is_empty());
+        assert!(!has_mark(&restored));
+        assert_eq!(list_attachments(&restored), Vec::<PathBuf>::new());
         assert!(texts(&restored, "family").contains(&"this stays".to_owned()));
     }
 
@@ -150,6 +151,9 @@ fn slow_a_deleted_message_is_in_no_file() {
         json_of(&family.mika, &["read", "family"])["posts"][0]["reactions"] == json!([])
     });
     ok(&family.mika, &["delete", "family", &id]);
+    until("Ken has the deletion", || {
+        json_of(&family.ken, &["read", "family"])["posts"][0]["deleted_at"].is_string()
+    });
     family.check_backup();
     family.restart_after("+21m");
     family.wait_until_erased();
@@ -180,4 +184,16 @@ fn slow_a_deleted_first_line_is_in_no_file() {
     until("he no longer does", || !is_shown());
     family.restart_after("+21m");
     family.wait_until_erased();
+}
+
+#[test]
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_an_expired_message_is_in_no_file() {
+    let mut family = Family::new();
+    ok(&family.mika, &["topic", "timer", "family", "1d"]);
+    let [id, _] = family.exchange_marked_message();
+    family.check_backup();
+    family.restart_after("+25h");
+    family.wait_until_erased();
+    assert_eq!(list_marked_answers(&family.ken, &id), [""; 0]);
 }

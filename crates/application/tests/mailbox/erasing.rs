@@ -9,6 +9,8 @@ use tokio::time::sleep;
 
 use crate::support::*;
 
+const YEAR_MS: i64 = 365 * DAY_MS;
+
 async fn pass_minutes(minutes: u32) {
     sleep(minutes * 60 * SECOND).await;
 }
@@ -22,6 +24,11 @@ impl Person {
 
     fn has(&self, file: FileId) -> bool {
         self.profile.files().bytes_of(file).is_some()
+    }
+
+    async fn set_timer_to_a_day(&self) {
+        let set = self.client().set_timer(home(), DAY_MS.unsigned_abs()).await;
+        set.expect("set");
     }
 
     async fn say_with_file(&self, text: &str) -> (EventId, FileId) {
@@ -138,4 +145,87 @@ async fn a_merged_note_is_erased_in_the_notes_that_it_came_from_too() {
         assert_eq!(device.texts_in(&notes).await, ["buy milk"]);
         assert!(!device.stores("the code"));
     }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_wrong_clock_erases_nothing_and_a_right_one_waits_for_a_second() {
+    let world = World::default();
+    let [mut mika, mut jun] = world.family().await;
+    mika.set_timer_to_a_day().await;
+    let (_, file) = mika.say_with_file("the code").await;
+    for ahead_ms in [YEAR_MS, -YEAR_MS, 0] {
+        mika.clock.set_ahead_ms(ahead_ms);
+        world
+            .hub
+            .set_clock_skew_ms(mika.client().peer_id(), ahead_ms);
+        pass_minutes(2).await;
+        mika.stop().await;
+        world.start(&mut mika).await;
+        pass_minutes(2).await;
+        assert!(
+            [&mika, &jun]
+                .iter()
+                .all(|it| it.stores("the code") && it.has(file))
+        );
+    }
+    assert_eq!(mika.texts().await, ["the code"]);
+
+    mika.stop().await;
+    jun.stop().await;
+    pass_days(2).await;
+    world.start(&mut mika).await;
+    pass_minutes(2).await;
+    assert!(mika.texts().await.is_empty() && mika.stores("the code") && mika.has(file));
+    world.start(&mut jun).await;
+    pass_minutes(2).await;
+    assert!(
+        [&mika, &jun]
+            .iter()
+            .all(|it| !it.stores("the code") && !it.has(file))
+    );
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_parcel_loses_a_message_that_its_author_has_erased_meanwhile() {
+    let world = World::default();
+    let [mut mika, mut jun] = world.family_using(&[ONE]).await;
+    let write = async |mika: &Person| {
+        mika.set_timer_to_a_day().await;
+        mika.say("the code").await;
+    };
+    world.sit(&mut mika, write).await;
+    world
+        .sit(&mut jun, async |jun| assert!(jun.stores("the code")))
+        .await;
+    world.sit(&mut mika, async |_| {}).await;
+    pass_days(2).await;
+    // The relay's date is the second clock, and the parcel does not bring the message back.
+    world
+        .sit(&mut jun, async |jun| assert!(!jun.stores("the code")))
+        .await;
+
+    world.start_without_relays(&mut mika).await;
+    world.sit(&mut jun, async |_| pass_minutes(2).await).await;
+    mika.stop().await;
+    assert!(!mika.stores("the code"));
+    assert!(jun.finds("the code", world.relays.stored(&url(ONE))).await);
+    world.sit(&mut mika, async |_| {}).await;
+    assert!(!jun.finds("the code", world.relays.stored(&url(ONE))).await);
+}
+
+#[tokio::test(start_paused = true)]
+async fn no_backup_has_a_message_with_an_end_or_its_file() {
+    let world = World::default();
+    let [mut mika] = world.family().await;
+    let (_, lasting) = mika.say_with_file("buy milk").await;
+    mika.set_timer_to_a_day().await;
+    let (_, file) = mika.say_with_file("the code").await;
+    mika.profile.switch_on_backups(mika.client()).await;
+    pass_minutes(2).await;
+    assert_eq!(mika.profile.sealed_file_counts(), (1, 1));
+    let backup = world.back_up(&mika).await;
+    mika.stop().await;
+    let restored = world.restore(backup, Loss::default()).await;
+    assert!(restored.stores("buy milk") && restored.has(lasting));
+    assert!(!restored.stores("the code") && !restored.has(file));
 }

@@ -4,10 +4,12 @@
 //! of its pages, where it would only mark them as deleted. And the write-ahead log is emptied. Must never decide which
 //! events go.
 
+mod neighbours;
+
 use std::collections::{BTreeMap, BTreeSet};
 
 use kukuri_domain::{
-    EventId, SignedEvent, TopicId,
+    SignedEvent, TopicId,
     event::{ERASABLE_KINDS, Meaning, has_words, membership::is_deletion},
 };
 use kukuri_ports::{Erased, StoreError};
@@ -60,13 +62,12 @@ pub(crate) fn erase(conn: &Connection, batch: Batch) -> rusqlite::Result<Erased>
 
 fn erase_rows(conn: &Connection, batch: Batch) -> rusqlite::Result<Erased> {
     let mut erased = Erased::default();
-    let mut topics = BTreeMap::<TopicId, BTreeMap<EventId, SignedEvent>>::new();
+    let mut seen = BTreeSet::new();
     for (topic, event) in batch.removed {
-        erased.add(topic, &event);
-        topics.entry(topic).or_default().insert(event.id(), event);
-    }
-    for (topic, events) in topics {
-        removal::remove(conn, topic, &Vec::from_iter(events.into_values()))?;
+        if seen.insert((topic, event.id())) {
+            erased.add(topic, &event);
+            neighbours::blank_while(conn, event.id(), || removal::remove(conn, topic, &[event]))?;
+        }
     }
     let deleted = BTreeMap::from_iter(batch.deleted.iter().map(|event| (event.id(), event)));
     for (id, event) in deleted {

@@ -35,7 +35,11 @@ pub(crate) async fn fill(home: &Path, numbers: Range<u64>) {
     let mut events = Vec::new();
     for n in numbers {
         let end = UnixMs(NOW.0 + (n * 7_919 % 601 + 10) * 1_000);
-        let word = if n % 3 == 0 { "stays " } else { "goes 𠮷 " };
+        let word = if n % 3 == 0 {
+            "stays\0é "
+        } else {
+            "goes 𠮷 "
+        };
         let words = if n % 50 == 1 { 900 } else { n * 31 % 40 + 1 };
         let mut draft = Draft::post(&lobby, &word.repeat(words as usize), UnixMs(NOW.0 + n));
         if n % 3 == 1 {
@@ -68,6 +72,9 @@ pub(crate) async fn check_erased(db: &Database, home: &Path, posts: usize) {
     let reader = contract::event(9, "", NOW).author();
     let found = db.search(vec![TOPIC], query, 10_000, None, reader).await;
     assert_eq!(found.expect("searched").len(), posts / 3);
+    for live in db.newest(TOPIC, 10_000, None).await.expect("read") {
+        live.event.verify().expect("not a byte was changed");
+    }
     assert_eq!(count_in_files(home, MARK), 0);
 }
 
@@ -104,6 +111,17 @@ async fn the_store_keeps_the_contract_of_erasing() {
         (store.clone(), store)
     })
     .await;
+}
+
+#[tokio::test]
+async fn nothing_of_many_erased_posts_is_in_the_files_or_in_an_earlier_backup() {
+    let home = home();
+    fill(home.path(), 0..900).await;
+    let restored = copy_of(home.path());
+    let db = open_later(home.path()).await;
+    erase_all(&db).await.expect("erased");
+    check_erased(&db, home.path(), 900).await;
+    check_erased(&open_later(restored.path()).await, restored.path(), 900).await;
 }
 
 #[tokio::test]

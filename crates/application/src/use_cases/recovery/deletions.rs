@@ -45,12 +45,18 @@ impl Recovery {
         });
 
         // Last, so that it also notices a node that has begun to stop.
-        let mut joined = self.ports.book.list_joined().await?;
-        joined.retain(|topic| topic.visibility == Visibility::Private);
-        let has_seen_all = joined.iter().all(|joined| {
-            topics.iter().any(|topic| topic.id() == joined.id)
-                && self.engine.topic(&joined.id).is_some()
-        });
-        Ok(has_seen_all.then_some(people))
+        let book = &self.ports.book;
+        for joined in book.list_joined().await? {
+            let was_seen = topics.iter().any(|topic| topic.id() == joined.id)
+                && self.engine.topic(&joined.id).is_some();
+            // A topic whose log is lost never runs.
+            if joined.visibility == Visibility::Private
+                && !was_seen
+                && book.group(joined.id).await?.is_some()
+            {
+                return Ok(None);
+            }
+        }
+        Ok(Some(people))
     }
 }

@@ -1,0 +1,106 @@
+//! Keeps the removal of one event from leaving stray copies of others.
+//!
+//! When a page gets too empty, SQLite rearranges it with two of its siblings. Even with `secure_delete`, a row that moves
+//! then can leave its old bytes in the unused middle of a page, where its own erasing does not reach them. So the rows
+//! around are blank while they may move. An update that keeps the size of a row moves nothing.
+
+use kukuri_domain::EventId;
+use rusqlite::{Connection, params};
+
+use crate::sql;
+
+/// How far from the removed row others may move: its page and two more.
+const REACH_BYTES: usize = 3 * 4_096;
+
+/// The id, the author and the signature.
+const FIXED_BYTES: usize = 128;
+
+/// The least that a long row has in its page (<https://www.sqlite.org/fileformat2.html#b_tree_pages>).
+const LOCAL_BYTES_LEAST: usize = 489;
+
+const BEFORE: &str = "
+    SELECT rowid, tags, content FROM events
+    WHERE rowid < (SELECT rowid FROM events WHERE id = ?1) ORDER BY rowid DESC";
+
+const AFTER: &str = "
+    SELECT rowid, tags, content FROM events
+    WHERE rowid > (SELECT rowid FROM events WHERE id = ?1) ORDER BY rowid";
+
+const SET: &str = "UPDATE OR FAIL events SET tags = ?2, content = ?3 WHERE rowid = ?1";
+
+/// Runs `remove`, which must read no text of another event. After an error, the transaction must not be committed.
+pub(super) fn blank_while(
+    conn: &Connection,
+    removed: EventId,
+    remove: impl FnOnce() -> rusqlite::Result<()>,
+) -> rusqlite::Result<()> {
+    let mut neighbours = Vec::new();
+    for query in [BEFORE, AFTER] {
+        let mut statement = conn.prepare_cached(query)?;
+        let mut rows = statement.query([removed.0])?;
+        let mut bytes = 0;
+        while bytes < REACH_BYTES
+            && let Some(row) = rows.next()?
+        {
+            let (rowid, tags, content): (i64, String, String) = row.try_into()?;
+            bytes += (FIXED_BYTES + tags.len() + content.len()).min(LOCAL_BYTES_LEAST);
+            neighbours.push((rowid, tags, content));
+        }
+    }
+    let blank = |text: &str| " ".repeat(text.len());
+    for (rowid, tags, content) in &neighbours {
+        sql::execute(conn, SET, params![rowid, blank(tags), blank(content)])?;
+    }
+    remove()?;
+    for (rowid, tags, content) in &neighbours {
+        sql::execute(conn, SET, params![rowid, tags, content])?;
+    }
+    Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::connection::set_overwriting;
+
+    /// Removes most rows of a table, and counts the marks in its file that belong to no row.
+    fn count_stray_marks(blanks: bool) -> usize {
+        const ROWS: usize = 250;
+        let home = tempfile::tempdir().expect("a temporary folder");
+        let path = home.path().join("a.db");
+        let conn = Connection::open(&path).expect("opens");
+        set_overwriting(&conn, true).expect("set");
+        let create = "BEGIN; CREATE TABLE events (id BLOB PRIMARY KEY, rest, tags, content)";
+        conn.execute_batch(create).expect("made");
+        let id = |n: usize| EventId([u8::try_from(n).expect("a byte"); 32]);
+        for n in 0..ROWS {
+            let insert = "INSERT INTO events VALUES (?1, zeroblob(96), '', ?2)";
+            let text = format!("MARK{}", " ".repeat(n * 59 % 400));
+            conn.execute(insert, params![id(n).0, text])
+                .expect("inserted");
+        }
+        let mut left = ROWS;
+        for n in (0..ROWS).map(|n| n * 101 % ROWS).filter(|n| n % 4 != 0) {
+            let remove = || {
+                conn.execute("DELETE FROM events WHERE id = ?1", [id(n).0])
+                    .map(drop)
+            };
+            let removed = if blanks {
+                blank_while(&conn, id(n), remove)
+            } else {
+                remove()
+            };
+            removed.expect("removed");
+            left -= 1;
+        }
+        conn.execute_batch("COMMIT").expect("committed");
+        let bytes = std::fs::read(path).expect("readable");
+        String::from_utf8_lossy(&bytes).matches("MARK").count() - left
+    }
+
+    #[test]
+    fn erasing_leaves_stray_copies_unless_the_neighbours_are_blank() {
+        assert!(count_stray_marks(false) > 0);
+        assert_eq!(count_stray_marks(true), 0);
+    }
+}
