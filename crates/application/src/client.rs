@@ -7,6 +7,7 @@
 
 mod browser_requests;
 mod composed;
+pub mod cursors;
 mod events;
 mod front_end;
 pub mod pairing;
@@ -18,6 +19,7 @@ mod shortcuts;
 mod table;
 #[cfg(test)]
 mod tests;
+mod text;
 
 use std::sync::{Arc, Weak};
 
@@ -29,8 +31,12 @@ use tracing::{Instrument as _, error_span};
 pub use self::{
     composed::{
         alerts::Alerts,
+        entry_changes::{EntryChanges, EntryPosition, EntryWatch, Watched},
+        import::{Import, parse_time},
         owner_key_files::{OwnerAct, OwnerKeyFile},
         pending_deletions::PendingDeletions,
+        post_feed::{Followed, PostFeed},
+        receipts::{Receipts, Sent},
     },
     events::{NodeEvents, TopicEvents},
     front_end::FrontEnd,

@@ -8,13 +8,13 @@ use std::{
     path::Path,
 };
 
-use chrono::{DateTime, FixedOffset};
-use kukuri_application::catalogue::{Words, problems::FileRemedy};
+use kukuri_application::catalogue::Words;
+pub use kukuri_application::{catalogue::failure::not_text_in, client::parse_time};
 use kukuri_domain::{
     encoding::{self, NotText},
     words,
 };
-use kukuri_node::{Code, Failure};
+use kukuri_node::Failure;
 use tokio::sync::mpsc;
 
 use crate::{console, language::say, render, screen::Typed};
@@ -25,34 +25,6 @@ const LINES_CAPACITY: usize = 64;
 /// Bytes of a line that are kept. It is more than a post or a value can have, so that a longer line
 /// is refused as a whole and never cut.
 const LINE_BYTES_MAX: usize = 256 * 1024;
-
-/// Parses a time with its UTC offset: RFC 3339, RFC 2822, and the forms of ISO 8601 that `date`,
-/// databases and programming languages write. Returns `None` for a time without an offset.
-pub fn parse_time(text: &str) -> Option<DateTime<FixedOffset>> {
-    if let Ok(time) = DateTime::parse_from_rfc2822(text.trim()) {
-        return Some(time);
-    }
-    let text = text.trim().to_ascii_uppercase().replace(',', ".");
-    let text = text
-        .replace("GMT", "UTC")
-        .replace("UTC+", "+")
-        .replace("UTC-", "-");
-    // Go writes the name of the zone after the offset.
-    let without_zone = text.trim_end_matches(|c: char| c.is_ascii_alphabetic());
-    let texts = [text.replace("UTC", "Z"), without_zone.trim_end().to_owned()];
-    let formats = [
-        "%Y-%m-%dT%H:%M:%S%.f %#z",
-        "%Y-%m-%d %H:%M:%S%.f %#z",
-        "%Y-%m-%dT%H:%M %#z",
-        "%Y-%m-%d %H:%M %#z",
-        "%Y%m%dT%H%M%S%.f %#z",
-    ];
-    texts.iter().find_map(|text| {
-        formats
-            .iter()
-            .find_map(|format| DateTime::parse_from_str(text, format).ok())
-    })
-}
 
 /// Reads on a thread of its own, which sleeps in the system and may end only with the process.
 pub fn read_lines() -> mpsc::Receiver<Typed> {
@@ -115,21 +87,6 @@ pub fn not_text(line: u64, why: NotText) -> Failure {
         words!("line {line} of standard input", "標準入力の {line} 行目")
     };
     not_text_in(&name, why)
-}
-
-/// The same of a file, or of a line of it.
-pub fn not_text_in(name: &Words, why: NotText) -> Failure {
-    let Words { en, ja } = name;
-    let japanese = match why {
-        NotText::Encoding(found) => format!("{ja}の文字コードは {found} です。UTF-8 が必要です"),
-        NotText::Zero { byte } => format!(
-            "{ja}はテキストではありません（{} バイト目がゼロ）",
-            byte + 1
-        ),
-        NotText::NotUtf8 { byte } => format!("{ja}は UTF-8 ではありません（バイト位置 {byte}）"),
-    };
-    let message = Words::new(format!("{en} {why}"), japanese);
-    Failure::new(Code::Usage, message).remedy(FileRemedy::for_encoding(&why))
 }
 
 /// Says that something was read from standard input although neither `-` nor a file asked for it: in

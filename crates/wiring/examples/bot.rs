@@ -2,7 +2,7 @@
 //!
 //! Run it with `cargo run -p kukuri-wiring --example bot -- TOPIC`, and end it with Ctrl-C.
 
-use kukuri_wiring::{Client, Failure, TopicName, views::TopicEvent};
+use kukuri_wiring::{Client, Failure, TopicName, client::Followed};
 
 #[tokio::main]
 async fn main() -> Result<(), Box<dyn std::error::Error>> {
@@ -19,11 +19,12 @@ async fn main() -> Result<(), Box<dyn std::error::Error>> {
 async fn answer_pings(kukuri: &Client, topic: &TopicName) -> Result<(), Failure> {
     let started_at = kukuri.now();
     kukuri.join(topic).await?;
-    let mut events = kukuri.subscribe(topic).await?;
+    // With a saved cursor in place of `None`, it would also get what it has missed.
+    let mut feed = kukuri.follow_posts(topic, None).await?;
     println!("listening in #{topic}");
-    while let Some(event) = events.next().await {
-        // The topic's history arrives as events too.
-        if let TopicEvent::Post { post, .. } = event
+    while let Some(item) = feed.next_item().await? {
+        // The topic's history arrives too.
+        if let Followed::Post(post, ..) = item
             && post.event.order().at() >= started_at
             && post.text() == "ping"
         {

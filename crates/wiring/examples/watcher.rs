@@ -2,7 +2,10 @@
 //!
 //! Run it with `cargo run -p kukuri-wiring --example watcher -- TOPIC`, and end it with Ctrl-C.
 
-use kukuri_wiring::{Client, Failure, TopicName, views::TopicEvent};
+use kukuri_wiring::{
+    Client, Failure, TopicName,
+    client::{EntryWatch, Watched},
+};
 
 #[tokio::main]
 async fn main() -> Result<(), Box<dyn std::error::Error>> {
@@ -21,14 +24,15 @@ async fn main() -> Result<(), Box<dyn std::error::Error>> {
 
 async fn print_changes(kukuri: &Client, topic: &TopicName) -> Result<(), Failure> {
     kukuri.join(topic).await?;
-    let mut events = kukuri.subscribe(topic).await?;
-    println!("watching #{topic}");
-    while let Some(event) = events.next().await {
-        match event {
+    let mut watch = EntryWatch::default();
+    kukuri.skip_present_entries(topic, &mut watch).await?;
+    let mut changes = kukuri.watch_entries(topic, &mut watch).await?;
+    while let Some(item) = changes.next_item().await? {
+        match item {
             // Others wrote the key and the value, so `{:?}` escapes them.
-            TopicEvent::Entry { entry } => println!("{:?} = {:?}", entry.key.as_str(), entry.value),
-            TopicEvent::Resync => println!("missed some changes; `Client::entries` lists them all"),
-            _ => {}
+            Watched::Change(entry, _) => println!("{:?} = {:?}", entry.key.as_str(), entry.value),
+            Watched::CaughtUp => println!("watching #{topic}"),
+            Watched::Event(_) => {}
         }
     }
     Ok(())

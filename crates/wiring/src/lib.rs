@@ -29,7 +29,10 @@ pub mod user_file;
 
 pub use access::{Access, Need, Role};
 pub use kukuri_application::{Client, Code, Failure, client, views};
-pub use kukuri_domain::{EntryKey, TopicName, TopicRef};
+pub use kukuri_domain::{
+    EntryKey, TopicName, TopicRef,
+    language::{Language, Words},
+};
 pub use kukuri_web::write_site;
 pub use open::open;
 pub use place::{Nobody, Person, Place, Reason};

@@ -10,7 +10,7 @@ use std::{cell::Cell, convert::Infallible, future::pending, rc::Rc, time::Durati
 
 use kukuri_application::views::NamedTopic;
 use kukuri_domain::TopicId;
-use kukuri_node::{Client, Code, Failure};
+use kukuri_node::{Client, Code, Failure, client::cursors::Position};
 use kukuri_terminal::{
     console::{Console, aside},
     language::say,
@@ -27,7 +27,6 @@ use crate::{
     args::{FollowArgs, ProfileArgs},
 };
 
-pub(super) use cursor_file::Position;
 pub(super) use recreation::Recreation;
 
 /// How long a program may go on after Ctrl-C or a signal. The node needs the rest of the time to stop.

@@ -3,14 +3,15 @@
 //! Owns the wait for a member to receive it and for the mailbox, where the node was started for this command and
 //! ends with it. Must never wait on a node that goes on running, unless the user requires a receipt.
 
-use std::{cell::Cell, time::Duration};
+use std::{cell::Cell, future::pending, time::Duration};
 
 use kukuri_application::{
     ports::PostState,
-    views::{EntryView, FileView, MailboxView, NamedTopic, PostView, Reach, TopicEvent, TopicView},
+    views::{EntryView, FileView, MailboxView, NamedTopic, PostView, Reach, TopicView},
 };
-use kukuri_domain::{EntryKey, EventId, FileId, TopicRef, words};
-use kukuri_node::{Client, Code, Failure, TopicEvents};
+use kukuri_domain::{EventId, FileId, TopicRef};
+pub use kukuri_node::client::Sent;
+use kukuri_node::{Client, Failure, client::Receipts};
 use kukuri_terminal::{
     coming_back::talk_warning,
     console::{Console, aside},
@@ -23,7 +24,7 @@ use kukuri_terminal::{
 };
 use kukuri_wiring::Access;
 use serde_json::{Value, json};
-use tokio::time::{Instant, timeout_at};
+use tokio::time::{Instant, sleep, timeout, timeout_at};
 
 use super::{
     posts::answer_posted,
@@ -69,21 +70,12 @@ pub fn with_deposit(mut answer: Value, delivery: Option<Delivery>) -> Value {
     answer
 }
 
-/// Something that was said or written.
-#[derive(Debug, Clone)]
-pub enum Sent {
-    /// A post.
-    Post(EventId),
-    /// A write to an entry.
-    Entry(EntryKey, EventId),
-}
-
 /// A topic in which something is about to be said.
 pub struct Sending<'a> {
     access: &'a Access,
     client: &'a Client,
     topic: TopicRef,
-    events: TopicEvents,
+    receipts: Receipts<'a>,
     /// How long to wait; nothing where a node runs that sends it later.
     wait: Duration,
     /// How long to wait for the mailbox, likewise.
@@ -110,7 +102,7 @@ impl<'a> Sending<'a> {
             node.join_noted_topics().await?;
         }
         let client = access.client();
-        let events = client.subscribe(topic).await?;
+        let receipts = client.watch_receipts(topic).await?;
         let view = client.topic(topic).await?;
         if let Some(warning) = talk_warning(client, &view).await {
             aside(&warning);
@@ -127,7 +119,7 @@ impl<'a> Sending<'a> {
             access,
             client,
             topic: topic.clone(),
-            events,
+            receipts,
             wait,
             mailbox_wait: mailbox::patience(wait),
             view,
@@ -145,28 +137,16 @@ impl<'a> Sending<'a> {
     /// Checks that another device has the event and its files, if that is required.
     ///
     /// # Errors
-    /// [`Code::Network`] if none has said so.
+    /// That of [`Receipts::check`].
     pub fn check_receipt<'f>(
         &self,
         state: PostState,
         files: impl IntoIterator<Item = &'f FileView>,
     ) -> Result<(), Failure> {
-        let has_files = files.into_iter().all(|it| it.availability.held_by > 0);
-        if !self.requires_receipt || state.held_by > 0 && has_files {
+        if !self.requires_receipt {
             return Ok(());
         }
-        let message = if state.held_by > 0 {
-            words!(
-                "a member has received it, but nobody has fetched its files yet",
-                "メンバーには届きましたが、ファイルはまだ誰も取得していません"
-            )
-        } else {
-            words!(
-                "no member has confirmed it yet; it is stored, and will still be sent",
-                "受け取りを確認したメンバーはまだいません。保存済みで、あとで送られます"
-            )
-        };
-        Err(Failure::new(Code::Network, message).hint(
+        Receipts::check(state, files).map_err(|failure| failure.hint(
             "do not send it again; keep a node running, or run kukuri sync later",
             "送り直す必要はありません。ノードを動かしておくか、あとで kukuri sync を実行してください",
         ))
@@ -196,10 +176,7 @@ impl<'a> Sending<'a> {
         state: &mut PostState,
         has_files: bool,
     ) -> (EventId, Delivery) {
-        let (id, written) = match sent {
-            Sent::Post(id) => (Cell::new(id), None),
-            Sent::Entry(key, id) => (Cell::new(id), Some(key)),
-        };
+        let id = Cell::new(sent.id());
         let client = self.client;
         let topic = self.topic.clone();
         let within = self.mailbox_wait;
@@ -208,7 +185,7 @@ impl<'a> Sending<'a> {
         let read_delivery =
             async |state| Delivery::of(client, &topic, id.get(), state, has_mailbox).await;
         if !has_mailbox || within.is_zero() {
-            self.wait_for_holder(console, written, &id, state).await;
+            self.wait_for_holder(console, sent, &id, state).await;
             if let Some(why) = self.find_blocked_mailbox() {
                 console.remark(&why);
             }
@@ -220,7 +197,7 @@ impl<'a> Sending<'a> {
         let is_mailbox_enough = !has_files && !self.requires_receipt;
         let talk = mailbox::unopened_talk(&self.view).map(|talk| talk.with.pubkey);
         let member = async {
-            self.wait_for_holder(console, written, &id, state).await;
+            self.wait_for_holder(console, sent, &id, state).await;
             read_delivery(*state).await.people.reach == Reach::Everybody
         };
         let deposit = async {
@@ -258,67 +235,43 @@ impl<'a> Sending<'a> {
     }
 
     /// Waits until somebody has said that they hold the event, and follows its state till then. Says
-    /// so if members refuse it for its time. `sent` becomes another one if the entry of the key `written` was
-    /// written anew meanwhile, because the first member to come showed that this clock is ahead.
+    /// so if members refuse it for its time. `id` follows an entry that is written anew.
     async fn wait_for_holder(
         &mut self,
         console: Console,
-        written: Option<EntryKey>,
-        sent: &Cell<EventId>,
+        sent: Sent,
+        id: &Cell<EventId>,
         state: &mut PostState,
     ) {
         if state.held_by > 0 {
             return;
         }
         if self.wait.is_zero() {
-            self.say_clock(console).await;
+            say_clock(self.client, &self.topic, console).await;
             return;
         }
         console.remark(&stored_here());
-        let deadline = Instant::now() + self.wait;
-        let mut clock_at = Some(Instant::now() + CLOCK_EVERY);
-        while state.held_by == 0 {
-            let until = clock_at.map_or(deadline, |at| at.min(deadline));
-            match timeout_at(until, self.events.next()).await {
-                Ok(Some(TopicEvent::PostState { id, state: now })) if id == sent.get() => {
-                    *state = now
-                }
-                Ok(Some(TopicEvent::Entry { entry }))
-                    if written.as_ref() == Some(&entry.key)
-                        && entry.author.pubkey == self.client.author() =>
-                {
-                    sent.set(entry.revision);
-                    *state = entry.state;
-                }
-                Ok(Some(_)) => {}
-                Err(_) if until < deadline => {
-                    let is_said = self.say_clock(console).await;
-                    clock_at = (!is_said).then(|| Instant::now() + CLOCK_EVERY);
-                }
-                // Nothing more is told, or it was waited for long enough: it is stored all the same.
-                Ok(None) | Err(_) => break,
+        let clock = async {
+            sleep(CLOCK_EVERY).await;
+            while !say_clock(self.client, &self.topic, console).await {
+                sleep(CLOCK_EVERY).await;
             }
+            pending().await
+        };
+        let held = self
+            .receipts
+            .wait_for_holder(sent, state, |new| id.set(new));
+        tokio::select! {
+            // It is stored all the same.
+            _ = timeout(self.wait, held) => {}
+            () = clock => {}
         }
     }
 
     /// Waits until another device has each of the files, and updates them. It shares the time with the wait for
     /// their event, which began at `began`.
     async fn wait_for_copies(&mut self, console: Console, began: Instant, files: &mut [FileView]) {
-        let copied = async {
-            loop {
-                for file in files.iter_mut() {
-                    let details = self.client.file(&self.topic, file.id).await.ok()?;
-                    file.availability = details.file.availability;
-                }
-                if files.iter().all(|file| file.availability.held_by > 0) {
-                    return Some(());
-                }
-                while !matches!(
-                    self.events.next().await?,
-                    TopicEvent::File { .. } | TopicEvent::Resync
-                ) {}
-            }
-        };
+        let copied = self.receipts.wait_for_copies(files);
         let until = began + self.wait;
         if Instant::now() < until {
             let line = say!(
@@ -423,18 +376,6 @@ impl<'a> Sending<'a> {
         }
     }
 
-    /// Says what members say against this machine's clock; returns whether they do.
-    async fn say_clock(&self, console: Console) -> bool {
-        // A topic that was left meanwhile has no members.
-        let clock = self.client.topic(&self.topic).await.map(|view| view.clock);
-        let dispute = clock.ok().filter(|clock| clock.dispute.is_some());
-        let said = dispute.and_then(|clock| render::clock(&clock));
-        if let Some(said) = &said {
-            console.remark(said);
-        }
-        said.is_some()
-    }
-
     /// Waits until somebody holds what was sent some time ago.
     ///
     /// # Errors
@@ -480,4 +421,16 @@ fn warn_of_mailbox(console: Console, topic: &str, mailbox: &MailboxView) {
     for warning in render::mailbox::warnings_for_writer(topic, mailbox) {
         console.remark(&warning);
     }
+}
+
+/// Says what members say against this machine's clock; returns whether they do.
+async fn say_clock(client: &Client, topic: &TopicRef, console: Console) -> bool {
+    // A topic that was left meanwhile has no members.
+    let clock = client.topic(topic).await.map(|view| view.clock);
+    let dispute = clock.ok().filter(|clock| clock.dispute.is_some());
+    let said = dispute.and_then(|clock| render::clock(&clock));
+    if let Some(said) = &said {
+        console.remark(said);
+    }
+    said.is_some()
 }

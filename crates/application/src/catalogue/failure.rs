@@ -12,13 +12,14 @@ mod vault;
 
 use std::{error::Error as StdError, fmt};
 
+use kukuri_domain::encoding::NotText;
 use serde::{Deserialize, Serialize};
 use thiserror::Error;
 
 use crate::{
     catalogue::{
         Problem, Remedy, Words,
-        problems::{FileProblem, NodeProblem},
+        problems::{FileProblem, FileRemedy, NodeProblem},
     },
     ports::{NetworkError, StoreError},
 };
@@ -189,6 +190,21 @@ impl Failure {
         }
         line
     }
+}
+
+/// The failure for an input with this name that is no text.
+pub fn not_text_in(name: &Words, why: NotText) -> Failure {
+    let Words { en, ja } = name;
+    let japanese = match why {
+        NotText::Encoding(found) => format!("{ja}の文字コードは {found} です。UTF-8 が必要です"),
+        NotText::Zero { byte } => format!(
+            "{ja}はテキストではありません（{} バイト目がゼロ）",
+            byte + 1
+        ),
+        NotText::NotUtf8 { byte } => format!("{ja}は UTF-8 ではありません（バイト位置 {byte}）"),
+    };
+    let message = Words::new(format!("{en} {why}"), japanese);
+    Failure::new(Code::Usage, message).remedy(FileRemedy::for_encoding(&why))
 }
 
 impl From<StoreError> for Failure {

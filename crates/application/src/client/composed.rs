@@ -4,8 +4,12 @@ pub(super) mod alerts;
 pub(super) mod backup_lacks;
 mod doctor;
 mod entries;
+pub(super) mod entry_changes;
+pub(super) mod import;
 pub(super) mod owner_key_files;
 pub(super) mod pending_deletions;
+pub(super) mod post_feed;
+pub(super) mod receipts;
 
 use std::ops::ControlFlow;
 

@@ -1,6 +1,7 @@
 //! Conversations between whole nodes on fakes: delivery, replies, alerts, titles and contacts.
 
 mod arrivals;
+mod bots;
 mod community;
 mod in_step;
 mod late;

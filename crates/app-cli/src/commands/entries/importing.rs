@@ -1,31 +1,28 @@
 //! `kukuri kv import`
 //!
-//! Owns the batches in which lines are written. Must never leave untold how far it came.
-
-mod lines;
-mod object;
+//! Must never leave untold how far it came.
 
 use std::{
-    collections::BTreeMap,
     fs::File,
-    io::{self, BufReader, IsTerminal as _},
+    io::{self, BufRead, BufReader, IsTerminal as _, Read as _},
     path::Path,
     time::{Duration, Instant},
 };
 
-use kukuri_application::views::EntryView;
-use kukuri_domain::{EntryKey, FileId, TopicRef, UnixMs};
-use kukuri_node::{
-    Code, Failure,
-    client::{EntryForm, EntryWrite, WRITES_MAX},
-};
+use kukuri_application::catalogue::{Language, Words};
+use kukuri_domain::{EntryKey, FileId, TopicRef, words};
+use kukuri_node::{Code, Failure, client::Import};
 use kukuri_terminal::{
-    console, input, keyboard::END_OF_INPUT, language::say, render, stopping::StopGuard,
+    console, files, input,
+    keyboard::END_OF_INPUT,
+    language::{self, say},
+    render,
+    stopping::StopGuard,
 };
 use kukuri_wiring::{Access, Need};
 use serde_json::json;
 
-use super::{KvTopic, alike::Looks, value::not_read};
+use super::{KvTopic, alike::Looks, exporting, value::not_read};
 use crate::{
     args::ProfileArgs,
     commands::{
@@ -33,10 +30,6 @@ use crate::{
         unless_interrupted, waiting, with_guard,
     },
 };
-use lines::Line;
-
-/// Most bytes of one request, in JSON: half of what the control socket takes in a line.
-const BATCH_BYTES_MAX: usize = 512 * 1024;
 
 /// `kukuri kv import`
 pub(super) async fn import(
@@ -47,11 +40,11 @@ pub(super) async fn import(
     wait: Duration,
 ) -> Result<(), Failure> {
     let topic: TopicRef = topic.parse()?;
-    let lines = match file {
+    let mut import = match file {
         Some(path) if path != Path::new("-") => {
             let name = input::file_name(path);
             let file = File::open(path).map_err(|error| not_read(&name, &error))?;
-            lines::read(BufReader::new(file), &name)?
+            read(BufReader::new(file), &name)?
         }
         _ => {
             if io::stdin().is_terminal() {
@@ -61,7 +54,7 @@ pub(super) async fn import(
                     key = END_OF_INPUT
                 ));
             }
-            lines::read(io::stdin().lock(), &input::standard_input())?
+            read(io::stdin().lock(), &input::standard_input())?
         }
     };
     with_guard(args, Need::Node, async |access, console, guard| {
@@ -69,168 +62,102 @@ pub(super) async fn import(
             // Members are looked for while it is written.
             Sending::begin(access, &topic, Duration::ZERO).await?;
             let kv = KvTopic::open(access.client(), console, &topic).await?;
-            let mut changes = kv.changes(lines).await?;
-            for line in &mut changes.lines {
-                line.find_file(folder)?;
-            }
-            Ok::<_, Failure>((kv, changes))
+            let mut looks = Looks::default();
+            import.keys().for_each(|key| looks.add(key));
+            import
+                .skip_unchanged(kv.client, &topic, |key| looks.add(key))
+                .await?;
+            kv.remark_alike(&looks);
+            locate_files(&mut import, folder)?;
+            Ok::<_, Failure>(kv)
         };
-        let (kv, changes) = tokio::select! {
+        let kv = tokio::select! {
             begun = begun => begun?,
             () = guard.asked() => return Err(Failure::interrupted()),
         };
-        let mut import = Import::new(&kv, changes);
-        let result = import.write(guard).await;
-        import.end(access, guard, result, wait).await
+        let all = import.keys().len() as u64;
+        let mut writing = Writing {
+            kv: &kv,
+            all,
+            import,
+            began: Instant::now(),
+        };
+        let result = writing.write(guard).await;
+        writing.end(access, guard, result, wait).await
     })
     .await
 }
 
-/// What is to be written, and how many of the lines are so already.
-#[derive(Debug)]
-struct Changes {
-    lines: Vec<Line>,
-    unchanged: u64,
-}
-
-impl KvTopic<'_> {
-    /// The lines that change something here.
-    async fn changes(&self, mut lines: BTreeMap<EntryKey, Line>) -> Result<Changes, Failure> {
-        let all = lines.len();
-        let mut looks = Looks::default();
-        lines.keys().for_each(|key| looks.add(key));
-        if let (Some((first, _)), Some((last, _))) =
-            (lines.first_key_value(), lines.last_key_value())
-        {
-            let prefix = common_prefix(first.as_str(), last.as_str()).to_owned();
-            self.each_page(&prefix, async |page| {
-                for entry in &page {
-                    looks.add(&entry.key);
-                    let line = lines.get(&entry.key);
-                    if line.is_some_and(|line| line.is_held_by(entry)) {
-                        lines.remove(&entry.key);
-                    }
-                }
-                Ok(())
-            })
-            .await?;
-        }
-        self.remark_alike(&looks);
-        let unchanged = (all - lines.len()) as u64;
-        let lines = lines.into_values().collect();
-        Ok(Changes { lines, unchanged })
+fn read(mut from: impl BufRead, name: &Words) -> Result<Import, Failure> {
+    let unread = |error| not_read(name, &error);
+    let mut bytes = Vec::new();
+    // No text has a zero, so a film is not read to its end. Three more bytes tell UTF-16 from UTF-32.
+    from.read_until(0, &mut bytes).map_err(unread)?;
+    if bytes.ends_with(&[0]) {
+        from.take(3).read_to_end(&mut bytes).map_err(unread)?;
     }
+    let language = if language::is_japanese() {
+        Language::Japanese
+    } else {
+        Language::English
+    };
+    Import::parse(&bytes, name, language)
 }
 
-/// What two texts, and all between them in order, begin with.
-fn common_prefix<'a>(first: &'a str, last: &str) -> &'a str {
-    let same = first.char_indices().zip(last.chars());
-    let differs = same.clone().find(|((_, a), b)| a != b);
-    let end = differs.map_or_else(
-        || same.last().map_or(0, |((at, c), _)| at + c.len_utf8()),
-        |((at, _), _)| at,
+/// Looks for the files of the lines in the folder of an export.
+fn locate_files(import: &mut Import, folder: Option<&Path>) -> Result<(), Failure> {
+    let located = import
+        .locate_files(|key, id, name| folder.map(|it| find_file(it, key, id, name)).transpose());
+    located.map_err(|failure| {
+        failure
+            .detail(say!("nothing was written", "何も書き込んでいません"))
+            .hint(
+                "give --files DIR to both kv export and kv import",
+                "kv export と kv import の両方に --files DIR を付けてください",
+            )
+    })
+}
+
+fn find_file(folder: &Path, key: &EntryKey, id: FileId, name: &str) -> Result<String, Failure> {
+    let path = exporting::path_in(folder, id, name);
+    if path.is_file() {
+        return files::path_for_node(&path);
+    }
+    let key = key.as_str().escape_debug();
+    let path = path.display();
+    let message = words!(
+        "the file of '{key}' is not at {path}",
+        "'{key}' のファイルが {path} にありません"
     );
-    &first[..end]
+    Err(Failure::new(Code::NotFound, message))
 }
 
-/// Lines on their way into a topic.
-struct Import<'a> {
+/// An import that shows its progress.
+struct Writing<'a> {
     kv: &'a KvTopic<'a>,
-    lines: std::vec::IntoIter<Line>,
+    import: Import,
     all: u64,
-    unchanged: u64,
-    written: u64,
-    expired: u64,
-    last: Option<EntryView>,
-    /// The files that were written.
-    files: Vec<FileId>,
     began: Instant,
 }
 
-impl<'a> Import<'a> {
-    fn new(kv: &'a KvTopic<'a>, changes: Changes) -> Self {
-        Self {
-            kv,
-            all: changes.lines.len() as u64,
-            lines: changes.lines.into_iter(),
-            unchanged: changes.unchanged,
-            written: 0,
-            expired: 0,
-            last: None,
-            files: Vec::new(),
-            began: Instant::now(),
-        }
-    }
-
-    /// Writes batch after batch; between two it may be asked to end.
+impl Writing<'_> {
+    /// Writes batch after batch. It may be asked to end between two, or within a file.
     async fn write(&mut self, guard: &StopGuard) -> Result<(), Failure> {
-        let client = self.kv.client;
-        loop {
+        let topic = TopicRef::from(&self.kv.topic);
+        while self.import.keys().len() > 0 {
             if guard.is_asked() {
                 return Err(Failure::interrupted());
             }
-            let batch = self.batch(client.now())?;
-            if batch.is_empty() {
-                if unless_interrupted(guard, self.write_file()).await? {
-                    continue;
-                } else {
-                    return Ok(());
-                }
+            let is_file = self.import.is_at_file();
+            let writing = self.import.write_next(self.kv.client, &topic);
+            if is_file {
+                unless_interrupted(guard, writing).await?;
+            } else {
+                writing.await?;
             }
-            let count = batch.len() as u64;
-            let written = client.write_entries(&self.kv.topic, batch).await?;
-            self.written += count;
-            self.last = written.into_iter().next_back().or(self.last.take());
             self.show_progress();
         }
-    }
-
-    /// Writes the next line if it holds a file, and returns whether it does.
-    async fn write_file(&mut self) -> Result<bool, Failure> {
-        let client = self.kv.client;
-        let line = self.lines.as_slice().first();
-        let Some((line, path)) = line.and_then(|line| Some((line, line.path.as_ref()?))) else {
-            return Ok(false);
-        };
-        match line.write_at(client.now()) {
-            Some(EntryWrite { key, ttl_ms, .. }) => {
-                let written = client
-                    .write_file_entry(&self.kv.topic, key, path, ttl_ms, None)
-                    .await?;
-                self.files
-                    .extend(written.file.as_deref().map(|file| file.id));
-                self.last = Some(written);
-                self.written += 1;
-            }
-            None => self.expired += 1,
-        }
-        self.lines.next();
-        self.show_progress();
-        Ok(true)
-    }
-
-    /// The next writes, up to the next line with a file.
-    fn batch(&mut self, now: UnixMs) -> Result<Vec<EntryWrite>, Failure> {
-        let mut batch = Vec::new();
-        let mut bytes = 0;
-        while batch.len() < WRITES_MAX
-            && let Some(line) = self.lines.as_slice().first()
-            && line.path.is_none()
-        {
-            if let Some(write) = line.write_at(now) {
-                let json = serde_json::to_vec(&EntryForm::from(write.clone()))
-                    .map_err(Failure::unexpected)?;
-                bytes += json.len();
-                if bytes > BATCH_BYTES_MAX && !batch.is_empty() {
-                    break;
-                }
-                batch.push(write);
-            } else {
-                self.expired += 1;
-            }
-            self.lines.next();
-        }
-        Ok(batch)
+        Ok(())
     }
 
     fn shows_progress(&self) -> bool {
@@ -243,7 +170,7 @@ impl<'a> Import<'a> {
             let line = say!(
                 "{n} of {all} written",
                 "{all} 件のうち {n} 件を書き込みました",
-                n = render::grouped(self.written),
+                n = render::grouped(self.import.written),
                 all = render::grouped(self.all)
             );
             console::in_place(&line);
@@ -262,14 +189,18 @@ impl<'a> Import<'a> {
             console::in_place("");
         }
         let KvTopic { console, topic, .. } = self.kv;
-        let left = self.lines.len() as u64;
-        let words = render::imported(self.written, self.unchanged, self.expired);
+        let left = self.import.keys().len() as u64;
+        let words = render::imported(
+            self.import.written,
+            self.import.unchanged,
+            self.import.expired,
+        );
         match result {
             Err(failure) if failure.code != Code::Interrupted => {
                 return Err(failure.detail(say!(
                     "{written} written before that; to write the other {left}, run the same command again",
                     "ここまでに {written} 件を書き込みました。残りの {left} 件を書くには、同じコマンドをもう一度実行してください",
-                    written = self.written,
+                    written = self.import.written,
                     left = left
                 )));
             }
@@ -282,19 +213,19 @@ impl<'a> Import<'a> {
             Ok(()) => {}
         }
         let is_done = result.is_ok();
-        if let Some(last) = self.last.filter(|_| is_done) {
+        if let Some(last) = self.import.last.filter(|_| is_done) {
             let sent = Sent::Entry(last.key, last.revision);
             tokio::select! {
                 handed = Sending::hand_over(access, *console, topic, sent, wait) => handed?,
                 () = guard.asked() => {}
             }
         }
-        sending::warn_of_only_here(access, *console, topic, self.files).await;
+        sending::warn_of_only_here(access, *console, topic, self.import.files).await;
         let form = json!({
             "topic": topic.name,
-            "written": self.written,
-            "unchanged": self.unchanged,
-            "expired": self.expired,
+            "written": self.import.written,
+            "unchanged": self.import.unchanged,
+            "expired": self.import.expired,
             "left": left,
         });
         if is_done {
@@ -303,23 +234,5 @@ impl<'a> Import<'a> {
             console.json(&form)?;
         }
         result
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn what_keys_begin_with_is_found_between_the_first_and_the_last() {
-        for (first, last, common) in [
-            ("a/b", "a/c", "a/"),
-            ("a", "a", "a"),
-            ("a", "ab", "a"),
-            ("明日", "明後", "明"),
-            ("a", "b", ""),
-        ] {
-            assert_eq!(common_prefix(first, last), common);
-        }
     }
 }

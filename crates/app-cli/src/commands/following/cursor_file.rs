@@ -1,4 +1,4 @@
-//! The file of `--cursor`: a line that says whose it is, and then a line of JSON for each position.
+//! The file of `--cursor`.
 //!
 //! A position is appended, so a crash can lose only the last ones. Must never replace a file that is no cursor, or
 //! the cursor of another topic or command.
@@ -11,28 +11,15 @@ use std::{
 };
 
 use kukuri_application::views::NamedTopic;
-use kukuri_domain::{TopicId, TopicName, words};
-use kukuri_node::{Code, Failure};
-use serde::{Deserialize, Serialize, de::DeserializeOwned};
-use serde_json::json;
+use kukuri_domain::words;
+use kukuri_node::{
+    Code, Failure,
+    client::cursors::{self, Position},
+};
 use tempfile::NamedTempFile;
 
 /// Lines that may be appended beyond as many as were saved, before the file is written anew.
 const SPARE_LINES: usize = 1_000;
-
-/// How far a follower has come.
-pub(in crate::commands) trait Position: Serialize + DeserializeOwned {
-    /// The command that records it.
-    const COMMAND: &str;
-}
-
-/// The first line.
-#[derive(Serialize, Deserialize)]
-struct Header {
-    kukuri_cursor: String,
-    topic: TopicName,
-    topic_id: TopicId,
-}
 
 /// A cursor that no other process uses.
 pub(super) struct CursorFile<P> {
@@ -88,7 +75,7 @@ impl<P: Position> CursorFile<P> {
             Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(None),
             Err(error) => return Err(unusable(&self.path, &error)),
         };
-        let positions = parse(&bytes, topic).ok_or_else(|| foreign(&self.path))?;
+        let positions = cursors::decode(&bytes, topic).ok_or_else(|| foreign(&self.path))?;
         Ok(Some(positions))
     }
 
@@ -98,25 +85,19 @@ impl<P: Position> CursorFile<P> {
         topic: &NamedTopic,
         positions: impl Iterator<Item = P>,
     ) -> Result<(), Failure> {
-        let header = Header {
-            kukuri_cursor: P::COMMAND.to_owned(),
-            topic: topic.name.clone(),
-            topic_id: topic.id,
-        };
-        let mut lines = vec![line_of(&header)];
-        lines.extend(positions.map(|position| line_of(&position)));
+        let text = cursors::encode(topic, positions);
         // Windows replaces no file that is open.
         self.file = None;
-        let file = replace(&self.path, &lines.concat());
+        let file = replace(&self.path, &text);
         self.file = Some(file.map_err(|error| unusable(&self.path, &error))?);
-        self.saved_lines = lines.len();
+        self.saved_lines = text.lines().count();
         self.appended_lines = 0;
         Ok(())
     }
 
     pub(super) fn append(&mut self, position: &P) -> Result<(), Failure> {
         self.appended_lines += 1;
-        self.with_file(|file| file.write_all(line_of(position).as_bytes()))
+        self.with_file(|file| file.write_all(cursors::encode_position(position).as_bytes()))
     }
 
     /// Waits until the appended positions are on the disk.
@@ -133,20 +114,6 @@ impl<P: Position> CursorFile<P> {
         let done = self.file.as_mut().ok_or_else(unsaved).and_then(act);
         done.map_err(|error| unusable(&self.path, &error))
     }
-}
-
-/// Returns `None` unless it is a cursor of this command and topic. A topic keeps its id when it is renamed, and its
-/// name when it is recreated. The positions end at a line that a crash has damaged.
-fn parse<P: Position>(bytes: &[u8], topic: &NamedTopic) -> Option<Vec<P>> {
-    let mut lines = bytes.split(|byte| *byte == b'\n');
-    let header: Header = serde_json::from_slice(lines.next()?).ok()?;
-    let is_same_topic = header.topic_id == topic.id || header.topic == topic.name;
-    let positions = lines.map_while(|line| serde_json::from_slice(line).ok());
-    (is_same_topic && header.kukuri_cursor == P::COMMAND).then(|| positions.collect())
-}
-
-fn line_of(value: &impl Serialize) -> String {
-    format!("{}\n", json!(value))
 }
 
 fn replace(path: &Path, text: &str) -> io::Result<File> {
@@ -182,32 +149,4 @@ fn with_own_file_hint(failure: Failure) -> Failure {
         "give each script a file of its own with --cursor",
         "スクリプトごとに別のファイルを --cursor で指定してください",
     )
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    impl Position for Vec<u32> {
-        const COMMAND: &str = "test";
-    }
-
-    #[test]
-    fn a_line_that_a_crash_has_cut_loses_only_itself() {
-        let folder = tempfile::tempdir().expect("a temporary folder");
-        let path = folder.path().join("cursor");
-        let topic = NamedTopic {
-            id: TopicId([1; 32]),
-            name: "lobby".parse().expect("a name"),
-        };
-        let mut cursor = CursorFile::<Vec<u32>>::lock(&path).expect("free");
-        assert_eq!(cursor.load(&topic).expect("readable"), None);
-        cursor.save(&topic, [vec![1]].into_iter()).expect("saved");
-        for n in [2, 345] {
-            cursor.append(&vec![n]).expect("appended");
-        }
-        let bytes = fs::read(&path).expect("readable");
-        let cut = parse::<Vec<u32>>(&bytes[..bytes.len() - 3], &topic);
-        assert_eq!(cut, Some(vec![vec![1], vec![2]]));
-    }
 }

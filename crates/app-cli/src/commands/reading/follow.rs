@@ -1,16 +1,14 @@
 //! `kukuri read --follow`
 //!
-//! An event only wakes the follower, which then reads the posts behind its cursor. So it loses none to a full queue
-//! or a restart, and gets each as it is now. Must never run the program for a post that a person would not see.
+//! Must never run the program for a post that a person would not see.
 
 use std::convert::Infallible;
 
 use chrono::Local;
 use kukuri_application::views::{Arrival, NamedTopic, NodeEvent, PostView, TopicEvent, TopicView};
-use kukuri_domain::{EventId, circle::CircleRole};
 use kukuri_node::{
     Client, Code, Failure,
-    client::{ArrivedPost, Cursor, ReadQuery, Scope},
+    client::{Cursor, Followed, ReadQuery, Scope},
 };
 use kukuri_terminal::{
     language::say,
@@ -22,15 +20,8 @@ use serde_json::{Value, json};
 use super::{ReadOptions, Shown, cut_long, show_begin, show_first_messages, show_page, with_text};
 use crate::{
     args::ProfileArgs,
-    commands::following::{self, Halt, Outlet, Position, Recreation},
+    commands::following::{self, Halt, Outlet, Recreation},
 };
-
-/// Posts that are read at once, unless a program takes its time with each.
-const PAGE_POSTS: u32 = 100;
-
-impl Position for Cursor {
-    const COMMAND: &str = "read";
-}
 
 pub(super) async fn run(args: &ProfileArgs, options: &ReadOptions<'_>) -> Result<(), Failure> {
     let (query, before) = options.parse()?;
@@ -91,9 +82,15 @@ impl Follower<'_> {
         if let Some(cursor) = self.outlet.finish_earlier().await? {
             self.state.cursor = Some(cursor);
         }
-        let mut events = self.client.subscribe(&self.state.query.topic).await?;
         if self.state.cursor.is_none() {
             self.set_cursor().await?;
+        }
+        let mut feed = self
+            .client
+            .follow_posts(&self.state.query.topic, self.state.cursor)
+            .await?;
+        if self.outlet.runs_program() {
+            feed.read_one_by_one();
         }
         if self.state.has_begun {
             // Edits and reactions may have come meanwhile.
@@ -102,17 +99,22 @@ impl Follower<'_> {
             self.show_first_page(view).await?;
             self.state.has_begun = true;
         }
-        self.catch_up(None).await?;
-        while let Some(event) = events.next().await {
+        while let Some(item) = feed.next_item().await? {
+            let event = match item {
+                Followed::Post(post, arrival, cursor) => {
+                    self.take_post(*post, arrival, cursor).await?;
+                    continue;
+                }
+                Followed::Skipped(cursor) => {
+                    self.outlet.record(&cursor)?;
+                    self.move_to(cursor)?;
+                    continue;
+                }
+                Followed::Event(event) => *event,
+            };
             self.recreation.check_move(&event).await?;
             match event {
-                TopicEvent::Post { post, arrival } => self.take_post(post, arrival).await?,
                 TopicEvent::File { .. } => {}
-                // Posts may have come without an event each, as those of somebody who was welcomed do.
-                TopicEvent::Resync | TopicEvent::Community | TopicEvent::Fetched { .. } => {
-                    self.catch_up(None).await?;
-                    self.print_event(event)?;
-                }
                 TopicEvent::TopicLeft => {
                     self.print_event(event)?;
                     break;
@@ -181,55 +183,28 @@ impl Follower<'_> {
         Ok(self.mark_read().await?)
     }
 
-    async fn take_post(&mut self, post: PostView, arrival: Arrival) -> Result<(), Halt> {
-        let id = post.event.id();
-        // A newcomer's own post is not in the circle topic, whose posts the cursor counts.
-        let is_outside = self.options.scope == Scope::Circle
-            && matches!(post.role, Some(CircleRole::Newcomer | CircleRole::Hidden));
-        if self.state.cursor.is_some() && !is_outside {
-            return self.catch_up(Some((id, arrival))).await;
+    async fn take_post(
+        &mut self,
+        post: PostView,
+        arrival: Arrival,
+        cursor: Option<Cursor>,
+    ) -> Result<(), Halt> {
+        if let Some(cursor) = cursor {
+            self.tell(&post, arrival, Some(cursor)).await?;
+            return Ok(self.move_to(cursor)?);
         }
         let post = read_again(self.client, &self.topic, post).await;
         self.tell(&post, arrival, None).await?;
-        if is_outside {
-            self.state.shown.ids.push(id);
+        if self.state.cursor.is_some() {
+            self.state.shown.ids.push(post.event.id());
         }
         Ok(())
     }
 
-    /// Tells of the posts behind the cursor. Only an event says how a post came, so after one it stops at that post,
-    /// and leaves the later ones to their events.
-    async fn catch_up(&mut self, event: Option<(EventId, Arrival)>) -> Result<(), Halt> {
-        let limit = if event.is_some() || self.outlet.runs_program() {
-            1
-        } else {
-            PAGE_POSTS
-        };
-        let mut goes_on = true;
-        while goes_on && let Some(after) = self.state.cursor {
-            let page = self
-                .client
-                .arrivals(&self.topic, Some(after), limit)
-                .await?;
-            goes_on = page.has_more;
-            for ArrivedPost { post, cursor } in page.posts {
-                let own_event = event.filter(|(id, _)| *id == post.event.id());
-                goes_on &= own_event.is_none();
-                let arrival = match own_event {
-                    Some((_, arrival)) => arrival,
-                    None if post.delivery.is_some() => Arrival::Local,
-                    None => Arrival::Fetched,
-                };
-                self.tell(&post, arrival, Some(cursor)).await?;
-                self.state.cursor = Some(cursor);
-            }
-            if self.state.cursor != Some(page.cursor) {
-                self.outlet.record(&page.cursor)?;
-                self.state.cursor = Some(page.cursor);
-            }
-            if self.outlet.is_due_for_saving() {
-                self.outlet.save(&self.topic, [page.cursor].into_iter())?;
-            }
+    fn move_to(&mut self, cursor: Cursor) -> Result<(), Failure> {
+        self.state.cursor = Some(cursor);
+        if self.outlet.is_due_for_saving() {
+            self.outlet.save(&self.topic, [cursor].into_iter())?;
         }
         Ok(())
     }

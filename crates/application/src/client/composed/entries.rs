@@ -1,4 +1,4 @@
-//! Deleting entries by the beginning of their keys, and reading one revision.
+//! Visiting and deleting entries by the beginning of their keys, and reading one revision.
 
 use kukuri_domain::{EntryKey, EventRef, TopicRef};
 
@@ -6,7 +6,7 @@ use crate::{
     Failure,
     client::Client,
     engine::EntryWrite,
-    use_cases::entries::{EntryQuery, PAGE_ENTRIES_MAX, WRITES_MAX},
+    use_cases::entries::{Entries, EntryQuery, PAGE_ENTRIES_MAX, WRITES_MAX},
     views::EntryView,
 };
 
@@ -58,5 +58,37 @@ impl Client {
         let writes = self.entry_history(&topic, key, PAGE_ENTRIES_MAX).await?;
         let is_meant = |write: &EntryView| revision.ids().contains(&write.revision);
         Ok(writes.into_iter().find(is_meant))
+    }
+
+    pub(super) async fn read_entry_page(
+        &self,
+        topic: &TopicRef,
+        prefix: &str,
+        after: Option<EntryKey>,
+    ) -> Result<Entries, Failure> {
+        let query = EntryQuery {
+            topic: topic.clone(),
+            prefix: prefix.to_owned(),
+            after,
+            limit: PAGE_ENTRIES_MAX,
+        };
+        self.entries(&query).await
+    }
+
+    pub(super) async fn visit_entries(
+        &self,
+        topic: &TopicRef,
+        prefix: &str,
+        mut visit: impl FnMut(EntryView),
+    ) -> Result<(), Failure> {
+        let mut after = None;
+        loop {
+            let page = self.read_entry_page(topic, prefix, after).await?;
+            page.entries.into_iter().for_each(&mut visit);
+            after = page.next;
+            if after.is_none() {
+                return Ok(());
+            }
+        }
     }
 }

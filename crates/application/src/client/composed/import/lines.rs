@@ -2,25 +2,25 @@
 //!
 //! Owns their form. Must never give any of them on if one is wrong.
 
-use std::{
-    collections::{BTreeMap, HashMap},
-    io::{BufRead, Read as _},
-    path::Path,
-};
+use std::collections::{BTreeMap, HashMap};
 
 use data_encoding::BASE64;
-use kukuri_application::{catalogue::Words, views::EntryView};
-use kukuri_domain::{EntryKey, EntryValue, FileId, UnixMs, encoding::text_of, words};
-use kukuri_node::{Code, Failure, client::EntryWrite};
-use kukuri_terminal::{failure::in_one_line, files, input, language::say, render::bytes_of};
+use kukuri_domain::{
+    EntryKey, EntryValue, FileId, UnixMs,
+    encoding::{self, text_of},
+    words,
+};
 use serde::Deserialize;
 use serde_json::Value;
 
-use super::object;
-use crate::commands::entries::{exporting, value::not_read};
-
-/// Longest line: a value in which every character is escaped, with room for other fields.
-const LINE_BYTES_MAX: usize = 1024 * 1024;
+use super::{object, parse_time};
+use crate::{
+    Code, Failure,
+    catalogue::{Language, Words, failure::not_text_in},
+    client::text::numbered_lines,
+    engine::EntryWrite,
+    views::EntryView,
+};
 
 /// Wrong lines that are named.
 const NAMED_MAX: usize = 10;
@@ -36,63 +36,32 @@ pub(super) struct Line {
     /// In full seconds.
     expires_at: Option<UnixMs>,
     /// The file whose URL the value is.
-    file: Option<NamedFile>,
+    pub(super) file: Option<NamedFile>,
     /// Where that file lies, once it is found.
     pub(super) path: Option<String>,
 }
 
 /// A file as an exported line names it.
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
-struct NamedFile {
-    id: FileId,
+pub(super) struct NamedFile {
+    pub(super) id: FileId,
     url: String,
-    name: String,
+    pub(super) name: String,
 }
 
 impl Line {
-    /// Looks for the line's file in the folder of an export. Its URL alone would lead nowhere.
-    pub(super) fn find_file(&mut self, folder: Option<&Path>) -> Result<(), Failure> {
-        let Some(file) = &self.file else {
-            return Ok(());
-        };
-        let key = self.write.key.as_str().escape_debug();
-        let failure = match folder.map(|folder| exporting::path_in(folder, file.id, &file.name)) {
-            Some(path) if path.is_file() => {
-                self.path = Some(files::path_for_node(&path)?);
-                return Ok(());
-            }
-            Some(path) => {
-                let path = path.display();
-                Failure::new(
-                    Code::NotFound,
-                    words!(
-                        "the file of '{key}' is not at {path}",
-                        "'{key}' のファイルが {path} にありません"
-                    ),
-                )
-            }
-            None => Failure::new(
-                Code::Usage,
-                words!(
-                    "'{key}' holds a file, and its line only names it",
-                    "'{key}' の値はファイルですが、この行にはその名前しかありません"
-                ),
-            ),
-        };
-        Err(failure.detail(nothing_written()).hint(
-            "give --files DIR to both kv export and kv import",
-            "kv export と kv import の両方に --files DIR を付けてください",
-        ))
-    }
-
     /// Whether an entry holds the same, as long.
     pub(super) fn is_held_by(&self, entry: &EntryView) -> bool {
         let value = self.write.value.as_ref().map(EntryValue::as_bytes);
+        let is_same_value = match &entry.value {
+            Some(text) => value == Some(text.as_bytes()),
+            None => value.map(|bytes| BASE64.encode(bytes)) == entry.value_base64,
+        };
         let is_same_file = self
             .file
             .as_ref()
             .is_none_or(|file| entry.file.as_ref().is_some_and(|held| held.id == file.id));
-        value == bytes_of(entry).as_deref() && is_same_file && self.expires_at == entry.expires_at
+        is_same_value && is_same_file && self.expires_at == entry.expires_at
     }
 
     /// The write, made now; `None` if its time is over.
@@ -121,73 +90,33 @@ struct Form {
     file: Value,
 }
 
-/// Reads and checks all lines, the items of a JSON array, or the fields of a plain object.
-pub(super) fn read(
-    mut from: impl BufRead,
-    name: &Words,
-) -> Result<BTreeMap<EntryKey, Line>, Failure> {
-    let unread = |error| not_read(name, &error);
-    let mut reading = Reading::default();
-    let opening = opening_of(from.fill_buf().map_err(unread)?);
-    let mut bytes = Vec::new();
-    if matches!(opening, Some(b'[' | b'{')) {
-        from.read_to_end(&mut bytes).map_err(unread)?;
+impl Form {
+    fn new(
+        key: String,
+        value: Option<String>,
+        value_base64: Option<String>,
+    ) -> Result<Self, Words> {
+        Ok(Self {
+            key: EntryKey::new(key).map_err(explain)?,
+            value,
+            value_base64,
+            expires_at: None,
+            file: Value::Null,
+        })
     }
-    // The lines below name the place of a byte that is no text.
-    if opening == Some(b'{')
-        && let Ok(text) = text_of(&bytes)
-        && let Some(fields) = object::read(text).map_err(|error| not_an_object(name, &error))?
-    {
-        for ((key, value), number) in fields.into_iter().zip(1_u64..) {
-            let location = say!("field {n}", "{n} 番目の項目", n = number);
-            reading.take(location, line_of_field(key, value));
-        }
-        return reading.done(name);
-    }
-    if opening == Some(b'[') {
-        let items: Vec<Value> = serde_json::from_str(text_in(&bytes, name)?).map_err(|error| {
-            let Words { en, ja } = name;
-            let message = words!(
-                "{en} is not a JSON array: {error}",
-                "{ja}は JSON の配列ではありません: {error}"
-            );
-            Failure::new(Code::Usage, message).detail(nothing_written())
-        })?;
-        for (item, number) in items.into_iter().zip(1_u64..) {
-            let form = Form::deserialize(item).map_err(|error| error.to_string());
-            let location = say!("item {n}", "{n} 番目の要素", n = number);
-            reading.take(location, form.and_then(line_of));
-        }
-        return reading.done(name);
-    }
-    // After its end, a terminal would wait for another one.
-    let rest = from.take(if bytes.is_empty() { u64::MAX } else { 0 });
-    let mut lines = input::Lines::new(bytes.as_slice().chain(rest), LINE_BYTES_MAX);
-    while let Some(line) = lines.read_next().map_err(unread)? {
-        let location = say!("line {n}", "{n} 行目", n = line.number);
-        if line.is_cut {
-            let why = say!(
-                "longer than {n} bytes",
-                "{n} バイトを超えています",
-                n = LINE_BYTES_MAX
-            );
-            reading.take(location, Err(why));
-            continue;
-        }
-        match line.text() {
-            Ok(text) if text.trim().is_empty() => {}
-            Ok(text) => reading.take(location, parsed(text).and_then(line_of)),
-            Err(why) if why.is_whole_input() => {
-                return Err(input::not_text_in(name, why).detail(nothing_written()));
-            }
-            Err(why) => reading.take(location, Err(why.to_string())),
-        }
-    }
-    reading.done(name)
 }
 
-fn nothing_written() -> String {
-    say!("nothing was written", "何も書き込んでいません")
+/// Reads and checks all lines, the items of a JSON array, or the fields of a plain object.
+pub(super) fn read(
+    bytes: &[u8],
+    name: &Words,
+    language: Language,
+) -> Result<BTreeMap<EntryKey, Line>, Failure> {
+    let mut reading = Reading::default();
+    let nothing_written = words!("nothing was written", "何も書き込んでいません");
+    let taken = reading.take_file(bytes, name);
+    taken.map_err(|failure| failure.detail(nothing_written.get(language)))?;
+    reading.done(name, language)
 }
 
 fn not_an_object(Words { en, ja }: &Words, error: &serde_json::Error) -> Failure {
@@ -195,50 +124,109 @@ fn not_an_object(Words { en, ja }: &Words, error: &serde_json::Error) -> Failure
         "{en} is not a JSON object: {error}",
         "{ja}は JSON のオブジェクトではありません: {error}"
     );
-    Failure::new(Code::Usage, message).detail(nothing_written())
+    Failure::new(Code::Usage, message)
 }
 
-/// The first byte that is not blank.
-fn opening_of(start: &[u8]) -> Option<u8> {
-    let start = start.strip_prefix(b"\xEF\xBB\xBF").unwrap_or(start);
-    start.trim_ascii_start().first().copied()
+fn not_an_array(Words { en, ja }: &Words, error: &serde_json::Error) -> Failure {
+    let message = words!(
+        "{en} is not a JSON array: {error}",
+        "{ja}は JSON の配列ではありません: {error}"
+    );
+    Failure::new(Code::Usage, message)
 }
 
-fn text_in<'a>(bytes: &'a [u8], name: &Words) -> Result<&'a str, Failure> {
-    text_of(bytes).map_err(|why| input::not_text_in(name, why).detail(nothing_written()))
+/// The words of a library, which has only English ones.
+fn untranslated(error: impl ToString) -> Words {
+    Words::new(error.to_string(), error.to_string())
+}
+
+fn explain(error: impl Into<Failure>) -> Words {
+    let failure = error.into();
+    Words::new(failure.in_one_line(), failure.heading().ja)
 }
 
 /// What was read so far.
 #[derive(Debug, Default)]
 struct Reading {
     lines: BTreeMap<EntryKey, Line>,
-    locations: HashMap<EntryKey, String>,
-    wrong: Vec<String>,
+    locations: HashMap<EntryKey, Words>,
+    wrong: Vec<Words>,
 }
 
 impl Reading {
+    fn take_file(&mut self, bytes: &[u8], name: &Words) -> Result<(), Failure> {
+        let first = numbered_lines(bytes).next();
+        let opening = first.and_then(|(line, _)| line.trim_ascii_start().first());
+        match (opening, text_of(bytes)) {
+            (_, Err(why)) if why.is_whole_input() || opening == Some(&b'[') => {
+                return Err(not_text_in(name, why));
+            }
+            (Some(b'['), Ok(text)) => {
+                let items =
+                    serde_json::from_str(text).map_err(|error| not_an_array(name, &error))?;
+                self.take_items(items, |item| Form::deserialize(item).map_err(untranslated));
+            }
+            (Some(b'{'), Ok(text)) => {
+                match object::read(text).map_err(|error| not_an_object(name, &error))? {
+                    Some(fields) => self.take_fields(fields),
+                    None => self.take_lines(bytes),
+                }
+            }
+            // The lines name the place of a byte that is no text.
+            _ => self.take_lines(bytes),
+        }
+        Ok(())
+    }
+
+    fn take_items(&mut self, items: Vec<Value>, read: fn(&Value) -> Result<Form, Words>) {
+        for (item, n) in items.into_iter().zip(1_u64..) {
+            self.take(words!("item {n}", "{n} 番目の要素"), read(&item));
+        }
+    }
+
+    fn take_fields(&mut self, fields: Vec<(String, String)>) {
+        for ((key, value), n) in fields.into_iter().zip(1_u64..) {
+            self.take(
+                words!("field {n}", "{n} 番目の項目"),
+                Form::new(key, Some(value), None),
+            );
+        }
+    }
+
+    fn take_lines(&mut self, bytes: &[u8]) {
+        for (line, n) in numbered_lines(bytes) {
+            match encoding::line_of(line).map_err(untranslated) {
+                Ok(text) if text.trim().is_empty() => {}
+                text => self.take(words!("line {n}", "{n} 行目"), text.and_then(parsed)),
+            }
+        }
+    }
+
     /// Takes a line, or why it is none.
-    fn take(&mut self, location: String, line: Result<Line, String>) {
-        let line = match line {
+    fn take(&mut self, location: Words, form: Result<Form, Words>) {
+        let Words {
+            en: at_en,
+            ja: at_ja,
+        } = &location;
+        let line = match form.and_then(line_of) {
             Ok(line) => line,
-            Err(why) => return self.wrong.push(format!("{location}: {why}")),
+            Err(Words { en, ja }) => {
+                return self.wrong.push(words!("{at_en}: {en}", "{at_ja}: {ja}"));
+            }
         };
         let key = line.write.key.clone();
-        if let Some(first) = self.locations.get(&key) {
+        if let Some(Words { en, ja }) = self.locations.get(&key) {
             let key = key.as_str().escape_debug();
-            self.wrong.push(say!(
-                "{location}: '{key}' is on {first} too",
-                "{location}: '{key}' は {first}にもあります",
-                location = location,
-                key = key,
-                first = first
+            self.wrong.push(words!(
+                "{at_en}: '{key}' is on {en} too",
+                "{at_ja}: '{key}' は {ja}にもあります"
             ));
         }
         self.locations.insert(key.clone(), location);
         self.lines.insert(key, line);
     }
 
-    fn done(self, name: &Words) -> Result<BTreeMap<EntryKey, Line>, Failure> {
+    fn done(self, name: &Words, language: Language) -> Result<BTreeMap<EntryKey, Line>, Failure> {
         let count = self.wrong.len();
         let Words { en, ja } = name;
         let message = match count {
@@ -254,10 +242,11 @@ impl Reading {
         };
         let mut failure = Failure::new(Code::Usage, message);
         for why in self.wrong.into_iter().take(NAMED_MAX) {
-            failure = failure.detail(why);
+            failure = failure.detail(why.get(language));
         }
         if count > NAMED_MAX {
-            failure = failure.detail(say!("and {n} more", "ほか {n} 件", n = count - NAMED_MAX));
+            let n = count - NAMED_MAX;
+            failure = failure.detail(words!("and {n} more", "ほか {n} 件").get(language));
         }
         Err(failure.hint(
             "each line is an object with 'key', and 'value' or 'value_base64'; \
@@ -268,35 +257,25 @@ impl Reading {
     }
 }
 
-fn parsed(line: &str) -> Result<Form, String> {
+fn parsed(line: &str) -> Result<Form, Words> {
     serde_json::from_str(line).map_err(|error| {
         // Each line is read by itself: to the reader all are the first.
-        error.to_string().replace(" at line 1 column", ", column")
+        untranslated(error.to_string().replace(" at line 1 column", ", column"))
     })
 }
 
-fn line_of_field(key: String, value: String) -> Result<Line, String> {
-    line_of(Form {
-        key: EntryKey::new(key).map_err(|error| in_one_line(&error.into()))?,
-        value: Some(value),
-        value_base64: None,
-        expires_at: None,
-        file: Value::Null,
-    })
-}
-
-fn line_of(form: Form) -> Result<Line, String> {
+fn line_of(form: Form) -> Result<Line, Words> {
     let file = NamedFile::deserialize(form.file).ok();
     let file = file.filter(|file| form.value.as_ref() == Some(&file.url));
     let bytes = match (form.value, form.value_base64) {
         (Some(_), Some(_)) => {
-            return Err(say!(
+            return Err(words!(
                 "both 'value' and 'value_base64'",
                 "'value' と 'value_base64' の両方があります"
             ));
         }
         (None, None) => {
-            return Err(say!(
+            return Err(words!(
                 "neither 'value' nor 'value_base64'",
                 "'value' も 'value_base64' もありません"
             ));
@@ -305,20 +284,19 @@ fn line_of(form: Form) -> Result<Line, String> {
         (None, Some(base64)) => {
             let bytes = BASE64.decode(base64.as_bytes());
             bytes.map_err(|error| {
-                say!(
+                words!(
                     "'value_base64' is not base64: {error}",
-                    "'value_base64' が Base64 ではありません: {error}",
-                    error = error
+                    "'value_base64' が Base64 ではありません: {error}"
                 )
             })?
         }
     };
-    let value = EntryValue::new(bytes).map_err(|error| in_one_line(&error.into()))?;
+    let value = EntryValue::new(bytes).map_err(explain)?;
     let expires_at = match form.expires_at {
         None => None,
         Some(text) => {
-            let at = input::parse_time(&text).ok_or_else(|| {
-                say!(
+            let at = parse_time(&text).ok_or_else(|| {
+                words!(
                     "'expires_at' is not a time with its offset, such as 2026-11-21T09:20:00Z",
                     "'expires_at' が 2026-11-21T09:20:00Z のような時差付きの時刻ではありません"
                 )
@@ -340,7 +318,11 @@ mod tests {
     use super::*;
 
     fn lines(text: &str) -> Result<BTreeMap<EntryKey, Line>, Failure> {
-        read(text.as_bytes(), &words!("a file", "ファイル"))
+        read(
+            text.as_bytes(),
+            &words!("a file", "ファイル"),
+            Language::English,
+        )
     }
 
     #[test]
@@ -420,7 +402,8 @@ mod tests {
         }
         assert!(lines("[]").expect("an empty array").is_empty());
         let utf16: Vec<u8> = text.encode_utf16().flat_map(u16::to_le_bytes).collect();
-        let failure = read(&utf16[..], &words!("a file", "ファイル")).expect_err("it is refused");
+        let failure = read(&utf16[..], &words!("a file", "ファイル"), Language::English)
+            .expect_err("it is refused");
         assert!(
             failure.message.contains("a file is UTF-16 text"),
             "{failure:?}"

@@ -1,0 +1,231 @@
+//! Imports keys and values from JSON.
+//!
+//! Owns the batches in which they are written. Must never write anything of a file that has a wrong line.
+
+mod lines;
+mod object;
+mod time;
+
+use std::collections::BTreeMap;
+
+use kukuri_domain::{EntryKey, FileId, TopicRef, UnixMs, words};
+
+use self::lines::Line;
+pub use self::time::parse_time;
+use crate::{
+    Code, Failure,
+    catalogue::{Language, Words},
+    client::{Client, EntryForm, EntryWrite, Pending, WRITES_MAX},
+    views::EntryView,
+};
+
+/// Most bytes of one request, in JSON: half of what the control socket takes in a line.
+const BATCH_BYTES_MAX: usize = 512 * 1024;
+
+/// Checked keys and values on their way into a topic.
+#[derive(Debug, Default)]
+pub struct Import {
+    /// The lines that are still to be written.
+    lines: BTreeMap<EntryKey, Line>,
+    /// Number of keys that were written.
+    pub written: u64,
+    /// Number of keys that had their value already.
+    pub unchanged: u64,
+    /// Number of values whose time was over.
+    pub expired: u64,
+    /// The last write.
+    pub last: Option<EntryView>,
+    /// The files that were written.
+    pub files: Vec<FileId>,
+}
+
+impl Client {
+    /// Writes all that differs from the topic's values. With files or progress, take the steps of [`Import`].
+    ///
+    /// # Errors
+    /// Those of the steps; `import` says how far it came.
+    pub async fn import_entries(
+        &self,
+        topic: impl Into<TopicRef>,
+        import: &mut Import,
+    ) -> Result<(), Failure> {
+        let topic = topic.into();
+        import.skip_unchanged(self, &topic, |_| {}).await?;
+        import.locate_files(|_, _, _| Ok(None))?;
+        while import.keys().len() > 0 {
+            import.write_next(self, &topic).await?;
+        }
+        Ok(())
+    }
+}
+
+impl Import {
+    /// Reads JSON lines, an array of them, or a plain object. `name` stands for the input in a failure.
+    ///
+    /// # Errors
+    /// [`Code::Usage`], with the wrong lines in `language` as its details.
+    pub fn parse(bytes: &[u8], name: &Words, language: Language) -> Result<Self, Failure> {
+        Ok(Self {
+            lines: lines::read(bytes, name, language)?,
+            ..Self::default()
+        })
+    }
+
+    /// The keys that are still to be written.
+    pub fn keys(&self) -> impl ExactSizeIterator<Item = &EntryKey> {
+        self.lines.keys()
+    }
+
+    /// Drops the lines that change nothing. `on_key` gets each key of the topic that is read for this.
+    ///
+    /// # Errors
+    /// Those of [`Client::entries`].
+    pub async fn skip_unchanged(
+        &mut self,
+        client: &Client,
+        topic: &TopicRef,
+        mut on_key: impl FnMut(&EntryKey),
+    ) -> Result<(), Failure> {
+        let Some((first, last)) = self.lines.keys().next().zip(self.lines.keys().next_back())
+        else {
+            return Ok(());
+        };
+        let prefix = common_prefix(first.as_str(), last.as_str()).to_owned();
+        let compare = |entry: EntryView| {
+            on_key(&entry.key);
+            let line = self.lines.get(&entry.key);
+            if line.is_some_and(|line| line.is_held_by(&entry)) {
+                self.lines.remove(&entry.key);
+                self.unchanged += 1;
+            }
+        };
+        client.visit_entries(topic, &prefix, compare).await
+    }
+
+    /// Asks for the path of each file that a line names, by its key, id and name. Its URL alone would lead nowhere.
+    ///
+    /// # Errors
+    /// That of `locate`; [`Code::Usage`] if it returns no path.
+    pub fn locate_files(
+        &mut self,
+        locate: impl Fn(&EntryKey, FileId, &str) -> Result<Option<String>, Failure>,
+    ) -> Result<(), Failure> {
+        for (key, line) in &mut self.lines {
+            if let Some(file) = &line.file {
+                line.path = Some(locate(key, file.id, &file.name)?.ok_or_else(|| only_named(key))?);
+            }
+        }
+        Ok(())
+    }
+
+    /// Whether the next write copies a file, which may take long.
+    pub fn is_at_file(&self) -> bool {
+        self.lines
+            .values()
+            .next()
+            .is_some_and(|line| line.file.is_some())
+    }
+
+    /// Writes the next batch of values, or the next file.
+    ///
+    /// # Errors
+    /// Those of [`Client::write_entries`] and [`Client::write_file_entry`]; the lines then stay.
+    pub fn write_next<'a>(
+        &'a mut self,
+        client: &'a Client,
+        topic: &'a TopicRef,
+    ) -> Pending<'a, ()> {
+        Box::pin(async move {
+            let (taken, mut written) = if self.is_at_file() {
+                (1, Vec::from_iter(self.write_file(client, topic).await?))
+            } else {
+                match self.next_batch(client.now())? {
+                    (taken, batch) if batch.is_empty() => (taken, Vec::new()),
+                    (taken, batch) => (taken, client.write_entries(topic, batch).await?),
+                }
+            };
+            for _ in 0..taken {
+                self.lines.pop_first();
+            }
+            self.written += written.len() as u64;
+            self.expired += taken.saturating_sub(written.len()) as u64;
+            self.files
+                .extend(written.iter().filter_map(|it| Some(it.file.as_ref()?.id)));
+            self.last = written.pop().or(self.last.take());
+            Ok(())
+        })
+    }
+
+    /// Writes the file of the next line, unless its time is over.
+    async fn write_file(
+        &self,
+        client: &Client,
+        topic: &TopicRef,
+    ) -> Result<Option<EntryView>, Failure> {
+        let line = self.lines.values().next();
+        let Some((line, write)) = line.and_then(|it| Some((it, it.write_at(client.now())?))) else {
+            return Ok(None);
+        };
+        let path = line.path.as_ref().ok_or_else(|| only_named(&write.key))?;
+        let written = client.write_file_entry(topic, write.key, path, write.ttl_ms, None);
+        written.await.map(Some)
+    }
+
+    /// The number of lines in the next batch, and the writes of those that have not expired.
+    fn next_batch(&self, now: UnixMs) -> Result<(usize, Vec<EntryWrite>), Failure> {
+        let mut batch = Vec::new();
+        let mut taken = 0;
+        let mut bytes = 0;
+        let values = self.lines.values().take_while(|line| line.file.is_none());
+        for line in values.take(WRITES_MAX) {
+            if let Some(write) = line.write_at(now) {
+                let json = serde_json::to_vec(&EntryForm::from(write.clone()));
+                bytes += json.map_err(Failure::unexpected)?.len();
+                if bytes > BATCH_BYTES_MAX && !batch.is_empty() {
+                    break;
+                }
+                batch.push(write);
+            }
+            taken += 1;
+        }
+        Ok((taken, batch))
+    }
+}
+
+fn only_named(key: &EntryKey) -> Failure {
+    let key = key.as_str().escape_debug();
+    let message = words!(
+        "'{key}' holds a file, and its line only names it",
+        "'{key}' の値はファイルですが、この行にはその名前しかありません"
+    );
+    Failure::new(Code::Usage, message)
+}
+
+/// What two texts, and all between them in order, begin with.
+fn common_prefix<'a>(first: &'a str, last: &str) -> &'a str {
+    let same = first.char_indices().zip(last.chars());
+    let differs = same.clone().find(|((_, a), b)| a != b);
+    let end = differs.map_or_else(
+        || same.last().map_or(0, |((at, c), _)| at + c.len_utf8()),
+        |((at, _), _)| at,
+    );
+    &first[..end]
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn what_keys_begin_with_is_found_between_the_first_and_the_last() {
+        for (first, last, common) in [
+            ("a/b", "a/c", "a/"),
+            ("a", "a", "a"),
+            ("a", "ab", "a"),
+            ("明日", "明後", "明"),
+            ("a", "b", ""),
+        ] {
+            assert_eq!(common_prefix(first, last), common);
+        }
+    }
+}

@@ -1,0 +1,160 @@
+//! The posts of a topic from a cursor on, as they arrive.
+//!
+//! An event only wakes the feed, which then reads the posts behind its cursor. So it loses none to a full queue or a
+//! restart, and returns each as it is now.
+
+use std::collections::VecDeque;
+
+use kukuri_domain::{EventId, TopicRef, circle::CircleRole};
+
+use crate::{
+    Code, Failure,
+    client::{ArrivedPost, Client, Cursor, Pending, Scope, TopicEvents},
+    views::{Arrival, PostView, TopicEvent},
+};
+
+/// Posts that are read at once by default.
+const PAGE_POSTS: u32 = 100;
+
+/// An item of a [`PostFeed`].
+#[derive(Debug)]
+pub enum Followed {
+    /// A post, which may be a deleted one. Save the cursor once it is handled. The own post of a newcomer has none,
+    /// and comes again after the approval.
+    Post(Box<PostView>, Arrival, Option<Cursor>),
+    /// The cursor has passed posts that the reader does not see.
+    Skipped(Cursor),
+    /// Something else has happened in the topic.
+    Event(Box<TopicEvent>),
+}
+
+/// The posts behind a cursor.
+pub struct PostFeed<'a> {
+    client: &'a Client,
+    topic: TopicRef,
+    events: TopicEvents,
+    /// `None` with the node of an earlier release, which has only its events.
+    cursor: Option<Cursor>,
+    page_posts: u32,
+    ready: VecDeque<Followed>,
+    is_behind: bool,
+    /// The post whose event has woken the feed.
+    announced: Option<(EventId, Arrival)>,
+    /// An event that comes after the posts which it has brought.
+    deferred: Option<TopicEvent>,
+}
+
+impl Client {
+    /// Follows the posts of a topic behind a cursor, or else from now on.
+    ///
+    /// # Errors
+    /// Those of [`subscribe`](Self::subscribe) and [`arrivals`](Self::arrivals).
+    pub async fn follow_posts(
+        &self,
+        topic: impl Into<TopicRef>,
+        mut cursor: Option<Cursor>,
+    ) -> Result<PostFeed<'_>, Failure> {
+        let topic = topic.into();
+        let events = self.subscribe(&topic).await?;
+        if cursor.is_none() {
+            match self.arrivals(&topic, None, 1).await {
+                Err(failure) if failure.code == Code::Request => {}
+                now => cursor = Some(now?.cursor),
+            }
+        }
+        Ok(PostFeed {
+            client: self,
+            // The name may pass to another topic.
+            topic: TopicRef::from(&self.topic(&topic).await?.named()),
+            events,
+            cursor,
+            page_posts: PAGE_POSTS,
+            ready: VecDeque::new(),
+            is_behind: true,
+            announced: None,
+            deferred: None,
+        })
+    }
+}
+
+impl PostFeed<'_> {
+    /// Reads each post only at its turn, for a caller that takes its time with each.
+    pub fn read_one_by_one(&mut self) {
+        self.page_posts = 1;
+    }
+
+    /// The next item; `None` once the topic was left or the node is gone. Cancel-safe.
+    ///
+    /// # Errors
+    /// Those of [`Client::arrivals`].
+    pub fn next_item(&mut self) -> Pending<'_, Option<Followed>> {
+        Box::pin(async move {
+            while self.ready.is_empty() {
+                if let Some(after) = self.cursor.filter(|_| self.is_behind) {
+                    self.read_page(after).await?;
+                } else if let Some(event) = self.deferred.take() {
+                    self.ready.push_back(Followed::Event(Box::new(event)));
+                } else if let Some(event) = self.events.next().await {
+                    self.take_event(event);
+                } else {
+                    break;
+                }
+            }
+            Ok(self.ready.pop_front())
+        })
+    }
+
+    fn take_event(&mut self, event: TopicEvent) {
+        self.announced = None;
+        match event {
+            TopicEvent::Post { post, arrival } => {
+                // A newcomer's own post is not in the circle topic, whose posts the cursor counts.
+                let is_outside = self.client.scope() == Scope::Circle
+                    && matches!(post.role, Some(CircleRole::Newcomer | CircleRole::Hidden));
+                if self.cursor.is_none() || is_outside {
+                    self.ready
+                        .push_back(Followed::Post(Box::new(post), arrival, None));
+                } else {
+                    self.is_behind = true;
+                    self.announced = Some((post.event.id(), arrival));
+                }
+            }
+            // Posts may have come without an event each, as those of somebody who was welcomed do.
+            TopicEvent::Community | TopicEvent::Fetched { .. } => {
+                self.is_behind = true;
+                self.deferred = Some(event);
+            }
+            event => {
+                self.is_behind = event == TopicEvent::Resync;
+                self.ready.push_back(Followed::Event(Box::new(event)));
+            }
+        }
+    }
+
+    /// Only an event says how a post came. So after one the feed stops at that post, and leaves the later ones to
+    /// their events.
+    async fn read_page(&mut self, after: Cursor) -> Result<(), Failure> {
+        let limit = self.announced.map_or(self.page_posts, |_| 1);
+        let page = self
+            .client
+            .arrivals(&self.topic, Some(after), limit)
+            .await?;
+        self.is_behind = page.has_more;
+        for ArrivedPost { post, cursor } in page.posts {
+            let announced = self.announced.filter(|(id, _)| *id == post.event.id());
+            self.is_behind &= announced.is_none();
+            let arrival = match announced {
+                Some((_, arrival)) => arrival,
+                None if post.delivery.is_some() => Arrival::Local,
+                None => Arrival::Fetched,
+            };
+            self.cursor = Some(cursor);
+            self.ready
+                .push_back(Followed::Post(Box::new(post), arrival, self.cursor));
+        }
+        if self.cursor.replace(page.cursor) != Some(page.cursor) {
+            self.ready.push_back(Followed::Skipped(page.cursor));
+        }
+        Ok(())
+    }
+}
