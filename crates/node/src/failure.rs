@@ -99,6 +99,11 @@ impl From<HomeError> for Failure {
                 let path = path.display().to_string();
                 FileProblem::NotAFolder { path }.into()
             }
+            HomeError::BrokenLink { path, target } => {
+                let path = path.display().to_string();
+                let target = target.display().to_string();
+                FileProblem::BrokenLink { path, target }.into()
+            }
             HomeError::NotWritable { path, source } => not_written(&path, &source),
         }
     }

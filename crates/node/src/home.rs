@@ -55,6 +55,14 @@ pub enum HomeError {
         /// Where.
         path: PathBuf,
     },
+    /// A link leads nowhere.
+    #[error("{} is a link to {}, which is not there", path.display(), target.display())]
+    BrokenLink {
+        /// The link.
+        path: PathBuf,
+        /// Where it leads.
+        target: PathBuf,
+    },
     /// The folder or a file in it cannot be made, read or written.
     #[error("{} cannot be written: {source}", path.display())]
     NotWritable {
@@ -175,12 +183,27 @@ impl Home {
         self.data.join("web")
     }
 
+    /// Checks that no part of the profile lies behind a link to nothing. A node would take it for lost.
+    ///
+    /// # Errors
+    /// [`HomeError::BrokenLink`].
+    pub fn check_links(&self) -> Result<(), HomeError> {
+        let parts = [
+            self.database(),
+            self.names_file(),
+            self.identity_file(),
+            self.data.join("files"),
+        ];
+        parts.iter().try_for_each(|part| check_link(part))
+    }
+
     /// Makes the folder, for its owner only. A folder that exists is closed to others if it is
     /// empty or a profile already; in any other folder only our own files are closed.
     ///
     /// # Errors
-    /// [`HomeError::NotAFolder`], [`HomeError::NotWritable`].
+    /// [`HomeError::BrokenLink`], [`HomeError::NotAFolder`], [`HomeError::NotWritable`].
     pub fn create(&self) -> Result<(), HomeError> {
+        self.check_links()?;
         make_folder(&self.data)?;
         let closed = is_ours(&self.data).and_then(|is_ours| close_folder(&self.data, is_ours));
         closed.map_err(not_writable(&self.data))
@@ -217,6 +240,45 @@ fn draw_port() -> u16 {
         .take(PORT_ATTEMPTS)
         .find(free)
         .unwrap_or(PORTS.start)
+}
+
+/// Whether nothing is at this path.
+///
+/// # Errors
+/// If that cannot be known, as behind a link to a disk that is not mounted.
+pub fn is_absent(path: &Path) -> io::Result<bool> {
+    match fs::metadata(path) {
+        // The first write reports a file in a folder's place.
+        Err(error)
+            if matches!(
+                error.kind(),
+                io::ErrorKind::NotFound | io::ErrorKind::NotADirectory
+            ) =>
+        {
+            check_link(path).map(|()| true).map_err(io::Error::other)
+        }
+        found => found.map(|_| false),
+    }
+}
+
+/// The bytes of a file; `None` if it [is absent](is_absent).
+///
+/// # Errors
+/// If it may exist, and cannot be read.
+pub fn read_if_present(path: &Path) -> io::Result<Option<Vec<u8>>> {
+    (!is_absent(path)?).then(|| fs::read(path)).transpose()
+}
+
+/// Fails if the path, or a folder above it, is a link to nothing.
+fn check_link(path: &Path) -> Result<(), HomeError> {
+    let mut missing = path
+        .ancestors()
+        .take_while(|part| matches!(part.try_exists(), Ok(false)));
+    // Only a link can be read so.
+    match missing.find_map(|part| Some((part.to_owned(), part.read_link().ok()?))) {
+        Some((path, target)) => Err(HomeError::BrokenLink { path, target }),
+        None => Ok(()),
+    }
 }
 
 /// Whether there is no room: on the disk, or in what a quota leaves of it to this user.

@@ -201,6 +201,9 @@ impl IdentityFile {
 }
 
 fn read_text(path: &Path) -> io::Result<String> {
+    if home::is_absent(path)? {
+        return Err(io::ErrorKind::NotFound.into());
+    }
     if fs::metadata(path)?.len() > FILE_BYTES_MAX {
         let why = "it is much larger than an identity file";
         return Err(io::Error::new(io::ErrorKind::InvalidData, why));

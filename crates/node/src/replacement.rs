@@ -8,7 +8,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use crate::{Failure, failure::not_written};
+use crate::{Failure, failure::not_written, home};
 
 /// The new text of a file, written beside it. It is removed unless it is committed.
 #[derive(Debug)]
@@ -23,8 +23,12 @@ impl Replacement {
     /// # Errors
     /// [`Failure`] with `read_only` or `disk_full`.
     pub fn write(path: &Path, text: &str) -> Result<Self, Failure> {
-        // A file that does not exist yet is no link.
-        let path = fs::canonicalize(path).unwrap_or_else(|_| path.to_owned());
+        let path = if home::is_absent(path).map_err(|error| not_written(path, &error))? {
+            path.to_owned()
+        } else {
+            // Some drives of Windows have no canonical paths.
+            fs::canonicalize(path).unwrap_or_else(|_| path.to_owned())
+        };
         let beside = path.with_added_extension("part");
         let replacement = Self { beside, path };
         let written = replacement.write_beside(text);

@@ -9,8 +9,10 @@ use chrono::Local;
 use kukuri_domain::{AuthorId, words};
 use kukuri_node::{Code, Failure};
 use serde::Serialize;
+use serde_json::json;
 
 use crate::{
+    language::say,
     render::{Layout, Render, Seen},
     screen,
 };
@@ -108,6 +110,15 @@ impl Console {
         if !self.is_json {
             aside(text);
         }
+    }
+
+    /// Warns on standard error, also a program that reads JSON.
+    pub fn warn(&self, text: &str) {
+        aside(&if self.is_json {
+            json!({ "warning": text }).to_string()
+        } else {
+            say!("warning: {text}", "警告: {text}", text = text)
+        });
     }
 
     /// Waits until nobody reads the output any more. A terminal that is gone is told by a signal.

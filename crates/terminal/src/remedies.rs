@@ -207,6 +207,7 @@ fn file(remedy: &FileRemedy) -> Spelling {
         | AllowProfileAccess
         | AllowFolderAccess
         | RestoreFile
+        | MendLink
         | RemoveSetting
         | RenameSetting { .. }
         | CorrectSetting

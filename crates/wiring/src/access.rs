@@ -15,6 +15,7 @@ use kukuri_node::{
     Client, Failure, LockError, ProfileLock,
     client::{Profile, Scope},
     control::{self, AttachError, Greeted, Tenure},
+    home::is_absent,
     identity_file::{IdentityFile, PublicKeys},
     platform::SystemClock,
 };
@@ -212,7 +213,8 @@ impl Access {
     }
 
     pub(crate) async fn read_only(place: &Place) -> Result<Self, Failure> {
-        if !place.home.database().exists() {
+        place.home.check_links()?;
+        if is_absent(&place.home.database()).is_ok_and(|is_absent| is_absent) {
             let profile = place.home.profile().to_owned();
             let folder = place.shown_home();
             return Err(FileProblem::EmptyProfile { profile, folder }.into());

@@ -1,6 +1,6 @@
 //! Composes what serves browsers: the file of their sessions, the web server, and Web Push.
 
-use std::{fs, io, path::PathBuf, sync::Arc};
+use std::{io, path::PathBuf, sync::Arc};
 
 use async_trait::async_trait;
 use kukuri_application::{
@@ -15,7 +15,7 @@ use kukuri_infra_iroh::{
 use kukuri_infra_push::{PushConfig, WebPush};
 use kukuri_node::{
     Failure, Home,
-    home::{is_full, replace_private},
+    home::{is_full, read_if_present, replace_private},
 };
 use kukuri_web::{Server, ServerConfig};
 use tokio::task::spawn_blocking;
@@ -96,10 +96,10 @@ impl SessionsFile {
 impl BrowserStore for SessionsFile {
     async fn load(&self) -> Result<Vec<BrowserRecord>, Failure> {
         let path = self.0.clone();
-        let read = spawn_blocking(move || fs::read(path)).await;
+        let read = spawn_blocking(move || read_if_present(&path)).await;
         let bytes = match read.map_err(Failure::unexpected)? {
-            Ok(bytes) => bytes,
-            Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(Vec::new()),
+            Ok(Some(bytes)) => bytes,
+            Ok(None) => return Ok(Vec::new()),
             Err(error) => return Err(self.failure(&error)),
         };
         Ok(serde_json::from_slice(&bytes).unwrap_or_else(|error| {
@@ -128,7 +128,7 @@ mod tests {
         let folder = tempfile::tempdir().expect("a temporary folder");
         let file = SessionsFile(folder.path().join("web").join(SESSIONS_FILE));
         contract(&file).await;
-        fs::write(&file.0, "[{").expect("written");
+        std::fs::write(&file.0, "[{").expect("written");
         assert_eq!(file.load().await, Ok(Vec::new()));
     }
 }

@@ -117,6 +117,7 @@ impl ProfileFiles for Place {
         author: AuthorId,
         progress: &Progress,
     ) -> Result<Snapshot, Failure> {
+        self.home.check_links()?;
         let copy = || {
             let go_on = |done, total| progress.report(Step::Copying, done, total).is_ok();
             let (copy, secrets) = DatabaseCopy::make(&self.home.database(), key, &go_on)?;

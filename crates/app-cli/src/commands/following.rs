@@ -205,7 +205,9 @@ impl<P: Position> Outlet<P> {
 
     /// The positions of earlier runs, oldest first. `None` at the first start, and without a cursor.
     pub(super) fn load(&self, topic: &NamedTopic) -> Result<Option<Vec<P>>, Failure> {
-        self.cursor.as_ref().map_or(Ok(None), |it| it.load(topic))
+        self.cursor
+            .as_ref()
+            .map_or(Ok(None), |it| it.load(topic, self.console))
     }
 
     /// Replaces all recorded positions. It must precede the first [`record`](Self::record).

@@ -17,7 +17,7 @@ pub fn write_script(home: &Home, name: &str, text: &str) {
     fs::set_permissions(&path, fs::Permissions::from_mode(0o700)).expect("set");
 }
 
-fn in_lobby() -> Home {
+pub fn in_lobby() -> Home {
     let home = named("aoi");
     ok(&home, &["topic", "join", "lobby"]);
     home
@@ -356,4 +356,20 @@ fn slow_a_receipt_can_be_required_and_a_post_be_read_without_marking_it() {
         let answer: Value = serde_json::from_str(&said.out).expect("one document");
         assert_eq!(answer["state"]["held_by"], 0);
     }
+}
+
+#[test]
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_cursor_without_a_position_is_refused() {
+    let home = in_lobby();
+    let _node = up(&home);
+    let words = "read lobby --follow --cursor cursor --exec cat";
+    start(&home, words).stop();
+    let cursor = home.beside("cursor");
+    let text = fs::read_to_string(&cursor).expect("written");
+    fs::write(&cursor, text.lines().next().expect("a header")).expect("written");
+    run(&mut command(&home, words), "").check(2, &["line 2 has no position"]);
+    fs::remove_file(&cursor).expect("removed");
+    std::os::unix::fs::symlink("unmounted", &cursor).expect("linked");
+    run(&mut command(&home, words), "").check(7, &["which is not there"]);
 }

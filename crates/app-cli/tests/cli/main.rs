@@ -44,6 +44,8 @@ mod leaving;
 mod life_cycle;
 mod links;
 mod losses;
+#[cfg(unix)]
+mod machines;
 mod mailbox;
 mod messages;
 mod metrics;

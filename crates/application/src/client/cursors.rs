@@ -1,22 +1,25 @@
 //! A follower's positions as text: a line that says whose they are, and then a line of JSON for each.
 //!
-//! Must never take the cursor of another topic or command.
+//! Must never take the cursor of another topic or command, nor a damaged one for a new one.
 
 use kukuri_domain::{TopicId, TopicName};
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 use serde_json::json;
 
-use super::Cursor;
+use super::{Cursor, text::numbered_lines};
 use crate::views::NamedTopic;
 
 /// How far a follower has come.
 pub trait Position: Serialize + DeserializeOwned {
     /// The command that records it.
     const COMMAND: &str;
+    /// Whether a cursor without a position is damaged.
+    const IS_REQUIRED: bool = false;
 }
 
 impl Position for Cursor {
     const COMMAND: &str = "read";
+    const IS_REQUIRED: bool = true;
 }
 
 /// The first line.
@@ -44,12 +47,103 @@ pub fn encode_position(position: &impl Position) -> String {
     format!("{}\n", json!(position))
 }
 
-/// Returns `None` unless it is a cursor of this command and topic. A topic keeps its id when it is renamed, and its
-/// name when it is recreated. The positions end at a line that a crash has damaged.
-pub fn decode<P: Position>(bytes: &[u8], topic: &NamedTopic) -> Option<Vec<P>> {
-    let mut lines = bytes.split(|byte| *byte == b'\n');
-    let header: Header = serde_json::from_slice(lines.next()?).ok()?;
+/// Why a cursor cannot be used.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
+pub enum CursorError {
+    /// It is no cursor of this command and topic.
+    #[error("it is not a cursor of this command and topic")]
+    Foreign,
+    /// The line with this number should be a position.
+    #[error("line {0} is no position")]
+    Damaged(u64),
+}
+
+/// The positions, oldest first, without a last line that a crash has torn.
+///
+/// # Errors
+/// [`CursorError`].
+pub fn decode<P: Position>(bytes: &[u8], topic: &NamedTopic) -> Result<Vec<P>, CursorError> {
+    let mut lines = numbered_lines(bytes).peekable();
+    let (header, first) = lines.next().ok_or(CursorError::Foreign)?;
+    let header: Header = serde_json::from_slice(header).map_err(|_| CursorError::Foreign)?;
+    // A topic keeps its id when it is renamed, and its name when it is recreated.
     let is_same_topic = header.topic_id == topic.id || header.topic == topic.name;
-    let positions = lines.map_while(|line| serde_json::from_slice(line).ok());
-    (is_same_topic && header.kukuri_cursor == P::COMMAND).then(|| positions.collect())
+    if !is_same_topic || header.kukuri_cursor != P::COMMAND {
+        return Err(CursorError::Foreign);
+    }
+    let mut positions = Vec::new();
+    while let Some((line, number)) = lines.next() {
+        match serde_json::from_slice(line) {
+            Ok(position) => positions.push(position),
+            // A power cut can leave zeros in place of the last bytes.
+            Err(error) if lines.peek().is_none() && (error.is_eof() || line.contains(&0)) => {}
+            Err(_) => return Err(CursorError::Damaged(number)),
+        }
+    }
+    if positions.is_empty() && P::IS_REQUIRED {
+        return Err(CursorError::Damaged(first + 1));
+    }
+    Ok(positions)
+}
+
+#[cfg(test)]
+mod tests {
+    use proptest::prelude::*;
+
+    use super::*;
+    use crate::client::EntryPosition;
+
+    impl Position for Vec<u32> {
+        const COMMAND: &str = "test";
+    }
+
+    fn lobby() -> NamedTopic {
+        NamedTopic {
+            id: TopicId([1; 32]),
+            name: "lobby".parse().expect("a name"),
+        }
+    }
+
+    fn header<P: Position>() -> String {
+        encode::<P>(&lobby(), std::iter::empty())
+    }
+
+    #[test]
+    fn only_a_torn_last_line_is_dropped() {
+        for (lines, expected) in [
+            ("[1]\n[2]\n[34", Ok(vec![1, 2])),
+            ("[1]\n[2\0\0", Ok(vec![1])),
+            ("\n[1]\r\n \r\n[2]\r[3]", Ok(vec![1, 2, 3])),
+            ("[1]\n[2\n[3]\n", Err(CursorError::Damaged(3))),
+            ("[1]\n[\"2\"]\n", Err(CursorError::Damaged(3))),
+        ] {
+            let text = format!("\u{FEFF}{}{lines}", header::<Vec<u32>>());
+            let positions = decode::<Vec<u32>>(text.as_bytes(), &lobby());
+            assert_eq!(positions.map(|it| it.concat()), expected, "{lines:?}");
+        }
+    }
+
+    #[test]
+    fn only_a_watch_may_have_no_position() {
+        let of_watch = header::<EntryPosition>();
+        assert!(decode::<EntryPosition>(of_watch.as_bytes(), &lobby()).is_ok());
+        for (text, expected) in [
+            (of_watch, CursorError::Foreign),
+            (header::<Cursor>(), CursorError::Damaged(2)),
+            (header::<Cursor>() + "{\"sou", CursorError::Damaged(2)),
+        ] {
+            assert_eq!(decode::<Cursor>(text.as_bytes(), &lobby()), Err(expected));
+        }
+    }
+
+    proptest! {
+        #[test]
+        fn parser_a_cut_cursor_keeps_its_whole_lines(numbers: Vec<u32>, cut: prop::sample::Index) {
+            let text = encode(&lobby(), numbers.iter().map(|n| vec![*n]));
+            let cut = cut.index(text.len() - header::<Vec<u32>>().len() + 1);
+            let text = &text[..text.len() - cut];
+            let positions = decode::<Vec<u32>>(text.as_bytes(), &lobby())?;
+            prop_assert_eq!(positions.concat(), &numbers[..text.matches(']').count()]);
+        }
+    }
 }

@@ -5,7 +5,7 @@
 //! variable. Its source for files reads what is no UTF-8 as if it were, and passes over a file that
 //! cannot be read; this one refuses both.
 
-use std::{collections::BTreeMap, fs, path::Path};
+use std::{collections::BTreeMap, path::Path};
 
 use ::config::{FileFormat, Format as _, Map, Source, Value, ValueKind};
 use kukuri_domain::encoding::{text_of, with_plain_line_ends};
@@ -14,6 +14,7 @@ use super::{
     ConfigError,
     keys::{self, Kind},
 };
+use crate::home::read_if_present;
 
 /// What the variables of all keys begin with.
 pub const ENV_PREFIX: &str = "KUKURI_";
@@ -119,12 +120,9 @@ impl Source for Entries {
 /// The text of the file without its byte-order mark; empty if there is no file.
 pub(super) fn read_text(path: &Path) -> Result<String, ConfigError> {
     let name = path.display().to_string();
-    let bytes = match fs::read(path) {
-        Ok(bytes) => bytes,
-        // The first write into the folder reports what is wrong with it.
-        Err(_) if !path.is_file() => return Ok(String::new()),
-        Err(error) => return Err(ConfigError::File(format!("{name}: {error}"))),
-    };
+    let bytes =
+        read_if_present(path).map_err(|error| ConfigError::File(format!("{name}: {error}")))?;
+    let bytes = bytes.unwrap_or_default();
     let text = text_of(&bytes).map_err(|why| ConfigError::Encoding { path: name, why })?;
     Ok(text.to_owned())
 }

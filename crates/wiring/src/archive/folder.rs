@@ -101,12 +101,11 @@ impl Folders {
 impl BackupFolders for Folders {
     fn settings(&self) -> Result<Option<AutoSettings>, Failure> {
         let path = self.path(SETTINGS);
-        if !path.exists() {
-            return Ok(None);
-        }
-        let read =
-            || -> io::Result<AutoSettings> { Ok(serde_json::from_slice(&fs::read(&path)?)?) };
-        read().map(Some).map_err(|error| {
+        let read = || -> io::Result<Option<AutoSettings>> {
+            let bytes = home::read_if_present(&path)?;
+            Ok(bytes.map(|it| serde_json::from_slice(&it)).transpose()?)
+        };
+        read().map_err(|error| {
             let file = path.display().to_string();
             let cause = error.to_string();
             BackupProblem::BackupSettingsUnreadable { file, cause }.into()

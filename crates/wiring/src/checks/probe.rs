@@ -76,6 +76,7 @@ impl Probe for SystemProbe {
     }
 
     async fn database(&self) -> Result<Option<DatabaseFile>, Failure> {
+        self.0.home.check_links()?;
         let path = self.0.home.database();
         let bytes = match path.metadata() {
             Ok(file) => file.len(),

@@ -11,11 +11,16 @@ use std::{
 };
 
 use kukuri_application::views::NamedTopic;
-use kukuri_domain::words;
+use kukuri_domain::{
+    encoding::{NotText, text_of},
+    words,
+};
 use kukuri_node::{
     Code, Failure,
-    client::cursors::{self, Position},
+    client::cursors::{self, CursorError, Position},
+    home,
 };
+use kukuri_terminal::{console::Console, input, language::say};
 use tempfile::NamedTempFile;
 
 /// Lines that may be appended beyond as many as were saved, before the file is written anew.
@@ -68,15 +73,33 @@ impl<P: Position> CursorFile<P> {
     }
 
     /// The positions, oldest first; `None` if the file is missing or empty.
-    pub(super) fn load(&self, topic: &NamedTopic) -> Result<Option<Vec<P>>, Failure> {
-        let bytes = match fs::read(&self.path) {
-            Ok(bytes) if bytes.is_empty() => return Ok(None),
-            Ok(bytes) => bytes,
-            Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(None),
-            Err(error) => return Err(unusable(&self.path, &error)),
+    pub(super) fn load(
+        &self,
+        topic: &NamedTopic,
+        console: Console,
+    ) -> Result<Option<Vec<P>>, Failure> {
+        let bytes =
+            home::read_if_present(&self.path).map_err(|error| unusable(&self.path, &error))?;
+        let Some(bytes) = bytes else {
+            return Ok(None);
         };
-        let positions = cursors::decode(&bytes, topic).ok_or_else(|| foreign(&self.path))?;
-        Ok(Some(positions))
+        // `mktemp` and a mount of a single file begin so.
+        if bytes.is_empty() {
+            console.warn(&say!(
+                "the cursor {path} is empty, so this counts as a first start",
+                "カーソル {path} が空のため、初回の起動として扱います",
+                path = self.path.display()
+            ));
+            return Ok(None);
+        }
+        if let Err(why @ NotText::Encoding(_)) = text_of(&bytes) {
+            return Err(input::not_text_in(&input::file_name(&self.path), why));
+        }
+        match cursors::decode(&bytes, topic) {
+            Ok(positions) => Ok(Some(positions)),
+            Err(CursorError::Foreign) => Err(foreign(&self.path)),
+            Err(CursorError::Damaged(line)) => Err(damaged(&self.path, line)),
+        }
     }
 
     /// Replaces the file, as a whole or not at all.
@@ -133,6 +156,18 @@ fn unusable(path: &Path, error: &io::Error) -> Failure {
         "カーソル {path} を使えません: {error}"
     );
     Failure::new(Code::Database, message)
+}
+
+fn damaged(path: &Path, line: u64) -> Failure {
+    let path = path.display();
+    let message = words!(
+        "the cursor {path} is damaged: line {line} has no position",
+        "カーソル {path} が壊れています。{line} 行目から位置を読み取れません"
+    );
+    Failure::new(Code::Usage, message).hint(
+        "correct that line or put a copy back; deleting the file skips all that came meanwhile",
+        "その行を直すか、控えから戻してください。ファイルを削除すると、その間に届いたものは処理されません",
+    )
 }
 
 fn foreign(path: &Path) -> Failure {

@@ -54,6 +54,10 @@ problems! {
             "{path} is not a folder",
             "{path} はフォルダーではありません",
             remedy = FileRemedy::MoveFileAway;
+        BrokenLink { path: String, target: String } => Database,
+            "{path} is a link to {target}, which is not there",
+            "{path} のリンク先 {target} がありません",
+            remedy = FileRemedy::MendLink;
         PathFull { path: String, cause: String } => DiskFull,
             "{path} cannot be written: {cause}",
             "ディスクに空きがないため、{path} に書き込めません: {cause}",
@@ -135,6 +139,7 @@ remedies! {
         StartNodeOnce => "start its node once", "一度ノードを起動してください";
         SetHome => "set HOME", "HOME を設定してください";
         RenameProfile => "choose another name", "別の名前を選んでください";
+        MendLink => "mount its disk, or correct the link", "リンク先のディスクをマウントするか、リンクを直してください";
         MoveFileAway => "move it away", "それを別の場所に移してください";
         RemoveSetting =>
             "remove it, or see the list of keys in docs/reference/configuration.md",

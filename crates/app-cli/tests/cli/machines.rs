@@ -1,0 +1,44 @@
+//! Links, signals and variables as ordinary machines have them.
+
+use std::{fs, os::unix::fs::symlink};
+
+use crate::{
+    family::ok,
+    following::in_lobby,
+    program::{Home, says},
+};
+
+#[test]
+fn a_configuration_that_cannot_be_read_is_not_the_default_one() {
+    let home = Home::at_full_cost();
+    let file = home.path().join("config.toml");
+    let check = |why: &str| {
+        says(&home, &["config", "get", "log.format"]).check(3, &[why]);
+        says(&home, &["config", "set", "log.format", "json"]).check(3, &[why]);
+    };
+    symlink(home.beside("disk"), home.path()).expect("linked");
+    check("disk, which is not there");
+    fs::create_dir(home.beside("disk")).expect("made");
+    symlink(home.beside("away"), &file).expect("linked");
+    check("away, which is not there");
+    fs::create_dir(home.beside("away")).expect("made");
+    check("directory");
+    assert!(file.is_symlink());
+}
+
+#[test]
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_part_of_the_profile_on_an_unmounted_disk_is_not_lost() {
+    let home = in_lobby();
+    fs::create_dir_all(home.path().join("files")).expect("made");
+    for name in ["kukuri.db", "identity", "files"] {
+        let part = home.path().join(name);
+        fs::rename(&part, home.beside("unmounted")).expect("moved");
+        symlink(home.beside(name), &part).expect("linked");
+        for command in ["status", "up"] {
+            says(&home, &[command]).check(7, &[name, "do: mount its disk"]);
+        }
+        fs::rename(home.beside("unmounted"), home.beside(name)).expect("moved");
+    }
+    ok(&home, &["read", "lobby"]);
+}
