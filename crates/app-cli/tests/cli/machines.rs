@@ -5,7 +5,7 @@ use std::{fs, os::unix::fs::symlink};
 use crate::{
     family::ok,
     following::in_lobby,
-    program::{Home, says},
+    program::{Home, Running, json_of, says, through_shell},
 };
 
 #[test]
@@ -41,4 +41,18 @@ fn slow_a_part_of_the_profile_on_an_unmounted_disk_is_not_lost() {
         fs::rename(home.beside("unmounted"), home.beside(name)).expect("moved");
     }
     ok(&home, &["read", "lobby"]);
+}
+
+#[test]
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_node_under_nohup_outlasts_its_terminal() {
+    let home = in_lobby();
+    let mut nohup = through_shell(&home.kukuri(&["up"]), r#"trap '' HUP; exec "$0" "$@""#);
+    let mut node = Running::start(&mut nohup);
+    node.wait_for("Ctrl-C");
+    node.signal(rustix::process::Signal::HUP);
+    ok(&home, &["topic", "join", "later"]);
+    node.wait_for("#later");
+    assert!(json_of(&home, &["status"])["pid"].is_u64());
+    node.stop().check(0, &[]);
 }

@@ -22,7 +22,8 @@ pub enum StopSignal {
 pub struct StopSignals {
     interrupt: Signal,
     terminate: Signal,
-    hang_up: Signal,
+    /// `None` under `nohup`.
+    hang_up: Option<Signal>,
 }
 
 #[cfg(unix)]
@@ -35,7 +36,9 @@ impl StopSignals {
         Ok(Self {
             interrupt: signal(SignalKind::interrupt())?,
             terminate: signal(SignalKind::terminate())?,
-            hang_up: signal(SignalKind::hangup())?,
+            hang_up: (!ignores_hang_up())
+                .then(|| signal(SignalKind::hangup()))
+                .transpose()?,
         })
     }
 
@@ -44,8 +47,19 @@ impl StopSignals {
         tokio::select! {
             _ = self.interrupt.recv() => StopSignal::Interrupt,
             _ = self.terminate.recv() => StopSignal::Terminate,
-            _ = self.hang_up.recv() => StopSignal::Terminate,
+            Some(()) = async { self.hang_up.as_mut()?.recv().await } => StopSignal::Terminate,
         }
+    }
+}
+
+#[cfg(unix)]
+#[expect(unsafe_code, reason = "no safe crate offers this call")]
+fn ignores_hang_up() -> bool {
+    // SAFETY: zeros are a valid `sigaction`. Without a new action the call only fills in the present one.
+    unsafe {
+        let mut action: libc::sigaction = std::mem::zeroed();
+        libc::sigaction(libc::SIGHUP, std::ptr::null(), &raw mut action) == 0
+            && action.sa_sigaction == libc::SIG_IGN
     }
 }
 
