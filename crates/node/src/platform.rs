@@ -4,6 +4,8 @@
 
 #[cfg(windows)]
 pub(crate) mod acl;
+#[cfg(unix)]
+pub mod job;
 mod locale;
 mod process;
 mod signals;

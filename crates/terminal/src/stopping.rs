@@ -108,6 +108,8 @@ fn take(part: &Part) -> Option<CancellationToken> {
 
 /// Ends the process without waiting for anything. What was acknowledged is on the disk.
 pub fn end_now() -> ! {
+    #[cfg(unix)]
+    kukuri_node::platform::job::terminate();
     screen::restore();
     std::process::exit(Exit::Interrupted as i32)
 }

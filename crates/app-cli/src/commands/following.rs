@@ -257,6 +257,9 @@ impl<P: Position> Outlet<P> {
         };
         let has_succeeded = program.finish().await.is_ok();
         let position = self.pending.take().filter(|_| has_succeeded);
+        if !has_succeeded {
+            program.stop().await;
+        }
         self.record_durably(position.as_ref())?;
         Ok(position)
     }
@@ -269,11 +272,11 @@ impl<P: Position> Outlet<P> {
         }
     }
 
-    /// Gives a running program a moment to finish, and then kills it.
+    /// Gives a running program a moment to finish, and then stops it.
     async fn close(&mut self) -> Result<(), Failure> {
         let finished = timeout(PROGRAM_GRACE, self.finish_earlier()).await;
         if let Some(program) = &mut self.program {
-            program.kill().await;
+            program.stop().await;
         }
         finished.map_or(Ok(()), |recorded| recorded.map(drop))
     }

@@ -373,3 +373,38 @@ fn slow_a_cursor_without_a_position_is_refused() {
     std::os::unix::fs::symlink("unmounted", &cursor).expect("linked");
     run(&mut command(&home, words), "").check(7, &["which is not there"]);
 }
+
+#[test]
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_stopped_bot_runs_its_trap_and_leaves_no_job() {
+    let home = in_lobby();
+    let _node = up(&home);
+    let script = "#!/bin/sh\ntrap 'echo cleaned; exit 0' TERM\n\
+                  (trap '' TERM; echo working; sleep 60; echo survived) &\nwait\n";
+    write_script(&home, "bot", script);
+    let mut bot = start(&home, "read lobby --follow --cursor cursor --exec ./bot");
+    write(&home, "post lobby order");
+    bot.wait_for("working");
+    // The output ends with the last process that has it.
+    let said = bot.stop();
+    assert!(said.out.ends_with("cleaned"), "{said:#?}");
+    let mut again = start(&home, "read lobby --follow --cursor cursor --exec cat");
+    assert_eq!(next_line(&mut again, "post")["text"], "order");
+}
+
+#[cfg(target_os = "linux")]
+#[test]
+#[ignore = "needs root and network namespaces: cargo xtask test netns"]
+fn netns_a_bot_that_is_process_1_leaves_no_zombie() {
+    let home = in_lobby();
+    write(&home, "kv put lobby key value");
+    // The orphan ends after the script, and names itself as the outer namespace knows it.
+    let script = "#!/bin/sh\n(while kill -0 $$; do sleep 0.1; done\n\
+                  read -r pid rest < /proc/self/stat; echo /proc/$pid) &\n";
+    write_script(&home, "bot", script);
+    let watch = command(&home, "kv watch lobby --current --exec ./bot");
+    let mut init = through_shell(&watch, r#"exec unshare --pid --kill-child "$0" "$@""#);
+    let mut bot = Running::start(init.current_dir(home.beside("")));
+    let orphan = bot.wait_for("/proc/");
+    until("it is collected", || fs::metadata(&orphan).is_err());
+}

@@ -11,6 +11,8 @@ use std::{
 };
 
 use kukuri_domain::words;
+#[cfg(unix)]
+use kukuri_node::platform::job;
 use kukuri_node::{Code, Failure};
 use serde_json::Value;
 use tokio::{
@@ -27,6 +29,8 @@ pub(super) struct Program {
     /// The `id` of the line that it got last.
     id: String,
     running: JoinSet<io::Result<ExitStatus>>,
+    #[cfg(unix)]
+    _reaper: JoinSet<()>,
 }
 
 impl Program {
@@ -46,10 +50,15 @@ impl Program {
             command,
             id: String::new(),
             running: JoinSet::new(),
+            #[cfg(unix)]
+            _reaper: JoinSet::from_iter([job::reap_orphans()]),
         })
     }
 
     pub(super) fn start(&mut self, line: &Value) -> Result<(), Failure> {
+        #[cfg(unix)]
+        let child = job::spawn(&mut self.command);
+        #[cfg(not(unix))]
         let child = self.command.spawn();
         let child = child.map_err(|error| not_started(&self.path, &error))?;
         self.id = line["id"].as_str().unwrap_or_default().to_owned();
@@ -66,6 +75,8 @@ impl Program {
         let status = ended.map_err(Failure::unexpected)?;
         let status = status.map_err(Failure::unexpected)?;
         if status.success() {
+            #[cfg(unix)]
+            job::release();
             return Ok(());
         }
         let path = self.path.display();
@@ -80,7 +91,10 @@ impl Program {
         ))
     }
 
-    pub(super) async fn kill(&mut self) {
+    /// Ends a run that has not succeeded, with all that it has started: its line will come again.
+    pub(super) async fn stop(&mut self) {
+        #[cfg(unix)]
+        job::stop().await;
         self.running.shutdown().await;
     }
 }
