@@ -81,7 +81,7 @@ impl Console {
     /// Prints one JSON document on one line.
     pub fn json(&self, answer: &impl Serialize) -> Result<(), Failure> {
         let line = serde_json::to_string(answer).map_err(Failure::unexpected)?;
-        self.text(&line)
+        self.text(&escape_json(&line))
     }
 
     /// Prints lines.
@@ -115,7 +115,7 @@ impl Console {
     /// Warns on standard error, also a program that reads JSON.
     pub fn warn(&self, text: &str) {
         aside(&if self.is_json {
-            json!({ "warning": text }).to_string()
+            escape_json(&json!({ "warning": text }).to_string())
         } else {
             say!("warning: {text}", "警告: {text}", text = text)
         });
@@ -129,6 +129,20 @@ impl Console {
             kukuri_node::platform::output_gone().await
         }
     }
+}
+
+/// Escapes the control characters and line separators that JSON may leave raw. Some terminals obey U+009B.
+pub fn escape_json(line: &str) -> String {
+    let mut escaped = String::with_capacity(line.len());
+    for c in line.chars() {
+        match c {
+            '\u{7F}'..='\u{9F}' | '\u{2028}' | '\u{2029}' => {
+                escaped.push_str(&format!("\\u{:04x}", u32::from(c)))
+            }
+            _ => escaped.push(c),
+        }
+    }
+    escaped
 }
 
 /// Has the console of Windows act on escape sequences, as other terminals always do.

@@ -59,7 +59,7 @@ fn json(failure: &Failure) -> String {
         "problem": failure.problem,
         "remedy": failure.remedy,
     });
-    json!({ "error": error }).to_string()
+    console::escape_json(&json!({ "error": error }).to_string())
 }
 
 /// The remedy with its command, or else the failure's own hint.

@@ -17,7 +17,7 @@ use kukuri_domain::words;
 use kukuri_node::{Code, Failure, home::in_home_folder, platform::SystemClock};
 use kukuri_terminal::{
     asking::{ask, has_terminal, is_yes, take_standard_input},
-    console::{Console, aside},
+    console::{Console, aside, escape_json},
     failure::nothing_changed,
     input,
     language::{self, say},
@@ -113,7 +113,7 @@ pub async fn backup(args: &ProfileArgs, options: &BackupArgs) -> Result<(), Fail
     };
     // Standard output may hold the backup, and then nothing else.
     match (is_output, console.is_json) {
-        (true, true) => aside(&json!(made).to_string()),
+        (true, true) => aside(&escape_json(&json!(made).to_string())),
         (true, false) => aside(&words(&made)),
         (false, _) => console.answer(&made, words)?,
     }

@@ -408,3 +408,34 @@ fn netns_a_bot_that_is_process_1_leaves_no_zombie() {
     let orphan = bot.wait_for("/proc/");
     until("it is collected", || fs::metadata(&orphan).is_err());
 }
+
+#[test]
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_a_script_that_cannot_run_is_refused_at_the_start() {
+    let home = Home::new();
+    for (script, why) in [
+        ("#!/bin/sh -e\r\n", "CRLF"),
+        ("#!/usr/bin/env python3\r\n", "CRLF"),
+        ("\u{FEFF}#!/bin/sh\n", "byte-order mark"),
+        ("#! /no/python -u\n", "needs '/no/python'"),
+    ] {
+        write_script(&home, "bot", script);
+        run(&mut command(&home, "kv watch lobby --exec ./bot"), "").check(8, &[why]);
+    }
+}
+
+#[test]
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_json_has_no_raw_control_character() {
+    let home = in_lobby();
+    let _node = up(&home);
+    let mut bot = start(&home, "kv watch lobby --exec cat");
+    write(&home, "kv put lobby key \u{9B}2J\u{2028}é");
+    let escaped = r#""\u009b2J\u2028é""#;
+    bot.wait_for(escaped);
+    assert!(
+        ok(&home, &["kv", "get", "lobby", "key", "--json"])
+            .out
+            .contains(escaped)
+    );
+}

@@ -141,11 +141,8 @@ fn slow_three_machines_share_a_configuration_through_restarts() {
     let install = block("systemctl");
     watcher.run(install.lines().next().expect("a line"));
     watcher.run("mkdir -p state/kukuri-watch");
-    let unit = page("deploy/kukuri-watch@.service");
-    let start = unit.lines().find_map(|it| it.strip_prefix("ExecStart="));
-    let start = start.expect("it starts something").replace("%i", "lab");
     put("3");
-    let _watching = watcher.start(&start.replace("%S", "state").replace("%E", ".config"));
+    let _watching = watcher.start(&start_of_unit("lab"));
     check(json!({ "config/port": "3" }));
 }
 
@@ -219,4 +216,36 @@ fn slow_a_pipe_gets_the_texts_of_new_posts() {
     assert!(machine.read("texts").starts_with("\"new\"\n"));
     ok(&machine.home, &["topic", "leave", "lab", "--yes"]);
     pipe.wait();
+}
+
+/// The command of the unit `kukuri-watch@INSTANCE`, as a line of shell.
+fn start_of_unit(instance: &str) -> String {
+    let unit = page("deploy/kukuri-watch@.service");
+    let start = unit.lines().find_map(|it| it.strip_prefix("ExecStart="));
+    let start = start.expect("it starts something").to_owned();
+    let values = [
+        ("%i", instance),
+        ("%S", "state"),
+        ("%E", ".config"),
+        ("%%", "%"),
+        ("$$", "$"),
+    ];
+    values
+        .iter()
+        .fold(start, |line, (name, value)| line.replace(name, value))
+}
+
+#[test]
+#[cfg(target_os = "linux")]
+fn the_unit_unescapes_a_name_and_keeps_its_hyphens_and_its_cursor() {
+    for (instance, topic) in [
+        ("my-lab", "my-lab"),
+        (r"\xe5\xae\xb6\xe6\x97\x8f-2", "家族-2"),
+        (r"\x24\x28id\x29", "$(id)"),
+    ] {
+        let line = start_of_unit(instance).replace("exec kukuri", "env echo");
+        let said = run(Command::new("sh").args(["-c", &line]), "");
+        let end = format!("/{instance}.cursor --exec .config/kukuri-watch/{topic} -- {topic}");
+        assert!(said.out.ends_with(&end), "{said:#?}");
+    }
 }

@@ -4,16 +4,18 @@
 
 use std::{
     env,
+    fs::File,
     future::pending,
-    io,
+    io::{self, Read as _},
     path::{Path, PathBuf},
     process::{ExitStatus, Stdio},
 };
 
-use kukuri_domain::words;
+use kukuri_domain::{encoding::MARK, words};
 #[cfg(unix)]
 use kukuri_node::platform::job;
 use kukuri_node::{Code, Failure};
+use kukuri_terminal::console::escape_json;
 use serde_json::Value;
 use tokio::{
     io::AsyncWriteExt as _,
@@ -22,6 +24,9 @@ use tokio::{
 };
 
 use crate::args::ProfileArgs;
+
+/// Longest line `#!` that a system reads (macOS).
+const SHEBANG_BYTES_MAX: u64 = 512;
 
 pub(super) struct Program {
     path: PathBuf,
@@ -36,7 +41,10 @@ pub(super) struct Program {
 impl Program {
     /// Fails at once if there is no such program, since the first post may come days later.
     pub(super) fn find(path: &Path, args: &ProfileArgs) -> Result<Self, Failure> {
-        check_runnable(path).map_err(|kind| not_started(path, &kind.into()))?;
+        let file = find_executable(path).map_err(|kind| not_started(path, &kind.into()))?;
+        if cfg!(unix) {
+            check_script(&file)?;
+        }
         let mut command = Command::new(path);
         command.stdin(Stdio::piped()).kill_on_drop(true);
         // A `kukuri` that the program runs uses the same profile.
@@ -63,7 +71,7 @@ impl Program {
         let child = child.map_err(|error| not_started(&self.path, &error))?;
         self.id = line["id"].as_str().unwrap_or_default().to_owned();
         self.running
-            .spawn(feed_and_wait(child, format!("{line}\n")));
+            .spawn(feed_and_wait(child, escape_json(&line.to_string()) + "\n"));
         Ok(())
     }
 
@@ -114,8 +122,8 @@ async fn feed_and_wait(mut child: Child, line: String) -> io::Result<ExitStatus>
     }
 }
 
-/// Checks that the path names an executable file, or the bare name one in `PATH`.
-fn check_runnable(path: &Path) -> Result<(), io::ErrorKind> {
+/// The executable file at this path, or that of a bare name in `PATH`.
+fn find_executable(path: &Path) -> Result<PathBuf, io::ErrorKind> {
     let mut files = if path.components().count() > 1 {
         vec![path.to_owned()]
     } else {
@@ -129,10 +137,48 @@ fn check_runnable(path: &Path) -> Result<(), io::ErrorKind> {
     #[cfg(unix)]
     {
         use std::os::unix::fs::MetadataExt as _;
-        let is_executable = |file: &PathBuf| file.metadata().is_ok_and(|it| it.mode() & 0o111 != 0);
-        if !files.iter().any(is_executable) {
-            return Err(io::ErrorKind::PermissionDenied);
-        }
+        files.retain(|file| file.metadata().is_ok_and(|it| it.mode() & 0o111 != 0));
+    }
+    files
+        .into_iter()
+        .next()
+        .ok_or(io::ErrorKind::PermissionDenied)
+}
+
+/// Checks the line `#!`. The system reports its faults as if the script were missing.
+fn check_script(file: &Path) -> Result<(), Failure> {
+    let mut start = Vec::new();
+    // A binary may run without being readable.
+    let _ = File::open(file).and_then(|it| it.take(SHEBANG_BYTES_MAX).read_to_end(&mut start));
+    let start = String::from_utf8_lossy(&start);
+    let line = start.split('\n').next().unwrap_or_default();
+    let Some(command) = line.trim_start_matches(MARK).strip_prefix("#!") else {
+        return Ok(());
+    };
+    let interpreter = command.split_ascii_whitespace().next().unwrap_or_default();
+    let path = file.display();
+    // Behind an option, as in `perl -w`, only shells mind a CR.
+    let minds_cr = !command.contains(" -") || interpreter.ends_with("sh");
+    if line.starts_with(MARK) || line.contains('\r') && minds_cr {
+        let message = words!(
+            "{path} cannot run with the line ends of Windows (CRLF) or a byte-order mark",
+            "{path} は、改行が Windows 形式（CRLF）か BOM 付きのため実行できません"
+        );
+        return Err(Failure::new(Code::NotFound, message).hint(
+            "save it with LF and without the mark, as dos2unix does",
+            "dos2unix などで、改行を LF、BOM なしにして保存し直してください",
+        ));
+    }
+    if !Path::new(interpreter).exists() {
+        let interpreter = interpreter.escape_debug();
+        let message = words!(
+            "{path} needs '{interpreter}', which is not there",
+            "{path} の実行に必要な '{interpreter}' がありません"
+        );
+        return Err(Failure::new(Code::NotFound, message).hint(
+            "install it, or correct the script's first line",
+            "インストールするか、スクリプトの一行目を直してください",
+        ));
     }
     Ok(())
 }
