@@ -1,10 +1,10 @@
-//! Replaces a small file in one step.
+//! Replaces a small file in one step. One that is mounted by itself, as in a container, is overwritten in its place.
 //!
-//! Must never leave half a file, nor take a file from those who could read it.
+//! Must never leave half a file on a full disk, nor take a file from those who could read it.
 
 use std::{
     fs::{self, File, Metadata},
-    io::{self, Write as _},
+    io::{self, Seek as _, Write as _},
     path::{Path, PathBuf},
 };
 
@@ -15,6 +15,9 @@ use crate::{Failure, failure::not_written, home};
 pub struct Replacement {
     beside: PathBuf,
     path: PathBuf,
+    text: String,
+    /// Whether only the file can be written, and not its folder.
+    is_in_place: bool,
 }
 
 impl Replacement {
@@ -30,9 +33,22 @@ impl Replacement {
             fs::canonicalize(path).unwrap_or_else(|_| path.to_owned())
         };
         let beside = path.with_added_extension("part");
-        let replacement = Self { beside, path };
-        let written = replacement.write_beside(text);
-        written.map_err(|error| not_written(&replacement.path, &error))?;
+        let mut replacement = Self {
+            beside,
+            path,
+            text: text.to_owned(),
+            is_in_place: false,
+        };
+        if let Err(error) = replacement.write_beside(text) {
+            let is_closed = matches!(
+                error.kind(),
+                io::ErrorKind::PermissionDenied | io::ErrorKind::ReadOnlyFilesystem
+            );
+            if !is_closed || File::options().write(true).open(&replacement.path).is_err() {
+                return Err(not_written(&replacement.path, &error));
+            }
+            replacement.is_in_place = true;
+        }
         Ok(replacement)
     }
 
@@ -41,7 +57,27 @@ impl Replacement {
     /// # Errors
     /// As [`Self::write`]; the file then stays as it was.
     pub fn commit(self) -> Result<(), Failure> {
-        fs::rename(&self.beside, &self.path).map_err(|error| not_written(&self.path, &error))
+        let renamed = (!self.is_in_place).then(|| fs::rename(&self.beside, &self.path));
+        let written = match renamed {
+            Some(Err(error)) if error.kind() == io::ErrorKind::ResourceBusy => self.overwrite(),
+            Some(renamed) => renamed,
+            None => self.overwrite(),
+        };
+        written.map_err(|error| not_written(&self.path, &error))
+    }
+
+    /// Takes the room first. Between its steps the file has the old or the new text, and then blank lines.
+    fn overwrite(&self) -> io::Result<()> {
+        let mut file = File::options().write(true).open(&self.path)?;
+        let old_bytes =
+            usize::try_from(file.seek(io::SeekFrom::End(0))?).map_err(io::Error::other)?;
+        let mut padded = self.text.clone().into_bytes();
+        padded.resize(padded.len().max(old_bytes), b'\n');
+        file.write_all(&vec![b'\n'; padded.len() - old_bytes])?;
+        file.rewind()?;
+        file.write_all(&padded)?;
+        file.set_len(self.text.len() as u64)?;
+        file.sync_all()
     }
 
     fn write_beside(&self, text: &str) -> io::Result<()> {

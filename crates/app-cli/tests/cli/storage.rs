@@ -14,7 +14,7 @@ use crate::{
     commands::Scene,
     entries::peer_of,
     metrics,
-    program::{Home, Running, check_integrity, run, until},
+    program::{Home, Running, check_integrity, run, through_shell, until},
 };
 
 /// Less than the posts need, more than an empty profile does.
@@ -88,6 +88,12 @@ impl Disk {
         fill.args(["-c", "cat /dev/zero >> \"$1\"", "sh"])
             .arg(self.home.path().join("ballast"));
         run(&mut self.inside(&fill), "").check(1, &[]);
+    }
+
+    /// Runs a line of shell in the home, with the program as `$0`.
+    fn shell(&self, line: &str) -> Command {
+        let line = format!("set -e; cd \"$KUKURI_HOME\"; {line}");
+        self.inside(&through_shell(&self.home.kukuri(&[]), &line))
     }
 
     fn join(&self) -> Command {
@@ -346,4 +352,22 @@ fn netns_a_topic_that_has_filled_the_disk_is_left_and_erased() {
     // The erasure has set room aside again.
     say(&["topic", "leave", "other"]).check(0, &[]);
     disk.check_integrity();
+}
+
+#[test]
+#[ignore = "needs root and network namespaces: cargo xtask test netns"]
+fn netns_a_file_that_is_mounted_by_itself_is_written_in_its_place() {
+    let disk = Disk::new();
+    disk.remount("size=64m");
+    let script = "$0 topic join lobby; $0 kv put lobby door 1 --wait 0
+        touch ../config ../cursor config.toml; mount --bind ../config config.toml
+        $0 config set log.format json files.carry false; $0 config unset files.carry
+        mkdir closed; touch closed/cursor; mount --bind -o ro closed closed; mount --bind ../cursor closed/cursor";
+    run(&mut disk.shell(script), "").check(0, &[]);
+    let read = |name| fs::read_to_string(disk.home.beside(name)).expect("readable");
+    assert_eq!(read("config").trim_end(), "[log]\nformat = \"json\"");
+    let watch = "exec $0 kv watch lobby --current --cursor closed/cursor";
+    let _watch = Running::start(&mut disk.shell(watch));
+    until("the value is recorded", || read("cursor").contains("door"));
+    run(&mut disk.shell(watch), "").check(4, &["another process uses the cursor"]);
 }

@@ -2,6 +2,8 @@
 //!
 //! Must never lose a comment or another key, and never make a valid configuration invalid.
 
+mod lists;
+
 use std::{
     fs::{self, File},
     path::Path,
@@ -187,10 +189,13 @@ fn with_key(mut document: DocumentMut, key: &str, item: Item) -> String {
     }
 }
 
-/// Replaces a value, and keeps the comment behind it.
+/// Replaces a value, and keeps the comments in it and behind it.
 fn replace_value(old: &mut Item, new: Item) {
     let decor = old.as_value().map(|old| old.decor().clone());
-    *old = new;
+    let both = old.as_array().zip(new.as_array());
+    *old = both
+        .and_then(|(old, new)| lists::with_comments(old, new))
+        .map_or(new, Item::Value);
     if let (Some(decor), Some(new)) = (decor, old.as_value_mut()) {
         *new.decor_mut() = decor;
     }
@@ -212,6 +217,10 @@ fn without_key(document: Document<String>, key: &str) -> String {
     let line = text[..span.start].rfind('\n').map_or(0, |end| end + 1);
     let rest = text[span.end..].trim_start_matches([' ', '\t']);
     let rest = rest.strip_prefix('\n').unwrap_or(rest);
+    let rest = match text[span].parse() {
+        Ok(Value::Array(list)) => lists::comments_of(&list) + rest,
+        _ => rest.to_owned(),
+    };
     let mut before = &text[..line];
     let next = rest.trim_start();
     if next.is_empty() || next.starts_with('[') {
@@ -280,6 +289,9 @@ mod tests {
             ("[log]\n# a\nformat = 'text' # b\n# c\n", "log.format", "[log]\n# a\n# b\n# c\n"),
             ("# a\nlog.format = 'text'\nlog.file = 'x'\n", "log.format", "# a\nlog.file = 'x'\n"),
             ("[topics]\n  default = [\n'a',\n]\n# c\n", "topics.default", "[topics]\n# c\n"),
+            ("topics.default = [ # a\n# b\n'x', # c\n'y' # d\n# e\n] # f\n", "topics.default=y,z", "topics.default = [ # a\n  \"y\", # d\n  \"z\",\n  # b\n  # c\n  # e\n] # f\n"),
+            ("topics.default = [\n  # a\n  \"#x\", # b\n]\n", "topics.default=#x", "topics.default = [\n  # a\n  \"#x\", # b\n]\n"),
+            ("topics.default = [\n# a\n'#x', # b\n] # c\n", "topics.default", "# a\n# b\n# c\n"),
             ("log = { format = 'text' } # a\n", "log.format", "log = {} # a\n"),
             ("[log]\n# a\n", "files.carry=false", "[log]\n# a\n\n[files]\ncarry = false\n"),
             ("# a\n", "topics.default=x, y", "# a\n[topics]\ndefault = [\"x\", \"y\"]\n"),

@@ -19,9 +19,9 @@ use kukuri_node::{
     Code, Failure,
     client::cursors::{self, CursorError, Position},
     home,
+    replacement::Replacement,
 };
 use kukuri_terminal::{console::Console, input, language::say};
-use tempfile::NamedTempFile;
 
 /// Lines that may be appended beyond as many as were saved, before the file is written anew.
 const SPARE_LINES: usize = 1_000;
@@ -49,7 +49,16 @@ impl<P: Position> CursorFile<P> {
             .append(true)
             .read(true)
             .create(true)
-            .open(lock_path);
+            .open(&lock_path);
+        let lock = lock.or_else(|error| match error.kind() {
+            // In such a folder the cursor is never replaced. A lock of Windows would keep our own writes out.
+            io::ErrorKind::PermissionDenied | io::ErrorKind::ReadOnlyFilesystem
+                if cfg!(unix) && path.is_file() && !Path::new(&lock_path).exists() =>
+            {
+                File::open(path)
+            }
+            _ => Err(error),
+        });
         let lock = lock.map_err(|error| unusable(path, &error))?;
         match lock.try_lock() {
             Ok(()) => Ok(Self {
@@ -111,7 +120,10 @@ impl<P: Position> CursorFile<P> {
         let text = cursors::encode(topic, positions);
         // Windows replaces no file that is open.
         self.file = None;
-        let file = replace(&self.path, &text);
+        let replaced = Replacement::write(&self.path, &text).and_then(Replacement::commit);
+        replaced.map_err(with_writable_hint)?;
+        let file = home::sync_folder(&self.path)
+            .and_then(|()| File::options().append(true).open(&self.path));
         self.file = Some(file.map_err(|error| unusable(&self.path, &error))?);
         self.saved_lines = text.lines().count();
         self.appended_lines = 0;
@@ -137,16 +149,6 @@ impl<P: Position> CursorFile<P> {
         let done = self.file.as_mut().ok_or_else(unsaved).and_then(act);
         done.map_err(|error| unusable(&self.path, &error))
     }
-}
-
-fn replace(path: &Path, text: &str) -> io::Result<File> {
-    let folder = path.parent().filter(|it| !it.as_os_str().is_empty());
-    let mut new = NamedTempFile::new_in(folder.unwrap_or(Path::new(".")))?;
-    new.write_all(text.as_bytes())?;
-    new.as_file().sync_all()?;
-    let file = new.persist(path)?;
-    kukuri_node::home::sync_folder(path)?;
-    Ok(file)
 }
 
 fn unusable(path: &Path, error: &io::Error) -> Failure {
@@ -183,5 +185,12 @@ fn with_own_file_hint(failure: Failure) -> Failure {
     failure.hint(
         "give each script a file of its own with --cursor",
         "スクリプトごとに別のファイルを --cursor で指定してください",
+    )
+}
+
+fn with_writable_hint(failure: Failure) -> Failure {
+    failure.hint(
+        "name a file that this user can write with --cursor, on a disk with room",
+        "空きのあるディスクの、このユーザーが書き込めるファイルを --cursor で指定してください",
     )
 }
