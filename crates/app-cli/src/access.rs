@@ -5,6 +5,7 @@ use std::{
     sync::Arc,
 };
 
+use kukuri_application::views::{CheckName, CheckResult};
 use kukuri_domain::TopicName;
 use kukuri_node::{
     Failure, Home, ProfileLock,
@@ -12,13 +13,13 @@ use kukuri_node::{
     logs::{self, LogOptions},
 };
 use kukuri_terminal::{
-    console::aside,
-    language::say,
+    console::{Console, aside},
+    language::{self, say},
     quoting::argument,
     screen::{self, LogScreen},
     stopping::StopGuard,
 };
-use kukuri_wiring::{Access, Need, Place, Role, access};
+use kukuri_wiring::{Access, Need, Place, Role, access, checks};
 
 use crate::{args::ProfileArgs, person::Terminal};
 
@@ -43,6 +44,7 @@ pub fn home_of(args: &ProfileArgs) -> Result<Home, Failure> {
 /// Takes the lock of a profile for a command that works on its keys, and starts the log.
 pub async fn hold(args: &ProfileArgs, place: &Place) -> Result<ProfileLock, Failure> {
     place.home.create()?;
+    warn_of_machine(args, place, Need::Note);
     start_log(args, place, &LogScreen::default())?;
     access::hold(place).await
 }
@@ -66,7 +68,11 @@ pub async fn open(args: &ProfileArgs, need: Need, screen: &LogScreen) -> Result<
     let log = |place: &Place, role: Role| match role {
         // A command beside a node logs only where it was asked to.
         Role::Beside if args.log.is_none() => Ok(()),
-        Role::Beside | Role::Holder => start_log(args, place, screen),
+        Role::Beside => start_log(args, place, screen),
+        Role::Holder => {
+            warn_of_machine(args, place, need);
+            start_log(args, place, screen)
+        }
     };
     let is_new = !place.home.database().exists();
     // Its future holds the start of a node, and would be part of each command's future on the stack.
@@ -80,6 +86,20 @@ pub async fn open(args: &ProfileArgs, need: Need, screen: &LogScreen) -> Result<
     } else {
         Scope::Circle
     }))
+}
+
+/// Warns before a command writes or sends anything. One that ends in a moment names only faults.
+fn warn_of_machine(args: &ProfileArgs, place: &Place, need: Need) {
+    for check in checks::warnings(place) {
+        let is_relevant = match need {
+            Need::Read | Need::Note => check.name != CheckName::Relay,
+            Need::Node => check.result != CheckResult::Ok,
+            Need::LastingNode | Need::Follower | Need::Service => true,
+        };
+        if is_relevant {
+            Console::of_process(args.json).warn(&language::finding(&check));
+        }
+    }
 }
 
 /// Names the topics that the window offers at its first start.

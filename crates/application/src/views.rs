@@ -1005,6 +1005,10 @@ pub struct StatusView {
     /// What the node takes of its machine.
     #[serde(default)]
     pub process: ProcessView,
+    /// What the node has found in its machine and its environment at its start.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<CheckView>>", optional))]
+    pub warnings: Vec<CheckView>,
 }
 
 /// Another process that uses the keys of this profile.

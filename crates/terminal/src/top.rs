@@ -277,6 +277,7 @@ pub(crate) mod tests {
             discovery: DiscoveryView::default(),
             clock: ClockView::default(),
             other_copy: None,
+            warnings: Vec::new(),
             traffic: TrafficView {
                 sent_bytes: 1_000 * steps,
                 received_bytes: 3_000 * steps,

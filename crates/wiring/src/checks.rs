@@ -1,13 +1,17 @@
 //! Composes the [`Doctor`] of a profile: its settings, and a probe on the real adapters.
 
+mod mounts;
 mod probe;
 
 use std::sync::Arc;
 
 use kukuri_application::{
-    catalogue::causes::{Cause, Conclusion},
+    catalogue::{
+        causes::{Cause, Conclusion},
+        findings::Finding,
+    },
     doctor::{Doctor, Setup},
-    views::{CheckView, ChecksView},
+    views::{CheckName, CheckResult, CheckView, ChecksView},
 };
 use kukuri_domain::PeerAddress;
 use kukuri_infra_iroh::{dht::PUBLIC_BOOTSTRAP, probe::relay_targets};
@@ -38,9 +42,26 @@ pub async fn network(place: &Place) -> ChecksView {
     doctor(place).run_network().await
 }
 
+/// What the user should know before this process runs a node of the profile. Contacts nobody.
+pub fn warnings(place: &Place) -> Vec<CheckView> {
+    let mut warnings = Vec::new();
+    let mut add = |name, result, finding| warnings.push(CheckView::new(name, result, finding, 0));
+    if let Some(file_system) = mounts::find_local_locks(&place.home.database()) {
+        add(
+            CheckName::Database,
+            CheckResult::Warn,
+            Finding::LocalLocks { file_system },
+        );
+    }
+    warnings
+}
+
 pub(crate) fn doctor(place: &Place) -> Doctor {
     Doctor {
-        setup: Arc::new(setup(&place.settings)),
+        setup: Arc::new(Setup {
+            warnings: warnings(place),
+            ..setup(&place.settings)
+        }),
         probe: Arc::new(probe::SystemProbe(place.clone())),
     }
 }
@@ -73,5 +94,6 @@ pub fn setup(settings: &Settings) -> Setup {
         relay_urls,
         pkarr_urls: network.pkarr_relays.clone(),
         has_app_url: settings.web.app_url.is_some(),
+        warnings: Vec::new(),
     }
 }

@@ -96,6 +96,9 @@ pub async fn start_profile(
 ) -> Result<Running, Failure> {
     let Place { home, settings, .. } = place;
     lock.record_starting(home)?;
+    for warning in checks::warnings(place) {
+        tracing::warn!("{}", warning.detail);
+    }
     before_creating_database(place)?;
     let mut running = start(Plan {
         profile: home.profile().to_owned(),

@@ -34,13 +34,17 @@ pub async fn show_status(
     client: &Client,
     console: Console,
 ) -> Result<(), Failure> {
-    let status = client.status().await?;
+    let place = place_of(args)?;
+    let mut status = client.status().await?;
+    if !client.has_node() {
+        status.warnings = checks::warnings(&place);
+    }
     // A node of an earlier release cannot tell, and the rest of the status still helps.
     let unheard = client.unheard().await.ok();
     let sent = client.sent_requests().await.unwrap_or_default();
     let files = client.file_usage().await.ok();
     let key_requests = client.key_requests().await.unwrap_or_default();
-    let automatic = auto_backups(&place_of(args)?);
+    let automatic = auto_backups(&place);
     let backups = automatic.view();
     // The database of an earlier release cannot be read before its node has stopped.
     let unsaved = automatic.list_unsaved().await.unwrap_or_default();

@@ -115,6 +115,11 @@ pub enum Finding {
         /// How long it was looked through.
         secs: u64,
     },
+    /// The locks of the profile's file system do not reach other machines.
+    LocalLocks {
+        /// Its type, and the option that makes it so.
+        file_system: String,
+    },
 
     /// Files have room.
     FilesFit {

@@ -74,6 +74,8 @@ pub struct Setup {
     pub pkarr_urls: Vec<String>,
     /// Whether the configuration names a host of the app.
     pub has_app_url: bool,
+    /// What is known of the machine and the environment without a probe.
+    pub warnings: Vec<CheckView>,
 }
 
 impl Doctor {
@@ -154,6 +156,11 @@ impl Doctor {
         for outcome in self.judge_mailboxes(node).await {
             run.check(CheckName::PrivateTopics, async { outcome })
                 .await?;
+        }
+        // A running node has an environment of its own.
+        for warning in node.map_or(&self.setup.warnings, |it| &it.status.warnings) {
+            (run.on_check)(warning)?;
+            run.checks.push(warning.clone());
         }
         Ok(run.finish())
     }

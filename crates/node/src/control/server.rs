@@ -72,7 +72,7 @@ impl ControlServer {
         program: &str,
         tenure: Tenure,
     ) -> Result<Self, ControlError> {
-        let socket = SocketPath::to_serve(home);
+        let mut socket = SocketPath::to_serve(home);
         let listener = socket.listen().map_err(|source| ControlError::Listen {
             socket: socket.clone(),
             source,

@@ -53,7 +53,10 @@ impl SocketPath {
 
     /// Listens. Only the process that holds the profile's lock may call it: what lies at the
     /// place then is what a process left behind that was killed.
-    pub(crate) fn listen(&self) -> io::Result<Listener> {
+    pub(crate) fn listen(&mut self) -> io::Result<Listener> {
+        #[cfg(unix)]
+        return system::listen(&mut self.path);
+        #[cfg(windows)]
         system::listen(&self.path)
     }
 }

@@ -36,6 +36,7 @@ fn every<T: DeserializeOwned + Debug>() -> Vec<T> {
     });
     fields["host"] = json!("one.example");
     fields["error"] = json!({ "kind": "silent" });
+    fields["file_system"] = json!("nfs");
     fields["pause"] = json!("restored");
     fields["people"] = json!(["ken"]);
     let example = |kind: &str| {

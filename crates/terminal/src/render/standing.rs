@@ -156,6 +156,7 @@ pub fn node_status(status: &StatusView, peers: &[PeerView], now: UnixMs) -> Stri
     }
     lines.extend(clock(&status.clock));
     lines.extend(status.other_copy.as_ref().map(other_copy));
+    lines.extend(status.warnings.iter().map(crate::language::finding));
     lines.push(String::new());
     lines.push(topics(&status.topics, now));
     for topic in &status.topics {

@@ -391,6 +391,7 @@ fn status(pid: Option<u32>) -> StatusView {
             relay: RelayView::default(),
         },
         clock: ClockView::default(),
+        warnings: Vec::new(),
         other_copy: pid.map(|_| OtherCopyView {
             address: "10.0.0.2:1".to_owned(),
             seen_at: UnixMs(1),

@@ -83,6 +83,10 @@ impl Finding {
                 "none answers, and {holder} has the profile",
                 "{holder} がプロファイルを使っていて、応答しません"
             ),
+            Finding::LocalLocks { file_system } => words!(
+                "the profile is on a file system without common locks ({file_system}). Using it from two sides loses messages and damages the database; move it to a local disk",
+                "プロファイルが、ロックを共有しないファイルシステム（{file_system}）にあります。二か所から使うとメッセージが失われ、データベースが壊れます。ローカルのディスクに移してください"
+            ),
             Finding::BackupsOn { folder } => words!(
                 "automatic backups go to {folder}",
                 "自動バックアップの保存先は {folder} です"

@@ -101,6 +101,7 @@ impl Running {
         discovery.relay = network.relay;
         let topics = self.list_topic_views().await?;
         let (pid, process) = self.services.process.map(|read| read()).unzip();
+        let doctor = self.services.doctor.as_ref();
         Ok(StatusView {
             pid,
             uptime_ms: now_mono_ms.saturating_sub(self.started_mono_ms),
@@ -109,6 +110,7 @@ impl Running {
             discovery,
             other_copy: network.other_copy.map(Into::into),
             traffic: network.traffic,
+            warnings: doctor.map_or_else(Vec::new, |it| it.setup.warnings.clone()),
             process: process.unwrap_or_default(),
             ..self
                 .stored
@@ -162,6 +164,7 @@ impl Stored {
             topics,
             discovery: DiscoveryView::default(),
             other_copy: None,
+            warnings: Vec::new(),
             traffic: TrafficView::default(),
             process: ProcessView::default(),
         }

@@ -1,7 +1,7 @@
 //! The control socket on Unix.
 //!
-//! It lies in the profile's folder. A path that is too long for a socket (107 bytes on Linux) is
-//! replaced by one in the runtime folder, which the lock's record names.
+//! It lies in the profile's folder. If that path is too long (107 bytes on Linux), or its file system has no sockets
+//! (exFAT), it lies in the runtime folder, and the lock's record names it.
 
 use std::{
     io,
@@ -25,7 +25,7 @@ pub(super) fn path_of(home: &Home) -> PathBuf {
     if path.as_os_str().len() <= PATH_BYTES_MAX {
         path
     } else {
-        runtime_folder().join(short_name(&path) + ".sock")
+        in_runtime_folder(&path)
     }
 }
 
@@ -34,8 +34,25 @@ pub(super) async fn connect(path: &Path, home: &Home) -> io::Result<Stream> {
     Stream::connect(path.to_fs_name::<GenericFilePath>()?).await
 }
 
-pub(super) fn listen(path: &Path) -> io::Result<Listener> {
+/// Changes `path` if no socket can be made there.
+pub(super) fn listen(path: &mut PathBuf) -> io::Result<Listener> {
     remove_left_over(path)?;
+    bind(path).or_else(|error| {
+        tracing::debug!(%error, "the control socket goes to the runtime folder");
+        remove_left_over(path)?;
+        *path = in_runtime_folder(path);
+        remove_left_over(path)?;
+        bind(path)
+    })
+}
+
+fn in_runtime_folder(path: &Path) -> PathBuf {
+    // Two profiles may have the same relative path.
+    let absolute = std::path::absolute(path);
+    runtime_folder().join(short_name(absolute.as_deref().unwrap_or(path)) + ".sock")
+}
+
+fn bind(path: &Path) -> io::Result<Listener> {
     let name = path.to_fs_name::<GenericFilePath>()?;
     let listener = ListenerOptions::new().name(name).create_tokio()?;
     close_to_others(path)?;
@@ -65,6 +82,8 @@ fn remove_left_over(path: &Path) -> io::Result<()> {
     use std::os::unix::fs::FileTypeExt as _;
     match std::fs::symlink_metadata(path) {
         Ok(found) if found.file_type().is_socket() => std::fs::remove_file(path),
+        // exFAT over FUSE makes this in place of a socket.
+        Ok(found) if found.is_file() && found.len() == 0 => std::fs::remove_file(path),
         Ok(_) => Err(io::Error::new(
             io::ErrorKind::AlreadyExists,
             "there is something that is no socket",
@@ -123,5 +142,14 @@ mod tests {
         drop(std::os::unix::net::UnixListener::bind(&path).expect("bound"));
         remove_left_over(&path).expect("a socket that nobody serves");
         assert!(!path.exists());
+    }
+
+    #[tokio::test]
+    async fn a_folder_that_takes_no_socket_gets_one_elsewhere() {
+        let folder = tempfile::tempdir().expect("a temporary folder");
+        let mut path = folder.path().join("missing/control.sock");
+        let _listener = listen(&mut path).expect("it listens");
+        assert_eq!(path.parent(), Some(runtime_folder().as_path()));
+        std::os::unix::net::UnixStream::connect(path).expect("it is there");
     }
 }
