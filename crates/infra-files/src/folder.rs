@@ -11,6 +11,7 @@ use kukuri_ports::{
 };
 
 use crate::{
+    access::name_folder,
     blocking::{self, Waiter},
     disk::{self, write_error},
     layout::Layout,
@@ -43,7 +44,10 @@ impl Folder {
         work: impl FnOnce(&Layout, &Waiter) -> Result<T, FileError> + Send + 'static,
     ) -> Result<T, FileError> {
         let layout = self.layout.clone();
-        blocking::run(move |caller| work(&layout, caller)).await
+        blocking::run(move |caller| {
+            work(&layout, caller).map_err(|error| name_folder(&layout, error))
+        })
+        .await
     }
 
     /// Runs work for which a missing file is no error of its own.

@@ -4,6 +4,7 @@
 //! never keep a file open between two calls, never need memory that grows with a file, and never decide
 //! which files stay.
 
+mod access;
 mod blocking;
 mod disk;
 mod folder;
@@ -16,6 +17,7 @@ mod staging;
 mod user_file;
 mod whole;
 
+pub use access::find_denied;
 pub use disk::free_bytes;
 pub use folder::Folder;
 pub use layout::FOLDERS;

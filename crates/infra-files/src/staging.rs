@@ -20,6 +20,7 @@ use kukuri_ports::{FileError, FileSource, StagedFile};
 use tempfile::TempPath;
 
 use crate::{
+    access::name_folder,
     blocking::{self, Waiter},
     disk::{self, write_error},
     layout::Layout,
@@ -57,7 +58,8 @@ impl StagedFile for Staged {
             digest,
         } = *self;
         blocking::run(move |_| {
-            whole::install(&layout, &copy, &digest.outline)?;
+            whole::install(&layout, &copy, &digest.outline)
+                .map_err(|error| name_folder(&layout, error))?;
             copy.disable_cleanup(true);
             Ok(())
         })

@@ -183,6 +183,18 @@ impl Home {
         self.data.join("web")
     }
 
+    /// Whether this process is root, and the database is another user's.
+    pub fn is_borrowed_by_root(&self) -> bool {
+        #[cfg(unix)]
+        {
+            use std::os::unix::fs::MetadataExt as _;
+            rustix::process::geteuid().is_root()
+                && self.database().metadata().is_ok_and(|it| it.uid() != 0)
+        }
+        #[cfg(not(unix))]
+        false
+    }
+
     /// Checks that no part of the profile lies behind a link to nothing. A node would take it for lost.
     ///
     /// # Errors

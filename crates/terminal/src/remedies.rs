@@ -177,6 +177,10 @@ fn file(remedy: &FileRemedy) -> Spelling {
             Append(", or name another folder with --home DIR", OTHER_FOLDER_JA)
         }
         MakeFolderWritable => Append(", or name another with --home DIR", OTHER_FOLDER_JA),
+        AllowProfileAccess if cfg!(unix) => Append(
+            "; after a command with sudo: sudo chown -R $USER FOLDER",
+            "。sudo で実行したあとなら: sudo chown -R $USER FOLDER",
+        ),
         JoinFirstTopic => run("topic join lobby"),
         StartNodeOnce => run("up"),
         LookUpSetting => run("config show --default"),

@@ -53,6 +53,9 @@ pub fn warnings(place: &Place) -> Vec<CheckView> {
             Finding::LocalLocks { file_system },
         );
     }
+    if place.home.is_borrowed_by_root() {
+        add(CheckName::Files, CheckResult::Warn, Finding::RootInProfile);
+    }
     warnings
 }
 

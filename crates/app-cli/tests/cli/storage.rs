@@ -371,3 +371,29 @@ fn netns_a_file_that_is_mounted_by_itself_is_written_in_its_place() {
     until("the value is recorded", || read("cursor").contains("door"));
     run(&mut disk.shell(watch), "").check(4, &["another process uses the cursor"]);
 }
+
+#[test]
+#[ignore = "needs root and network namespaces: cargo xtask test netns"]
+fn netns_what_sudo_has_left_to_root_is_named_with_its_remedy() {
+    let disk = Disk::new();
+    disk.remount("size=64m");
+    let shell = |line: &str| {
+        run(
+            disk.shell(line).env("KUKURI_STORAGE__DISK_FREE_MIN", "0"),
+            "",
+        )
+    };
+    let as_user = |words: &str| shell(&format!("setpriv --reuid 54321 ./program {words}"));
+    // The user may not enter the folder of the build.
+    let prepare = "$0 topic join lobby; echo 1 > ../note; touch program; chown -R 54321 ..; mount --bind $0 program";
+    shell(prepare).check(0, &[]);
+    let attach = "post lobby hi --attach ../note --wait 0";
+    shell(&format!("$0 {attach}")).check(0, &["use sudo -u USER"]);
+    as_user(attach).check(7, &["home/files", "sudo chown -R"]);
+    let doctor = as_user("doctor");
+    for part in ["home/files cannot be read or written", "sudo chown -R"] {
+        assert!(doctor.out.contains(part), "{doctor:#?}");
+    }
+    shell("chown -R 54321 files").check(0, &[]);
+    as_user(attach).check(0, &[]);
+}

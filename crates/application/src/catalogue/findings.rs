@@ -120,6 +120,8 @@ pub enum Finding {
         /// Its type, and the option that makes it so.
         file_system: String,
     },
+    /// Root uses another user's profile.
+    RootInProfile,
 
     /// Files have room.
     FilesFit {

@@ -22,7 +22,7 @@ use std::{convert::Infallible, net::SocketAddr, sync::Arc, time::Duration};
 use tokio::time::{Instant, timeout};
 
 use crate::{
-    Failure,
+    Code, Failure,
     catalogue::{
         causes::{Cause, Conclusion, Diagnosis},
         findings::Finding,
@@ -106,11 +106,16 @@ impl Doctor {
             (outcome, dated_ahead) = profile::database(&*self.probe).await;
             outcome
         };
-        run.check(CheckName::Database, database).await?;
-        // The check of the database reports one that fails or hangs.
-        if let Ok(Ok(Some(room))) = timeout(CHECK_MAX, self.probe.files()).await
-            && let Some(outcome) = judge::files(&room)
-        {
+        let database = run.check(CheckName::Database, database).await?;
+        let files = match timeout(CHECK_MAX, self.probe.files()).await {
+            Ok(Ok(Some(room))) => judge::files(&room),
+            Ok(Err(failure)) if failure.code == Code::ReadOnly && database == CheckResult::Ok => {
+                Some(judge::failed(failure, Cause::ReadOnly))
+            }
+            // The check of the database reports one that fails or hangs.
+            _ => None,
+        };
+        if let Some(outcome) = files {
             run.check(CheckName::Files, async { outcome }).await?;
         }
         if let Some(outcome) = profile::backups(&*self.probe).await {

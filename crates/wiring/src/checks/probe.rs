@@ -21,6 +21,7 @@ use kukuri_application::{
 };
 use kukuri_domain::{AuthorId, TopicName, UnixMs};
 use kukuri_infra_db::{Database, check_room};
+use kukuri_infra_files::{FOLDERS, find_denied};
 use kukuri_infra_iroh::probe::{self, RelayFailure};
 use kukuri_infra_keyring::OsVault;
 use kukuri_node::{
@@ -118,6 +119,26 @@ impl Probe for SystemProbe {
         let path = self.0.home.database();
         if !path.exists() {
             return Ok(None);
+        }
+        let home = self.0.home.clone();
+        let denied = tokio::task::spawn_blocking(move || {
+            let stored = FOLDERS.map(|name| home.folder().join(name));
+            let others = [
+                home.web_folder(),
+                home.logs(),
+                home.names_file(),
+                home.lock_file(),
+            ];
+            stored
+                .iter()
+                .chain(&others)
+                .find_map(|it| find_denied(it, 2))
+        });
+        if let Some(path) = denied.await.map_err(Failure::unexpected)? {
+            let path = path.display().to_string();
+            return Err(
+                Failure::from(FileProblem::ProfileFileInaccessible { path }).code(Code::ReadOnly)
+            );
         }
         let files = start::file_services(&path, &self.0.settings);
         let database = self.open_database().await?;

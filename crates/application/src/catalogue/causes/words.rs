@@ -19,8 +19,8 @@ impl Cause {
                 "ディスクの空きが少ないため、公開トピックのほかの人のメッセージを保存していません"
             ),
             Cause::ReadOnly => words!(
-                "the database cannot be written",
-                "データベースに書き込めません"
+                "a file of the profile cannot be written",
+                "プロファイルのファイルに書き込めません"
             ),
             Cause::DatabaseDamaged => {
                 words!("the database is damaged", "データベースが壊れています")

@@ -87,6 +87,10 @@ impl Finding {
                 "the profile is on a file system without common locks ({file_system}). Using it from two sides loses messages and damages the database; move it to a local disk",
                 "プロファイルが、ロックを共有しないファイルシステム（{file_system}）にあります。二か所から使うとメッセージが失われ、データベースが壊れます。ローカルのディスクに移してください"
             ),
+            Finding::RootInProfile => words!(
+                "the profile belongs to another user, who cannot open the files that root makes in it; use sudo -u USER",
+                "このプロファイルはほかのユーザーのもので、root が作ったファイルをそのユーザーは開けません。sudo -u USER を使ってください"
+            ),
             Finding::BackupsOn { folder } => words!(
                 "automatic backups go to {folder}",
                 "自動バックアップの保存先は {folder} です"

@@ -1,5 +1,8 @@
 //! Files of posts and entries, pictures and photos.
 
+use std::io;
+
+use super::FileRemedy;
 use crate::{
     Failure,
     catalogue::Language,
@@ -129,6 +132,14 @@ impl From<FileError> for Failure {
             FileError::Changed => AttachmentProblem::FileStoreFailed {
                 cause: error.to_string(),
             },
+            FileError::Other(cause)
+                if cause.downcast_ref().map(io::Error::kind)
+                    == Some(io::ErrorKind::PermissionDenied) =>
+            {
+                let cause = cause.to_string();
+                return Self::from(AttachmentProblem::FileStoreFailed { cause })
+                    .remedy(FileRemedy::AllowProfileAccess);
+            }
             FileError::Unreadable(cause) | FileError::Other(cause) => {
                 AttachmentProblem::FileStoreFailed {
                     cause: cause.to_string(),

@@ -52,7 +52,7 @@ pub trait Probe: Send + Sync {
     /// The room that files take and have. Returns `None` if there is no database yet.
     ///
     /// # Errors
-    /// Those of [`database`](Self::database).
+    /// Those of [`database`](Self::database); `read_only` for a file that this user may not open.
     async fn files(&self) -> Result<Option<FileRoom>, Failure>;
 
     /// The state of automatic backups. Returns `None` while they are off.
