@@ -10,7 +10,7 @@ use kukuri_domain::{ip::is_public, mailbox::RelayUrl};
 use kukuri_ports::RelayError;
 use url::{Host, Url};
 
-use crate::{RelaysConfig, unreachable};
+use crate::{RelaysConfig, UnusableProxy, unreachable};
 
 /// Longest wait for a name behind a proxy, where often no name server answers.
 const PROXIED_LOOKUP_MAX: Duration = Duration::from_secs(2);
@@ -39,8 +39,18 @@ pub(crate) async fn find(
     if !is_listed && !relay.is_secure() {
         return Err(RelayError::NotAllowed);
     }
-    let proxy = relay.is_secure().then(|| (config.find_proxy)(url));
-    let Some(proxy) = proxy.flatten() else {
+    let proxy = match relay.is_secure().then(|| (config.find_proxy)(url)) {
+        Some(Ok(proxy)) => proxy,
+        // No error of its own, because released clients fail on an unknown one.
+        Some(Err(UnusableProxy)) if !is_listed => {
+            let detail = "the proxy is no HTTP proxy; to go past it, name this server in NO_PROXY or mailbox.allow";
+            return Err(RelayError::Unreachable {
+                detail: detail.to_owned(),
+            });
+        }
+        Some(Err(UnusableProxy)) | None => None,
+    };
+    let Some(proxy) = proxy else {
         let sockets = resolve(url).await.map_err(|error| unreachable(&error))?;
         if !is_listed {
             check_public(url, &sockets)?;
@@ -110,5 +120,22 @@ mod tests {
                 "{url} {ip}"
             );
         }
+    }
+
+    #[tokio::test]
+    async fn only_a_listed_relay_is_dialled_past_an_unusable_proxy() {
+        let relay: RelayUrl = "wss://127.0.0.1".parse().expect("a URL");
+        let url = http_url(&relay).expect("a URL");
+        let mut config = RelaysConfig {
+            is_enabled: true,
+            allowed: Vec::new(),
+            load_tls: std::sync::Arc::new(|| panic!("nothing is dialled")),
+            find_proxy: Box::new(|_| Err(UnusableProxy)),
+        };
+        let found = find(&relay, &url, &config).await;
+        assert!(found.is_err_and(|error| error.to_string().contains("NO_PROXY")));
+        config.allowed.push(relay.clone());
+        let found = find(&relay, &url, &config).await;
+        assert!(matches!(found, Ok(Destination::Direct(_))));
     }
 }

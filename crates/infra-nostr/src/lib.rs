@@ -27,7 +27,11 @@ const DETAIL_CHARS_MAX: usize = 200;
 pub type LoadTls = Arc<dyn Fn() -> io::Result<rustls::ClientConfig> + Send + Sync>;
 
 /// Finds the HTTP proxy for an `https:` URL.
-pub type FindProxy = Box<dyn Fn(&Url) -> Option<Url> + Send + Sync>;
+pub type FindProxy = Box<dyn Fn(&Url) -> Result<Option<Url>, UnusableProxy> + Send + Sync>;
+
+/// The user wants a proxy of a kind that this adapter cannot use.
+#[derive(Debug, Clone, Copy)]
+pub struct UnusableProxy;
 
 /// Dials relays. Until the first dial it reads no file and starts no task.
 pub struct WebSocketRelays {
@@ -39,7 +43,7 @@ pub struct WebSocketRelays {
 pub struct RelaysConfig {
     /// Whether it dials any.
     pub is_enabled: bool,
-    /// The relays that may have a private address, or lack TLS.
+    /// The relays that may have a private address, lack TLS, or be dialled past an unusable proxy.
     pub allowed: Vec<RelayUrl>,
     /// Called at the first dial.
     pub load_tls: LoadTls,

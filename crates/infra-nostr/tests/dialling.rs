@@ -59,14 +59,14 @@ fn config(allowed: &[&RelayUrl], roots: RootCertStore) -> RelaysConfig {
         is_enabled: true,
         allowed: allowed.iter().copied().cloned().collect(),
         load_tls: Arc::new(move || Ok(tls.clone())),
-        find_proxy: Box::new(|_| None),
+        find_proxy: Box::new(|_| Ok(None)),
     }
 }
 
 fn with_proxy(config: RelaysConfig, proxy: &Server) -> RelaysConfig {
     let url = format!("http://aoi:word@127.0.0.1:{}", proxy.port());
     RelaysConfig {
-        find_proxy: Box::new(move |_| Some(url.parse().expect("a URL"))),
+        find_proxy: Box::new(move |_| Ok(Some(url.parse().expect("a URL")))),
         ..config
     }
 }

@@ -56,6 +56,9 @@ pub fn warnings(place: &Place) -> Vec<CheckView> {
     if place.home.is_borrowed_by_root() {
         add(CheckName::Files, CheckResult::Warn, Finding::RootInProfile);
     }
+    if let Some((result, finding)) = https::find_bypass(&place.settings, https::read_variable) {
+        add(CheckName::Relay, result, finding);
+    }
     warnings
 }
 

@@ -3,6 +3,7 @@
 //! Owns that a node, a pairing and `doctor` use the same ones. Must never keep a node from starting
 //! because of a variable that was set for other programs.
 
+use kukuri_application::{catalogue::findings::Finding, views::CheckResult};
 use kukuri_infra_iroh::{
     https::{CertificateAuthorities, HttpsConfig, Proxy, ProxyError},
     probe,
@@ -54,8 +55,36 @@ pub(crate) fn uses_tls(settings: &Settings, proxy: Option<&Proxy>) -> bool {
 
 /// The proxy that the environment names for the node's servers.
 pub(crate) fn proxy(settings: &Settings) -> Result<Option<Proxy>, ProxyError> {
-    // A value that is no Unicode is no URL.
-    Proxy::for_servers(&servers(settings), |name| std::env::var(name).ok())
+    Proxy::for_servers(&servers(settings), read_variable)
+}
+
+/// A value that is no Unicode still says that the user wants a proxy.
+pub(crate) fn read_variable(name: &str) -> Option<String> {
+    Some(std::env::var_os(name)?.to_string_lossy().into_owned())
+}
+
+/// What goes past the proxy, if the environment names one. Only one that cannot be used is a fault.
+pub(crate) fn find_bypass(
+    settings: &Settings,
+    variable: impl Fn(&str) -> Option<String>,
+) -> Option<(CheckResult, Finding)> {
+    let (name, is_usable) = Proxy::find_variable(&variable)?;
+    let servers = servers(settings);
+    let is_proxied = matches!(Proxy::for_servers(&servers, &variable), Ok(Some(_)));
+    let finding = Finding::ProxyBypassed {
+        variable: name.to_owned(),
+        is_usable,
+        by_dht: settings.dht_enabled(),
+        by_relays: !servers.is_empty() && !is_proxied,
+        by_mailboxes: settings.network.mode != NetworkMode::Lan
+            && name.eq_ignore_ascii_case("http_proxy"),
+    };
+    let result = if is_usable {
+        CheckResult::Ok
+    } else {
+        CheckResult::Warn
+    };
+    Some((result, finding))
 }
 
 /// URLs of the configured relays, or of the public ones.
@@ -94,5 +123,43 @@ mod tests {
         let path = file.path().display();
         let expected = format!("`network.ca_file` ({path}): the file has no certificate");
         assert!(message.starts_with(&expected), "{message}");
+    }
+
+    #[test]
+    fn what_goes_past_a_proxy_is_named_in_every_mode() {
+        for (mode, variable, value, expected) in [
+            (
+                "internet",
+                "ALL_PROXY",
+                "socks5h://p:1",
+                "members, the DHT, relays. kukuri can use only",
+            ),
+            (
+                "serverless",
+                "ALL_PROXY",
+                "socks5h://p:1",
+                "members, the DHT. kukuri can use only",
+            ),
+            ("internet", "HTTPS_PROXY", "p:1", "members, the DHT$"),
+            (
+                "internet",
+                "http_proxy",
+                "p:1",
+                "members, the DHT, relays, mailbox servers$",
+            ),
+            ("lan", "http_proxy", "p:1", "members$"),
+        ] {
+            let sources = kukuri_node::config::ConfigSources {
+                flags: vec![format!("network.mode={mode}")],
+                ..Default::default()
+            };
+            let settings = kukuri_node::config::load(&sources).expect("valid");
+            assert_eq!(find_bypass(&settings, |_| None), None);
+            let found = find_bypass(&settings, |name| {
+                (name == variable).then(|| value.to_owned())
+            });
+            let (_, finding) = found.expect("a proxy is set");
+            assert!(format!("{finding}$").contains(expected), "{finding}");
+        }
     }
 }

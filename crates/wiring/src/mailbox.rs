@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use kukuri_application::mailbox::MailboxServices;
 use kukuri_infra_iroh::https::{HttpsConfig, Proxy};
-use kukuri_infra_nostr::{RelaysConfig, WebSocketRelays};
+use kukuri_infra_nostr::{RelaysConfig, UnusableProxy, WebSocketRelays};
 use kukuri_node::{Settings, config::NetworkMode};
 
 /// The adapter, and the relays to suggest. Contacts none.
@@ -31,13 +31,9 @@ pub(crate) fn relays_config(settings: &Settings, https: &HttpsConfig) -> RelaysC
             https.client_tls()
         }),
         find_proxy: Box::new(|url| {
-            // A value that is no Unicode is no URL.
-            let found = Proxy::for_servers(&[url.to_string()], |name| std::env::var(name).ok());
-            let proxy = found.unwrap_or_else(|error| {
-                tracing::warn!("{error}");
-                None
-            });
-            proxy.as_ref().map(Proxy::url)
+            let found = Proxy::for_servers(&[url.to_string()], crate::https::read_variable);
+            let proxy = found.map_err(|_| UnusableProxy)?;
+            Ok(proxy.as_ref().map(Proxy::url))
         }),
     }
 }

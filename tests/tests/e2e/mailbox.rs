@@ -85,7 +85,7 @@ async fn check_contract(program: RelayProgram) -> anyhow::Result<()> {
         is_enabled: true,
         allowed: vec![url.clone(), absent.clone()],
         load_tls: Arc::new(|| HttpsConfig::default().client_tls()),
-        find_proxy: Box::new(|_| None),
+        find_proxy: Box::new(|_| Ok(None)),
     });
     check_relays(&relays, &url, &absent, SystemClock::start().now().unix).await;
     Ok(())

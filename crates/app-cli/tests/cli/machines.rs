@@ -56,3 +56,24 @@ fn slow_a_node_under_nohup_outlasts_its_terminal() {
     assert!(json_of(&home, &["status"])["pid"].is_u64());
     node.stop().check(0, &[]);
 }
+
+#[test]
+#[ignore = "starts the program: cargo xtask test slow"]
+fn slow_the_start_the_status_and_doctor_say_what_goes_past_the_nodes_proxy() {
+    let home = in_lobby();
+    let warning = "these go past the proxy in ALL_PROXY";
+    let mut node = Running::start(
+        home.kukuri(&["up"])
+            .env("ALL_PROXY", "socks5h://aoi:hunter2@proxy.invalid"),
+    );
+    node.wait_for("Ctrl-C");
+    let status = ok(&home, &["status"]).out;
+    let doctor = says(&home, &["doctor", "--json"]).out;
+    for said in [status, doctor, node.stop().err] {
+        assert!(
+            said.contains(warning) && !said.contains("hunter2"),
+            "{said}"
+        );
+    }
+    assert!(!ok(&home, &["status"]).out.contains(warning));
+}

@@ -83,7 +83,12 @@ impl Home {
         command.args(&self.program[1..]);
         for (name, _) in std::env::vars_os() {
             let name = name.to_string_lossy().into_owned();
-            if name.starts_with("KUKURI_") || name.starts_with("DHT_") || name == "RUST_LOG" {
+            let is_proxy = name.to_uppercase().ends_with("_PROXY");
+            if is_proxy
+                || name.starts_with("KUKURI_")
+                || name.starts_with("DHT_")
+                || name == "RUST_LOG"
+            {
                 command.env_remove(name);
             }
         }

@@ -287,6 +287,19 @@ pub enum Finding {
         /// What the last attempt failed with, where that is known.
         why: Option<String>,
     },
+    /// The environment names a proxy. Name look-ups and direct connections to members always go past it.
+    ProxyBypassed {
+        /// The variable. Its value may hold a password.
+        variable: String,
+        /// Whether a node can use such a proxy.
+        is_usable: bool,
+        /// Whether the DHT goes past it.
+        by_dht: bool,
+        /// Whether relays and Pkarr relays do.
+        by_relays: bool,
+        /// Whether the relays of mailboxes do.
+        by_mailboxes: bool,
+    },
 
     /// Members are connected.
     MembersHere {

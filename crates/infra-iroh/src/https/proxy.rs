@@ -34,12 +34,7 @@ impl Proxy {
         servers: &[String],
         variable: impl Fn(&str) -> Option<String>,
     ) -> Result<Option<Self>, ProxyError> {
-        let first = |names: &[&'static str]| {
-            let mut values = names
-                .iter()
-                .filter_map(|name| Some((*name, variable(name)?)));
-            values.find(|(_, value)| !value.trim().is_empty())
-        };
+        let first = |names: &[&'static str]| first_set(names, &variable);
         let exceptions = first(&EXCEPTIONS).map(|(_, list)| list).unwrap_or_default();
         // The configuration has refused what is no URL.
         let servers = servers.iter().filter_map(|url| Url::parse(url).ok());
@@ -51,6 +46,15 @@ impl Proxy {
         let parse =
             |(variable, value): (_, String)| Self::parse(&value).ok_or(ProxyError { variable });
         found.map(parse).transpose()
+    }
+
+    /// The first variable that names a proxy for any server, and whether a node can use that.
+    pub fn find_variable(
+        variable: impl Fn(&str) -> Option<String>,
+    ) -> Option<(&'static str, bool)> {
+        let (name, value) = first_set(&[FOR_HTTPS, FOR_HTTP].concat(), &variable)?;
+        let is_off = first_set(&EXCEPTIONS, &variable).is_some_and(|(_, list)| list.trim() == "*");
+        (!is_off).then(|| (name, Self::parse(&value).is_some()))
     }
 
     fn parse(text: &str) -> Option<Self> {
@@ -71,6 +75,17 @@ impl Proxy {
     pub fn url(&self) -> Url {
         self.0.clone()
     }
+}
+
+/// The first of these variables that is not empty, with its value.
+fn first_set(
+    names: &[&'static str],
+    variable: &impl Fn(&str) -> Option<String>,
+) -> Option<(&'static str, String)> {
+    let mut values = names
+        .iter()
+        .filter_map(|name| Some((*name, variable(name)?)));
+    values.find(|(_, value)| !value.trim().is_empty())
 }
 
 /// Whether the server is on this machine, or in the list of `NO_PROXY`.

@@ -37,6 +37,10 @@ fn every<T: DeserializeOwned + Debug>() -> Vec<T> {
     fields["host"] = json!("one.example");
     fields["error"] = json!({ "kind": "silent" });
     fields["file_system"] = json!("nfs");
+    fields["variable"] = json!("ALL_PROXY");
+    for flag in ["is_usable", "by_dht", "by_relays", "by_mailboxes"] {
+        fields[flag] = json!(true);
+    }
     fields["pause"] = json!("restored");
     fields["people"] = json!(["ken"]);
     let example = |kind: &str| {

@@ -91,6 +91,42 @@ impl Finding {
                 "the profile belongs to another user, who cannot open the files that root makes in it; use sudo -u USER",
                 "このプロファイルはほかのユーザーのもので、root が作ったファイルをそのユーザーは開けません。sudo -u USER を使ってください"
             ),
+            Finding::ProxyBypassed {
+                variable,
+                is_usable,
+                by_dht,
+                by_relays,
+                by_mailboxes,
+            } => {
+                let mut words = words!(
+                    "these go past the proxy in {variable}: name look-ups, direct connections to members",
+                    "{variable} のプロキシを通らない通信: 名前解決、メンバーとの直接接続"
+                );
+                let parts = [
+                    (*by_dht, ", the DHT", "、DHT"),
+                    (*by_relays, ", relays", "、リレー"),
+                    (
+                        *by_mailboxes,
+                        ", mailbox servers",
+                        "、メールボックスのサーバー",
+                    ),
+                    (
+                        !is_usable,
+                        ". kukuri can use only an HTTP proxy",
+                        "。kukuri が使えるのは HTTP プロキシだけです",
+                    ),
+                    (
+                        !is_usable && !by_mailboxes,
+                        ", and contacts no mailbox server unless NO_PROXY or mailbox.allow names it",
+                        "。メールボックスのサーバーには、NO_PROXY か mailbox.allow にある場合だけ接続します",
+                    ),
+                ];
+                for (_, en, ja) in parts.into_iter().filter(|(applies, ..)| *applies) {
+                    words.en += en;
+                    words.ja += ja;
+                }
+                words
+            }
             Finding::BackupsOn { folder } => words!(
                 "automatic backups go to {folder}",
                 "自動バックアップの保存先は {folder} です"
