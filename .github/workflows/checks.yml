@@ -21,6 +21,7 @@ jobs:
       matrix:
         os: [ubuntu-24.04, windows-2025, macos-15]
     runs-on: ${{ matrix.os }}
+    timeout-minutes: 180
     # A system blocks the release only once its tests have passed here.
     continue-on-error: ${{ matrix.os != 'ubuntu-24.04' }}
     steps:
@@ -28,6 +29,9 @@ jobs:
       - uses: actions/setup-node@v4
         with:
           node-version: 22
+      # Without WebKitGTK, the checks would leave the desktop app out.
+      - if: runner.os == 'Linux'
+        run: sudo apt-get update && sudo apt-get install -y --no-install-recommends pkg-config libwebkit2gtk-4.1-dev
       - run: rustup toolchain install ${{ env.RUSTUP_TOOLCHAIN }} --component clippy,rustfmt
       - run: cargo xtask test --full lint ordinary slow
 
@@ -38,6 +42,7 @@ jobs:
       matrix:
         os: [ubuntu-24.04, ubuntu-24.04-arm]
     runs-on: ${{ matrix.os }}
+    timeout-minutes: 120
     continue-on-error: ${{ matrix.os != 'ubuntu-24.04' }}
     steps:
       - uses: actions/checkout@v4
@@ -50,6 +55,7 @@ jobs:
       matrix:
         group: [bundle, windows-bundle, arm-bundle]
     runs-on: ubuntu-24.04
+    timeout-minutes: 240
     # Packages need a system as new as the one that built them. Their trial needs namespaces.
     container:
       image: rust:1.95-bookworm
@@ -69,6 +75,7 @@ jobs:
   release:
     needs: [test, image, packages]
     runs-on: ubuntu-24.04
+    timeout-minutes: 15
     permissions:
       contents: write
     steps:

@@ -26,6 +26,7 @@ jobs:
   build:
     if: vars.SITE_REPOSITORY != ''
     runs-on: ubuntu-24.04
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-node@v4
@@ -43,6 +44,7 @@ jobs:
   publish:
     needs: build
     runs-on: ubuntu-24.04
+    timeout-minutes: 15
     environment: site
     steps:
       - uses: actions/checkout@v4

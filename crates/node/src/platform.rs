@@ -165,12 +165,24 @@ pub async fn output_gone() {
 #[cfg(unix)]
 async fn is_reader_gone(output: impl std::os::fd::AsFd) -> bool {
     use tokio::{io::Interest, net::unix::pipe::Sender};
-    let output = output.as_fd().try_clone_to_owned();
-    // Its mode stays as it is: others write to the same pipe. Files cannot be waited for.
-    match output.and_then(Sender::from_owned_fd_unchecked) {
-        Ok(output) => output.ready(Interest::ERROR).await.is_ok(),
-        Err(_) => false,
-    }
+    let closed = async {
+        let output = std::fs::File::from(output.as_fd().try_clone_to_owned()?);
+        if output.metadata()?.is_file() {
+            return Ok(false);
+        }
+        // Its mode stays as it is: others write to the same pipe.
+        let output = Sender::from_file_unchecked(output)?;
+        loop {
+            // epoll reports an error, and kqueue the end of writing.
+            let ready = output.ready(Interest::WRITABLE | Interest::ERROR).await?;
+            if ready.is_error() || ready.is_write_closed() {
+                return std::io::Result::Ok(true);
+            }
+            // This error clears the readiness, so that the next round waits.
+            let _ = output.try_io::<()>(|| Err(std::io::ErrorKind::WouldBlock.into()));
+        }
+    };
+    closed.await.unwrap_or(false)
 }
 
 /// Makes the console the standard input, if the process has one.

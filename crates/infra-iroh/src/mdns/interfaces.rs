@@ -168,6 +168,7 @@ pub(crate) struct Lane {
     pub(crate) way: Way,
     socket: UdpSocket,
     group: SocketAddr,
+    is_bound_to_group: bool,
 }
 
 impl Lane {
@@ -185,7 +186,13 @@ impl Lane {
             Way::V4(_) => SocketAddr::from((GROUP_V4, port)),
             Way::V6(index) => SocketAddrV6::new(GROUP_V6, port, 0, index).into(),
         };
-        Ok(Self { way, socket, group })
+        let is_bound_to_group = socket.local_addr()?.ip().is_multicast();
+        Ok(Self {
+            way,
+            socket,
+            group,
+            is_bound_to_group,
+        })
     }
 
     /// Sends to everybody on the link.
@@ -216,7 +223,15 @@ impl Lane {
     }
 
     /// Whether a packet came over this interface: not every system keeps the sockets apart.
-    pub(crate) fn is_from_here(&self, from: &SocketAddr) -> bool {
+    pub(crate) fn is_from_here(&self, lan: &LanInterface, from: &SocketAddr) -> bool {
+        let is_link_local = match from.ip() {
+            IpAddr::V4(ip) => ip.is_link_local(),
+            IpAddr::V6(ip) => ip.is_unicast_link_local(),
+        };
+        // Any other socket also takes packets from beyond the link (RFC 6762, 11).
+        if !self.is_bound_to_group && !is_link_local && !lan.has_route_to(from.ip()) {
+            return false;
+        }
         match (self.way, from) {
             (Way::V6(index), SocketAddr::V6(from)) => {
                 from.scope_id() == 0 || from.scope_id() == index
@@ -267,9 +282,31 @@ fn open(domain: Domain) -> io::Result<Socket> {
 }
 
 /// Bound to the group, a socket takes nothing that was sent to this machine alone, and so nothing
-/// from beyond the link. Not every system allows that.
+/// from beyond the link. Only Linux can also send from it: macOS would name the group as the sender.
 fn bind(socket: &Socket, group: SocketAddr, any: SocketAddr) -> io::Result<()> {
-    socket
-        .bind(&group.into())
-        .or_else(|_refused| socket.bind(&any.into()))
+    if cfg!(target_os = "linux") && socket.bind(&group.into()).is_ok() {
+        return Ok(());
+    }
+    socket.bind(&any.into())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[tokio::test]
+    async fn a_socket_that_is_not_bound_to_the_group_hears_only_its_link() {
+        let mut all = State::new().await.interfaces.into_values();
+        let loopback = all.find(|it| it.addrs().any(|net| net.addr() == Ipv4Addr::LOCALHOST));
+        let lan = lan(loopback.expect("a loopback interface"), &[]);
+        let lane = Lane {
+            way: Way::V4(Ipv4Addr::LOCALHOST),
+            socket: UdpSocket::bind("127.0.0.1:0").await.expect("a port"),
+            group: (GROUP_V4, MDNS_PORT).into(),
+            is_bound_to_group: false,
+        };
+        let is_heard = |ip: [u8; 4]| lane.is_from_here(&lan, &(ip, MDNS_PORT).into());
+        assert!(is_heard([127, 0, 0, 2]));
+        assert!(!is_heard([203, 0, 113, 9]));
+    }
 }

@@ -402,7 +402,7 @@ impl Service {
         let now = Instant::now();
         let local = self.mdns.0.local;
         let link = &mut self.links[at];
-        if !link.lanes[lane].lane.is_from_here(&from) {
+        if !link.lanes[lane].lane.is_from_here(&link.lan, &from) {
             return;
         }
         let Heard {
