@@ -480,6 +480,12 @@ const IMPORT_EXAMPLES: AfterHelp = AfterHelp(&[
          すべての行を確かめてから書き始める。同じ値がすでにあるキーには書かない。Ctrl-C の後は、\n\
          同じコマンドをもう一度実行すると残りを書く。",
     ),
+    Text(
+        "kukuri knows the output of 'consul kv export' and 'etcdctl get -w json', and decodes its base64.\n\
+         Flags and leases are left out, so these values do not expire.",
+        "'consul kv export' と 'etcdctl get -w json' の出力は、形式を見分けて Base64 を元に戻す。\n\
+         フラグとリースは引き継がないので、値に期限は付かない。",
+    ),
     Examples(&[
         "kukuri topic join lobby",
         "kukuri kv import lobby values.jsonl",

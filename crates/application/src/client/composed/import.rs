@@ -2,6 +2,7 @@
 //!
 //! Owns the batches in which they are written. Must never write anything of a file that has a wrong line.
 
+mod foreign;
 mod lines;
 mod object;
 mod time;
@@ -60,7 +61,8 @@ impl Client {
 }
 
 impl Import {
-    /// Reads JSON lines, an array of them, or a plain object. `name` stands for the input in a failure.
+    /// Reads JSON lines, an array of them, a plain object, or an export of Consul or etcd. `name` stands for the
+    /// input in a failure.
     ///
     /// # Errors
     /// [`Code::Usage`], with the wrong lines in `language` as its details.

@@ -13,7 +13,7 @@ use kukuri_domain::{
 use serde::Deserialize;
 use serde_json::Value;
 
-use super::{object, parse_time};
+use super::{foreign, object, parse_time};
 use crate::{
     Code, Failure,
     catalogue::{Language, Words, failure::not_text_in},
@@ -77,7 +77,7 @@ impl Line {
 
 /// What is looked at of a line. Exported lines hold more, which does not matter here.
 #[derive(Debug, Deserialize)]
-struct Form {
+pub(super) struct Form {
     key: EntryKey,
     #[serde(default)]
     value: Option<String>,
@@ -91,7 +91,7 @@ struct Form {
 }
 
 impl Form {
-    fn new(
+    pub(super) fn new(
         key: String,
         value: Option<String>,
         value_base64: Option<String>,
@@ -164,11 +164,18 @@ impl Reading {
             (Some(b'['), Ok(text)) => {
                 let items =
                     serde_json::from_str(text).map_err(|error| not_an_array(name, &error))?;
-                self.take_items(items, |item| Form::deserialize(item).map_err(untranslated));
+                self.take_items(items, |item| {
+                    foreign::read_item(item)
+                        .unwrap_or_else(|| Form::deserialize(item).map_err(untranslated))
+                });
             }
             (Some(b'{'), Ok(text)) => {
                 match object::read(text).map_err(|error| not_an_object(name, &error))? {
-                    Some(fields) => self.take_fields(fields),
+                    Some(fields) => match foreign::find_etcd_items(&fields) {
+                        Some(Ok(items)) => self.take_items(items, foreign::read_etcd_item),
+                        Some(Err(why)) => self.take(untranslated("kvs"), Err(why)),
+                        None => self.take_fields(fields),
+                    },
                     None => self.take_lines(bytes),
                 }
             }
@@ -258,6 +265,11 @@ impl Reading {
 }
 
 fn parsed(line: &str) -> Result<Form, Words> {
+    if let Ok(item) = serde_json::from_str(line)
+        && let Some(form) = foreign::read_item(&item)
+    {
+        return form;
+    }
     serde_json::from_str(line).map_err(|error| {
         // Each line is read by itself: to the reader all are the first.
         untranslated(error.to_string().replace(" at line 1 column", ", column"))
@@ -473,5 +485,50 @@ mod tests {
         }
         assert_eq!(ttl(9_500), None);
         assert_eq!(ttl(20_000), None);
+    }
+
+    const ETCD_ITEMS: &str = r#"[{"key":"ZGIvcG9ydA==","create_revision":2,"mod_revision":2,"version":1,"value":"NTQzMg=="},
+        {"key":"ZGIv","create_revision":"3","mod_revision":"3"}]"#;
+
+    #[test]
+    fn consul_and_etcd_are_known_by_their_form() {
+        let expected = lines(r#"{"db/port":5432,"db/":""}"#).expect("plain");
+        let consul = r#"{"key":"db/port","flags":0,"value":"NTQzMg=="}
+            {"key":"db/","flags":42,"value":""}"#;
+        for text in [
+            consul,
+            &format!("[{}]", consul.replace('\n', ",")),
+            r#"[{"Key":"db/port","Value":"NTQzMg==","ModifyIndex":7},{"Key":"db/","Value":null,"ModifyIndex":8}]"#,
+            &format!(r#"{{"header":{{"cluster_id":1}},"kvs":{ETCD_ITEMS},"count":2}}"#),
+            ETCD_ITEMS,
+        ] {
+            assert_eq!(lines(text).expect(text), expected, "{text}");
+        }
+        assert!(
+            lines(r#"{"header":{"cluster_id":1}}"#)
+                .expect("no keys")
+                .is_empty()
+        );
+        assert_eq!(
+            lines(r#"{"header":"a","kvs":[1]}"#).expect("plain").len(),
+            2
+        );
+    }
+
+    #[test]
+    fn a_part_of_their_form_is_refused() {
+        for text in [
+            r#"{"key":"a","flags":0,"value":"no base64"}"#,
+            r#"{"key":"a","flags":0,"value":"1234","note":"mine"}"#,
+            r#"{"key":"YQ==","mod_revision":2,"value":"MQ=="}"#,
+            r#"{"kvs":[{"key":"YQ==","value":"MQ=="}]}"#,
+            r#"{"kvs":[{"key":"YQ==","mod_revision":2}]}"#,
+            &format!(r#"{{"kvs":{ETCD_ITEMS},"mine":1}}"#),
+        ] {
+            assert!(
+                lines(text).expect_err(text).details[0].contains("etcd"),
+                "{text}"
+            );
+        }
     }
 }

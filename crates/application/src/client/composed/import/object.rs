@@ -10,8 +10,8 @@ use serde::{
 };
 use serde_json::value::RawValue;
 
-/// An object with one of these fields is an entry.
-const ENTRY_FIELDS: [&str; 3] = ["key", "value", "value_base64"];
+/// An object with one of these fields is an entry. The last is Consul's.
+const ENTRY_FIELDS: [&str; 4] = ["key", "value", "value_base64", "ModifyIndex"];
 
 /// The keys and values of a text that is one plain object; `None` for any other.
 ///

@@ -1,0 +1,110 @@
+//! The exports of Consul and etcd, which look like kukuri's own but hold base64.
+//!
+//! Must never guess: an object that has only a part of their form is refused.
+
+use data_encoding::BASE64;
+use kukuri_domain::words;
+use serde_json::Value;
+
+use super::lines::Form;
+use crate::catalogue::Words;
+
+/// The fields of an item of `consul kv export`.
+const CONSUL_FIELDS: [&str; 5] = ["key", "flags", "value", "namespace", "partition"];
+
+/// The fields of `etcdctl get -w json`.
+const ETCD_FIELDS: [&str; 4] = ["header", "kvs", "count", "more"];
+
+/// Reads an item of Consul or etcd; `None` for any other.
+pub(super) fn read_item(item: &Value) -> Option<Result<Form, Words>> {
+    let fields = item.as_object()?;
+    let has = |name: &str| fields.contains_key(name);
+    let is_consuls = item["flags"].is_u64()
+        && has("value")
+        && fields.keys().all(|it| CONSUL_FIELDS.contains(&it.as_str()));
+    let read_consul = |key: &Value, value| Some(to_form(key.as_str()?.to_owned(), value));
+    if has("value_base64") {
+        None
+    } else if has("create_revision") && has("mod_revision") {
+        Some(read_etcd_item(item))
+    } else if is_consuls {
+        read_consul(&item["key"], &item["value"])
+    } else if has("ModifyIndex") && has("Value") {
+        // The answer of its HTTP API.
+        read_consul(&item["Key"], &item["Value"])
+    } else {
+        let is_marked = ["flags", "create_revision", "mod_revision"]
+            .into_iter()
+            .any(has);
+        let is_unclear = is_marked && decode(&item["value"]).is_some_and(|it| !it.is_empty());
+        is_unclear.then(|| Err(ambiguous()))
+    }
+}
+
+/// The items of an answer of etcd; `None` for a plain object.
+pub(super) fn find_etcd_items(fields: &[(String, String)]) -> Option<Result<Vec<Value>, Words>> {
+    let field = |name: &str| {
+        let found = fields.iter().find(|(key, _)| key == name);
+        // A text that is no JSON is not etcd's.
+        found
+            .and_then(|(_, json)| serde_json::from_str(json).ok())
+            .unwrap_or(Value::Null)
+    };
+    let has_header = field("header").get("cluster_id").is_some();
+    let items = match field("kvs") {
+        Value::Array(items) => items,
+        _ => Vec::new(),
+    };
+    let any_has = |name| items.iter().any(|item| item.get(name).is_some());
+    if !has_header && !any_has("key") {
+        return None;
+    }
+    let has_others = fields
+        .iter()
+        .any(|(key, _)| !ETCD_FIELDS.contains(&key.as_str()));
+    Some(if has_others || !(has_header || any_has("mod_revision")) {
+        Err(ambiguous())
+    } else if !items.is_empty() && !any_has("value") {
+        Err(words!(
+            "it has only keys; export from etcd without --keys-only",
+            "キーしかありません。--keys-only を付けずに etcd から書き出してください"
+        ))
+    } else {
+        Ok(items)
+    })
+}
+
+pub(super) fn read_etcd_item(item: &Value) -> Result<Form, Words> {
+    let key = decode(&item["key"]).ok_or_else(ambiguous)?;
+    let key = String::from_utf8(key).map_err(|_| {
+        words!(
+            "etcd's 'key' is not the base64 of a text",
+            "etcd の 'key' がテキストの Base64 ではありません"
+        )
+    })?;
+    to_form(key, &item["value"])
+}
+
+fn to_form(key: String, value: &Value) -> Result<Form, Words> {
+    // Both leave an empty value out, or write `null`.
+    if !value.is_null() && decode(value).is_none() {
+        return Err(ambiguous());
+    }
+    Form::new(
+        key,
+        None,
+        Some(value.as_str().unwrap_or_default().to_owned()),
+    )
+}
+
+/// `None` unless it is a string in base64.
+fn decode(value: &Value) -> Option<Vec<u8>> {
+    BASE64.decode(value.as_str()?.as_bytes()).ok()
+}
+
+fn ambiguous() -> Words {
+    words!(
+        "it is partly like an export of Consul or etcd, whose values are base64; import that unchanged, or keep only 'key', and 'value' or 'value_base64'",
+        "Consul や etcd の書き出し（値は Base64）と一部だけ一致します。書き出したまま読み込むか、'key' と、'value' か 'value_base64' だけを残してください"
+    )
+}
