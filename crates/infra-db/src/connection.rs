@@ -14,6 +14,8 @@ use std::{
 
 use rusqlite::{Connection, OpenFlags, config::DbConfig};
 
+use crate::error::is_unwritable;
+
 /// How long a lock of another process (a backup, a curious user's `sqlite3`) is waited for.
 const BUSY_TIMEOUT: Duration = Duration::from_secs(5);
 
@@ -180,11 +182,42 @@ pub(crate) fn empty_log(conn: &Connection) -> rusqlite::Result<bool> {
 /// One of the connections that read. `is_immutable` opens a file on a medium where SQLite cannot keep
 /// its locks.
 pub(crate) fn reader(path: &Path, is_immutable: bool) -> rusqlite::Result<Connection> {
+    open_reader(path, is_immutable.then_some("immutable=1"))
+}
+
+/// A reader that also works on a full or read-only disk, where SQLite cannot write its index of the log. It keeps
+/// that index in memory then, and so still sees what only the log has.
+pub(crate) fn reader_on_any_disk(path: &Path) -> rusqlite::Result<Connection> {
+    let checked =
+        |conn: Connection| crate::sql::integer(&conn, "PRAGMA user_version").map(|_| conn);
+    match reader(path, false).and_then(checked) {
+        Err(error) if is_unwritable(&error) => {}
+        opened => return opened,
+    }
+    if beside(path, "-shm").exists() && beside(path, "-wal").exists() {
+        return open_reader(path, Some("readonly_shm=1"));
+    }
+    // A writer would have both files, so the rest needs no locks.
+    if !has_log(path) {
+        return reader(path, true);
+    }
+    let without_locks = if cfg!(windows) {
+        "vfs=win32-none"
+    } else {
+        "vfs=unix-none"
+    };
+    let conn = open_reader(path, Some(without_locks))?;
+    conn.set_db_config(DbConfig::SQLITE_DBCONFIG_NO_CKPT_ON_CLOSE, true)?;
+    conn.pragma_update(None, "locking_mode", "EXCLUSIVE")?;
+    Ok(conn)
+}
+
+fn open_reader(path: &Path, parameter: Option<&str>) -> rusqlite::Result<Connection> {
     // One thread at a time has it.
     let flags = OpenFlags::SQLITE_OPEN_READ_ONLY | OpenFlags::SQLITE_OPEN_NO_MUTEX;
-    let conn = if is_immutable {
+    let conn = if let Some(parameter) = parameter {
         let flags = flags | OpenFlags::SQLITE_OPEN_URI;
-        Connection::open_with_flags(immutable_uri(path), flags)?
+        Connection::open_with_flags(to_uri(path, parameter), flags)?
     } else {
         Connection::open_with_flags(path, flags)?
     };
@@ -201,9 +234,8 @@ fn keep_statements(conn: &Connection) -> rusqlite::Result<()> {
     Ok(())
 }
 
-/// The only form in which SQLite can be told that nobody changes a file
-/// (https://www.sqlite.org/uri.html).
-fn immutable_uri(path: &Path) -> String {
+/// The only form in which SQLite takes a parameter (<https://www.sqlite.org/uri.html>).
+fn to_uri(path: &Path, parameter: &str) -> String {
     let mut uri = String::from("file:");
     for byte in path.as_os_str().as_encoded_bytes() {
         if byte.is_ascii_alphanumeric() {
@@ -212,8 +244,7 @@ fn immutable_uri(path: &Path) -> String {
             write!(uri, "%{byte:02X}").expect("a text takes all that is written")
         }
     }
-    uri.push_str("?immutable=1");
-    uri
+    format!("{uri}?{parameter}")
 }
 
 #[cfg(test)]

@@ -22,6 +22,7 @@ use kukuri_ports::{
     FileChange, FileRecord, FileUse, FileUseQuery, GroupSecret, SecretBytes, StoreError,
 };
 use rusqlite::Connection;
+use tempfile::TempDir;
 
 use crate::{
     connection::{self, beside},
@@ -54,6 +55,8 @@ pub struct DatabaseCopy {
     pub(crate) path: PathBuf,
     /// Locked, so that nobody takes the copy for one that a crash left.
     _held: File,
+    /// Its folder, if the profile's disk did not take it.
+    spare_folder: Option<TempDir>,
 }
 
 impl DatabaseCopy {
@@ -70,9 +73,27 @@ impl DatabaseCopy {
         go_on: &(dyn Fn(u64, u64) -> bool + Sync),
     ) -> Result<(Self, Vec<CopiedSecrets>), StoreError> {
         connection::check_readable(path).map_err(file_error)?;
-        let conn = connection::reader(path, false).map_err(sqlite_error)?;
+        let error = match Self::make_beside(path, path, key, go_on) {
+            Err(error @ (StoreError::DiskFull(_) | StoreError::ReadOnly(_))) => error,
+            made => return made,
+        };
+        // Without another place, the profile's disk is what the user has to hear of.
+        let folder = make_spare_folder().map_err(|_| error)?;
+        let (mut copy, secrets) =
+            Self::make_beside(path, &folder.path().join("kukuri.db"), key, go_on)?;
+        copy.spare_folder = Some(folder);
+        Ok((copy, secrets))
+    }
+
+    fn make_beside(
+        path: &Path,
+        place: &Path,
+        key: &SecretBytes,
+        go_on: &(dyn Fn(u64, u64) -> bool + Sync),
+    ) -> Result<(Self, Vec<CopiedSecrets>), StoreError> {
+        let conn = connection::reader_on_any_disk(path).map_err(sqlite_error)?;
         let schema = migrations::check(migrations::header(&conn).map_err(sqlite_error)?)?;
-        let copy = Self::begin(path)?;
+        let copy = Self::begin(place)?;
         copy.fill(&conn, go_on)?;
         drop(conn);
         let secrets = if schema < SCHEMA_WITH_SECRETS {
@@ -97,7 +118,11 @@ impl DatabaseCopy {
             return Err(StoreError::Other(cause.into()));
         };
         file.set_len(0).map_err(file_error)?;
-        Ok(Self { path, _held: held })
+        Ok(Self {
+            path,
+            _held: held,
+            spare_folder: None,
+        })
     }
 
     fn fill(
@@ -273,6 +298,18 @@ fn hold(_copy: &File, path: &Path) -> io::Result<Option<File>> {
         Err(error) if error.raw_os_error() == Some(ERROR_SHARING_VIOLATION) => Ok(None),
         opened => opened.map(Some),
     }
+}
+
+/// A private folder in memory, unless the user names a place. The copy is plain text, and the usual folder for
+/// temporary files may be on the backup's disk.
+fn make_spare_folder() -> io::Result<TempDir> {
+    let named = std::env::var_os("SQLITE_TMPDIR").filter(|it| !it.is_empty());
+    let mut builder = tempfile::Builder::new();
+    #[cfg(unix)]
+    builder.permissions(std::os::unix::fs::PermissionsExt::from_mode(0o700));
+    builder
+        .prefix("kukuri-")
+        .tempdir_in(named.unwrap_or_else(|| "/dev/shm".into()))
 }
 
 /// How large the database is without its log.

@@ -141,7 +141,7 @@ impl Database {
             names_file: OnceLock::new(),
             record_lock: tokio::sync::Mutex::default(),
             topic_bytes_max: shown(ceiling),
-            readers: Readers::new(path, false, &[]),
+            readers: Readers::new(path, true, &[]),
             commits,
             write_access: Mutex::new(WriteAccess::Open(intake)),
             writer: tokio::sync::Mutex::new(Some(ended)),
@@ -154,13 +154,7 @@ impl Database {
         clock: Arc<dyn Clock>,
     ) -> Result<Self, StoreError> {
         connection::check_readable(path).map_err(file_error)?;
-        let readers = match checked_readers(path, false).await {
-            // A medium on which the lock files cannot be made; without a log nobody writes.
-            Err(StoreError::ReadOnly(_)) if !connection::beside(path, "-wal").exists() => {
-                checked_readers(path, true).await?
-            }
-            readers => readers?,
-        };
+        let readers = checked_readers(path).await?;
         let sets = Arc::new(SyncSets::new(clock.clone()));
         let known = sets.clone();
         readers
@@ -342,12 +336,12 @@ fn record_horizons(conn: &Connection, sets: &SyncSets) -> rusqlite::Result<()> {
 }
 
 /// Readers of a file that has the known schema, or one that can be read as that.
-async fn checked_readers(path: &Path, is_immutable: bool) -> Result<Readers, StoreError> {
-    let readers = Readers::new(path, is_immutable, &[]);
+async fn checked_readers(path: &Path) -> Result<Readers, StoreError> {
+    let readers = Readers::new(path, false, &[]);
     let found = migrations::check(readers.read(migrations::header).await?)?;
     match migrations::missing_in(found) {
         Some([]) => Ok(readers),
-        Some(missing) => Ok(Readers::new(path, is_immutable, missing)),
+        Some(missing) => Ok(Readers::new(path, false, missing)),
         None => Err(StoreError::OlderSchema {
             found,
             known: migrations::known(),

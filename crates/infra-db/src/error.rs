@@ -67,6 +67,14 @@ impl WriteError {
     }
 }
 
+/// Whether the disk is full or takes no writes.
+pub(crate) fn is_unwritable(error: &rusqlite::Error) -> bool {
+    error.sqlite_error().is_some_and(|it| {
+        it.extended_code == IOERR_SHMSIZE
+            || matches!(it.extended_code & 0xff, FULL | PERM | READONLY | CANTOPEN)
+    })
+}
+
 /// Sorts an error of the file system.
 pub(crate) fn file_error(error: io::Error) -> StoreError {
     variant_of_io(error.kind())(Box::new(error))

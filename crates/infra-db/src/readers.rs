@@ -29,8 +29,8 @@ pub(crate) struct Readers {
 
 struct File {
     path: PathBuf,
-    /// Whether it is on a medium where SQLite cannot keep its locks.
-    is_immutable: bool,
+    /// Whether this process writes to it.
+    has_writer: bool,
     /// What each connection makes for itself, as SQL.
     tables: &'static [&'static str],
     /// Connections that nobody reads with.
@@ -44,7 +44,11 @@ impl File {
         if let Some(conn) = idle {
             return Ok(conn);
         }
-        let conn = connection::reader(&self.path, self.is_immutable)?;
+        let conn = if self.has_writer {
+            connection::reader(&self.path, false)?
+        } else {
+            connection::reader_on_any_disk(&self.path)?
+        };
         for tables in self.tables {
             conn.execute_batch(tables)?;
         }
@@ -58,10 +62,10 @@ impl File {
 
 impl Readers {
     /// `tables` are temporary ones that each connection makes for itself, as SQL.
-    pub(crate) fn new(path: &Path, is_immutable: bool, tables: &'static [&'static str]) -> Self {
+    pub(crate) fn new(path: &Path, has_writer: bool, tables: &'static [&'static str]) -> Self {
         let file = File {
             path: path.to_owned(),
-            is_immutable,
+            has_writer,
             tables,
             idle: Mutex::default(),
         };

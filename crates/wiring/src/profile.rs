@@ -15,7 +15,7 @@ use std::{
 
 use async_trait::async_trait;
 use kukuri_application::{
-    catalogue::problems::BackupProblem,
+    catalogue::problems::{BackupProblem, BackupRemedy},
     keys::ProfileKeys,
     operations::Progress,
     ports::{
@@ -134,6 +134,7 @@ impl ProfileFiles for Place {
         };
         copy().map_err(|error| match error {
             StoreError::DiskFull(_) => Failure::from(BackupProblem::NoRoomForCopy).causes(&error),
+            StoreError::ReadOnly(_) => Failure::from(error).remedy(BackupRemedy::MakeRoomForCopy),
             other => other.into(),
         })
     }

@@ -397,3 +397,35 @@ fn netns_what_sudo_has_left_to_root_is_named_with_its_remedy() {
     shell("chown -R 54321 files").check(0, &[]);
     as_user(attach).check(0, &[]);
 }
+
+#[test]
+#[ignore = "needs root and network namespaces: cargo xtask test netns"]
+fn netns_a_full_or_read_only_disk_is_read_and_backed_up() {
+    let fill = "! head -c 16M /dev/zero > ballast";
+    let close = "mount -o remount,ro \"$PWD\"";
+    // After a crash, only the log has the post.
+    for (has_crashed, fault) in [
+        (false, fill),
+        (false, close),
+        (true, close),
+        (true, &format!("rm kukuri.db-shm; {close}")),
+    ] {
+        let disk = Disk::new();
+        disk.remount("size=16m");
+        let mut node = Running::start(&mut disk.join());
+        node.type_text("heron\n");
+        node.wait_for("heron");
+        if has_crashed {
+            drop(node);
+        } else {
+            node.end().check(0, &[]);
+        }
+        let script = format!(
+            "{fault}; $0 status; $0 read lobby | grep heron; $0 search heron --json | grep content
+            $0 backup ../backup --passphrase-file ../passphrase
+            $0 --home ../new restore ../backup --passphrase-file ../passphrase
+            $0 --home ../new read lobby | grep heron"
+        );
+        run(&mut disk.shell(&script), "").check(0, &[]);
+    }
+}

@@ -152,8 +152,8 @@ remedies! {
             "そのバックアップは残して、新しいファイルを指定してください";
         NameFileOrPipe => "name a file, or use a pipe", "ファイルを指定するか、パイプを使ってください";
         MakeRoomForCopy =>
-            "make room on the disk of the profile: a backup needs as much as the database for a moment",
-            "プロファイルのあるディスクに空きを作ってください。バックアップの間はデータベースと同じだけの空きが要ります";
+            "make room on the disk of the profile, or name another folder in SQLITE_TMPDIR: a backup needs an unencrypted copy of the database for a moment",
+            "プロファイルのあるディスクに空きを作るか、SQLITE_TMPDIR で別のフォルダーを指定してください。バックアップの間は、暗号化されていないデータベースの写しをそこに置きます";
         UseAnotherDisk => "name a file on another disk", "別のディスクのファイルを指定してください";
         MountDisk =>
             "connect and mount the disk, or name a folder that exists",
