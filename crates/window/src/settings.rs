@@ -5,7 +5,7 @@
 //! stands in the configuration, its comments included, and never leave half a file.
 
 use std::{
-    fs, io,
+    io,
     path::{Path, PathBuf},
 };
 
@@ -18,6 +18,7 @@ use kukuri_node::{
     Failure, Home,
     config::{self, ConfigSources, Edit, NetworkMode},
     home::is_full,
+    home::read_if_present,
     replacement::Replacement,
 };
 use serde::{Deserialize, Serialize};
@@ -135,10 +136,11 @@ impl Default for WindowSettings {
 impl WindowSettings {
     /// Reads them; those of a file that is not there, or no settings at all, are the defaults.
     pub fn read(home: &Home) -> Self {
-        let Ok(text) = fs::read_to_string(file_of(home)) else {
-            return Self::default();
-        };
-        serde_json::from_str(&text).unwrap_or_else(|error| {
+        let read = read_if_present(&file_of(home)).and_then(|bytes| match bytes {
+            Some(bytes) => Ok(serde_json::from_slice(&bytes)?),
+            None => Ok(Self::default()),
+        });
+        read.unwrap_or_else(|error| {
             tracing::warn!(%error, "desktop.json was not understood; the defaults are used");
             Self::default()
         })

@@ -1,5 +1,7 @@
 //! What a change leaves of the configuration, and what is left when it fails.
 
+use std::fs;
+
 use tempfile::TempDir;
 
 use super::*;
