@@ -115,9 +115,9 @@ function Device() {
       </div>
       {checkError === null ? null : <ErrorNotice error={checkError} />}
       <ul>
-        {checks?.checks.map((one) => (
+        {checks?.checks.map((one, at) => (
           <li
-            key={one.name}
+            key={`${one.name}-${String(at)}`}
             className="check"
             title={checkedAt === null ? undefined : fullTime(checkedAt, language)}
           >
