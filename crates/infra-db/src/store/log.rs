@@ -104,6 +104,8 @@ pub(super) const HELD: &str = "
 
 pub(super) const COUNT: &str = "SELECT events FROM topic_totals WHERE topic = ?1";
 
+const STORED_TOPICS: &str = "SELECT topic FROM topic_totals WHERE events > 0";
+
 pub(super) const UNSENT: &str = concat!(
     "
     SELECT e.*, o.sent_to, o.held_by
@@ -291,6 +293,11 @@ impl EventLog for Database {
         let count =
             move |conn: &Connection| sql::first(conn, COUNT, [topic.0], |row| number(row, 0));
         Ok(self.read(count).await?.unwrap_or(0))
+    }
+
+    async fn stored_topics(&self) -> Result<Vec<TopicId>, StoreError> {
+        self.read(|conn| sql::rows(conn, STORED_TOPICS, [], |row| row.get(0).map(TopicId)))
+            .await
     }
 
     async fn labels(&self, topic: TopicId) -> Result<Vec<SignedEvent>, StoreError> {

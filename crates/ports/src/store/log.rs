@@ -99,6 +99,12 @@ pub trait EventLog: Send + Sync {
     /// [`StoreError`].
     async fn count(&self, topic: TopicId) -> Result<u64, StoreError>;
 
+    /// The topics that hold events, joined or not, in any order.
+    ///
+    /// # Errors
+    /// [`StoreError`].
+    async fn stored_topics(&self) -> Result<Vec<TopicId>, StoreError>;
+
     /// The latest page and labels of each author in a circle topic, in any order.
     ///
     /// # Errors

@@ -44,6 +44,7 @@ where
 async fn an_empty_store_answers(store: &impl EventLog) {
     let id = EventId([9; 32]);
     assert_eq!(store.count(TOPIC).await.expect("count"), 0);
+    assert_eq!(store.stored_topics().await.expect("topics"), []);
     assert_eq!(store.newest(TOPIC, 10, None).await.expect("newest"), []);
     assert_eq!(store.get(TOPIC, vec![id]).await.expect("get"), []);
     assert_eq!(store.missing(TOPIC, vec![id]).await.expect("missing"), [id]);
@@ -180,6 +181,7 @@ async fn of_concurrent_commits_one_finds_an_event_new(store: &impl EventLog) {
         assert_eq!(commits.iter().filter(|c| c[i].is_new).count(), 1);
     }
     assert_eq!(store.count(TOPIC).await.expect("count"), 20);
+    assert_eq!(store.stored_topics().await.expect("topics"), [TOPIC]);
 }
 
 async fn the_newest_come_first_and_page(store: &impl EventLog) {

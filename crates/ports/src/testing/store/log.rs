@@ -127,6 +127,13 @@ impl EventLog for MemoryStore {
         self.read(topic, |t| t.rows.len() as u64)
     }
 
+    async fn stored_topics(&self) -> Result<Vec<TopicId>, StoreError> {
+        self.read_all(|state| {
+            let held = state.topics.iter().filter(|(_, t)| !t.rows.is_empty());
+            held.map(|(id, _)| *id).collect()
+        })
+    }
+
     async fn labels(&self, topic: TopicId) -> Result<Vec<SignedEvent>, StoreError> {
         self.read(topic, |t| {
             let rows = t.rows.values().filter(|row| row.event.circle().is_some());
