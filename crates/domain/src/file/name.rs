@@ -89,7 +89,11 @@ fn is_reserved(name: &str) -> bool {
         let number = first.strip_prefix(prefix);
         number.is_some_and(|n| n.chars().count() == 1 && n.chars().all(char::is_numeric))
     };
-    matches!(first.as_str(), "CON" | "PRN" | "AUX" | "NUL") || is_port("COM") || is_port("LPT")
+    matches!(
+        first.as_str(),
+        "CON" | "PRN" | "AUX" | "NUL" | "CONIN$" | "CONOUT$"
+    ) || is_port("COM")
+        || is_port("LPT")
 }
 
 #[cfg(test)]
@@ -115,6 +119,7 @@ mod tests {
             ("a\u{1b}[2J:b?.txt. ", "a[2J_b_.txt"),
             ("nul.txt", "_nul.txt"),
             ("COM1", "_COM1"),
+            ("conout$", "_conout$"),
             ("Comic.txt", "Comic.txt"),
         ] {
             assert_eq!(safe_name(given), safe);
