@@ -614,6 +614,12 @@ pub enum Command {
     #[command(after_help = erase::ERASE_EXAMPLES)]
     Erase(EraseArgs),
     #[command(about = pick(
+        "Save a topic as pages that any browser opens, with its files",
+        "トピックを、ブラウザーで読めるページとしてファイルごと保存する",
+    ))]
+    #[command(override_usage = export::USAGE, after_help = export::EXPORT_EXAMPLES)]
+    Export(ExportTopicsArgs),
+    #[command(about = pick(
         "Your devices: add one, list them, remove a lost one",
         "自分のデバイスを追加し、一覧にし、なくしたものを外す",
     ))]
@@ -1038,6 +1044,7 @@ mod config;
 mod devices;
 mod entries;
 mod erase;
+mod export;
 mod files;
 mod following;
 mod groups;
@@ -1062,6 +1069,7 @@ pub use config::ConfigCommand;
 pub use devices::DeviceCommand;
 pub use entries::{DeletionArgs, GetArgs, HistoryArgs, KvCommand, PageArgs, PutArgs, WatchArgs};
 pub use erase::EraseArgs;
+pub use export::ExportTopicsArgs;
 pub use files::{
     AttachArgs, AttachOption, FILE_WAIT_SECS, FileCommand, FileGetArgs, PhotoArgs, WhichFiles,
 };

@@ -13,6 +13,7 @@ pub mod devices;
 pub mod doctor;
 pub mod entries;
 pub mod erase;
+pub mod export;
 pub mod files;
 mod following;
 pub mod forwarding;

@@ -284,6 +284,7 @@ async fn run(cli: Cli) -> Result<(), Failure> {
         Command::Restore(options) => backup::restore(args, &options).await,
         Command::Rescue => commands::rescue::run(args).await,
         Command::Erase(options) => erase::run(args, &options).await,
+        Command::Export(options) => commands::export::run(args, &options).await,
         Command::Doctor { bundle, overwrite } => {
             let bundle = bundle.map(|path| Bundle { path, overwrite });
             doctor::run(args, bundle).await

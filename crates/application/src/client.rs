@@ -72,6 +72,7 @@ use crate::{
         browsers::{BrowserServices, Browsers},
         context::{Local, Running, Stored},
         files::{FileServices, Library},
+        operations::Operations,
     },
 };
 
@@ -210,6 +211,8 @@ impl Client {
         browsers: Option<BrowserServices>,
     ) -> Self {
         let stored = Stored {
+            exports: files.as_ref().and_then(|files| files.exports.clone()),
+            operations: Operations::new(None),
             browsers: browsers.map(|browsers| Arc::new(Browsers::new(browsers, clock.clone()))),
             library: files.map(|files| {
                 Arc::new(Library::new(
@@ -287,11 +290,11 @@ impl Client {
         })
     }
 
-    /// Cancels the operations of a node in this process, and waits until they have finished.
+    /// Cancels the operations in this process, and waits until they have finished.
     pub fn stop_operations(&self) -> BoxFuture<'_, ()> {
         Box::pin(async move {
-            if let Way::Local(Local::Running(node)) = &self.way {
-                node.operations.shutdown().await;
+            if let Way::Local(local) = &self.way {
+                local.stored().operations.shutdown().await;
             }
         })
     }

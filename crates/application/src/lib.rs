@@ -26,6 +26,6 @@ pub use client::Client;
 pub use kukuri_ports as ports;
 pub use kukuri_protocol as protocol;
 pub use use_cases::{
-    backup, browsers, doctor, erase, files, keys, mailbox, notices, operations, pairing, profile,
-    rescue,
+    backup, browsers, doctor, erase, export_disk, files, keys, mailbox, notices, operations,
+    pairing, profile, rescue,
 };

@@ -5,6 +5,7 @@
 pub mod browsers;
 pub mod contract_probe;
 pub mod contract_profile;
+pub mod export;
 pub mod owner_key_file;
 pub mod probe;
 pub mod profile;

@@ -27,6 +27,8 @@ pub mod doctor;
 pub(crate) mod entries;
 pub mod erase;
 pub(crate) mod erasing;
+pub(crate) mod export;
+pub mod export_disk;
 pub mod files;
 pub mod keys;
 pub(crate) mod last_copies;

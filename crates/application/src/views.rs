@@ -16,6 +16,7 @@ mod delivery;
 mod devices;
 mod discovery;
 mod entries;
+mod export;
 mod files;
 mod inbox;
 mod json;
@@ -70,6 +71,7 @@ pub use delivery::{DeliveryView, Reach, ReceiptsView, RecipientView};
 pub use devices::{DeviceKind, DeviceRemovedView, Loss, OwnDeviceView, OwnDevicesView};
 pub use discovery::ExplainView;
 pub use entries::{EntryView, Outcome};
+pub use export::ExportView;
 pub use files::{
     Availability, FileDetails, FileProgress, FileState, FileUsage, FileView, ForgottenView,
     InspectedFile, KeptFiles, MissingFiles, PersonPhoto, PhotosView, PlayableFile, SmallCopyView,

@@ -64,6 +64,15 @@ pub fn choose(language: Language) {
     IS_JAPANESE.store(language == Language::Japanese, Ordering::Relaxed);
 }
 
+/// The language that the program speaks.
+pub fn current() -> Language {
+    if is_japanese() {
+        Language::Japanese
+    } else {
+        Language::English
+    }
+}
+
 /// Whether the program speaks Japanese.
 pub fn is_japanese() -> bool {
     #[cfg(any(test, feature = "testing"))]

@@ -160,6 +160,9 @@ fn user_file(remedy: &UserFileRemedy) -> Spelling {
         },
         NameNewFile
         | NameWritableFile
+        | NameEmptyFolder
+        | NameWritableFolder
+        | MakeRoomForExport
         | MakeRoomOrNameAnother
         | CheckPipeReader
         | NameFileOnDisk => Plain,

@@ -212,7 +212,11 @@ impl Access {
         Self::offline(place, false, Some(lock)).await
     }
 
-    pub(crate) async fn read_only(place: &Place) -> Result<Self, Failure> {
+    /// A client that reads the database in this process, also beside a running node.
+    ///
+    /// # Errors
+    /// [`Failure`] if the profile is empty, or its database cannot be read.
+    pub async fn read_only(place: &Place) -> Result<Self, Failure> {
         place.home.check_links()?;
         if is_absent(&place.home.database()).is_ok_and(|is_absent| is_absent) {
             let profile = place.home.profile().to_owned();
@@ -275,6 +279,7 @@ impl Access {
         match self.held {
             Held::Remote(_) => Ok(()),
             Held::Database(database, lock) => {
+                self.client.stop_operations().await;
                 let closed = database.close().await;
                 drop(lock);
                 Ok(closed?)

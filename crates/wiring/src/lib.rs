@@ -15,6 +15,7 @@ pub mod checks;
 #[cfg(test)]
 mod codes;
 mod dht_nodes;
+mod export;
 mod https;
 pub mod keys;
 mod mailbox;

@@ -47,6 +47,7 @@ use crate::{
     archive::{BackupFiles, auto_backups},
     browsers, checks,
     dht_nodes::{self, DhtNodes},
+    export::UserDisk,
     https,
     keys::{KeySource, Opened},
     mailbox,
@@ -161,6 +162,7 @@ pub(crate) fn file_services(database: &Path, settings: &Settings) -> FileService
         store: Arc::new(Folder::new(database.parent().unwrap_or(Path::new(".")))),
         pictures: Arc::new(Codec::new()),
         settings: settings.files,
+        exports: Some(Arc::new(UserDisk)),
     }
 }
 

@@ -317,6 +317,7 @@ impl TestNode {
                     store: Arc::new(Folder::new(profile.home())),
                     pictures: Arc::new(Codec::new()),
                     settings: options.files,
+                    exports: None,
                 }),
                 file_network: Some(Arc::new(network.clone())),
                 ..Services::default()

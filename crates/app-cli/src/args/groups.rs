@@ -15,7 +15,7 @@ const GROUPS: [(&str, &str, &[&str]); 5] = [
     ]),
     ("Messages", "メッセージ", &[
         "post", "read", "inbox", "search", "thread", "edit", "delete", "react", "quote", "repost",
-        "forward", "pin", "bookmark", "note", "file",
+        "forward", "pin", "bookmark", "note", "file", "export",
     ]),
     ("Keys and values", "キーと値", &["kv", "shell"]),
     ("This device", "このデバイス", &[

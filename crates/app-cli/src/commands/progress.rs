@@ -110,7 +110,7 @@ pub(super) async fn copying<T>(
     }
 }
 
-fn line(progress: ProgressView) -> Option<String> {
+pub(super) fn line(progress: ProgressView) -> Option<String> {
     let ProgressView { step, done, total } = progress;
     let doing = match step {
         Step::Waiting | Step::Adding => return None,
@@ -122,6 +122,7 @@ fn line(progress: ProgressView) -> Option<String> {
                 all = total
             ));
         }
+        Step::Exporting => say!("exporting", "エクスポートしています"),
         Step::Copying => say!("copying the database", "データベースを写しています"),
         Step::Writing => say!("writing the backup", "バックアップを書いています"),
         Step::Checking => say!("reading the backup", "バックアップを読み返しています"),

@@ -1,5 +1,6 @@
 //! Pictures and files: what one profile does with them. The files below have the ways between members.
 
+mod export;
 mod left;
 mod locations;
 mod members;

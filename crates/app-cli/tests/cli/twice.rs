@@ -114,6 +114,7 @@ const COMMANDS: &[(First, &str)] = &[
     (Keeps, "kv why family door"),
     (Keeps, "kv import family entries.jsonl --wait 0"),
     (Keeps, "kv export family"),
+    (Keeps, "export family pages"),
     (Keeps, "kv delete family door --wait 0"),
     (Keeps, "topic founder lobby --me --yes --wait 0"),
     (Keeps, "topic page lobby --about kind --wait 0"),
@@ -181,7 +182,8 @@ const NOT_HERE: [(&str, &str); 8] = [
 ];
 
 /// The files that commands write.
-const WRITTEN: [&str; 6] = [
+const WRITTEN: [&str; 7] = [
+    "pages/index.html",
     "saved.png",
     "new.ticket",
     "copy.key",

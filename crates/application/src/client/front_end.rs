@@ -161,6 +161,7 @@ mod tests {
         let areas = [
             "backup.",
             "device.",
+            "export.",
             "pairing.",
             "operation.",
             "web.",

@@ -41,7 +41,11 @@ impl Local {
             let peer_id = provider.run(&progress).await?;
             Ok(OperationResult::Pairing { peer_id })
         };
-        let operation = node.operations.start(OperationKind::Pairing, work)?.id;
+        let operation = node
+            .stored
+            .operations
+            .start(OperationKind::Pairing, work)?
+            .id;
         Ok(PairingOffer {
             operation,
             ticket,

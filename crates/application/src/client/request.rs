@@ -1513,25 +1513,37 @@ requests! {
     "pairing.start" [Window] PairingStart { #[serde(default)] kind: Option<DeviceKind> } -> PairingOffer,
     pub fn start_pairing = local.start_pairing(kind.unwrap_or(DeviceKind::Limited));
 
+    /// Starts an export of a topic, or of all, into a new or empty folder. In any scope it holds what the person
+    /// would see. Without a node it sends no events, and `operation.list` has its progress.
+    ///
+    /// # Errors
+    /// [`Code::Refused`] for the devices' topic; [`Code::NotJoined`], [`Code::Ambiguous`]. The operation fails with
+    /// [`Code::Usage`] if the folder holds something, and with [`Code::DiskFull`] and its kin.
+    "export.start" [Window] ExportStart {
+        #[serde(default)] topic: Option<TopicRef>,
+        folder: String,
+        #[serde(default)] language: Option<Language>,
+    } -> OperationView,
+    pub fn start_export = local.start_export(topic.as_ref(), folder, language.unwrap_or(Language::English));
+
     /// The running and the last finished operations, oldest first.
     ///
     /// # Errors
-    /// [`Code::NoNode`].
+    /// [`Code::Closed`].
     "operation.list" [] OperationList -> Vec<OperationView>,
     pub fn operations = local.list_operations();
 
     /// The result of an operation; `None` while it runs.
     ///
     /// # Errors
-    /// The operation's failure, which is [`Code::Interrupted`] if it was cancelled; [`Code::NotFound`],
-    /// [`Code::NoNode`].
+    /// The operation's failure, which is [`Code::Interrupted`] if it was cancelled; [`Code::NotFound`].
     "operation.result" [Window] OperationResult { id: u32 } -> Option<OperationResult>,
     pub fn operation_result = local.get_operation_result(id);
 
     /// Asks an operation to undo what it began. It may still succeed, if it was about to.
     ///
     /// # Errors
-    /// [`Code::NotFound`], [`Code::NoNode`].
+    /// [`Code::NotFound`].
     "operation.cancel" [Window] OperationCancel { id: u32 } -> (),
     pub fn cancel_operation = local.cancel_operation(id);
 

@@ -3,6 +3,7 @@
 mod arrivals;
 mod bots;
 mod community;
+mod export;
 mod in_step;
 mod late;
 mod resending;

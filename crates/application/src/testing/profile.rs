@@ -19,6 +19,7 @@ use tokio::{runtime::Handle, task::JoinSet};
 use super::{
     book::MemoryBook,
     clock::TokioClock,
+    export::MemoryDisk,
     files::{FakePictures, MemoryFiles},
     lock,
     network::Hub,
@@ -104,6 +105,8 @@ pub struct FakeProfile {
     pub browsers: Option<BrowserServices>,
     /// How its next node reaches the relays of mailboxes.
     pub mailbox: Option<MailboxServices>,
+    /// Where its exports go.
+    pub exports: MemoryDisk,
     folder: Arc<Mutex<Folder>>,
     backup_disk: Arc<Mutex<BackupDisk>>,
 }
@@ -196,6 +199,7 @@ impl Default for FakeProfile {
             limit_bytes_least: Settings::default().limit_bytes_least,
             browsers: None,
             mailbox: None,
+            exports: MemoryDisk::default(),
         }
     }
 }
@@ -227,6 +231,7 @@ impl FakeProfile {
             limit_bytes_least: self.limit_bytes_least,
             browsers: None,
             mailbox: self.mailbox.clone(),
+            exports: MemoryDisk::default(),
             clock: self.clock.clone(),
             folder: Arc::new(Mutex::new(folder)),
             backup_disk: Arc::new(Mutex::new(lock(&self.backup_disk).fork())),
@@ -295,6 +300,7 @@ impl FakeProfile {
             store: self.files(),
             pictures: Arc::new(FakePictures),
             settings: self.file_settings,
+            exports: Some(Arc::new(self.exports.clone())),
         }
     }
 

@@ -30,6 +30,7 @@ use crate::{
         devices::Devices,
         doctor::Doctor,
         erasing::Eraser,
+        export_disk::ExportDisk,
         files::{FileServices, Files, Library},
         mailbox::{MailboxServices, Mailboxes},
         operations::Operations,
@@ -111,7 +112,6 @@ pub(crate) struct Running {
     pub(crate) talks: Talks,
     pub(crate) recovery: Recovery,
     pub(crate) confirmations: Confirmations,
-    pub(crate) operations: Operations,
     pub(crate) backups: Option<Schedule>,
     pub(crate) files: Option<Arc<Files>>,
     pub(crate) services: Services,
@@ -125,6 +125,8 @@ pub(crate) struct Stored {
     pub(crate) profile: Profile,
     pub(crate) library: Option<Arc<Library>>,
     pub(crate) browsers: Option<Arc<Browsers>>,
+    pub(crate) exports: Option<Arc<dyn ExportDisk>>,
+    pub(crate) operations: Operations,
     /// The engine of a running node, which has the circles at hand.
     pub(crate) engine: Option<Engine>,
     /// The mailboxes of a running node, which know what the relays have.
@@ -265,6 +267,8 @@ impl Running {
             files,
             backups,
             stored: Stored {
+                exports: services.files.as_ref().and_then(|it| it.exports.clone()),
+                operations: Operations::new(Some(engine.clone())),
                 library,
                 browsers,
                 store: ports.store.clone(),
@@ -276,7 +280,6 @@ impl Running {
                 safety_words: Default::default(),
                 founded_names: Default::default(),
             },
-            operations: Operations::new(engine.clone()),
             engine,
             network: ports.network.clone(),
             sources: ports.sources.clone(),

@@ -56,7 +56,7 @@ use crate::{
     Failure,
     engine::{Engine, EventFilter, Ports, TopicHandle, reserve::DiskReserve},
     ports::{FileKey, FileNetwork, FileStore, Metering, Pictures},
-    use_cases::preferences::Reader,
+    use_cases::{export_disk::ExportDisk, preferences::Reader},
     views::{Availability, FileProgress, Standing, TopicEvent},
 };
 use holders::Holders;
@@ -97,6 +97,8 @@ pub struct FileServices {
     pub pictures: Arc<dyn Pictures>,
     /// What the user has set.
     pub settings: FileSettings,
+    /// Where exports go, if this profile can make any.
+    pub exports: Option<Arc<dyn ExportDisk>>,
 }
 
 impl FileServices {

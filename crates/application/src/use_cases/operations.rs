@@ -1,4 +1,4 @@
-//! The long operations of a node: a request starts one, events report its progress, and further
+//! The long operations of a profile: a request starts one, events report its progress, and further
 //! requests cancel it or fetch its result.
 //!
 //! Owns their tasks. Must never abort one: a cancelled operation first undoes what it began.
@@ -32,7 +32,8 @@ const REPORT_EVERY: Duration = Duration::from_millis(200);
 
 /// The running and the last finished operations.
 pub(crate) struct Operations {
-    engine: Engine,
+    /// Without a node there are no events, and the caller asks for the progress.
+    engine: Option<Engine>,
     table: Mutex<Table>,
 }
 
@@ -51,7 +52,7 @@ struct Operation {
 }
 
 impl Operations {
-    pub(crate) fn new(engine: Engine) -> Self {
+    pub(crate) fn new(engine: Option<Engine>) -> Self {
         let table = Mutex::default();
         Self { engine, table }
     }
@@ -71,6 +72,7 @@ impl Operations {
             match kind {
                 OperationKind::Backup => return Err(OperationProblem::BackupRuns.into()),
                 OperationKind::Pairing => other.progress.cancel(),
+                OperationKind::Export => {}
             }
         }
         table.prune();
@@ -145,12 +147,14 @@ impl Operation {
     async fn run(
         self: Arc<Self>,
         work: impl Future<Output = Result<OperationResult, Failure>>,
-        engine: Engine,
+        engine: Option<Engine>,
     ) {
         let notify = || {
             let operation = self.view();
             let event = TopicEvent::Operation { operation };
-            engine.broadcast(NodeEvent::without_topic(event));
+            if let Some(engine) = &engine {
+                engine.broadcast(NodeEvent::without_topic(event));
+            }
         };
         let mut changes = self.progress.watch();
         let mut work = pin!(work);

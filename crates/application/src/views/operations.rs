@@ -3,7 +3,7 @@
 use kukuri_domain::{PeerId, UnixMs};
 use serde::{Deserialize, Serialize};
 
-use super::{BackupView, json};
+use super::{BackupView, ExportView, json};
 
 /// A long operation of a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -28,6 +28,8 @@ pub enum OperationKind {
     Backup,
     /// It adds a device.
     Pairing,
+    /// It exports topics.
+    Export,
 }
 
 /// How far an operation is.
@@ -36,7 +38,7 @@ pub enum OperationKind {
 pub struct ProgressView {
     /// The current step.
     pub step: Step,
-    /// The bytes or topics of this step that are done.
+    /// The bytes, topics or messages of this step that are done.
     #[cfg_attr(feature = "typescript", ts(type = "number"))]
     pub done: u64,
     /// How many the step has.
@@ -52,7 +54,7 @@ impl ProgressView {
     }
 }
 
-/// A step of a backup, a restore or a pairing.
+/// A step of a backup, a restore, a pairing or an export.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
@@ -72,6 +74,8 @@ pub enum Step {
     Adding,
     /// Waiting until a new device has the topics.
     Topics,
+    /// Writing the messages of an export, with their files.
+    Exporting,
 }
 
 /// The result of an operation that succeeded.
@@ -88,6 +92,11 @@ pub enum OperationResult {
     Pairing {
         /// Its endpoint.
         peer_id: PeerId,
+    },
+    /// The export is complete, and on the disk.
+    Export {
+        /// What it holds.
+        export: ExportView,
     },
 }
 

@@ -48,6 +48,9 @@ pub(crate) enum ConnectionRequest {
         /// Whether it knows `unknown_to`. Released clients fail on it too.
         #[serde(default)]
         losses: bool,
+        /// Whether it knows operations of the kind `export`. Released clients fail on them too.
+        #[serde(default)]
+        exports: bool,
     },
     Unsubscribe {
         subscription: u64,

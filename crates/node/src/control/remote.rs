@@ -183,6 +183,7 @@ impl RemoteNode for Remote {
             operations: true,
             files: true,
             losses: true,
+            exports: true,
         };
         let answer = self.shared.ask(&request, scope, Some(subscriber)).await?;
         let Subscribed { subscription } = parse_answer(answer)?;

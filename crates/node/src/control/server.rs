@@ -10,7 +10,7 @@ use futures_util::StreamExt as _;
 use interprocess::local_socket::tokio::{Listener, Stream, prelude::*};
 use kukuri_application::{
     catalogue::problems::NodeProblem,
-    views::{NamedTopic, NodeEvent, TopicEvent},
+    views::{NamedTopic, NodeEvent, OperationKind, TopicEvent},
 };
 use kukuri_domain::TopicRef;
 use serde_json::{Value, json};
@@ -270,11 +270,13 @@ impl Connection {
                     operations,
                     files,
                     losses,
+                    exports,
                 } => {
                     let known = Known {
                         operations,
                         files,
                         losses,
+                        exports,
                     };
                     let subscribed = self.subscribe(&client, topic, known).await;
                     subscribed.map(|named| json!(named))
@@ -347,11 +349,15 @@ struct Known {
     operations: bool,
     files: bool,
     losses: bool,
+    exports: bool,
 }
 
 impl Known {
     fn has(self, event: &TopicEvent) -> bool {
         match event {
+            TopicEvent::Operation { operation } if operation.kind == OperationKind::Export => {
+                self.exports
+            }
             TopicEvent::Operation { .. } => self.operations,
             TopicEvent::File { .. } => self.files,
             TopicEvent::UnknownTo { .. } => self.losses,
@@ -410,8 +416,28 @@ mod tests {
                 operations: true,
                 files: true,
                 losses,
+                exports: true,
             };
             assert_eq!(known.has(&event), losses);
+        }
+    }
+
+    #[test]
+    fn only_a_client_that_asks_hears_of_an_export() {
+        let operation = kukuri_application::views::OperationView {
+            id: 1,
+            kind: OperationKind::Export,
+            progress: Default::default(),
+            is_finished: false,
+        };
+        for exports in [false, true] {
+            let known = Known {
+                operations: true,
+                files: true,
+                losses: true,
+                exports,
+            };
+            assert_eq!(known.has(&TopicEvent::Operation { operation }), exports);
         }
     }
 }

@@ -28,4 +28,5 @@ nouns! {
     peers => "{n} peer", "{n} peers", "接続 {n}";
     posts => "{n} message", "{n} messages", "メッセージ {n} 件";
     topics => "{n} topic", "{n} topics", "トピック {n} 個";
+    values => "{n} value", "{n} values", "値 {n} 件";
 }

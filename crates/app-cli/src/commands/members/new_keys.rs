@@ -2,15 +2,12 @@
 //!
 //! Must never print the words of a request, and a ticket only as the answer.
 
-use kukuri_application::{
-    catalogue::Language,
-    views::{AuthorView, JoinedView, RemadeView, TicketView},
-};
+use kukuri_application::views::{AuthorView, JoinedView, RemadeView, TicketView};
 use kukuri_domain::{EntryKey, TopicName, TopicRef, UnixMs, limits::INVITATION_MS, words};
 use kukuri_node::{Client, Code, Failure};
 use kukuri_terminal::{
     asking::{ask, has_terminal},
-    language::{is_japanese, say},
+    language::{self, say},
     quoting::argument,
     render, text,
 };
@@ -74,7 +71,7 @@ pub async fn remake(args: &ProfileArgs, options: &RemakeArgs) -> Result<(), Fail
         let client = access.client();
         // A device from a backup has yet to learn of later members and entries.
         waiting::until_synced(access, console, old).await;
-        let language = if is_japanese() { Language::Japanese } else { Language::English };
+        let language = language::current();
         let mut remade = client.remake(old, name, Some(language)).await?;
         let new = TopicRef::IdPrefix(remade.topic_id.to_string());
         // The name may mean the new topic by now.

@@ -1,4 +1,4 @@
-//! Files that a user names: for a ticket, an owner key or a backup.
+//! Files that a user names: for a ticket, an owner key, a backup or an export.
 
 use super::MisplacedSecret;
 
@@ -20,6 +20,18 @@ problems! {
             "failed to write {file}: {cause}",
             "ディスクに空きがないため、{file} に書き込めません: {cause}",
             remedy = UserFileRemedy::MakeRoomOrNameAnother;
+        ExportFolderTaken { folder: String } => Usage,
+            "{folder} is there already, and an export overwrites nothing",
+            "{folder} はすでにあります。エクスポートは上書きをしません",
+            remedy = UserFileRemedy::NameEmptyFolder;
+        ExportNotWritten { folder: String, cause: String } => ReadOnly,
+            "failed to export to {folder}: {cause}",
+            "{folder} にエクスポートできません: {cause}",
+            remedy = UserFileRemedy::NameWritableFolder;
+        NoRoomForExport { folder: String } => DiskFull,
+            "the disk of {folder} is full, so nothing was exported",
+            "{folder} のディスクに空きがないため、何もエクスポートしていません",
+            remedy = UserFileRemedy::MakeRoomForExport;
         FileNameNotText { file: String } => Usage,
             "{file} has a name that is no text",
             "{file} の名前には文字として読めない部分があります";
@@ -50,6 +62,13 @@ remedies! {
         MakeRoomOrNameAnother =>
             "make room on this disk, or name a file on another one",
             "ディスクに空きを作るか、別のディスクのファイルを指定してください";
+        NameEmptyFolder => "name a new or empty folder", "新しいフォルダーか、空のフォルダーを指定してください";
+        NameWritableFolder =>
+            "name a new folder inside one that exists and that you can write to",
+            "書き込める既存のフォルダーの中に、新しいフォルダーを指定してください";
+        MakeRoomForExport =>
+            "make room on this disk, or name a folder on another one",
+            "ディスクに空きを作るか、別のディスクのフォルダーを指定してください";
         CheckPipeReader =>
             "check the program that reads from the pipe",
             "パイプから読むプログラムを確かめてください";

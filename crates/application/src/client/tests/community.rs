@@ -468,3 +468,28 @@ async fn a_newcomers_request_waits_without_a_notification() {
     let notified = (vec![NoticeKind::TalkRequest], Some(1));
     assert_eq!(kinds(heard(&mut alerts).await), notified);
 }
+
+#[tokio::test(start_paused = true)]
+async fn an_export_has_no_hidden_post_and_of_newcomers_only_the_reader() {
+    let hub = Hub::new();
+    let [aya, ken, yui] = founded(&hub).await;
+    let lobby = name("lobby");
+    let hidden = aya.post("lobby", "xyzzy").await;
+    aya.client
+        .reply(&lobby, hidden, "sorry")
+        .await
+        .expect("sent");
+    aya.client
+        .hide_post(&lobby, hidden, true)
+        .await
+        .expect("hidden");
+    settle().await;
+    let his = ken.post("lobby", "may I").await;
+    yui.post("lobby", "xyzzy").await;
+    settle().await;
+    yui.client.react(&lobby, his, "xyzzy").await.expect("sent");
+    settle().await;
+    let export = ken.export("lobby").await;
+    assert_eq!(export.texts("messages.jsonl"), ["sorry", "may I"]);
+    assert!(!export.all_text().contains("xyzzy"));
+}

@@ -34,7 +34,7 @@ impl Local {
             let backup = backup::make(profile, archive, options, clock, &progress).await?;
             Ok(OperationResult::Backup { backup })
         };
-        node.operations.start(OperationKind::Backup, work)
+        node.stored.operations.start(OperationKind::Backup, work)
     }
 
     pub(crate) async fn show_last_backup(&self) -> Result<Option<BackupView>, Failure> {

@@ -48,8 +48,8 @@ const DECODES_MAX: usize = 2;
 pub(crate) struct Library {
     pub(super) index: Arc<dyn EventStore>,
     pub(super) book: Arc<dyn TopicBook>,
-    pub(super) store: Arc<dyn FileStore>,
-    pub(super) pictures: Arc<dyn Pictures>,
+    pub(crate) store: Arc<dyn FileStore>,
+    pub(crate) pictures: Arc<dyn Pictures>,
     pub(super) clock: Arc<dyn Clock>,
     pub(super) settings: FileSettings,
     pub(super) room: Room,
@@ -85,6 +85,7 @@ impl Library {
             store,
             pictures,
             settings,
+            ..
         } = services;
         Self {
             index,
@@ -332,7 +333,7 @@ impl Library {
         Ok(picture.bytes)
     }
 
-    async fn read_picture(&self, file: FileId) -> Result<Bytes, Failure> {
+    pub(crate) async fn read_picture(&self, file: FileId) -> Result<Bytes, Failure> {
         if file.size() > PICTURE_BYTES_MAX {
             return Err(NoPicture::TooLarge.into());
         }

@@ -41,6 +41,17 @@ impl Progress {
         }
     }
 
+    /// Lets an operation end between two steps.
+    ///
+    /// # Errors
+    /// [`Code::Interrupted`](crate::Code::Interrupted) once it is cancelled.
+    pub fn check_cancelled(&self) -> Result<(), Failure> {
+        if self.cancel.is_cancelled() {
+            return Err(Failure::interrupted());
+        }
+        Ok(())
+    }
+
     pub(crate) fn set(&self, step: Step, done: u64, total: u64) {
         self.state.send_replace(ProgressView { step, done, total });
     }

@@ -8,17 +8,17 @@ use crate::{
 
 impl Local {
     pub(crate) async fn list_operations(&self) -> Result<Vec<OperationView>, Failure> {
-        Ok(self.node()?.operations.list())
+        Ok(self.stored().operations.list())
     }
 
     pub(crate) async fn get_operation_result(
         &self,
         id: u32,
     ) -> Result<Option<OperationResult>, Failure> {
-        self.node()?.operations.result(id)
+        self.stored().operations.result(id)
     }
 
     pub(crate) async fn cancel_operation(&self, id: u32) -> Result<(), Failure> {
-        self.node()?.operations.cancel(id)
+        self.stored().operations.cancel(id)
     }
 }

@@ -485,7 +485,7 @@ async fn no_request_of_the_window_reaches_the_topic_of_the_devices() {
                 "is_typing": true, "words": "x", "code": "x", "until": 1, "accept": true,
                 "id": other, "up_to": other, "person": other, "ids": [], "writes": [{ "key": "inbox" }],
                 "file": format!("{other}-1"), "files": [], "is_kept": true,
-                "into": "lobby", "is_pinned": true, "browser": "x", "duration_ms": 0,
+                "into": "lobby", "is_pinned": true, "browser": "x", "folder": "x", "duration_ms": 0,
                 "about": "x", "people": [], "word": "hide", "is_hidden": true, "keeps_labels": true,
             });
             params[field] = json!(spelling);

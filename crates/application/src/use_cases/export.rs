@@ -1,0 +1,213 @@
+//! Exports topics as pages that a browser opens without kukuri (ADR 0102).
+//!
+//! Owns which topics an export has, and the order of its steps. Must never change the profile, ask the network, or
+//! hold more than one batch of messages.
+
+mod attachments;
+mod history;
+mod message;
+mod output;
+mod pages;
+mod values;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kukuri_domain::{TopicRef, file::safe_name};
+
+use self::{
+    attachments::Attachments,
+    history::History,
+    message::Names,
+    output::{Output, json_line},
+    pages::{Link, Locale, MonthPages},
+};
+use crate::{
+    Code, Failure,
+    catalogue::{
+        Language,
+        problems::{FrontEndProblem, OperationProblem},
+    },
+    use_cases::{
+        context::{Local, Stored},
+        export_disk::INDEX_PAGE,
+        lookup::topics::by_id,
+        scope::{Scope, Source},
+    },
+    views::{ExportView, OperationKind, OperationResult, OperationView, Step, TopicView},
+};
+
+const MESSAGES_FILE: &str = "messages.jsonl";
+const VALUES_FILE: &str = "values.jsonl";
+
+/// A topic to export.
+struct Topic {
+    view: TopicView,
+    source: Source,
+}
+
+impl Topic {
+    /// Loads a topic that is joined or was left.
+    async fn load(stored: &Stored, topic: &TopicRef) -> Result<Self, Failure> {
+        let (joined, source) = stored.resolve_source(topic, Scope::Circle).await?;
+        if joined.name.is_of_devices() {
+            return Err(FrontEndProblem::DevicesTopic.into());
+        }
+        let mut view = [stored.build_topic_view(joined).await?];
+        stored.describe_topics(&mut view).await?;
+        let [view] = view;
+        Ok(Self { view, source })
+    }
+
+    /// Loads every topic, by name. An earlier topic is part of the one that shows its posts.
+    async fn load_all(stored: &Stored) -> Result<Vec<Self>, Failure> {
+        let mut ids = BTreeSet::from_iter(stored.store.stored_topics().await?);
+        ids.extend(stored.list_joined().await?.iter().map(|topic| topic.id));
+        let mut topics = BTreeMap::new();
+        let mut earlier = BTreeSet::new();
+        for id in ids {
+            match Self::load(stored, &by_id(id)).await {
+                Ok(topic) => {
+                    earlier.extend(topic.source.earlier.iter().copied());
+                    topics.insert((topic.view.name.clone(), topic.view.id), topic);
+                }
+                // The store also has topics that only kukuri uses.
+                Err(failure) if matches!(failure.code, Code::NotJoined | Code::Refused) => {}
+                Err(failure) => return Err(failure),
+            }
+        }
+        topics.retain(|(_, id), _| !earlier.contains(id));
+        Ok(topics.into_values().collect())
+    }
+
+    fn title(&self) -> &str {
+        self.view
+            .title
+            .as_deref()
+            .unwrap_or(self.view.name.as_str())
+    }
+}
+
+impl Local {
+    pub(crate) async fn start_export(
+        &self,
+        topic: Option<&TopicRef>,
+        folder: String,
+        language: Language,
+    ) -> Result<OperationView, Failure> {
+        let stored = self.stored();
+        let disk = stored
+            .exports
+            .clone()
+            .ok_or(OperationProblem::ThrowAwayProfile)?;
+        let topic = match topic {
+            Some(topic) => Some(Box::pin(Topic::load(stored, topic)).await?),
+            None => None,
+        };
+        let export = Export {
+            local: self.clone(),
+            names: Names::new(stored.profile.author, self.list_contacts().await?),
+            locale: Locale {
+                language,
+                disk: disk.clone(),
+                now: stored.now(),
+            },
+        };
+        let work = move |progress| async move {
+            let output = Output::create(disk, folder, progress).await?;
+            let written = Box::pin(export.write(topic, &output)).await;
+            output.close().await?;
+            Ok(OperationResult::Export { export: written? })
+        };
+        stored.operations.start(OperationKind::Export, work)
+    }
+}
+
+/// What all topics of one export share.
+struct Export {
+    local: Local,
+    names: Names,
+    locale: Locale,
+}
+
+impl Export {
+    /// Writes one topic into the folder itself, or else each topic into a subfolder.
+    async fn write(&self, topic: Option<Topic>, output: &Output) -> Result<ExportView, Failure> {
+        let stored = self.local.stored();
+        let is_all = topic.is_none();
+        let topics = match topic {
+            Some(topic) => vec![topic],
+            None => Topic::load_all(stored).await?,
+        };
+        let mut posts = 0;
+        for topic in &topics {
+            posts += history::count_posts(stored, &topic.source).await?;
+        }
+        output.progress.set(Step::Exporting, 0, posts);
+        let mut total = ExportView::default();
+        let mut links = Vec::new();
+        for (index, topic) in topics.iter().enumerate() {
+            let folder = if is_all {
+                // The number keeps apart names that a disk takes for the same.
+                let name = topic.view.name.as_str().replace(['/', '\\'], "_");
+                safe_name(&format!("{:02}-{name}", index + 1)) + "/"
+            } else {
+                String::new()
+            };
+            let counts = Box::pin(self.write_topic(topic, &output.below(&folder), is_all)).await?;
+            total.add_topic(&counts);
+            links.push(Link {
+                path: folder + INDEX_PAGE,
+                label: topic.title().to_owned(),
+                messages: counts.messages,
+            });
+        }
+        if is_all {
+            output
+                .append(INDEX_PAGE, self.locale.index_of_all(&links, &total))
+                .await?;
+        }
+        total.index = output.publish().await?;
+        Ok(total)
+    }
+
+    async fn write_topic(
+        &self,
+        topic: &Topic,
+        output: &Output,
+        is_among_all: bool,
+    ) -> Result<ExportView, Failure> {
+        let stored = self.local.stored();
+        let mut counts = ExportView::default();
+        let mut history = History::new(stored, topic, &self.names, &output.progress);
+        let mut attachments = Attachments::new(&self.local, output);
+        let mut pages = MonthPages::new(&self.locale, topic.title());
+        while !history.is_finished {
+            let mut lines = Vec::new();
+            for mut message in history.next_batch(&mut counts).await? {
+                let month = self.locale.month_of(message.at);
+                for file in &mut message.files {
+                    attachments
+                        .save(topic.view.id, file, &month, &mut counts)
+                        .await?;
+                }
+                lines.extend(json_line(&message)?);
+                pages.add(&message);
+                counts.messages += 1;
+                counts.secrets += u64::from(message.has_secret);
+                output::advance(&output.progress, 1);
+            }
+            output.append(MESSAGES_FILE, lines).await?;
+            if history.is_finished {
+                pages.end_page(None);
+            }
+            for (name, html) in pages.take_unwritten() {
+                output.append(&name, html).await?;
+            }
+        }
+        values::write(&self.local, &topic.source, output, &mut counts).await?;
+        output
+            .append(INDEX_PAGE, pages.index(&counts, is_among_all))
+            .await?;
+        Ok(counts)
+    }
+}

@@ -1,0 +1,247 @@
+//! Reads the messages of a topic in batches, oldest first.
+//!
+//! Owns which posts an export has. One rule decides for a post, a parent and a quoted post, so nothing that is left
+//! out comes back as the line of another message.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use kukuri_domain::{AuthorId, EventId, EventOrder, TopicId, UnixMs};
+
+use super::{
+    Topic,
+    message::{File, Message, Names, Reaction, Reference, has_secret},
+    output::advance,
+};
+use crate::{
+    Failure,
+    use_cases::{
+        context::Stored,
+        operations::Progress,
+        scope::{Source, hider},
+    },
+    views::{ExportView, FirstLine, PostView, ReactionView, one_line},
+};
+
+/// Posts that are read at once from each topic of the store.
+const BATCH_POSTS: u32 = 200;
+
+pub(super) struct History<'a> {
+    stored: &'a Stored,
+    source: &'a Source,
+    names: &'a Names,
+    progress: &'a Progress,
+    /// The remaining lines of a talk whose posts have not arrived, oldest first.
+    first_lines: &'a [FirstLine],
+    muted: Vec<AuthorId>,
+    /// Where the next batch begins.
+    from: EventOrder,
+    pub(super) is_finished: bool,
+}
+
+impl<'a> History<'a> {
+    pub(super) fn new(
+        stored: &'a Stored,
+        topic: &'a Topic,
+        names: &'a Names,
+        progress: &'a Progress,
+    ) -> Self {
+        let first_lines = topic.view.talk.as_ref().map(|talk| talk.lines.as_slice());
+        Self {
+            stored,
+            source: &topic.source,
+            names,
+            progress,
+            first_lines: first_lines.unwrap_or_default(),
+            muted: Vec::new(),
+            from: EventOrder::before(UnixMs(0)),
+            is_finished: false,
+        }
+    }
+
+    /// The next messages. A batch may be empty before the end.
+    pub(super) async fn next_batch(
+        &mut self,
+        counts: &mut ExportView,
+    ) -> Result<Vec<Message>, Failure> {
+        let stored = self.stored;
+        self.muted = stored.store.muted().await?;
+        let mut posts = self.read_batch().await?;
+        let read = posts.len();
+        posts.retain(|post| self.is_shown(post));
+        counts.expiring_messages += posts.iter().filter(|post| has_timer(post)).count() as u64;
+        posts.retain(|post| !has_timer(post));
+        advance(self.progress, read - posts.len());
+
+        let parents = posts.iter().filter_map(|post| Some(post.reply?.parent));
+        let parents = Vec::from_iter(BTreeSet::from_iter(parents));
+        let mut parents = stored.get_shown_posts(self.source, parents).await?;
+        let mut all = Vec::from_iter(posts.iter_mut().chain(&mut parents));
+        stored.mark_doubtful(self.source.topic, &mut all).await?;
+        let parents = BTreeMap::from_iter(parents.iter().map(|post| (post.event.id(), post)));
+
+        let mut messages = self.take_first_lines();
+        for mut post in posts {
+            if !post.files.is_empty() {
+                let topic = post.earlier_topic_id.unwrap_or(self.source.topic);
+                stored
+                    .add_availability(None, topic, post.files.iter_mut().collect())
+                    .await?;
+                stored.add_small_copies(topic, &mut post).await?;
+            }
+            messages.push(self.build_message(&post, &parents));
+        }
+        messages.sort_by_key(|message| message.at);
+        Ok(messages)
+    }
+
+    async fn read_batch(&mut self) -> Result<Vec<PostView>, Failure> {
+        let me = self.stored.profile.author;
+        let mut posts = Vec::new();
+        for topic in list_holders(self.source, me) {
+            let more = self
+                .stored
+                .store
+                .posts_from(topic, self.from, BATCH_POSTS + 1, me)
+                .await?;
+            posts.extend(self.source.views_of(topic, more));
+        }
+        posts.sort_by_key(|post| post.event.order());
+        posts.dedup_by_key(|post| post.event.id());
+        match posts.get(BATCH_POSTS as usize) {
+            Some(next) => self.from = next.event.order(),
+            None => self.is_finished = true,
+        }
+        posts.truncate(BATCH_POSTS as usize);
+        Ok(posts)
+    }
+
+    /// Takes the first lines that come before the next batch.
+    fn take_first_lines(&mut self) -> Vec<Message> {
+        let due = self
+            .first_lines
+            .partition_point(|line| self.is_finished || line.at < self.from.at());
+        let (lines, later) = self.first_lines.split_at(due);
+        self.first_lines = later;
+        let to_message = |line: &FirstLine| {
+            let cut = if line.is_cut || line.files > 0 {
+                "…"
+            } else {
+                ""
+            };
+            Message::new(
+                line.at,
+                self.names.person(&line.author),
+                &format!("{}{cut}", line.text),
+            )
+        };
+        lines.iter().map(to_message).collect()
+    }
+
+    /// Whether the user sees this post in the topic.
+    fn is_shown(&self, post: &PostView) -> bool {
+        self.is_readable(post) && !self.is_outsider(post.author.pubkey)
+    }
+
+    /// Whether the user may see its words anywhere. A hidden user still sees their own.
+    fn is_readable(&self, post: &PostView) -> bool {
+        let is_hidden = if post.author.pubkey == self.stored.profile.author {
+            self.source.hides(post.event.id())
+        } else {
+            self.source
+                .shown_circle()
+                .is_some_and(|circle| hider(circle, post).is_some())
+        };
+        post.deleted_at.is_none() && !is_hidden && !self.muted.contains(&post.author.pubkey)
+    }
+
+    fn is_outsider(&self, author: AuthorId) -> bool {
+        author != self.stored.profile.author && self.source.lacks(author)
+    }
+
+    fn build_message(&self, post: &PostView, parents: &BTreeMap<EventId, &PostView>) -> Message {
+        let parent = post.reply.map(|reply| parents.get(&reply.parent).copied());
+        let quote = post.quote.as_ref();
+        let urls = post.external_files.iter().filter(|url| !has_secret(url));
+        Message {
+            id: Some(post.event.id()),
+            is_doubtful: post.is_doubtful,
+            edited_at: post.edited.as_ref().map(|edit| edit.at),
+            reply_to: parent.map(|parent| self.refer_to(parent, true, one_line)),
+            quote: quote
+                .map(|it| self.refer_to(it.post.as_deref(), it.from.is_none(), str::to_owned)),
+            reactions: post
+                .reactions
+                .iter()
+                .filter_map(|it| self.build_reaction(it))
+                .collect(),
+            files: post.files.iter().cloned().map(File::from).collect(),
+            external_files: urls.cloned().collect(),
+            ..Message::new(
+                post.event.order().at(),
+                self.names.person(&post.author),
+                post.text(),
+            )
+        }
+    }
+
+    fn refer_to(
+        &self,
+        post: Option<&PostView>,
+        is_in_topic: bool,
+        excerpt: fn(&str) -> String,
+    ) -> Reference {
+        let may_repeat = |post: &&PostView| {
+            self.is_readable(post)
+                && !has_timer(post)
+                && !post.is_doubtful
+                && !has_secret(post.words())
+        };
+        post.filter(may_repeat)
+            .map_or(Reference::Missing, |post| Reference::Here {
+                id: post.event.id(),
+                at: post.event.order().at(),
+                author: self.names.person(&post.author),
+                text: excerpt(post.words()),
+                is_linked: is_in_topic && self.is_shown(post),
+            })
+    }
+
+    /// Returns `None` if only outsiders gave it.
+    fn build_reaction(&self, reaction: &ReactionView) -> Option<Reaction> {
+        let by = reaction.by.iter().filter(|it| !self.is_outsider(it.pubkey));
+        let by = Vec::from_iter(by.map(|author| self.names.person(author)));
+        let count = if by.len() == reaction.by.len() {
+            reaction.count
+        } else {
+            by.len() as u32
+        };
+        (count > 0).then(|| Reaction {
+            content: reaction.content.clone(),
+            count,
+            by,
+        })
+    }
+}
+
+/// About how many posts a [`History`] reads.
+pub(super) async fn count_posts(stored: &Stored, source: &Source) -> Result<u64, Failure> {
+    let me = stored.profile.author;
+    let mut posts = 0;
+    for topic in list_holders(source, me) {
+        posts += stored.store.summary(topic, me).await?.posts;
+    }
+    Ok(posts)
+}
+
+/// The topics of the store to read. Only the plain topic has the posts of a user who is outside the circle.
+fn list_holders(source: &Source, me: AuthorId) -> Vec<TopicId> {
+    if source.lacks(me) {
+        source.topics()
+    } else {
+        source.all_shown()
+    }
+}
+
+fn has_timer(post: &PostView) -> bool {
+    post.expires_at.is_some()
+}

@@ -1,0 +1,75 @@
+//! What an export holds and lacks.
+
+use kukuri_domain::words;
+use serde::{Deserialize, Serialize};
+
+use crate::catalogue::Words;
+
+/// A finished export.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
+pub struct ExportView {
+    /// The absolute path of its first page.
+    pub index: String,
+    /// Exported topics.
+    pub topics: u64,
+    /// Exported messages.
+    pub messages: u64,
+    /// Exported values.
+    pub values: u64,
+    /// Exported files of messages and values.
+    pub files: u64,
+    /// Files that this device lacks, or does not show yet.
+    pub missing_files: u64,
+    /// Messages that were left out because they have a timer.
+    pub expiring_messages: u64,
+    /// Texts, values and files that were left out because they hold an invite or a key.
+    pub secrets: u64,
+}
+
+impl ExportView {
+    /// The sentences that say what it lacks, and that it is not encrypted.
+    pub fn notes(&self) -> Vec<Words> {
+        let Self {
+            missing_files,
+            expiring_messages,
+            secrets,
+            ..
+        } = *self;
+        let mut notes = Vec::new();
+        if missing_files > 0 {
+            notes.push(words!(
+                "Files left out because they are not on this device: {missing_files}",
+                "このデバイスにないため含めなかったファイル: {missing_files} 件"
+            ));
+        }
+        if expiring_messages > 0 {
+            notes.push(words!(
+                "Disappearing messages left out: {expiring_messages}",
+                "含めなかった消えるメッセージ: {expiring_messages} 件"
+            ));
+        }
+        if secrets > 0 {
+            notes.push(words!(
+                "Texts and files left out because they hold an invite or a key: {secrets}",
+                "招待や鍵が入っているため含めなかったテキストとファイル: {secrets} 件"
+            ));
+        }
+        notes.push(Words::new(
+            "The folder is not encrypted: whoever has it can read everything in it.",
+            "このフォルダーは暗号化されていません。手にした人は誰でも中身を読めます。",
+        ));
+        notes
+    }
+
+    /// Adds the counts of one topic.
+    pub(crate) fn add_topic(&mut self, topic: &Self) {
+        self.topics += 1;
+        self.messages += topic.messages;
+        self.values += topic.values;
+        self.files += topic.files;
+        self.missing_files += topic.missing_files;
+        self.expiring_messages += topic.expiring_messages;
+        self.secrets += topic.secrets;
+    }
+}
