@@ -1,4 +1,4 @@
-// How far a backup is that is being made or opened.
+// The progress of a backup, a restore or an export.
 import { useText } from "../i18n";
 import type { ProgressView } from "../ipc/bindings";
 

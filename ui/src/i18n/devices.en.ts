@@ -220,6 +220,7 @@ export const devicesEn = {
     writing: "Writing the file",
     checking: "Verifying the file",
     restoring: "Restoring the database",
+    exporting: "Exporting",
   },
   done: "Your backup is ready. Keep its passphrase, too.",
   notMade: "Could not make the backup",

@@ -214,6 +214,7 @@ export const devicesJa: typeof devicesEn = {
     writing: "ファイルに書き込んでいます",
     checking: "ファイルを検証しています",
     restoring: "データベースを復元しています",
+    exporting: "エクスポートしています",
   },
   done: "バックアップを作りました。パスフレーズも保管してください。",
   notMade: "バックアップを作れませんでした",

@@ -12,6 +12,7 @@ import { connectionEn } from "./connection.en";
 import { conversationEn } from "./conversation.en";
 import { desktopEn } from "./desktop.en";
 import { devicesEn } from "./devices.en";
+import { exportEn } from "./export.en";
 import { filesEn } from "./files.en";
 import { frameEn } from "./frame.en";
 import { homeEn, inboxEn } from "./inbox.en";
@@ -751,6 +752,7 @@ export const en = {
   phone: phoneEn,
   touches: touchesEn,
   private: privateEn,
+  export: exportEn,
   quote: quoteEn,
   messages: messagesEn,
   reading: readingEn,

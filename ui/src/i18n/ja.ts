@@ -12,6 +12,7 @@ import { connectionJa } from "./connection.ja";
 import { conversationJa } from "./conversation.ja";
 import { desktopJa } from "./desktop.ja";
 import { devicesJa } from "./devices.ja";
+import { exportJa } from "./export.ja";
 import { filesJa } from "./files.ja";
 import { frameJa } from "./frame.ja";
 import { homeJa, inboxJa } from "./inbox.ja";
@@ -717,6 +718,7 @@ export const ja: Text = {
   phone: phoneJa,
   touches: touchesJa,
   private: privateJa,
+  export: exportJa,
   quote: quoteJa,
   messages: messagesJa,
   reading: readingJa,

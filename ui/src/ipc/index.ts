@@ -373,6 +373,8 @@ export const chooseFile = (title: string, purpose: FilePurpose, suggested: strin
   call("choose_file", { title, purpose, suggested });
 export const startBackup = (file: string, passphrase: string, all_files: boolean) =>
   call("backup.start", { file, passphrase, all_files });
+export const startExport = (topic: TopicId, folder: string, language: Language) =>
+  call("export.start", { topic: ref(topic), folder, language });
 export const unsavedTopics = () => call("backup.unsaved", {});
 export const declineBackups = () => call("backup.decline", {});
 export const autoBackups = () => call("backup.auto", {});

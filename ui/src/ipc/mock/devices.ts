@@ -83,6 +83,7 @@ type DeviceCommands =
   | "use_owner_key"
   | "choose_file"
   | "backup.start"
+  | "export.start"
   | "open_backup"
   | "restore_backup";
 
@@ -271,6 +272,14 @@ export function deviceAnswers(world: World): Answers {
       };
       const started = start("backup");
       finish(started.id, "backup", { kind: "backup", backup: world.backup });
+      return started;
+    },
+    "export.start": ({ folder }) => {
+      const started = start("export");
+      const counts = { topics: 1, messages: 1_204, values: 3, files: 87 };
+      const leftOut = { missing_files: 2, expiring_messages: 0, secrets: 0 };
+      const done = { index: `${folder}/index.html`, ...counts, ...leftOut };
+      finish(started.id, "export", { kind: "export", export: done });
       return started;
     },
     open_backup: ({ file, passphrase }) => {

@@ -31,6 +31,7 @@ import { ThroughPublicDialog } from "../private/ThroughPublicDialog";
 import { ClosingDialog } from "../settings/ClosingDialog";
 import { RemoveDeviceDialog, RenameDeviceDialog } from "../settings/DeviceDialogs";
 import { EraseProfileDialog, PairAgainDialog } from "../settings/ThisDevice";
+import { ExportDialog } from "./ExportDialog";
 import { ForwardDialog } from "./ForwardDialog";
 import { JoinDialog } from "./JoinDialog";
 import { LeaveDialog } from "./LeaveDialog";
@@ -107,6 +108,7 @@ export function Overlays() {
       return <EraseProfileDialog onClose={close} />;
     case "leave":
     case "erase":
+    case "export":
     case "rename":
     case "invite":
     case "remove":
@@ -181,6 +183,7 @@ type TopicOverlayProps = {
       kind:
         | "leave"
         | "erase"
+        | "export"
         | "rename"
         | "invite"
         | "remove"
@@ -202,6 +205,8 @@ function TopicOverlay({ overlay, onClose }: TopicOverlayProps) {
       return <LeaveDialog topic={topic} onClose={onClose} />;
     case "erase":
       return <EraseDialog topic={topic} onClose={onClose} />;
+    case "export":
+      return <ExportDialog topic={topic} onClose={onClose} />;
     case "rename":
       return <RenameTopicDialog topic={topic} taken={overlay.taken} onClose={onClose} />;
     case "invite":

@@ -3,6 +3,7 @@ import { useEffect, useState, type ReactNode } from "react";
 import {
   ArrowLeft,
   Ellipsis,
+  FolderDown,
   Images,
   Lock,
   PanelRight,
@@ -16,6 +17,7 @@ import { TopicPicture } from "../../components/TopicPicture";
 import { groupOf } from "../../domain/groups";
 import { titleOf } from "../../domain/names";
 import { useText, type Text } from "../../i18n";
+import { isBrowser } from "../../ipc";
 import type { TopicView } from "../../ipc/bindings";
 import { useHasNamesake } from "../../stores/people/contacts";
 import { useIsPhone } from "../../stores/app/device";
@@ -91,6 +93,16 @@ export function LeftHeader({ topic, onGallery }: { topic: TopicView; onGallery: 
       <IconButton label={t.files.title} onClick={onGallery}>
         <Images {...TOOL} />
       </IconButton>
+      {isBrowser() ? null : (
+        <IconButton
+          label={t.export.do}
+          onClick={() => {
+            useView.getState().setOverlay({ kind: "export", topic: id });
+          }}
+        >
+          <FolderDown {...TOOL} />
+        </IconButton>
+      )}
       {hasEntries && !isAtEntries ? (
         <IconButton
           label={t.entriesTab}

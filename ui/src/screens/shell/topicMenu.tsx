@@ -6,6 +6,7 @@ import {
   BellOff,
   CheckCheck,
   Copy,
+  FolderDown,
   Keyboard,
   KeyRound,
   LogOut,
@@ -24,6 +25,7 @@ import { canHaveMailbox } from "../../domain/mailbox";
 import { isNotes, originalTitleOf, titleOf } from "../../domain/names";
 import { canHaveTimer } from "../../domain/timer";
 import type { Text } from "../../i18n";
+import { isBrowser } from "../../ipc";
 import type { TopicView } from "../../ipc/bindings";
 import { markTopicRead } from "../../stores/posts/actions";
 import { isTouch } from "../../stores/app/device";
@@ -75,6 +77,8 @@ export function headerMenu(topic: TopicView, t: Text): MenuItem[] {
   if (isMember(topic)) items.push(item("key", t.private.newKey, KeyRound, open("new-key")));
   if (canHaveTimer(topic)) items.push(item("timer", t.timer.title, Timer, open("timer")));
   if (canHaveMailbox(topic)) items.push(item("mailbox", t.mailbox.title, Mailbox, open("mailbox")));
+  if (!isBrowser())
+    items.push(item("export", t.export.do, FolderDown, opens({ kind: "export", topic: topic.id })));
   if (!isTouch())
     items.push(item("keys", t.frame.shortcuts, Keyboard, opens({ kind: "shortcuts" })));
   return [...items, ...renameAndLeave(topic, t)];
