@@ -1,7 +1,7 @@
 //! Words of a text, and whether a text has the words that are asked for.
 //!
-//! Owns how Japanese, English and mixed texts are split, so that an index and a reader agree:
-//! what [`SearchQuery::find`] finds in a text has every one of [`SearchQuery::terms`] among
+//! Owns how texts are split, so that an index and a reader agree:
+//! a text in which [`SearchQuery::find`] finds something has [`SearchQuery::terms`] among
 //! those of [`push_index_terms`]. Must never depend on a dictionary: which words a language has changes,
 //! and an index that was made with another list finds nothing.
 //!
@@ -10,8 +10,14 @@
 //! index such a word is each of its starts. Scripts without spaces (Han, kana, Thai and the like),
 //! Hangul, whose words carry endings, and pictographs are found as any run of characters; for the
 //! index such a run is its single characters and its overlapping pairs.
+//!
+//! A phrase is also found if it matches in the *loose* spelling, where Wi-Fi is one word, and Arabic and
+//! Hebrew are runs. That only adds terms. The terms of the written spelling must never change: an index
+//! deletes a text by the terms that it was given.
 
-use std::{collections::HashSet, mem, ops::Range};
+mod loose;
+
+use std::{collections::HashSet, iter, mem, ops::Range};
 
 use thiserror::Error;
 use unicode_normalization::{UnicodeNormalization as _, char::canonical_combining_class};
@@ -44,7 +50,38 @@ pub enum SearchQueryError {
 
 /// Characters that must follow each other; separators between them count as one space.
 #[derive(Debug, Clone, PartialEq, Eq)]
-struct Phrase(Vec<char>);
+struct Phrase {
+    written: Folded,
+    loose: Option<Folded>,
+}
+
+/// What an index holds of a text that has a phrase: all of `written`, or all of `loose`.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct PhraseTerms {
+    /// The terms of the phrase as it was typed.
+    pub written: Vec<String>,
+    /// The terms of its loose spelling, if that differs.
+    pub loose: Option<Vec<String>>,
+}
+
+/// One of the two forms in which a text is compared.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+enum Spelling {
+    #[default]
+    Written,
+    Loose,
+}
+
+/// Which terms of a text [`push_index_terms`] gives.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum TermSet {
+    /// Those of both spellings.
+    All,
+    /// Those of the written spelling, which is all that version 0.3 indexed.
+    Written,
+    /// The others.
+    LooseOnly,
+}
 
 /// What a folded character is to a word.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -58,11 +95,14 @@ enum Class {
 }
 
 /// A text as it is compared.
-#[derive(Default)]
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
 struct Folded {
+    spelling: Spelling,
     chars: Vec<char>,
     /// For each of `chars`, which characters of the text it came from.
     sources: Vec<Range<usize>>,
+    /// The positions in `chars` of the separators that begin with a hyphen or an apostrophe.
+    joiners: Vec<usize>,
 }
 
 impl SearchQuery {
@@ -77,8 +117,10 @@ impl SearchQuery {
         }
         let mut phrases: Vec<Phrase> = Vec::new();
         for part in text.split_whitespace() {
-            let phrase = Phrase(fold(part).trimmed());
-            if !phrase.0.is_empty() && !phrases.contains(&phrase) {
+            let written = fold(part);
+            let loose = written.loosen().filter(|it| !it.trimmed().is_empty());
+            let phrase = Phrase { written, loose };
+            if !phrase.written.trimmed().is_empty() && !phrases.contains(&phrase) {
                 phrases.push(phrase);
             }
         }
@@ -91,31 +133,26 @@ impl SearchQuery {
 
     /// What the index must hold of a text that has the phrases. A text that has all of it may
     /// still lack a phrase: ask [`SearchQuery::find`].
-    pub fn terms(&self) -> Vec<String> {
-        let mut terms = Terms::default();
-        for phrase in &self.phrases {
-            for piece in pieces(&phrase.0) {
-                match class(piece[0]) {
-                    Class::Run if piece.len() > 1 => terms.pairs(piece),
-                    _ => terms.add(longest_start(piece)),
-                }
-            }
-        }
-        terms.list
+    pub fn terms(&self) -> impl Iterator<Item = PhraseTerms> {
+        self.phrases.iter().map(|phrase| PhraseTerms {
+            written: phrase.written.query_terms(),
+            loose: phrase.loose.as_ref().map(Folded::query_terms),
+        })
     }
 
     /// Where the phrases occur in a text, in characters, in order and not overlapping; `None`
     /// when one of them does not.
     pub fn find(&self, text: &str) -> Option<Vec<Range<usize>>> {
-        let folded = fold(text);
+        let written = fold(text);
+        let loose = written.loosen();
         let mut matches = Vec::new();
         for phrase in &self.phrases {
             let before = matches.len();
-            matches.extend(phrase.occurrences(&folded.chars).map(|found| {
-                let first = found.start;
-                let last = found.end - 1;
-                folded.sources[first].start..folded.sources[last].end
-            }));
+            matches.extend(written.occurrences(&phrase.written));
+            if loose.is_some() || phrase.loose.is_some() {
+                let phrase = phrase.loose.as_ref().unwrap_or(&phrase.written);
+                matches.extend(loose.as_ref().unwrap_or(&written).occurrences(phrase));
+            }
             if matches.len() == before {
                 return None;
             }
@@ -132,14 +169,54 @@ impl SearchQuery {
     }
 }
 
-impl Phrase {
-    /// Where it occurs among folded characters. It may end within a word, but not begin there.
-    fn occurrences<'a>(&'a self, text: &'a [char]) -> impl Iterator<Item = Range<usize>> + 'a {
-        let phrase = &self.0;
-        let is_word = |at: Option<&char>| at.is_some_and(|c| class(*c) == Class::Word);
+impl Folded {
+    fn class(&self, c: char) -> Class {
+        if self.spelling == Spelling::Loose && loose::has_prefixes(c) {
+            Class::Run
+        } else {
+            class(c)
+        }
+    }
+
+    /// The words and the runs.
+    fn pieces(&self) -> impl Iterator<Item = (Class, &[char])> {
+        let mut rest = &self.chars[..];
+        let pieces = iter::from_fn(move || {
+            let first = self.class(*rest.first()?);
+            let length = rest.iter().take_while(|c| self.class(**c) == first).count();
+            Some((first, rest.split_off(..length)?))
+        });
+        pieces.filter(|(class, _)| *class != Class::Separator)
+    }
+
+    fn for_each_index_term<'a>(&'a self, mut add: impl FnMut(&'a [char])) {
+        for (class, piece) in self.pieces() {
+            match class {
+                Class::Run => piece.chunks(1).chain(piece.windows(2)).for_each(&mut add),
+                _ => (1..=longest_start(piece).len()).for_each(|end| add(&piece[..end])),
+            }
+        }
+    }
+
+    fn query_terms(&self) -> Vec<String> {
+        let mut terms = Terms::default();
+        for (class, piece) in self.pieces() {
+            match class {
+                Class::Run if piece.len() > 1 => terms.pairs(piece),
+                _ => terms.add(longest_start(piece)),
+            }
+        }
+        terms.list
+    }
+
+    /// Where a phrase occurs, in characters of the original text. It may end within a word, but not begin there.
+    fn occurrences<'a>(&'a self, phrase: &'a Self) -> impl Iterator<Item = Range<usize>> + 'a {
+        let text = &self.chars;
+        let phrase = phrase.trimmed();
+        let is_word = move |at: Option<&char>| at.is_some_and(|c| self.class(*c) == Class::Word);
         let begins_word = is_word(phrase.first());
         let mut from = 0;
-        std::iter::from_fn(move || {
+        iter::from_fn(move || {
             while from + phrase.len() <= text.len() {
                 let found = from..from + phrase.len();
                 from += 1;
@@ -149,7 +226,7 @@ impl Phrase {
                     continue;
                 }
                 from = found.end;
-                return Some(found);
+                return Some(self.sources[found.start].start..self.sources[found.end - 1].end);
             }
             None
         })
@@ -158,8 +235,9 @@ impl Phrase {
 
 /// Appends the terms by which an index finds a text, with spaces between them: of a word each start, and
 /// of a run each character and each pair of neighbours. A term may be there more than once.
-pub fn push_index_terms(terms: &mut String, text: &str) {
-    let chars = fold(text).chars;
+pub fn push_index_terms(terms: &mut String, text: &str, set: TermSet) {
+    let written = fold(text);
+    let loose = written.loosen();
     // The latest term of each hash. It stops most repetitions, and costs less than a set.
     let mut latest: [&[char]; LATEST_TERMS] = [&[]; LATEST_TERMS];
     let mut add = |term| {
@@ -170,12 +248,30 @@ pub fn push_index_terms(terms: &mut String, text: &str) {
             terms.push(' ');
         }
     };
-    for piece in pieces(&chars) {
-        match class(piece[0]) {
-            Class::Run => piece.chunks(1).chain(piece.windows(2)).for_each(&mut add),
-            _ => (1..=longest_start(piece).len()).for_each(|end| add(&piece[..end])),
+    match (set, &loose) {
+        (TermSet::Written, _) | (TermSet::All, None) => written.for_each_index_term(add),
+        (TermSet::All, Some(loose)) => {
+            written.for_each_index_term(&mut add);
+            loose.for_each_index_term(add);
+        }
+        (TermSet::LooseOnly, None) => {}
+        (TermSet::LooseOnly, Some(loose)) => {
+            let mut known = HashSet::new();
+            written.for_each_index_term(|term| {
+                known.insert(term);
+            });
+            loose.for_each_index_term(|term| {
+                if !known.contains(term) {
+                    add(term);
+                }
+            });
         }
     }
+}
+
+/// Whether a text has a loose spelling that differs from the written one.
+pub fn has_loose_spelling(text: &str) -> bool {
+    fold(text).loosen().is_some()
 }
 
 fn longest_start(word: &[char]) -> &[char] {
@@ -205,17 +301,6 @@ impl<'a> Terms<'a> {
     fn pairs(&mut self, run: &'a [char]) {
         run.windows(2).for_each(|pair| self.add(pair));
     }
-}
-
-/// The words and runs among folded characters.
-fn pieces(chars: &[char]) -> impl Iterator<Item = &[char]> {
-    let mut rest = chars;
-    let pieces = std::iter::from_fn(move || {
-        let first = class(*rest.first()?);
-        let length = rest.iter().take_while(|c| class(**c) == first).count();
-        rest.split_off(..length)
-    });
-    pieces.filter(|piece| class(piece[0]) != Class::Separator)
 }
 
 /// A person's name as it is compared with another: without case, width, spaces, punctuation and
@@ -311,7 +396,7 @@ fn folds_to_one(c: char) -> Option<char> {
 fn joins(c: char) -> bool {
     let first = match c {
         c if folds_to_one(c).is_some() => return false,
-        c => std::iter::once(c).nfkd().next().unwrap_or(c),
+        c => iter::once(c).nfkd().next().unwrap_or(c),
     };
     canonical_combining_class(first) != 0 || matches!(first, '\u{1160}'..='\u{11FF}')
 }
@@ -327,6 +412,9 @@ impl Folded {
                 }
             }
             Class::Separator => {
+                if loose::is_joiner(c) {
+                    self.joiners.push(self.chars.len());
+                }
                 self.chars.push(' ');
                 self.sources.push(source);
             }
@@ -338,12 +426,12 @@ impl Folded {
     }
 
     /// Without the separators around it.
-    fn trimmed(self) -> Vec<char> {
+    fn trimmed(&self) -> &[char] {
         let Some(first) = self.chars.iter().position(|c| *c != ' ') else {
-            return Vec::new();
+            return &[];
         };
         let last = self.chars.iter().rposition(|c| *c != ' ').unwrap_or(first);
-        self.chars[first..=last].to_vec()
+        &self.chars[first..=last]
     }
 }
 

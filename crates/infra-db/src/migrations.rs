@@ -24,6 +24,7 @@ mod m0017_late_and_unsent;
 mod m0018_arrivals;
 mod m0019_word_starts;
 mod m0020_erasing;
+mod m0020_loose_terms;
 
 use kukuri_ports::StoreError;
 use rusqlite::Connection;
@@ -67,7 +68,9 @@ fn all() -> [M<'static>; 20] {
         M::up(m0017_late_and_unsent::SQL),
         M::up(m0018_arrivals::SQL),
         M::up(m0019_word_starts::SQL),
-        M::up(m0020_erasing::SQL),
+        M::up_with_hook(m0020_erasing::SQL, |conn| {
+            Ok(m0020_loose_terms::queue_earlier(conn)?)
+        }),
     ]
 }
 
@@ -135,10 +138,9 @@ pub(crate) fn missing_in(schema: i64) -> Option<&'static [&'static str]> {
         m0007_edits::EMPTY,
     ];
     let missing = match schema {
-        // Only a running node reads the queue of schema 20.
-        19 | 20 => 0,
-        // Only a running node reads the arrival numbers of schema 18.
-        17 | 18 => 1,
+        20 => 0,
+        // Only a running node reads the arrival numbers of schema 18, and the queue of erasing.
+        17..=19 => 1,
         16 => 2,
         15 => 3,
         14 => 4,

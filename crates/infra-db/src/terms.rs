@@ -8,15 +8,16 @@ use std::collections::BTreeSet;
 use kukuri_domain::{
     EventOrder, TopicId,
     event::EDIT_KIND,
-    search::{SearchQuery, push_index_terms},
+    search::{PhraseTerms, SearchQuery, TermSet, push_index_terms},
 };
 
 /// Bits of a position that tell posts of one millisecond apart: the first ones of their ids, so that
 /// the order of positions is that of events.
 const ID_BITS: u32 = 20;
 
-/// Greatest number of terms that the index is asked for. The texts that it gives are looked
+/// Greatest number of phrases that the index is asked for, and of terms of each. The texts that it gives are looked
 /// through for all of the query anyway.
+const PHRASES_MAX: usize = 12;
 const TERMS_MAX: usize = 24;
 
 /// Begins the term of a topic. A character for private use, which is in no word of a text.
@@ -35,9 +36,18 @@ pub(crate) fn position(order: &EventOrder) -> i64 {
     i64::try_from(position).expect("it has 63 bits")
 }
 
-/// Appends the terms of a text, and the [`topic_term`] of its topic.
-pub(crate) fn push_document(terms: &mut String, topic_term: &str, kind: u16, content: &str) {
-    push_index_terms(terms, content);
+/// Appends the terms of a text, and the [`topic_term`] of its topic unless the index has the text already.
+pub(crate) fn push_document(
+    terms: &mut String,
+    topic_term: &str,
+    kind: u16,
+    content: &str,
+    set: TermSet,
+) {
+    push_index_terms(terms, content, set);
+    if set == TermSet::LooseOnly {
+        return;
+    }
     terms.push(' ');
     terms.push_str(topic_term);
     if kind == EDIT_KIND {
@@ -48,9 +58,14 @@ pub(crate) fn push_document(terms: &mut String, topic_term: &str, kind: u16, con
 
 /// The terms by which FTS5 deletes a text, each once. FTS5 subtracts their number from its total, and calls
 /// the file damaged below zero. Another version may have added the text with fewer repetitions.
-pub(crate) fn document_to_delete(topic: &TopicId, kind: u16, content: &str) -> String {
+pub(crate) fn document_to_delete(
+    topic: &TopicId,
+    kind: u16,
+    content: &str,
+    set: TermSet,
+) -> String {
     let mut terms = String::new();
-    push_document(&mut terms, &topic_term(topic), kind, content);
+    push_document(&mut terms, &topic_term(topic), kind, content, set);
     let distinct: BTreeSet<&str> = terms.split_ascii_whitespace().collect();
     Vec::from_iter(distinct).join(" ")
 }
@@ -66,8 +81,13 @@ pub(crate) fn question_of_edits(topics: &[TopicId], query: &SearchQuery) -> Stri
 }
 
 fn texts(topics: &[TopicId], query: &SearchQuery) -> String {
-    let terms = query.terms();
-    let terms: Vec<String> = terms.iter().take(TERMS_MAX).map(quoted).collect();
+    let all =
+        |terms: &[String]| Vec::from_iter(terms.iter().take(TERMS_MAX).map(quoted)).join(" AND ");
+    let of_phrase = |PhraseTerms { written, loose }| match loose {
+        Some(loose) => format!("({} OR {})", all(&written), all(&loose)),
+        None => all(&written),
+    };
+    let terms: Vec<String> = query.terms().take(PHRASES_MAX).map(of_phrase).collect();
     let topics: Vec<String> = topics.iter().map(|t| quoted(&topic_term(t))).collect();
     format!("({}) AND {}", topics.join(" OR "), terms.join(" AND "))
 }
@@ -124,7 +144,13 @@ mod tests {
         let topic = TopicId([1; 32]);
         let text = format!("{TOPIC_MARK}{} {EDIT_MARK}", hex::encode(topic.0));
         let mut document = String::new();
-        push_document(&mut document, &topic_term(&TopicId([2; 32])), 1, &text);
+        push_document(
+            &mut document,
+            &topic_term(&TopicId([2; 32])),
+            1,
+            &text,
+            TermSet::All,
+        );
         for term in [topic_term(&topic), EDIT_MARK.to_string()] {
             assert!(document.split(' ').all(|found| found != term), "{document}");
         }

@@ -2,7 +2,9 @@
 
 use std::collections::HashSet;
 
-use kukuri_domain::search::{QUERY_CHARS_MAX, SearchQuery, SearchQueryError, push_index_terms};
+use kukuri_domain::search::{
+    QUERY_CHARS_MAX, SearchQuery, SearchQueryError, TermSet, push_index_terms,
+};
 use proptest::prelude::*;
 use rstest::rstest;
 
@@ -21,7 +23,7 @@ fn found(text: &str, query: &str) -> Option<Vec<String>> {
 
 fn index_text(text: &str) -> String {
     let mut terms = String::new();
-    push_index_terms(&mut terms, text);
+    push_index_terms(&mut terms, text, TermSet::All);
     terms
 }
 
@@ -76,6 +78,27 @@ fn a_text_is_split(#[case] text: &str, #[case] expected: &[&str]) {
 #[case("I don’t know", "don't", Some(vec!["don’t"]))]
 #[case("don, t", "don't", Some(vec!["don, t"]))]
 #[case("t don", "don't", None)]
+// Hyphens and apostrophes within a word may be left out, on either side.
+#[case("the Wi-Fi", "wifi", Some(vec!["Wi-Fi"]))]
+#[case("the Wi-Fi", "fi", Some(vec!["Fi"]))]
+#[case("the wifi", "Wi-Fi", Some(vec!["wifi"]))]
+#[case("I don’t", "dont", Some(vec!["don’t"]))]
+#[case("мʼяч", "м'яч", Some(vec!["мʼяч"]))]
+#[case("090-1234-5678", "09012345678", Some(vec!["090-1234-5678"]))]
+#[case("０９０−１２３４", "0901234", Some(vec!["０９０−１２３４"]))]
+#[case("wi- fi, wi fi", "wifi", None)]
+#[case("東京-大阪", "京大", None)]
+// Arabic and Hebrew are found behind their prefixes, without marks, and by any variant of a letter.
+#[case("أحمد", "احمد", Some(vec!["أحمد"]))]
+#[case("احمد", "أحمد", Some(vec!["احمد"]))]
+#[case("المدرسة", "مدرسة", Some(vec!["مدرسة"]))]
+#[case("وبالحقـوق", "حقوق", Some(vec!["حقـوق"]))]
+#[case("علی", "علي", Some(vec!["علی"]))]
+#[case("أحمد", "محمد", None)]
+#[case("בבית", "בית", Some(vec!["בית"]))]
+#[case("שָׁלוֹם", "שלום", Some(vec!["שָׁלוֹם"]))]
+#[case("שלומך", "שלום", Some(vec!["שלומ"]))]
+#[case("۱۲۳۴ ١٢٣٤ १२३४", "1234", Some(vec!["۱۲۳۴", "١٢٣٤", "१२३४"]))]
 // Runs are found anywhere within.
 #[case("東京都に住む", "東京", Some(vec!["東京"]))]
 #[case("東京都に住む", "京都", Some(vec!["京都"]))]
@@ -111,6 +134,23 @@ fn a_query_finds(#[case] text: &str, #[case] query: &str, #[case] expected: Opti
     }
 }
 
+#[rstest]
+#[case("tea", "t te tea ", "")]
+#[case("Wi-Fi", "w wi f fi ", "wif wifi ")]
+#[case("أب", "أ أب ", "ا ب اب ")]
+fn the_loose_spelling_only_adds_terms(
+    #[case] text: &str,
+    #[case] written: &str,
+    #[case] added: &str,
+) {
+    for (set, expected) in [(TermSet::Written, written), (TermSet::LooseOnly, added)] {
+        let mut terms = String::new();
+        push_index_terms(&mut terms, text, set);
+        assert_eq!(terms, expected);
+    }
+    assert_eq!(index_text(text), [written, added].concat());
+}
+
 #[test]
 fn ranges_count_characters() {
     let query = SearchQuery::parse("京都 tower").expect("a query");
@@ -123,7 +163,8 @@ fn a_long_word_is_indexed_by_its_start() {
     let indexed = index_terms(&"a".repeat(1_000));
     assert_eq!(indexed.len(), 12);
     let query = SearchQuery::parse(&"a".repeat(99)).expect("a query");
-    assert_eq!(query.terms(), indexed[11..]);
+    let terms = query.terms().next().expect("a phrase");
+    assert_eq!(terms.written, indexed[11..]);
 }
 
 #[test]
@@ -163,6 +204,11 @@ fn texts() -> impl Strategy<Value = String> {
         Just("🧶"),
         Just("\u{1100}\u{1161}"),
         Just("ﬁ"),
+        Just("-"),
+        Just("أ"),
+        Just("ال"),
+        Just("\u{0640}"),
+        Just("۱"),
     ];
     prop_oneof![
         proptest::collection::vec(piece, 0..12).prop_map(|pieces| pieces.concat()),
@@ -210,8 +256,10 @@ proptest! {
         if let Some(ranges) = query.find(&text) {
             let indexed = index_text(&text);
             let terms: HashSet<&str> = indexed.split_whitespace().collect();
-            for term in query.terms() {
-                prop_assert!(terms.contains(term.as_str()), "{term:?} of {query:?} is not in {terms:?}");
+            let has_all = |wanted: &Vec<String>| wanted.iter().all(|term| terms.contains(term.as_str()));
+            for phrase in query.terms() {
+                let is_held = has_all(&phrase.written) || phrase.loose.as_ref().is_some_and(has_all);
+                prop_assert!(is_held, "{phrase:?} is not in {terms:?}");
             }
             let chars = text.chars().count();
             prop_assert!(!ranges.is_empty());
@@ -230,7 +278,7 @@ proptest! {
         let short: String = text.chars().take(QUERY_CHARS_MAX).collect();
         if let Ok(query) = SearchQuery::parse(&short) {
             prop_assert!(query.find(&short).is_some());
-            prop_assert!(!query.terms().is_empty());
+            prop_assert!(query.terms().all(|phrase| !phrase.written.is_empty()));
         }
     }
 }

@@ -1,7 +1,7 @@
 //! The search index, a batch at a time.
 //!
 //! Owns the move of posts from the queue into the index, in one transaction each, so that a
-//! search sees every post exactly in one of the two. Must never be in the way of a commit: the
+//! search sees every post in one of the two. Must never be in the way of a commit: the
 //! writer calls it when it is idle, and a batch is small.
 
 use std::{
@@ -11,7 +11,7 @@ use std::{
     thread::{self, JoinHandle},
 };
 
-use kukuri_domain::{EventId, SignedEvent, TopicId, event::indexed_text};
+use kukuri_domain::{EventId, SignedEvent, TopicId, event::indexed_text, search::TermSet};
 use rusqlite::{Connection, Row, ToSql, params, params_from_iter};
 
 use super::reading::{Waiting, waiting};
@@ -48,7 +48,8 @@ impl Split {
             for post in of_topic {
                 let start = terms.len();
                 let text = indexed_text(&post.content, &post.files);
-                terms::push_document(&mut terms, &topic_term, post.kind, &text);
+                let set = post.indexed_at.map_or(TermSet::All, |_| TermSet::LooseOnly);
+                terms::push_document(&mut terms, &topic_term, post.kind, &text, set);
                 ranges.push(start..terms.len());
             }
         }
@@ -114,7 +115,7 @@ const TAKEN: &str = "
     SELECT i.place FROM json_each(?1) wanted CROSS JOIN indexed i ON i.place = wanted.value";
 
 #[cfg(test)]
-pub(super) const QUERIES: &[&str] = &[TAKEN, POSITIONS, FORGET_POSITIONS];
+pub(super) const QUERIES: &[&str] = &[TAKEN, POSITIONS, FORGET_POSITIONS, UNQUEUE];
 
 /// Gives each document a position of its own: the next free one if its own is taken. In their
 /// order, since FTS5 writes out what it gathered whenever a position is lower than the last.
@@ -133,7 +134,10 @@ fn free_positions<'a>(
         let taken: HashSet<i64> = taken.into_iter().collect();
         let mut displaced = Vec::new();
         for (position, document) in documents {
-            if taken.contains(&position) || assigned.contains_key(&position) {
+            if let Some(own) = document.post.indexed_at {
+                // A table without content takes further terms for a row that it has.
+                assigned.insert(own, document);
+            } else if taken.contains(&position) || assigned.contains_key(&position) {
                 // Beyond the last position there is none; it begins anew at the first.
                 displaced.push((position.checked_add(1).unwrap_or(0), document));
             } else {
@@ -148,7 +152,9 @@ fn free_positions<'a>(
 fn insert(conn: &Connection, documents: &BTreeMap<i64, Document<'_>>) -> rusqlite::Result<()> {
     let mut insert_position = conn.prepare_cached(INSERT_POSITION)?;
     for (position, Document { post, .. }) in documents {
-        insert_position.execute(params![position, post.topic.0, post.order.id.0])?;
+        if post.indexed_at.is_none() {
+            insert_position.execute(params![position, post.topic.0, post.order.id.0])?;
+        }
     }
     let documents: Vec<(&i64, &Document<'_>)> = documents.iter().collect();
     for chunk in chunks(&documents) {
@@ -190,6 +196,10 @@ const UNINDEX: &str = "
 const FORGET_POSITIONS: &str =
     "DELETE FROM indexed WHERE place IN (SELECT wanted.value FROM json_each(?1) wanted)";
 
+const UNQUEUE: &str = "
+    DELETE FROM unindexed WHERE place IN (SELECT wanted.value FROM json_each(?1) wanted)
+    RETURNING place";
+
 /// Takes events out of the index, which has to be told the terms that it was given for each.
 pub(super) fn remove(
     conn: &Connection,
@@ -212,15 +222,21 @@ pub(super) fn remove(
             found.insert(position, *event);
         }
     }
+    let positions = serde_json::Value::from_iter(found.keys().copied()).to_string();
+    let incomplete = sql::rows(conn, UNQUEUE, [&positions], |row| row.get::<_, i64>(0))?;
     let documents = found.iter().map(|(position, event)| {
         let text = indexed_text(event.content(), &event.files());
-        let document = terms::document_to_delete(&topic, event.kind(), &text);
+        let set = if incomplete.contains(position) {
+            TermSet::Written
+        } else {
+            TermSet::All
+        };
+        let document = terms::document_to_delete(&topic, event.kind(), &text, set);
         serde_json::json!([position, document])
     });
     let documents: serde_json::Value = documents.collect();
-    let positions: serde_json::Value = found.keys().copied().collect();
     sql::execute(conn, UNINDEX, [documents.to_string()])?;
-    sql::execute(conn, FORGET_POSITIONS, [positions.to_string()])?;
+    sql::execute(conn, FORGET_POSITIONS, [positions])?;
     Ok(())
 }
 

@@ -231,13 +231,15 @@ pub(super) struct Waiting {
     pub(super) kind: u16,
     pub(super) content: String,
     pub(super) files: Vec<Attachment>,
+    /// Its position, if the index has it already and lacks only the terms of its loose spelling.
+    pub(super) indexed_at: Option<i64>,
 }
 
 const WAITING: &str = concat!(
     "
     SELECT e.created_at, e.ms, e.id, e.kind, e.content, u.topic, u.seq, ",
     has_file_tag!(),
-    "
+    ", u.place
     FROM unindexed u CROSS JOIN events e ON e.id = u.id
     CROSS JOIN topic_events t
         ON t.topic = u.topic AND t.created_at = e.created_at AND t.ms = e.ms AND t.id = e.id
@@ -264,6 +266,7 @@ pub(super) fn waiting(
             topic: TopicId(row.get(5)?),
             seq: row.get(6)?,
             files: files::of_event(conn, order.id, row.get(7)?)?,
+            indexed_at: row.get(8)?,
         })
     };
     sql::rows(conn, WAITING, params![after, to_column(limit as u64)], read)

@@ -11,7 +11,7 @@ use kukuri_ports::{
 
 use crate::{
     Fixture, NOW, Shared, TOPIC, change, home, indexed, open, open_without_user,
-    private_topics::KEY,
+    private_topics::KEY, spellings::AS_IN_SCHEMA_19,
 };
 
 /// When all that [`fill`] ends is due.
@@ -24,7 +24,7 @@ pub(crate) async fn open_later(home: &Path) -> Database {
     open_without_user(home, u64::MAX, Arc::new(ManualClock::new(LATER))).await
 }
 
-fn sign(draft: Draft) -> VerifiedEvent {
+pub(crate) fn sign(draft: Draft) -> VerifiedEvent {
     let signed = FakeIdentity::from_seed(1).sign_now(draft);
     signed.expect("fine").verify().expect("genuine")
 }
@@ -78,7 +78,7 @@ pub(crate) async fn check_erased(db: &Database, home: &Path, posts: usize) {
     assert_eq!(count_in_files(home, MARK), 0);
 }
 
-fn count_in_files(home: &Path, text: &str) -> usize {
+pub(crate) fn count_in_files(home: &Path, text: &str) -> usize {
     let count = |name: &str| {
         // A closed database has no log.
         let bytes = fs::read(home.join(name)).unwrap_or_default();
@@ -137,10 +137,7 @@ async fn a_backup_leaves_out_only_what_ends() {
 async fn what_was_deleted_before_the_upgrade_stays() {
     let home = home();
     fill(home.path(), 0..3).await;
-    change(
-        &home.path().join("kukuri.db"),
-        "DROP TABLE erase_queue; PRAGMA user_version = 19",
-    );
+    change(&home.path().join("kukuri.db"), AS_IN_SCHEMA_19);
     let restored = copy_of(home.path());
     assert_eq!(crate::count(&open_later(restored.path()).await).await, 3);
     let db = open_later(home.path()).await;

@@ -7,7 +7,7 @@ use kukuri_domain::{
     FileId, TopicName, VerifiedEvent,
     event::{Draft, PhotoOf},
     file::FileHash,
-    search::push_index_terms,
+    search::{TermSet, push_index_terms},
 };
 use kukuri_infra_db::Database;
 use kukuri_ports::{
@@ -22,6 +22,8 @@ use crate::{NOW, TOPIC, change, home, indexed, number, open, private_topics::KEY
 /// Removes what later schemas added.
 pub(crate) const AS_IN_SCHEMA_14: &str = "
     DROP TABLE erase_queue;
+    DROP INDEX unindexed_by_place;
+    ALTER TABLE unindexed DROP COLUMN place;
     DROP INDEX topic_events_arrival;
     ALTER TABLE topic_events DROP COLUMN arrival;
     ALTER TABLE topic_totals DROP COLUMN last_arrival;
@@ -115,7 +117,7 @@ async fn sequence_numbers_go_on_after_a_restart() {
 }
 
 /// Gives the search index the posts of [`TOPIC`] as schema 14 did: their texts as they are.
-fn index_as_before(path: &Path) {
+pub(crate) fn index_as_before(path: &Path) {
     let conn = Connection::open(path).expect("a database");
     conn.execute_batch("INSERT INTO terms (terms) VALUES ('delete-all')")
         .expect("emptied");
@@ -128,7 +130,7 @@ fn index_as_before(path: &Path) {
             "\u{E000}{TOPIC} {}",
             if kind == 1 { "" } else { "\u{E001} " }
         );
-        push_index_terms(&mut terms, &content);
+        push_index_terms(&mut terms, &content, TermSet::Written);
         let insert = "INSERT INTO terms (rowid, words) VALUES (?1, ?2)";
         conn.execute(insert, params![place, terms])
             .expect("indexed");

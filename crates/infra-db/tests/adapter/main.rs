@@ -10,6 +10,7 @@ mod files;
 mod private_topics;
 mod retention;
 mod search;
+mod spellings;
 mod upgrade;
 
 use std::{ops::Deref, path::Path, sync::Arc, time::Duration};
