@@ -310,6 +310,8 @@ pub enum Command {
     Remake(Topic, Topic),
     /// `remake-again NEW`: the device that has made it repeats that command.
     RemakeAgain(Topic),
+    /// `timer TOPIC DAYS`: 0 switches it off.
+    Timer(Topic, u64),
     /// `stay TOPIC`: dismisses the notices and the offers so far.
     Stay(Topic),
     /// `all-clear DESTINATION`: vouches for the newcomers whom its line of the checklist names.
@@ -633,6 +635,7 @@ impl<'a> Words<'a> {
             "return-alone" => Command::ReturnAlone(self.topic()?),
             "remake" => Command::Remake(self.topic()?, self.topic()?),
             "remake-again" => Command::RemakeAgain(self.topic()?),
+            "timer" => Command::Timer(self.topic()?, self.number()?),
             "stay" => Command::Stay(self.topic()?),
             "all-clear" => Command::AllClear(self.destination()?),
             "skip" => Command::Skip(self.topic()?, self.person()?),

@@ -68,6 +68,12 @@ pub struct Post {
     pub received_at: UnixMs,
 }
 
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Deletion {
+    pub author: AuthorId,
+    pub at: UnixMs,
+}
+
 /// A write to an entry, or a photo of the topic.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Write {
@@ -98,7 +104,9 @@ pub struct Disk {
     /// The posts of each private topic.
     pub posts: BTreeMap<TopicId, BTreeMap<EventId, Post>>,
     /// The events that a deletion on this disk names.
-    pub deleted: BTreeSet<EventId>,
+    pub deleted: BTreeMap<EventId, Deletion>,
+    /// All posts whose text is stored, also the hidden ones, each with the end that a timer gave it.
+    pub unerased: BTreeMap<EventId, Option<UnixMs>>,
     /// All events of private topics, also entries and deletions.
     pub events: BTreeSet<EventId>,
     /// The texts of the notes, and of the posts with a ticket.
@@ -174,6 +182,11 @@ impl Disk {
                 events.iter().for_each(|it| disk.add_sealed(&it.event));
             }
         }
+        for event in store.all_events() {
+            if is_post(event.kind()) && !event.content().is_empty() {
+                disk.unerased.insert(event.id(), event.expires_at());
+            }
+        }
         for record in store.all_file_records(None).await.expect("read") {
             disk.files
                 .extend(record.is_whole().then_some(record.key.file));
@@ -207,7 +220,12 @@ impl Disk {
             let files = event.files().into_iter();
             self.entry_files.extend(files.map(|file| (file.id, topic)));
         } else if let Meaning::Deletion { targets } = event.meaning() {
-            self.deleted.extend(targets);
+            let deletion = Deletion {
+                author: event.author(),
+                at: event.order().at(),
+            };
+            self.deleted
+                .extend(targets.into_iter().map(|id| (id, deletion)));
         } else if event.photo_of() == Some(PhotoOf::Topic) {
             let write = Write {
                 topic,
@@ -262,7 +280,7 @@ impl Disk {
     /// The posts that are not deleted. A deleted one stays on the disk until the date of its deletion.
     pub fn live_posts(&self, topic: TopicId) -> impl Iterator<Item = (EventId, Post)> {
         let posts = self.posts.get(&topic).into_iter().flatten();
-        let live = posts.filter(|(id, _)| !self.deleted.contains(id));
+        let live = posts.filter(|(id, _)| !self.deleted.contains_key(id));
         live.map(|(id, post)| (*id, *post))
     }
 

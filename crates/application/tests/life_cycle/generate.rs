@@ -6,6 +6,7 @@ mod losses;
 mod mailboxes;
 mod reading;
 mod thieves;
+mod timers;
 
 use rand::{Rng as _, SeedableRng as _, rngs::StdRng, seq::IteratorRandom as _};
 
@@ -56,8 +57,8 @@ pub struct Generator {
     files: files::Files,
     mailboxes: mailboxes::Mailboxes,
     reading: reading::Reading,
-    /// The acts that follow in a run that is about one theft.
-    theft: Option<std::vec::IntoIter<String>>,
+    /// The acts that follow in a run that is about one theft, or about timers.
+    script: Option<std::vec::IntoIter<String>>,
     /// A ticket that somebody is likely to accept next.
     fresh_ticket: Option<u32>,
     since_settle: usize,
@@ -82,7 +83,9 @@ impl Generator {
             files: files::Files::new(seed),
             mailboxes: mailboxes::Mailboxes::new(seed),
             reading: reading::Reading::new(seed),
-            theft: thieves::plan_run(seed).map(Vec::into_iter),
+            script: thieves::plan_run(seed)
+                .or_else(|| timers::plan_run(seed))
+                .map(Vec::into_iter),
             fresh_ticket: None,
             since_settle: 0,
             planned: Vec::from_iter(shifts.map(|[first, _]| format!("{first} away"))),
@@ -91,7 +94,7 @@ impl Generator {
 
     /// The next line of the script, if it has one.
     pub fn next(&mut self, model: &Model) -> Option<String> {
-        if let Some(acts) = &mut self.theft {
+        if let Some(acts) = &mut self.script {
             return acts.next();
         }
         if self.mailboxes.is_apart {

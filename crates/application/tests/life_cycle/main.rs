@@ -86,6 +86,7 @@ fn generated_runs_keep_the_invariants() {
             Finding::ReaderTold,
             Finding::WriterTold,
             Finding::CopyTold,
+            Finding::Erased,
         ] {
             assert!(total.of(finding) > 0, "{finding:?} in no run");
         }

@@ -4,6 +4,7 @@ mod auto_backups;
 mod browsers;
 mod commands;
 mod copies;
+mod erasing;
 mod files;
 mod in_step;
 mod invariants;

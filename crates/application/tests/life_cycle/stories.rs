@@ -123,6 +123,8 @@ stories! {
     TellOfGaps for 40: a_member_comes_after_five_weeks,
     GateSealedEvents for 38: the_owner_presses_invite_after_a_theft,
     CopyOnlyWhatWasHere for 39: a_thiefs_profile_writes_after_the_report,
+    EraseEnded for 41: posts_end_while_everybody_sleeps,
+    RequireSecondClock for 42: a_clock_is_a_year_past_the_timer,
 }
 
 /// The one story among the ordinary tests, which shows that the simulation still runs.

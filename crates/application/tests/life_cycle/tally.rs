@@ -41,6 +41,8 @@ pub enum Finding {
     ThiefKeptOut,
     /// A topic was recreated, and the owner's device has a write of the thief that came after her report.
     LateWriteKeptOut,
+    /// A device has erased a post that had an end.
+    Erased,
     Limit(Limit),
 }
 

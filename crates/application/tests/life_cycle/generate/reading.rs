@@ -5,7 +5,7 @@ use std::mem;
 use super::*;
 use crate::clock::LASTING_MINUTES_MAX;
 
-const YEAR_MINUTES: u64 = 365 * 24 * 60;
+pub(super) const YEAR_MINUTES: u64 = 365 * 24 * 60;
 
 /// Each kind of act with its weight.
 const CHOICES: [(u32, Choice); 4] = [

@@ -342,6 +342,7 @@ impl Simulation {
                 let old = self.moves.old_of(new).expect("it was recreated");
                 client.remake(id(old), None, None).await?;
             }
+            Command::Timer(topic, days) => drop(client.set_timer(id(topic), days * DAY_MS).await?),
             Command::Stay(topic) => drop(client.stay(id(topic)).await?),
             Command::InvitePerson(topic, person) => {
                 let author = self.world.authors[person];
@@ -793,6 +794,7 @@ fn topic_of(command: Command) -> Option<Topic> {
         | Command::ReturnAlone(topic)
         | Command::Post(topic)
         | Command::PostLong(topic, _)
+        | Command::Timer(topic, _)
         | Command::Mailbox(Destination::Topic(topic), _)
         | Command::Resend(topic)
         | Command::Attach(Destination::Topic(topic), ..)

@@ -17,6 +17,8 @@ pub(super) struct PostedFile {
     pub(super) key: Option<&'static str>,
     pub(super) by: Device,
     fate: Fate,
+    /// The end that a timer gave its post.
+    end: Option<UnixMs>,
     /// The user of `by` has forgotten it there, or erased its topic.
     is_given_up: bool,
     /// Another device has had it.
@@ -75,6 +77,7 @@ impl Simulation {
         let files = self.world.machines[&by].profile.files();
         files.add_user_file(&path, bytes);
         let mut fate = Fate::Stays;
+        let mut end = None;
         let (event, id) = match key {
             Some(key) => {
                 let wins = self.overwrite(by, topic, key);
@@ -92,6 +95,7 @@ impl Simulation {
                 let forms = vec![FileForm::new(path)];
                 let post = client.publish(by_id(topic), USUAL_TEXT, None, forms);
                 let post = post.await?;
+                end = post.event.expires_at();
                 (post.event.id(), post.files[0].id)
             }
         };
@@ -102,6 +106,7 @@ impl Simulation {
             key,
             by,
             fate,
+            end,
             is_given_up: false,
             was_copied: false,
         });
@@ -285,16 +290,18 @@ impl Simulation {
         Ok(())
     }
 
-    /// Invariant 14: a member that has the deletion of a file has no byte of it.
+    /// Invariant 14: a member that has the deletion of a file has no byte of it. That of a post goes with its text.
     pub(super) async fn check_deleted_files_are_gone(&self) -> Checked {
         for file in &self.files {
             let Fate::Deleted(deletion) = file.fate else {
                 continue;
             };
             for device in self.world.devices() {
+                let of_post = self.disks[&device].deleted.get(&file.event);
                 ensure!(
                     14,
                     !(self.disks[&device].events.contains(&deletion)
+                        && of_post.is_none_or(|it| self.must_erase(it))
                         && self.has_any_of(device, file.id)
                         && !is_carried_over(&self.disks[&device], file)
                         && self.standing(device, file.topic).await == Some(Standing::In)),
@@ -318,7 +325,9 @@ impl Simulation {
     }
 
     pub(super) fn staying_files(&self) -> impl Iterator<Item = &PostedFile> {
-        self.files.iter().filter(|file| file.fate == Fate::Stays)
+        self.files
+            .iter()
+            .filter(|file| file.fate == Fate::Stays && !self.may_have_expired(file.end))
     }
 }
 

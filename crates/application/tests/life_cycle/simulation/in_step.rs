@@ -56,7 +56,7 @@ impl Simulation {
             );
             for (post, _) in disk.live_posts(view.id) {
                 let has_had = self.arrivals.contains_key(&(other, post))
-                    || self.disks[&other].deleted.contains(&post);
+                    || self.disks[&other].deleted.contains_key(&post);
                 ensure!(
                     21,
                     has_had || self.may_be_on_its_way(post, device, other),

@@ -10,7 +10,7 @@ const PROBE_STEP: Duration = Duration::from_secs(15);
 const PROBE_STEPS: u32 = 8;
 
 impl Simulation {
-    /// Invariants 1, 2, 3, 8 to 10, 12, 18, 23, 25 to 27 and 36 to 39, which hold after every act.
+    /// Invariants 1, 2, 3, 8 to 10, 12, 18, 23, 25 to 27, 36 to 39 and 42, which hold after every act.
     pub(super) async fn check_disks(&mut self) -> Checked {
         self.check_files_exist()?;
         self.record_copies();
@@ -19,6 +19,7 @@ impl Simulation {
         for &device in &devices {
             let disk = self.read_disk(device).await;
             let before = self.disks.remove(&device).unwrap_or_default();
+            self.check_nothing_is_erased_early(device, &before, &disk)?;
             self.check_nothing_lost(device, &before, &disk)?;
             self.check_files_stay(device, &before, &disk)?;
             self.check_last_copies_stay(device, &before, &disk)?;
@@ -116,9 +117,11 @@ impl Simulation {
                 let roster = now.roster(*topic, &self.statements);
                 let is_hidden =
                     roster.is_some_and(|roster| !roster.state.authors.contains(&post.author));
+                let end = before.unerased.get(id).copied().flatten();
+                let has_expired = end.is_some_and(|end| end <= self.world.now_at(device));
                 ensure!(
                     1,
-                    is_hidden || self.may_be_deleted(*id),
+                    is_hidden || has_expired || self.may_be_deleted(*id),
                     "{device} lost the post {}",
                     id.short()
                 );
@@ -127,7 +130,7 @@ impl Simulation {
         Ok(())
     }
 
-    /// Invariants 2, 4, 5, 9, 11, 13, 14, 17 and 19 to 22 after a settle.
+    /// Invariants 2, 4, 5, 9, 11, 13, 14, 17, 19 to 22 and 41 after a settle.
     pub(super) async fn check_settled(&mut self) -> Checked {
         for topic in Vec::from_iter(self.ids.keys().copied()) {
             for device in self.world.devices() {
@@ -227,6 +230,7 @@ impl Simulation {
             }
         }
         self.check_files_are_shared()?;
+        self.check_ended_posts_are_erased()?;
         self.check_deleted_files_are_gone().await?;
         self.check_holders().await
     }

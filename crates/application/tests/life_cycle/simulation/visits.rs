@@ -222,7 +222,7 @@ impl Simulation {
         let waiting = self.list_waiting(device);
         for (&(topic, post), delivery) in &shown.deliveries {
             let holders = self.disks.iter().filter(|(one, disk)| {
-                self.arrivals.contains_key(&(**one, post)) || disk.deleted.contains(&post)
+                self.arrivals.contains_key(&(**one, post)) || disk.deleted.contains_key(&post)
             });
             let mut people = BTreeSet::from_iter(holders.map(|(one, _)| one.person));
             people.remove(device.person);
@@ -451,7 +451,7 @@ impl Simulation {
                 let deleted = &self.disks[&device].deleted;
                 ensure!(
                     31,
-                    !sent.event_ids().any(|id| deleted.contains(&id)),
+                    !sent.event_ids().any(|id| deleted.contains_key(&id)),
                     "{device} leaves a deleted post of {title} at the relay {relay}"
                 );
                 for &out in &removed {
