@@ -87,11 +87,14 @@ impl Session {
         } else {
             0
         };
+        // The monotonic clock stands still while the machine sleeps, and a set changes with the date.
+        let agreement_age_ms =
+            age(agreement.last_mono_ms).max(now.unix.0.abs_diff(agreement.last.0));
         let keeps_up = self.neighbours.get(peer).is_some_and(|neighbour| {
             let owed = neighbour.owes_receipt_since_ms;
             !neighbour.has_wrong_clock
                 && agreement.last_mono_ms >= neighbour.since_ms
-                && age(agreement.last_mono_ms) < KEEPS_UP_MS + asked_every_ms
+                && agreement_age_ms < KEEPS_UP_MS + asked_every_ms
                 && owed.is_none_or(|since| age(since) < RECEIPT_WITHIN_MS)
         });
         if keeps_up {

@@ -119,6 +119,21 @@ fn a_neighbour_whose_clock_is_set_back_no_longer_keeps_up() {
 }
 
 #[test]
+fn an_agreement_ages_while_the_machine_sleeps() {
+    let (mut bench, old) = hearing(&[1], 3);
+    bench.pass(1_000);
+    let cut = UnixMs(bench.now.unix.0 - 10_000);
+    say(&mut bench, 1, summary_of(&old, cut));
+    let validity_after = |slept_ms: u64| {
+        let mut now = bench.now;
+        now.unix.0 += slept_ms;
+        bench.session.evidence(now)[&peer(1)].1
+    };
+    assert_eq!(validity_after(0), Validity::KeepsUp);
+    assert_eq!(validity_after(3_600_000), Validity::IfUnchanged);
+}
+
+#[test]
 fn a_summary_that_was_passed_on_is_nobodys() {
     let mut bench = Bench::with_neighbours(&[9]);
     let theirs = summary_of(&posts(2, 3), last_cut(bench.now.unix));
