@@ -6,6 +6,7 @@ mod full;
 mod mailbox;
 mod presence;
 pub(super) mod private;
+mod timer;
 
 use std::{
     collections::BTreeSet,
@@ -59,6 +60,7 @@ pub(super) async fn versions(older: Option<PathBuf>) -> anyhow::Result<Report> {
         presence::pass(&older, &mut report).await?;
         files::pass(&older, &mut report).await?;
         mailbox::pass(&older, &mut report).await?;
+        timer::pass(&older, &mut report).await?;
         coming_back::pass_by(&older, &mut report).await?;
     }
     Ok(report)
