@@ -68,7 +68,13 @@ async fn set(
         console.answer(&with_deposit(answer, delivery), |_| {
             let mut lines = vec![timer::setting(&view)];
             lines.extend(view.timer.as_ref().map(|_| timer::risks()));
-            lines.extend(delivery.map(|delivery| delivery.sentence()));
+            let is_notes = view
+                .talk
+                .as_ref()
+                .is_some_and(|talk| talk.with.pubkey == client.author());
+            if !is_notes {
+                lines.extend(delivery.map(|delivery| delivery.sentence()));
+            }
             lines.join("\n")
         })
     })
