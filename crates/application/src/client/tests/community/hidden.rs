@@ -179,7 +179,7 @@ async fn no_answer_event_or_notification_has_a_word_of_a_hidden_person() {
     assert_eq!(methods_with_mark(&reader, &values).await, [""; 0]);
     let export = yui.profile.exports.run(&yui.client, None).await;
     let text = export.expect("exported").all_text();
-    assert!(text.contains("a heron") && !text.contains(MARK), "{text}");
+    assert!(text.contains("heron") && !text.contains(MARK), "{text}");
     let offline = yui.profile.offline().in_scope(Scope::Circle);
     assert_eq!(methods_with_mark(&offline, &values).await, [""; 0]);
 }

@@ -6,7 +6,7 @@ use super::{losses::WIPED, *};
 use crate::{
     client::{EntryQuery, EntryWrite, FileForm, FindQuery},
     engine::reserved_keys::{NOTICE_KEY, OFFER_KEY},
-    ports::{EventLog as _, Origin, PreviewSize},
+    ports::PreviewSize,
     testing::files::FakePictures,
     views::{EntryView, FileState, MoveState, NotifyLevel, RemadeView},
 };
@@ -446,41 +446,4 @@ async fn the_timer_moves_along_but_not_its_posts_and_the_announcement_has_no_end
         .await
         .expect("offered");
     assert!(offer.messages.iter().all(|message| message.id != timed));
-}
-
-#[tokio::test(start_paused = true)]
-async fn an_export_has_the_earlier_posts_once_and_warns_of_the_thief() {
-    let Family {
-        mika, ken, thief, ..
-    } = &after_theft().await;
-    let posted = thief.client.post(name("family"), "send money").await;
-    let forged = posted.expect("posted").event.verify().expect("genuine");
-    let old = ken.id_of("family").await.expect("joined");
-    let store = ken.profile.store();
-    store
-        .commit(old, vec![forged], Origin::Peer)
-        .await
-        .expect("stored");
-    mika.remake().await;
-    ken.follow(mika).await;
-    ken.client.move_topic(name("family")).await.expect("moved");
-    assert_eq!(ken.refusal_to_post().await, None);
-
-    let export = ken
-        .profile
-        .exports
-        .run(&ken.client, None)
-        .await
-        .expect("exported");
-    assert_eq!((export.view.files, export.view.missing_files), (1, 0));
-    assert!(!export.all_text().contains("family-old"));
-    let messages = export.lines("01-family/messages.jsonl");
-    for (text, is_doubtful) in [
-        ("the weir", false),
-        ("send money", true),
-        ("a secret", false),
-    ] {
-        let message = messages.iter().find(|it| it["text"] == text).expect(text);
-        assert_eq!(message["is_doubtful"], is_doubtful, "{text}");
-    }
 }

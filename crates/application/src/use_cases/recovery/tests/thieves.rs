@@ -219,3 +219,31 @@ async fn whoever_has_accepted_the_new_invite_is_told_to_wait() {
     let (_, new) = ken.follow(mika).await;
     assert_eq!(ken.warning().await.expect("a warning").waits_for, Some(new));
 }
+
+#[tokio::test(start_paused = true)]
+async fn an_export_has_the_earlier_posts_once_and_warns_of_the_thief() {
+    let Family {
+        mika, ken, thief, ..
+    } = &after_theft().await;
+    mika.remake().await;
+    sleep(OUTAGE).await;
+    thief.break_in().await;
+    thief.post("family", "send money").await;
+    sleep(OUTAGE).await;
+    ken.move_after(mika).await;
+    ken.post("family", "moved").await;
+
+    let export = ken
+        .profile
+        .exports
+        .run(&ken.client, None)
+        .await
+        .expect("exported");
+    assert_eq!((export.view.files, export.view.missing_files), (1, 0));
+    assert!(!export.all_text().contains("family-old"));
+    let messages = export.lines("01-family/messages.jsonl");
+    for (text, is_doubtful) in [("the weir", false), ("send money", true), ("moved", false)] {
+        let message = messages.iter().find(|it| it["text"] == text).expect(text);
+        assert_eq!(message["is_doubtful"], is_doubtful, "{text}");
+    }
+}
