@@ -865,6 +865,26 @@ export type ExplainView = {
   remedy_words?: Words;
 };
 
+/** A finished export. */
+export type ExportView = {
+  /** The absolute path of its first page. */
+  index: string;
+  /** Exported topics. */
+  topics: number;
+  /** Exported messages. */
+  messages: number;
+  /** Exported values. */
+  values: number;
+  /** Exported files of messages and values. */
+  files: number;
+  /** Files that this device lacks, or does not show yet. */
+  missing_files: number;
+  /** Messages that were left out because they have a timer. */
+  expiring_messages: number;
+  /** Texts, values and files that were left out because they hold an invite or a key. */
+  secrets: number;
+};
+
 /** Which files are fetched without being asked. */
 export type FetchSetting = "auto" | "private" | "all" | "asked";
 
@@ -1117,6 +1137,14 @@ export type Finding =
     secs: number;
   }
   | {
+    "kind": "local_locks";
+    /** Its type, and the option that makes it so. */
+    file_system: string;
+  }
+  | {
+    "kind": "root_in_profile"
+  }
+  | {
     "kind": "files_fit";
     /** What they take. */
     size: string;
@@ -1286,6 +1314,19 @@ export type Finding =
     "kind": "no_relay";
     /** What the last attempt failed with, where that is known. */
     why: string | null;
+  }
+  | {
+    "kind": "proxy_bypassed";
+    /** The variable. Its value may hold a password. */
+    variable: string;
+    /** Whether a node can use such a proxy. */
+    is_usable: boolean;
+    /** Whether the DHT goes past it. */
+    by_dht: boolean;
+    /** Whether relays and Pkarr relays do. */
+    by_relays: boolean;
+    /** Whether the relays of mailboxes do. */
+    by_mailboxes: boolean;
   }
   | {
     "kind": "members_here";
@@ -2364,7 +2405,7 @@ export type OpenedBackupView = {
 };
 
 /** What an operation does. */
-export type OperationKind = "backup" | "pairing";
+export type OperationKind = "backup" | "pairing" | "export";
 
 /** The result of an operation that succeeded. */
 export type OperationResult =
@@ -2377,6 +2418,11 @@ export type OperationResult =
     "kind": "pairing";
     /** Its endpoint. */
     peer_id: PeerId;
+  }
+  | {
+    "kind": "export";
+    /** What it holds. */
+    export: ExportView;
   };
 
 /** A long operation of a node. */
@@ -2716,7 +2762,7 @@ export type ProfileView = {
 export type ProgressView = {
   /** The current step. */
   step: Step;
-  /** The bytes or topics of this step that are done. */
+  /** The bytes, topics or messages of this step that are done. */
   done: number;
   /** How many the step has. */
   total: number;
@@ -3471,10 +3517,12 @@ export type StatusView = {
   traffic: TrafficView;
   /** What the node takes of its machine. */
   process: ProcessView;
+  /** What the node has found in its machine and its environment at its start. */
+  warnings?: Array<CheckView>;
 };
 
-/** A step of a backup, a restore or a pairing. */
-export type Step = "waiting" | "copying" | "writing" | "checking" | "restoring" | "adding" | "topics";
+/** A step of a backup, a restore, a pairing or an export. */
+export type Step = "waiting" | "copying" | "writing" | "checking" | "restoring" | "adding" | "topics" | "exporting";
 
 /** A device that its person removed in one topic, and that can still read another. */
 export type StillInView = {
@@ -4021,6 +4069,11 @@ export type Requests = {
   /** Why the topic is connected the way it is. */
   "explain": { args: { topic: TopicRef }; result: ExplainView };
   /**
+   * Starts an export of a topic, or of all, into a new or empty folder. In any scope it holds what the person
+   * would see. Without a node it sends no events, and `operation.list` has its progress.
+   */
+  "export.start": { args: { topic: TopicRef | null; folder: string; language: Language | null }; result: OperationView };
+  /**
    * Begins or resumes fetching a file, and returns at once. `file` events follow. The node goes on after a
    * restart, until the file is here or `file.stop` is called. A hidden file is hidden no longer.
    */
@@ -4410,6 +4463,7 @@ export const METHODS: readonly string[] = [
   "draft.set",
   "edit",
   "explain",
+  "export.start",
   "file.fetch",
   "file.forget",
   "file.forget_author",
