@@ -127,10 +127,16 @@ impl Simulation {
             };
             let disks = self.disks.values().chain(earlier.values());
             let mut rosters = disks.filter_map(|it| it.roster(written.topic, &self.statements));
-            let is_back = rosters.any(|roster| {
+            let admits = |roster: &Roster| {
                 let mut takings = known.state.takings.iter();
                 roster.state.has_place(peer) && takings.all(|id| roster.contains(*id))
-            });
+            };
+            // It may have come and gone between two readings of the disks.
+            let disk = &self.disks[&device];
+            let news = &disk.log(written.topic) - &earlier[&device].log(written.topic);
+            let own = disk.roster(written.topic, &self.statements);
+            let mut between = news.iter().filter_map(|id| own.as_ref()?.known_to(*id));
+            let is_back = rosters.any(|it| admits(&it)) || between.any(|it| admits(&it));
             ensure!(
                 27,
                 is_back || written.by == device,
