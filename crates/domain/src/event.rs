@@ -73,6 +73,9 @@ pub const ENDPOINT_KIND: u16 = 20_478;
 /// Tag that names the endpoint in that statement: 64 hex digits.
 pub const ENDPOINT_TAG: &str = "endpoint";
 
+/// Kind of the events that hold a small copy of a post's picture. No NIP defines it.
+pub const SMALL_COPY_KIND: u16 = 9_481;
+
 /// Kind of short notes (NIP-10).
 const NOTE_KIND: u16 = 1;
 

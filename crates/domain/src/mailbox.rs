@@ -13,4 +13,6 @@ pub use parcel::{
     Contents, Envelope, HEAD, PARCEL_KIND, ParcelKey, ParcelLabel, Slot, fingerprint, packed_len,
 };
 pub use relay_url::{PROPOSAL_KEY, RelayUrl, RelayUrlError, read_proposal};
-pub use small_copy::{SMALL_COPY_KIND, SmallCopy};
+pub use small_copy::SmallCopy;
+
+pub use crate::event::SMALL_COPY_KIND;

@@ -8,10 +8,9 @@ use std::sync::Arc;
 use nostr::event::{Event, Signature, Tags};
 
 use super::{
-    CHAT_KIND, EDIT_KIND, EXPIRATION_TAG, INVITATION_KIND, MS_TAG, NOTE_KIND, SignedEvent,
-    has_words,
+    CHAT_KIND, EDIT_KIND, EXPIRATION_TAG, INVITATION_KIND, MS_TAG, NOTE_KIND, SMALL_COPY_KIND,
+    SignedEvent, has_words,
 };
-use crate::mailbox::SMALL_COPY_KIND;
 
 const REACTION_KIND: u16 = 7;
 

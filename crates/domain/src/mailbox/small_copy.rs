@@ -6,14 +6,11 @@
 use data_encoding::BASE64;
 
 use crate::{
-    event::{Draft, EXPIRATION_TAG, EventId, EventOrder, SignedEvent, TopicTag},
+    event::{Draft, EXPIRATION_TAG, EventId, EventOrder, SMALL_COPY_KIND, SignedEvent, TopicTag},
     file::{FileHash, MediaKind},
     limits::{PARCEL_LIFE_MS, SMALL_COPY_BYTES_MAX},
     time::UnixMs,
 };
-
-/// Kind of the events that hold a small copy of a post's picture. No NIP defines it.
-pub const SMALL_COPY_KIND: u16 = 9_481;
 
 const POST_TAG: &str = "e";
 const FILE_TAG: &str = "blake3";
