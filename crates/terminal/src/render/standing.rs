@@ -618,7 +618,7 @@ pub(super) fn out_of_step(topic: &TopicView, peers: &[PeerView], now: UnixMs) ->
     let line = |member: &OutOfStepView| {
         say!(
             "{peer} was last in sync {ago} ago, and may lack newer messages",
-            "{peer} と同じ内容だったのは{ago}前までで、新しいメッセージは届いていないかもしれません",
+            "{peer} と同じ内容だったのは {ago}前までで、新しいメッセージは届いていないかもしれません",
             peer = name_of(member.peer, member.author.as_ref(), peers),
             ago = duration(now.0.saturating_sub(member.last.0))
         )
@@ -637,7 +637,7 @@ pub(super) fn in_step(member: &InStepView, peers: &[PeerView], now: UnixMs) -> S
     let ago = |at: UnixMs| duration(now.0.saturating_sub(at.0));
     say!(
         "in sync with {peer} for {time}, seen {ago} ago",
-        "{peer} と{time}前から同じ内容（{ago}前に確認）",
+        "{peer} と {time}前から同じ内容（{ago}前に確認）",
         peer = name_of(member.peer, member.author.as_ref(), peers),
         time = ago(member.since),
         ago = ago(member.last)

@@ -69,6 +69,10 @@ fn a_topic_says_with_whom_it_is_complete() {
         in_step(&topic.in_step[0], &[], NOW),
         "in sync with 3f3f3f3f for 4 min, seen 12 s ago"
     );
+    assert_eq!(
+        crate::language::in_japanese(|| in_step(&topic.in_step[0], &[], NOW)),
+        "3f3f3f3f と 4 分前から同じ内容（12 秒前に確認）"
+    );
     let InStepView { peer, last, .. } = topic.in_step.remove(0);
     topic.out_of_step = vec![OutOfStepView {
         peer,
@@ -80,6 +84,8 @@ fn a_topic_says_with_whom_it_is_complete() {
         out_of_step(&topic, &[], NOW),
         ["3f3f3f3f was last in sync 12 s ago, and may lack newer messages"]
     );
+    let said = crate::language::in_japanese(|| out_of_step(&topic, &[], NOW)).concat();
+    assert!(said.contains("だったのは 12 秒前まで"), "{said}");
 }
 
 #[test]
