@@ -1,10 +1,11 @@
 // Above a composer: the topic's timer, who has changed it, and how many own messages ended unconfirmed.
+// A dialog that posts into a topic shows only the timer.
 import { Timer } from "lucide-react";
 import { isolated, nameOf } from "../domain/names";
 import { daysOf } from "../domain/timer";
 import { useText } from "../i18n";
 import * as ipc from "../ipc";
-import type { TimerView, TopicId } from "../ipc/bindings";
+import type { TimerView, TopicId, TopicView } from "../ipc/bindings";
 import { useApp } from "../stores/app/app";
 import { useView } from "../stores/app/view";
 import { attempt } from "../stores/files/files";
@@ -55,10 +56,31 @@ export function TimerLine({ id, onDismissed }: { id: TopicId; onDismissed: () =>
           aria-haspopup="dialog"
           onClick={() => useView.getState().setOverlay({ kind: "timer", topic: id })}
         >
-          <Timer size={14} strokeWidth={2} aria-hidden="true" />
-          {t.composer(daysOf(timer.duration_ms))}
+          <TimerLabel timer={timer} />
         </button>
       )}
+    </>
+  );
+}
+
+/**
+ * The timer of the topic that a dialog posts into, for its footer. It is no button, since the timer's
+ * dialog would replace this one. The element stays while empty, so that screen readers announce a change.
+ */
+export function TargetTimer({ topic }: { topic: TopicView | undefined }) {
+  return (
+    <p className="timer-line target-timer grow" role="status">
+      {topic?.timer === undefined ? null : <TimerLabel timer={topic.timer} />}
+    </p>
+  );
+}
+
+function TimerLabel({ timer }: { timer: TimerView }) {
+  const t = useText().timer;
+  return (
+    <>
+      <Timer size={14} strokeWidth={2} aria-hidden="true" />
+      {t.composer(daysOf(timer.duration_ms))}
     </>
   );
 }

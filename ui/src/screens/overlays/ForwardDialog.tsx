@@ -7,6 +7,7 @@ import { Face } from "../../components/Face";
 import { Field } from "../../components/Field";
 import { Name, NameKey } from "../../components/Name";
 import { ErrorNotice, Notice } from "../../components/Notice";
+import { TargetTimer } from "../../components/TimerLine";
 import { NotesPicture, TopicPicture } from "../../components/TopicPicture";
 import { useAsking } from "../../components/useAsking";
 import { folded } from "../../domain/folded";
@@ -37,6 +38,14 @@ export async function topicOf(target: Target): Promise<string | null> {
   return (await mayTalkTo(target.person)) ? ((await requestTalk(target.person))?.id ?? null) : null;
 }
 
+/** The target's topic, if it exists already. */
+function findTopic(topics: readonly TopicView[], target: Target): TopicView | undefined {
+  if ("topic" in target) return topics.find(({ id }) => id === target.topic);
+  return topics.find(
+    (topic) => topic.talk?.with.pubkey === target.person.pubkey && isWritable(topic),
+  );
+}
+
 type Consent = { to_public: boolean; with_location: boolean };
 type Step = "choosing" | "fetching" | keyof Consent;
 
@@ -56,6 +65,9 @@ export function ForwardDialog({ topic, post, file, onClose }: ForwardProps) {
   const { isBusy, error, ask } = useAsking();
   const from = useTopicName(topic);
   const intoName = into?.name ?? "";
+  const intoTopic = useTopics(({ topics }) =>
+    into === null ? undefined : findTopic(topics, into),
+  );
   const files = filesToCopy(post, file);
   const send = (given: Consent) =>
     ask(async () => {
@@ -103,6 +115,7 @@ export function ForwardDialog({ topic, post, file, onClose }: ForwardProps) {
       onClose={onClose}
       footer={
         <>
+          <TargetTimer topic={intoTopic} />
           <Button onClick={onClose}>{t.cancel}</Button>
           <Button
             look={question === null ? "main" : "danger"}
@@ -158,12 +171,9 @@ function sayForwarded(topic: string, name: string): void {
   });
 }
 
-const takesPosts = (topic: TopicView) =>
+const isWritable = (topic: TopicView) =>
   topic.visibility === "public" ||
-  (isMember(topic) &&
-    topic.replaced === undefined &&
-    topic.talk?.is_over !== true &&
-    !isNotes(topic));
+  (isMember(topic) && topic.replaced === undefined && topic.talk?.is_over !== true);
 
 type TargetsProps = { chosen: Target | null; help?: string; onChoose: (target: Target) => void };
 
@@ -194,7 +204,7 @@ export function Targets({ chosen, help, onChoose }: TargetsProps) {
       </li>,
     ];
   };
-  const open = topics.filter(takesPosts);
+  const open = topics.filter((topic) => isWritable(topic) && !isNotes(topic));
   const inTalks = new Set(open.map(({ talk }) => talk?.with.pubkey));
   const rows = [
     ...(own === null

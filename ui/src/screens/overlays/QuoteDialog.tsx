@@ -5,6 +5,7 @@ import { Dialog } from "../../components/Dialog";
 import { ErrorNotice } from "../../components/Notice";
 import { Quoted } from "../../components/post/QuoteBox";
 import { SecretNotice } from "../../components/SecretNotice";
+import { TargetTimer } from "../../components/TimerLine";
 import { isMember } from "../../domain/groups";
 import { useText } from "../../i18n";
 import type { PostView } from "../../ipc/bindings";
@@ -45,6 +46,7 @@ export function QuoteDialog({ topic, post, unsent, onClose }: QuoteDialogProps) 
       isUnsaved={!isRepost}
       footer={(leave) => (
         <>
+          <TargetTimer topic={target} />
           <Button onClick={leave}>{t.cancel}</Button>
           <Button
             look="main"

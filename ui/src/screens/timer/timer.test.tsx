@@ -1,11 +1,12 @@
 // Disappearing messages: choosing a timer, seeing it before sending, and forgetting.
-import { act, fireEvent, screen, waitFor } from "@testing-library/react";
+import { act, fireEvent, screen, waitFor, within } from "@testing-library/react";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { en } from "../../i18n/en";
 import type { TopicView } from "../../ipc/bindings";
 import type { World } from "../../ipc/mock";
-import { fail } from "../../ipc/mock/world";
-import { FAMILY, FAMILY_NOW } from "../../ipc/mock/family";
+import { arrive, fail } from "../../ipc/mock/world";
+import { FAMILY, FAMILY_NOW, KEN_TALK } from "../../ipc/mock/family";
+import { topicId } from "../../ipc/mock/ids";
 import { useView } from "../../stores/app/view";
 import { useTopics } from "../../stores/topics/topics";
 import { saveDrafts } from "../../stores/writing/drafts";
@@ -24,6 +25,7 @@ const KEN = { pubkey: "ab".repeat(32), npub: "npub1ken", name: "Kenji" };
 const timer = (days: number) => ({ duration_ms: days * DAY_MS, by: KEN, revision: "cd" });
 const button = (name: string | RegExp) => screen.getByRole("button", { name });
 const catText = () => screen.getByText(/keep the cat/, { selector: ".post-text" });
+const dialog = () => within(screen.getByRole("dialog"));
 
 /** Gives the post about the cat an end in an hour. */
 function withEnd(world: World): void {
@@ -70,6 +72,37 @@ it("a message goes with the timer that was shown, and stays if that has changed"
   answerWith(mock, {});
   await user.click(button(en.conversation.tryAgain));
   await waitFor(() => expect(argsOf(mock, "post")).toMatchObject([{ timer_ms: 7 * DAY_MS }]));
+});
+
+it("a quote shows the timer of the topic that it goes into", async () => {
+  const { mock, user } = await openFamily("kamakura", {}, (world) => {
+    arrive(world, "kamakura", KEN, "The hydrangeas are out");
+  });
+  changeTopic(mock, FAMILY, { timer: timer(7) });
+  fireEvent.contextMenu(screen.getByRole("article"));
+  await chooseRare(user, en.quote.title);
+  expect(dialog().queryByText(/Disappears/)).toBeNull();
+  await user.selectOptions(dialog().getByRole("combobox"), topicId(FAMILY));
+  expect(dialog().getByText(/Disappears after 1.week/)).toBeVisible();
+  changeTopic(mock, FAMILY, { timer: timer(1) });
+  expect(dialog().getByText(/Disappears after 1.day/)).toBeVisible();
+});
+
+it("a forward shows the timer of its target, which may be the notes", async () => {
+  const { mock, user } = await openFamily();
+  const talk = { with: mock.world.own, has_come: true, is_over: false, words: null };
+  changeTopic(mock, FAMILY, { timer: timer(1) });
+  changeTopic(mock, "book circle", { timer: timer(7) });
+  changeTopic(mock, KEN_TALK, { talk, timer: timer(28) });
+  fireEvent.contextMenu(catText());
+  await user.click(await screen.findByRole("menuitem", { name: en.messages.forward.item }));
+  expect(dialog().queryByText(/Disappears/)).toBeNull();
+  await user.click(dialog().getByRole("button", { name: /Book Circle/ }));
+  expect(dialog().getByText(/Disappears after 1.week/)).toBeVisible();
+  await user.click(dialog().getByRole("button", { name: en.messages.notes.title }));
+  expect(dialog().getByText(/Disappears after 4.weeks/)).toBeVisible();
+  await user.click(dialog().getByRole("button", { name: /Kamakura/ }));
+  expect(dialog().queryByText(/Disappears/)).toBeNull();
 });
 
 it("each notice dismisses only what it shows", async () => {
