@@ -23,6 +23,6 @@ export async function open(page: Page, query: string): Promise<string[]> {
     await Promise.all([...document.fonts].map((font) => font.load()));
     return [...document.fonts].filter((font) => font.status === "loaded").length;
   });
-  expect(fonts).toBe(10);
+  expect(fonts).toBe(6);
   return complaints;
 }

@@ -78,6 +78,6 @@ describe("what is built for the window", () => {
 
   it("bundles the letters of the design and no others", () => {
     const fonts = files(out).filter((path) => path.endsWith(".woff2"));
-    expect(fonts).toHaveLength(10);
+    expect(fonts).toHaveLength(6);
   });
 });
