@@ -21,7 +21,6 @@ export const FirstStart = deferred((screens) => screens.FirstStart);
 export const Gallery = deferred((screens) => screens.Gallery);
 export const HomeView = deferred((screens) => screens.HomeView);
 export const InboxPanel = deferred((screens) => screens.InboxPanel);
-/** The shell holds this one once it has posts, so the script is read right after the first ones. */
 export const Overlays = deferred((screens) => screens.Overlays);
 export const SearchView = deferred((screens) => screens.SearchView);
 export const SettingsView = deferred((screens) => screens.SettingsView);

@@ -11,6 +11,7 @@ import { useApp } from "../../stores/app/app";
 import { watchAttention } from "../../stores/app/attention";
 import { useNicknames } from "../../stores/people/contacts";
 import { useIsPhone } from "../../stores/app/device";
+import { afterPaint } from "../../stores/app/paint";
 import { useEntry } from "../../stores/entries/entry";
 import { useThread } from "../../stores/posts/thread";
 import { useTimeline } from "../../stores/posts/timeline";
@@ -25,6 +26,7 @@ import {
   EntryPanel,
   HomeView,
   InboxPanel,
+  loadScreens,
   Overlays,
   SearchView,
   SettingsView,
@@ -76,6 +78,16 @@ function useWriting(): void {
   }, [turn, isCovered]);
 }
 
+/** Loads the other screens once the open topic shows its posts, so that they open without a wait. */
+function useSecondaryScreens(topic: string | null): void {
+  const awaitsPosts = useTimeline(
+    (store) => topic !== null && store.timelines[topic]?.isLoaded !== true,
+  );
+  useEffect(() => {
+    if (!awaitsPosts) void afterPaint().then(loadScreens);
+  }, [awaitsPosts]);
+}
+
 export function Shell({ status }: { status: StatusView }) {
   const t = useText();
   const {
@@ -124,7 +136,7 @@ export function Shell({ status }: { status: StatusView }) {
   const hasTabBar =
     isPhone && id === null && !isThreadOpen && screen !== "search" && screen !== "bookmarks";
   const hasOverlay = useView((view) => view.overlay !== null);
-  const awaitsPosts = useTimeline((store) => id !== null && store.timelines[id]?.isLoaded !== true);
+  useSecondaryScreens(id);
   return (
     <div className={hasPanel && isWide ? beside : "shell"} data-page={page}>
       <div
@@ -181,7 +193,7 @@ export function Shell({ status }: { status: StatusView }) {
       ) : null}
       {hasTabBar ? <TabBar own={own} /> : null}
       <Toasts />
-      {hasOverlay || !awaitsPosts ? <Overlays /> : null}
+      {hasOverlay ? <Overlays /> : null}
     </div>
   );
 }
