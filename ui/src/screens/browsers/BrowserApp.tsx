@@ -2,6 +2,7 @@
 import { useEffect } from "react";
 import { useStore } from "zustand";
 import { App } from "../../App";
+import { deferScript } from "../../components/deferScript";
 import { isTunnel } from "../../ipc/browser/node";
 import { otherNode } from "../../ipc/browser/reach";
 import { session } from "../../ipc/browser/token";
@@ -11,9 +12,12 @@ import { useShare } from "../../stores/browser/share";
 import { useSignIn } from "../../stores/browser/sign-in";
 import { useLink } from "../../stores/app/link";
 import { AnywhereSignIn, LinkRefused } from "./Anywhere";
-import { ShareDialog } from "./ShareDialog";
 import { CodeForm, Words } from "./SignIn";
 import { WithoutNode } from "./WithoutNode";
+
+// Few starts have a share. The dialog is not in secondary.ts, which the window reads too.
+const { deferred } = deferScript(() => import("./ShareDialog"));
+const ShareDialog = deferred((script) => script.ShareDialog);
 
 export function BrowserApp() {
   const hasToken = useStore(session, ({ token }) => token !== null);
