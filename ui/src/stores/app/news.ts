@@ -35,6 +35,7 @@ import { lookForLateMentions, lookForMentions, useMentions } from "../posts/ment
 import { migrateNamesToIds } from "./migration";
 import { watchMoves } from "../private/moves";
 import { partsOf, type NewsParts, type TopicNews } from "./news-parts";
+import { afterPaint } from "./paint";
 import { knowNotes } from "../topics/notes";
 import { usePhotos } from "../people/photos";
 import { usePins } from "../posts/pins";
@@ -75,8 +76,8 @@ export function onEnd(act: () => void): void {
   ended = act;
 }
 
-/** Fills the list. Returns the topic that it has opened beside it. */
-export function showTopics(topics: readonly TopicView[], own: string): TopicView | undefined {
+/** Fills the list, and opens a topic beside it if none is open. */
+export function showTopics(topics: readonly TopicView[], own: string): void {
   knowNotes(own);
   useTopics.getState().set(topics);
   const { topic, openTopic } = useView.getState();
@@ -86,9 +87,16 @@ export function showTopics(topics: readonly TopicView[], own: string): TopicView
     topics.find((known) => known.unread > 0) ??
     topics[0];
   // A phone begins with the list.
-  const opens = topic === null && !isPhone() ? first : undefined;
-  if (opens !== undefined) openTopic(opens.id);
-  return opens;
+  if (topic === null && !isPhone() && first !== undefined) openTopic(first.id);
+}
+
+/** Begins to read the timeline that the first screen will show. Returns its topic if it did. */
+function readFirstTimeline(topics: readonly TopicView[], own: string): string | null {
+  const { screen, tab, topic: id } = useView.getState();
+  const topic = topics.find((known) => known.id === id);
+  if (screen !== "topic" || tab !== "timeline") return null;
+  if (topic === undefined || groupOf(topic) === "invites") return null;
+  return useTimeline.getState().openAhead(topic.id, unreadAfterMark(topic), own) ? topic.id : null;
 }
 
 /** Fills the lists and listens, once. Tells who changed their name, and asks which posts are meant
@@ -106,11 +114,9 @@ export async function begin(
   const hasFounder = told.some(({ founder }) => founder !== undefined);
   const topics = hasFounder ? await ipc.topics().catch(() => told) : told;
   migrateNamesToIds(topics);
-  const opens = showTopics(topics, own);
+  showTopics(topics, own);
   stop ??= await ipc.subscribe(applyBatch);
-  if (opens !== undefined && groupOf(opens) !== "invites") {
-    useTimeline.getState().openAhead(opens.id, unreadAfterMark(opens), own);
-  }
+  const firstTopic = readFirstTimeline(topics, own);
   // The timeline comes first.
   stopWatching ??= watchFounders();
   stopWatchingLate ??= watchLateMentions();
@@ -123,18 +129,27 @@ export async function begin(
   // The status, from which these topics come, lacks their last posts.
   if (topics.some(isConversation)) useTopics.getState().refresh();
   const firstPosts = useTimeline.getState().readAhead();
+  const subscription = stop;
   lookTimer = setTimeout(() => {
-    if (opens !== undefined) void firstPosts.then(() => useTimeline.getState().fill(opens.id));
-    void lookForMentions(useTopics.getState().topics, isForMe);
-    void loadPreferences().then(saveDrafts);
-    useInbox.getState().refresh();
-    useRequests.getState().refresh();
-    useLeft.getState().refresh();
-    useUnheard.getState().refresh();
-    useDevices.getState().refresh();
-    useKeyRequests.getState().refresh();
-    useRoom.getState().refresh();
+    void firstPosts.then(afterPaint).then(() => {
+      // The node may have ended meanwhile.
+      if (stop === subscription) readAfterFirstPosts(firstTopic);
+    });
   }, LOOK_AFTER_MS);
+}
+
+/** Reads what the first posts do not need. On a slow phone it would delay them. */
+function readAfterFirstPosts(firstTopic: string | null): void {
+  if (firstTopic !== null) void useTimeline.getState().fill(firstTopic);
+  void lookForMentions(useTopics.getState().topics, isForMe);
+  void loadPreferences().then(saveDrafts);
+  useInbox.getState().refresh();
+  useRequests.getState().refresh();
+  useLeft.getState().refresh();
+  useUnheard.getState().refresh();
+  useDevices.getState().refresh();
+  useKeyRequests.getState().refresh();
+  useRoom.getState().refresh();
 }
 
 /** Forgets the subscription, so that the next start subscribes to another back end. */

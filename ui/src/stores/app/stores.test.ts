@@ -8,7 +8,7 @@ import type { WorldEvent } from "../../ipc/mock/world";
 import type { CommandName } from "../../ipc/transport";
 import { writtenAt } from "../../domain/post";
 import { PAGE, WINDOW_MAX } from "../../domain/window";
-import { applyEvents, freshMock } from "../../testing/app";
+import { applyEvents, freshMock, holdBack } from "../../testing/app";
 import { useApp } from "./app";
 import { deleteSoon, useDeletions } from "../writing/deletions";
 import { useDrafts } from "../writing/drafts";
@@ -624,21 +624,57 @@ describe("the start", () => {
   });
 });
 
-it("starts with a short page of posts, and reads a whole one afterwards", async () => {
-  vi.clearAllTimers();
-  const topics = useTopics
-    .getState()
-    .topics.filter(({ name }) => name === "global")
-    .map((topic) => ({ ...topic, unread: 0 }));
-  mock = freshMock();
-  await begin(
-    topics,
-    AYA.pubkey,
-    () => undefined,
-    () => false,
-  );
-  await vi.advanceTimersByTimeAsync(100);
-  expect(posts("global")).toHaveLength(60);
-  await vi.advanceTimersByTimeAsync(1000);
-  expect(posts("global")).toHaveLength(260);
+describe("the first timeline", () => {
+  /** Starts anew with one topic, after `prepare` has done what an address does. */
+  async function startAfter(prepare: () => void): Promise<void> {
+    vi.clearAllTimers();
+    const topics = useTopics
+      .getState()
+      .topics.filter(({ name }) => name === "global")
+      .map((topic) => ({ ...topic, unread: 0 }));
+    mock = freshMock();
+    prepare();
+    await begin(
+      topics,
+      AYA.pubkey,
+      () => undefined,
+      () => false,
+    );
+  }
+  const openGlobal = () => useView.getState().openTopic(topicId("global"));
+
+  it.each([
+    ["no topic", () => undefined],
+    ["its topic", openGlobal],
+  ])("begins with a short page and grows later, if the address names %s", async (_, prepare) => {
+    await startAfter(prepare);
+    await vi.advanceTimersByTimeAsync(100);
+    expect(posts("global")).toHaveLength(60);
+    await vi.advanceTimersByTimeAsync(1000);
+    expect(posts("global")).toHaveLength(260);
+  });
+
+  it("is still awaited after a screen has taken it", async () => {
+    let release = (): void => undefined;
+    await startAfter(() => {
+      release = holdBack(mock, "read");
+    });
+    expect(useTimeline.getState().takeAhead(topicId("global"))).toBe(true);
+    const onRead = vi.fn();
+    void useTimeline.getState().readAhead().then(onRead);
+    await vi.advanceTimersByTimeAsync(100);
+    expect(onRead).not.toHaveBeenCalled();
+    release();
+    await vi.advanceTimersByTimeAsync(100);
+    expect(onRead).toHaveBeenCalled();
+  });
+
+  it("is not read ahead if the address names a post", async () => {
+    await startAfter(() => {
+      openGlobal();
+      useTimeline.getState().showPost(topicId("global"), "ab".repeat(32));
+    });
+    await vi.advanceTimersByTimeAsync(1000);
+    expect(useTimeline.getState().timelines).toEqual({});
+  });
 });

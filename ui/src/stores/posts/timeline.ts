@@ -78,8 +78,11 @@ type TimelineStore = {
    * `watchedSince`, or they came late. Opens the timeline anew if they are many, and then returns true.
    */
   showMissed: (topic: string, own: string, watchedSince: number) => Promise<boolean>;
-  /** Reads the first topic of the window before the window asks for it. */
-  openAhead: (topic: string, unread: number, own: string) => void;
+  /**
+   * Reads the first topic of the window before the window asks for it. Returns false, and reads nothing,
+   * if its timeline is open already or is to open at a certain post.
+   */
+  openAhead: (topic: string, unread: number, own: string) => boolean;
   /** Ends when what is read ahead is there, or cannot be. */
   readAhead: () => Promise<void>;
   /** Reads more if less than a page is held: mentions and the warning of namesakes need the authors. */
@@ -185,7 +188,9 @@ export const useTimeline = create<TimelineStore>((set, get) => {
     }
   };
   let wanted: { topic: string; id: string } | null = null;
-  let ahead: { topic: string; read: Promise<void> } | null = null;
+  /** The topic that was opened ahead, until a screen takes it. Its read may last longer. */
+  let aheadTopic: string | null = null;
+  let aheadRead = Promise.resolve();
 
   return {
     timelines: {},
@@ -274,15 +279,18 @@ export const useTimeline = create<TimelineStore>((set, get) => {
       return of(topic).divider !== null;
     },
     openAhead: (topic, unread, own) => {
-      ahead = { topic, read: get().open(topic, unread, own, START_PAGE) };
+      if (get().timelines[topic] !== undefined || wanted?.topic === topic) return false;
+      aheadTopic = topic;
+      aheadRead = get().open(topic, unread, own, START_PAGE);
+      return true;
     },
-    readAhead: () => ahead?.read ?? Promise.resolve(),
+    readAhead: () => aheadRead,
     fill: async (topic) => {
       if (of(topic).window.posts.length < PAGE) await get().older(topic);
     },
     takeAhead: (topic) => {
-      const isAhead = ahead?.topic === topic && wanted?.topic !== topic;
-      ahead = null;
+      const isAhead = aheadTopic === topic && wanted?.topic !== topic;
+      aheadTopic = null;
       return isAhead;
     },
     older: async (topic) => {
