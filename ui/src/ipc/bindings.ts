@@ -4113,8 +4113,11 @@ export type Requests = {
   "file.unforget": { args: { file: FileId }; result: boolean };
   /** The room that files take. */
   "file.usage": { args: Record<string, never>; result: FileUsage };
-  /** Posts the text and the files of a post in `into` as the user's own; with `file`, only that file. */
-  "forward": { args: { topic: TopicRef; id: EventId; into: TopicRef; file: FileId | null; to_public: boolean; with_location: boolean }; result: PostView };
+  /**
+   * Posts the text and the files of a post in `into` as the user's own; with `file`, only that file.
+   * `timer_ms` is the timer of `into` that the user was shown, 0 for none.
+   */
+  "forward": { args: { topic: TopicRef; id: EventId; into: TopicRef; file: FileId | null; to_public: boolean; with_location: boolean; timer_ms: number | null }; result: PostView };
   /**
    * What others wrote for this author in all joined topics, newest first: mentions, answers and
    * reactions.
@@ -4225,8 +4228,11 @@ export type Requests = {
   "presence": { args: Record<string, never>; result: PresenceView };
   /** What an author told about themselves; without a name where nothing is known. */
   "profile": { args: { author: AuthorId }; result: ProfileView };
-  /** Shows a post of `topic` again in the topic `into`, or in its own, with these words or without any. */
-  "quote": { args: { topic: TopicRef; id: EventId; text: string; into: TopicRef | null }; result: PostView };
+  /**
+   * Shows a post of `topic` again in the topic `into`, or in its own, with these words or without any.
+   * `timer_ms` is the timer of that topic that the user was shown, 0 for none.
+   */
+  "quote": { args: { topic: TopicRef; id: EventId; text: string; into: TopicRef | null; timer_ms: number | null }; result: PostView };
   /** Reacts, or deletes the own reaction with the same content. Returns the post as it is then. */
   "react.toggle": { args: { topic: TopicRef; id: EventId; content: string }; result: PostView };
   /** Posts of a topic, newest first; also of one that was left, as long as they are here. */

@@ -204,13 +204,18 @@ export const setTimer = (topic: TopicId, duration_ms: number) =>
   call("topic.set_timer", { topic: ref(topic), duration_ms });
 export const dismissTimerNotices = (topic: TopicId, change: string | null, unconfirmed: number) =>
   call("topic.dismiss_timer_notices", { topic: ref(topic), change, unconfirmed });
-export const quote = (topic: TopicId, id: string, text: string, into: TopicId | null) =>
-  call("quote", { topic: ref(topic), id, text, into: refOrAll(into) });
+export const quote = (
+  topic: TopicId,
+  id: string,
+  text: string,
+  into: TopicId | null,
+  timer_ms: number,
+) => call("quote", { topic: ref(topic), id, text, into: refOrAll(into), timer_ms });
 export const forward = (
   topic: TopicId,
   id: string,
   into: TopicId,
-  options: Pick<Args<"forward">, "file" | "to_public" | "with_location">,
+  options: Pick<Args<"forward">, "file" | "to_public" | "with_location" | "timer_ms">,
 ) => call("forward", { topic: ref(topic), id, into: ref(into), ...options });
 export const pins = (topic: TopicId) => call("pin.list", { topic: ref(topic) });
 export const setPin = (topic: TopicId, id: string, is_pinned: boolean) =>

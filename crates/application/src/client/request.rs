@@ -37,6 +37,7 @@ use crate::{
     },
     engine::Condition,
     ports::{Crop, PreviewSize},
+    use_cases::posts::forward::Consent,
     views::{
         AuthorView, AutoBackupView, BackupLacks, BackupView, BookmarkView, BrowserOffer,
         BrowserView, BrowsersView, CandidatesView, ChecksView, CircleMember, CommunityNews,
@@ -825,24 +826,28 @@ requests! {
     pub fn publish_with_timer = local.node()?.publish_post(&topic, &text, reply_to, files, timer_ms, None);
 
     /// Shows a post of `topic` again in the topic `into`, or in its own, with these words or without any.
+    /// `timer_ms` is the timer of that topic that the user was shown, 0 for none.
     ///
     /// # Errors
     /// [`Code::Refused`] if it would leave a private topic, or has an end; [`Code::NoEvent`] also where it was deleted;
-    /// those of [`post`](Self::post).
+    /// those of [`publish_with_timer`](Self::publish_with_timer).
     "quote" [Window, Browser] Quote {
         topic: TopicRef,
         id: EventId,
         #[serde(default)] text: String,
         #[serde(default)] into: Option<TopicRef>,
+        #[serde(default, skip_serializing_if = "Option::is_none")] timer_ms: Option<u64>,
     } -> PostView,
-    pub fn quote = local.node()?.quote_post(&topic, id, &text, into.as_ref());
+    pub fn quote_with_timer = local.node()?.quote_post(&topic, id, &text, into.as_ref(), timer_ms);
 
     /// Posts the text and the files of a post in `into` as the user's own; with `file`, only that file.
+    /// `timer_ms` is the timer of `into` that the user was shown, 0 for none.
     ///
     /// # Errors
     /// [`Code::NotConfirmed`] from a private topic into a public one, unless `to_public` allows it;
     /// [`Code::Refused`] for a post with an end, and for a file with a location, unless `with_location` allows it;
-    /// [`Code::FileNotHere`]; [`Code::NoEvent`] also where it was deleted; those of [`post`](Self::post).
+    /// [`Code::FileNotHere`]; [`Code::NoEvent`] also where it was deleted; those of
+    /// [`publish_with_timer`](Self::publish_with_timer).
     "forward" [Window, Browser] Forward {
         topic: TopicRef,
         id: EventId,
@@ -850,8 +855,9 @@ requests! {
         #[serde(default)] file: Option<FileId>,
         #[serde(default)] to_public: bool,
         #[serde(default)] with_location: bool,
+        #[serde(default, skip_serializing_if = "Option::is_none")] timer_ms: Option<u64>,
     } -> PostView,
-    pub fn forward = local.node()?.forward_post(&topic, id, &into, file, to_public, with_location);
+    pub fn forward_with_timer = local.node()?.forward_post(&topic, id, &into, file, Consent { to_public, with_location, timer_ms });
 
     /// Pins a post of a private topic, or as the founder of a public one, or unpins it. `None` if it was so already.
     ///

@@ -1,6 +1,6 @@
 //! Requests of the table with their usual parameters.
 
-use kukuri_domain::{AuthorId, EventId, TopicName, TopicRef, UnixMs};
+use kukuri_domain::{AuthorId, EventId, FileId, TopicName, TopicRef, UnixMs};
 use zeroize::Zeroizing;
 
 use super::{Client, FileForm, Pending};
@@ -131,6 +131,36 @@ impl Client {
         text: &str,
     ) -> Pending<'_, PostView> {
         self.publish(topic, text, Some(to), Vec::new())
+    }
+
+    /// [`quote_with_timer`](Self::quote_with_timer) with whichever timer the topic has.
+    ///
+    /// # Errors
+    /// Those of that request.
+    pub fn quote(
+        &self,
+        topic: impl Into<TopicRef>,
+        id: EventId,
+        text: &str,
+        into: Option<TopicRef>,
+    ) -> Pending<'_, PostView> {
+        self.quote_with_timer(topic, id, text, into, None)
+    }
+
+    /// [`forward_with_timer`](Self::forward_with_timer) with whichever timer `into` has.
+    ///
+    /// # Errors
+    /// Those of that request.
+    pub fn forward(
+        &self,
+        topic: impl Into<TopicRef>,
+        id: EventId,
+        into: impl Into<TopicRef>,
+        file: Option<FileId>,
+        to_public: bool,
+        with_location: bool,
+    ) -> Pending<'_, PostView> {
+        self.forward_with_timer(topic, id, into, file, to_public, with_location, None)
     }
 
     /// A topic for a caller that only reads: a joined one, or one that was left and is not erased.

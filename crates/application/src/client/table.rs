@@ -140,6 +140,7 @@ macro_rules! requests {
 
         /// One function for each row, which the typed method and [`Client::call`] share. None is generic, so
         /// each use case is compiled once, here.
+        #[allow(clippy::too_many_arguments, reason = "one for each field of the request")]
         mod answers {
             use super::*;
 
@@ -185,6 +186,7 @@ macro_rules! requests {
 
             $(
                 $(#[doc = $doc])+
+                #[allow(clippy::too_many_arguments, reason = "one for each field of the request")]
                 $visibility fn $function(
                     &self,
                     $($($field: argument!($type $(<$inner>)?),)+)?

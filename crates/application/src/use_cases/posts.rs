@@ -3,7 +3,7 @@
 pub(crate) mod arrivals;
 pub(crate) mod bookmarks;
 mod complete;
-mod forward;
+pub(crate) mod forward;
 mod quote;
 pub(crate) mod read;
 pub(crate) mod search;

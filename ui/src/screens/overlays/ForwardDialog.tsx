@@ -14,6 +14,7 @@ import { folded } from "../../domain/folded";
 import { isMember } from "../../domain/groups";
 import { isNotes, isolated, nameOf, titleOf } from "../../domain/names";
 import { textOf } from "../../domain/post";
+import { timerOf } from "../../domain/timer";
 import { useText } from "../../i18n";
 import * as ipc from "../../ipc";
 import type { AuthorView, FileView, PostView, TopicView } from "../../ipc/bindings";
@@ -62,6 +63,8 @@ export function ForwardDialog({ topic, post, file, onClose }: ForwardProps) {
   const [into, setInto] = useState<Target | null>(null);
   const [step, setStep] = useState<Step>("choosing");
   const [consent, setConsent] = useState<Consent>({ to_public: false, with_location: false });
+  /** The timer at the last press of the button. A copy that waits for its files goes with this one. */
+  const [shownTimerMs, setShownTimerMs] = useState(0);
   const { isBusy, error, ask } = useAsking();
   const from = useTopicName(topic);
   const intoName = into?.name ?? "";
@@ -69,14 +72,15 @@ export function ForwardDialog({ topic, post, file, onClose }: ForwardProps) {
     into === null ? undefined : findTopic(topics, into),
   );
   const files = filesToCopy(post, file);
-  const send = (given: Consent) =>
+  const send = (given: Consent, timerMs: number) =>
     ask(async () => {
       if (into === null) return null;
       setConsent(given);
+      setShownTimerMs(timerMs);
       const target = await topicOf(into);
       if (target === null) return null;
       try {
-        const choice = { file: file?.id ?? null, ...given };
+        const choice = { file: file?.id ?? null, ...given, timer_ms: timerMs };
         await enqueue(() => ipc.forward(topic, post.event.id, target, choice), target);
       } catch (thrown) {
         const failed = ipc.errorOf(thrown);
@@ -94,7 +98,7 @@ export function ForwardDialog({ topic, post, file, onClose }: ForwardProps) {
       return null;
     });
   const areHere = useFiles(() => files.every((one) => availabilityOf(topic, one).state === "here"));
-  const sendFetched = useEffectEvent(() => void send(consent));
+  const sendFetched = useEffectEvent(() => void send(consent, shownTimerMs));
   const isReady = step === "fetching" && areHere && !isBusy;
   useEffect(() => {
     if (isReady) sendFetched();
@@ -123,7 +127,8 @@ export function ForwardDialog({ topic, post, file, onClose }: ForwardProps) {
             onClick={({ detail }) => {
               // Nor does the second half of a double click.
               if (detail > 1) return;
-              void send(question === null ? consent : { ...consent, [step]: true });
+              const given = question === null ? consent : { ...consent, [step]: true };
+              void send(given, timerOf(intoTopic));
             }}
           >
             {question?.[2] ?? f.item}

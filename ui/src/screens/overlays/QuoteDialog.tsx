@@ -7,6 +7,7 @@ import { Quoted } from "../../components/post/QuoteBox";
 import { SecretNotice } from "../../components/SecretNotice";
 import { TargetTimer } from "../../components/TimerLine";
 import { isMember } from "../../domain/groups";
+import { timerOf } from "../../domain/timer";
 import { useText } from "../../i18n";
 import type { PostView } from "../../ipc/bindings";
 import { sendQuote } from "../../stores/writing/quotes";
@@ -36,7 +37,10 @@ export function QuoteDialog({ topic, post, unsent, onClose }: QuoteDialogProps) 
   const isShared = (name: string) => topics.filter((one) => one.name === name).length > 1;
   const send = (allowsSecret = false) => {
     onClose();
-    void sendQuote({ topic, post, words: words.trim(), into }, allowsSecret);
+    void sendQuote(
+      { topic, post, words: words.trim(), into, timerMs: timerOf(target) },
+      allowsSecret,
+    );
   };
   return (
     <Dialog

@@ -74,7 +74,7 @@ it("a message goes with the timer that was shown, and stays if that has changed"
   await waitFor(() => expect(argsOf(mock, "post")).toMatchObject([{ timer_ms: 7 * DAY_MS }]));
 });
 
-it("a quote shows the timer of the topic that it goes into", async () => {
+it("a quote shows the timer of its target, goes with it, and stays if that has changed", async () => {
   const { mock, user } = await openFamily("kamakura", {}, (world) => {
     arrive(world, "kamakura", KEN, "The hydrangeas are out");
   });
@@ -86,9 +86,15 @@ it("a quote shows the timer of the topic that it goes into", async () => {
   expect(dialog().getByText(/Disappears after 1.week/)).toBeVisible();
   changeTopic(mock, FAMILY, { timer: timer(1) });
   expect(dialog().getByText(/Disappears after 1.day/)).toBeVisible();
+  const quote = vi.fn(() => fail("conflict", "the timer has changed"));
+  answerWith(mock, { quote });
+  await user.type(dialog().getByRole("textbox"), "4711{Control>}{Enter}{/Control}");
+  await screen.findByText(en.quote.notSent);
+  expect(quote).toHaveBeenCalledWith(expect.objectContaining({ timer_ms: DAY_MS }));
+  expect(dialog().getByRole("textbox")).toHaveValue("4711");
 });
 
-it("a forward shows the timer of its target, which may be the notes", async () => {
+it("a forward shows the timer of its target, which may be the notes, and goes with it", async () => {
   const { mock, user } = await openFamily();
   const talk = { with: mock.world.own, has_come: true, is_over: false, words: null };
   changeTopic(mock, FAMILY, { timer: timer(1) });
@@ -103,6 +109,12 @@ it("a forward shows the timer of its target, which may be the notes", async () =
   expect(dialog().getByText(/Disappears after 4.weeks/)).toBeVisible();
   await user.click(dialog().getByRole("button", { name: /Kamakura/ }));
   expect(dialog().queryByText(/Disappears/)).toBeNull();
+  const forward = vi.fn(() => fail("conflict", "the timer has changed"));
+  answerWith(mock, { forward });
+  await user.click(dialog().getByRole("button", { name: /Book Circle/ }));
+  await user.click(dialog().getByRole("button", { name: en.messages.forward.item }));
+  await screen.findByText(en.messages.forward.failed);
+  expect(forward).toHaveBeenCalledWith(expect.objectContaining({ timer_ms: 7 * DAY_MS }));
 });
 
 it("each notice dismisses only what it shows", async () => {

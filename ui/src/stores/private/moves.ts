@@ -48,7 +48,7 @@ export function watchMoves(own: string): () => void {
 
 /** Forwards the offer's messages into the new topic, oldest first. One that fails does not keep the others back. */
 export async function forwardUnconfirmed(offer: MoveOfferView): Promise<void> {
-  const options = { file: null, to_public: false, with_location: false };
+  const options = { file: null, to_public: false, with_location: false, timer_ms: null };
   const errors: AppError[] = [];
   for (const { id } of offer.messages.toReversed()) {
     try {

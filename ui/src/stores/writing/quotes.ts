@@ -6,7 +6,14 @@ import { useToasts } from "../app/toasts";
 import { useTopics } from "../topics/topics";
 import { useView, whenNoDialogIsOpen, type UnsentQuote } from "../app/view";
 
-type Quote = { topic: TopicId; post: PostView; words: string; into: TopicId };
+type Quote = {
+  topic: TopicId;
+  post: PostView;
+  words: string;
+  into: TopicId;
+  /** The timer that the dialog showed, 0 for none. The node refuses the quote if it has changed. */
+  timerMs: number;
+};
 
 export async function sendQuote(quote: Quote, allowsSecret: boolean): Promise<void> {
   const { topic, post, into } = quote;
@@ -32,11 +39,11 @@ export async function sendQuote(quote: Quote, allowsSecret: boolean): Promise<vo
 }
 
 async function send(quote: Quote, allowsSecret: boolean): Promise<UnsentQuote | null> {
-  const { topic, post, words, into } = quote;
+  const { topic, post, words, into, timerMs } = quote;
   try {
     const secret = allowsSecret ? null : await ipc.findSecret(words);
     if (secret !== null) return { words, into, error: null, secret };
-    await ipc.quote(topic, post.event.id, words, into === topic ? null : into);
+    await ipc.quote(topic, post.event.id, words, into === topic ? null : into, timerMs);
     return null;
   } catch (thrown) {
     return { words, into, error: ipc.errorOf(thrown), secret: null };

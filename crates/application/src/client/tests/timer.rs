@@ -129,7 +129,24 @@ async fn a_change_is_told_until_it_was_seen_and_stops_a_post_that_was_written_be
     };
     assert_eq!(post(WEEK).await.err(), refusal(PostProblem::TimerChanged));
     assert_eq!(ken.topic(FAMILY).await.posts, 0);
-    assert_eq!(post(0).await.expect("posted").expires_at, None);
+    let posted = post(0).await.expect("posted");
+    assert_eq!(posted.expires_at, None);
+    let id = posted.event.id();
+    let topic = &name(FAMILY);
+    let client = &ken.client;
+    let copies = |shown| {
+        [
+            client.quote_with_timer(topic, id, "look", None, Some(shown)),
+            client.forward_with_timer(topic, id, topic, None, false, false, Some(shown)),
+        ]
+    };
+    for copy in copies(WEEK) {
+        assert_eq!(copy.await.err(), refusal(PostProblem::TimerChanged));
+    }
+    assert_eq!(ken.topic(FAMILY).await.posts, 1);
+    for copy in copies(0) {
+        assert_eq!(copy.await.expect("copied").expires_at, None);
+    }
 }
 
 #[tokio::test(start_paused = true)]

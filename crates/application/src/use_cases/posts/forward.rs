@@ -12,6 +12,16 @@ use crate::{
     views::PostView,
 };
 
+/// What the user has agreed to for a copy.
+pub(crate) struct Consent {
+    /// It may leave a private topic for a public one.
+    pub(crate) to_public: bool,
+    /// Its files may hold a location.
+    pub(crate) with_location: bool,
+    /// The timer that the user was shown, 0 for none.
+    pub(crate) timer_ms: Option<u64>,
+}
+
 impl Running {
     pub(crate) async fn forward_post(
         &self,
@@ -19,9 +29,13 @@ impl Running {
         id: EventId,
         into: &TopicRef,
         file: Option<FileId>,
-        to_public: bool,
-        with_location: bool,
+        consent: Consent,
     ) -> Result<PostView, Failure> {
+        let Consent {
+            to_public,
+            with_location,
+            timer_ms,
+        } = consent;
         let from = self.stored.find_readable(topic).await?;
         let target = &self.resolve_writable(into).await?;
         let holder = self.stored.find_holder(&from, id).await?;
@@ -66,7 +80,7 @@ impl Running {
         };
         let text = &lines.join("\n");
         let to = target.keys().id;
-        let timer = self.stored.find_timer(target).await?;
+        let timer = self.stored.find_shown_timer(target, timer_ms).await?;
         let publish = |files: Vec<Attachment>| async move {
             let event = target.sign_post(text, None, &files, timer).await?;
             Ok::<_, Failure>(target.submit(event).await?)

@@ -15,6 +15,7 @@ impl Running {
         id: EventId,
         text: &str,
         into: Option<&TopicRef>,
+        shown_timer_ms: Option<u64>,
     ) -> Result<PostView, Failure> {
         let from = self.stored.find_readable(topic).await?;
         let target = self.resolve_writable(into.unwrap_or(topic)).await?;
@@ -51,7 +52,10 @@ impl Running {
             text: view.words(),
             is_foreign,
         };
-        let timer = self.stored.find_timer(&target).await?;
+        let timer = self
+            .stored
+            .find_shown_timer(&target, shown_timer_ms)
+            .await?;
         let posted = target.quote(quoted, text, timer).await?;
         // Read the new post back, to return the same view as `read`.
         let topic = target.keys().id;

@@ -1,10 +1,9 @@
 //! Posts, edits, reacts and deletes.
 
-use kukuri_domain::{EventId, TopicRef, timer::Timer};
+use kukuri_domain::{EventId, TopicRef};
 
 use crate::{
     Failure,
-    catalogue::problems::PostProblem,
     engine::{Posted, TopicHandle, topic_names::notes_name},
     use_cases::{
         browsers::RequestKey,
@@ -36,10 +35,7 @@ impl Running {
         if let Some(id) = reply_to {
             Box::pin(self.stored.refuse_earlier(handle, id)).await?;
         }
-        let timer = self.stored.find_timer(handle).await?;
-        if shown_timer_ms.is_some_and(|shown| shown != timer.map_or(0, Timer::ms)) {
-            return Err(PostProblem::TimerChanged.into());
-        }
+        let timer = self.stored.find_shown_timer(handle, shown_timer_ms).await?;
         let is_plain = reply_to.is_none() && files.is_empty();
         if let Some(unsent) = Box::pin(self.write_unsent(handle, text, is_plain, key)).await? {
             return Ok(unsent);

@@ -9,6 +9,7 @@ use kukuri_domain::{
 use super::NOTICES;
 use crate::{
     Failure,
+    catalogue::problems::PostProblem,
     engine::TopicHandle,
     use_cases::context::Stored,
     views::{TimerView, TopicView},
@@ -22,6 +23,19 @@ impl Stored {
         }
         let write = self.find_timer_write(topic.keys().id).await?;
         Ok(write.as_ref().and_then(timer_of))
+    }
+
+    /// The same, but fails if the user was shown another one. `shown_ms` is 0 if they saw none.
+    pub(crate) async fn find_shown_timer(
+        &self,
+        topic: &TopicHandle,
+        shown_ms: Option<u64>,
+    ) -> Result<Option<Timer>, Failure> {
+        let timer = self.find_timer(topic).await?;
+        if shown_ms.is_some_and(|shown| shown != timer.map_or(0, Timer::ms)) {
+            return Err(PostProblem::TimerChanged.into());
+        }
+        Ok(timer)
     }
 
     /// Adds the timer and its notices to the view of each private topic.
