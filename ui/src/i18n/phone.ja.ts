@@ -9,7 +9,7 @@ export const phoneJa: typeof phoneEn = {
   chooseTopic: "一覧からトピックを選んでください。",
   backWithUnread: (n) => `戻る（ほかに未読 ${grouped(n)} 件）`,
   headcount: (people, online) =>
-    `${grouped(people)} 人${online === 0 ? "" : `・${grouped(online)} 人がオンライン`}`,
+    `メンバー ${grouped(people)} 人${online === 0 ? "" : `（${grouped(online)} 人がオンライン）`}`,
   readers: {
     public: "公開：誰でも読めます",
     talk: (name) => `${name} さんに届きます`,
