@@ -192,13 +192,13 @@ impl<'a> Deliveries<'a> {
             };
             let records = store.file_records(keys.iter().copied().collect()).await?;
             let claims = self.claims.get_or_try_init(|| library.claims()).await?;
-            // Nobody is known to have a file that has no record here. Whoever has a file has its event.
+            // Nobody is known to have a file that has no record here.
             if let Some(first) = records.first().filter(|_| records.len() == keys.len()) {
-                let has_all = |peer: &&PeerId| records.iter().all(|it| it.holders.contains(peer));
-                for &peer in first.holders.iter().filter(has_all) {
-                    let receipt = receipts.iter().find(|receipt| receipt.peer == peer);
-                    let at = receipt.and_then(|receipt| receipt.at);
-                    held.receipts.push(Receipt { peer, at });
+                // A holder of the files may have them from another post, so it needs its receipt too.
+                let has_all = |peer| records.iter().all(|it| it.holders.contains(&peer));
+                for receipt in receipts.into_iter().filter(|it| has_all(it.peer)) {
+                    let peer = receipt.peer;
+                    held.receipts.push(receipt);
                     let since = claims.unconfirmed_since(first, peer, now);
                     // The holder's last confirmation of all its files may be older than this one.
                     let since = since.map(|since| since.max(event.order().at()));

@@ -28,6 +28,24 @@ async fn a_member_who_drops_a_file_says_so_at_once() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn a_member_who_has_the_file_from_an_earlier_post_lacks_the_later_one() {
+    let world = World::default();
+    let [ann, bob] = world.family(FileSettings::default()).await;
+    let first = ann.post(home(), &bytes(1, KIB)).await;
+    sleep(MINUTE).await;
+    let bob = bob.stop().await;
+    let second = ann.post(home(), &bytes(1, KIB)).await;
+    assert_eq!(second.files[0].id, first.files[0].id);
+    sleep(MINUTE).await;
+    assert_eq!(ann.delivery(&first).await.reach, Reach::Everybody);
+    assert_eq!(ann.delivery(&second).await.reach, Reach::Waiting);
+
+    let _bob = world.start(bob).await;
+    sleep(2 * MINUTE).await;
+    assert_eq!(ann.delivery(&second).await.reach, Reach::Everybody);
+}
+
+#[tokio::test(start_paused = true)]
 async fn the_claim_of_an_absent_member_becomes_unconfirmed_and_is_checked_when_they_meet() {
     let world = World::default();
     let [ann, bob] = world.family(FileSettings::default()).await;
