@@ -161,13 +161,30 @@ pub(crate) fn request_line(id: Option<u64>, request: &impl Serialize, scope: Sco
 
 /// What happened, as a line for a subscriber.
 pub(crate) fn notice(params: &NoticeParams) -> String {
-    json!({ "jsonrpc": VERSION, "method": "event", "params": params }).to_string()
+    // `json!` would build a tree of each event first.
+    #[derive(Serialize)]
+    struct Notice<'a> {
+        jsonrpc: &'a str,
+        method: &'a str,
+        params: &'a NoticeParams,
+    }
+    let notice = Notice {
+        jsonrpc: VERSION,
+        method: "event",
+        params,
+    };
+    serde_json::to_string(&notice).expect("every view has a JSON form")
 }
 
 /// The answer to the request `id`.
 pub(crate) fn answer(id: &Value, result: Result<Value, RpcError>) -> String {
     match result {
-        Ok(result) => json!({ "jsonrpc": VERSION, "id": id, "result": result }).to_string(),
+        Ok(result) => {
+            // `json!` would copy the result.
+            let mut answer = json!({ "jsonrpc": VERSION, "id": id });
+            answer["result"] = result;
+            serde_json::to_string(&answer).expect("a JSON value can be written")
+        }
         Err(error) => {
             let number = error.number();
             let data = error.into_failure();

@@ -45,7 +45,8 @@ const CLIENTS_MAX: usize = 64;
 /// Subscriptions of one client.
 const SUBSCRIPTIONS_MAX: usize = 32;
 
-/// Lines that wait for a client to read. With events of the greatest size it is 3 MB.
+/// Lines that wait for a client to read. As many again are being written. With events of the greatest size it is
+/// 6 MB.
 const OUTGOING_CAPACITY: usize = 16;
 
 /// How long a client that said its last may take to read the answers.
@@ -190,10 +191,12 @@ async fn serve(stream: Stream, client: Client, greeting: Arc<Hello>, hand_over: 
     }
 }
 
+/// Writes all lines that wait at once, so that a burst does not wake the client for each.
 async fn write(mut sender: WriteHalf<Stream>, mut outgoing: mpsc::Receiver<String>) {
-    while let Some(mut line) = outgoing.recv().await {
-        line.push('\n');
-        if let Err(error) = sender.write_all(line.as_bytes()).await {
+    let mut lines = Vec::new();
+    while outgoing.recv_many(&mut lines, OUTGOING_CAPACITY).await > 0 {
+        let text: String = lines.drain(..).map(|line| line + "\n").collect();
+        if let Err(error) = sender.write_all(text.as_bytes()).await {
             tracing::debug!(%error, "a client of the control socket is gone");
             return;
         }
