@@ -28,7 +28,7 @@ macro_rules! hex_id {
 
         impl std::fmt::Display for $name {
             fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-                f.write_str(&hex::encode(self.0))
+                f.write_str(data_encoding::HEXLOWER.encode_mut_str(&self.0, &mut [0; 64]))
             }
         }
 
