@@ -30,6 +30,9 @@ const GATHERED_MS: u64 = 2_000;
 
 /// While the epoch in use is good, a better one is used at most so often. Otherwise somebody could
 /// keep the topic busy with new ones.
+///
+/// A change to an own epoch does not count. A device that was away for long begins one before it meets
+/// anybody, and would stay there alone although it has the members' secret.
 const CHANGED_EVERY_MS: u64 = 60_000;
 
 /// What this device follows.
@@ -37,7 +40,7 @@ const CHANGED_EVERY_MS: u64 = 60_000;
 pub(super) struct Following {
     used: BTreeMap<EventId, Used>,
     sends_in: Option<EventId>,
-    /// When it changed from a good one to a better one.
+    /// When it last changed from a good one to a better one that another device began.
     changed_at_ms: Option<u64>,
     /// Since when there is a better one to send in.
     better_since_ms: Option<u64>,
@@ -140,7 +143,8 @@ impl Membership {
         if self.changes_at_ms(since_ms, usable) > now.mono_ms {
             return current.filter(|_| is_good);
         }
-        if is_good {
+        let author = best.and_then(|id| Some(self.events.get(&id)?.author().0));
+        if is_good && author != Some(self.me.device.0) {
             self.following.changed_at_ms = Some(now.mono_ms);
         }
         self.following.better_since_ms = None;

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use kukuri_domain::roster::Act;
-use kukuri_protocol::membership::Command;
+use kukuri_protocol::membership::{Command, Input};
 
 use crate::world::World;
 
@@ -31,6 +31,42 @@ fn a_restored_device_takes_the_place_of_the_lost_one() {
         world.run_until("the others are one", 60_000, |world| world.is_one(1..4));
         let epoch = world.nodes[1].sends_in.expect("they talk");
         assert!(!world.has_secret(0, epoch), "seed {seed}");
+    }
+}
+
+/// The backup's secret is old, so the device begins an epoch before it hears of the members' epoch.
+#[test]
+fn a_restored_device_leaves_its_own_epoch_for_the_members_within_seconds() {
+    for seed in 0..5 {
+        let mut world = World::new(seed, 3);
+        world.full_disk = 0.0;
+        world.run_until("the topic is founded", 5_000, |world| world.is_one([0]));
+        let backup = world.backup(0);
+        let ticket = world.invite(0, false);
+        world.accept(1, &ticket);
+        world.accept(2, &ticket);
+        world.run_until("all are in", 60_000, |world| world.is_one(0..3));
+        assert!(world.command(0, Command::Rotate).is_ok());
+        world.run_for(5_000);
+        world.crash(0);
+        world.crash(2);
+        world.slept_ms = 9 * 24 * 60 * 60_000;
+        world.run_for(5 * 60_000);
+
+        let spare = world.device_of(0);
+        world.cut([spare], 1);
+        world.restore_own(backup, spare, &BTreeSet::new());
+        let old = world.nodes[spare].sends_in;
+        world.run_for(9_000);
+        assert_ne!(world.nodes[spare].sends_in, old, "seed {seed}");
+
+        world.cut([spare], 0);
+        let call = world.nodes[spare].call.expect("it calls");
+        world.tell(1, Input::Called(call));
+        // A question for the secret may overtake the log that answers the member, and then goes to the
+        // absent devices first. The change of the epoch takes two more seconds.
+        world.run_for(8_000);
+        assert!(world.is_one([1, spare]), "seed {seed}");
     }
 }
 

@@ -74,6 +74,23 @@ fn zero_days_mean_never() {
     assert_eq!(epochs(&world), 1);
 }
 
+#[test]
+fn members_follow_the_epochs_of_another_device_once_a_minute() {
+    let mut world = rotating_after(0);
+    world.full_disk = 0.0;
+    assert!(world.command(0, Command::Rotate).is_ok());
+    world.run_for(5_000);
+    assert_eq!(epochs(&world), 2);
+    let second = world.nodes[1].sends_in;
+    let changed_by_ms = world.now_ms;
+
+    assert!(world.command(0, Command::Rotate).is_ok());
+    world.run_for(changed_by_ms + 40_000 - world.now_ms);
+    assert_eq!(world.nodes[1].sends_in, second);
+    world.run_for(20_000);
+    assert_eq!(epochs(&world), 3);
+}
+
 /// The stranger becomes everybody's neighbour in the present epoch.
 fn stranger_comes(world: &mut World) {
     let epoch = world.nodes[0].sends_in.expect("they talk");
