@@ -519,6 +519,9 @@ impl GroupActor {
         };
         if self.links.is_empty() {
             self.calls.read_soon();
+        } else if is_up && !self.membership.state().has_place(peer) {
+            // It may be a restored device. Only its call can prove that.
+            self.calls.read_eagerly();
         }
         self.drive(if is_up {
             Input::NeighbourUp { epoch, peer }

@@ -28,7 +28,11 @@ use crate::ports::{Clock, PeerSource, Priority, Query, SourceError};
 
 /// Pauses between the readings after a start, or after the last neighbour went, in seconds. They follow
 /// 10, 30, 60 and 90 s after the first.
-const BURST_PAUSES_SECS: [u64; 4] = [10, 20, 30, 30];
+const BURST_PAUSES_SECS: &[u64] = &[10, 20, 30, 30];
+
+/// The same after a neighbour came whom the log does not name. They follow 1, 3, 7, 15, 30, 60 and 90 s
+/// after the first.
+const EAGER_PAUSES_SECS: &[u64] = &[1, 2, 4, 8, 15, 30, 30];
 
 /// Time between two regular readings, in milliseconds. The node's schedule may put one off.
 const READ_EVERY_MS: u64 = 20 * 60_000;
@@ -116,19 +120,12 @@ impl Calls {
 
     /// Reads now, and four more times within 90 s: whoever was lost may be calling soon.
     pub(super) fn read_soon(&mut self) {
-        if let Some(burst) = self.burst.take() {
-            burst.abort();
-        }
-        if self.board.is_some() {
-            let due = self.due.clone();
-            self.burst = Some(self.spawn(async move {
-                due.send_replace(());
-                for secs in BURST_PAUSES_SECS {
-                    sleep(Duration::from_secs(secs)).await;
-                    due.send_replace(());
-                }
-            }));
-        }
+        self.begin_burst(BURST_PAUSES_SECS);
+    }
+
+    /// Reads now, and again after short pauses: a caller may have just started, and be writing its call.
+    pub(super) fn read_eagerly(&mut self) {
+        self.begin_burst(EAGER_PAUSES_SECS);
     }
 
     /// Writes and reads again at once.
@@ -150,6 +147,22 @@ impl Calls {
                     _ => {}
                 },
             }
+        }
+    }
+
+    fn begin_burst(&mut self, pauses_secs: &'static [u64]) {
+        if let Some(burst) = self.burst.take() {
+            burst.abort();
+        }
+        if self.board.is_some() {
+            let due = self.due.clone();
+            self.burst = Some(self.spawn(async move {
+                due.send_replace(());
+                for secs in pauses_secs {
+                    sleep(Duration::from_secs(*secs)).await;
+                    due.send_replace(());
+                }
+            }));
         }
     }
 

@@ -1,4 +1,4 @@
-//! A backup from before anybody had joined: how soon the posts follow the log.
+//! A backup from before anybody had joined: how soon the log comes, and the posts after it.
 
 use kukuri_domain::{DeviceId, EventId, peer::PeerSpec, roster::Call};
 use kukuri_protocol::membership::{Me, Membership};
@@ -12,6 +12,9 @@ use crate::{
 
 /// Limit of the time from the log to the posts. A change of the epoch takes two seconds of it.
 const POSTS_WITHIN: Duration = Duration::from_secs(3);
+
+/// Time until the DHT shows a call.
+const WRITE_TAKES: Duration = Duration::from_secs(2);
 
 /// A DHT that carries calls and lists no members, so that only the log can lead to them.
 struct CallsOnly(Arc<dyn PeerSource>);
@@ -39,6 +42,7 @@ impl PeerSource for CallsOnly {
     }
 
     async fn write_call(&self, query: Query, call: Call) -> Result<(), SourceError> {
+        sleep(WRITE_TAKES).await;
         self.0.write_call(query, call).await
     }
 }
@@ -86,8 +90,9 @@ async fn until_stored(node: &TestNode, topic: TopicId, post: EventId) {
     waited.expect("the post comes");
 }
 
-/// Restores the founder's early backup, whose call the only other member answers.
-async fn check_posts_follow_the_log(names_member: bool, removes_lost: bool) {
+/// Restores the founder's early backup, whose call the only other member answers. Returns the time until
+/// the log came.
+async fn check_posts_follow_the_log(names_member: bool, removes_lost: bool) -> Duration {
     let hub = Hub::new();
     let directory = FakeDirectory::default();
     let calls = |n| Arc::new(CallsOnly(directory.source(peer(n)))) as Arc<dyn PeerSource>;
@@ -125,11 +130,20 @@ async fn check_posts_follow_the_log(names_member: bool, removes_lost: bool) {
     let old_device = DeviceId(founder.engine.inner.ports.device.author().0);
     let lost = BTreeSet::from_iter(removes_lost.then_some(old_device));
     let restored = restore(&spare, backup, joined, &lost).await;
+    let started = Instant::now();
     until(&restored, id, |roster| roster.state.has_place(peer(2))).await;
     let has_log = Instant::now();
     until_stored(&spare, id, post).await;
     let took = has_log.elapsed();
     assert!(took <= POSTS_WITHIN, "{took:?}");
+    has_log - started
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_member_looks_for_the_call_of_a_neighbour_that_it_does_not_know() {
+    let took = check_posts_follow_the_log(true, false).await;
+    // The member's third reading follows the write by a second, and the test looks once a second.
+    assert!(took <= WRITE_TAKES + Duration::from_secs(2), "{took:?}");
 }
 
 #[tokio::test(start_paused = true)]
