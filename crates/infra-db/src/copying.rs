@@ -190,17 +190,16 @@ impl DatabaseCopy {
         let unjournalled =
             conn.execute_batch("PRAGMA journal_mode = MEMORY; PRAGMA synchronous = OFF");
         unjournalled.map_err(sqlite_error)?;
-        if schema < SCHEMA_WITH_QUEUE {
-            // If it can, the copy stays one that the earlier release restores.
-            if schema == 0
-                || list_ending_messages(&conn)
+        // If it can, the copy stays one that the earlier release restores.
+        if schema == 0
+            || schema < SCHEMA_WITH_QUEUE
+                && list_ending_messages(&conn)
                     .map_err(sqlite_error)?
                     .is_empty()
-            {
-                return Ok(());
-            }
-            migrations::migrate(&mut conn)?;
+        {
+            return Ok(());
         }
+        migrations::migrate(&mut conn)?;
         let bytes = bytes_of(&conn).map_err(sqlite_error)?;
         let is_done = erase_batches(&mut conn, || go_on(bytes, bytes)).map_err(sqlite_error)?;
         is_done.then_some(()).ok_or_else(cancelled)

@@ -25,6 +25,7 @@ mod m0018_arrivals;
 mod m0019_word_starts;
 mod m0020_erasing;
 mod m0020_loose_terms;
+mod m0021_own_events_by_time;
 
 use kukuri_ports::StoreError;
 use rusqlite::Connection;
@@ -35,7 +36,7 @@ use crate::error::sqlite_error;
 /// Marks the file as ours in its header ("kuku"), see `PRAGMA application_id`.
 const APPLICATION_ID: i64 = 0x6b75_6b75;
 
-fn all() -> [M<'static>; 20] {
+fn all() -> [M<'static>; 21] {
     [
         M::up_with_hook(m0001_events::SQL, |conn| {
             Ok(conn.pragma_update(None, "application_id", APPLICATION_ID)?)
@@ -71,6 +72,7 @@ fn all() -> [M<'static>; 20] {
         M::up_with_hook(m0020_erasing::SQL, |conn| {
             Ok(m0020_loose_terms::queue_earlier(conn)?)
         }),
+        M::up(m0021_own_events_by_time::SQL),
     ]
 }
 
@@ -125,6 +127,7 @@ pub(crate) fn migrate(conn: &mut Connection) -> Result<(), StoreError> {
 pub(crate) fn missing_in(schema: i64) -> Option<&'static [&'static str]> {
     // The newest first: an older file lacks a longer start of the list.
     const ADDED: &[&str] = &[
+        m0021_own_events_by_time::VIEW,
         m0019_word_starts::VIEW,
         m0017_late_and_unsent::TEMPORARY,
         m0016_spared::VIEW,
@@ -138,19 +141,20 @@ pub(crate) fn missing_in(schema: i64) -> Option<&'static [&'static str]> {
         m0007_edits::EMPTY,
     ];
     let missing = match schema {
-        20 => 0,
+        21 => 0,
+        20 => 1,
         // Only a running node reads the arrival numbers of schema 18, and the queue of erasing.
-        17..=19 => 1,
-        16 => 2,
-        15 => 3,
-        14 => 4,
-        13 => 5,
-        12 => 6,
-        10 | 11 => 7,
-        9 => 8,
-        8 => 9,
-        7 => 10,
-        6 => 11,
+        17..=19 => 2,
+        16 => 3,
+        15 => 4,
+        14 => 5,
+        13 => 6,
+        12 => 7,
+        10 | 11 => 8,
+        9 => 9,
+        8 => 10,
+        7 => 11,
+        6 => 12,
         _ => return None,
     };
     Some(&ADDED[..missing])

@@ -65,7 +65,8 @@ macro_rules! posts {
         SELECT e.*, o.sent_to, o.held_by, d.at AS deleted_at
         FROM topic_events t
         CROSS JOIN events e ON e.id = t.id
-        LEFT JOIN own_events o ON o.topic = t.topic AND o.id = t.id
+        LEFT JOIN own_events o
+            ON o.topic = t.topic AND o.created_at = t.created_at AND o.ms = t.ms AND o.id = t.id
         LEFT JOIN deletions d ON d.topic = t.topic AND d.target = t.id AND d.author = e.author
         WHERE t.topic = ?1 AND t.is_post AND ",
             is_asked_for!(),
@@ -98,7 +99,8 @@ pub(crate) const POSTS_OF_AUTHOR: &str = concat!(
     CROSS JOIN topic_events t ON t.topic = w.topic
         AND t.created_at = w.created_at AND t.ms = w.ms AND t.id = w.id
     CROSS JOIN events e ON e.id = w.id
-    LEFT JOIN own_events o ON o.topic = w.topic AND o.id = w.id
+    LEFT JOIN own_events o
+        ON o.topic = w.topic AND o.created_at = w.created_at AND o.ms = w.ms AND o.id = w.id
     LEFT JOIN deletions d ON d.topic = w.topic AND d.target = w.id AND d.author = w.author
     WHERE w.topic = ?1 AND w.author = ?9 AND (w.created_at, w.ms, w.id) < (?3, ?4, ?5)
         AND ",
@@ -120,7 +122,8 @@ pub(crate) const THREAD: &str = concat!(
     CROSS JOIN topic_events t ON t.topic = a.topic
         AND t.created_at = a.created_at AND t.ms = a.ms AND t.id = a.id
     CROSS JOIN events e ON e.id = a.id
-    LEFT JOIN own_events o ON o.topic = a.topic AND o.id = a.id
+    LEFT JOIN own_events o
+        ON o.topic = a.topic AND o.created_at = a.created_at AND o.ms = a.ms AND o.id = a.id
     LEFT JOIN deletions d ON d.topic = a.topic AND d.target = a.id AND d.author = e.author
     WHERE a.topic = ?1 AND a.root = ?2
         AND e.author NOT IN (SELECT author FROM muted)
@@ -138,7 +141,8 @@ pub(crate) const BY_ID: &str = concat!(
     CROSS JOIN events e ON e.id = unhex(wanted.value)
     CROSS JOIN topic_events t
         ON t.topic = ?1 AND t.created_at = e.created_at AND t.ms = e.ms AND t.id = e.id
-    LEFT JOIN own_events o ON o.topic = t.topic AND o.id = t.id
+    LEFT JOIN own_events o
+        ON o.topic = t.topic AND o.created_at = t.created_at AND o.ms = t.ms AND o.id = t.id
     LEFT JOIN deletions d ON d.topic = t.topic AND d.target = t.id AND d.author = e.author
     WHERE t.is_post AND ",
     is_there!("e.", "t.", "?3"),
@@ -150,7 +154,8 @@ pub(crate) const WITHIN: &str = concat!(
     FROM events e
     CROSS JOIN topic_events t
         ON t.topic = ?1 AND t.created_at = e.created_at AND t.ms = e.ms AND t.id = e.id
-    LEFT JOIN own_events o ON o.topic = t.topic AND o.id = t.id
+    LEFT JOIN own_events o
+        ON o.topic = t.topic AND o.created_at = t.created_at AND o.ms = t.ms AND o.id = t.id
     LEFT JOIN deletions d ON d.topic = t.topic AND d.target = t.id AND d.author = e.author
     WHERE e.id BETWEEN ?2 AND ?3 AND t.is_post AND ",
     is_there!("e.", "t.", "?5"),

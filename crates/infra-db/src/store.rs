@@ -154,7 +154,6 @@ mod tests {
             // Without its partial index, each of these would go through many rows to find few.
             let indexes = [
                 (log::UNSENT, "own_events_unsent"),
-                (log::DATED_AHEAD, "own_events_unconfirmed"),
                 (crate::unread::ENDED_AFTER_MARK, "topic_events_ending"),
             ];
             for (_, index) in indexes.iter().filter(|(query, _)| *query == sql) {

@@ -10,6 +10,7 @@ mod apply;
 mod aside;
 mod bookmarks;
 pub(crate) mod conversation;
+mod delivery;
 pub(crate) mod entries;
 pub(crate) mod erasing;
 mod erasure;
@@ -117,11 +118,12 @@ pub(crate) enum Write {
         ids: Vec<EventId>,
         at: i64,
     },
-    /// A peer holds all own events that were written within a time.
+    /// A peer holds all own events that were written within a time, and had not ended at the cut.
     Complete {
         topic: TopicId,
         peer: PeerId,
         written: Range<UnixMs>,
+        cut: UnixMs,
         at: i64,
     },
     /// Own writes to entries were made after this time, by a clock that was ahead.
@@ -301,6 +303,7 @@ pub(crate) fn queries() -> Vec<&'static str> {
         index::QUERIES,
         aside::QUERIES,
         conversation::QUERIES,
+        delivery::QUERIES,
         entries::QUERIES,
         file_uses::QUERIES,
         groups::QUERIES,

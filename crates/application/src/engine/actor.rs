@@ -766,10 +766,11 @@ impl Actor {
                 peer,
                 since,
                 before,
+                cut,
             } => {
                 let store = self.ports.store.clone();
                 self.tasks.spawn(async move {
-                    let held = store.record_synced(topic, peer, since..before).await;
+                    let held = store.record_synced(topic, peer, since..before, cut).await;
                     Done::Session(session::Input::Held(held.unwrap_or_else(none_of)))
                 });
             }

@@ -25,7 +25,8 @@ pub(super) const PAGE: &str = "
     SELECT e.*, o.sent_to, o.held_by
     FROM entries n INDEXED BY entries_with_value
     CROSS JOIN events e ON e.id = n.id
-    LEFT JOIN own_events o ON o.topic = n.topic AND o.id = n.id
+    LEFT JOIN own_events o
+        ON o.topic = n.topic AND o.created_at = e.created_at AND o.ms = e.ms AND o.id = e.id
     WHERE n.topic = ?1 AND n.is_deleted = 0 AND n.key >= ?2 AND n.key < ?3 AND n.key > ?4
         AND (n.expires_at IS NULL OR n.expires_at > ?5)
     ORDER BY n.key
@@ -36,7 +37,8 @@ pub(super) const OF_KEYS: &str = "
     FROM json_each(?2) wanted
     CROSS JOIN entries n ON n.topic = ?1 AND n.key = unhex(wanted.value)
     CROSS JOIN events e ON e.id = n.id
-    LEFT JOIN own_events o ON o.topic = n.topic AND o.id = n.id";
+    LEFT JOIN own_events o
+        ON o.topic = n.topic AND o.created_at = e.created_at AND o.ms = e.ms AND o.id = e.id";
 
 const KEYS: &str = "SELECT key FROM entries WHERE topic = ?1 ORDER BY key";
 
@@ -44,7 +46,8 @@ pub(super) const WRITES: &str = "
     SELECT e.*, o.sent_to, o.held_by
     FROM entry_writes w
     CROSS JOIN events e ON e.id = w.id
-    LEFT JOIN own_events o ON o.topic = w.topic AND o.id = w.id
+    LEFT JOIN own_events o
+        ON o.topic = w.topic AND o.created_at = e.created_at AND o.ms = e.ms AND o.id = e.id
     WHERE w.topic = ?1 AND w.key = ?2
     ORDER BY w.ms DESC, w.counter DESC, w.author DESC, w.id DESC
     LIMIT ?3";
@@ -58,15 +61,17 @@ const LAST_ARRIVED: &str = "
         WHERE w.topic = ?1 AND w.key = ?2
     ) a
     CROSS JOIN events e ON e.rowid = a.arrival
-    LEFT JOIN own_events o ON o.topic = ?1 AND o.id = e.id
+    LEFT JOIN own_events o
+        ON o.topic = ?1 AND o.created_at = e.created_at AND o.ms = e.ms AND o.id = e.id
     WHERE a.age <= ?3
     ORDER BY a.arrival";
 
 pub(super) const OWN_WRITES: &str = "
     SELECT e.*
     FROM entry_writes w
-    CROSS JOIN own_events o ON o.topic = w.topic AND o.id = w.id
     CROSS JOIN events e ON e.id = w.id
+    CROSS JOIN own_events o
+        ON o.topic = w.topic AND o.created_at = e.created_at AND o.ms = e.ms AND o.id = e.id
     WHERE w.topic = ?1 AND w.key = ?2
     ORDER BY w.ms DESC, w.counter DESC, w.author DESC, w.id DESC";
 

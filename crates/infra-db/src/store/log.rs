@@ -24,8 +24,8 @@ use tokio::sync::watch;
 use crate::{
     circles,
     convert::{
-        event_id, from_column, ids_column, number, position_of, signed_event, stored_event,
-        to_column,
+        event_id, event_order, from_column, ids_column, number, position_of, signed_event,
+        stored_event, to_column,
     },
     database::Database,
     limits::sizes,
@@ -57,7 +57,8 @@ pub(super) const NEWEST: &str = concat!(
     SELECT e.*, o.sent_to, o.held_by
     FROM topic_events t
     CROSS JOIN events e ON e.id = t.id
-    LEFT JOIN own_events o ON o.topic = t.topic AND o.id = t.id
+    LEFT JOIN own_events o
+        ON o.topic = t.topic AND o.created_at = t.created_at AND o.ms = t.ms AND o.id = t.id
     WHERE t.topic = ?1 AND ",
     is_live!("?3"),
     "
@@ -70,7 +71,8 @@ pub(super) const NEWEST_BEFORE: &str = concat!(
     SELECT e.*, o.sent_to, o.held_by
     FROM topic_events t
     CROSS JOIN events e ON e.id = t.id
-    LEFT JOIN own_events o ON o.topic = t.topic AND o.id = t.id
+    LEFT JOIN own_events o
+        ON o.topic = t.topic AND o.created_at = t.created_at AND o.ms = t.ms AND o.id = t.id
     WHERE t.topic = ?1 AND (t.created_at, t.ms, t.id) < (?4, ?5, ?6) AND ",
     is_live!("?3"),
     "
@@ -87,7 +89,8 @@ macro_rules! by_ids {
     CROSS JOIN events e ON e.id = unhex(wanted.value)
     CROSS JOIN topic_events t
         ON t.topic = ?1 AND t.created_at = e.created_at AND t.ms = e.ms AND t.id = e.id
-    LEFT JOIN own_events o ON o.topic = t.topic AND o.id = t.id"
+    LEFT JOIN own_events o
+        ON o.topic = t.topic AND o.created_at = t.created_at AND o.ms = t.ms AND o.id = t.id"
     };
 }
 
@@ -125,7 +128,8 @@ pub(super) const OWN_EVENTS: &str = concat!(
     "
     SELECT e.*
     FROM topic_events t
-    LEFT JOIN own_events o ON o.topic = t.topic AND o.id = t.id
+    LEFT JOIN own_events o
+        ON o.topic = t.topic AND o.created_at = t.created_at AND o.ms = t.ms AND o.id = t.id
     CROSS JOIN events e ON e.id = t.id
     WHERE t.topic = ?1 AND t.created_at BETWEEN ?2 AND ?3
         AND NOT (t.keyed AND t.until IS NOT NULL)
@@ -147,7 +151,8 @@ pub(super) const SMALL_COPIES: &str = "
 pub(super) const RECEIVED: &str = "
     SELECT t.id, o.id IS NULL AND (SELECT e.kind FROM events e WHERE e.id = t.id) <> ?3
     FROM topic_events t
-    LEFT JOIN own_events o ON o.topic = t.topic AND o.id = t.id
+    LEFT JOIN own_events o
+        ON o.topic = t.topic AND o.created_at = t.created_at AND o.ms = t.ms AND o.id = t.id
     WHERE t.topic = ?1
     ORDER BY t.created_at DESC, t.ms DESC, t.id DESC
     LIMIT ?2";
@@ -185,11 +190,14 @@ fn dated_ahead_values(topic: TopicId, now: UnixMs, limit: u32) -> ([u8; 32], i64
 }
 
 pub(super) const OWN: &str = "
-    SELECT o.id FROM json_each(?2) wanted
-    CROSS JOIN own_events o ON o.topic = ?1 AND o.id = unhex(wanted.value)";
+    SELECT o.created_at, o.ms, o.id FROM json_each(?2) wanted
+    CROSS JOIN events e ON e.id = unhex(wanted.value)
+    CROSS JOIN own_events o
+        ON o.topic = ?1 AND o.created_at = e.created_at AND o.ms = e.ms AND o.id = e.id";
 
 pub(super) const RECEIPTS: &str = "
-    SELECT peer, at FROM receipts WHERE topic = ?1 AND event = ?2 ORDER BY peer LIMIT ?3";
+    SELECT peer, at FROM receipts WHERE topic = ?1 AND created_at = ?2 AND ms = ?3 AND event = ?4
+    ORDER BY peer LIMIT ?5";
 
 fn receipt(row: &Row<'_>) -> rusqlite::Result<Receipt> {
     let at: Option<i64> = row.get(1)?;
@@ -377,11 +385,13 @@ impl EventLog for Database {
         topic: TopicId,
         peer: PeerId,
         written: Range<UnixMs>,
+        cut: UnixMs,
     ) -> Result<Vec<(EventId, PostState)>, StoreError> {
         let complete = Write::Complete {
             topic,
             peer,
             written,
+            cut,
             at: self.now(),
         };
         match self.write(complete).await? {
@@ -400,10 +410,11 @@ impl EventLog for Database {
         limit: u32,
     ) -> Result<BTreeMap<EventId, Vec<Receipt>>, StoreError> {
         self.read(move |conn| {
-            let own = sql::rows(conn, OWN, params![topic.0, ids_column(&ids)], event_id)?;
-            let of_event = |id: EventId| {
-                let receipts = sql::rows(conn, RECEIPTS, params![topic.0, id.0, limit], receipt)?;
-                Ok((id, receipts))
+            let own = sql::rows(conn, OWN, params![topic.0, ids_column(&ids)], event_order)?;
+            let of_event = |order: EventOrder| {
+                let (created_at, ms, id) = position_of(order);
+                let values = params![topic.0, created_at, ms, id, limit];
+                Ok((order.id, sql::rows(conn, RECEIPTS, values, receipt)?))
             };
             own.into_iter().map(of_event).collect()
         })

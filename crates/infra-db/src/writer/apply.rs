@@ -1,16 +1,16 @@
 //! A group of changes as SQL.
 //!
 //! Owns the order within a group (events first, so that what is said about them finds them) and
-//! the statements about topics and posts. Must never begin or end a transaction.
+//! the statements about topics. Must never begin or end a transaction.
 
-use std::ops::Range;
-
-use kukuri_domain::{AuthorId, EventId, PeerId, TopicId, TopicName, UnixMs, topic::Visibility};
-use kukuri_ports::{BookChange, JoinedTopic, PostState};
-use rusqlite::{Connection, Row, params};
+use kukuri_domain::{AuthorId, PeerId, TopicId, TopicName, UnixMs, topic::Visibility};
+use kukuri_ports::{BookChange, JoinedTopic};
+use rusqlite::{Connection, params};
 
 use super::{
-    Write, Written, aside, bookmarks, conversation, erasure, events,
+    Write, Written, aside, bookmarks, conversation,
+    delivery::{self, Holder},
+    erasure, events,
     full_disk::Room,
     groups, late,
     marks::Marks,
@@ -20,8 +20,7 @@ use super::{
     transfer, withdrawal,
 };
 use crate::{
-    circles,
-    convert::{event_id, to_column, visibility_column},
+    convert::{to_column, visibility_column},
     erasing, files, records,
     sets::SyncSets,
     sql,
@@ -52,6 +51,11 @@ pub(super) fn all(
         user,
         now: *now,
     };
+    let holder = |peer: &PeerId, at: &i64| Holder {
+        conn,
+        peer: *peer,
+        at: *at,
+    };
     let mut commits = inserted.commits.into_iter();
     let mut results = Vec::with_capacity(writes.len());
     for write in writes {
@@ -74,19 +78,23 @@ pub(super) fn all(
                 topic,
                 ids,
                 neighbours,
-            } => sent(conn, topic, ids, *neighbours)?,
+            } => {
+                delivery::record_sent(conn, *topic, ids, *neighbours)?;
+                Written::Done
+            }
             Write::Held {
                 topic,
                 peer,
                 ids,
                 at,
-            } => held(conn, topic, peer, ids, *at)?,
+            } => Written::Grown(holder(peer, at).record_held(*topic, ids)?),
             Write::Complete {
                 topic,
                 peer,
                 written,
+                cut,
                 at,
-            } => complete(conn, topic, peer, written, *at)?,
+            } => Written::Grown(holder(peer, at).record_synced(*topic, written, *cut)?),
             Write::Withdraw { topic, after } => {
                 let withdrawn = withdrawal::withdraw(conn, *topic, *after)?;
                 inserted.changes.extend(withdrawn.changes);
@@ -205,124 +213,6 @@ pub(super) fn all(
         changes: inserted.changes,
         totals: inserted.totals,
     })
-}
-
-// These statements take one event. For a list of ids and for `RETURNING`, SQLite would make temporary
-// tables, which cost more than the few events of a conversation.
-const SENT: &str = "UPDATE own_events SET sent_to = ?3 WHERE topic = ?1 AND id = ?2";
-
-const HELD: &str = "
-    INSERT OR IGNORE INTO receipts (topic, event, peer, at)
-    SELECT topic, id, ?3, ?4 FROM own_events WHERE topic = ?1 AND id = ?2";
-
-// An event that a member has fetched needs no broadcast.
-const GROW: &str = "
-    UPDATE own_events SET held_by = held_by + 1, sent_to = max(sent_to, 1)
-    WHERE topic = ?1 AND id = ?2";
-
-const STATE: &str = "SELECT sent_to, held_by FROM own_events WHERE topic = ?1 AND id = ?2";
-
-fn sent(
-    conn: &Connection,
-    topic: &TopicId,
-    ids: &[EventId],
-    neighbours: u32,
-) -> rusqlite::Result<Written> {
-    for id in ids {
-        sql::execute(conn, SENT, params![topic.0, id.0, neighbours])?;
-    }
-    Ok(Written::Done)
-}
-
-fn held(
-    conn: &Connection,
-    topic: &TopicId,
-    peer: &PeerId,
-    ids: &[EventId],
-    at: i64,
-) -> rusqlite::Result<Written> {
-    let new = insert_receipts(conn, topic, peer, ids, at)?;
-    share_receipts(conn, topic, peer, &new, at)?;
-    count_holder(conn, topic, new)
-}
-
-/// Records new receipts in the other one of a plain topic and its circle topic.
-fn share_receipts(
-    conn: &Connection,
-    topic: &TopicId,
-    peer: &PeerId,
-    ids: &[EventId],
-    at: i64,
-) -> rusqlite::Result<()> {
-    if !ids.is_empty()
-        && let Some(other) = circles::circle_of(conn, *topic)?.or(circles::plain_of(conn, *topic)?)
-    {
-        count_holder(conn, &other, insert_receipts(conn, &other, peer, ids, at)?)?;
-    }
-    Ok(())
-}
-
-/// Returns the own events whose receipt is new.
-fn insert_receipts(
-    conn: &Connection,
-    topic: &TopicId,
-    peer: &PeerId,
-    ids: &[EventId],
-    at: i64,
-) -> rusqlite::Result<Vec<EventId>> {
-    let mut new = Vec::new();
-    for id in ids {
-        if sql::execute(conn, HELD, params![topic.0, id.0, peer.0, at])? > 0 {
-            new.push(*id);
-        }
-    }
-    Ok(new)
-}
-
-// Each meeting repeats it, so an event that has its receipt is passed over before it is read.
-const COMPLETE: &str = "
-    INSERT OR IGNORE INTO receipts (topic, event, peer, at)
-    SELECT o.topic, o.id, ?2, ?5 FROM own_events o CROSS JOIN events e ON e.id = o.id
-    WHERE o.topic = ?1
-        AND NOT EXISTS (SELECT 1 FROM receipts r WHERE r.topic = ?1 AND r.event = o.id AND r.peer = ?2)
-        AND e.created_at * 1000 + e.ms >= ?3 AND e.created_at * 1000 + e.ms < ?4
-    RETURNING event";
-
-/// A peer holds all own events that were written within a time.
-fn complete(
-    conn: &Connection,
-    topic: &TopicId,
-    peer: &PeerId,
-    written: &Range<UnixMs>,
-    at: i64,
-) -> rusqlite::Result<Written> {
-    let start = to_column(written.start.0);
-    let end = to_column(written.end.0);
-    let values = params![topic.0, peer.0, start, end, at];
-    let new = sql::rows(conn, COMPLETE, values, event_id)?;
-    share_receipts(conn, topic, peer, &new, at)?;
-    count_holder(conn, topic, new)
-}
-
-/// Counts one more holder for each of these own events.
-fn count_holder(
-    conn: &Connection,
-    topic: &TopicId,
-    ids: Vec<EventId>,
-) -> rusqlite::Result<Written> {
-    let state = |row: &Row<'_>| {
-        Ok(PostState {
-            sent_to: row.get(0)?,
-            held_by: row.get(1)?,
-        })
-    };
-    let mut grown = Vec::with_capacity(ids.len());
-    for id in ids {
-        sql::execute(conn, GROW, [topic.0, id.0])?;
-        let state = sql::first(conn, STATE, [topic.0, id.0], state)?;
-        grown.extend(state.map(|state| (id, state)));
-    }
-    Ok(Written::Grown(grown))
 }
 
 const JOIN: &str = "

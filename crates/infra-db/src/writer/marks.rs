@@ -37,7 +37,8 @@ const TRUSTED: &str = "
     SELECT t.created_at, t.ms, t.id FROM topic_events t
     WHERE t.topic = ?1 AND t.is_post AND (t.created_at, t.ms, t.id) <= (?2, ?3, ?4)
         AND (t.created_at * 1000 + t.ms <= ?5
-            OR NOT EXISTS (SELECT 1 FROM own_events o WHERE o.topic = t.topic AND o.id = t.id))
+            OR NOT EXISTS (SELECT 1 FROM own_events o
+                WHERE o.topic = t.topic AND o.created_at = t.created_at AND o.ms = t.ms AND o.id = t.id))
     ORDER BY t.created_at DESC, t.ms DESC, t.id DESC LIMIT 1";
 
 /// The posts of others than `?8` after one position and up to another, newest first.

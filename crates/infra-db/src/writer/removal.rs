@@ -105,11 +105,15 @@ const FORGET_QUEUED: &str = "
 
 const FORGET_OWN: &str = "
     DELETE FROM own_events
-    WHERE topic = ?1 AND id IN (SELECT unhex(wanted.value) FROM json_each(?2) wanted)";
+    WHERE (topic, created_at, ms, id) IN (
+        SELECT ?1, e.created_at, e.ms, e.id FROM json_each(?2) wanted
+        CROSS JOIN events e ON e.id = unhex(wanted.value))";
 
 const FORGET_RECEIPTS: &str = "
     DELETE FROM receipts
-    WHERE topic = ?1 AND event IN (SELECT unhex(wanted.value) FROM json_each(?2) wanted)";
+    WHERE (topic, created_at, ms, event) IN (
+        SELECT ?1, e.created_at, e.ms, e.id FROM json_each(?2) wanted
+        CROSS JOIN events e ON e.id = unhex(wanted.value))";
 
 const FORGET_AUTHOR_POSTS: &str = "
     DELETE FROM author_posts

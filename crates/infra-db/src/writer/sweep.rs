@@ -50,7 +50,8 @@ const BEHIND: &str = concat!(
                     WHERE r.hash = u.hash AND r.size = u.size AND r.topic = ?8 AND r.is_kept)))
     FROM topic_events t
     CROSS JOIN events e ON e.id = t.id
-    LEFT JOIN own_events o ON o.topic = t.topic AND o.id = t.id
+    LEFT JOIN own_events o
+        ON o.topic = t.topic AND o.created_at = t.created_at AND o.ms = t.ms AND o.id = t.id
     WHERE t.topic = ?1 AND (t.created_at, t.ms, t.id) > (?2, ?3, ?4)
         AND (t.created_at, t.ms) < (?5 / 1000, ?5 % 1000)
     ORDER BY t.created_at, t.ms, t.id

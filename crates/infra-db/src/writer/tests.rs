@@ -317,3 +317,38 @@ fn unindexed(writer: &Writer) -> i64 {
     let sql = "SELECT COUNT(*) FROM unindexed";
     sql::integer(conn(writer), sql).expect("countable")
 }
+
+/// The number of pages that a change writes into the log.
+fn pages_written(writer: &mut Writer, write: Write) -> i64 {
+    assert!(writer.empty_log());
+    writer.commit(&[write], Room::Enough).expect("committed");
+    let frames = conn(writer).query_row("PRAGMA wal_checkpoint(NOOP)", [], |row| row.get(1));
+    frames.expect("the length of the log")
+}
+
+#[test]
+fn sending_and_confirming_a_batch_write_few_pages_among_many_own_events() {
+    let home = tempfile::tempdir().expect("a temporary folder");
+    let mut writer = writer(&home);
+    let mut earlier = contract::events(2_100);
+    let batch = earlier.split_off(2_000);
+    let mut deliver = |events: Vec<VerifiedEvent>| {
+        let ids = Vec::from_iter(events.iter().map(VerifiedEvent::id));
+        pages_written(&mut writer, commit(events, Origin::Local));
+        let sent = Write::Sent {
+            topic: TOPIC,
+            ids: ids.clone(),
+            neighbours: 1,
+        };
+        let held = Write::Held {
+            topic: TOPIC,
+            peer: PeerId([2; 32]),
+            ids,
+            at: 1,
+        };
+        [sent, held].map(|write| pages_written(&mut writer, write))
+    };
+    deliver(earlier);
+    let pages = deliver(batch);
+    assert!(pages.iter().all(|it| (1..20).contains(it)), "{pages:?}");
+}

@@ -11,12 +11,16 @@ use crate::{convert::ids_column, sql};
 const COPY_OWN: &str = "
     INSERT OR IGNORE INTO own_events (topic, created_at, ms, id, sent_to, held_by)
     SELECT ?2, o.created_at, o.ms, o.id, o.sent_to, o.held_by FROM json_each(?3) wanted
-    CROSS JOIN own_events o ON o.topic = ?1 AND o.id = unhex(wanted.value)";
+    CROSS JOIN events e ON e.id = unhex(wanted.value)
+    CROSS JOIN own_events o
+        ON o.topic = ?1 AND o.created_at = e.created_at AND o.ms = e.ms AND o.id = e.id";
 
 const COPY_RECEIPTS: &str = "
-    INSERT OR IGNORE INTO receipts (topic, event, peer, at)
-    SELECT ?2, r.event, r.peer, r.at FROM json_each(?3) wanted
-    CROSS JOIN receipts r ON r.topic = ?1 AND r.event = unhex(wanted.value)";
+    INSERT OR IGNORE INTO receipts (topic, created_at, ms, event, peer, at)
+    SELECT ?2, r.created_at, r.ms, r.event, r.peer, r.at FROM json_each(?3) wanted
+    CROSS JOIN events e ON e.id = unhex(wanted.value)
+    CROSS JOIN receipts r
+        ON r.topic = ?1 AND r.created_at = e.created_at AND r.ms = e.ms AND r.event = e.id";
 
 // Every ceiling is higher than this, so the next start resets the horizon.
 const RESET_HORIZON: &str = "UPDATE topic_totals SET horizon_ceiling = 0 WHERE topic = ?1";

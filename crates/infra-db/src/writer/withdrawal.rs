@@ -27,7 +27,8 @@ const WRITTEN_AFTER: &str = "
     SELECT e.*, e.rowid AS place
     FROM topic_events t
     CROSS JOIN events e ON e.id = t.id
-    CROSS JOIN own_events o ON o.topic = t.topic AND o.id = t.id
+    CROSS JOIN own_events o
+        ON o.topic = t.topic AND o.created_at = t.created_at AND o.ms = t.ms AND o.id = t.id
     WHERE t.topic = ?1 AND (t.created_at, t.ms) > (?2, ?3) AND e.kind = 30078 AND o.held_by = 0";
 
 const CAME_AFTER: &str = "

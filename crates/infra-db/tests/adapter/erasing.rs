@@ -11,7 +11,7 @@ use kukuri_ports::{
 
 use crate::{
     Fixture, NOW, Shared, TOPIC, change, home, indexed, open, open_without_user,
-    private_topics::KEY, spellings::AS_IN_SCHEMA_19,
+    private_topics::KEY, spellings::AS_IN_SCHEMA_19, upgrade::AS_IN_SCHEMA_20,
 };
 
 /// When all that [`fill`] ends is due.
@@ -137,7 +137,9 @@ async fn a_backup_leaves_out_only_what_ends() {
 async fn what_was_deleted_before_the_upgrade_stays() {
     let home = home();
     fill(home.path(), 0..3).await;
-    change(&home.path().join("kukuri.db"), AS_IN_SCHEMA_19);
+    for sql in [AS_IN_SCHEMA_20, AS_IN_SCHEMA_19] {
+        change(&home.path().join("kukuri.db"), sql);
+    }
     let restored = copy_of(home.path());
     assert_eq!(crate::count(&open_later(restored.path()).await).await, 3);
     let db = open_later(home.path()).await;

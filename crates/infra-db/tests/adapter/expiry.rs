@@ -9,7 +9,7 @@ use kukuri_ports::{
     testing::{clock::ManualClock, vault::FakeIdentity},
 };
 
-use crate::{NOW, TOPIC, change, files::AS_IN_SCHEMA_14, home};
+use crate::{NOW, TOPIC, change, files::AS_IN_SCHEMA_14, home, upgrade::AS_IN_SCHEMA_20};
 
 fn said(kind: u16, tags: &[[&str; 2]], content: &str, at: UnixMs) -> VerifiedEvent {
     let mut draft = Draft::post(&"lobby".parse().expect("a name"), content, at);
@@ -54,7 +54,7 @@ async fn what_an_earlier_program_did_not_record_is_recorded() {
         ALTER TABLE receipts DROP COLUMN at;
         PRAGMA user_version = 6;
         UPDATE profiles SET name = 'Aya', about = NULL, at = at - 1, id = x'00'";
-    for sql in [AS_IN_SCHEMA_14, as_it_was] {
+    for sql in [AS_IN_SCHEMA_20, AS_IN_SCHEMA_14, as_it_was] {
         change(&home.path().join("kukuri.db"), sql);
     }
 

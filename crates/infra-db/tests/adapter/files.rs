@@ -17,9 +17,11 @@ use kukuri_ports::{
 };
 use rusqlite::{Connection, params};
 
-use crate::{NOW, TOPIC, change, home, indexed, number, open, private_topics::KEY};
+use crate::{
+    NOW, TOPIC, change, home, indexed, number, open, private_topics::KEY, upgrade::AS_IN_SCHEMA_20,
+};
 
-/// Removes what later schemas added.
+/// Removes what schemas 15 to 20 added.
 pub(crate) const AS_IN_SCHEMA_14: &str = "
     DROP TABLE erase_queue;
     DROP INDEX unindexed_by_place;
@@ -176,6 +178,7 @@ async fn files_that_an_earlier_program_stored_are_indexed() {
         .expect("set aside");
     db.close().await.expect("close");
     index_as_before(&path);
+    change(&path, AS_IN_SCHEMA_20);
     change(&path, AS_IN_SCHEMA_14);
     assert_eq!(documents_with(&path, "heron"), 0);
 

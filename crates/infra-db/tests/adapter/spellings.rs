@@ -16,6 +16,7 @@ use crate::{
     files::index_as_before,
     home, indexed, number, open, open_read_only,
     search::found,
+    upgrade::AS_IN_SCHEMA_20,
 };
 
 /// Removes what schema 20 added.
@@ -56,7 +57,7 @@ async fn fill_as_version_0_3(home: &Path) {
     index_as_before(&home.join("kukuri.db"));
     change(
         &home.join("kukuri.db"),
-        &format!("{AS_IN_SCHEMA_19} VACUUM;"),
+        &format!("{AS_IN_SCHEMA_20} {AS_IN_SCHEMA_19} VACUUM;"),
     );
 }
 

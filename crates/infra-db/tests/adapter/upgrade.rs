@@ -2,7 +2,7 @@
 //! when that does not work.
 //!
 //! `fixtures/schema-N.db` was made by the program whose schema was N, with the same content in
-//! each; those of schemas 12 to 19 are the one before after that migration. To add a schema, check
+//! each; those of schemas 12 to 20 are the one before after that migration. To add a schema, check
 //! in a file of the one before it.
 
 use std::{
@@ -32,7 +32,22 @@ const CONVERSATION: TopicId = TopicId([4; 32]);
 const EDITS: TopicId = TopicId([5; 32]);
 
 /// The newest schema, of which there is no fixture.
-const KNOWN: i64 = 20;
+const KNOWN: i64 = 21;
+
+/// Undoes schema 21.
+pub(crate) const AS_IN_SCHEMA_20: &str = "
+    DROP INDEX own_events_unsent;
+    ALTER TABLE own_events RENAME TO own_events_by_time;
+    ALTER TABLE receipts RENAME TO receipts_by_time;
+    CREATE TABLE own_events (topic, id, sent_to, held_by, created_at, ms, PRIMARY KEY (topic, id));
+    CREATE TABLE receipts (topic, event, peer, at, PRIMARY KEY (topic, event, peer));
+    CREATE INDEX own_events_unsent ON own_events (topic, created_at, ms, id) WHERE sent_to = 0;
+    CREATE INDEX own_events_unconfirmed ON own_events (topic, created_at, ms, id) WHERE held_by = 0;
+    INSERT INTO own_events SELECT topic, id, sent_to, held_by, created_at, ms FROM own_events_by_time;
+    INSERT INTO receipts SELECT topic, event, peer, at FROM receipts_by_time;
+    DROP TABLE own_events_by_time;
+    DROP TABLE receipts_by_time;
+    PRAGMA user_version = 20;";
 
 fn fixture_of(schema: i64) -> PathBuf {
     let fixtures = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/fixtures");

@@ -161,7 +161,8 @@ pub trait EventLog: Send + Sync {
         ids: Vec<EventId>,
     ) -> Result<Vec<(EventId, PostState)>, StoreError>;
 
-    /// Records that `peer` holds all own events written within `written`. Returns the newest
+    /// Records that `peer` holds all own events written within `written`, because its set was equal at `cut`.
+    /// That says nothing of an event which had ended by then, so such an event gets no receipt. Returns the newest
     /// [`COMPLETE_SHOWN_MAX`] events whose number of holders grew, with their state.
     ///
     /// # Errors
@@ -171,6 +172,7 @@ pub trait EventLog: Send + Sync {
         topic: TopicId,
         peer: PeerId,
         written: Range<UnixMs>,
+        cut: UnixMs,
     ) -> Result<Vec<(EventId, PostState)>, StoreError>;
 
     /// The receipts of those of `ids` that were written here: for each event the first `limit` by peer.

@@ -154,6 +154,7 @@ impl Session {
                 peer,
                 since: set.since,
                 before: until,
+                cut: set.cut,
             });
         }
     }

@@ -338,7 +338,8 @@ pub enum Effect {
         /// Their message.
         answer: Option<Vec<u8>>,
     },
-    /// Record that a member holds all own events that were written within this time.
+    /// Record that a member holds all own events that were written within this time, and that belong to the set
+    /// at the cut.
     RecordComplete {
         /// Who.
         peer: PeerId,
@@ -346,6 +347,8 @@ pub enum Effect {
         since: UnixMs,
         /// Before when.
         before: UnixMs,
+        /// The cut at which the sets were equal.
+        cut: UnixMs,
     },
     /// Find a member who is no neighbour: a remembered one, by chance. There may be none.
     FindPartner,

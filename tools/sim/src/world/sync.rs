@@ -103,6 +103,7 @@ impl World {
                 peer,
                 since,
                 before,
+                ..
             } => {
                 let ids = self.nodes[node].store.own_between(since, before);
                 let held = self.record_held(node, peer, &ids);

@@ -330,7 +330,7 @@ async fn receipts_name_the_holders_of_own_events(store: &impl EventLog) {
     let [first, second] = [PeerId([3; 32]), PeerId([4; 32])];
     let held = store.record_held(TOPIC, second, vec![all[0], all[3]]);
     held.await.expect("record_held");
-    let synced = store.record_synced(TOPIC, first, BASE..UnixMs(BASE.0 + 2));
+    let synced = store.record_synced(TOPIC, first, BASE..UnixMs(BASE.0 + 2), BASE);
     synced.await.expect("record_synced");
 
     let now = store.get(TOPIC, vec![all[0]]).await.expect("get")[0].received_at;
@@ -394,7 +394,7 @@ async fn unsent_events_are_the_own_ones_that_nobody_got(store: &impl EventLog) {
     let held = store.record_held(TOPIC, member, vec![events[2].id()]).await;
     held.expect("record_held");
     let written = BASE..events[1].order().at();
-    let synced = store.record_synced(TOPIC, member, written).await;
+    let synced = store.record_synced(TOPIC, member, written, BASE).await;
     synced.expect("record_synced");
     let unsent = store.unsent(TOPIC, 10).await.expect("unsent");
     assert_eq!(

@@ -80,7 +80,7 @@ impl Index {
         under.flat_map(|(_, writes)| writes.iter().map(|rank| rank.id))
     }
 
-    fn member(&self, row: &Row) -> Member {
+    pub(super) fn member(&self, row: &Row) -> Member {
         let event = &row.event;
         let mut member = row.alone;
         let order = member.order;

@@ -215,9 +215,10 @@ impl EventLog for MemoryStore {
         topic: TopicId,
         peer: PeerId,
         written: Range<UnixMs>,
+        cut: UnixMs,
     ) -> Result<Vec<(EventId, PostState)>, StoreError> {
         let now = self.clock.now().unix;
-        let mut grown = self.write(topic, |t| t.record_synced(peer, written, now))?;
+        let mut grown = self.write(topic, |t| t.record_synced(peer, written, cut, now))?;
         self.share_receipts(topic, peer, &grown);
         grown.truncate(COMPLETE_SHOWN_MAX);
         Ok(grown)
@@ -404,10 +405,15 @@ impl Topic {
         &mut self,
         peer: PeerId,
         written: Range<UnixMs>,
+        cut: UnixMs,
         now: UnixMs,
     ) -> Vec<(EventId, PostState)> {
-        let own = self.rows.iter_mut().rev();
-        let own = own.filter(|(order, _)| written.contains(&order.at()));
+        let index = &self.index;
+        let own = self.rows.iter_mut().rev().filter(|(order, row)| {
+            row.own.is_some()
+                && written.contains(&order.at())
+                && index.member(row).until.is_none_or(|until| until > cut)
+        });
         let own = own.filter_map(|(order, row)| Some((order.id, row.own.as_mut()?)));
         let mut grown = Vec::new();
         for (id, own) in own {

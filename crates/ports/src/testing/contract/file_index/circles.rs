@@ -98,7 +98,7 @@ pub(super) async fn both_topics_share_receipts_and_files(
     copied.await.expect("copied");
     let held = store.record_held(plain, PeerId([2; 32]), vec![own.id()]);
     held.await.expect("recorded");
-    let synced = store.record_synced(circle, PeerId([3; 32]), UnixMs(0)..BASE);
+    let synced = store.record_synced(circle, PeerId([3; 32]), UnixMs(0)..BASE, BASE);
     synced.await.expect("recorded");
     for topic in [plain, circle] {
         let stored = store.get(topic, vec![own.id()]).await.expect("read");

@@ -278,7 +278,9 @@ async fn own_events_wait_until_they_are_sent(store: &impl EventStore) {
     let sent: Vec<EventId> = vec![own.id()];
     store.record_sent(*HOME, sent, 2).await.expect("recorded");
     let complete = first..LAST;
-    let grown = store.record_synced(*HOME, PeerId([1; 32]), complete).await;
+    let grown = store
+        .record_synced(*HOME, PeerId([1; 32]), complete, LAST)
+        .await;
     assert_eq!(
         grown.expect("recorded"),
         [],

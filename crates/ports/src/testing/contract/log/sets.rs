@@ -150,6 +150,7 @@ where
     two_stores_find_out_what_they_lack(&*make().await, &*make().await).await;
     what_ended_is_not_given_as_new(&*make().await).await;
     a_member_with_the_same_set_holds_what_was_written_before(&*make().await).await;
+    an_equal_set_confirms_nothing_that_had_ended(&*make().await).await;
     a_closed_store_has_no_set(&*make().await).await;
 }
 
@@ -257,21 +258,16 @@ async fn a_member_with_the_same_set_holds_what_was_written_before(store: &impl E
     put(store, TOPIC, &[event(2, "theirs", BASE)], Origin::Peer).await;
     let complete = |peer: u8, second: u64| {
         let before = UnixMs(BASE.0 + second * 1_000);
-        store.record_synced(TOPIC, PeerId([peer; 32]), UnixMs(0)..before)
+        store.record_synced(TOPIC, PeerId([peer; 32]), UnixMs(0)..before, before)
     };
     let grown = |grown: Vec<(EventId, crate::PostState)>| {
-        let mut grown: Vec<_> = grown.into_iter().map(|(id, s)| (id, s.held_by)).collect();
-        grown.sort();
-        grown
+        Vec::from_iter(grown.into_iter().map(|(id, state)| (id, state.held_by)))
     };
-    let expected = |ids: &[(usize, u32)]| {
-        let mut ids: Vec<_> = ids.iter().map(|(n, held)| (own[*n].id(), *held)).collect();
-        ids.sort();
-        ids
-    };
+    let expected =
+        |ids: &[(usize, u32)]| Vec::from_iter(ids.iter().map(|(n, held)| (own[*n].id(), *held)));
     assert_eq!(
         grown(complete(1, 2).await.expect("recorded")),
-        expected(&[(0, 1), (1, 1)])
+        expected(&[(1, 1), (0, 1)])
     );
     assert_eq!(
         grown(complete(1, 3).await.expect("recorded")),
@@ -284,8 +280,39 @@ async fn a_member_with_the_same_set_holds_what_was_written_before(store: &impl E
     );
     // One that keeps less holds what was written since then.
     let since = UnixMs(BASE.0 + 2_000)..LAST;
-    let late = store.record_synced(TOPIC, PeerId([3; 32]), since).await;
+    let late = store
+        .record_synced(TOPIC, PeerId([3; 32]), since, LAST)
+        .await;
     assert_eq!(grown(late.expect("recorded")), expected(&[(2, 2)]));
+    // The newest come first, since only the first ones are returned.
+    assert_eq!(
+        grown(complete(4, 9).await.expect("recorded")),
+        expected(&[(2, 3), (1, 2), (0, 3)])
+    );
+}
+
+async fn an_equal_set_confirms_nothing_that_had_ended(store: &impl EventStore) {
+    let end = UnixMs(BASE.0 + 60_000);
+    let timed = tagged(
+        1,
+        1,
+        &[&["expiration", &end.secs().to_string()]],
+        "timed",
+        0,
+    );
+    let lasting = tagged(1, 1, &[], "lasting", 1);
+    let own = [timed.clone(), lasting.clone()];
+    put(store, TOPIC, &own, Origin::Local).await;
+    let cases = [
+        (1, UnixMs(end.0 - 1), vec![lasting.id(), timed.id()]),
+        (2, end, vec![lasting.id()]),
+    ];
+    for (peer, cut, expected) in cases {
+        let written = BASE..UnixMs(BASE.0 + 2_000);
+        let grown = store.record_synced(TOPIC, PeerId([peer; 32]), written, cut);
+        let grown = grown.await.expect("recorded").into_iter();
+        assert_eq!(Vec::from_iter(grown.map(|(id, _)| id)), expected);
+    }
 }
 
 async fn a_closed_store_has_no_set(store: &impl EventStore) {
@@ -293,7 +320,7 @@ async fn a_closed_store_has_no_set(store: &impl EventStore) {
     assert_closed(store.sync_summary(TOPIC, LAST, UnixMs(0)).await);
     assert_closed(
         store
-            .record_synced(TOPIC, PeerId([1; 32]), UnixMs(0)..LAST)
+            .record_synced(TOPIC, PeerId([1; 32]), UnixMs(0)..LAST, LAST)
             .await,
     );
     let step = store.reconcile(TOPIC, UnixMs(0), None).await;
