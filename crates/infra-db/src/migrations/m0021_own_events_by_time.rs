@@ -20,8 +20,8 @@ CREATE TABLE own_events (
     PRIMARY KEY (topic, created_at, ms, id)
 ) STRICT, WITHOUT ROWID;
 
--- Without sent_to among its columns, SQLite would rather go through the table, which has the same order.
-CREATE INDEX own_events_unsent ON own_events (topic, sent_to, created_at, ms, id) WHERE sent_to = 0;
+-- Unless it has every column, SQLite goes through the table instead, which has the same order.
+CREATE INDEX own_events_unsent ON own_events (topic, created_at, ms, id, held_by) WHERE sent_to = 0;
 
 CREATE TABLE receipts (
     topic      BLOB    NOT NULL,
