@@ -3,6 +3,8 @@
 //! Owns how many words each has. Must never say of a topic that it is complete unless the view
 //! names with whom.
 
+use std::collections::BTreeSet;
+
 use chrono::DateTime;
 use kukuri_application::{
     ports::StoreTrouble,
@@ -410,7 +412,12 @@ fn last_post(topic: &TopicView, now: UnixMs) -> String {
 /// Where the topic stands, in one line.
 pub(super) fn headline(topic: &TopicView) -> String {
     let stands = stands(topic);
-    match (topic.in_step.len() as u64, topic.complete_since) {
+    let members = topic.in_step.iter().map(|device| {
+        let author = device.author.as_ref();
+        author.map(|author| author.pubkey).ok_or(device.peer)
+    });
+    let members = BTreeSet::from_iter(members).len() as u64;
+    match (members, topic.complete_since) {
         (0, _) => stands,
         (count, Some(since)) => say!(
             "{stands}, complete since {date}: the same as {members}",
@@ -604,41 +611,56 @@ fn state_of(topic: &TopicView) -> String {
     }
 }
 
-/// A line for each member who is in sync, and for each who was.
-fn compared_members(topic: &TopicView, peers: &[PeerView], now: UnixMs) -> Vec<String> {
+/// A line for each device that is in sync, and for each that was.
+pub(super) fn compared_members(topic: &TopicView, peers: &[PeerView], now: UnixMs) -> Vec<String> {
     let lines = topic
         .in_step
         .iter()
-        .map(|member| in_step(member, peers, now));
+        .map(|member| in_step(topic, member, peers, now));
     lines.chain(out_of_step(topic, peers, now)).collect()
 }
 
-/// A line for each member who may lack something by now.
+/// A line for each device that may lack something by now.
 pub(super) fn out_of_step(topic: &TopicView, peers: &[PeerView], now: UnixMs) -> Vec<String> {
     let line = |member: &OutOfStepView| {
         say!(
             "{peer} was last in sync {ago} ago, and may lack newer messages",
             "{peer} と同じ内容だったのは {ago}前までで、新しいメッセージは届いていないかもしれません",
-            peer = name_of(member.peer, member.author.as_ref(), peers),
+            peer = name_of(topic, member.peer, member.author.as_ref(), peers),
             ago = duration(now.0.saturating_sub(member.last.0))
         )
     };
     topic.out_of_step.iter().map(line).collect()
 }
 
-/// The name of a member, also of one who is not connected; else the start of the device's id.
-fn name_of(peer: PeerId, author: Option<&AuthorView>, peers: &[PeerView]) -> String {
-    let name = author.and_then(|author| author.name.as_deref());
-    name.map_or_else(|| named(&peer.short(), peers), text::one_line)
+/// The name of a device's member, also of one who is not connected. The start of the device's id stands in for an
+/// unknown name, and tells a member's devices apart.
+fn name_of(
+    topic: &TopicView,
+    peer: PeerId,
+    author: Option<&AuthorView>,
+    peers: &[PeerView],
+) -> String {
+    let Some(name) = author.and_then(|author| author.name.as_deref()) else {
+        return named(&peer.short(), peers);
+    };
+    let in_step = topic.in_step.iter().map(|device| &device.author);
+    let all = in_step.chain(topic.out_of_step.iter().map(|device| &device.author));
+    let name = text::one_line(name);
+    if all.filter(|other| other.as_ref() == author).count() > 1 {
+        format!("{name} ({})", peer.short())
+    } else {
+        name
+    }
 }
 
 /// With whom the topic is known to be complete.
-pub(super) fn in_step(member: &InStepView, peers: &[PeerView], now: UnixMs) -> String {
+fn in_step(topic: &TopicView, member: &InStepView, peers: &[PeerView], now: UnixMs) -> String {
     let ago = |at: UnixMs| duration(now.0.saturating_sub(at.0));
     say!(
         "in sync with {peer} for {time}, seen {ago} ago",
         "{peer} と {time}前から同じ内容（{ago}前に確認）",
-        peer = name_of(member.peer, member.author.as_ref(), peers),
+        peer = name_of(topic, member.peer, member.author.as_ref(), peers),
         time = ago(member.since),
         ago = ago(member.last)
     )

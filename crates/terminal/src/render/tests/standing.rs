@@ -6,7 +6,7 @@ use kukuri_application::{
 };
 
 use super::{
-    super::standing::{headline, in_step, kept, not_kept, out_of_step, stalled, storage},
+    super::standing::{compared_members, headline, kept, not_kept, out_of_step, stalled, storage},
     *,
 };
 
@@ -66,12 +66,12 @@ fn a_topic_says_with_whom_it_is_complete() {
     }];
     assert!(headline(&topic).ends_with(", complete: the same as 1 member"));
     assert_eq!(
-        in_step(&topic.in_step[0], &[], NOW),
-        "in sync with 3f3f3f3f for 4 min, seen 12 s ago"
+        compared_members(&topic, &[], NOW),
+        ["in sync with 3f3f3f3f for 4 min, seen 12 s ago"]
     );
     assert_eq!(
-        crate::language::in_japanese(|| in_step(&topic.in_step[0], &[], NOW)),
-        "3f3f3f3f と 4 分前から同じ内容（12 秒前に確認）"
+        crate::language::in_japanese(|| compared_members(&topic, &[], NOW)),
+        ["3f3f3f3f と 4 分前から同じ内容（12 秒前に確認）"]
     );
     let InStepView { peer, last, .. } = topic.in_step.remove(0);
     topic.out_of_step = vec![OutOfStepView {
@@ -86,6 +86,29 @@ fn a_topic_says_with_whom_it_is_complete() {
     );
     let said = crate::language::in_japanese(|| out_of_step(&topic, &[], NOW)).concat();
     assert!(said.contains("だったのは 12 秒前まで"), "{said}");
+}
+
+#[test]
+fn two_devices_of_one_member_are_told_apart_and_count_once() {
+    let device = |id: u8, key: u8, name: &str| InStepView {
+        author: Some(AuthorView {
+            pubkey: AuthorId([key; 32]),
+            name: Some(name.to_owned()),
+        }),
+        peer: PeerId([id; 32]),
+        since: NOW,
+        last: NOW,
+    };
+    let mut topic = topic();
+    topic.in_step = vec![
+        device(0xaa, 1, "ken"),
+        device(0xbb, 1, "ken"),
+        device(0xcc, 2, "oma"),
+    ];
+    assert!(headline(&topic).ends_with("the same as 2 members"));
+    let lines = ["ken (aaaaaaaa)", "ken (bbbbbbbb)", "oma"]
+        .map(|who| format!("in sync with {who} for 0 s, seen 0 s ago"));
+    assert_eq!(compared_members(&topic, &[], NOW), lines);
 }
 
 #[test]
