@@ -883,6 +883,8 @@ export type ExportView = {
   expiring_messages: number;
   /** Texts, values and files that were left out because they hold an invite or a key. */
   secrets: number;
+  /** Topics that warn of missing messages, after a move or a long time away from their mailbox. */
+  incomplete_topics: number;
 };
 
 /** Which files are fetched without being asked. */

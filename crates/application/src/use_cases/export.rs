@@ -85,6 +85,15 @@ impl Topic {
             .as_deref()
             .unwrap_or(self.view.name.as_str())
     }
+
+    /// Whether it warns its reader that messages may be missing.
+    fn is_incomplete(&self) -> bool {
+        let TopicView {
+            replaces, mailbox, ..
+        } = &self.view;
+        replaces.iter().any(|it| it.missing_since.is_some())
+            || mailbox.iter().any(|it| it.gap.is_some())
+    }
 }
 
 impl Local {
@@ -177,7 +186,10 @@ impl Export {
         is_among_all: bool,
     ) -> Result<ExportView, Failure> {
         let stored = self.local.stored();
-        let mut counts = ExportView::default();
+        let mut counts = ExportView {
+            incomplete_topics: topic.is_incomplete().into(),
+            ..ExportView::default()
+        };
         let mut history = History::new(stored, topic, &self.names, &output.progress);
         let mut attachments = Attachments::new(&self.local, output);
         let mut pages = MonthPages::new(&self.locale, topic.title());

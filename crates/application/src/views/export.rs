@@ -25,6 +25,8 @@ pub struct ExportView {
     pub expiring_messages: u64,
     /// Texts, values and files that were left out because they hold an invite or a key.
     pub secrets: u64,
+    /// Topics that warn of missing messages, after a move or a long time away from their mailbox.
+    pub incomplete_topics: u64,
 }
 
 impl ExportView {
@@ -34,9 +36,16 @@ impl ExportView {
             missing_files,
             expiring_messages,
             secrets,
+            incomplete_topics,
             ..
         } = *self;
         let mut notes = Vec::new();
+        if incomplete_topics > 0 {
+            notes.push(Words::new(
+                "Some messages may be missing, because they have not reached this device.",
+                "このデバイスに届いていないため、欠けているメッセージがあるかもしれません。",
+            ));
+        }
         if missing_files > 0 {
             notes.push(words!(
                 "Files left out because they are not on this device: {missing_files}",
@@ -71,5 +80,6 @@ impl ExportView {
         self.missing_files += topic.missing_files;
         self.expiring_messages += topic.expiring_messages;
         self.secrets += topic.secrets;
+        self.incomplete_topics += topic.incomplete_topics;
     }
 }

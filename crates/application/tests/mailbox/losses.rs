@@ -159,6 +159,9 @@ async fn an_overwritten_notice_reaches_a_member_who_is_away_for_40_days() {
     let moved = oma.client().move_topic(home()).await.expect("moved");
     let missing_since = moved.replaces.and_then(|it| it.missing_since);
     assert!(missing_since.expect("a date").0 < left_at);
+    let export = oma.profile.exports.run(oma.client(), Some(home().into()));
+    let index = export.await.expect("exported").text("index.html");
+    assert!(index.contains("messages may be missing"), "{index}");
 }
 
 #[tokio::test(start_paused = true)]

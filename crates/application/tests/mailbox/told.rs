@@ -103,6 +103,8 @@ async fn who_returns_on_day_45_is_told_and_gets_the_post_of_day_10_after_its_aut
     pass_days(35).await;
     let offline = oma.profile.offline().mailbox(home()).await.expect("shown");
     assert!(offline.gap.is_some());
+    let export = oma.profile.exports.run(&oma.profile.offline(), None).await;
+    assert_eq!(export.expect("exported").view.incomplete_topics, 1);
     let gap = world
         .sit(&mut oma, async |oma| {
             assert_eq!(oma.texts().await, [""; 0]);

@@ -277,7 +277,7 @@ export function deviceAnswers(world: World): Answers {
     "export.start": ({ folder }) => {
       const started = start("export");
       const counts = { topics: 1, messages: 1_204, values: 3, files: 87 };
-      const leftOut = { missing_files: 2, expiring_messages: 0, secrets: 0 };
+      const leftOut = { missing_files: 2, expiring_messages: 0, secrets: 0, incomplete_topics: 1 };
       const done = { index: `${folder}/index.html`, ...counts, ...leftOut };
       finish(started.id, "export", { kind: "export", export: done });
       return started;

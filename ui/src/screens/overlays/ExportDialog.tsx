@@ -15,7 +15,7 @@ import * as ipc from "../../ipc";
 import type { ExportView, TopicView } from "../../ipc/bindings";
 import { useToasts } from "../../stores/app/toasts";
 
-const LEFT_OUT = ["missing_files", "expiring_messages", "secrets"] as const;
+const LEFT_OUT = ["incomplete_topics", "missing_files", "expiring_messages", "secrets"] as const;
 
 /** Somebody else may have named the topic, so only its letters and digits go into the path. */
 function suggestFolder({ name }: TopicView): string {

@@ -28,6 +28,7 @@ it("can be repeated after an error, and says where the export is and what it lac
   await screen.findByText(/Could not export/);
   await user.click(screen.getByRole("button", { name: "Export" }));
   await screen.findByText(/^~\/kukuri-.+-\d{4}-\d\d-\d\d\/index.html$/);
+  screen.getByText(/Some messages may be missing/);
   screen.getByText(/not on this device: 2/);
   screen.getByText(/not encrypted/);
   expect(screen.queryByText(/Disappearing messages left out/)).toBeNull();

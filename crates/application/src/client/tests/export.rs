@@ -102,7 +102,8 @@ async fn a_conversation_is_the_same_with_and_without_a_node() {
         assert!(page.contains(part), "{part}: {page}");
     }
     assert!(!export.all_text().contains(MARK));
-    assert!(export.text("index.html").contains("not encrypted"));
+    let index = export.text("index.html");
+    assert!(index.contains("not encrypted") && !index.contains("may be missing"));
 
     let offline = aya.profile.offline();
     let started = offline.start_export(Some(family.into()), "/out", Some(Language::Japanese));
