@@ -211,6 +211,7 @@ test("a toast keeps clear of the composer at each size, and above a dialog", asy
     (window as unknown as { mock: Mock }).mock.failNext("bookmark.add", "disk_full");
   });
   await page.locator("article").last().click({ button: "right" });
+  await page.getByRole("menuitem", { name: "More" }).click();
   await page.getByRole("menuitem", { name: /bookmark/i }).click();
   const covers = async () => {
     const [a, b] = await Promise.all(

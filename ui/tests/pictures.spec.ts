@@ -114,6 +114,7 @@ const person = inOrder(feed, async (page) => {
   await page.locator(".person-about").waitFor();
 });
 const chooseQuote = async (page: Page) => {
+  await page.getByRole("menuitem", { name: /^(More|その他)$/ }).click();
   await page.locator(".menu-item", { has: page.locator(".lucide-quote") }).click();
   await page.locator("#quote-words").waitFor();
 };
