@@ -52,8 +52,8 @@ impl TopicHandle {
         evidence.values().map(|(agreement, _)| agreement.last).max()
     }
 
-    /// The members who hold what this device holds now, and the others who once did.
-    pub(super) async fn compared_members(
+    /// The devices that hold what this one holds now, and the others that once did.
+    pub(super) async fn compared_devices(
         &self,
         snapshot: &Snapshot,
         summary: &TopicSummary,

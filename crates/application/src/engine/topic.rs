@@ -583,7 +583,7 @@ impl TopicHandle {
         if !Safeguard::CountLatePosts.is_on() {
             summary.unread -= summary.late;
         }
-        let (in_step, out_of_step) = self.compared_members(snapshot, &summary).await?;
+        let (in_step, out_of_step) = self.compared_devices(snapshot, &summary).await?;
         Ok(TopicView {
             name: self.name(),
             id: self.keys.id,

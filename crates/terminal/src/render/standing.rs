@@ -170,8 +170,8 @@ pub fn node_status(status: &StatusView, peers: &[PeerView], now: UnixMs) -> Stri
         lines.extend(timer.map(|line| format!("{name}: {line}")));
         let limits = super::limits::of_topic(topic).into_iter();
         lines.extend(limits.map(|line| format!("{name}: {line}")));
-        let members = compared_members(topic, peers, now).into_iter();
-        lines.extend(members.map(|line| format!("{name}: {line}")));
+        let devices = compared_devices(topic, peers, now).into_iter();
+        lines.extend(devices.map(|line| format!("{name}: {line}")));
     }
     lines.extend(super::mailbox::status(&status.topics, now));
     lines.join("\n")
@@ -205,7 +205,7 @@ pub fn status(status: &StatusView, topic: &TopicView, peers: &[PeerView], now: U
         time = duration(status.uptime_ms)
     ));
     lines.extend(network_lines(status));
-    lines.extend(compared_members(topic, peers, now));
+    lines.extend(compared_devices(topic, peers, now));
     lines.extend(super::mailbox::status(std::slice::from_ref(topic), now));
     let c = &topic.counters;
     lines.push(say!(
@@ -612,22 +612,22 @@ fn state_of(topic: &TopicView) -> String {
 }
 
 /// A line for each device that is in sync, and for each that was.
-pub(super) fn compared_members(topic: &TopicView, peers: &[PeerView], now: UnixMs) -> Vec<String> {
+pub(super) fn compared_devices(topic: &TopicView, peers: &[PeerView], now: UnixMs) -> Vec<String> {
     let lines = topic
         .in_step
         .iter()
-        .map(|member| in_step(topic, member, peers, now));
+        .map(|device| in_step(topic, device, peers, now));
     lines.chain(out_of_step(topic, peers, now)).collect()
 }
 
 /// A line for each device that may lack something by now.
 pub(super) fn out_of_step(topic: &TopicView, peers: &[PeerView], now: UnixMs) -> Vec<String> {
-    let line = |member: &OutOfStepView| {
+    let line = |device: &OutOfStepView| {
         say!(
             "{peer} was last in sync {ago} ago, and may lack newer messages",
             "{peer} と同じ内容だったのは {ago}前までで、新しいメッセージは届いていないかもしれません",
-            peer = name_of(topic, member.peer, member.author.as_ref(), peers),
-            ago = duration(now.0.saturating_sub(member.last.0))
+            peer = name_of(topic, device.peer, device.author.as_ref(), peers),
+            ago = duration(now.0.saturating_sub(device.last.0))
         )
     };
     topic.out_of_step.iter().map(line).collect()
@@ -655,13 +655,13 @@ fn name_of(
 }
 
 /// With whom the topic is known to be complete.
-fn in_step(topic: &TopicView, member: &InStepView, peers: &[PeerView], now: UnixMs) -> String {
+fn in_step(topic: &TopicView, device: &InStepView, peers: &[PeerView], now: UnixMs) -> String {
     let ago = |at: UnixMs| duration(now.0.saturating_sub(at.0));
     say!(
         "in sync with {peer} for {time}, seen {ago} ago",
         "{peer} と {time}前から同じ内容（{ago}前に確認）",
-        peer = name_of(topic, member.peer, member.author.as_ref(), peers),
-        time = ago(member.since),
-        ago = ago(member.last)
+        peer = name_of(topic, device.peer, device.author.as_ref(), peers),
+        time = ago(device.since),
+        ago = ago(device.last)
     )
 }

@@ -6,7 +6,7 @@ use kukuri_application::{
 };
 
 use super::{
-    super::standing::{compared_members, headline, kept, not_kept, out_of_step, stalled, storage},
+    super::standing::{compared_devices, headline, kept, not_kept, out_of_step, stalled, storage},
     *,
 };
 
@@ -66,11 +66,11 @@ fn a_topic_says_with_whom_it_is_complete() {
     }];
     assert!(headline(&topic).ends_with(", complete: the same as 1 member"));
     assert_eq!(
-        compared_members(&topic, &[], NOW),
+        compared_devices(&topic, &[], NOW),
         ["in sync with 3f3f3f3f for 4 min, seen 12 s ago"]
     );
     assert_eq!(
-        crate::language::in_japanese(|| compared_members(&topic, &[], NOW)),
+        crate::language::in_japanese(|| compared_devices(&topic, &[], NOW)),
         ["3f3f3f3f と 4 分前から同じ内容（12 秒前に確認）"]
     );
     let InStepView { peer, last, .. } = topic.in_step.remove(0);
@@ -108,7 +108,7 @@ fn two_devices_of_one_member_are_told_apart_and_count_once() {
     assert!(headline(&topic).ends_with("the same as 2 members"));
     let lines = ["ken (aaaaaaaa)", "ken (bbbbbbbb)", "oma"]
         .map(|who| format!("in sync with {who} for 0 s, seen 0 s ago"));
-    assert_eq!(compared_members(&topic, &[], NOW), lines);
+    assert_eq!(compared_devices(&topic, &[], NOW), lines);
 }
 
 #[test]
