@@ -883,7 +883,7 @@ export type ExportView = {
   expiring_messages: number;
   /** Texts, values and files that were left out because they hold an invite or a key. */
   secrets: number;
-  /** Topics that warn of missing messages, after a move or a long time away from their mailbox. */
+  /** Topics that warn of missing messages, after a move, a long absence or a full ceiling. */
   incomplete_topics: number;
 };
 

@@ -27,6 +27,7 @@ use crate::{
         Language,
         problems::{FrontEndProblem, OperationProblem},
     },
+    ports::TopicSummary,
     use_cases::{
         context::{Local, Stored},
         export_disk::INDEX_PAGE,
@@ -43,6 +44,8 @@ const VALUES_FILE: &str = "values.jsonl";
 struct Topic {
     view: TopicView,
     source: Source,
+    /// The counts of each topic of the store that holds its messages.
+    summaries: Vec<TopicSummary>,
 }
 
 impl Topic {
@@ -55,7 +58,12 @@ impl Topic {
         let mut view = [stored.build_topic_view(joined).await?];
         stored.describe_topics(&mut view).await?;
         let [view] = view;
-        Ok(Self { view, source })
+        let summaries = history::summarise(stored, &source).await?;
+        Ok(Self {
+            view,
+            source,
+            summaries,
+        })
     }
 
     /// Loads every topic, by name. An earlier topic is part of the one that shows its posts.
@@ -93,6 +101,10 @@ impl Topic {
         } = &self.view;
         replaces.iter().any(|it| it.missing_since.is_some())
             || mailbox.iter().any(|it| it.gap.is_some())
+            || self
+                .summaries
+                .iter()
+                .any(|it| it.complete_since().is_some())
     }
 }
 
@@ -147,10 +159,8 @@ impl Export {
             Some(topic) => vec![topic],
             None => Topic::load_all(stored).await?,
         };
-        let mut posts = 0;
-        for topic in &topics {
-            posts += history::count_posts(stored, &topic.source).await?;
-        }
+        let summaries = topics.iter().flat_map(|topic| &topic.summaries);
+        let posts = summaries.map(|summary| summary.posts).sum();
         output.progress.set(Step::Exporting, 0, posts);
         let mut total = ExportView::default();
         let mut links = Vec::new();

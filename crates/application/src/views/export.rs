@@ -25,7 +25,7 @@ pub struct ExportView {
     pub expiring_messages: u64,
     /// Texts, values and files that were left out because they hold an invite or a key.
     pub secrets: u64,
-    /// Topics that warn of missing messages, after a move or a long time away from their mailbox.
+    /// Topics that warn of missing messages, after a move, a long absence or a full ceiling.
     pub incomplete_topics: u64,
 }
 
@@ -42,8 +42,8 @@ impl ExportView {
         let mut notes = Vec::new();
         if incomplete_topics > 0 {
             notes.push(Words::new(
-                "Some messages may be missing, because they have not reached this device.",
-                "このデバイスに届いていないため、欠けているメッセージがあるかもしれません。",
+                "Some messages may be missing, because they are not on this device.",
+                "このデバイスにないため、欠けているメッセージがあるかもしれません。",
             ));
         }
         if missing_files > 0 {

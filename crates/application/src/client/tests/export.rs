@@ -141,6 +141,28 @@ async fn batches_lose_nothing_and_months_follow_the_local_time() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn an_export_warns_once_the_ceiling_has_dropped_messages() {
+    let mut profile = FakeProfile::default();
+    profile.topic_bytes_max = Some(10_000);
+    let aya = Device::start(profile, &Hub::new(), None).await;
+    let lobby = name("lobby");
+    aya.client.join(lobby.clone()).await.expect("joined");
+    let long_ago = aya.client.now().0 - 86_400_000;
+    let draft = |n: u64| Draft::post(&lobby, &"x".repeat(1_000), UnixMs(long_ago + n * 1_000));
+    aya.receive_draft(1, draft(0)).await;
+    assert_eq!(aya.export("lobby").await.view.incomplete_topics, 0);
+
+    for n in 1..20 {
+        aya.receive_draft(1, draft(n)).await;
+    }
+    settle().await;
+    let export = aya.export("lobby").await;
+    assert!(export.view.messages < 20);
+    assert_eq!(export.view.incomplete_topics, 1);
+    assert!(export.text("index.html").contains("may be missing"));
+}
+
+#[tokio::test(start_paused = true)]
 async fn nothing_that_is_left_out_shows_in_a_reply_or_a_quote() {
     let aya = Device::new(&Hub::new(), "Aya", None).await;
     let client = &aya.client;

@@ -14,6 +14,7 @@ use super::{
 };
 use crate::{
     Failure,
+    ports::TopicSummary,
     use_cases::{
         context::Stored,
         operations::Progress,
@@ -223,14 +224,17 @@ impl<'a> History<'a> {
     }
 }
 
-/// About how many posts a [`History`] reads.
-pub(super) async fn count_posts(stored: &Stored, source: &Source) -> Result<u64, Failure> {
+/// The counts of each topic of the store that a [`History`] reads.
+pub(super) async fn summarise(
+    stored: &Stored,
+    source: &Source,
+) -> Result<Vec<TopicSummary>, Failure> {
     let me = stored.profile.author;
-    let mut posts = 0;
+    let mut summaries = Vec::new();
     for topic in list_holders(source, me) {
-        posts += stored.store.summary(topic, me).await?.posts;
+        summaries.push(stored.store.summary(topic, me).await?);
     }
-    Ok(posts)
+    Ok(summaries)
 }
 
 /// The topics of the store to read. Only the plain topic has the posts of a user who is outside the circle.
