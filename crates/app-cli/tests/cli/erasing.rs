@@ -113,7 +113,7 @@ impl Family {
 
     fn restart_after(&mut self, shift: &'static str) {
         for node in self.nodes.drain(..) {
-            node.stop().check(0, &[]);
+            node.stop_cleanly();
         }
         self.mika.clock_shift = Some(shift);
         self.ken.clock_shift = Some(shift);

@@ -17,7 +17,7 @@ const QUESTION: &str = "Set it aside, and sign its browsers out? [y/N] ";
 /// A profile as `kukuri web` leaves it before the first screen is answered.
 fn unused() -> Home {
     let home = Home::new();
-    up(&home).stop().check(0, &[]);
+    up(&home).stop_cleanly();
     home
 }
 
@@ -88,7 +88,7 @@ fn slow_the_words_of_an_invite_stay_and_offline_members_lead_to_the_mailbox() {
     let made = json_of(&mika, &["topic", "invite", "family"]);
     let words = made["words"].as_str().expect("words");
     let ken = member(&mika, "ken");
-    node.stop().check(0, &[]);
+    node.stop_cleanly();
     let invites = |home| ok(home, &["topic", "invites", "family"]).out;
     assert!(invites(&mika).contains(words));
     assert!(invites(&ken).contains("everybody") && !invites(&ken).contains(words));

@@ -145,7 +145,7 @@ fn slow_up_takes_over_from_a_follower_which_then_waits_for_it() {
         watch.wait_for(text);
     };
     check("first");
-    node.stop().check(0, &[]);
+    node.stop_cleanly();
     watch.wait_for("waiting until it runs again");
     follow.wait_for("waiting until it runs again");
     assert_eq!(json_of(&home, &["status"])["pid"], Value::Null);

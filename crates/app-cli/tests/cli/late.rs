@@ -13,14 +13,14 @@ fn family(home: &Home) -> Value {
 
 /// Oma posts while nobody is online. Her post reaches Mika's running node after Mika has read a newer one.
 fn deliver_late(mika: &Home, node: Running, oma: &Home, text: &str) -> Running {
-    node.stop().check(0, &[]);
+    node.stop_cleanly();
     ok(oma, &["post", "family", text, "--wait", "0"]);
     let node = up(mika);
     ok(mika, &["post", "family", "a newer post"]);
     ok(mika, &["read", "family"]);
     let omas = up_near(oma, mika);
     until("the post arrives", || family(mika)["unread"] == 1);
-    omas.stop().check(0, &[]);
+    omas.stop_cleanly();
     assert_eq!(family(mika)["late"], 1);
     node
 }
@@ -62,7 +62,7 @@ fn slow_a_member_who_has_stopped_is_in_step_until_the_next_post() {
         ok(&mika, &["sync", "family"]);
         family(&mika)["complete_with"] == 1
     });
-    omas.stop().check(0, &[]);
+    omas.stop_cleanly();
     until("she is gone", || family(&mika)["neighbours"] == 0);
     ok(&mika, &["post", "family", "only here"]);
     assert_eq!(family(&mika)["complete_with"], 0);

@@ -54,7 +54,7 @@ fn slow_a_node_under_nohup_outlasts_its_terminal() {
     ok(&home, &["topic", "join", "later"]);
     node.wait_for("#later");
     assert!(json_of(&home, &["status"])["pid"].is_u64());
-    node.stop().check(0, &[]);
+    node.stop_cleanly();
 }
 
 #[test]

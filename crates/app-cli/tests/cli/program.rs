@@ -300,6 +300,15 @@ impl Running {
         self.end()
     }
 
+    /// Stops it, and expects the exit code 0. On Windows a killed program has no code of its own.
+    #[track_caller]
+    pub fn stop_cleanly(self) {
+        let said = self.stop();
+        if cfg!(unix) {
+            said.check(0, &[]);
+        }
+    }
+
     /// Closes its standard input and waits for its end.
     #[track_caller]
     pub fn end(mut self) -> Said {

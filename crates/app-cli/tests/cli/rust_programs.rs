@@ -38,7 +38,7 @@ fn slow_the_bot_starts_a_node_in_a_new_profile_and_answers_a_ping() {
         page.matches(r#""content":"pong""#).count()
     };
     eventually_blocking("the bot answers", || (pongs() > 0).then_some(()));
-    bot.stop().check(0, &[]);
+    bot.stop_cleanly();
     assert_eq!(pongs(), 1);
 }
 
@@ -52,5 +52,5 @@ fn slow_the_watcher_uses_the_running_node_and_prints_each_change() {
     watcher.wait_for(r#""colour" = Some("indigo\u{1b}[2J")"#);
     scene.json(&["kv", "delete", "lobby", "colour", "--wait", "0"]);
     watcher.wait_for(r#""colour" = None"#);
-    watcher.stop().check(0, &[]);
+    watcher.stop_cleanly();
 }

@@ -125,7 +125,7 @@ fn slow_three_machines_share_a_configuration_through_restarts() {
     let motd = "Maintenance on Sunday";
     check(json!({ "config/port": "1", "config/motd": motd }));
 
-    node.stop().check(0, &[]);
+    node.stop_cleanly();
     put("2");
     let _node = watcher.up();
     check(json!({ "config/port": "2", "config/motd": motd }));

@@ -38,7 +38,7 @@ fn slow_a_member_is_told_of_a_change_until_she_dismisses_it() {
     ok(&mika, &["topic", "timer", "family", "1d"]);
     let notice = "set disappearing messages to 1 day";
     until("she is told", || ok(&oma, &["status"]).out.contains(notice));
-    omas.stop().check(0, &[]);
+    omas.stop_cleanly();
     ok(&oma, &["read", "family"]).check(0, &[notice]);
     ok(&oma, &["topic", "timer", "family", "--dismiss"]);
     assert_eq!(
