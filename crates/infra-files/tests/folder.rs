@@ -494,6 +494,8 @@ async fn netns_a_full_disk_refuses_every_write_and_heals() {
 async fn the_type_of_a_real_file_comes_from_its_tracks() {
     let fixture = Fixture::new();
     let samples = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/fixtures");
+    // Built on Linux for Windows, the path lacks its drive.
+    let samples = std::path::absolute(samples).expect("a path");
     for (name, playable) in [
         // Its tracks stand behind the first 8 KiB.
         ("android.m4a", Some("audio/mp4")),

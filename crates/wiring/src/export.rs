@@ -227,7 +227,7 @@ mod tests {
         let disk = tempfile::tempdir().expect("a temporary folder");
         let path = disk.path().join("out");
         let folder = begin(&path).expect("begun");
-        assert_eq!(folder.create_download("files/c"), Ok(true));
+        assert_eq!(folder.create_download("files/c.txt"), Ok(true));
         assert_eq!(folder.create_download("files/a/b.txt"), Ok(false));
         assert!(folder.append("../outside", b"").is_err());
         assert_eq!(begin(&path).err(), Some(Code::Usage));
