@@ -13,8 +13,7 @@ export const exportEn = {
   done: (messages: number, files: number) =>
     `Exported ${grouped(messages)} ${messages === 1 ? "message" : "messages"} and ${grouped(files)} ${files === 1 ? "file" : "files"}. Open this page in a browser:`,
   copyPath: "Copy the path",
-  incomplete_topics: () =>
-    "Some messages may be missing, because they are not on this device.",
+  incomplete_topics: () => "Some messages may be missing, because they are not on this device.",
   missing_files: (count: string) => `Files left out because they are not on this device: ${count}`,
   expiring_messages: (count: string) => `Disappearing messages left out: ${count}`,
   secrets: (count: string) =>

@@ -14,8 +14,7 @@ export const exportJa: typeof exportEn = {
   done: (messages, files) =>
     `メッセージ ${grouped(messages)} 件とファイル ${grouped(files)} 件をエクスポートしました。次のページをブラウザーで開いてください。`,
   copyPath: "パスをコピー",
-  incomplete_topics: () =>
-    "このデバイスにないため、欠けているメッセージがあるかもしれません。",
+  incomplete_topics: () => "このデバイスにないため、欠けているメッセージがあるかもしれません。",
   missing_files: (count) => `このデバイスにないため含めなかったファイル: ${count} 件`,
   expiring_messages: (count) => `含めなかった消えるメッセージ: ${count} 件`,
   secrets: (count) => `招待や鍵が入っているため含めなかったテキストとファイル: ${count} 件`,
