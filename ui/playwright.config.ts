@@ -28,6 +28,7 @@ export default defineConfig({
     timezoneId: "Asia/Tokyo",
     locale: "en-GB",
     contextOptions: { reducedMotion: "reduce" },
+    actionTimeout: DEADLINE_MS,
     launchOptions: {
       executablePath: "/usr/bin/chromium",
       env: { ...process.env, FONTCONFIG_FILE: FONTS, XDG_CACHE_HOME: CACHE },
