@@ -559,6 +559,7 @@ export const en = {
   keptFrom: (day: string) => `It is complete since ${day}. This device keeps nothing from before.`,
   keptSomeFrom: (day: string) =>
     `It is complete since ${day}. This device keeps only some messages from before.`,
+  keptAbove: "Messages of the last ten minutes are kept even above the limit.",
   keptBeside: (size: string) => `Values, profiles and older messages take another ${size}.`,
   attemptsTable: "Attempts",
   attemptHead: { source: "Method", who: "Who", at: "At", took: "Took", result: "Result" },

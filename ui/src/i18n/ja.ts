@@ -528,6 +528,7 @@ export const ja: Text = {
   keptFrom: (day) => `${day}以降はすべて揃っています。それより前のものは保存されていません。`,
   keptSomeFrom: (day) =>
     `${day}以降はすべて揃っています。それより前のメッセージは一部だけ保存されています。`,
+  keptAbove: "直近 10 分のメッセージは、上限を超えていても保存されます。",
   keptBeside: (size) => `ほかに、値、プロフィール、古いメッセージが ${size} を使っています。`,
   attemptsTable: "試行の一覧",
   attemptHead: { source: "方法", who: "相手", at: "開始", took: "時間", result: "結果" },

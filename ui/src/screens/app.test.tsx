@@ -384,17 +384,20 @@ describe("what a topic takes on the disk", () => {
     vi.restoreAllMocks();
   });
 
-  it("is said also where there is no ceiling", async () => {
+  it.each([
+    [null, /This topic takes 2 B\. There is no limit\./],
+    [1, /Messages of the last ten minutes are kept even above the limit\./],
+  ])("is said also with a ceiling of %s", async (ceiling, said) => {
     const { mock } = await openApp();
     const topic = mock.world.topics.get("mesh-lab");
     if (topic === undefined) throw new Error("there is no such topic");
-    mock.world.topics.set("mesh-lab", { ...topic, ceiling_bytes: null, stored_bytes: 1 });
+    mock.world.topics.set("mesh-lab", { ...topic, ceiling_bytes: ceiling, stored_bytes: 2 });
     act(() => {
       useTopics.getState().refresh();
       useView.getState().openTopic(topicId("mesh-lab"));
       useView.getState().openTab("connection");
     });
-    expect(await screen.findByText(/This topic takes 1 B\. There is no limit\./)).toBeVisible();
+    expect(await screen.findByText(said)).toBeVisible();
   });
 });
 

@@ -438,7 +438,8 @@ pub(super) fn headline(topic: &TopicView) -> String {
 /// How much of the topic is here.
 pub(super) fn kept(topic: &TopicView) -> String {
     let others = topic.spared_bytes + topic.current_bytes;
-    let stored = size_text(topic.stored_bytes.saturating_sub(others));
+    let recent = topic.stored_bytes.saturating_sub(others);
+    let stored = size_text(recent);
     let used = match topic.ceiling_bytes {
         Some(most) => say!(
             "{stored} of at most {most}",
@@ -470,6 +471,12 @@ pub(super) fn kept(topic: &TopicView) -> String {
             "values and profiles: {size}",
             "値とプロフィール: {size}",
             size = size
+        ));
+    }
+    if topic.ceiling_bytes.is_some_and(|most| recent > most) {
+        parts.push(say!(
+            "a running node removes old messages, but none of the last ten minutes",
+            "ノードの実行中に古いメッセージから削除します（直近 10 分のものは残します）"
         ));
     }
     parts.join("; ")

@@ -115,7 +115,8 @@ function Kept({ topic }: { topic: TopicView }) {
   const ceiling = topic.ceiling_bytes;
   // Spared posts, entries and profiles do not count towards the ceiling.
   const uncounted = ceiling === null ? 0 : topic.spared_bytes + topic.current_bytes;
-  const stored = sizeOf(topic.stored_bytes - uncounted);
+  const recent = topic.stored_bytes - uncounted;
+  const stored = sizeOf(recent);
   const keptFrom = topic.spared_bytes > 0 ? t.keptSomeFrom : t.keptFrom;
   const since = topic.complete_since;
   return (
@@ -130,6 +131,7 @@ function Kept({ topic }: { topic: TopicView }) {
             ? t.keptAllUnbounded
             : t.keptAll}
       </p>
+      {ceiling !== null && recent > ceiling ? <p>{t.keptAbove}</p> : null}
       {uncounted > 0 ? <p>{t.keptBeside(sizeOf(uncounted))}</p> : null}
     </section>
   );

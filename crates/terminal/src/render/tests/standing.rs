@@ -43,6 +43,21 @@ fn a_topic_says_since_when_it_is_complete_and_how_much_room_it_takes() {
 }
 
 #[test]
+fn a_topic_above_its_ceiling_says_why() {
+    let mut topic = topic();
+    (topic.stored_bytes, topic.ceiling_bytes) = (3_200_000, Some(1_000_000));
+    assert_eq!(
+        kept(&topic),
+        "kept here: 3.2 MB of at most 1 MB; a running node removes old messages, but none of the last ten minutes"
+    );
+    topic.current_bytes = 2_200_000;
+    assert_eq!(
+        kept(&topic),
+        "kept here: 1 MB of at most 1 MB; values and profiles: 2.2 MB"
+    );
+}
+
+#[test]
 fn only_recent_events_are_shown_against_the_ceiling() {
     let mut topic = topic();
     topic.complete_since = Some(UnixMs(1_772_366_400_000));
