@@ -3,17 +3,19 @@
 //! Must never open a UDP socket or publish an address, and never use the node's ordinary key: every member
 //! of a topic knows that id.
 
-use std::sync::Arc;
+use std::{sync::Arc, time::Duration};
 
 use async_trait::async_trait;
 use futures_util::{StreamExt as _, stream};
 use iroh::{
-    Endpoint, SecretKey,
+    Endpoint, EndpointAddr, RelayUrl, SecretKey, TransportAddr,
     endpoint::{Connection, PortmapperConfig},
 };
 use kukuri_ports::{
     ByteStream, NetworkError, SecretBytes, Tunnel, TunnelAddress, TunnelConnection, TunnelListener,
 };
+use tokio::time::{sleep, timeout};
+use tokio_util::task::AbortOnDropHandle;
 use tracing::{Instrument as _, info_span};
 
 use crate::{
@@ -31,6 +33,12 @@ const STREAMS_MAX: u32 = 64;
 
 /// The receive window of a stream. A larger one fills the relay's queue, and a post waits behind an upload.
 const STREAM_WINDOW_BYTES: u32 = 64 * 1024;
+
+/// iroh closes a relay other than its home after 60 s in which it has sent nothing there.
+const KEEP_ALIVE_INTERVAL: Duration = Duration::from_secs(30);
+
+/// Long enough for a dial to send its first packet.
+const KEEP_ALIVE_DIAL: Duration = Duration::from_secs(1);
 
 /// The tunnel of a node, with the relays, the proxy and the authorities of its first endpoint.
 pub struct RelayTunnel {
@@ -77,16 +85,37 @@ impl Tunnel for RelayTunnel {
             .bind()
             .instrument(info_span!(parent: None, "tunnel"));
         let endpoint = bound.await.map_err(other)?;
+        let keep_alive = keep_relays_open(endpoint.clone(), self.config.own_relays());
+        let keep_alive = tokio::spawn(endpoint.closed().run_until(keep_alive));
         Ok(Arc::new(Listener {
+            _keep_alive: AbortOnDropHandle::new(keep_alive),
             _home_relay: HomeRelay::start(&endpoint, &self.config),
             endpoint,
         }))
     }
 }
 
+/// Keeps the endpoint reachable through each of the user's relays.
+///
+/// A browser dials the relays that it last heard of, and iroh may choose a newer one as its home. iroh
+/// connects to another relay only to send there, so this dials an id that nobody has.
+async fn keep_relays_open(endpoint: Endpoint, relays: Vec<RelayUrl>) {
+    if relays.len() < 2 {
+        return;
+    }
+    let relays = relays.into_iter().map(TransportAddr::Relay);
+    let nobody = EndpointAddr::from_parts(SecretKey::generate().public(), relays);
+    loop {
+        // No answer comes.
+        let _ = timeout(KEEP_ALIVE_DIAL, endpoint.connect(nobody.clone(), ALPN)).await;
+        sleep(KEEP_ALIVE_INTERVAL).await;
+    }
+}
+
 struct Listener {
     endpoint: Endpoint,
     _home_relay: HomeRelay,
+    _keep_alive: AbortOnDropHandle<Option<()>>,
 }
 
 #[async_trait]

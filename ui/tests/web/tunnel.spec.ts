@@ -168,6 +168,8 @@ test("a download goes on after its sockets are cut @long", async ({ page, nodes,
 test("the phone follows its node to a second relay @long", async ({ page, nodes, anywhere }) => {
   const node = await openLobby(page, nodes);
   const second = await anywhere.addRelay();
+  // The nearer relay becomes the node's home, and the phone has not heard of it yet.
+  anywhere.relay.roundTripMs = 400;
   node.settings["network.relays"] = `${anywhere.relay.url},${second.url}`;
   await node.restart();
   await write(page, "On either");
