@@ -7,7 +7,10 @@
 use std::{
     collections::HashMap,
     process::Stdio,
-    sync::{Arc, Mutex, PoisonError},
+    sync::{
+        Arc, Mutex, PoisonError,
+        atomic::{AtomicBool, Ordering},
+    },
     time::Instant,
 };
 
@@ -52,6 +55,7 @@ pub struct Notice {
 pub struct Desktop {
     address: String,
     told: Arc<Mutex<Vec<Notice>>>,
+    clicks_next: Arc<AtomicBool>,
     connection: zbus::Connection,
     _bus: Child,
     _folder: TempDir,
@@ -98,7 +102,11 @@ impl Desktop {
             bail!("dbus-daemon ended");
         };
         let told = Arc::<Mutex<Vec<Notice>>>::default();
-        let service = Service { told: told.clone() };
+        let clicks_next = Arc::<AtomicBool>::default();
+        let service = Service {
+            told: told.clone(),
+            clicks_next: clicks_next.clone(),
+        };
         let connection = zbus::connection::Builder::address(address.as_str())?
             .serve_at(PATH, service)?
             .name(NAME)?
@@ -108,6 +116,7 @@ impl Desktop {
         Ok(Self {
             address,
             told,
+            clicks_next,
             connection,
             _bus: bus,
             _folder: folder,
@@ -132,24 +141,33 @@ impl Desktop {
     /// # Errors
     /// When the bus is gone.
     pub async fn click(&self, notice: &Notice) -> anyhow::Result<()> {
-        for (signal, text) in [("ActivationToken", "token"), ("ActionInvoked", "default")] {
-            let to = Some(notice.sender.as_str());
-            let body = (notice.id, text);
-            let sent = self.connection.emit_signal(to, PATH, NAME, signal, &body);
-            sent.await?;
-        }
-        Ok(())
+        Ok(click(&self.connection, notice).await?)
     }
+
+    /// Clicks the next notification at once, before its program has learnt its id.
+    pub fn click_next(&self) {
+        self.clicks_next.store(true, Ordering::SeqCst);
+    }
+}
+
+async fn click(bus: &zbus::Connection, notice: &Notice) -> zbus::Result<()> {
+    for (signal, text) in [("ActivationToken", "token"), ("ActionInvoked", "default")] {
+        let to = Some(notice.sender.as_str());
+        bus.emit_signal(to, PATH, NAME, signal, &(notice.id, text))
+            .await?;
+    }
+    Ok(())
 }
 
 struct Service {
     told: Arc<Mutex<Vec<Notice>>>,
+    clicks_next: Arc<AtomicBool>,
 }
 
 #[zbus::interface(name = "org.freedesktop.Notifications")]
 impl Service {
     #[expect(clippy::too_many_arguments, reason = "so it is specified")]
-    fn notify(
+    async fn notify(
         &self,
         program: String,
         replaces: u32,
@@ -160,7 +178,8 @@ impl Service {
         mut hints: HashMap<String, OwnedValue>,
         expires_ms: i32,
         #[zbus(header)] header: Header<'_>,
-    ) -> u32 {
+        #[zbus(connection)] bus: &zbus::Connection,
+    ) -> zbus::fdo::Result<u32> {
         let picture = hints.remove("image-data");
         let has_icon = picture.is_some_and(|data| data.value_signature() == "(iiibiiay)")
             && icon == "kukuri"
@@ -168,20 +187,26 @@ impl Service {
         let all = format!(
             "{program:?} {replaces} {icon:?} {summary:?} {body:?} {actions:?} {hints:?} {expires_ms}"
         );
-        let mut told = self.told.lock().unwrap_or_else(PoisonError::into_inner);
-        let id = u32::try_from(told.len() + 1).unwrap_or(u32::MAX);
-        told.push(Notice {
-            at: Instant::now(),
-            program,
-            summary,
-            body,
-            all,
-            has_icon,
-            is_closed: false,
-            id,
-            sender: header.sender().map(ToString::to_string).unwrap_or_default(),
-        });
-        id
+        let notice = {
+            let mut told = self.told.lock().unwrap_or_else(PoisonError::into_inner);
+            let notice = Notice {
+                at: Instant::now(),
+                program,
+                summary,
+                body,
+                all,
+                has_icon,
+                is_closed: false,
+                id: u32::try_from(told.len() + 1).unwrap_or(u32::MAX),
+                sender: header.sender().map(ToString::to_string).unwrap_or_default(),
+            };
+            told.push(notice.clone());
+            notice
+        };
+        if self.clicks_next.swap(false, Ordering::SeqCst) {
+            click(bus, &notice).await?;
+        }
+        Ok(notice.id)
     }
 
     fn close_notification(&self, id: u32) {

@@ -3,14 +3,11 @@
 //! Owns one connection to the session bus for the life of the program: GNOME removes the notifications of
 //! a connection that closes. A desktop without notifications is no error.
 
-use std::{
-    collections::HashMap,
-    sync::{Mutex, MutexGuard, PoisonError},
-    time::Duration,
-};
+use std::{collections::HashMap, time::Duration};
 
 use futures_util::StreamExt as _;
 use tauri::image::Image;
+use tokio::sync::Mutex;
 use zbus::{
     Connection, MatchRule, Message, MessageStream, connection, message::Type,
     names::OwnedUniqueName, zvariant::Value,
@@ -46,6 +43,7 @@ struct Shown {
 pub struct Notifier {
     connection: Option<Connection>,
     icon: Option<Image<'static>>,
+    /// Stays locked until the desktop has named a new notification, so that a click on it waits for its id.
     shown: Mutex<HashMap<Subject, Shown>>,
 }
 
@@ -71,13 +69,13 @@ impl Notifier {
         let Some(connection) = &self.connection else {
             return;
         };
+        let mut all = self.shown.lock().await;
         // Some desktops update a replaced notification silently, so the old one is closed.
-        let older = self.shown().remove(&subject);
-        if let Some(older) = older {
+        if let Some(older) = all.remove(&subject) {
             close(connection, older).await;
         }
         match self.notify(connection, notification).await {
-            Ok(shown) => drop(self.shown().insert(subject, shown)),
+            Ok(shown) => drop(all.insert(subject, shown)),
             Err(error) => tracing::debug!(%error, "the desktop takes no notifications"),
         }
     }
@@ -87,7 +85,7 @@ impl Notifier {
         let Some(connection) = &self.connection else {
             return;
         };
-        let all = std::mem::take(&mut *self.shown());
+        let all = std::mem::take(&mut *self.shown.lock().await);
         for shown in all.into_values() {
             close(connection, shown).await;
         }
@@ -109,14 +107,14 @@ impl Notifier {
             Err(error) => return tracing::debug!(%error, "failed to listen for clicks"),
         };
         while let Some(Ok(signal)) = signals.next().await {
-            if let Some(request) = self.on_signal(&signal, activation) {
+            if let Some(request) = self.on_signal(&signal, activation).await {
                 open(request);
             }
         }
     }
 
     /// Returns what to open, if the signal is a click on one of our notifications.
-    fn on_signal(&self, signal: &Message, activation: &Activation) -> Option<PageRequest> {
+    async fn on_signal(&self, signal: &Message, activation: &Activation) -> Option<PageRequest> {
         let header = signal.header();
         let body = signal.body();
         let sender = header.sender()?;
@@ -126,7 +124,7 @@ impl Notifier {
             "NotificationClosed" => (body.deserialize::<(u32, u32)>().ok()?.0, String::new()),
             _ => body.deserialize().ok()?,
         };
-        let mut all = self.shown();
+        let mut all = self.shown.lock().await;
         let is_meant = |shown: &Shown| shown.id == id && shown.server.as_str() == sender.as_str();
         let (&subject, shown) = all.iter().find(|(_, shown)| is_meant(shown))?;
         match member {
@@ -171,10 +169,6 @@ impl Notifier {
             id: reply.body().deserialize()?,
             on_click: notification.on_click,
         })
-    }
-
-    fn shown(&self) -> MutexGuard<'_, HashMap<Subject, Shown>> {
-        self.shown.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 

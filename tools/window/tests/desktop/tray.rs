@@ -99,6 +99,13 @@ async fn desktop_it_runs_on_in_the_tray() -> anyhow::Result<()> {
     x11::close(screen.display(), process)?;
     is_shown(false).await?;
 
+    // So does a click that overtakes the desktop's answer to the notification.
+    desktop.click_next();
+    ren.client().reply(&topic, question, "at six").await?;
+    is_shown(true).await?;
+    x11::close(screen.display(), process)?;
+    is_shown(false).await?;
+
     // A second start brings the window back, and the menu ends the program.
     let mut second = profile.desktop(&screen, &[])?.spawn()?;
     ensure!(timeout(deadline(), second.wait()).await??.success());
