@@ -403,6 +403,7 @@ impl Engine {
         keeper: Option<Arc<Keeper>>,
     ) -> Result<TopicHandle, JoinError> {
         let (group, group_link) = group.unzip();
+        let is_recorded = group.as_ref().is_none_or(Group::is_recorded);
         let seed = self.inner.settings.seed.unwrap_or_else(rand::random);
         let cancel = self.inner.cancel.child_token();
         let newest = ports.store.newest(keys.id, NEWEST, None).await?;
@@ -462,18 +463,22 @@ impl Engine {
         }
         let running = Box::pin(run(actor, shared, group, cancel.clone()));
         let span = error_span!(parent: None, "topic", id = %keys.id.short());
-        let task = tokio::spawn(running.instrument(span));
-        let joined = Joined {
-            handle: handle.clone(),
-            cancel,
-            task,
-        };
-        self.lock_topics().insert(keys.id, joined);
+        // The task starts under the lock, so that whoever hears from it finds the topic.
+        self.lock_topics().insert(
+            keys.id,
+            Joined {
+                handle: handle.clone(),
+                cancel,
+                task: tokio::spawn(running.instrument(span)),
+            },
+        );
         if handle.keeper().is_some() {
             // Its plain topic does the rest.
             return Ok(handle);
         }
-        self.inner.audience.notify(&keys, &TopicEvent::TopicJoined);
+        if is_recorded {
+            self.inner.audience.notify(&keys, &TopicEvent::TopicJoined);
+        }
         self.take_invites(&handle, &newest).await?;
         if handle.group().is_none() {
             introduce(&handle).await?;

@@ -221,6 +221,11 @@ impl Group {
         )
     }
 
+    /// Whether the topic book has the topic. If not, the first change records and announces it.
+    pub(super) fn is_recorded(&self) -> bool {
+        self.actor.joined.is_none()
+    }
+
     /// Drives it until the topic is left or the node stops.
     pub(super) async fn run(
         self,
@@ -400,12 +405,15 @@ impl GroupActor {
                 has_moved,
                 has_changed_roster,
             }) => {
-                self.joined = None;
+                let has_joined = self.joined.take().is_some();
                 let known: HashSet<EventId> = self.stored.iter().map(SignedEvent::id).collect();
                 let new = statements.into_iter();
                 self.stored
                     .extend(new.filter(|event| !known.contains(&event.id())));
                 if let Some(topic) = &self.topic {
+                    if has_joined {
+                        topic.audience.notify(&topic.keys, &TopicEvent::TopicJoined);
+                    }
                     if has_moved {
                         topic.announce(TopicEvent::Resync);
                     }

@@ -11,7 +11,7 @@ use super::*;
 use crate::{
     engine::{GroupHandle, PostError, PrivateError, members},
     ports::{StoreTrouble, TopicBook as _},
-    views::{LogWhat, MemberChange, Role, Standing},
+    views::{LogWhat, MemberChange, NodeEvent, Role, Standing},
 };
 
 fn home() -> TopicName {
@@ -409,6 +409,37 @@ async fn a_topic_that_cannot_be_stored_is_not_founded() {
     a.book.set_fault(None);
     assert_eq!(a.engine.topics().len(), 0);
     assert_eq!(a.book.list_joined().await.expect("readable"), []);
+}
+
+#[tokio::test(start_paused = true)]
+async fn listeners_hear_of_a_topic_once_and_only_when_the_book_has_it() {
+    let hub = Hub::new();
+    let a = finding(&hub, 1, &[]);
+    let b = finding(&hub, 2, &[1]);
+    let (mut news_a, mut news_b) = (a.engine.subscribe(), b.engine.subscribe());
+    let joins = |news: &mut tokio::sync::broadcast::Receiver<NodeEvent>| {
+        let heard = std::iter::from_fn(|| news.try_recv().ok());
+        let joins = heard.filter(|news| news.event == TopicEvent::TopicJoined);
+        joins.count()
+    };
+
+    a.book.set_fault(Some(StoreFault::DiskFull));
+    a.engine.found(home()).await.map(drop).expect_err("is full");
+    assert_eq!(joins(&mut news_a), 0);
+    a.book.set_fault(None);
+    let at_a = a.engine.found(home()).await.expect("founds");
+    let ticket = invite(&at_a, false).await;
+    assert_eq!(joins(&mut news_a), 1);
+
+    b.book.set_fault(Some(StoreFault::DiskFull));
+    let accepted = b.engine.accept(ticket.clone()).await;
+    accepted.map(drop).expect_err("is full");
+    assert_eq!(joins(&mut news_b), 0);
+    b.book.set_fault(None);
+    let at_b = b.engine.accept(ticket).await.expect("is recorded");
+    assert_eq!(joins(&mut news_b), 1);
+    stands(&at_b, Standing::In).await;
+    assert_eq!(joins(&mut news_b), 0);
 }
 
 #[tokio::test(start_paused = true)]
