@@ -67,7 +67,10 @@ pub(super) async fn use_tool(window: &Window, text: &str, tool: &str) -> anyhow:
         window.client().perform_actions(mouse).await?;
         Ok(window.client().find_all(Locator::XPath(&tool)).await?.pop())
     });
-    let button = shown.await.with_context(|| format!("no {tool}"))?;
+    let button = shown.await;
+    let hovered = "return [...document.querySelectorAll(':hover')].map((one) => one.className)";
+    let hovered = window.run(hovered, Vec::new()).await?;
+    let button = button.with_context(|| format!("no {tool}; the pointer is over {hovered}"))?;
     Ok(button.click().await?)
 }
 
@@ -160,7 +163,9 @@ impl KensDesktop<'_> {
     async fn read(&self, ken: &Window) -> anyhow::Result<()> {
         x11::focus(self.screen.display(), ken.process())?;
         attend(ken).await?;
-        self.counts("").await
+        let counted = self.counts("").await;
+        let shown = ken.text().await?;
+        counted.with_context(|| format!("the window shows: {shown}"))
     }
 
     async fn close(&self, ken: &Window) -> anyhow::Result<()> {
@@ -237,6 +242,9 @@ async fn evening(mika: &Window, ken: &Window, at_ken: &KensDesktop<'_>) -> anyho
     ken.find("h1 bdi[title=Mika]").await?;
     mika.find("h1 bdi[title='健']").await?;
     shows(mika, ".head-status", "online").await?;
+    // A message is read after a moment on screen, so Ken stays until Mika is told.
+    at_ken.read(ken).await?;
+    shows(mika, ".delivery-remark", "Read").await?;
 
     open_topic(ken, FAMILY).await?;
     at_ken.close(ken).await?;
