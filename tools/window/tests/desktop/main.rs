@@ -528,30 +528,34 @@ const WATCH: &str = r#"
 const LOOK: &str = r#"
     const [direction, answer] = arguments;
     const scroller = document.querySelector(".feed-scroll");
-    const broken = [];
-    if (document.documentElement.scrollWidth > innerWidth) broken.push("the page is too wide");
-    const frame = scroller.getBoundingClientRect();
-    const rows = [...scroller.querySelectorAll(".feed-row")];
-    rows.sort((a, b) => a.getBoundingClientRect().top - b.getBoundingClientRect().top);
-    let end = -Infinity;
-    for (const row of rows) {
-        const box = row.getBoundingClientRect();
-        const id = row.querySelector("[data-id]").dataset.id;
-        if (box.top < end - 1) broken.push("overlaps: " + id);
-        if (row.scrollWidth > row.clientWidth + 1) broken.push("too wide: " + id);
-        if (box.left < frame.left - 1 || box.right > frame.right + 1) broken.push("outside: " + id);
-        if (row.querySelector("script, iframe, img, object, embed, link, style, form, a"))
-            broken.push("an element of its own: " + id);
-        end = box.bottom;
-    }
-    const before = scroller.scrollTop;
-    scroller.scrollTop = before + direction * scroller.clientHeight * 0.8;
-    // Two frames later the new rows are there and measured.
-    requestAnimationFrame(() => requestAnimationFrame(() => answer({
-        ids: rows.map((row) => row.querySelector("[data-id]").dataset.id),
-        broken,
-        moved: scroller.scrollTop !== before,
-    })));
+    // New rows get their places just before a frame is painted, from an observer that runs before this one.
+    new ResizeObserver((_, observer) => {
+        observer.disconnect();
+        const broken = [];
+        if (document.documentElement.scrollWidth > innerWidth) broken.push("the page is too wide");
+        const frame = scroller.getBoundingClientRect();
+        const rows = [...scroller.querySelectorAll(".feed-row")];
+        rows.sort((a, b) => a.getBoundingClientRect().top - b.getBoundingClientRect().top);
+        let end = -Infinity;
+        for (const row of rows) {
+            const box = row.getBoundingClientRect();
+            const id = row.querySelector("[data-id]").dataset.id;
+            if (box.top < end - 1) broken.push("overlaps: " + id);
+            if (row.scrollWidth > row.clientWidth + 1) broken.push("too wide: " + id);
+            if (box.left < frame.left - 1 || box.right > frame.right + 1) broken.push("outside: " + id);
+            if (row.querySelector("script, iframe, img, object, embed, link, style, form, a"))
+                broken.push("an element of its own: " + id);
+            end = box.bottom;
+        }
+        const before = scroller.scrollTop;
+        scroller.scrollTop = before + direction * scroller.clientHeight * 0.8;
+        // Two frames later the new rows are there and measured.
+        requestAnimationFrame(() => requestAnimationFrame(() => answer({
+            ids: rows.map((row) => row.querySelector("[data-id]").dataset.id),
+            broken,
+            moved: scroller.scrollTop !== before,
+        })));
+    }).observe(scroller);
 "#;
 
 #[tokio::test(flavor = "multi_thread")]
