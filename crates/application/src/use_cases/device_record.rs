@@ -1,7 +1,10 @@
-//! What this device remembers about the other devices of its person.
+//! What this device remembers about the other devices of its person: their kinds, names and removals.
 //!
-//! Owns one record of the profile, which backups carry and no other device can write. Must never forget a
-//! removed device, nor that a device was full.
+//! `devices` and `recovery` keep their state in this one record of the profile. Backups carry it, and no other device
+//! can write it. The *devices' topic* is the private topic through which the devices sync. A *full* device has its
+//! member key, and a *limited* one does not.
+//!
+//! Must never forget a removed device, nor that a device was full.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -18,7 +21,7 @@ use crate::{
     views::{DeviceKind, Loss},
 };
 
-/// Not expendable: an empty record would trust the removed devices again.
+/// A damaged record must not be replaced by an empty one, which would trust the removed devices again.
 const KEY: RecordKey<Record> = record_key("devices/record");
 
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -29,14 +32,14 @@ pub(crate) struct Record {
     /// That topic, and the earlier ones.
     pub(crate) topics: BTreeMap<TopicId, TopicRecord>,
     pub(crate) removed: BTreeMap<DeviceId, Removal>,
-    /// The member keys from before each removal. Times alone misjudge them after a wrong clock.
+    /// The member keys that existed at the removal of each device. Their times alone mislead after a wrong clock.
     pub(crate) old_keys: BTreeMap<DeviceId, OldKeys>,
     pub(crate) names: BTreeMap<DeviceId, String>,
-    /// Whether a device ever had an owner key, by its own word. A yes stays.
+    /// Whether each device has ever said that it holds an owner key. Once `true`, it stays so.
     pub(crate) owner_keys: BTreeMap<DeviceId, bool>,
     /// When this device last took part in a pairing.
     pub(crate) paired_at: Option<UnixMs>,
-    /// The removed devices whose keys this device replaces: the user reported their loss here.
+    /// The removed devices whose loss the user reported here. Only this device replaces the keys that they had.
     pub(crate) reported: BTreeSet<DeviceId>,
     /// The last request for a new member key that this device sent in each topic.
     pub(crate) key_requests: BTreeMap<TopicId, SentRequest>,
@@ -52,14 +55,14 @@ pub(crate) struct SentRequest {
     pub(crate) event: EventId,
 }
 
-/// A topic that was recreated.
+/// A topic that the user replaced by a new one, because a thief has its owner key.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Recreation {
     pub(crate) old_name: TopicName,
     pub(crate) new: TopicId,
     /// The other members of the old topic at that time.
     pub(crate) people: BTreeSet<AuthorId>,
-    /// Those for whom the user does not wait.
+    /// The members whose move to the new topic the user has chosen not to wait for.
     pub(crate) skipped: BTreeSet<AuthorId>,
     /// Those who had joined the old topic when the user reported the theft, as far as this device knew.
     #[serde(default)]
@@ -71,11 +74,12 @@ pub(crate) struct Recreation {
 #[serde(default)]
 pub(crate) struct TopicRecord {
     status: Status,
-    /// A device that is missing here counts as full.
+    /// The kind of each device that was seen in the topic. A device that is missing here is not trusted to be limited.
     pub(crate) kinds: BTreeMap<DeviceId, DeviceKind>,
-    /// The devices that had a place when the topic was last in use.
+    /// The devices that had access to the topic when it was last in use.
     pub(crate) paired: BTreeSet<DeviceId>,
-    /// The items whose change this device has begun to apply, until its `last/` entry is written.
+    /// The topics and muted authors whose change by another device is being applied here. They stay until the sync has
+    /// written its `last/` entry, so that an interrupted sync can be repaired.
     pub(crate) applying: BTreeSet<String>,
     /// Whether the preferences were copied out of the closed topic.
     pub(crate) has_copied_preferences: bool,
@@ -98,7 +102,7 @@ pub(crate) enum Status {
 pub(crate) struct Removal {
     pub(crate) endpoint: PeerId,
     pub(crate) at: UnixMs,
-    /// The user's answers; `None` if the node learned of the removal from a log.
+    /// What the user said about the loss; `None` if the node learned of the removal from a log.
     pub(crate) loss: Option<Loss>,
 }
 
@@ -107,8 +111,8 @@ pub(crate) struct Removal {
 pub(crate) struct OldKeys {
     pub(crate) keys: BTreeSet<MemberKey>,
     pub(crate) listed_by: DeviceId,
-    /// The time of the removal, or that of the listing if the removal lay ahead. A key that `listed_by` made
-    /// from then on is newer than the removal, unless it is listed.
+    /// The time of the removal, or that of the listing if the removal was dated in the future. A key that `listed_by`
+    /// made from then on is newer than the removal, unless it is listed.
     pub(crate) until: UnixMs,
 }
 
@@ -174,7 +178,7 @@ impl Record {
         self.current = Some(id);
     }
 
-    /// From when on the keys that the device `maker` makes are newer than the removal of `device`.
+    /// The time from which a key that the device `maker` made counts as newer than the removal of `device`.
     pub(crate) fn new_keys_since(
         &self,
         maker: DeviceId,
@@ -192,7 +196,7 @@ impl Record {
         old.is_some_and(|old| old.keys.contains(&key))
     }
 
-    /// Records a removal. Of several, the first time and the user's last answers count.
+    /// Records a removal. If the device was removed before, the first time and the user's latest answers are kept.
     pub(crate) fn remove(&mut self, device: DeviceId, removal: Removal) {
         let known = self.removed.entry(device).or_insert(removal);
         known.loss = removal.loss.or(known.loss);

@@ -1,8 +1,25 @@
-//! Sync between the devices of one person.
+//! Keeps the devices of one person in sync: their topics, muted authors, keys and preferences (ADR 0043, ADR 0060).
 //!
-//! Owns the devices' topic, a private topic that only they share. The synced state is a set of entries in
-//! it, so it is replicated and stored like any other entries. Must never share anything with another
-//! person's device.
+//! **A node gives another device access or a key only after it has checked that no full device is lost.**
+//!
+//! The devices share a hidden private topic, the *devices' topic*. The synced state is a set of key-value entries in it
+//! (`entries`), so it is replicated and stored like any other entries. A *full* device has the member key of that
+//! topic, and can open all the person's other member keys with it. A *limited* device only reads and writes. A device's
+//! access to a private topic is called its *place* there.
+//!
+//! 1. A pairing adds a device to the devices' topic (`admission`; the new device's side is `use_cases::pairing`).
+//! 2. Each sync first looks for removed devices in the membership logs (`own_keys`, `closing`). If a full device is
+//!    lost, the devices' topic is *closed*: steps 4 and 5 stop until the user pairs the devices again.
+//! 3. It takes the removed devices out of every private topic (`places`).
+//! 4. It adds the paired devices to those topics (`places`), sends the member keys to the full ones (`keys`), and
+//!    publishes this device's name and kind (`descriptions`).
+//! 5. It merges the joined topics and muted authors (`merge`, `topics`), the names of topics (`names`), what was read
+//!    (`reading`), and the bookmarks and declined requests (`records`).
+//! 6. When the user removes a device (`removal`), the node records which keys it may have had (`old_keys`,
+//!    `lost_keys`), and after a theft what the user's own topics held (`report`). `recovery` goes on from there.
+//!
+//! This file has the loop that runs the sync. `requests` and `overview` answer the front ends, and `stored` works
+//! without a running node. Nothing here may ever share anything with another person's device.
 
 mod admission;
 mod bookmarks;
@@ -77,13 +94,13 @@ pub(crate) struct Devices {
     changed: Arc<Notify>,
     /// Held during a sync, so that no change is applied twice.
     syncing: Arc<Mutex<()>>,
-    /// Held from a review of the logs until its places and keys are given, so that no removal falls in
-    /// between. Never held while the network is asked.
+    /// Held from the check for lost devices until the paired devices have been given access and keys, so that no
+    /// removal falls in between. Never held while waiting for the network.
     placing: Arc<Mutex<()>>,
     host_name: Option<String>,
 }
 
-/// A private topic that runs, as it was at one moment.
+/// A running private topic, with a snapshot of its membership and of this person's keys in it.
 pub(crate) struct PrivateTopic {
     pub(crate) topic: TopicHandle,
     pub(crate) group: GroupHandle,
@@ -141,8 +158,9 @@ impl Devices {
         self.changed.notify_one();
     }
 
-    /// Syncs after each change and retries with backoff, until the future is dropped. `after_sync` returns `false` if
-    /// it needs a retry too.
+    /// Syncs after each change and retries with backoff, until the future is dropped.
+    ///
+    /// `after_sync` runs after each sync, and returns `false` if it needs a retry too.
     pub(crate) async fn run<F: Future<Output = bool>>(&self, after_sync: impl Fn() -> F) {
         self.engine.notify_on(triggers_sync, &self.changed);
         self.engine.notify_on_log_change(&self.changed);
@@ -167,7 +185,7 @@ impl Devices {
         }
     }
 
-    /// The devices' topic, if it is open and this device is in.
+    /// The devices' topic, if it is open and this device is a member of it.
     pub(crate) async fn shared(&self) -> Result<Option<PrivateTopic>, Failure> {
         let mut topics = self
             .load(self.engine.topics_with(TopicKeys::is_of_devices))
@@ -217,17 +235,20 @@ impl Devices {
                 });
             }
         }
-        // Devices' topics share their name.
+        // Earlier devices' topics stay joined under the same name, so the id breaks the tie.
         loaded.sort_by_cached_key(|topic| (topic.topic.name(), topic.id()));
         loaded
     }
 
-    /// Where in `topics` the devices' topic in use is. A profile of an earlier release has recorded none.
+    /// The index in `topics` of the devices' topic that is in use.
+    ///
+    /// A profile of an earlier release has not recorded which one that is. Then it is the first one of which this
+    /// device is a member.
     fn position_of_current(&self, record: &Record, topics: &[PrivateTopic]) -> Option<usize> {
         let person = self.ports.identity.author();
         topics.iter().position(|topic| {
             let members = topic.roster.state.members.values();
-            // Somebody else may have founded one under this name.
+            // Somebody else may have founded a topic under the reserved name, so all its members must be this person.
             let is_own = members
                 .flat_map(|member| &member.people)
                 .all(|one| *one == person);
@@ -236,7 +257,8 @@ impl Devices {
         })
     }
 
-    /// Updates the places, and then the shared state. Returns `false` if something needs a retry.
+    /// Updates the devices' access to the private topics, and then the shared state. Returns `false` if something needs
+    /// a retry.
     async fn sync_once(&self) -> Result<bool, Failure> {
         let _one_at_a_time = self.syncing.lock().await;
         if self.engine.topics_with(TopicKeys::is_of_devices).is_empty()
@@ -294,8 +316,8 @@ impl Devices {
             .await?;
 
         let mut writes = Vec::new();
-        // Deleting a removed device's entry wakes the other devices, which may hold member keys that
-        // this one lacks.
+        // Delete the `last/` entry of each removed device. That change wakes the sync of the other devices, which may
+        // hold member keys that this one lacks and so can remove the device from further topics.
         for device in last
             .keys()
             .filter(|device| record.removed.contains_key(device))
@@ -305,11 +327,11 @@ impl Devices {
         for (item, step) in steps {
             let value = items.get(&item);
             match step {
-                // No other device could join this topic yet.
+                // The topic does not run or has not admitted this device, so no other device could join it yet.
                 Step::Publish if unsettled.contains(&item) => drop(local.remove(&item)),
                 Step::Publish => {
                     writes.push(write(&item.to_string(), local.get(&item).cloned())?);
-                    // A topic that is joined again gets a new name.
+                    // The topic was left here. Delete its synced name, so that it does not apply to a later join.
                     if let Item::Topic(id) = item
                         && !local.contains_key(&item)
                         && names.contains_key(&id)
@@ -361,8 +383,10 @@ impl Devices {
         Ok(self.record().await?.status(id) == Status::Open)
     }
 
-    /// Adds to `local` the private topics that this device stopped or erased while it was not in. That is
-    /// no leave, so the other devices stay. Returns these topics, and the running ones that it is out of.
+    /// Adds to `local` the private topics that this device stopped or erased without leaving them.
+    ///
+    /// That happens where the device had lost its access. If these topics were missing from `local`, the merge would
+    /// make the other devices leave them. Returns them, and the running topics to which this device has no access.
     async fn keep_stopped_topics(
         &self,
         local: &mut Items,
@@ -391,7 +415,8 @@ impl Devices {
         Ok(out)
     }
 
-    /// Returns this device's items, and the topics among them that do not run or have not admitted it.
+    /// Returns the topics and muted authors of this device, and separately those topics that must not be published yet
+    /// because they do not run or have not admitted it.
     async fn local_items(&self) -> Result<(Items, BTreeSet<Item>), Failure> {
         let mut items = Items::new();
         let mut unsettled = BTreeSet::new();

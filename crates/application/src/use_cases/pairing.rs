@@ -1,4 +1,8 @@
-//! Pairing, on the new device: it becomes the same person as the provider.
+//! Pairing on the new device: it gets the identity of the *provider*, the device that made the ticket.
+//!
+//! The command line and the desktop app call this while the profile's node is stopped. The new device connects,
+//! receives the identity and the log of the *devices' topic* (the private topic through which a person's devices sync),
+//! stores both, and confirms. Once its node runs, `devices` brings everything else.
 //!
 //! Must never replace a profile that was used. The provider's side needs a node, and is in `client::pairing`.
 
@@ -29,10 +33,7 @@ use crate::{
     views::Step,
 };
 
-/// Refuses a profile that no ticket can pair: a used one that does not say whose it is.
-///
-/// # Errors
-/// [`Code::ProfileExists`](crate::Code::ProfileExists).
+/// Refuses a profile that no ticket can pair: one that was used, but has not recorded whose it is.
 pub async fn check_pairable(profile: &dyn ProfileFiles, replace: Replace) -> Result<(), Failure> {
     if profile.state()?.author.is_some() || is_new(profile, replace).await? {
         Ok(())
@@ -155,8 +156,7 @@ impl Guest<'_> {
         }
     }
 
-    /// Stores the identity, stages a database with the devices' topic, and confirms. Device sync brings
-    /// all else.
+    /// Stores the identity, prepares a database that holds the devices' topic, and confirms to the provider.
     async fn become_person(
         &self,
         vault: &dyn SecretVault,
@@ -197,6 +197,7 @@ impl Guest<'_> {
         Ok((database, keys))
     }
 
+    /// Pairs a profile that already is this person's. It keeps its data, and only changes its devices' topic.
     async fn pair_again(&self) -> Result<(), Failure> {
         let vault = self.profile.vault()?;
         let loading = load_keys(vault.as_ref());
@@ -251,7 +252,7 @@ impl Guest<'_> {
     }
 }
 
-/// The provider's devices' topic, as its reply has it.
+/// The provider's devices' topic, as read from its reply.
 struct ProviderTopic {
     group: GroupId,
     statements: Vec<SignedEvent>,

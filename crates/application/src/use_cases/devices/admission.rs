@@ -1,7 +1,8 @@
-//! The provider's side of a pairing: it adds a guest as a limited device, and then makes it full.
+//! Adds a new device during a pairing. This is the side of the *provider*, the device that made the ticket.
 //!
-//! A guest that breaks off has no key, so its removal does not close the devices' topic. Must never add
-//! a removed device.
+//! The new device is first added as a limited one (`admit`), and gets the key of a full device only after it has
+//! confirmed the pairing (`confirm`). So a device that breaks off has no key, and removing it again does not end the
+//! sync between the others. Must never add a device that the user has removed.
 
 use std::collections::BTreeSet;
 
@@ -89,7 +90,7 @@ impl Devices {
                 self.seal_common_key(&shared, device).await?,
             ];
         }
-        // The record comes first: this node must know of every device that may have the key.
+        // Record the device as full before the key is sent: this node must know of every device that may have the key.
         let now = self.ports.clock.now().unix;
         let is_full = !writes.is_empty();
         let updated = self.update(|record| {
@@ -102,7 +103,7 @@ impl Devices {
         shared.write_entries(writes).await
     }
 
-    /// Founds a devices' topic in place of the earlier ones.
+    /// Founds a new devices' topic, and marks all earlier ones as closed.
     async fn found_topic(&self, before: &Reviewed) -> Result<Reviewed, Failure> {
         let id = self.engine.found(TopicName::of_devices()).await?.keys().id;
         let updated = self.update(|record| {

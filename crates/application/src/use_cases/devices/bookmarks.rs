@@ -1,4 +1,6 @@
-//! The entry of a bookmark, present or removed.
+//! The format in which a bookmark is synced: one entry of the topic that a person's devices share.
+//!
+//! A removed bookmark keeps its entry, with `is_kept` false, so that the removal reaches the other devices.
 
 use kukuri_domain::{EntryKey, TopicName, UnixMs};
 use serde::{Deserialize, Serialize};

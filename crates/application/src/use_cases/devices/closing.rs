@@ -1,7 +1,12 @@
-//! When the loss of a device closes the devices' topic.
+//! Decides from the membership logs whether a lost device must end the sync between a person's devices (ADR 0060).
 //!
-//! Pure. A full device has the topic's member key, so its thief can add devices there for ever. Must never
-//! leave the topic open while a full device may be lost, and never take half a leave for a removal.
+//! The devices sync through a private topic, the *devices' topic*. A *full* device has that topic's member key, which
+//! cannot be revoked, so its thief could add devices there for ever. The topic is therefore *closed* when a full device
+//! is removed, and must never stay open while one may be lost.
+//!
+//! Leaving a topic also writes `RemoveDevice` statements. While only a part of a leave has arrived, it looks like a
+//! removal. Such a statement is a *doubt*: it only suspends the sync, until this device has compared its log with a
+//! member's. This module does no I/O.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,30 +18,32 @@ use crate::{
     views::DeviceKind,
 };
 
-/// What this device knows while it is in the devices' topic.
+/// The input of [`review`]: what this device, a member of the devices' topic, knows from its logs and entries.
 pub(super) struct Evidence<'a> {
     pub(super) me: DeviceId,
     pub(super) id: TopicId,
-    /// The log of the devices' topic.
+    /// This person's keys and devices according to the log of the devices' topic.
     pub(super) shared: &'a OwnKeys,
     /// Whether this device has that topic's member key.
     pub(super) is_full: bool,
-    /// The kinds that the topic's entries state.
+    /// Whether each device is full or limited, according to the entries of the devices' topic.
     pub(super) kinds: &'a BTreeMap<DeviceId, DeviceKind>,
-    /// The other private topics. Where this device is out, only the keys that were removed.
+    /// This person's keys in the other private topics. For a topic to which this device has lost access, only the keys
+    /// that were removed.
     pub(super) others: Vec<(TopicId, &'a OwnKeys)>,
-    /// The `RemoveDevice`s there after whose arrival this device has compared logs.
+    /// The `RemoveDevice` statements in those topics that are no longer in doubt, because this device has compared logs
+    /// with a member since they arrived.
     pub(super) compared: &'a BTreeSet<EventId>,
     pub(super) now: UnixMs,
 }
 
-/// The `RemoveDevice`s, by topic, that may be half a leave. A comparison of logs tells.
+/// The `RemoveDevice` statements, by topic, that may belong to a leave of which only a part has arrived.
 pub(super) type Doubts = BTreeMap<TopicId, BTreeSet<EventId>>;
 
 /// Records the removals that the logs show, and sets the status of the devices' topic.
 pub(super) fn review(record: &mut Record, evidence: &Evidence<'_>) -> Doubts {
     let Evidence { me, id, shared, .. } = *evidence;
-    // The thief can write to a closed topic, so nothing there counts.
+    // A thief can write to a closed devices' topic, so nothing in it can be trusted.
     if record.status(id) == Status::Closed {
         return Doubts::new();
     }
@@ -68,7 +75,8 @@ pub(super) fn review(record: &mut Record, evidence: &Evidence<'_>) -> Doubts {
         let stays = shared.has_place(*device) && !evidence.is_full;
         status = match record.kind(id, *device) {
             Some(DeviceKind::Limited) if !(is_by_user && stays) => continue,
-            // The log travels ahead of the entry that may call the device limited.
+            // The device's kind is not known yet. Its removal may have arrived before the entry that calls it limited,
+            // so wait instead of closing.
             None if !is_by_user => Status::Suspended,
             _ => Status::Closed,
         };
@@ -80,11 +88,13 @@ pub(super) fn review(record: &mut Record, evidence: &Evidence<'_>) -> Doubts {
     doubts
 }
 
+/// Records which devices are full or limited, and which are paired now.
 fn record_kinds(record: &mut Record, evidence: &Evidence<'_>) {
     let Evidence { me, id, shared, .. } = *evidence;
     let founders = BTreeSet::from_iter(shared.owners().map(|key| key.made_by));
     if !record.topics.contains_key(&id) {
-        // An earlier release stated no kinds, and gave the key to no device that it paired.
+        // This is the first review of the topic. An earlier release stated no kinds, and gave the member key to no
+        // device that it paired. So the devices that were removed so far were limited, except the founder.
         let earlier = shared.removals().map(|(_, put_out)| put_out.device);
         let earlier = earlier.filter(|device| !founders.contains(device));
         let earlier = earlier.filter(|device| !record.removed.contains_key(device));
@@ -108,12 +118,15 @@ fn record_kinds(record: &mut Record, evidence: &Evidence<'_>) {
     topic.paired = shared.places().into_keys().collect();
 }
 
-/// Finds full devices that were put out elsewhere after their pairing. A device that was restored from an
-/// older backup is not in the devices' topic, and can report a loss only that way.
+/// Looks in the other private topics for full devices that were removed there after their pairing.
+///
+/// A device that was restored from a backup older than the pairing is not in the devices' topic, so it can report a
+/// loss only this way. Returns the removals that are still in doubt.
 fn review_other_topics(record: &mut Record, evidence: &Evidence<'_>) -> Doubts {
     let Evidence { me, id, shared, .. } = *evidence;
     let mut doubts = Doubts::new();
-    // Removals that this review finds must not discredit each other.
+    // Judge by the record as it was. Otherwise one removal that this loop finds would mark a key as stolen, and the
+    // next removal signed by that key would no longer be believed.
     let before = record.clone();
     for (topic, keys) in &evidence.others {
         for (key, put_out) in keys.removals() {
@@ -121,7 +134,8 @@ fn review_other_topics(record: &mut Record, evidence: &Evidence<'_>) -> Doubts {
             let Some(paired) = shared.added(device) else {
                 continue;
             };
-            // The time of a pairing that alone lies ahead does not say which came first.
+            // If only the pairing is dated in the future, a clock was wrong, and the times do not say whether the
+            // pairing or the removal came first.
             let is_order_unknown = paired.at.is_ahead_of(evidence.now)
                 && !put_out.at.is_ahead_of(evidence.now)
                 && !keys.has_place(device);
@@ -138,7 +152,8 @@ fn review_other_topics(record: &mut Record, evidence: &Evidence<'_>) -> Doubts {
             if !evidence.compared.contains(&put_out.id) {
                 doubts.entry(*topic).or_default().insert(put_out.id);
             } else if is_paired_later || is_exposed(&before, key) {
-                // It may be outdated, or the thief may have written it, so the user decides about the device.
+                // The removal may be older than the pairing, or signed with a stolen key. Close the topic to be safe,
+                // but leave it to the user whether that device is removed.
                 record.topic_mut(id).set_status(Status::Closed);
             } else {
                 let removal = Removal {

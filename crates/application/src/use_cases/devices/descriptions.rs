@@ -1,6 +1,7 @@
-//! The name, the kind and the open checklist lines of each device, as entries of the devices' topic.
+//! What each of a person's devices tells the others about itself, as an entry of the topic that they share.
 //!
-//! Must never show a name that another device wrote without checking it.
+//! That is its name, whether it is full or limited, the devices that it knows to be removed, and the open lines of its
+//! checklist after a loss (see `recovery`). Must never show a name that another device wrote without checking it.
 
 use std::collections::BTreeMap;
 
@@ -24,13 +25,15 @@ pub(super) const DEVICE: &str = "device/";
 pub(crate) struct Description {
     pub(super) name: Option<String>,
     pub(super) kind: Option<DeviceKind>,
-    /// Whether it ever had the owner key of a topic that is no talk. Earlier releases do not say.
+    /// Whether the device ever had the owner key of a topic other than a direct message. `None` if an earlier release
+    /// wrote the entry.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) had_owner_keys: Option<bool>,
     /// The devices that it knows to be removed.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub(crate) removed: BTreeMap<DeviceId, Removal>,
-    /// Its open lines. They are parsed one by one, so that an unknown step hides nothing else.
+    /// The open lines of its checklist. They stay JSON here and are parsed one by one, so that a line of a later
+    /// version does not make the others unreadable.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(crate) open: Vec<serde_json::Value>,
 }
@@ -48,7 +51,7 @@ pub(super) fn checked_name(text: &str) -> Result<String, Failure> {
 }
 
 impl Devices {
-    /// Names this device, or the one at `peer_id`. Without an open devices' topic the name stays here.
+    /// Names this device, or the one at `peer_id`. Without an open devices' topic, the name is only stored locally.
     pub(crate) async fn rename_device(
         &self,
         peer_id: Option<PeerId>,
@@ -87,7 +90,7 @@ impl Devices {
         record.names.get(&device).cloned().or_else(default)
     }
 
-    /// Tells the paired devices this one's open lines of the checklist.
+    /// Publishes the open lines of this device's checklist, so that the paired devices can show them too.
     pub(crate) async fn share_open_lines(
         &self,
         open: Vec<serde_json::Value>,
@@ -119,7 +122,7 @@ impl Devices {
         let kind = if shared.roster.has_member_key {
             DeviceKind::Full
         } else {
-            // The host calls it full before it has opened the key.
+            // Keep the stated kind: the device that paired this one marks it as full before it has opened the key.
             written.kind.unwrap_or(DeviceKind::Limited)
         };
         let talks = all_talks(self.ports.store.as_ref()).await?;

@@ -1,6 +1,7 @@
-//! The entries of the devices' topic: their keys, and how they are read and written.
+//! Reads the state that a person's devices sync, which is stored as key-value entries of the devices' topic.
 //!
-//! Must never fail on an unknown entry: another device may run a later version.
+//! The prefix of an entry's key says what it holds. Must never fail on an unknown entry: another device may run a later
+//! version.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -27,7 +28,7 @@ use crate::{
     views::DeviceKind,
 };
 
-/// Key prefix of the items that a device had at its last sync. The device's id follows.
+/// Key prefix of the list of topics and muted authors that a device had at its last sync. The device's id follows.
 pub(super) const LAST: &str = "last/";
 
 /// Key prefix of a read mark. The topic's id follows.
@@ -39,10 +40,10 @@ pub(super) const READING: &str = "reading/";
 /// Key prefix of a bookmark. The ids of the topic and the post follow.
 pub(super) const BOOKMARK: &str = "bookmark/";
 
-/// Key prefix of a declined request. The id of its event follows.
+/// Key prefix of the time at which a request for a direct message was declined. The id of its event follows.
 pub(super) const DECLINED: &str = "declined/";
 
-/// Key prefix of a declined request in whole, for devices that never got it. The id of its event follows.
+/// Key prefix of a copy of a declined request, for devices that never received it. The id of its event follows.
 pub(super) const DECLINED_REQUEST: &str = "declined-request/";
 
 const ENTRIES_PER_PAGE: u32 = 500;
@@ -59,11 +60,11 @@ pub(crate) struct Entries {
     pub(super) readings: BTreeMap<ReadingKey, Reading>,
     /// Bookmarks, including removed ones.
     pub(super) bookmarks: BTreeMap<(TopicId, EventId), BookmarkRecord>,
-    /// The items that each device had at its last sync.
+    /// The topics and muted authors that each device had at its last sync, in their short form.
     pub(super) last: BTreeMap<DeviceId, BTreeSet<String>>,
-    /// Requests that were declined, and when.
+    /// The requests for a direct message that were declined, and when.
     pub(super) declined: BTreeMap<EventId, UnixMs>,
-    /// The same requests in whole, for as long as they hide others.
+    /// Copies of the same requests. They last for as long as a refusal hides further requests of that person.
     pub(super) declined_requests: BTreeMap<EventId, ReceivedRequest>,
     /// The member keys of other topics, sealed for the full devices.
     pub(super) member_keys: BTreeMap<MemberKey, SealedKey>,
@@ -77,7 +78,8 @@ impl Entries {
         self.descriptions.get(&device).cloned().unwrap_or_default()
     }
 
-    /// The kind of each device. One that was sent the key is full, whatever its description says.
+    /// Whether each device is full or limited. One that was sent this topic's member key is full, whatever its
+    /// description says.
     pub(super) fn kinds(&self) -> BTreeMap<DeviceId, DeviceKind> {
         let stated = self.descriptions.iter();
         let stated = stated.filter_map(|(device, description)| Some((*device, description.kind?)));

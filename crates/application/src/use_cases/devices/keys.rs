@@ -1,7 +1,8 @@
-//! Sends the member keys of a person to their full devices.
+//! Sends a person's member keys to their full devices, through the private topic that their devices share.
 //!
-//! A device is full if it has the member key of the devices' topic. Every device seals its other member keys
-//! for that key. Must never let a limited device read a key, and never send an owner key.
+//! A device is *full* if it has the member key of that topic, here called the *common key*. Every device seals its
+//! other member keys for the common key, so all full devices can open them. Must never let a limited device read a key,
+//! and never send an owner key.
 
 use kukuri_domain::{
     AuthorId, DeviceId, TopicId,
@@ -31,7 +32,7 @@ pub(super) struct SealedKey {
 }
 
 impl Devices {
-    /// Sends the keys that this device holds in `topics`, and takes those that are meant for it.
+    /// Publishes the member keys that this device holds in `topics`, and imports those that other devices sent for it.
     pub(super) async fn exchange_keys(
         &self,
         shared: &PrivateTopic,
@@ -59,7 +60,7 @@ impl Devices {
         }
     }
 
-    /// The write that makes a device full.
+    /// Builds the entry that makes a device full: the common key, sealed for that device.
     pub(super) async fn seal_common_key(
         &self,
         shared: &PrivateTopic,
@@ -130,6 +131,7 @@ impl Devices {
         Ok(())
     }
 
+    /// Imports a member key that another device sent, if it is the expected one.
     async fn take(
         &self,
         topic: &PrivateTopic,
@@ -141,7 +143,8 @@ impl Devices {
             return Ok(());
         };
         try_command(topic, Command::TakeMemberKey(key)).await?;
-        // The key may open further keys, or put out a removed device.
+        // Sync again: with the new key, this device may be able to open further keys, or to take a removed device out
+        // of the topic.
         if topic.group.roster().await?.member_keys.contains(&expected) {
             self.changed();
         }

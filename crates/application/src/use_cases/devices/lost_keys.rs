@@ -1,6 +1,8 @@
-//! The keys that a removed device had.
+//! Works out which member keys and owner keys a removed device had, and so which of them a thief may have.
 //!
-//! Pure. In doubt it had them.
+//! The sync and `recovery` ask this to decide which keys can no longer be trusted. Where the evidence is unclear, the
+//! device is assumed to have had the key: replacing a safe key costs less than trusting a stolen one. This module does
+//! no I/O.
 
 use std::collections::BTreeSet;
 
@@ -12,14 +14,16 @@ use crate::{
     use_cases::device_record::{Record, Removal},
 };
 
-/// Whether a thief may have the member key.
+/// Whether a thief may have the member key: a removed device had it, and the user has not said that it was wiped.
 pub(crate) fn is_exposed(record: &Record, key: &OwnKey) -> bool {
     let mut removed = record.removed.iter();
     removed.any(|(device, removal)| !removal.is_wiped() && had_key(record, *device, removal, key))
 }
 
-/// Whether a removed device had a member key. A limited one had those that it made. A full one had all
-/// from before its removal, and those of devices that went on serving it.
+/// Whether a removed device had a member key.
+///
+/// A limited device had only the keys that it made itself. A full one was also sent all keys from before its removal,
+/// and later ones by any device that had not yet heard of the removal and still added it.
 pub(crate) fn had_key(record: &Record, device: DeviceId, removal: &Removal, key: &OwnKey) -> bool {
     key.made_by == device
         || (!record.is_limited(device) && is_from_before(record, key, device, removal))
@@ -32,7 +36,8 @@ pub(crate) fn is_from_before(
     device: DeviceId,
     removal: &Removal,
 ) -> bool {
-    // The list lacks the keys of topics that were left at that time.
+    // `new_keys_since` relies on the list of old keys, which lacks the topics that had been left when it was made. For
+    // a key that has left, only the time of the removal can decide.
     let since = if key.has_left {
         removal.at
     } else {
@@ -44,7 +49,9 @@ pub(crate) fn is_from_before(
         || record.is_old_key(device, key.id)
 }
 
-/// Whether a removed device had the owner key. `is_here` says whether this device has it.
+/// Whether a removed device had a topic's owner key. `is_here` says whether this device has that key.
+///
+/// The user's answer at the removal counts. Without one, only a device that entered by the owner key had it.
 pub(crate) fn had_owner_key(
     record: &Record,
     device: DeviceId,
@@ -61,7 +68,7 @@ pub(crate) fn had_owner_key(
         && keys.any(|key| is_from_before(record, key, device, removal))
 }
 
-/// The stolen devices that had a key of a topic which has not been replaced.
+/// The stolen devices that had the topic's owner key, or a member key that has not been replaced yet.
 pub(super) fn open_thefts(record: &Record, roster: &Roster, me: AuthorId) -> BTreeSet<DeviceId> {
     let own = OwnKeys::of(roster, me);
     let thefts = record.removed.iter().filter(|(device, removal)| {

@@ -68,7 +68,7 @@ pub(super) struct TopicEntry {
     /// The founding statement, if the topic is private.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) found: Option<EventId>,
-    /// The other person, if the topic is a talk.
+    /// The other person, if the topic is a direct message.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) with: Option<AuthorId>,
 }
@@ -83,7 +83,7 @@ impl TopicEntry {
 /// Items with the values of their entries.
 pub(super) type Items = BTreeMap<Item, String>;
 
-/// The action for an item that only one side has.
+/// The action for an item that is either only on this device or only in the shared entries.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Step {
     /// Another device changed it: apply that change here.
@@ -108,8 +108,10 @@ pub(super) fn steps(local: &Items, shared: &Items, last: &BTreeSet<String>) -> V
     differ.map(|item| (*item, step(item))).collect()
 }
 
-/// Repairs `last` after a sync that applied changes and then failed to write it. Without this, a change
-/// that came from another device would look like one that was made here.
+/// Repairs `last` after a sync that applied changes and then failed to write it.
+///
+/// `applying` lists the items that the sync had begun to apply. Without the repair, a change that came from another
+/// device would look like one that was made here.
 pub(super) fn with_applied(
     mut last: BTreeSet<String>,
     applying: &BTreeSet<String>,

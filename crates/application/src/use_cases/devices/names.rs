@@ -41,7 +41,7 @@ impl Devices {
                 continue;
             }
             match self.engine.rename(&topic, name.clone()).await {
-                // The topic that has the name may be renamed too. The next sync tries again.
+                // Another topic has this name here. It may be renamed too, and the next sync tries again.
                 Ok(()) | Err(PrivateError::Name(_)) => {}
                 Err(error) => return Err(error.into()),
             }

@@ -1,7 +1,9 @@
-//! Lists the member keys from before a removal, so that a wrong clock neither hides a stolen key nor
-//! discredits its replacement.
+//! Records which of this person's member keys existed when one of their devices was removed.
 //!
-//! Must never take a key off a list, and never change the time of a removal: today's clock may be behind.
+//! `lost_keys` treats the keys from before a removal as possibly stolen. Times alone would mislead it after a wrong
+//! clock: a stolen key could look new, and its replacement old. So the keys are also listed by id.
+//!
+//! Must never take a key off a list, and never change the time of a removal, since today's clock may be the wrong one.
 
 use std::collections::BTreeMap;
 
@@ -14,7 +16,7 @@ use crate::{
 };
 
 impl Devices {
-    /// Lists the keys for each removal that is new or lies ahead. Returns the record.
+    /// Lists the old keys for each removal that has no list yet, or that is dated in the future. Returns the record.
     pub(crate) async fn list_old_keys(&self) -> Result<Record, Failure> {
         let me = self.me();
         let now = self.ports.clock.now().unix;
@@ -40,7 +42,7 @@ impl Devices {
     }
 }
 
-/// When each key of this person was made. One that no log has yet counts as made `now`.
+/// The time at which each member key of this person was made. A key that is in no log yet counts as made `now`.
 fn times_of_keys(topics: &[PrivateTopic], now: UnixMs) -> BTreeMap<MemberKey, UnixMs> {
     let mut times = BTreeMap::new();
     for PrivateTopic { own, roster, .. } in topics {
@@ -53,6 +55,7 @@ fn times_of_keys(topics: &[PrivateTopic], now: UnixMs) -> BTreeMap<MemberKey, Un
     times
 }
 
+/// Adds the keys that may be older than the removal of `device` to its list.
 fn list(
     record: &mut Record,
     me: DeviceId,
@@ -66,7 +69,8 @@ fn list(
     let earlier = record.old_keys.remove(&device);
     let mut keys = earlier.map(|old| old.keys).unwrap_or_default();
     for (key, at) in times {
-        // A key that alone lies ahead is from a wrong clock, so its time says nothing.
+        // A key that is dated in the future, while the removal is not, was made under a wrong clock. Its real age is
+        // unknown, so it counts as old.
         if at.secs() < since.secs() || (at.is_ahead_of(now) && !is_ahead) {
             keys.insert(*key);
         }

@@ -1,6 +1,6 @@
-//! The list of a person's devices, as a view.
+//! Builds the list of a person's devices that front ends show, and says which of them are paired.
 //!
-//! Only reads, and takes no lock: it answers while a sync waits for the network.
+//! It only reads, and takes no lock, so it answers even while a sync waits for the network.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,7 +15,7 @@ use crate::{
 };
 
 impl Devices {
-    /// The devices that have a place in a private topic, this one first. `recovery` adds the checklist.
+    /// Lists this person's devices that have access to a private topic, this one first. `recovery` adds the checklist.
     pub(crate) async fn list(&self) -> Result<OwnDevicesView, Failure> {
         let topics = self.private_topics().await;
         let record = self.record().await?;
@@ -64,7 +64,8 @@ impl Devices {
         }
         let mut devices: Vec<OwnDeviceView> = devices.into_values().collect();
         devices.sort_by_key(|device| (!device.is_this, device.since, device.peer_id));
-        // A thief can put this device out of a closed topic, which means nothing.
+        // Ignore closed devices' topics: a thief can remove this device there, which says nothing about its user's
+        // wish.
         let mut trusted = topics
             .iter()
             .filter(|topic| record.status(topic.id()) != Status::Closed);
@@ -84,7 +85,7 @@ impl Devices {
         })
     }
 
-    /// The devices' topic among `topics`, if it is open and this device is in.
+    /// The devices' topic among `topics`, if it is open and this device is a member of it.
     pub(crate) fn find_shared<'a>(
         &self,
         record: &Record,
@@ -137,8 +138,9 @@ fn is_open(record: &Record, topic: &PrivateTopic) -> bool {
     topic.is_in() && record.status(topic.id()) == Status::Open
 }
 
-/// This person's devices in a topic. In a closed devices' topic only those count that were paired before:
-/// the thief can add any number.
+/// This person's devices that have access to a topic.
+///
+/// In a closed devices' topic, only those count that were paired before it closed, because a thief can add any number.
 fn places(record: &Record, topic: &PrivateTopic) -> BTreeMap<DeviceId, PeerId> {
     let mut places = topic.own.places();
     if let Some(known) = record.topics.get(&topic.id())

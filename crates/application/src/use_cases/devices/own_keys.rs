@@ -1,6 +1,8 @@
-//! The member keys of this person in one private topic, and the devices that each added and put out.
+//! A summary of one private topic's membership log: this person's member keys, and the devices of each.
 //!
-//! Pure. It is all that the rules for closing and the checklist read of a membership log.
+//! A member key gives devices access to the topic (a *place*), and can remove them again. The rules for lost devices
+//! (`closing`, `lost_keys` and the checklist of `recovery`) read this summary instead of the log. This module does no
+//! I/O.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -32,7 +34,7 @@ pub(crate) struct OwnKey {
     pub(crate) has_left: bool,
     /// Every device that it ever added, and the one that made it.
     pub(crate) added: BTreeMap<DeviceId, Added>,
-    /// Those that have a place by it now.
+    /// The devices that have access through this key now.
     pub(crate) places: BTreeSet<DeviceId>,
     pub(crate) device_removals: Vec<DeviceRemoval>,
 }
@@ -112,7 +114,7 @@ impl OwnKeys {
         self.keys.values().any(|key| key.places.contains(&device))
     }
 
-    /// The devices that have a place, with their endpoints.
+    /// The devices that have access to the topic, with their endpoints.
     pub(crate) fn places(&self) -> BTreeMap<DeviceId, PeerId> {
         let added = self.keys.values().flat_map(|key| {
             let added = key.added.iter();
@@ -123,7 +125,9 @@ impl OwnKeys {
             .collect()
     }
 
-    /// The `RemoveDevice`s that remove a device, with their keys. Those of a key that has left are its leave.
+    /// The removals of devices, each with the key that signed it.
+    ///
+    /// Keys that have left are skipped, because leaving a topic is also written as `RemoveDevice` statements.
     pub(crate) fn removals(&self) -> impl Iterator<Item = (&OwnKey, DeviceRemoval)> {
         let keys = self.keys.values().filter(|key| !key.has_left);
         keys.flat_map(|key| {
@@ -143,7 +147,9 @@ impl OwnKeys {
         self.owners().next().is_some()
     }
 
-    /// Whether a key of this person has founded the topic for certain, and is of that kind.
+    /// Whether this person has certainly founded the topic, with a key that satisfies `is_of_kind`.
+    ///
+    /// Any key that entered by the owner key may be the founder's, so all of them must be this person's and satisfy it.
     pub(crate) fn is_founded_by(&self, is_of_kind: impl Fn(&OwnKey) -> bool) -> bool {
         self.is_owner() && !self.has_other_owner && self.owners().all(is_of_kind)
     }
@@ -172,7 +178,7 @@ impl OwnKey {
     }
 }
 
-/// Builders for the tables of the rules. A device, its endpoint and a key are named by one byte.
+/// Builders for table-driven tests. A device, its endpoint and a key are each named by one byte.
 #[cfg(test)]
 pub(crate) mod examples {
     use super::*;

@@ -1,7 +1,8 @@
-//! Gives the paired devices places in this person's private topics, and puts removed devices out.
+//! Gives a person's paired devices access to their private topics, and takes it from removed devices.
 //!
-//! Owns the order: it reviews the logs for a lost device first. Must never give a place or a key unless
-//! the devices' topic is open after that review.
+//! A device's access to a topic is called its *place*. Each update first *reviews* the membership logs for a lost
+//! device, by the rules in `closing`. Must never give access or a key unless the devices' topic, through which the
+//! devices sync, is still open after that review.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -20,10 +21,10 @@ use crate::{
     use_cases::device_record::{Record, Status},
 };
 
-/// The state after a review of the logs.
+/// The state after the membership logs were checked for lost devices.
 pub(super) struct Reviewed {
     pub(super) record: Record,
-    /// The devices' topic with its entries, if it is open and this device is in.
+    /// The devices' topic with its entries, if it is open and this device is a member of it.
     pub(super) open: Option<(PrivateTopic, Entries)>,
     /// All other private topics, closed devices' topics included.
     pub(super) others: Vec<PrivateTopic>,
@@ -31,13 +32,14 @@ pub(super) struct Reviewed {
 }
 
 impl Devices {
-    /// Gives the paired devices their places and keys now.
+    /// Gives the paired devices access and keys now, without waiting for the next sync.
     pub(crate) async fn share_places(&self) -> Result<(), Failure> {
         self.update_places(&BTreeSet::new()).await.map(drop)
     }
 
-    /// Reviews the logs, puts out the removed devices, and serves the paired ones. For `compared` see
-    /// [`Evidence`].
+    /// Reviews the logs, takes the removed devices out, and gives the paired ones access and keys.
+    ///
+    /// For `compared`, see [`Evidence`].
     pub(super) async fn update_places(
         &self,
         compared: &BTreeSet<EventId>,
@@ -61,7 +63,7 @@ impl Devices {
         Ok(reviewed)
     }
 
-    /// Applies the rules for closing. The caller holds `placing`.
+    /// Checks the logs for lost devices, and stores whether the devices' topic stays open. The caller holds `placing`.
     pub(super) async fn review(&self, compared: &BTreeSet<EventId>) -> Result<Reviewed, Failure> {
         let mut others = self.private_topics().await;
         let record = self.record().await?;
@@ -84,8 +86,9 @@ impl Devices {
         for topic in others.iter().filter(|topic| !topic.is_of_devices()) {
             let mut own = topic.own.clone();
             if !topic.is_in() {
-                // A new member key puts this device out together with the thief. It cannot compare logs
-                // then, but the old key's `Remove` came with all that its author knew of that key.
+                // This device has no access here. That happens when the person's member key is replaced after a theft,
+                // which shuts out all devices of the old key. It can then no longer compare logs, and need not: the
+                // `Remove` of the old key came with every statement of that key that its author knew.
                 own.keys.retain(|_, key| !key.is_in);
                 compared.extend(own.removals().map(|(_, put_out)| put_out.id));
             }
@@ -117,7 +120,7 @@ impl Devices {
         let (record, doubts) = updated.await?;
         if record.status(id) == Status::Closed {
             tracing::warn!("a full device was removed, so the sync between devices has ended");
-            // The sync copies the preferences out of the topic.
+            // Wake the sync, which copies the preferences out of the closed topic.
             self.changed();
         }
         let open = match record.status(id) {
@@ -135,7 +138,9 @@ impl Devices {
         })
     }
 
-    /// Puts the removed devices out wherever a key here can. One topic's failure does not stop the others.
+    /// Takes the removed devices out of every topic in which this device holds a key that can do so.
+    ///
+    /// A failure in one topic does not stop the others.
     pub(super) async fn put_out_removed(&self, reviewed: &Reviewed) -> Result<(), Failure> {
         if !Safeguard::RememberRemovedDevices.is_on() {
             return Ok(());
@@ -145,8 +150,10 @@ impl Devices {
         self.report_losses(reviewed).await
     }
 
-    /// Tells unpaired devices of each full device that the user removed. They may still sync with it, and
-    /// can hear of that only in a topic that they share with this device.
+    /// Tells this person's unpaired devices about each full device that the user has removed.
+    ///
+    /// They may still sync with the lost device, and are not in this device's devices' topic. So the loss is written
+    /// into the log of each private topic to which one of them has access.
     async fn report_losses(&self, reviewed: &Reviewed) -> Result<(), Failure> {
         let record = &reviewed.record;
         let shared = reviewed.open.as_ref().map(|(shared, _)| &shared.own);
@@ -189,8 +196,9 @@ impl Devices {
         outcome
     }
 
-    /// Adds each paired device that the key in use has never added. So the devices return with their
-    /// person, who comes back with a new key.
+    /// Gives access to each paired device that this device's member key has never added.
+    ///
+    /// The check is per key, so that a person who returns to a topic with a new key gets all their devices back.
     async fn add_devices(
         &self,
         topic: &PrivateTopic,
@@ -223,7 +231,7 @@ impl Reviewed {
     }
 }
 
-/// Runs a command that may be refused: a quota is full, or the topic was left meanwhile.
+/// Runs a membership command, and ignores a refusal: a quota may be full, or the topic was left meanwhile.
 pub(crate) async fn try_command(topic: &PrivateTopic, command: Command) -> Result<(), Failure> {
     match topic.group.command(command).await {
         Ok(_) | Err(GroupError::Closed(_)) => Ok(()),

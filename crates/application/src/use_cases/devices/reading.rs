@@ -1,7 +1,7 @@
-//! Sync of what was read.
+//! Syncs which posts the person has read, so that a post that was read on one device is not unread on another.
 //!
-//! Each device publishes its own [`Reading`] of a topic. Earlier releases know only one read mark for each topic,
-//! so that is published too, and merged if such a device wrote it.
+//! Each device publishes its own [`Reading`] of each topic. Earlier releases know only a *read mark*, the position of
+//! the last read post. So that mark is published too, and is merged if such a device wrote it.
 
 use std::{collections::BTreeMap, str::FromStr};
 
@@ -25,7 +25,8 @@ use crate::{
 pub(super) struct SharedMark {
     #[serde(flatten)]
     mark: EventOrder,
-    /// Whether readings say which of the posts before it were read.
+    /// Whether the writer also publishes readings, which say more exactly which posts were read. `false` if an earlier
+    /// release wrote the mark.
     #[serde(default)]
     has_readings: bool,
 }
@@ -88,7 +89,9 @@ impl Devices {
         Ok(writes)
     }
 
-    /// Merges the readings of a topic that are not `known`, and a mark of an earlier release beyond `mark`.
+    /// Stores the other devices' readings of a topic that differ from the `known` ones.
+    ///
+    /// A read mark from an earlier release is stored as a reading too, if it is later than this device's `mark`.
     async fn apply_readings(
         &self,
         topic: &TopicHandle,
@@ -114,7 +117,8 @@ impl Devices {
         if news.is_empty() {
             return Ok(());
         }
-        // One list may begin where another one ends.
+        // A reading lists the read posts only from some point on. Merge the earliest first, because the list of one may
+        // begin where that of another ends.
         news.sort_by_key(|(_, _, reading)| reading.unlisted_until());
         for (id, device, reading) in news {
             self.ports.store.merge_reading(id, device, reading).await?;

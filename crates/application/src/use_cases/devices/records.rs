@@ -1,6 +1,6 @@
-//! Sync of bookmarks and declined requests.
+//! Syncs bookmarks, and declined requests for a direct message, between the devices of a person.
 //!
-//! Each has a merge rule of its own, so it needs no state from the last sync.
+//! Each has a merge rule of its own. Unlike the joined topics, they need no state from the last sync.
 
 use std::collections::BTreeMap;
 
@@ -75,8 +75,10 @@ impl Devices {
         Ok(writes)
     }
 
-    /// Takes over each no of another device, also to a request that never came here or has ended. Returns the
-    /// writes for those said here. Earlier releases know only [`merge_declined`](Self::merge_declined).
+    /// Like [`merge_declined`](Self::merge_declined), but also for requests that never arrived here or have expired.
+    ///
+    /// A refusal hides further requests of that person for a time, so every device needs it. Earlier releases know only
+    /// the entries of `merge_declined`. Returns the writes for the requests that were declined here.
     pub(super) async fn merge_declined_requests(
         &self,
         theirs: &BTreeMap<EventId, ReceivedRequest>,
@@ -87,7 +89,7 @@ impl Devices {
             let Some(at) = declined.declined_at(now).map(|at| at.min(now)) else {
                 continue;
             };
-            // Its ticket may not be here, so it counts as ended.
+            // This device may never have received the request's invite, so store the request as expired.
             let ended = ReceivedRequest {
                 until: UnixMs(0),
                 ..declined.clone()

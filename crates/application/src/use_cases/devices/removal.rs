@@ -1,6 +1,6 @@
-//! Removes a device at the user's request.
+//! Removes one of this person's devices from all their private topics, at the user's request.
 //!
-//! Owns the order: the node records the removal before it writes a statement, so that it finishes after a
+//! The node records the removal before it writes to any membership log, so that the sync finishes the work after a
 //! crash. Must never remove another person's device.
 
 use std::collections::BTreeSet;
@@ -23,8 +23,9 @@ impl Devices {
         Ok(BTreeSet::from_iter(devices_at(&reviewed, peer_id)))
     }
 
-    /// Puts a device out of every private topic, now and later. For a removed device it only records the
-    /// user's new answers.
+    /// Takes a device out of every private topic, and remembers it so that later syncs do the same in further topics.
+    ///
+    /// Calling it again for a removed device updates `loss`, the user's answers about what happened to it.
     pub(crate) async fn remove(
         &self,
         peer_id: PeerId,
@@ -97,7 +98,7 @@ impl Devices {
     }
 }
 
-/// The devices with this endpoint that have a place, or were removed before.
+/// The devices with this endpoint that have access to a private topic, or were removed before.
 fn devices_at(reviewed: &Reviewed, peer_id: PeerId) -> Vec<DeviceId> {
     let removed = reviewed.record.removed.iter();
     let removed = removed.map(|(device, removal)| (*device, removal.endpoint));
@@ -110,8 +111,10 @@ fn devices_at(reviewed: &Reviewed, peer_id: PeerId) -> Vec<DeviceId> {
     devices.into_iter().collect()
 }
 
-/// Whether an unknown device appeared after the devices' topic was founded. It may come from the backup of a
-/// full device, and not have shown itself in that topic yet.
+/// Whether a device of unknown kind first appeared after the devices' topic was founded.
+///
+/// It may have been restored from the backup of a full device. Then it has that topic's member key without having shown
+/// itself there yet, so its removal must close the topic.
 fn may_be_a_copy(reviewed: &Reviewed, shared: &PrivateTopic, device: DeviceId) -> bool {
     let record = &reviewed.record;
     let added = reviewed

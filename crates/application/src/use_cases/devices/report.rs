@@ -1,7 +1,9 @@
-//! What this device had of its person's own topics when the user reported a theft.
+//! A snapshot, called a *report*, of each topic that this person owns, taken when the user reports a stolen device.
 //!
-//! The thief signs as the owner, lets in profiles of his own, and chooses every time. He cannot change what had
-//! arrived before. So a recreated topic gets only that, and must never get more because of an author or a time.
+//! If the thief has the owner key, `recovery` recreates the topic and copies its contents. The thief can sign as the
+//! owner, admit profiles of his own, and date his writes as he likes, but he cannot change what had arrived before the
+//! report. So the new topic gets only what the report lists, and must never get more because of an author or a time
+//! (ADR 0099).
 
 use std::collections::BTreeSet;
 
@@ -21,13 +23,14 @@ use crate::{
 /// Keys that are read at once.
 const KEYS_PER_BATCH: usize = 256;
 
-/// Before the topic. Expendable: without it the owner copies only what this device wrote.
+/// The prefix of a report's record; the topic's id follows. A damaged record may be dropped: without it, the owner
+/// copies only what this device wrote.
 const KEY: RecordKey<Report> = record_key("recovery/report/").expendable();
 
-/// One topic at the first report of the thefts that are still open.
+/// The contents of one topic at the first report of a theft whose keys have not been replaced yet.
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub(crate) struct Report {
-    /// The stolen devices that it holds for. Empty if the user recreated the topic without reporting any.
+    /// The stolen devices for which the report is valid. Empty if the user recreated the topic without reporting any.
     devices: BTreeSet<DeviceId>,
     /// When it was made. Only screens use that.
     pub(crate) at: Option<UnixMs>,
@@ -49,7 +52,7 @@ pub(crate) struct Reports<'a> {
 }
 
 impl Reports<'_> {
-    /// Records what each own topic holds. Call it before the theft of these devices is recorded.
+    /// Takes a report of each topic that this person owns. Call it before the theft of these devices is recorded.
     pub(crate) async fn record_theft(&self, devices: &BTreeSet<DeviceId>) -> Result<(), Failure> {
         if devices.is_empty() {
             return Ok(());
@@ -62,7 +65,7 @@ impl Reports<'_> {
             else {
                 continue;
             };
-            // An earlier thief may have written since his own report.
+            // If an earlier theft is still open, keep its report: that thief may have written since it was taken.
             let mut report = match self.find_for_open_thefts(topic.id, &roster).await? {
                 Some(earlier) => earlier,
                 None => self.make(topic.id, &roster).await?,
@@ -75,7 +78,9 @@ impl Reports<'_> {
         Ok(())
     }
 
-    /// The report by which a topic is recreated. If no theft is known, the first call is the report.
+    /// Returns the report that says what to copy when a topic is recreated.
+    ///
+    /// If no theft is known, the first call takes the report and later calls return the same one.
     pub(crate) async fn find_or_make(
         &self,
         topic: TopicId,
@@ -93,8 +98,9 @@ impl Reports<'_> {
         Ok(report)
     }
 
-    /// `None` if no thief has a key of the topic. It is empty if the theft was reported elsewhere, or before this
-    /// device had the topic.
+    /// Returns the report for the thieves who still have a key of the topic, or `None` if there is no such thief.
+    ///
+    /// The report is empty if the theft was reported on another device, or before this device had the topic.
     async fn find_for_open_thefts(
         &self,
         topic: TopicId,
@@ -112,7 +118,7 @@ impl Reports<'_> {
         ))
     }
 
-    /// The log of a topic that this person has entered by the owner key.
+    /// The membership of a topic, if this person owns it, which means that they have entered by the owner key.
     async fn find_own_topic(&self, topic: TopicId) -> Result<Option<Roster>, Failure> {
         let roster = self
             .book

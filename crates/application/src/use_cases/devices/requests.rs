@@ -1,4 +1,4 @@
-//! The requests about the devices of this profile's person.
+//! The requests that add one of this person's devices during a pairing, confirm it, or rename it.
 //!
 //! A change runs in a task of its own, apart from the caller's stack.
 

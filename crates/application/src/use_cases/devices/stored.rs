@@ -1,6 +1,7 @@
-//! What a restore, a pairing and a backup need of the devices while no node runs.
+//! Reads and changes what a profile knows about its person's devices, without a running node.
 //!
-//! Must never change the record beside a running node, which orders its own updates.
+//! A restore, a pairing, a backup and a rescue call this. Must never change the device record beside a running node,
+//! which orders its own updates.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -33,8 +34,9 @@ pub(crate) async fn removed_endpoints(book: &dyn TopicBook) -> Result<BTreeSet<P
     Ok(removals.map(|removal| removal.endpoint).collect())
 }
 
-/// Records the lost devices of a restored profile. Before its node gives any place or key, it closes the
-/// devices' topic if one of them is full.
+/// Records the devices that the user named as lost when restoring a profile.
+///
+/// If one of them is a full device, the node closes the devices' topic before it gives any device access or a key.
 pub(crate) async fn record_lost(
     book: &dyn TopicBook,
     lost: &[(DeviceId, PeerId)],
@@ -43,7 +45,8 @@ pub(crate) async fn record_lost(
 ) -> Result<(), Failure> {
     let recorded = Record::update(book, |record| {
         if lost.is_empty() {
-            // The device that made the backup goes on replacing the keys of earlier losses.
+            // No device is lost, so the one that made the backup is still in use. It goes on replacing the keys of
+            // earlier losses, and this copy must not do so too.
             record.reported.clear();
         }
         for &(device, endpoint) in lost {
@@ -59,7 +62,9 @@ pub(crate) async fn record_lost(
     recorded.await.map(drop)
 }
 
-/// Refuses a host's devices' topic in which a device that this one removed has a place, or had the key.
+/// Refuses to pair into a devices' topic that is not safe from a device which this one has removed.
+///
+/// That is so if the removed device still has access to the topic, or was a full device there and so has its key.
 pub(crate) async fn check_devices_topic(
     book: &dyn TopicBook,
     roster: &Roster,
@@ -78,7 +83,7 @@ pub(crate) async fn check_devices_topic(
     Ok(())
 }
 
-/// Makes a host's devices' topic the one in use, and closes the others.
+/// Switches to the devices' topic of the device with which this one has just paired, and closes all others.
 pub(crate) async fn change_devices_topic(
     book: &dyn TopicBook,
     roster: &Roster,
@@ -93,7 +98,8 @@ pub(crate) async fn change_devices_topic(
         record.switch_to(id);
         record.paired_at = Some(now);
         let topic = record.topic_mut(id);
-        // The host has kept the topic open after these removals.
+        // The other device kept the topic open after these removals, so the removed devices were limited ones. Without
+        // this record, they would be of unknown kind here and would stop the sync.
         for statement in statements(roster) {
             if let Act::RemoveDevice(device) = statement.act() {
                 topic.see(*device, DeviceKind::Limited);
@@ -103,8 +109,9 @@ pub(crate) async fn change_devices_topic(
     changed.await.map(drop)
 }
 
-/// The keys of this person, in joined private topics, that the profile lacks. Nobody needs the owner key
-/// of a talk.
+/// Lists the member keys and owner keys of this person that the profile lacks, for joined private topics.
+///
+/// The owner key of a direct message is not listed, because nobody needs it.
 pub(crate) async fn missing_keys(
     book: &dyn TopicBook,
     person: AuthorId,

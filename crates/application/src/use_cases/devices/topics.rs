@@ -1,6 +1,7 @@
-//! Keeps all devices of a person in the same topics.
+//! Joins the topics that another device of this person has joined, so that all devices are in the same ones.
 //!
-//! Owns entering a topic that another device joined, and the logs that the sync fetches for itself.
+//! To enter a private topic, this device fetches its membership log from a paired device. The same exchange lets the
+//! sync compare logs with a member when it is unsure whether a device was removed (see `closing`).
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -30,7 +31,7 @@ use crate::{
 /// Exchanges that one comparison of logs may take.
 const EXCHANGES_MAX: usize = 8;
 
-/// Members that one sync asks about a doubtful `RemoveDevice`. Each that is away costs a timeout.
+/// The most members that one sync asks about a `RemoveDevice` that is in doubt. Each offline one costs a timeout.
 const WITNESSES_MAX: usize = 4;
 
 impl Devices {
@@ -79,15 +80,16 @@ impl Devices {
             .engine
             .enter_with_keys(group, topic.name, log, Vec::new());
         entered.await?;
-        // The log gives this device no place yet.
+        // The topic does not run if the log gives this device no access yet. The sync then tries again.
         match self.engine.topic(&group.local_id()) {
             Some(_) => Ok(()),
             None => Err(DeviceProblem::DevicesSilent.into()),
         }
     }
 
-    /// Enters again where this device is out and its person has come back with a new member key. Returns
-    /// `false` if that needs a retry. `out` are the topics that this device has not left, and is not in.
+    /// Re-enters the topics to which this device has lost access, if its person has returned with a new member key.
+    ///
+    /// `out` are the topics that this device has not left but has no access to. Returns `false` if a retry is needed.
     pub(super) async fn return_to_topics(
         &self,
         out: &BTreeSet<TopicId>,
@@ -126,7 +128,9 @@ impl Devices {
         Ok(is_done)
     }
 
-    /// Compares logs in the topics with doubtful `RemoveDevice`s. Returns those for which a member answered.
+    /// Compares logs with a member of each topic in which a `RemoveDevice` may be only a part of a leave.
+    ///
+    /// Returns the statements for which a member answered. Those are no longer in doubt.
     pub(super) async fn resolve(
         &self,
         doubts: &Doubts,
