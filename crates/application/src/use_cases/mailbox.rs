@@ -1,9 +1,20 @@
-//! The mailboxes of private topics: posts wait, sealed, at Nostr relays (ADR 0093).
+//! Lets the posts of a private topic wait at Nostr relays for members who are offline (ADR 0093).
 //!
-//! This file follows the user's choices and the topics. `driver` carries out what `protocol::mailbox` decides,
-//! with `jobs` for the store and the log and `parcels` for the keys. `trial` tries a new relay,
-//! `changing` stores a choice, `warnings` knows what may be missing, and `opening` opens talks without a meeting.
-//! Must never contact a relay that the user has not chosen or accepted.
+//! **A node contacts only the relays that its user has chosen or accepted, and reads them before it writes.**
+//!
+//! Each device keeps its recent events at the relays in 16 *parcels*: Nostr events that it overwrites, sealed for the
+//! devices of the topic. `docs/reference/mailbox.md` has the format and the rules.
+//!
+//! 1. The user adds relays to a topic (`requests`). A new relay must first pass a `trial`. The choice is stored in
+//!    `mailbox_record`, and proposed to the other members, whose users accept or decline it.
+//! 2. Whenever the choices or the topics change, this file works out which relays each topic uses, and tells the
+//!    `driver`. A direct message (a *talk*) inherits the relays of the private topics that its two people share.
+//! 3. The `driver` connects to the relays, and carries out what the state machine `protocol::mailbox` decides.
+//! 4. Fetched parcels are opened (`parcels`), and their membership statements and events are stored (`jobs`).
+//! 5. This device's own events are loaded (`jobs`), sealed (`parcels`) and sent. Posts are held back while a lost
+//!    device may be able to read them, which `recovery` decides.
+//! 6. A new direct message is opened through the mailbox, so that its people need not be online together (`opening`).
+//! 7. Front ends see the state of each relay (`views`), and whether messages may have been missed (`warnings`).
 
 mod driver;
 mod jobs;
@@ -45,7 +56,7 @@ pub use parcels::open_parcel;
 /// Requests that may wait for the driver.
 const REQUESTS_CAPACITY: usize = 64;
 
-/// How long a node that stops waits for its parcels.
+/// The longest time that a stopping node waits for its parcels to be sent.
 pub(crate) const QUIT_PATIENCE: Duration = Duration::from_secs(2);
 
 /// What a node needs for mailboxes.
@@ -66,7 +77,7 @@ pub(crate) struct Mailboxes {
     holds: Arc<MailboxHolds>,
     talks: Talks,
     requests: mpsc::Sender<Request>,
-    /// Held during a review, so that the driver gets the latest one last.
+    /// Held while the relays of all topics are worked out and sent, so that the driver gets the latest result last.
     reviewing: Arc<Mutex<()>>,
 }
 
@@ -120,7 +131,10 @@ impl Mailboxes {
         status.await.ok()?
     }
 
-    /// The own first messages of a talk that wait whole in a shared topic's mailbox, where the other person looks.
+    /// Lists the user's first messages in a direct message that already wait in a mailbox which the other person reads.
+    ///
+    /// Until a direct message opens, its messages travel inside a request in a topic that both people share. A message
+    /// of which the request carries only a part is not listed.
     pub(crate) async fn list_deposited_messages(&self, talk: TopicId) -> Vec<Message> {
         let Some(sent) = self.talks.get_sent_messages(talk).await else {
             return Vec::new();
@@ -135,8 +149,7 @@ impl Mailboxes {
         Vec::new()
     }
 
-    /// Waits until a topic, or with `None` every topic, has read its relays and sent what it can, or `patience`
-    /// is over.
+    /// Waits until a topic has read its relays and sent what it can, for at most `patience`. `None` means every topic.
     pub(crate) async fn flush(&self, topic: Option<TopicId>, patience: Duration) {
         let settle = async |topic| {
             let (reply, settled) = oneshot::channel();
@@ -147,7 +160,8 @@ impl Mailboxes {
         };
         let flushing = async {
             settle(topic).await;
-            // A talk that has just opened needs its own mailbox, and the answer needs that of a shared topic.
+            // Opening a direct message changes other topics too: it starts to use its own mailbox, and the answer to
+            // its request goes through a shared topic's. So wait for all topics.
             if Box::pin(self.open_talks()).await.has_changed {
                 settle(None).await;
             }
@@ -157,7 +171,7 @@ impl Mailboxes {
         }
     }
 
-    /// Ends the pauses of failed relays.
+    /// Retries the failed relays at once, without waiting for their backoff.
     pub(crate) async fn try_again(&self) {
         self.send(Request::TryAgain).await;
     }
@@ -182,7 +196,8 @@ impl Mailboxes {
         if book.record(CHOICES).await?.is_none() {
             return Ok(());
         }
-        // A talk must not write before the topics have started that may tell of a lost device.
+        // Wait until all topics have started. The log of any of them may show that a device is lost, and a direct
+        // message must not seal a parcel for that device before this is known.
         self.engine.all_topics().await;
         let record = Box::pin(self.pass_on_to_talks()).await?;
         let mut choices = Vec::new();
@@ -201,7 +216,7 @@ impl Mailboxes {
         Ok(())
     }
 
-    /// Gives each talk the relays of the private topics that its two people share. Returns all choices.
+    /// Gives each direct message the relays of the private topics that its two people share. Returns all choices.
     async fn pass_on_to_talks(&self) -> Result<Choices, Failure> {
         let book = &self.ports.book;
         let record = book.record(CHOICES).await?.unwrap_or_default();
@@ -235,7 +250,7 @@ impl Mailboxes {
         Ok(book.update_record(CHOICES, inherit).await?)
     }
 
-    /// What this device does at each relay of a topic.
+    /// Decides for each relay of a topic whether this device uses it, announces its leave there, or clears its parcels.
     async fn assign_roles(
         &self,
         choice: &TopicChoice,
@@ -246,7 +261,7 @@ impl Mailboxes {
             self.engine.topic(&id).map(|_| Role::Use)
         } else {
             match self.engine.stopped(id).await? {
-                // The user may move back.
+                // The user has moved to the topic that replaces this one, and may move back. Leave the parcels alone.
                 Some(Stopped::Moved) => None,
                 _ if !choice.has_relays() => {
                     book.update_record(CHOICES, |choices| choices.forget(id))

@@ -1,8 +1,12 @@
-//! Which relays this device uses for each topic, and what members propose.
+//! The stored choice of Nostr relays for each topic's mailbox, and the relays that members propose.
 //!
-//! Only the user of this device changes a list, so the devices' topic does not carry it: a stolen device can
-//! write there. Must never let a proposal take a relay away. A thief could otherwise lead members away from the
-//! relays that will carry his removal.
+//! `mailbox` reads and changes this record. It is a module of its own because `recovery` and `browsers` need it too. A
+//! direct message (a *talk*) inherits the relays of the private topics that its two people share. A *parcel* is a
+//! sealed event that this device has left at a relay.
+//!
+//! Only the user of this device changes its lists. They are not synced between a person's devices, because a stolen
+//! device could then change them. Must never let a proposal take a relay away: a thief could otherwise lead members
+//! away from the relays that will carry his removal.
 
 mod changes;
 
@@ -28,7 +32,8 @@ pub use changes::MailboxChanges;
 /// The user's choices.
 pub(crate) const CHOICES: RecordKey<Choices> = record_key("mailbox/choices");
 
-/// What each relay last did, for `status` without a node. It is only shown, so damage loses nothing.
+/// The latest successes and failures of each relay, for `status` without a node. It is only shown, so a damaged record
+/// may be dropped.
 pub(crate) const OUTCOMES: RecordKey<BTreeMap<RelayUrl, Outcome>> =
     record_key("mailbox/outcomes").expendable();
 
@@ -41,24 +46,25 @@ pub(crate) struct Choices {
 /// The choices for one topic.
 #[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 pub(crate) struct TopicChoice {
-    /// It outlasts the topic's erasure until the relays are cleared.
+    /// The topic's group id. It is kept here because clearing the relays needs it, even after the topic was erased.
     group: [u8; 32],
     /// The relays that the user has added or accepted.
     chosen: BTreeSet<RelayUrl>,
-    /// The relays that a talk has from shared topics, each with those topics.
+    /// The relays that a direct message has inherited, each with the shared topics from which it came.
     inherited: BTreeMap<RelayUrl, BTreeSet<TopicId>>,
     /// The relays that the user has declined or dropped.
     declined: BTreeSet<RelayUrl>,
-    /// Whether the user has switched it off. Such a talk inherits nothing.
+    /// Whether the user has switched the mailbox off. A direct message then inherits no relays.
     is_off: bool,
     /// The relays that are no longer used, and may still have parcels.
     clearing: BTreeSet<RelayUrl>,
-    /// The relays that keep the posts from before a leave. They are cleared if the user erases the topic.
+    /// The relays that still hold this device's posts from before it left the topic. They are cleared if the user
+    /// erases the topic.
     #[serde(default)]
     left: BTreeSet<RelayUrl>,
 }
 
-/// The entry that proposes relays.
+/// The relays that a member proposes for a topic, read from an entry of that topic.
 #[derive(Debug)]
 pub(crate) struct Proposal {
     pub(crate) by: AuthorId,
@@ -131,7 +137,7 @@ impl Choices {
         Ok(())
     }
 
-    /// Records a no to those of the proposed relays that the topic does not use.
+    /// Declines the given relays, except those that the topic already uses.
     pub(crate) fn decline(&mut self, group: GroupId, relays: &[RelayUrl]) {
         let choice = self.entry(group);
         let used = choice.relays();
@@ -140,7 +146,7 @@ impl Choices {
             .extend(relays.iter().filter(|it| !used.contains(it)).cloned());
     }
 
-    /// Takes relays from a topic, and from the talks that have them only through it.
+    /// Drops relays from a topic, and from the direct messages that have inherited them only from that topic.
     pub(crate) fn drop_relays(&mut self, group: GroupId, relays: &BTreeSet<RelayUrl>) {
         let id = group.local_id();
         let choice = self.entry(group);
@@ -161,20 +167,20 @@ impl Choices {
         }
     }
 
-    /// Takes all relays from a topic. A talk inherits none again.
+    /// Drops all relays from a topic. If it is a direct message, it also stops inheriting relays.
     pub(crate) fn switch_off(&mut self, group: GroupId) {
         self.drop_relays(group, &self.relays_of(group.local_id()));
         self.entry(group).is_off = true;
     }
 
-    /// Lets a talk inherit again what was declined or switched off.
+    /// Lets a direct message inherit relays again, including those that the user had declined.
     pub(crate) fn allow_inheriting(&mut self, talk: GroupId) {
         let choice = self.entry(talk);
         choice.is_off = false;
         choice.declined.clear();
     }
 
-    /// Gives a talk the relays of a topic that its two people share, as far as it has room.
+    /// Gives a direct message the relays of a topic that its two people share, up to the limit for one topic.
     pub(crate) fn inherit(&mut self, talk: GroupId, from: TopicId) {
         for relay in self
             .get(from)
@@ -191,7 +197,7 @@ impl Choices {
         }
     }
 
-    /// Gives a recreated topic the answers for the old one, unless it has its own.
+    /// Copies the choices for an old topic to the topic that replaces it after a theft, unless that has its own.
     pub(crate) fn carry_over(&mut self, old: TopicId, new: GroupId) {
         if let Some(old) = self.get(old)
             && self.get(new.local_id()).is_none()
@@ -205,7 +211,7 @@ impl Choices {
         }
     }
 
-    /// Stops using a relay that has the leave of a topic.
+    /// Stops using a relay once it has the news that this device left the topic. The posts there are not cleared.
     pub(crate) fn keep_after_leave(&mut self, topic: TopicId, relay: &RelayUrl) {
         for choice in self.topics.iter_mut().filter(|choice| choice.id() == topic) {
             if choice.relays().contains(relay) {
@@ -217,7 +223,7 @@ impl Choices {
         }
     }
 
-    /// Forgets a relay that was cleared. A topic that was left goes with its last one.
+    /// Forgets a relay whose parcels were cleared. A topic that is no longer joined is forgotten with its last relay.
     pub(crate) fn forget_cleared(&mut self, topic: TopicId, relay: &RelayUrl, is_joined: bool) {
         self.topics.retain_mut(|choice| {
             if choice.id() != topic {

@@ -1,6 +1,8 @@
-//! Drives `protocol::mailbox`: its effects become tasks, and their ends its inputs.
+//! Runs `protocol::mailbox`, the state machine that decides what to fetch from Nostr relays and what to send there.
 //!
-//! Owns the connections and the tasks. It waits for nothing but what happens next, and decides nothing.
+//! Each effect of the machine becomes a task, such as a connection or a job in the store, and the result of that task
+//! becomes its next input. The driver owns the connections and the tasks. Its loop waits only for the next input, so a
+//! slow relay or disk cannot hold it up, and it makes no decision of the protocol itself.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -33,20 +35,20 @@ const OUTGOING_CAPACITY: usize = 256;
 
 /// What the use cases ask of the driver.
 pub(super) enum Request {
-    /// These topics have a mailbox from now on.
+    /// Replaces the list of topics that have a mailbox, and their relays.
     Choose(Vec<Choice>),
-    /// These topics warn of a lost device now.
+    /// Replaces the set of topics whose posts are held back because a lost device may be able to read them.
     Lost(BTreeSet<TopicId>),
     Status(TopicId, oneshot::Sender<Option<Status>>),
-    /// Reply when this topic, or every one, has settled.
+    /// Asks for a reply once this topic, or with `None` every topic, has read its relays and sent what it can.
     Flush(Option<TopicId>, oneshot::Sender<()>),
     TryAgain,
 }
 
-/// What a task ends with.
+/// The result of one of the driver's tasks.
 enum Ended {
     Input(Input),
-    /// The outcome of a job, and the topics that warn of a lost device if the job has looked.
+    /// The outcome of a job. A job that loads events also returns the topics that a lost device may be able to read.
     Job(TopicId, TopicInput, Option<BTreeSet<TopicId>>),
     Nothing,
 }
@@ -62,10 +64,11 @@ pub(super) struct Driver {
     to_driver: mpsc::Sender<Input>,
     received: mpsc::Receiver<Input>,
     tasks: JoinSet<Ended>,
-    /// The writes of records. A flush waits for them.
+    /// The running writes to the database. A flush waits for them.
     writes: JoinSet<()>,
     saved: BTreeMap<RelayUrl, Outcome>,
-    /// Whether outcomes wait for the end of the writes, so that the newest are stored last.
+    /// Whether the relays' latest outcomes still have to be stored. They wait for the running writes, so that an older
+    /// outcome cannot overwrite a newer one.
     has_unsaved_outcomes: bool,
     lost: BTreeSet<TopicId>,
     flushes: Vec<(Option<TopicId>, oneshot::Sender<()>)>,
@@ -142,7 +145,7 @@ impl Driver {
     fn on_request(&mut self, request: Request) {
         match request {
             Request::Choose(choices) => {
-                // A new topic loads everything, and needs no changes from before.
+                // Drain the pending changes first. A newly chosen topic loads everything, and needs none of them.
                 self.take_changes();
                 self.drive(Input::Chosen(choices));
             }
@@ -172,7 +175,9 @@ impl Driver {
         }
     }
 
-    /// A removal in one topic begins the warning in another, whose own log has not changed.
+    /// Stores which topics a lost device may be able to read, and reloads those for which this has changed.
+    ///
+    /// A removal in one topic can affect another topic, whose own log has not changed and so triggers no reload.
     fn set_lost(&mut self, lost: BTreeSet<TopicId>) {
         let changed = &self.lost ^ &lost;
         self.lost = lost;
@@ -250,7 +255,8 @@ impl Driver {
             }
             Effect::Send(id, message) => {
                 let sender = self.connections.get(&id).map(|(sender, _)| sender);
-                // A closed one has reported its failure already.
+                // A relay whose queue is full counts as failed. A closed queue needs nothing: its task has reported the
+                // failure.
                 if let Some(Err(mpsc::error::TrySendError::Full(_))) =
                     sender.map(|it| it.try_send(message))
                 {
@@ -294,7 +300,7 @@ impl Driver {
                 });
             }
             Effect::StatusChanged => {
-                // Screens read their topics again at this one. Released clients know no other.
+                // `Changed::Names` makes screens read their topics again. Released clients know no event for mailboxes.
                 jobs.engine.broadcast(NodeEvent::changed(Changed::Names));
                 self.has_news.notify_one();
                 self.save_outcomes();
@@ -331,7 +337,7 @@ async fn converse(
         }
     };
     let Err::<std::convert::Infallible, RelayError>(error) = talking.await;
-    // Through the channel, so that it comes after the last message.
+    // Report the failure through the channel, not as the task's result, so that it arrives after the last message.
     report(Input::Failed(id, error)).await;
     Ended::Nothing
 }

@@ -1,6 +1,10 @@
-//! What the mailboxes ask of the store, the topics and the records.
+//! The work that the mailbox's state machine needs done in the store, the topics and the profile's records.
 //!
-//! Must never read the members before the events: see [`Snapshot`].
+//! The `driver` runs each job as a task: open the parcels that were fetched from a relay, store their membership
+//! statements and events, or load this device's own events for sending.
+//!
+//! A load must never read the members before the events. Otherwise a post that was written after a removal could be
+//! sealed for the removed member. See [`Snapshot`].
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -39,13 +43,13 @@ pub(super) struct Jobs {
 }
 
 impl Jobs {
-    /// This device's key in a topic's mailbox.
+    /// The key with which this device signs and opens the parcels of a topic. It is derived from the device key.
     pub(super) fn address_key(&self, group: GroupId) -> Option<Arc<dyn Identity>> {
         let device = &self.ports.device;
         device.tweaked(&Tweak::for_address(group, DeviceId(device.author().0)))
     }
 
-    /// Returns the outcome, and after a load the topics that warn of a lost device.
+    /// Runs a job and returns its outcome. A load also returns the topics that a lost device may be able to read.
     pub(super) async fn run(
         &self,
         group: GroupId,
@@ -78,13 +82,16 @@ impl Jobs {
                 Some(key) => open_parcel(key.as_ref(), parcel).await,
                 None => None,
             });
-            // Each takes up to a few milliseconds.
+            // Opening a parcel takes up to a few milliseconds, so let other tasks run in between.
             tokio::task::yield_now().await;
         }
         TopicInput::Opened(opened)
     }
 
-    /// Takes the statements, and the notices of writers who remove each other: one of them may be the owner.
+    /// Merges the membership statements of fetched parcels into the topic's log.
+    ///
+    /// Two writers may remove each other, as a thief and his victim do. Their other events are then not taken, except a
+    /// notice that the topic was recreated, because one of the two may be the owner.
     async fn merge(
         &self,
         id: TopicId,
@@ -103,6 +110,7 @@ impl Jobs {
         Ok(())
     }
 
+    /// Stores the secrets, events and receipts of fetched parcels. The outcome names the events that were refused.
     async fn take(&self, id: TopicId, mail: Mail) -> Result<TopicInput, Failure> {
         let topic = self.engine.topic(&id).ok_or_else(Failure::closed)?;
         if !mail.secrets.is_empty() {
@@ -125,6 +133,7 @@ impl Jobs {
         Ok(TopicInput::Taken(BTreeSet::from_iter(refused)))
     }
 
+    /// Loads what the topic's parcels should hold, and for whom they are sealed. `held` are the events in them now.
     async fn load(
         &self,
         topic: TopicId,
@@ -191,7 +200,9 @@ impl Jobs {
         Ok((snapshot, lost))
     }
 
-    /// Those of the own events that every member of their time has confirmed. The other person of a talk always counts.
+    /// Returns those of this device's events that all who were members when they were written have confirmed receiving.
+    ///
+    /// In a direct message, the other person must confirm even what was written before they joined.
     async fn find_confirmed(
         &self,
         topic: TopicId,
@@ -223,7 +234,7 @@ impl Jobs {
         Ok(confirmed.map(SignedEvent::id).collect())
     }
 
-    /// A failure is only logged: the next load or read tries again.
+    /// Changes the stored warnings of a topic. A failure is only logged, because the next load or read tries again.
     pub(super) async fn update_warnings(&self, topic: TopicId, change: impl FnOnce(&mut Warnings)) {
         match Warnings::update(self.ports.book.as_ref(), &self.engine, topic, change).await {
             Ok(true) => self.engine.broadcast(NodeEvent::changed(Changed::Names)),
@@ -232,7 +243,7 @@ impl Jobs {
         }
     }
 
-    /// Those of the events that are stored and no longer live.
+    /// Returns those of the events that are stored but no longer live, such as deleted or expired ones.
     async fn find_ended(
         &self,
         topic: TopicId,
@@ -248,7 +259,9 @@ impl Jobs {
         Ok(ids)
     }
 
-    /// The small copies whose posts have ended. A deletion by an earlier release does not name them.
+    /// Returns the small copies of pictures whose posts have been deleted or have expired.
+    ///
+    /// A deletion by an earlier release names only the post, so its small copies would otherwise stay in the mailbox.
     async fn find_orphans(
         &self,
         topic: TopicId,
@@ -261,7 +274,9 @@ impl Jobs {
         Ok(orphans.map(SmallCopy::id).collect())
     }
 
-    /// Makes screens read the delivery of these events again, and that of the first messages in them.
+    /// Makes screens refresh the delivery icon (the *dot*) of these events, whose state in the mailbox has changed.
+    ///
+    /// An event may be a request for a direct message. Then the first messages that it carries are refreshed too.
     pub(super) async fn announce_dots(self, id: TopicId, events: Vec<EventId>) {
         let announcing = async {
             for (talk, posts) in self.talks.list_posts_sent_in(&events).await? {
@@ -289,6 +304,7 @@ impl Jobs {
         Ok(())
     }
 
+    /// Updates the user's choices after this device has finished clearing its parcels of a topic from a relay.
     pub(super) async fn forget_cleared(self, topic: TopicId, relay: RelayUrl) {
         let book = &self.ports.book;
         let forgetting = async {
@@ -314,7 +330,7 @@ impl Jobs {
         }
     }
 
-    /// Stores what the relays last did, and forgets those that no topic uses.
+    /// Stores the latest successes and failures of each relay, and forgets the relays that no topic uses.
     pub(super) async fn save_outcomes(self, outcomes: BTreeMap<RelayUrl, Outcome>) {
         let book = &self.ports.book;
         let saving = async {

@@ -1,6 +1,11 @@
-//! Tells the talks that have not opened through which shared topics they may do so without a meeting.
+//! Opens new direct messages through the mailbox, so that their two people need not be online at the same time.
 //!
-//! Opening ends the first messages. So it must never happen unless the other person uses a relay of the talk.
+//! A direct message (a *talk*) begins as a request in a topic that both people share, and that request carries the
+//! first messages. This file finds the shared topics whose mailbox the other person reads, and `talks` takes the next
+//! step through them.
+//!
+//! Once the direct message is open, messages no longer travel with the request. So it must never be opened this way
+//! unless the other person uses one of its relays, or later messages would not reach them.
 
 use std::{collections::BTreeSet, sync::Arc, time::Duration};
 
@@ -13,10 +18,12 @@ use crate::{
     use_cases::mailbox_record::{CHOICES, Choices},
 };
 
-/// Most time between two passes while a talk has not opened. No event tells that a hold has ended.
+/// The longest time between two passes while a direct message waits to open.
+///
+/// Polling is needed, because no event says when a mailbox stops holding posts back for a lost device.
 const RECHECK: Duration = Duration::from_secs(60);
 
-/// What a pass has found.
+/// The result of one pass through the direct messages that wait to open.
 #[derive(Default)]
 pub(super) struct Pass {
     /// Whether it has sent or taken anything.
@@ -25,7 +32,7 @@ pub(super) struct Pass {
 }
 
 impl Mailboxes {
-    /// Opens talks whenever they can, until the future is dropped.
+    /// Opens direct messages whenever that becomes possible, until the future is dropped.
     pub(super) async fn follow_openings(self, changed: Arc<Notify>) {
         self.engine.notify_on_log_change(&changed);
         loop {
@@ -38,7 +45,7 @@ impl Mailboxes {
         }
     }
 
-    /// Takes the next step of each talk that has one.
+    /// Takes the next step for each direct message that waits to open and can go on.
     pub(super) async fn open_talks(&self) -> Pass {
         let mut pass = Pass::default();
         let passing = async {
@@ -62,7 +69,7 @@ impl Mailboxes {
         pass
     }
 
-    /// The topics in which one of these relays has the head of a person.
+    /// Lists the topics whose mailbox `person` is seen to use at one of these relays.
     async fn list_ways(
         &self,
         choices: &Choices,

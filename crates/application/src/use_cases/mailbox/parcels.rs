@@ -1,4 +1,7 @@
-//! Seals and opens parcels with the key of an address.
+//! Seals and opens *parcels*, the encrypted Nostr events in which a device leaves its posts at a relay.
+//!
+//! The contents are encrypted under a new random key. That key is sealed once for each device that may read them, in a
+//! *slot*. Writers and readers use their *address*, a key derived from the device key for this one topic.
 
 use kukuri_domain::{
     SignedEvent,

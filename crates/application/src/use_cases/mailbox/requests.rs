@@ -1,4 +1,7 @@
-//! The requests that show a mailbox, add, replace or drop its relays, and answer a proposal.
+//! The requests with which front ends show a topic's mailbox and add, replace or drop its Nostr relays.
+//!
+//! Each device has its own list of relays. Adding relays also writes a *proposal*, an entry of the topic, which the
+//! other members accept or decline here. A new relay must first pass the test in `trial`.
 
 mod changing;
 
@@ -57,7 +60,10 @@ impl Running {
         Ok(self.mailboxes()?.services.suggested.clone())
     }
 
-    /// Adds typed relays, which must all pass the trial. Without any, it takes the first suggested ones that do.
+    /// Adds the relays that the user typed, which must all pass the trial.
+    ///
+    /// If none were typed and the topic has none, it adds the first suggested relays that pass. A direct message first
+    /// inherits the relays of shared topics again.
     pub(crate) async fn add_relays(
         &self,
         topic: &TopicRef,
@@ -172,7 +178,9 @@ impl Running {
         self.announce_mailbox(id).await
     }
 
-    /// Accepts or declines the relays of the proposal. `seen` are those that the user was shown, or else empty.
+    /// Accepts or declines the relays that a member has proposed.
+    ///
+    /// `seen` are the relays that the user was shown, or empty. The request fails if the proposal no longer has them.
     pub(crate) async fn answer_proposal(
         &self,
         topic: &TopicRef,
@@ -196,7 +204,8 @@ impl Running {
             .into());
         }
         let answer = |choices: &mut Choices| {
-            // The question names only the open ones. Without any, the user takes back an earlier no.
+            // The answer applies to the relays that the user saw, or else to the unanswered ones. If all were answered
+            // before, it applies to the whole proposal, so that the user can take back an earlier refusal.
             let open = proposal
                 .relays
                 .iter()
@@ -268,7 +277,8 @@ impl Running {
         self.stored.load_mailbox(id).await
     }
 
-    /// Waits for the small copies that are being made, and then for the parcels of a topic or of all.
+    /// Waits for the small copies of pictures that are being made, and then until the parcels of a topic, or of all
+    /// topics, are sent.
     pub(crate) async fn flush_parcels(&self, topic: Option<TopicId>, patience: Duration) {
         if let Some(mailboxes) = &self.stored.mailboxes {
             let began = tokio::time::Instant::now();
@@ -280,7 +290,7 @@ impl Running {
         }
     }
 
-    /// Proposes relays that were just added, and as many of the others as fit.
+    /// Proposes to the other members the relays that were just added, followed by as many other used ones as fit.
     async fn propose_first(
         &self,
         by: Option<&BrowserId>,
@@ -324,7 +334,7 @@ impl Running {
 }
 
 impl Stored {
-    /// Refuses a topic that can have no mailbox. Returns whether it is a talk.
+    /// Refuses a topic that can have no mailbox. Returns whether the topic is a direct message.
     async fn check_mailbox_topic(
         &self,
         id: TopicId,
@@ -374,7 +384,9 @@ async fn try_relays(
         .collect())
 }
 
-/// The first `count` suggested relays that pass the trial, and that `is_wanted`. It contacts no more than it has to.
+/// Returns the first `count` suggested relays that satisfy `is_wanted`, fit the limits and pass the trial.
+///
+/// It contacts no more relays than it has to, and adds those that fail to `unfit`.
 async fn find_fit_relays(
     mailboxes: &Mailboxes,
     choices: Choices,

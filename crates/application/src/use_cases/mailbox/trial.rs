@@ -1,4 +1,7 @@
-//! Runs the trial of a relay, before any real parcel goes there. `protocol::mailbox::Trial` judges the answers.
+//! Tests whether a Nostr relay can serve as a mailbox, before any real message goes there.
+//!
+//! A throw-away key writes a *parcel* (the sealed event that holds messages) of the largest size and overwrites it. A
+//! second connection must then get back only the newer one. `protocol::mailbox::Trial` judges the relay's answers.
 
 use std::time::Duration;
 
@@ -17,7 +20,7 @@ use crate::{Failure, ports::RelayError};
 const PAUSE: Duration = Duration::from_secs(2);
 
 impl Mailboxes {
-    /// Returns why a relay is unfit. After an outage or a request to slow down, it tries once more.
+    /// Returns why a relay is unfit, or `None` if it passes. After an outage or a rate limit, it tries once more.
     pub(super) async fn try_relay(&self, url: &RelayUrl) -> Result<Option<RelayError>, Failure> {
         let first = self.run_trial(url, &self.seal_trial().await?).await.err();
         if !first

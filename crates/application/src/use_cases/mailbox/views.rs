@@ -1,4 +1,7 @@
-//! The view of a topic's mailbox: its relays, what they have, and the proposal.
+//! Builds what front ends show of a topic's mailbox.
+//!
+//! That is the state of each Nostr relay, the warnings about messages that may not arrive, and the relays that another
+//! member has proposed. Without a running node, it shows what was last stored.
 
 use kukuri_domain::{TopicId, topic::Visibility};
 use kukuri_protocol::mailbox::Status;
@@ -120,7 +123,7 @@ impl Stored {
         })
     }
 
-    /// A view with only the open or the declined proposal.
+    /// Builds a view that has only a member's proposal of relays, if the user has not answered it or has declined it.
     async fn show_proposal(
         &self,
         choices: &Choices,
@@ -136,7 +139,7 @@ impl Stored {
             .iter()
             .any(|relay| !choices.has_answered(topic, relay));
         let is_declined = relays.iter().all(|relay| !used.contains(relay));
-        // Last, because it reads the log.
+        // Whether the proposal's author is still a member is checked last, because that reads the membership log.
         if !(is_open || is_declined) || self.find_members_proposal(topic).await?.is_none() {
             return Ok(view);
         }

@@ -1,6 +1,8 @@
-//! Until when this device has a topic's messages, and which warnings of its mailbox the user has dismissed.
+//! Tracks whether this device may have missed messages in a topic's mailbox, and which warnings the user has dismissed.
 //!
-//! A parcel lives three weeks at least. Whoever stays away longer may have missed some.
+//! Messages are sure to stay at a relay for only three weeks. A device that has neither read the mailbox nor synced
+//! with a member for longer may have missed some, and that period is its *gap*. A second warning counts the user's own
+//! unconfirmed messages that are *left out* of the mailbox, because they are too old or do not fit.
 
 use std::collections::BTreeMap;
 
@@ -14,25 +16,25 @@ use crate::{
     views::MailboxGap,
 };
 
-/// Expendable: it is only shown.
+/// A damaged record may be dropped, because it is only shown to the user.
 const WARNINGS: RecordKey<BTreeMap<TopicId, Warnings>> =
     record_key("mailbox/warnings").expendable();
 
-/// The precision of the stored time, in milliseconds. It saves a write at each comparison.
+/// The precision of `current_at`, in milliseconds. A finer one would cost a database write at each sync.
 const STEP_MS: u64 = 60 * 60_000;
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Warnings {
     /// When the topic was last read in its mailbox, or in sync with a member.
     current_at: Option<UnixMs>,
-    /// What was missed before that.
+    /// An earlier period from which messages may be missing.
     gap: Option<MailboxGap>,
-    /// The user knows of the own messages up to this time that are left out.
+    /// The user has dismissed the warning about left-out messages that were written up to this time.
     dismissed_until: UnixMs,
 }
 
 impl Warnings {
-    /// The stored ones, with what a running topic knows.
+    /// Loads a topic's warnings. If the topic runs, its last sync with a member is taken into account.
     pub(super) async fn load(
         book: &dyn TopicBook,
         engine: Option<&Engine>,
@@ -50,7 +52,7 @@ impl Warnings {
         Ok(this)
     }
 
-    /// Stores what the running topic knows, and a `change`. Returns whether the stored gap is another now.
+    /// Stores the running topic's last sync with a member, and applies `change`. Returns whether the gap has changed.
     pub(super) async fn update(
         book: &dyn TopicBook,
         engine: &Engine,
@@ -75,7 +77,7 @@ impl Warnings {
             .map(drop)
     }
 
-    /// What may be missing, also if the mailbox is read now.
+    /// The period from which messages may be missing, even if the mailbox is read now.
     pub(super) fn gap(&self, now: UnixMs) -> Option<MailboxGap> {
         let to = UnixMs(now.0.saturating_sub(PARCEL_LIFE_MS_LEAST));
         let from = self
@@ -88,7 +90,7 @@ impl Warnings {
         new.or(self.gap)
     }
 
-    /// How many of these messages the user does not know of.
+    /// Counts the left-out messages, given by their times, whose warning the user has not dismissed.
     pub(super) fn count_left_out(&self, written_at: &[UnixMs]) -> usize {
         written_at
             .iter()
@@ -96,14 +98,14 @@ impl Warnings {
             .count()
     }
 
-    /// A mailbox that was never read counts from its first use.
+    /// Starts the clock for a mailbox that was never read, so that a gap is counted from its first use.
     pub(super) fn begin(&mut self, now: UnixMs) {
         self.current_at.get_or_insert(now);
     }
 
     pub(super) fn record_read(&mut self, now: UnixMs) {
         self.gap = self.gap(now);
-        // A time that lies ahead came from a wrong clock.
+        // A stored time in the future came from a wrong clock, so drop it.
         self.current_at.take_if(|at| *at > now);
         self.advance(now);
     }

@@ -1,7 +1,8 @@
-//! What one browser has changed of one topic's mailbox, and the way back.
+//! Records what one signed-in browser has changed in one topic's mailbox, so that the user can revert it.
 //!
-//! Each value is kept as it was before the browser's first change, and as its last one left it. A change counts
-//! only while the value is still that. Must never revert a value that somebody else has changed since.
+//! Whoever holds a lost phone could add a relay of their own, or switch a mailbox off. So each changed value is kept
+//! twice: as it was before the browser's first change, and as its last change left it. A change counts only while the
+//! value is still the latter. Must never revert a value that somebody else has changed since.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -16,10 +17,10 @@ use crate::{catalogue::problems::MailboxProblem, views::MailboxChangeView};
 pub struct MailboxChanges {
     group: [u8; 32],
     relays: BTreeMap<RelayUrl, Change<Answer>>,
-    /// The topics from which a talk had inherited each of these relays.
+    /// For a direct message, the shared topics from which it had inherited each of these relays.
     sources: BTreeMap<RelayUrl, BTreeSet<TopicId>>,
     is_off: Option<Change<bool>>,
-    /// Without relays, there is no proposal.
+    /// The change of the relays that are proposed to other members. An empty list means no proposal.
     proposal: Option<Change<Vec<RelayUrl>>>,
 }
 
@@ -33,14 +34,15 @@ struct Change<T> {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 enum Answer {
-    /// None yet. A talk may inherit the relay.
+    /// The user has not answered yet. A direct message may inherit the relay.
     Open,
     Chosen,
     Declined,
 }
 
 impl<T: PartialEq> Change<T> {
-    /// Joins a step to the earlier change, if it goes on from there. Returns `None` if it leads back to the start.
+    /// Merges a new change into the earlier one, if it starts where that ended. Returns `None` if the value is back at
+    /// its start.
     fn join(earlier: Option<Self>, step: Self) -> Option<Self> {
         let earlier = earlier.filter(|earlier| earlier.to == step.from);
         let from = earlier.map_or(step.from, |earlier| earlier.from);
@@ -115,7 +117,7 @@ impl MailboxChanges {
         }
     }
 
-    /// Forgets the values that the user has changed in a later step.
+    /// Forgets the values that the user has since changed outside a browser, so that they are not reverted.
     pub(crate) fn yield_to(&mut self, step: &Self) {
         self.relays
             .retain(|relay, _| !step.relays.contains_key(relay));
@@ -125,8 +127,9 @@ impl MailboxChanges {
         self.proposal.take_if(|_| step.proposal.is_some());
     }
 
-    /// The changes that still count; `None` without any. `proposed` is the user's own proposal, and `None` if
-    /// the present one is another member's.
+    /// Describes the changes that are still in effect, or returns `None` if there are none.
+    ///
+    /// `proposed` is the user's own proposal of relays, and `None` if the present one is another member's.
     pub(crate) fn to_view(
         &self,
         topic: TopicName,
@@ -165,10 +168,7 @@ impl MailboxChanges {
         })
     }
 
-    /// Gives each value that still counts its earlier state. The talks follow.
-    ///
-    /// # Errors
-    /// If the earlier relays have no room beside those that were added since; then nothing has changed.
+    /// Restores each value that is still as the browser left it. Direct messages that inherit from the topic follow.
     pub(crate) fn revert(&self, choices: &mut Choices) -> Result<(), MailboxProblem> {
         let group = self.group();
         let was_off = self.find_earlier_switch(choices);
@@ -186,7 +186,8 @@ impl MailboxChanges {
                 continue;
             }
             choice.declined.remove(relay);
-            // A topic that was left passes nothing on again. The others do, if they still use the relay.
+            // Restore by hand what a direct message had inherited from topics that were left since. The other topics
+            // pass the relay on again by themselves, if they still use it.
             let sources = self.sources.get(relay).into_iter().flatten();
             for left in sources.filter(|source| choices.get(**source).is_none()) {
                 choice.clearing.remove(relay);
@@ -219,6 +220,7 @@ impl MailboxChanges {
         (change.to == choices.is_off(self.topic())).then_some(change.from)
     }
 
+    /// Lists the relays whose answer is still the one that the browser gave.
     fn list_lasting(&self, choices: &Choices) -> Vec<(&RelayUrl, &Change<Answer>)> {
         let all = self.relays.iter();
         all.filter(|(relay, change)| change.to == choices.answer_to(self.topic(), relay))
@@ -227,7 +229,9 @@ impl MailboxChanges {
 }
 
 impl Choices {
-    /// A relay of a topic that was left counts as chosen while a talk has it from there.
+    /// The user's answer to a relay of a topic.
+    ///
+    /// After the topic was left, the relay still counts as chosen while a direct message has inherited it from there.
     fn answer_to(&self, topic: TopicId, relay: &RelayUrl) -> Answer {
         let mut sources = self.all().filter_map(|talk| talk.inherited.get(relay));
         match self.get(topic) {

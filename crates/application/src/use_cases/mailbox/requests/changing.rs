@@ -1,6 +1,7 @@
-//! Changes the user's choices and proposals, and reverts what a browser has changed.
+//! Stores changes to a topic's mailbox: the relays that this device uses, and those that it proposes to others.
 //!
-//! Every request that changes a mailbox writes through here, so no change of a browser goes unrecorded.
+//! A signed-in browser can make such changes too, and the user can revert all that one browser did, for example after
+//! losing a phone. So every request that changes a mailbox writes through here, where a browser's change is recorded.
 
 use kukuri_domain::{
     TopicRef,
@@ -22,8 +23,9 @@ use crate::{
 };
 
 impl Running {
-    /// Reverts what a browser has changed of a topic's mailbox, and returns that. It tries no relay: the user has
-    /// chosen these before.
+    /// Reverts what a browser has changed in a topic's mailbox, and returns those changes.
+    ///
+    /// The relays that come back are not tested again, because the user had chosen them before.
     pub(crate) async fn revert_mailbox(
         &self,
         topic: &TopicRef,
@@ -69,7 +71,7 @@ impl Running {
         mailboxes.review().await
     }
 
-    /// Writes the proposal unless it is that already. Without relays, deletes it.
+    /// Writes the entry that proposes `relays` to the other members, if it differs. An empty list deletes the entry.
     pub(super) async fn propose(
         &self,
         by: Option<&BrowserId>,
@@ -92,8 +94,10 @@ impl Running {
         self.make_step(by, step, commit).await
     }
 
-    /// Takes the relays that this device does not use out of the user's own proposal. If the `reverted` changes
-    /// have written that, it starts from the one before.
+    /// Takes the relays that this device does not use out of the user's own proposal.
+    ///
+    /// If the present proposal was written by the browser whose changes are being `reverted`, it starts from the
+    /// proposal that the browser replaced.
     pub(super) async fn trim_proposal(
         &self,
         by: Option<&BrowserId>,
@@ -120,7 +124,10 @@ impl Running {
         self.propose(by, topic, relays).await
     }
 
-    /// Commits a step. That of a browser is recorded first, and any other one overrules what browsers did.
+    /// Commits one change, and keeps the record of what browsers have changed up to date.
+    ///
+    /// A browser's change is recorded before the commit, so that it can always be reverted. Any other change takes the
+    /// values that it touches out of the browsers' records.
     async fn make_step(
         &self,
         by: Option<&BrowserId>,
@@ -138,7 +145,8 @@ impl Running {
         if let Some(browsers) = &self.stored.browsers
             && let Err(failure) = browsers.yield_to_mailbox_step(&step).await
         {
-            // The step is made, and a value that differs from the browser's does not count anyway.
+            // The change is committed, so do not fail. A stale record is harmless: a value is reverted only while it is
+            // still what the browser set.
             tracing::warn!(why = %failure.in_one_line(), "failed to update what browsers have changed");
         }
         Ok(())
