@@ -1,4 +1,7 @@
 //! Founds a community, and chooses the founder whom the user follows in a topic.
+//!
+//! A community is a public topic whose readers follow the moderation of one person, the founder. To found one, the user
+//! follows themselves, writes the topic's page, approves the first people, and may post a link for the others.
 
 use kukuri_domain::{AuthorId, TopicKeys, TopicRef, topic::TopicLink};
 
@@ -13,7 +16,7 @@ use crate::{
 };
 
 impl Local {
-    /// Founds a community. The post comes last, so that repeating this after a failure posts only once.
+    /// Founds a community. The announcement is posted last, so that repeating this after a failure posts it only once.
     pub(crate) async fn found_community(
         &self,
         topic: &TopicRef,

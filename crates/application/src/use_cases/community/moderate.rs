@@ -1,7 +1,11 @@
-//! What a founder and the moderators do: write the page, and label people and posts.
+//! Moderation of a public topic: what its founder and the moderators, together called *hosts*, can do.
 //!
-//! Must never write a label that changes nothing, and never end a moderator's role in passing: that also
-//! voids the moderator's labels.
+//! The founder writes the *page*, with a description and pinned posts, and names moderators. Hosts write signed
+//! *labels* that approve (*welcome*) or hide a person or a post. The `Circle` is the state that follows from the
+//! labels.
+//!
+//! Must never write a label that changes nothing. Must never end a moderator's role as a side effect of another label,
+//! because that also voids all labels that the moderator wrote.
 
 use std::collections::BTreeSet;
 
@@ -25,8 +29,10 @@ use crate::{
     views::{DismissalView, RoleChange, SentView},
 };
 
-/// The date of the labels and the page at a founding. A founder who was restored from an older backup founds again
-/// without knowing those that exist, and each of them must win.
+/// The date, in 1970, of the labels and the page that are written at a founding.
+///
+/// A founder who was restored from an older backup may found the community again without knowing the labels and the
+/// page that exist. The newest one counts, so with this date the existing ones win.
 const LONG_AGO: UnixMs = UnixMs(1_000);
 
 impl Running {
@@ -50,7 +56,10 @@ impl Running {
         Ok(())
     }
 
-    /// Writes a new founder's first page. With `inherits`, it repeats what the earlier circle has pinned and hidden.
+    /// Writes a new founder's first page.
+    ///
+    /// With `inherits`, it takes over the page and the hidden people and posts of the founder whom the user followed
+    /// before.
     pub(super) async fn begin_community(
         &self,
         topic: &TopicRef,
@@ -79,7 +88,7 @@ impl Running {
         Ok(())
     }
 
-    /// Pins a post on the founder's page, or unpins it. `None` if it was so already.
+    /// Pins a post on the founder's page, or unpins it. Returns `None` if nothing had to change.
     pub(crate) async fn pin_on_page(
         &self,
         topic: &TopicRef,
@@ -103,7 +112,8 @@ impl Running {
                 return Err(PostProblem::PostDeleted { id }.into());
             }
             shown.retain(|post| post.deleted_at.is_none() && !source.hides(post.event.id()));
-            // A pin that nobody sees could not be removed, and would take a place for ever.
+            // Drop the pins of posts that are no longer shown. Nobody could unpin them, and they would count against
+            // the limit for ever.
             page.pinned = shown.iter().map(|post| post.event.id()).collect();
             if !page.pinned.contains(&id) {
                 return Err(CommunityProblem::PinNotShown { id }.into());
@@ -154,6 +164,7 @@ impl Running {
         Ok(subjects.len())
     }
 
+    /// Approves the first members at a founding. People who already have a role keep it.
     pub(crate) async fn welcome_first(
         &self,
         topic: &TopicRef,
@@ -168,7 +179,10 @@ impl Running {
         Ok(())
     }
 
-    /// Sends the founder's link to people who were welcomed. Without it they cannot see the label.
+    /// Sends the founder's link to people who were approved.
+    ///
+    /// Labels are only in the founder's own copy of the topic, so people who do not follow the founder would never
+    /// learn of their approval.
     async fn send_link(&self, handle: &TopicHandle, community: &Community, people: &[Subject]) {
         let link = TopicLink {
             name: community.topic.name.clone(),
@@ -178,7 +192,7 @@ impl Running {
         let link = link.to_string();
         let until = UnixMs(self.stored.now().0 + INVITATION_MS);
         for person in people {
-            // The welcome counts all the same.
+            // A failure is only logged, because the approval counts without the link.
             if let Subject::Key(key) = person
                 && let Err(error) = handle.send_invite(*key, &link, until).await
             {
@@ -212,6 +226,7 @@ impl Running {
         write_labels(&handle, word, &[subject]).await
     }
 
+    /// Makes a moderator an ordinary member, which voids their labels. With `keeps_labels`, the founder repeats them.
     pub(crate) async fn dismiss_moderator(
         &self,
         topic: &TopicRef,
@@ -222,7 +237,7 @@ impl Running {
         let circle = &community.circle;
         let changed = depending_on(circle, &without_moderator(&community, person)?);
         if keeps_labels {
-            // These come first, so that nobody leaves the circle in between.
+            // Repeat the labels before the dismissal, so that nobody loses their approval in between.
             let (hidden, shown): (Vec<Subject>, Vec<Subject>) = changed
                 .into_iter()
                 .partition(|subject| circle.hidden_by(*subject).is_some());
@@ -289,7 +304,7 @@ impl Stored {
     }
 }
 
-/// The circle in which a moderator is a member.
+/// Returns the circle as it would be if this moderator were an ordinary member.
 fn without_moderator(community: &Community, person: AuthorId) -> Result<Circle, Failure> {
     let circle = &community.circle;
     let naming = circle.labels().find(|label| {

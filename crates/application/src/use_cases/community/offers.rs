@@ -1,6 +1,8 @@
-//! The founders whom somebody who joined a public topic by its name could follow.
+//! Lists the founders whom the user could follow in a public topic that they joined by its name alone.
 //!
-//! Must never rank them by anything that they could choose themselves.
+//! Following a founder means accepting their moderation. Candidates are those who have approved the user and sent a
+//! link (an *offer*), and those who have posted their own link in the topic. They are sorted by when this device first
+//! saw them. Must never rank them by anything that they could choose themselves, such as the date of a post.
 
 use std::collections::BTreeSet;
 
@@ -25,10 +27,10 @@ use crate::{
 /// The words with which every link begins.
 const LINK_WORDS: &str = "kukuri:topic";
 
-/// The newest posts with a link among which founders are looked for.
+/// The number of recent posts with a link that are searched for founders.
 const LINKS_MAX: u32 = 200;
 
-/// Most founders that a question lists. Each costs a pass through the topic.
+/// The most founders that are listed. Each costs a pass through the topic.
 const FOUNDERS_MAX: usize = 20;
 
 impl Stored {
@@ -67,7 +69,9 @@ impl Stored {
             .any(|one| one.refuses(person, &talks, self.now())))
     }
 
-    /// The welcomes in topics where the user follows nobody, without those of muted, declined and earlier founders.
+    /// Lists the approvals that founders have sent to the user, in topics where the user follows nobody.
+    ///
+    /// It skips founders who are muted, whose direct message the user declined, or whom the user followed before.
     pub(super) async fn list_offers(&self) -> Result<Vec<Welcome>, Failure> {
         let mut offers = Vec::new();
         for welcome in all_welcomes(self.store.as_ref()).await? {
@@ -83,7 +87,7 @@ impl Stored {
         Ok(offers)
     }
 
-    /// The authors of posts with their own link to this topic, that of the oldest post first.
+    /// Lists the people who have posted a link that names themselves as this topic's founder, oldest post first.
     async fn list_link_posters(&self, topic: TopicId) -> Result<Vec<AuthorId>, Failure> {
         let words = SearchQuery::parse(LINK_WORDS)?;
         let me = self.profile.author;

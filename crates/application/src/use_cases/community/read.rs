@@ -1,6 +1,8 @@
-//! What anybody can read about a public topic with a founder.
+//! Reads a community, which is a public topic that a founder moderates: its page, its people, and news for the inbox.
 //!
-//! Must never show a newcomer's words, except in the list that somebody has asked for.
+//! The *circle* consists of the *hosts* (the founder and the moderators) and the members whom they have approved.
+//! Anybody else who is not hidden is a *newcomer*. Must never show a newcomer's words, except in the lists of waiting
+//! people that the user has asked for.
 
 use std::{cmp::Reverse, collections::BTreeSet};
 
@@ -30,10 +32,10 @@ use crate::{
     },
 };
 
-/// Most people whom a founder is offered to welcome at once.
+/// The most people whom a new founder is offered to approve at once.
 const CANDIDATES_MAX: usize = 1_000;
 
-/// Most of them whom the founder looks at then. The others wait as newcomers.
+/// The most of those people who are shown with their latest post.
 const WRITERS_SHOWN_MAX: usize = 100;
 
 const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
@@ -96,7 +98,7 @@ impl Local {
         let community = stored.find_community(topic).await?;
         let former = stored.list_former_members(&community).await?;
         let mut waiting = stored.list_waiting(&community).await?;
-        // The sort is stable, so the newest come first among both.
+        // Put former members first. The sort is stable, so each group stays ordered by its newest post.
         waiting.sort_by_key(|writer| !former.contains(&writer.author));
         waiting.truncate(limit.min(PAGE_POSTS_MAX) as usize);
         let topics = community.topics_of_newcomers();
@@ -105,6 +107,9 @@ impl Local {
             .await
     }
 
+    /// Lists the people whom the user could approve when founding a community in this topic.
+    ///
+    /// These are the members under the founder whom the user followed before, or else everybody who has written here.
     pub(crate) async fn list_candidates(
         &self,
         topic: &TopicRef,
@@ -117,13 +122,13 @@ impl Local {
         let is_new = |key: &AuthorId| own.role(*key) == CircleRole::Newcomer;
         let earlier = stored.load_earlier_circle(&topic).await?;
         let mut people = earlier.as_ref().map(members).unwrap_or_default();
-        // A circle of one was never used, or has not arrived.
+        // A circle that has only its founder was never used, or its labels have not arrived yet.
         let is_earlier_circle = people.len() > 1;
         let mut writers = Vec::new();
         if !is_earlier_circle {
             writers = stored.store.writers(topic.id).await?;
             writers.retain(|writer| is_new(&writer.author));
-            // If they are too many, the newest are a flood.
+            // Put the earliest writers first. If the list has to be cut, the newest ones are the likeliest to be spam.
             writers.reverse();
             people = writers.iter().map(|writer| writer.author).collect();
         }
@@ -142,7 +147,7 @@ impl Local {
         })
     }
 
-    /// Each writer with their newest post, which lies in one of these topics.
+    /// Builds the view of each waiting writer with their newest post, which is looked up in `topics`.
     async fn build_waiting_views(
         &self,
         source: &Source,
@@ -191,7 +196,7 @@ impl Stored {
                 }
             };
             let mut at = label.order.at();
-            // An inherited label has no true date.
+            // A label that was taken over at a founding is dated in 1970. Show the time of its arrival instead.
             if at.0 < DAY_MS
                 && let Some(stored) = self
                     .store
@@ -282,7 +287,7 @@ impl Stored {
         Ok(news)
     }
 
-    /// The label that gave the reader their role, while it is recent.
+    /// Builds the inbox item that tells the reader of their role, while the label that gave it is recent.
     async fn find_role_news(
         &self,
         community: &Community,
@@ -295,7 +300,8 @@ impl Stored {
         let label = match role {
             CircleRole::Host => by_founder().find(|it| it.subject == Subject::Key(me)),
             CircleRole::Member | CircleRole::Hidden => circle.deciding(Subject::Key(me)),
-            // The founder has ended the role of the moderator who welcomed them.
+            // A member becomes a newcomer again when the founder dismisses the moderator who approved them. The
+            // founder's latest label stands for that dismissal.
             CircleRole::Newcomer => by_founder().max_by_key(|label| label.order),
         };
         let is_recent = |at: UnixMs| at.0.saturating_add(ROLE_NEWS_MS) > self.now().0;
@@ -316,7 +322,7 @@ impl Stored {
         }))
     }
 
-    /// A host's item about those who wait. Its id holds the day, so it is new once a day.
+    /// Builds the inbox item that tells a host of waiting newcomers. Its id holds the day, so it is new once a day.
     async fn find_newcomer_news(
         &self,
         community: &Community,
@@ -332,7 +338,7 @@ impl Stored {
         }))
     }
 
-    /// The other newcomers with posts, the newest first.
+    /// Lists the newcomers who have posted, except the user, with the newest post first.
     async fn list_waiting(&self, community: &Community) -> Result<Vec<Writer>, Failure> {
         let mut writers = Vec::new();
         let mut seen = BTreeSet::from([self.profile.author]);
@@ -359,7 +365,10 @@ impl Stored {
         Ok(former)
     }
 
-    /// The people whose posts have left the circle topic with them.
+    /// Lists the people who have lost their approval.
+    ///
+    /// When that happens, the engine moves their posts from the circle's topic to a separate one (`aside`), so they are
+    /// the writers there.
     async fn list_moved_aside(&self, circle: &Circle) -> Result<BTreeSet<AuthorId>, Failure> {
         let writers = self.store.writers(circle.id().aside()).await?;
         Ok(writers.iter().map(|writer| writer.author).collect())
