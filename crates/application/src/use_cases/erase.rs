@@ -1,7 +1,8 @@
-//! Erasing a profile from this device.
+//! Erases a whole profile from this device: its keys, its database and its files.
 //!
-//! Owns the order: first the secrets, then the files, so that a repeated call finishes an interrupted
-//! one. Must never write a statement: to the others, the device merely stays offline.
+//! Front ends first call `preview` to show what would be lost, and then `erase` while no node runs. The secrets go
+//! before the files, so that a repeated call finishes an interrupted one. Must never write to a membership log: to
+//! other devices, this one merely stays offline.
 
 use kukuri_domain::{AuthorId, TopicName};
 use serde::{Deserialize, Serialize};
@@ -15,7 +16,7 @@ use crate::{
     views::FileTotal,
 };
 
-/// What goes with a profile.
+/// What would be lost by erasing a profile.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct ErasePreview {
@@ -55,7 +56,7 @@ pub async fn preview(profile: &dyn ProfileFiles) -> Result<ErasePreview, Failure
     })
 }
 
-/// A damaged database must not keep anybody from erasing.
+/// Turns a failure to read into `None`, because a damaged database must not keep anybody from erasing.
 fn if_readable<T>(read: Result<T, Failure>) -> Option<T> {
     let log = |failure: &Failure| {
         tracing::info!(why = %failure.in_one_line(), "failed to see what goes with the profile");
@@ -73,7 +74,8 @@ pub async fn erase(profile: &dyn ProfileFiles) -> Result<ErasedView, Failure> {
     if let Some(keyring) = profile.keyring()? {
         remove_secrets(keyring.as_ref()).await?;
     }
-    // Most profiles that keep their secrets in a file have no working keyring.
+    // A profile that keeps its secrets in a file may still have a copy in the keyring. Only log a failure, because most
+    // such profiles have no working keyring.
     if let Some(former) = profile.former_keyring()
         && let Err(failure) = remove_secrets(former.as_ref()).await
     {
@@ -96,8 +98,9 @@ pub async fn check_exists(profile: &dyn ProfileFiles) -> Result<(), Failure> {
     Err(BackupProblem::NothingToErase { profile, folder }.into())
 }
 
-/// The latest names of the topics whose owner keys are here. Nobody needs that of a talk, or of the
-/// devices' topic.
+/// Lists the latest names of the topics whose owner keys are in this profile.
+///
+/// Direct messages and the topic that syncs the user's devices are skipped, because nobody needs their owner keys.
 async fn owner_keys(profile: &dyn ProfileFiles) -> Result<Vec<TopicName>, Failure> {
     let book = profile.read_book(None).await?;
     let names = book.private_names().await?;

@@ -1,7 +1,21 @@
-//! Erases deleted and expired messages from this device, with their files, and replaced drafts (ADR 0100).
+//! Erases deleted and expired messages from this device's disk, with their files, and replaced drafts (ADR 0100).
 //!
-//! The store knows what has ended. This adds what only a node knows: whose deletions a thief may have written, and whether
-//! a second clock agrees. Must never erase before it has looked for thieves.
+//! **Erasing cannot be undone, so it waits until neither a wrong clock nor a thief can be the cause.**
+//!
+//! A message is hidden as soon as it is deleted or expires. This task of a running node then erases it, in a round once
+//! a minute:
+//!
+//! 1. It asks whether a second clock, such as a member's or a relay's, agrees with this device's
+//!    (`engine::second_clock`). Without one, expired messages stay hidden but are not erased.
+//! 2. It counts the user's expired posts that others have not confirmed, while they still exist (`unconfirmed`).
+//! 3. It asks whose deletions a thief may have written (`recovery::deletions`), and takes those out of the store's
+//!    queue. They then only hide their messages.
+//! 4. The store erases what is due (`EventStore::erase_ended`). The originals of erased notes are deleted too
+//!    (`talks`), and the mailboxes are told to drop the erased events.
+//! 5. The files that only the erased messages used are removed (`files`).
+//! 6. The user's edits of deleted posts are deleted, and once an hour replaced drafts are erased (`preferences`).
+//!
+//! To erase a whole profile, see `erase`.
 
 use std::{collections::BTreeSet, sync::Arc, time::Duration};
 
@@ -29,7 +43,9 @@ const PERIOD: Duration = Duration::from_secs(60);
 /// The time between two searches for replaced entries.
 const ENTRIES_PERIOD: Duration = Duration::from_secs(60 * 60);
 
-/// After this long a round ends, and the next one looks for thieves again. Well below the least time in the store's queue.
+/// The longest duration of a round. The next round then checks for thieves again.
+///
+/// This is well below the minute that a deletion waits in the store's queue, so none is erased unchecked.
 const ROUND_MAX: Duration = Duration::from_secs(5);
 
 pub(crate) struct Eraser {
@@ -47,7 +63,7 @@ enum Round {
     Done,
     /// More is due.
     Unfinished,
-    /// Not all private topics run yet, and any of them may tell of a theft.
+    /// Nothing was erased, because not all private topics run yet, and the log of any of them may show a theft.
     TooEarly,
 }
 
@@ -85,7 +101,7 @@ impl Eraser {
     async fn erase_messages(&self) -> Result<Round, Failure> {
         let agreed_now = self.agreed_now();
         if let Some(now) = agreed_now {
-            // A count that cannot be stored must not keep posts on the disk.
+            // Only log a failure: a count that cannot be stored must not keep posts on the disk.
             log_failure(Box::pin(self.unconfirmed.count_until(now)).await);
         }
         let began = Instant::now();
@@ -105,7 +121,7 @@ impl Eraser {
             }
             named.extend(erased.files);
             Box::pin(self.talks.delete_originals(erased.deleted_posts)).await?;
-            // A parcel may still hold an event that has expired.
+            // Tell the mailboxes, because their parcels at the relays may still hold an event that was erased.
             self.engine
                 .changes()
                 .add(|changes| changes.events.extend(erased.topics));
@@ -119,7 +135,9 @@ impl Eraser {
         Ok(round)
     }
 
-    /// Deletes the user's edits that the deletion of their post did not name, because they had not reached that device.
+    /// Deletes the user's edits of posts that are deleted.
+    ///
+    /// A deletion names the edits of its post, but misses those that had not reached the device which wrote it.
     async fn delete_stray_edits(&self) -> Result<(), Failure> {
         let me = self.ports.identity.author();
         for topic in self.engine.topics() {
@@ -134,7 +152,10 @@ impl Eraser {
         Ok(())
     }
 
-    /// Erases the shared drafts that have left the sync set, and the replaced local entries that a crash has left.
+    /// Erases old copies of message text that are stored as entries.
+    ///
+    /// These are replaced local records that a crash has left behind, and replaced drafts that the user's devices no
+    /// longer sync.
     async fn erase_entries(&self) -> Result<(), Failure> {
         for prefix in MESSAGE_PREFIXES {
             self.engine.local().erase_replaced(prefix).await?;
@@ -144,6 +165,7 @@ impl Eraser {
         preferences.erase_replaced_drafts(until).await
     }
 
+    /// The present time, if a second clock confirms it.
     fn agreed_now(&self) -> Option<UnixMs> {
         let clock = self.ports.clock.as_ref();
         if !Safeguard::RequireSecondClock.is_on() {
@@ -164,7 +186,7 @@ fn may_leave_stray_edits(event: &TopicEvent) -> bool {
     )
 }
 
-/// A later round tries again.
+/// Logs a failure and goes on, because a later round tries again.
 fn log_failure<T>(outcome: Result<T, Failure>) -> Option<T> {
     let log = |failure: &Failure| tracing::info!(why = %failure.in_one_line(), "failed to erase what has ended");
     outcome.inspect_err(log).ok()

@@ -1,7 +1,10 @@
-//! Which files are the user's, and which would be lost with a device or a topic.
+//! Works out which files are the user's, and of which files a device or a topic has the last copy.
 //!
-//! Knows only what the records say. A node learns the holders of its user's files reliably, and those of
-//! other files by chance, so a front end must never present these counts as certain.
+//! Front ends show these counts before the user erases a topic or a profile, or removes a device. Backups use the list
+//! of the user's files.
+//!
+//! It knows only what the file records say. A node learns reliably which devices hold its user's files, but only by
+//! chance which hold other files. So a front end must never present these counts as certain.
 
 mod requests;
 
@@ -14,11 +17,10 @@ use crate::{
     views::FileTotal,
 };
 
-/// The files that the user posted from any device, whether they are here or not. `own_uses` are the uses
-/// by the user's author.
+/// The files that the user posted from any device, whether they are here or not.
 ///
-/// Nobody misses the file of an overwritten value, or of a photo that may have been replaced. So such a file
-/// counts only while this device has or wants it.
+/// `own_uses` lists where the user's own events name a file. Nobody misses the file of an overwritten value, or of a
+/// photo that may have been replaced. So such a file counts only while this device has or wants it.
 pub(crate) fn own_files(records: &[FileRecord], own_uses: &[FileUse]) -> BTreeSet<FileId> {
     let named: BTreeSet<FileKey> = own_uses.iter().map(|one| one.key).collect();
     let recorded = records.iter().filter(|record| {

@@ -1,7 +1,11 @@
-//! Rescuing a damaged database: what can still be read of it goes into a new one.
+//! Rescues a damaged database: what can still be read of it goes into a new one.
 //!
-//! Owns what is trusted: only events whose signatures hold, and only logs that fit together. Must never
-//! delete the damaged database or a file, and never let a private name pass to a public topic.
+//! A front end calls `rescue` while no node runs. It reads the old database through the port in `salvage`, writes the
+//! membership logs, the joined topics and the events into a new one, and then moves the old one aside. It trusts only
+//! events whose signatures hold, and only logs that fit together.
+//!
+//! Must never delete the damaged database or a file. Must never let a public topic take over the name of a private one,
+//! because posts meant for the private topic would then be published.
 
 mod salvage;
 
@@ -49,9 +53,9 @@ pub struct RescuedView {
     pub owner_key_files: Vec<String>,
     /// The number of posts in the joined topics.
     pub posts: u64,
-    /// How many files the new database has.
+    /// The number of files that the new database has records of.
     pub files: usize,
-    /// How many files it knows nothing of.
+    /// The number of files that stay aside, because the new database has no record of them.
     pub saved_files: usize,
     /// The folder in which those are.
     pub saved_files_folder: String,
@@ -87,7 +91,8 @@ pub async fn rescue(
     }
     store.forget_files(salvage.forgotten.clone()).await?;
     store.change_files(salvage.files.clone()).await?;
-    // A node would delete the files whose posts are lost. Without records they stay aside.
+    // A node deletes the files that no post uses, and their posts may only have been lost. Drop their records, so that
+    // these files stay in the folder that is set aside.
     let unused = store.unused_file_records().await?.into_iter();
     let removals = unused.map(|record| (record.key, FileChange::Remove));
     store.change_files(removals.collect()).await?;
@@ -120,19 +125,20 @@ pub async fn rescue(
     }))
 }
 
-/// What became of a private topic.
+/// The result of rescuing one private topic.
 #[derive(Default)]
 struct Group {
-    /// The founder's name, if the log begins as it must.
+    /// The name that the founder gave the topic. `None` if the log's founding statement is lost.
     founded: Option<TopicName>,
     is_written: bool,
     is_in: bool,
     is_stopped: bool,
     has_owner_key: bool,
-    /// An owner key without its log, which no database takes.
+    /// An owner key whose log is lost. The database cannot store it without the log, so it is saved to a file.
     loose_owner_key: Option<OwnerKey>,
 }
 
+/// Writes the membership log and the secrets of each private topic whose log is still usable.
 async fn write_groups(
     book: &dyn TopicBook,
     me: Me,
@@ -194,6 +200,7 @@ fn trim(stored: &mut StoredGroup) {
     stored.secrets.retain(|secret| has_statement(secret.name));
 }
 
+/// Writes the joined topics, their names, the profile's records and the known peers.
 async fn write_book(
     book: &dyn TopicBook,
     salvage: &Salvage,
@@ -227,7 +234,8 @@ async fn write_book(
             book.join(topic).await?;
         }
     }
-    // A joined public topic would get the posts for a private namesake that is not joined any more.
+    // Do not join a public topic that has the name of a private topic which is no longer joined. Posts meant for the
+    // private topic would go to the public one.
     let names = book.private_names().await?;
     let names = names.iter().chain(&salvage.remembered.names);
     let reserved = names.filter(|(id, _)| !kept.contains(id));
@@ -249,7 +257,7 @@ async fn write_book(
     Ok(())
 }
 
-/// Returns whether an event could not be read, or was not genuine.
+/// Verifies the salvaged events and stores them. Returns whether any was unreadable or had a wrong signature.
 async fn write_events(store: &dyn EventStore, mut events: SalvagedEvents) -> Result<bool, Failure> {
     let mut has_lost = false;
     loop {
@@ -272,7 +280,8 @@ async fn write_events(store: &dyn EventStore, mut events: SalvagedEvents) -> Res
             genuine.partition(|it| it.member().until.is_none());
         store.commit(topic, lasting, Origin::Peer).await?;
         if !ending.is_empty() {
-            // A commit would drop what has expired by this clock alone.
+            // `commit` would drop the events that have expired by this device's clock, which may be wrong. `transfer`
+            // keeps them, and `erasing` removes them once a second clock agrees.
             store.transfer(topic, topic, ending, false).await?;
         }
     }
@@ -296,7 +305,7 @@ fn latest_names(
     names
 }
 
-/// The part of the answer that names private topics.
+/// Fills in the lists of private topics in the result: kept, closed, and with an owner key.
 fn topics_view(salvage: &Salvage, groups: &BTreeMap<TopicId, Group>) -> RescuedView {
     let mut view = RescuedView::default();
     let unknown = Group::default();

@@ -27,11 +27,10 @@ pub trait Salvager: Send + Sync {
     /// If the disk fails.
     fn save_owner_key(&self, topic: TopicId, text: &str) -> Result<String, Failure>;
 
-    /// Moves the database and all whole files out of the way. Unless `has_all_names`, a profile that has
-    /// not remembered its names yet records that some are missing.
+    /// Moves the database and all complete files out of the way.
     ///
-    /// # Errors
-    /// If the disk fails.
+    /// `has_all_names` says whether the names of all private topics could be read. If not, and the profile has no
+    /// separate copy of them, it records that some private names are unknown.
     fn set_aside(&self, has_all_names: bool) -> Result<SetAside, Failure>;
 
     /// Moves back those of `files` that were ever set aside. Returns how many others stay aside.
