@@ -1,8 +1,20 @@
-//! The engine: drives one `session` and one `discovery` per joined topic with tasks and timers.
+//! The engine runs the topics that a node has joined.
 //!
-//! Owns the ownership tree of a node's tasks, the bounded channels between them, and the handles
-//! by which a node reaches its topics. Must never decide anything about a protocol: what to do is
-//! decided by the pure machines, how to do it by the ports.
+//! The protocols in `kukuri_protocol` are pure state machines: they take an input and return effects. The engine
+//! carries out the effects through the ports, with tasks and timers, and feeds the results back. It must never decide
+//! anything about a protocol itself.
+//!
+//! 1. [`Engine`] joins a topic, and returns a [`TopicHandle`]. The use cases post, read and subscribe through it
+//!    (`topic`, `entries`).
+//! 2. Each topic has an `actor`, which drives two state machines. The *session* exchanges events with the neighbours,
+//!    and *discovery* finds members. Whatever takes time runs in `tasks`.
+//! 3. A private topic also has a `group`, which drives the *membership*: who is in, and which secret is in use.
+//!    `private` founds and enters such topics, and `leaving` leaves them.
+//! 4. A public topic whose moderation the user follows has a second actor, for its `circle` topic.
+//! 5. The `audience` passes on to the subscribers what happens in any topic.
+//!
+//! Two ports store things. The *store* has the events. The *topic book* has the list of joined topics, the known peers,
+//! the membership logs and small records.
 
 mod actor;
 mod addresses;
@@ -111,32 +123,32 @@ pub(crate) use stopped::record_leave;
 /// How long one topic may take to finish its acknowledgements when the node stops.
 const SHUTDOWN_PATIENCE: Duration = Duration::from_secs(2);
 
-/// How long storing the times of presence may take then.
+/// How long the node may take, when it stops, to store when members were last seen.
 const SAVE_PATIENCE: Duration = Duration::from_millis(500);
 
-/// Topics that a node which starts comes back to at the same time: each waits for the disk a few
-/// times, and the next one to be joined waits for them.
+/// Topics that a starting node joins in one batch. Each waits for the disk a few times, and any other join waits for
+/// the whole batch.
 const RESUMED_AT_ONCE: usize = 16;
 
-/// Events of a topic that are looked at when it is joined.
+/// The number of a topic's newest events that are read again when it is joined.
 const NEWEST: u32 = 200;
 
-/// Everything that a node's binary chose.
+/// The adapters that the engine works with. The program chooses them when it starts a node.
 #[derive(Clone)]
 pub struct Ports {
-    /// Events.
+    /// The store of events.
     pub store: Arc<dyn EventStore>,
-    /// Topics and peers.
+    /// The joined topics, their known peers, the membership logs and small records.
     pub book: Arc<dyn TopicBook>,
-    /// Network.
+    /// The connections to other nodes.
     pub network: Arc<dyn TopicNetwork>,
-    /// Paths of discovery.
+    /// The ways to find members, such as the DHT and mDNS.
     pub sources: Vec<Arc<dyn PeerSource>>,
-    /// The author.
+    /// The user's key, which signs messages.
     pub identity: Arc<dyn Identity>,
-    /// The device, which begins the epochs of private topics.
+    /// This device's key, which signs the statements that begin an epoch of a private topic.
     pub device: Arc<dyn Identity>,
-    /// Time.
+    /// The wall clock and the monotonic clock.
     pub clock: Arc<dyn Clock>,
 }
 
@@ -188,11 +200,11 @@ struct Inner {
     ports: Ports,
     settings: Settings,
     topics: Mutex<HashMap<TopicId, Joined>>,
-    /// Topics that were left, until a member has heard of it.
+    /// The memberships of private topics that the user has left. Each runs until a member has heard of the leave.
     farewells: Mutex<HashMap<TopicId, Hidden>>,
     audience: Arc<Audience>,
     presence: Arc<PresenceBoard>,
-    /// Set when the audience knows what the store knows.
+    /// Set once the muted authors and the names have been loaded from the store into `audience`.
     has_audience: OnceCell<()>,
     /// Set when no two private topics in the book share a name.
     has_distinct_names: AtomicBool,
@@ -202,7 +214,7 @@ struct Inner {
     reserve: OnceLock<DiskReserve>,
     /// Only one join, leave or mute at a time, so that a topic is never joined twice.
     changing: tokio::sync::Mutex<()>,
-    /// Held for writing while the recorded topics are joined.
+    /// Held for writing while a starting node joins its recorded topics. `all_topics` waits for it.
     coming: tokio::sync::RwLock<()>,
     cancel: CancellationToken,
 }
@@ -258,7 +270,8 @@ impl Engine {
         }
     }
 
-    /// Public topics that are joined from now on store nothing of others below this reserve.
+    /// Sets how much disk space must stay free. Below that, public topics that are joined after this call store no
+    /// events of other people.
     pub(crate) fn keep_reserve(&self, reserve: DiskReserve) {
         self.inner.reserve.get_or_init(|| reserve);
     }
@@ -268,7 +281,7 @@ impl Engine {
         self.inner.reserve.get()
     }
 
-    /// The clock that members and relays confirm.
+    /// The present time, as far as the clock of a member or a relay has confirmed it.
     pub(crate) fn second_clock(&self) -> &second_clock::SecondClock {
         &self.inner.audience.second_clock
     }
@@ -288,8 +301,9 @@ impl Engine {
         self.join_now(name, Coming::Asked).await
     }
 
-    /// Joins every topic that is recorded as joined, a few at a time. Their members are looked for
-    /// when each has its turn, and often only while somebody looks at the topic.
+    /// Joins every topic that the topic book lists as joined, a few at a time. A node calls this when it starts.
+    ///
+    /// The topics take turns to search for members. A topic searches often only while somebody looks at it.
     ///
     /// # Errors
     /// The first [`JoinError`]; the other topics are joined all the same.
@@ -312,7 +326,8 @@ impl Engine {
                     }
                 }
             }
-            // The joined topics were taken out of `groups`.
+            // The joined topics were taken out of `groups` above. The rest are stored but not joined, and their members
+            // may still have to hear that the user has left.
             for id in groups.into_keys() {
                 let _one_at_a_time = self.inner.changing.lock().await;
                 if let Err(error) = self.resume_farewell(id).await {
@@ -323,8 +338,8 @@ impl Engine {
         })
     }
 
-    /// A topic that is recorded as joined, which is joined now if this node has not come to it yet.
-    /// `None` if it is not recorded, or not any more.
+    /// Returns a topic that the topic book lists as joined, and starts it if it does not run yet. Returns `None` if the
+    /// book does not list it.
     ///
     /// # Errors
     /// [`JoinError`].
@@ -336,15 +351,15 @@ impl Engine {
         self.resume_now(id, None).await
     }
 
-    /// The topics that are recorded as joined. Private ones that share a name get their own first.
+    /// Lists the topics that are recorded as joined, after renaming private ones that share a name.
     async fn recorded_topics(&self) -> Result<Vec<JoinedTopic>, StoreError> {
         let topics = topic_names::store_distinct(self.inner.ports.book.as_ref()).await?;
         self.inner.has_distinct_names.store(true, Ordering::Release);
         Ok(topics)
     }
 
-    /// The same while nobody else changes which topics are joined. `group` is what is stored of a
-    /// private one, if that was read.
+    /// Like `resume`, for a caller that holds the lock `changing`. `group` has the stored log and keys of a private
+    /// topic, if the caller has read them already.
     async fn resume_now(
         &self,
         id: TopicId,
@@ -359,13 +374,13 @@ impl Engine {
         }
     }
 
-    /// The joined topics, once those are joined that are being joined after a start.
+    /// The handles of all joined topics. Right after a start, it waits until the recorded topics have been joined.
     pub async fn all_topics(&self) -> Vec<TopicHandle> {
         let _come = self.inner.coming.read().await;
         self.topics()
     }
 
-    /// Joins a topic while nobody else changes which ones are joined.
+    /// Joins a public topic. The caller holds the lock `changing`.
     async fn join_now(&self, name: TopicName, coming: Coming) -> Result<TopicHandle, JoinError> {
         if self.inner.cancel.is_cancelled() {
             return Err(JoinError::Stopping);
@@ -391,8 +406,8 @@ impl Engine {
         Ok(handle)
     }
 
-    /// Starts what drives a topic that is joined on the network and in the book. A private topic has a
-    /// `group`, and a circle topic a `keeper`.
+    /// Starts the actor of a topic that the caller has joined on the network. The caller passes a `group` for a private
+    /// topic, and a `keeper` for a circle topic.
     async fn begin(
         &self,
         ports: Ports,
@@ -408,7 +423,8 @@ impl Engine {
         let cancel = self.inner.cancel.child_token();
         let newest = ports.store.newest(keys.id, NEWEST, None).await?;
         let last_own_at = latest_own_post(&ports, &newest);
-        // The audience hears of all later changes, since no other process writes beside a node.
+        // Loading once is enough. No other process writes to the store while a node runs, so every later change passes
+        // through the audience.
         let load = async || {
             let names = ports.store.names(NAMES_MAX).await?;
             let audience = &self.inner.audience;
@@ -431,7 +447,7 @@ impl Engine {
         };
         let mut discovery = self.inner.settings.discovery.clone();
         if group.is_some() {
-            // Its members are always known.
+            // A private topic finds members in its own log, which works as this source. So it is always on.
             discovery.sources.insert(SourceKind::Known);
         }
         let (actor, handle) = Actor::new(
@@ -463,7 +479,7 @@ impl Engine {
         }
         let running = Box::pin(run(actor, shared, group, cancel.clone()));
         let span = error_span!(parent: None, "topic", id = %keys.id.short());
-        // The task starts under the lock, so that whoever hears from it finds the topic.
+        // The task starts under the lock, so that a subscriber who gets its first event can look the topic up.
         self.lock_topics().insert(
             keys.id,
             Joined {
@@ -473,7 +489,7 @@ impl Engine {
             },
         );
         if handle.keeper().is_some() {
-            // Its plain topic does the rest.
+            // A circle topic is not shown as a topic of its own, so the steps below are left to its plain topic.
             return Ok(handle);
         }
         if is_recorded {
@@ -486,8 +502,9 @@ impl Engine {
         Ok(handle)
     }
 
-    /// Looks at the invites and key requests among the newest events once more: the process may have ended
-    /// between an event and its local entry.
+    /// Records the invites and the requests for new member keys among a topic's newest events, if that is still to do.
+    ///
+    /// Such an event is stored first, and its local entry afterwards. The last process may have ended in between.
     async fn take_invites(
         &self,
         topic: &TopicHandle,
@@ -536,11 +553,11 @@ impl Engine {
         &self.inner.local
     }
 
-    /// Records what this author says about themselves, and tells every joined topic, and later each
-    /// that is joined.
+    /// Stores the user's profile, such as their name, and publishes it in every joined topic. A topic that is joined
+    /// later gets it then.
     ///
     /// # Errors
-    /// [`PostError`]; topics that were not told are told when they are joined next.
+    /// [`PostError`]; the topics that did not get it get it when they are next joined.
     pub async fn set_profile(&self, profile: Profile) -> Result<(), PostError> {
         let _one_at_a_time = self.inner.changing.lock().await;
         let ports = &self.inner.ports;
@@ -566,7 +583,7 @@ impl Engine {
         self.topics_with(|_| true)
     }
 
-    /// The handles of those joined topics whose keys are so, by name. Circle topics are not among them.
+    /// The handles of the joined topics whose keys pass `is_wanted`, sorted by name. Circle topics are left out.
     pub fn topics_with(&self, is_wanted: impl Fn(&TopicKeys) -> bool) -> Vec<TopicHandle> {
         let mut wanted: Vec<_> = self
             .lock_topics()
@@ -602,7 +619,7 @@ impl Engine {
         Ok(was_muted)
     }
 
-    /// What happens in all topics from now on, joining and leaving included.
+    /// Subscribes to the events of all topics, including those of joining and leaving.
     pub fn subscribe(&self) -> broadcast::Receiver<NodeEvent> {
         self.inner.audience.subscribe()
     }
@@ -684,8 +701,8 @@ impl Drop for Inner {
     }
 }
 
-/// Drives a topic until it ends. The membership of a private one ends last, because the session asks
-/// it who may write.
+/// Runs a topic's actor and the tasks beside it, until `cancel` fires. The membership of a private topic ends after the
+/// actor, because the session needs it to know who may write.
 async fn run(
     actor: Actor,
     handle: Arc<TopicHandle>,
@@ -722,20 +739,21 @@ async fn run(
     }
 }
 
-/// Tells a topic who posts here, if this author has a name and the topic does not know it.
+/// Publishes the user's profile in a topic, if they have a name and the topic does not have that profile yet.
 async fn introduce(topic: &TopicHandle) -> Result<(), StoreError> {
     let ports = &topic.ports;
     if let Some(told) = ports.store.profile(ports.identity.author()).await?
         && told.profile.name().is_some()
         && let Err(error) = topic.tell_profile(&told.profile).await
     {
-        // The topic is joined all the same, and is told when it is joined next.
+        // The join still succeeds. The next join of this topic tries again.
         tracing::warn!(%error, "a topic was not told who posts here");
     }
     Ok(())
 }
 
-/// Stores this author's own profile. It replaces the last one, also if the clock was ahead then.
+/// Stores the user's own profile. It is dated after the previous one, so it wins even if the clock was ahead when that
+/// one was stored.
 pub(crate) async fn record_own_profile(
     store: &dyn EventStore,
     author: AuthorId,
@@ -763,9 +781,8 @@ async fn end_task(cancel: CancellationToken, mut task: JoinHandle<()>) {
     }
 }
 
-/// The time of this author's latest post among the newest events, so that the author's clock does
-/// not go back when the machine's clock did. A post that lies too far ahead does not count
-/// ([`next_own_at`]), but the one before it does.
+/// The time of the user's latest event among `newest`, in milliseconds. New events are dated after it, so they keep
+/// their order if the machine's clock goes back. An event that lies too far ahead is skipped ([`next_own_at`]).
 fn latest_own_post(ports: &Ports, newest: &[StoredEvent]) -> u64 {
     let author = ports.identity.author();
     let now = ports.clock.now().unix;

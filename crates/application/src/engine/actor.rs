@@ -1,9 +1,11 @@
-//! The actor of one topic: turns whatever happens into inputs of the two machines, and their
-//! effects into tasks (`super::tasks`).
+//! The actor of one topic: the loop that drives its two state machines.
 //!
-//! Owns the tasks and timers of the topic. It waits for nothing but "what happens next", so
-//! that a slow disk, a hanging source or a silent peer cannot hold it up. `discovery_tasks`
-//! drives the machine that finds members, and `intake` paces the events that come in.
+//! The *session* exchanges events with the neighbours, and *discovery* finds members. The actor turns each command,
+//! network event, timer and finished task into an input for one of them. It carries out the effects that they return as
+//! tasks (`super::tasks`).
+//!
+//! The loop waits only for the next thing to happen, so a slow disk, a hanging source or a silent peer cannot hold it
+//! up. `discovery_tasks` carries out the effects of discovery, and `intake` paces the events that come in.
 
 mod discovery_tasks;
 mod intake;
@@ -59,7 +61,8 @@ const COMMANDS_CAPACITY: usize = 64;
 /// Candidates that may wait: a search waits when the topic is busy.
 const FOUND_CAPACITY: usize = 64;
 
-/// Messages to gossip that may wait. What comes beyond was stored and is found by its id later.
+/// Outgoing gossip messages that may wait. Further ones are dropped: their events are stored, and the members get them
+/// in a later sync.
 const OUTBOX_CAPACITY: usize = 1_024;
 
 /// Tasks of one topic; beyond that, messages wait in the network's channel.
@@ -68,11 +71,11 @@ const TASKS_MAX: usize = 256;
 /// Events of the network that one turn of the loop takes. Commands and ended tasks wait for so many.
 const NETWORK_EVENTS_PER_TURN: usize = 64;
 
-/// Events that are checked among other tasks: a thread for so few takes longer to wake than they
-/// take.
+/// The signatures of up to this many events are checked on the async runtime. Waking a blocking thread would take
+/// longer than the check.
 const VERIFY_HERE_EVENTS: usize = 2;
 
-/// How often it is looked at whether own entries were written while the clock was ahead.
+/// Interval of the check for own key-value writes that were made while the clock was ahead.
 const MEND_EVERY_MS: u64 = 60_000;
 
 /// Interval of the search for own expired values. It reads every key, and a value stays for 30 days anyway.
@@ -84,20 +87,20 @@ pub(super) struct Setup {
     pub(super) link: TopicLink,
     pub(super) horizon: watch::Receiver<UnixMs>,
     pub(super) is_full: watch::Receiver<bool>,
-    /// The turns of all topics.
+    /// Spreads the searches of all the node's topics over time.
     pub(super) schedule: Arc<Mutex<Schedule>>,
-    /// Whether a person joins it now; a node that starts joins those of before.
+    /// Whether a user has just asked for the topic. It is `false` when a starting node joins its recorded topics.
     pub(super) is_looked_at: bool,
     pub(super) seed: u64,
     /// The time of this author's latest post.
     pub(super) last_own_at: u64,
     pub(super) local_entries: Arc<LocalEntries>,
     pub(super) attempts: Arc<AttemptMeter>,
-    /// Below it, the topic stores nothing of others.
+    /// With less free disk space than this, the topic stores no events of other people.
     pub(super) reserve: Option<DiskReserve>,
-    /// Who belongs to a private topic.
+    /// The link to the membership, in a private topic.
     pub(super) group: Option<GroupLink>,
-    /// Who belongs to a circle topic.
+    /// The keeper of the approved people's events, in a circle topic.
     pub(super) keeper: Option<Arc<Keeper>>,
 }
 
@@ -111,7 +114,7 @@ pub(super) struct Actor {
     seed: u64,
     /// How often the keys of the topic have changed.
     round: u64,
-    /// Ends what discovery does under the present keys.
+    /// Cancelled when the keys change, which ends the tasks of discovery that use the old keys.
     keys_over: CancellationToken,
     reserve: Option<DiskReserve>,
     group: Option<GroupLink>,
@@ -119,7 +122,7 @@ pub(super) struct Actor {
     horizon: watch::Receiver<UnixMs>,
     is_full: watch::Receiver<bool>,
     schedule: Arc<Mutex<Schedule>>,
-    /// Told when somebody looks at the topic.
+    /// Notified when somebody looks at the topic.
     attention: Arc<Notify>,
     commands: mpsc::Receiver<Command>,
     finders: mpsc::Sender<(SourceKind, Candidate)>,
@@ -138,10 +141,11 @@ pub(super) struct Actor {
     tasks: TaskSet<Done>,
     timers: Timers,
     intake: Intake,
-    /// Each commit holds a receiver. Whoever waits for the commits so far takes it, and leaves a new one.
+    /// Each running commit holds a receiver. To wait for the commits that have begun so far, a caller takes this
+    /// sender, leaves a new one in its place, and waits until all receivers are dropped.
     commits: watch::Sender<()>,
     verifier: Arc<Verifier>,
-    /// Writes to entries that those who listen were not told of yet.
+    /// Key-value writes that are stored, and have yet to be reported to the listeners.
     written: Vec<(EntryKey, EventId)>,
     is_showing_written: bool,
     posts: HashMap<PostToken, oneshot::Sender<Result<PostState, PostError>>>,
@@ -263,7 +267,7 @@ impl Actor {
         if let Some(circle) = self.handle.keeper().map(|keeper| keeper.circle()) {
             self.tell_session(session::Input::Circle(circle));
         }
-        // A private topic has no keys yet: they come as an event.
+        // A private topic has no keys yet. Its discovery starts when `PeerEvent::Epoch` brings them.
         if self.group.is_none() {
             self.start_discovery();
         }
@@ -276,12 +280,13 @@ impl Actor {
                 biased;
                 () = cancel.cancelled() => break,
                 Some(command) = self.commands.recv(), if has_room => self.on_command(command),
-                // Before the tasks, so that what a search found is known before its end is.
+                // This arm comes before that of the tasks, so that discovery gets a search's results before its end.
                 Some((source, candidate)) = self.found.recv() => {
                     self.tell_discovery(discovery::Input::Found { source, candidate });
                 }
                 Some(done) = self.tasks.join_next() => self.on_done(done),
-                // A turn, and waking a sender that waits for room, each cost more than a duplicate.
+                // Events are taken in batches. Many are duplicates, and handling one costs less than a turn of this
+                // loop or waking the sender.
                 count = self.link.events.recv_many(&mut arrived, NETWORK_EVENTS_PER_TURN), if reads_network => {
                     if count == 0 {
                         break;
@@ -311,7 +316,7 @@ impl Actor {
         }
     }
 
-    /// Acknowledges what was accepted, then leaves.
+    /// Waits until the accepted posts are stored and answered, then leaves the topic on the network.
     async fn finish(mut self) {
         self.commands.close();
         while !self.posts.is_empty() {
@@ -383,7 +388,8 @@ impl Actor {
             Command::MemberReached(peer) => {
                 self.tell_discovery(discovery::Input::MemberReached(peer));
                 self.tell_session(session::Input::MemberReached(peer));
-                // It may have refused to name its author, too.
+                // While the peer did not know that this device is a member, it may have refused to say whose device it
+                // is. Ask again.
                 if self.discovery.neighbours().contains_key(&peer)
                     && self.audience.author_of(peer).is_none()
                 {
@@ -401,7 +407,8 @@ impl Actor {
                 self.tell_session(session::Input::Handed { events, arrival });
             }
             Command::Mail { events, reply } => {
-                // Commands go before the channel of the writers, and the same parcels may have changed those.
+                // The mail that brought these events may also have added members. The loop takes commands before
+                // changes of the writers, so update the writers now, or a new member's events would be refused.
                 self.tell_writers();
                 let arrival = Arrival::Fetched;
                 self.tell_session(session::Input::Handed { events, arrival });
@@ -422,7 +429,7 @@ impl Actor {
 
     fn on_network_events(&mut self, events: Vec<PeerEvent>) {
         for event in events {
-            // The events of a link end with it.
+            // The remaining events came over the link that is being replaced, so they are stale.
             if self.is_rejoining {
                 break;
             }
@@ -477,7 +484,7 @@ impl Actor {
         }
     }
 
-    /// Tells the session whose endpoint a neighbour is. Asks the neighbour if that is not known.
+    /// Tells the session which author a neighbour's device belongs to. Asks the neighbour if that is not known yet.
     fn identify_neighbour(&mut self, peer: PeerId) {
         if let Some(author) = self.audience.author_of(peer) {
             let author = author.pubkey;
@@ -492,7 +499,10 @@ impl Actor {
         }
     }
 
-    /// Now and then, and as soon as the first neighbour has told its time. Its request may come before it is one.
+    /// Rewrites the own key-value writes that were made while the clock was ahead, at most once in `MEND_EVERY_MS`.
+    ///
+    /// That needs a neighbour's clock to compare with. A peer's request carries its time, but may arrive before the
+    /// peer is a neighbour, so both of these events call this.
     fn mend_entries(&mut self) {
         let now = self.ports.clock.now();
         let is_due = self
@@ -506,7 +516,8 @@ impl Actor {
         self.spawn_write(async move { handle.mend_entries().await });
     }
 
-    /// As soon as a member confirms the time, and then now and then. Its summaries keep waking the topic.
+    /// Deletes the own values that have expired, at most once in `EXPIRED_EVERY_MS`, and only after a member has
+    /// confirmed the time. It needs no timer, because the members' regular summaries keep waking the actor.
     fn delete_expired(&mut self, now: Now) {
         if now.mono_ms < self.next_expiry_ms || self.session.confirmed_time(now).is_none() {
             return;
@@ -516,7 +527,7 @@ impl Actor {
         self.spawn_write(async move { handle.delete_expired().await.map(drop) });
     }
 
-    /// Writes that nobody asked for.
+    /// Runs a write that the node makes by itself. No caller waits for it, so a failure is only logged.
     fn spawn_write(&mut self, write: impl Future<Output = Result<(), PostError>> + Send + 'static) {
         self.tasks.spawn(async move {
             match write.await {
@@ -533,7 +544,7 @@ impl Actor {
             Ok(Done::Session(input)) => self.tell_session(input),
             Ok(Done::Verified(inputs)) => {
                 self.intake.end_check();
-                // First, so that the next checks go on while these outcomes are looked at.
+                // Start the next checks first, so that they run while the session handles these results.
                 self.advance_intake();
                 for input in inputs {
                     self.hand_over_profiles(&input);
@@ -604,7 +615,7 @@ impl Actor {
         }
     }
 
-    /// Once for each time that the store refuses: on a full disk every event fails.
+    /// Logs a failed commit as an error only if it is the first in a row. On a full disk, every commit fails.
     fn log_not_stored(&self, error: &StoreError) {
         if self.session.stalled().is_none() {
             tracing::error!(%error, "events were not stored");
@@ -640,6 +651,7 @@ impl Actor {
         self.tell_session(session::Input::Full(is_full));
     }
 
+    /// Tells the subscribers when the topic becomes flooded or full, or stops being so.
     fn show_limits(&mut self) {
         let limits = LimitsView::reached(self.session.is_flooded(), self.session.is_full());
         if std::mem::replace(&mut self.shown_limits, limits) == limits {
@@ -653,7 +665,8 @@ impl Actor {
         {
             tracing::warn!(is_flooded, is_full, "the topic is at a limit");
         }
-        // Earlier clients fail on an unknown type of event. At this one, screens read the topic again.
+        // There is no event for limits, because clients of earlier releases fail on an unknown type of event. `State`
+        // makes a screen read the topic's view again, and the view has the limits.
         let plain = self.handle.plain_topic();
         let state = self.shown_state;
         self.audience
@@ -787,7 +800,8 @@ impl Actor {
                 self.tasks.spawn(load_unsent(store, topic));
             }
             Effect::Emit(event) => {
-                // A receipt counts in both halves of a topic with a founder.
+                // In a moderated topic, an own post is in both the plain and the circle topic. A receipt in one of them
+                // counts for the listeners of the other too.
                 if matches!(&event, session::Event::PostState { state, .. } if state.held_by > 0)
                     && let Some(other) = self.handle.other_half()
                 {
@@ -838,7 +852,10 @@ impl Actor {
         }
     }
 
-    /// A full plain topic commits no profiles of others, but its circle topic has room for those of the circle.
+    /// Passes verified profiles to the circle topic while this plain topic is full.
+    ///
+    /// The circle topic normally gets events after their commit here. A full topic commits no profiles of other people,
+    /// but the circle topic still has room for those of the approved people.
     fn hand_over_profiles(&mut self, input: &session::Input) {
         if let session::Input::Verified { genuine, .. } = input
             && self.session.is_full()
@@ -854,8 +871,10 @@ impl Actor {
         }
     }
 
-    /// What follows a commit in a topic with a founder, also one that fails: a plain topic hands the events to its
-    /// circle topic, and that tells its keeper of labels.
+    /// Returns the work that follows a commit, whether or not the commit succeeds.
+    ///
+    /// It marks the commit as ended for those who wait on `commits`. In a moderated topic, the plain topic then hands
+    /// the events to its circle topic, and the circle topic wakes its keeper if a label or a page is among them.
     fn after_commit(
         &self,
         commit: session::CommitToken,
@@ -880,8 +899,8 @@ impl Actor {
         }
     }
 
-    /// One look at a time: of two at once the older could end last, and what it tells would be
-    /// out of date.
+    /// Reads the current values of the keys in `written`, for the listeners. Only one such read runs at a time: of two,
+    /// the older could end last and report an outdated value.
     fn show_written(&mut self) {
         if !self.is_showing_written && !self.written.is_empty() {
             self.is_showing_written = true;
@@ -892,6 +911,7 @@ impl Actor {
         }
     }
 
+    /// Passes statements of the membership log, which arrive like any other event, to the membership.
     fn hand_to_group(&mut self, from: PeerId, arrival: Arrival, events: Vec<VerifiedEvent>) {
         let Some(group) = &self.group else { return };
         let ids = events.iter().map(VerifiedEvent::id).collect();
@@ -901,15 +921,17 @@ impl Actor {
             events,
         };
         if group.told.try_send(heard).is_err() {
-            // Others give them again.
+            // The membership is too busy. Make the session forget the statements, so that it takes them when a member
+            // offers them again.
             self.tell_session(session::Input::Withdrawn(ids));
         }
     }
 
-    /// A node that stays deaf leaves the topic on the network and joins it through others.
+    /// Leaves the topic on the network and joins it again through other members. The session asks for this when the
+    /// node has neighbours but their messages do not reach it.
     fn rejoin(&mut self) {
         if let Some(group) = &self.group {
-            // It joins the epochs, and tells of the neighbours.
+            // In a private topic, the membership joins the gossip topics again and reports the lost neighbours.
             if group.told.try_send(FromTopic::Deaf).is_ok() {
                 self.tell_discovery(discovery::Input::Deaf);
             }
@@ -929,7 +951,7 @@ impl Actor {
             .spawn(rejoin(self.ports.clone(), self.keys.clone()));
     }
 
-    /// Without a link the network is closed, and the topic is left soon.
+    /// Takes the new link after `rejoin`. `None` means that the network is closed, and the topic will end soon.
     fn rejoined(&mut self, link: Option<TopicLink>) {
         self.is_rejoining = false;
         if let Some(link) = link {
@@ -1011,7 +1033,7 @@ impl Actor {
         });
     }
 
-    /// "Syncing" is being joined while history is fetched.
+    /// Emits the state of the connection if it has changed. A joined topic shows as `Syncing` while it fetches history.
     fn show_state(&mut self) {
         let state = match self.discovery.state() {
             ConnectionState::Joined if self.session.is_syncing() => ConnectionState::Syncing,
@@ -1033,7 +1055,7 @@ impl Actor {
     }
 }
 
-/// Never in a public topic.
+/// Waits until the set of people who may write in a private topic changes. In a public topic it waits for ever.
 async fn writers_changed(group: &mut Option<GroupLink>) {
     if let Some(group) = group
         && group.writers.changed().await.is_ok()

@@ -1,4 +1,6 @@
-//! Chooses the addresses that a ticket names.
+//! Chooses the network addresses that go into a ticket, the text of an invite to a private topic.
+//!
+//! A ticket names a few devices that the newcomer can dial, and has room for only a few addresses of each.
 
 use kukuri_domain::{PeerAddress, limits::TICKET_ADDRESSES_MAX, peer::PeerSpec, roster::Ticket};
 

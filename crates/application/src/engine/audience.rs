@@ -1,8 +1,8 @@
-//! The listeners of a node, and the events that they are shown.
+//! Passes the events of all topics to the node's subscribers, with names filled in and muted authors left out.
 //!
-//! Owns a copy in memory of the muted authors, the names of authors and topics, and the authors of
-//! endpoints: a notice cannot wait for a query. Must never keep an event from being stored or passed on: a
-//! node holds the events of muted authors for other members.
+//! An event cannot wait for a database query on its way to the screen. So this module keeps a copy in memory of the
+//! muted authors, the names of authors and topics, and the author of each peer. Muting must only affect what is shown:
+//! a node still stores the events of muted authors, and passes them on to other members.
 
 use std::{
     collections::{HashMap, HashSet},
@@ -34,7 +34,7 @@ pub type EventFilter = fn(&TopicName, &TopicEvent) -> bool;
 
 /// The listeners of all topics of a node.
 pub(super) struct Audience {
-    /// The author of this node, whose name always has room.
+    /// The user. Their name is kept even when `names` is full.
     own: AuthorId,
     news: broadcast::Sender<NodeEvent>,
     /// Tasks that sleep until an event passes their filter.
@@ -48,7 +48,7 @@ pub(super) struct Audience {
     /// Private topics that were renamed after they started.
     renamed: RwLock<HashMap<TopicId, TopicName>>,
     peers: RwLock<HashMap<PeerId, AuthorId>>,
-    /// Peers that are being asked whose they are.
+    /// A lock for each peer that is being asked which author it belongs to.
     asking: Mutex<HashMap<PeerId, Arc<tokio::sync::Mutex<()>>>>,
 }
 
@@ -69,7 +69,7 @@ impl Audience {
         }
     }
 
-    /// What happens in all topics from now on.
+    /// Subscribes to the events of all topics.
     pub(super) fn subscribe(&self) -> broadcast::Receiver<NodeEvent> {
         self.news.subscribe()
     }
@@ -90,7 +90,8 @@ impl Audience {
         sleepers.push(Arc::downgrade(wake));
     }
 
-    /// A private topic has stored or erased statements or keys, or some have come sealed for a talk.
+    /// Wakes the tasks that wait for a membership log to change. It is called when a private topic has stored or erased
+    /// statements or keys, and when some have arrived encrypted for a direct message.
     pub(super) fn log_changed(&self) {
         let sleepers = self.log_sleepers.read();
         let sleepers = sleepers.unwrap_or_else(PoisonError::into_inner);
@@ -104,7 +105,7 @@ impl Audience {
         self.broadcast(NodeEvent::changed(Changed::KeyRequests));
     }
 
-    /// Takes over what the store knows.
+    /// Replaces the muted authors and the names with those that were read from the store.
     pub(super) fn load(&self, muted: Vec<AuthorId>, names: Vec<(AuthorId, String)>) {
         *self.muted.write().unwrap_or_else(PoisonError::into_inner) = muted.into_iter().collect();
         *self.names.write().unwrap_or_else(PoisonError::into_inner) = names.into_iter().collect();
@@ -120,7 +121,7 @@ impl Audience {
         };
     }
 
-    /// An author has this name from now on, or none any more.
+    /// Sets an author's name, or removes it. A new author is skipped once `NAMES_MAX` names are kept.
     pub(super) fn set_name(&self, author: AuthorId, name: Option<&str>) {
         let mut names = self.names.write().unwrap_or_else(PoisonError::into_inner);
         let Some(name) = name else {
@@ -159,7 +160,7 @@ impl Audience {
         self.named(author)
     }
 
-    /// Whose a peer is, if it has proved that.
+    /// The author to whom a peer belongs, if the peer has proved it.
     pub(super) fn author_of(&self, peer: PeerId) -> Option<AuthorView> {
         let peers = self.peers.read().unwrap_or_else(PoisonError::into_inner);
         let author = peers.get(&peer).copied();
@@ -167,7 +168,8 @@ impl Audience {
         author.map(|author| self.named(author))
     }
 
-    /// The turn to ask a peer whose it is: as the neighbour in a thousand topics it is asked once.
+    /// Waits for the turn to ask a peer for its author. A peer that is a neighbour in a thousand topics is then asked
+    /// only once, because the later callers find the answer stored.
     pub(super) async fn turn_to_ask(&self, peer: PeerId) -> OwnedMutexGuard<()> {
         let turn = {
             let mut asking = self.asking.lock().unwrap_or_else(PoisonError::into_inner);
@@ -194,8 +196,10 @@ impl Audience {
         AuthorView { pubkey, name }
     }
 
-    /// What is shown of something that happened, with the names of those who did it; nothing of
-    /// muted authors.
+    /// Prepares an event for the subscribers: fills in its author's name, or returns `None` if the author is muted.
+    ///
+    /// Writes to kukuri's own keys are not shown as entries. A pin becomes a change of the pinned post, and a write
+    /// that describes the topic makes the subscribers read the names again.
     pub(super) fn shown(&self, mut event: TopicEvent) -> Option<TopicEvent> {
         if matches!(&event, TopicEvent::Entry { entry } if describes_topic(&entry.key)) {
             self.broadcast(NodeEvent::changed(Changed::Names));
@@ -217,7 +221,7 @@ impl Audience {
         Some(event)
     }
 
-    /// Tells those who listen to all topics.
+    /// Sends a topic's event to the subscribers of all topics, and wakes the tasks whose filter it passes.
     pub(super) fn notify(&self, topic: &TopicKeys, event: &TopicEvent) {
         let id = topic.id;
         let name = self.topic_name(topic);
@@ -238,6 +242,7 @@ impl Audience {
     }
 }
 
+/// The author who caused an event, for the kinds of event that muting hides.
 fn doer(event: &mut TopicEvent) -> Option<&mut AuthorView> {
     match event {
         TopicEvent::Post { post, .. } => Some(&mut post.author),

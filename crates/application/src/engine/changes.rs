@@ -1,6 +1,7 @@
-//! Which private topics have stored something since the mailboxes last asked.
+//! Collects which private topics have stored something new, so that their mailboxes can be updated.
 //!
-//! Unlike a subscriber, its reader misses nothing and is not woken once for each event.
+//! The actors add to it, and `use_cases::mailbox` is its only reader. Unlike a subscriber, that reader misses nothing,
+//! and is not woken once for each event.
 
 use std::{
     collections::BTreeSet,

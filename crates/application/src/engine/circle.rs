@@ -1,8 +1,16 @@
-//! A public topic with a founder: its circle topic runs beside the plain one, with an actor of its own.
+//! Runs the second topic that a moderated public topic needs (ADR 0089).
 //!
-//! Owns the start and the end of the circle topic, and its labels and page. Must never
-//! list the circle topic among the joined ones, and never remove anything from the plain topic. The actor of the
-//! plain topic may wait for that of the circle topic, never the other way round.
+//! A reader of a public topic may choose a *founder*, whose moderation they follow. The founder and the moderators,
+//! together the *hosts*, approve or hide people with signed *labels*. Hosts and approved people form the *circle*. The
+//! node then runs two topics, each with its own actor:
+//!
+//! - The *plain topic* is the ordinary public topic, in which anybody can write.
+//! - The *circle topic* takes only the circle's events, the labels and the founder's page. So strangers cannot flood
+//!   it.
+//!
+//! This module starts and ends the circle topic, and publishes labels and the page. `keeper` moves events when roles
+//! change. The circle topic must never be listed among the joined topics, and nothing is ever removed from the plain
+//! topic. The plain topic's actor may wait for that of the circle topic, never the other way round.
 
 mod keeper;
 mod repeating;
@@ -47,7 +55,7 @@ impl Engine {
         if plain.circle().map(|circle| circle.founder()) == founder {
             return Ok(());
         }
-        // First, so that its keeper records nothing after the choice has changed.
+        // End the old circle topic first, so that its keeper records nothing after the founder has changed.
         self.end_circle(id).await;
         let recorded = record_founder(book.as_ref(), name, founder).await;
         self.begin_circle(&plain, true).await?;
@@ -98,7 +106,8 @@ impl Engine {
 }
 
 impl TopicHandle {
-    /// Publishes a host's label about each subject. Returns when the circle topic holds what the new roles say.
+    /// Publishes a label about each subject, which approves or hides a person, for example. Returns when the circle
+    /// topic's events match the new roles.
     ///
     /// # Errors
     /// [`PostError::NotAMember`] if the user is no host; after any other, some labels may be stored.
@@ -107,7 +116,7 @@ impl TopicHandle {
             .await
     }
 
-    /// The same, dated at `earliest` or just after the labels that this device holds about the subject.
+    /// Like `label`, but dated at `earliest`, or just after the labels that this device has about the subject.
     pub(crate) async fn label_from(
         &self,
         earliest: UnixMs,
@@ -134,7 +143,7 @@ impl TopicHandle {
         self.set_page_from(self.ports.clock.now().unix, page).await
     }
 
-    /// The same, dated at `earliest` or just after the page that this device holds.
+    /// Like `set_page`, but dated at `earliest`, or just after the page that this device has.
     pub(crate) async fn set_page_from(
         &self,
         earliest: UnixMs,
@@ -156,7 +165,7 @@ impl TopicHandle {
         topic.keeper().cloned().ok_or(PostError::NotAMember)
     }
 
-    /// The circle topic, and its circle by all labels that are stored.
+    /// Applies all stored labels, then returns the circle topic and its roles.
     async fn settled_circle(&self) -> Result<(TopicHandle, Arc<Circle>), PostError> {
         let topic = self.circle_topic().ok_or(PostError::NotAMember)?;
         topic.follow_labels().await?;

@@ -1,7 +1,8 @@
-//! Whether a member's set equals ours, and whether it has our events.
+//! Asks a member whether it has the same set of events as this device, or has certain own events.
 //!
-//! The session mends what differs; this only asks whether anything still does. A private topic's set
-//! includes its log. Must never report equal sets from a comparison that is outdated.
+//! The commands that wait for a sync or a delivery use this, and so does a topic's view. It only asks: the session
+//! exchanges what is missing. A private topic's set includes its membership log. An outdated comparison must never be
+//! reported as equal sets.
 
 use std::{
     collections::{BTreeMap, btree_map::Entry},
@@ -39,31 +40,32 @@ pub(crate) enum Comparison {
     Equal,
 }
 
-/// A cut that is later than any event that either side takes now.
+/// The upper time limit for a comparison, late enough to include every event that either side accepts now.
 fn cut_after(now: UnixMs) -> UnixMs {
     UnixMs(now.0.saturating_add(2 * EVENT_FUTURE_MS_MAX))
 }
 
 impl TopicHandle {
-    /// When a comparison since the start has last found a member with the same set.
+    /// The last time since the node started that a member was found to have the same set.
     pub(crate) async fn last_in_sync(&self) -> Option<UnixMs> {
         // A topic that has ended compares nothing.
         let evidence = self.snapshot(false).await.ok()?.evidence;
         evidence.values().map(|(agreement, _)| agreement.last).max()
     }
 
-    /// The devices that hold what this one holds now, and the others that once did.
+    /// Splits the devices that once had the same set as this one into those that still do, and the others.
     pub(super) async fn compared_devices(
         &self,
         snapshot: &Snapshot,
         summary: &TopicSummary,
     ) -> Result<(Vec<InStepView>, Vec<OutOfStepView>), StoreError> {
         let cut = cut_after(self.ports.clock.now().unix);
-        // A device that is out is told nothing more. No comparison covers what is dated ahead, as the posts of others
-        // are after this clock was set back.
+        // In two cases no device counts as in sync. If this device was removed, it no longer hears of new events. And
+        // no comparison covers events that are dated ahead, as other people's posts are after this machine's clock was
+        // set back.
         let is_in = self.group().is_none_or(|it| it.standing() == Standing::In);
         let may_hold = is_in && summary.dated_ahead == 0 && summary.last_post_at < Some(cut);
-        // Our set from each member's horizon on.
+        // Caches the summary of our set for each start time. Members keep history from different times on.
         let mut ours = BTreeMap::new();
         let mut in_step = Vec::new();
         let mut out_of_step = Vec::new();
@@ -135,7 +137,8 @@ impl TopicHandle {
             };
             // A topic that has closed counts nobody.
             let _ = self.commands.send(agreed).await;
-            // A node that runs for one command would end before the topic gets to it.
+            // The member has just confirmed the time, so expired values may be deleted. Do it now, because a node that
+            // runs for one command would end before the actor does it. A deletion changes the set.
             match self.delete_expired().await {
                 Ok(true) => return Ok(Comparison::Different),
                 Ok(false) => {}

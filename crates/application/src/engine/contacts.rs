@@ -1,6 +1,7 @@
-//! The people whom the user knows, and the rule that tells strangers and namesakes from them.
+//! Finds the people whom the user knows, and marks the names that could be mistaken for somebody else's.
 //!
-//! Must never let a stranger put a mark on a known person: anybody can take any name.
+//! Anybody can take any name. So front ends show a mark beside a stranger, and a stronger one beside a stranger who has
+//! the name of a known person. A stranger must never be able to cause a mark on a known person.
 
 use std::collections::{BTreeSet, HashMap};
 
@@ -13,7 +14,7 @@ use crate::{
     views::{AuthorView, ContactView, NameMark},
 };
 
-/// The members of the private topics that this device is in, and the people of its talks.
+/// The members of the private topics that this device is in, and the people of its direct messages.
 pub(crate) async fn known_people(
     engine: &Engine,
     store: &dyn EventStore,
@@ -35,7 +36,7 @@ pub(crate) async fn known_people(
     Ok(known)
 }
 
-/// Who has which name. Every front end marks names by [`Namesakes::mark`].
+/// An index of who has which name. Every front end marks names with [`Namesakes::mark`].
 pub(crate) struct Namesakes {
     own: AuthorId,
     contacts: HashMap<AuthorId, ContactView>,
@@ -46,7 +47,7 @@ pub(crate) struct Namesakes {
     strangers: Bearers,
     /// The founders and moderators of the user's public topics.
     hosts: Bearers,
-    /// The people whom those have welcomed.
+    /// The people whom those founders and moderators have approved.
     members: Bearers,
 }
 
@@ -65,7 +66,7 @@ impl Namesakes {
             shown.add(key, contact.nickname.as_deref().or(name));
             renamed.add(key, contact.nickname.as_ref().and(name));
         }
-        // Known people may be among them: their names make a lookalike first.
+        // `everybody` may include known people. That does no harm, because `mark` checks their names first.
         for (key, name) in everybody {
             strangers.add(key, Some(&name));
         }
@@ -81,7 +82,8 @@ impl Namesakes {
         }
     }
 
-    /// Protects a name of a circle: a host's from everybody else, and a member's from those outside.
+    /// Adds a person with their role in a moderated topic. Whoever else takes a host's name is marked as a lookalike,
+    /// and so is an unapproved person who takes an approved person's name.
     pub(crate) fn add_role(&mut self, key: AuthorId, name: Option<&str>, role: CircleRole) {
         match role {
             CircleRole::Host => self.hosts.add(key, name),
@@ -90,6 +92,7 @@ impl Namesakes {
         }
     }
 
+    /// Decides which mark to show beside an author's name.
     pub(crate) fn mark(&self, author: &AuthorView) -> NameMark {
         let key = author.pubkey;
         let contact = self.contacts.get(&author.pubkey);

@@ -1,4 +1,7 @@
-//! The present epoch of a private topic, which its tasks and its handle share.
+//! The keys under which a private topic sends at the moment, shared by its tasks and its handle.
+//!
+//! An *epoch* is the period in which the members use one secret. Removing a member begins a new one, and nothing may be
+//! sent in the old one afterwards, because the removed member could read it.
 
 use std::{
     collections::BTreeSet,
@@ -9,7 +12,7 @@ use kukuri_domain::{EventId, roster::EpochKeys};
 
 use crate::ports::NetworkError;
 
-/// The epoch in which a topic talks.
+/// The epoch in which a topic sends. Clones share it.
 #[derive(Clone, Default)]
 pub(super) struct Current(Arc<Mutex<State>>);
 
@@ -31,12 +34,15 @@ impl Current {
         self.lock().joined = epoch;
     }
 
-    /// Closes every other epoch at once. News of a removal reaches the session through two channels,
-    /// and a post can overtake it. The sync in the next epoch delivers such a post.
+    /// Allows sending only in the epochs `good`, with immediate effect.
+    ///
+    /// The session hears of a removal through two channels in a row, so it may still send a post under the old keys.
+    /// That send fails here, and the sync in the next epoch delivers the post.
     pub(super) fn allow_only(&self, good: BTreeSet<EventId>) {
         self.lock().good = good;
     }
 
+    /// The keys to send with. Fails if no epoch is joined, or if the joined one is no longer allowed.
     pub(super) fn get(&self) -> Result<Arc<EpochKeys>, NetworkError> {
         let state = self.lock();
         match &state.joined {

@@ -1,8 +1,9 @@
-//! What keeps the members of a topic away: one cause, from all that is known about the topic.
+//! Finds the one most likely reason why a topic does not work, for `kukuri explain` and `kukuri doctor`.
 //!
-//! Pure: what `explain` shows in, the cause out. Owns the order in which causes are considered: what
-//! stops kukuri on this machine comes first, then what a peer said, then what the sources of members
-//! said. Must never name a cause before everybody was asked, and none on a node that works.
+//! These are pure functions from the topic's view and its attempts to find members to a [`Cause`]. They consider causes
+//! in this order: problems on this machine, then the answers of peers, then the results of the sources of members, such
+//! as the DHT. They must never blame the search before it has had time to finish, and never name a cause on a node that
+//! works.
 
 use std::collections::BTreeMap;
 
@@ -19,18 +20,18 @@ use crate::{
     views::{AttemptResult, AttemptView, ExplainView, RelayView, Standing, TopicView},
 };
 
-/// After so long something follows from what was found out, even if a dial is still under way.
+/// Once an attempt has ended this long after the join, a cause is named even if a dial is still under way.
 const ASKED_MS: u64 = 10_000;
 
-/// The first thing that has to be mended; `None` while everything works, and while not everybody was
-/// asked. `put_off_as` is as in [`standing`].
+/// The first problem that has to be mended. Returns `None` if everything works, or if the search is not finished.
+/// `put_off_as` is as in [`standing`].
 pub fn of_topic(
     explained: &ExplainView,
     network: &NetworkStatus,
     put_off_as: Option<Standing>,
 ) -> Option<Cause> {
     let topic = &explained.topic;
-    // The sources do not show it: they keep their last results, and multicast may work on the loopback.
+    // The sources do not show a lost network: they keep their last results, and multicast may work on the loopback.
     let is_cut_off = explained.peers.is_empty() && network.is_without_network();
     storage(topic)
         .or(is_cut_off.then_some(Cause::NoNetwork))
@@ -47,7 +48,8 @@ pub fn of_topic(
         .or_else(|| of_others(topic))
 }
 
-/// What keeps the members from answering this device, however long it waits for them.
+/// A reason why the members will not answer this device, however long it waits: it is not in the topic, or the clocks
+/// differ too much.
 pub fn of_silence(topic: &TopicView) -> Option<Cause> {
     match topic.standing {
         None | Some(Standing::In | Standing::Waiting) => {
@@ -68,8 +70,8 @@ fn storage(topic: &TopicView) -> Option<Cause> {
     })
 }
 
-/// What keeps this device out of a private topic. `put_off_as` is what a peer answered that neither
-/// let it in nor ended its wait.
+/// Why this device cannot take part in a private topic. `put_off_as` is a peer's answer to its request to enter, if
+/// that answer neither let it in nor ended its wait.
 pub fn standing(standing: Standing, epoch: Epoch, put_off_as: Option<Standing>) -> Option<Cause> {
     match standing {
         Standing::In if epoch == Epoch(0) => Some(Cause::NoSecretYet),
@@ -89,7 +91,7 @@ pub fn standing(standing: Standing, epoch: Epoch, put_off_as: Option<Standing>) 
     }
 }
 
-/// What a clock does that may be the wrong one.
+/// The problem with this machine's clock. Returns `None` if the clocks agree, or if the wrong one is a member's.
 pub fn own_clock(clock: &ClockView) -> Option<Cause> {
     let dispute = clock.dispute?;
     match (dispute.suspect, dispute.effect) {
@@ -101,12 +103,12 @@ pub fn own_clock(clock: &ClockView) -> Option<Cause> {
     }
 }
 
-/// What only other members can mend.
+/// A problem that only other members can mend: their version or their clock.
 fn of_others(topic: &TopicView) -> Option<Cause> {
     if topic.counters.other_version > 0 {
         return Some(Cause::OtherVersion);
     }
-    // The other suspects were named before.
+    // `own_clock` has already reported a dispute in which this machine's clock may be the wrong one.
     topic.clock.dispute.map(|_| Cause::ClockOfMember)
 }
 
@@ -158,14 +160,14 @@ fn absence(explained: &ExplainView, relay: RelayView) -> Option<Cause> {
         .or(Some(Cause::NobodyElse))
 }
 
-/// Whether everybody was asked, or long enough.
+/// Whether the search has finished, or has run long enough to draw a conclusion.
 fn is_settled(explained: &ExplainView) -> bool {
     let ends = explained.attempts.iter();
     let ends = ends.filter_map(|attempt| Some(attempt.started_after_ms + attempt.took_ms?));
     explained.state == Some(ConnectionState::Alone) || ends.max().unwrap_or(0) >= ASKED_MS
 }
 
-/// What the sources themselves say.
+/// The cause that the DHT's or mDNS's own results point to.
 fn of_sources(explained: &ExplainView) -> Option<Cause> {
     let says = |kind: SourceKind, is_it: fn(&Reason) -> bool| {
         let mut sources = explained.sources.iter().filter(|view| view.source == kind);
@@ -196,20 +198,20 @@ fn of_sources(explained: &ExplainView) -> Option<Cause> {
     }
 }
 
-/// What came of dialling peers, each by the last time.
+/// A summary of the last dial of each peer.
 #[derive(Debug, Default, Clone, Copy)]
 struct Answers {
-    /// Somebody speaks another version.
+    /// A peer speaks another version of the protocol.
     is_other_version: bool,
-    /// Somebody who was said to be a member is not in the topic.
+    /// A peer that a source named as a member is not in the topic.
     is_elsewhere: bool,
-    /// Somebody who was a member once is not in the topic any more.
+    /// A remembered member is no longer in the topic.
     is_known_elsewhere: bool,
-    /// Somebody is said to be there, and never answered.
+    /// A source named a peer, which never answered.
     is_silent: bool,
-    /// Somebody is said to be there, and the search for their address ran out of time.
+    /// A source named a peer, and the lookup of its address timed out.
     is_address_late: bool,
-    /// Somebody is said to be there, and has no address.
+    /// A source named a peer, for which no address was found.
     has_no_address: bool,
 }
 
@@ -238,7 +240,7 @@ impl Answers {
                 Reason::OtherProtocol => answers.is_other_version = true,
                 Reason::NotInTopic if is_known => answers.is_known_elsewhere = true,
                 Reason::NotInTopic => answers.is_elsewhere = true,
-                // Somebody who was here once has gone.
+                // A peer that was reached before has probably gone offline, which is no fault.
                 _ if is_known || was_reached(&peer) => {}
                 Reason::NoAnswer { .. } | Reason::TimedOut | Reason::RelayDown => {
                     answers.is_silent = true
@@ -252,7 +254,7 @@ impl Answers {
     }
 }
 
-/// What lies behind a reason, or the first one behind it that is looked for.
+/// Follows a chain of reasons to its root, or to the first reason that `is_it` accepts.
 fn innermost(reason: &Reason, is_it: fn(&Reason) -> bool) -> &Reason {
     if is_it(reason) {
         return reason;

@@ -1,10 +1,14 @@
-//! Writing entries.
+//! Writes to a topic's key-value store, whose items are called *entries*.
 //!
-//! Owns the clock of this author's writes, and the condition of a write against the entries that
-//! are stored here. Must never give a write a smaller clock than the one that it replaces has: it
-//! would lose, although its author had seen the other one. Must never write ahead of the time that
-//! members take, as far as they have told theirs: they would take the write later, in place of
-//! newer ones. Only a write that replaces such an early one may be early itself.
+//! Each write is a signed event with a hybrid logical clock, and for each key the write with the greatest clock wins.
+//! This module chooses that clock, and checks a write's condition against the entries that are stored here. Two rules
+//! hold:
+//!
+//! - A write gets a greater clock than the write that it replaces. Otherwise it would lose, although its author had
+//!   seen the other one.
+//! - A write is not dated ahead of the members' time, as far as they have told it. Members refuse such an *early* write
+//!   until its time has come, and then it would replace newer values. The one exception is a write that replaces an
+//!   early one.
 
 use kukuri_domain::{
     Attachment, EntryKey, EntryValue, EventId, EventRef, Hlc, SignedEvent, UnixMs,
@@ -23,7 +27,7 @@ use crate::ports::{IdentityError, StoredEntry};
 /// Writes of one commit. Signing and checking them takes about 20 ms.
 const COMMIT_WRITES_MAX: usize = 256;
 
-/// What must be so here for a write to be made.
+/// A condition of a write. It is checked against this device's store only.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
@@ -32,7 +36,7 @@ pub enum Condition {
     Absent,
     /// The key holds something.
     Present,
-    /// This is the write that counts.
+    /// The key's current value comes from this write.
     Revision(
         /// Its id, or the beginning of it.
         #[cfg_attr(feature = "typescript", ts(type = "string"))]
@@ -43,11 +47,11 @@ pub enum Condition {
 /// A write to be made.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct EntryWrite {
-    /// To which key.
+    /// The key to write.
     pub key: EntryKey,
-    /// What; `None` to delete the key.
+    /// The new value; `None` to delete the key.
     pub value: Option<EntryValue<'static>>,
-    /// For how long it is to count, in milliseconds.
+    /// The time after which the value expires, in milliseconds.
     pub ttl_ms: Option<u64>,
     /// Only if this is so in the local store. Others may write at the same time.
     pub only_if: Option<Condition>,
@@ -74,8 +78,8 @@ impl EntryWrite {
 }
 
 impl TopicHandle {
-    /// Signs and stores writes to entries and hands them to the neighbours. When it returns `Ok`,
-    /// all are on the disk. The conditions are looked at before any of them is made.
+    /// Signs and stores writes to entries, and hands them to the neighbours. When it returns `Ok`, all are on the disk.
+    /// All conditions are checked before the first write.
     ///
     /// # Errors
     /// [`PostError`]; if a condition does not hold, no write was made; otherwise some may have
@@ -90,7 +94,7 @@ impl TopicHandle {
         changes: Vec<EntryWrite>,
         file: Option<&Attachment>,
     ) -> Result<Vec<Posted>, PostError> {
-        // Until they are committed: the next change is to see them.
+        // The lock is held until the writes are committed, so that the next caller's conditions see them.
         let _one_at_a_time = self.entry_writing.lock().await;
         let now = self.ports.clock.now().unix;
         let members = self.mend(now).await?;
@@ -108,7 +112,8 @@ impl TopicHandle {
         for change in &changes {
             check(change, &current, now)?;
         }
-        // An early write that members refuse raises only the clock of the write that replaces it.
+        // If the greatest clock in the store belongs to an early write, do not continue from it: members would refuse
+        // every new write. Only a write to that same key has to exceed it.
         let mut clock = if is_ahead { Hlc::default() } else { seen };
         let mut drafts = Vec::with_capacity(changes.len());
         for change in changes {
@@ -165,8 +170,8 @@ impl TopicHandle {
         Ok(posted)
     }
 
-    /// Repeats writes of another topic here, as this author's and with their own clocks. So a copy loses against
-    /// whatever was written here since. A value that has expired becomes a deletion.
+    /// Copies writes from another topic into this one, signed by the user but with their original clocks. So a copy
+    /// loses against whatever was written here since. A value that has expired becomes a deletion.
     pub(crate) async fn copy_entries(&self, writes: &[SignedEvent]) -> Result<(), PostError> {
         let _one_at_a_time = self.entry_writing.lock().await;
         let now = self.ports.clock.now().unix;
@@ -190,11 +195,12 @@ impl TopicHandle {
         self.publish_writes(drafts).await.map(drop)
     }
 
-    /// Deletes the own values that have expired by a member's clock too. Returns whether there were any.
+    /// Deletes the own values that have expired by both this clock and a member's. Returns whether there were any.
     ///
-    /// The greatest write of a key never leaves the sync set, so the value has to lose. Its deletion is one
-    /// tick above it, and loses itself against whatever was written since. It repeats the value's
-    /// expiration, which tells it from a deletion that somebody asked for.
+    /// Members always keep and sync the winning write of a key, so an expired value can only be dropped after it has
+    /// lost to another write. Its deletion gets a clock just one tick greater, so that it does not replace anything
+    /// that was written since. The deletion repeats the value's expiration, which distinguishes it from one that a user
+    /// asked for.
     pub(super) async fn delete_expired(&self) -> Result<bool, PostError> {
         let mut has_deleted = false;
         loop {
@@ -230,11 +236,14 @@ impl TopicHandle {
         self.mend(self.ports.clock.now().unix).await.map(drop)
     }
 
-    /// Writes an own value once more after an early write has replaced it. This member refused that
-    /// write, `id`, at `since`, and has taken it now. A value that this author wrote before `since`
-    /// stays replaced. Each device upholds only its own values, so that it happens once,
-    /// and never for a thief. A deletion is
-    /// a value, too.
+    /// Writes an own value again after it was replaced by a write that is really older, but was dated ahead.
+    ///
+    /// This device first saw that early write, `id`, at the time `since`. It refused it then, and has accepted it now
+    /// that its time has come. A value or a deletion that was written after `since` is the newer one, and is restored.
+    /// One from before `since` stays replaced.
+    ///
+    /// A device restores only what it wrote itself. So only one of the user's devices does it, and none repeats what a
+    /// thief wrote with the user's key.
     pub(super) async fn uphold_entry(
         &self,
         key: EntryKey,
@@ -265,13 +274,14 @@ impl TopicHandle {
             .map(drop)
     }
 
-    /// Writes own early entries anew. Returns which clocks members take.
+    /// Withdraws the own writes that members would refuse as early, and repeats those that were still winning with the
+    /// present time. Returns which clocks the members accept.
     async fn mend(&self, now: UnixMs) -> Result<Members, PostError> {
         let snapshot = self.snapshot(false).await?;
         let view = self.clock_view(&snapshot);
         let present = view.present(now);
         let members = Members {
-            // A clock that is behind writes by its own time: a greater one is on nobody's word.
+            // If this clock is behind the members', keep to it. Their word alone never dates a write later.
             present: present.min(now),
             latest: (view.members > 0)
                 .then(|| UnixMs(present.0.saturating_add(EVENT_FUTURE_MS_MAX))),
@@ -313,7 +323,7 @@ impl TopicHandle {
     }
 }
 
-/// Which clocks members take.
+/// The range of clocks that the members accept in a write.
 struct Members {
     /// The time at which a write is made.
     present: UnixMs,

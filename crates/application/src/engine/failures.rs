@@ -1,4 +1,4 @@
-//! Turns the errors of the engine into failures.
+//! Converts the errors of the engine into [`Failure`]s, which have a code and a message for the user.
 
 use super::{Engine, GroupError, JoinError, PostError, PrivateError, TopicClosed};
 use crate::{
@@ -8,8 +8,8 @@ use crate::{
 };
 
 impl Engine {
-    /// The answer of one topic in a pass over all. `None` if the topic has ended meanwhile, as one does that is
-    /// being left. Its handle says the same when the node stops, and only then is that a failure.
+    /// Lets a loop over all topics skip one that was left meanwhile: returns `None` in place of its "closed" error. If
+    /// the whole node is stopping, that error is passed on.
     pub(crate) fn skip_ended<T>(
         &self,
         answer: Result<T, impl Into<Failure>>,

@@ -1,7 +1,10 @@
-//! Runs the membership of a private topic that is not joined, to tell the members of a leave.
+//! Tells the members of a private topic that the user has left it.
 //!
-//! Such a topic has no session and no gossip, and no front end sees it. The callers hold the lock
-//! `changing`, so that a topic never has two memberships.
+//! Leaving ends the topic at once, even if no member is online. So its membership goes on running in the background,
+//! until a member has heard of the leave. Such a *hidden* membership only talks to single devices: it has no session
+//! and no gossip, and no front end sees it.
+//!
+//! The callers hold the engine's lock `changing`, so that a topic never has two memberships.
 
 use std::{
     collections::HashMap,
@@ -32,7 +35,7 @@ pub(super) struct Hidden {
 
 impl Hidden {
     pub(super) fn network_changed(&self) {
-        // It has ended, or has not yet read many such notices.
+        // This fails if the membership has ended, or is too busy. The notice is only a hint, so it can be dropped.
         let _ = self.told.try_send(FromTopic::NetworkChanged);
     }
 
@@ -42,8 +45,10 @@ impl Hidden {
 }
 
 impl Engine {
-    /// Writes a leave that is due to the log, and tells the members in the background until one has
-    /// taken the news, or they keep refusing it. Does nothing for a topic that is joined or has nothing to tell.
+    /// Writes a recorded leave to the membership log if that is still to do, and tells the members in the background.
+    ///
+    /// The task ends when one member has accepted the news, or when they keep refusing it. This does nothing for a
+    /// topic that is joined or has nothing to tell.
     pub(super) async fn resume_farewell(&self, id: TopicId) -> Result<(), StoreError> {
         self.end_farewell(id).await;
         if self.inner.cancel.is_cancelled() || self.stopped(id).await?.is_none() {
@@ -80,8 +85,9 @@ impl Engine {
         Ok(())
     }
 
-    /// Makes way for another membership of the topic. A leave that is due is written first, because
-    /// the person's other devices may have followed it. Returns why the topic was stopped.
+    /// Ends the hidden membership, so that the caller can start another one. Returns why the topic was stopped.
+    ///
+    /// A recorded leave is written to the log first, because the user's other devices may already have left too.
     pub(super) async fn close_farewell(&self, id: TopicId) -> Result<Option<Stopped>, StoreError> {
         let records = self.inner.ports.book.group_records(id).await?;
         if is_leave_due(&records) {

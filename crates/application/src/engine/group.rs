@@ -1,10 +1,17 @@
-//! Drives the membership of one private topic: its effects become tasks, and their ends its inputs.
+//! Drives the membership of one private topic, which the code also calls a *group*.
 //!
-//! Owns the tasks, the answers that peers wait for, and what is on the disk of the log. `epochs` joins
-//! the gossip topics, `network` gives the session one topic over them, `questions` speaks with single
-//! devices, `rendezvous` attends the rendezvous points of invites, `calls` writes and reads calls, `presence`
-//! finds out who is online. Must never decide who belongs to the topic, and never tell a statement that is
-//! not on the disk.
+//! The membership is a pure state machine (`kukuri_protocol::membership`). It keeps the *log* of signed *statements*,
+//! such as invites, joins and removals, from which every member computes who is in. A device that is in has a *place*.
+//! The members share one secret for each *epoch*, and a removal begins a new epoch.
+//!
+//! The actor here runs beside the topic's own actor. It turns the membership's effects into tasks, and their results
+//! into its inputs. It must never decide who belongs to the topic, and never send a statement that is not on the disk.
+//!
+//! - `epochs` joins a gossip topic for each epoch, and `network` makes them look like one topic to the session.
+//! - `questions` exchanges logs and secrets with single devices.
+//! - `members` lets discovery dial the devices in the log.
+//! - `rendezvous` lets a newcomer find members by an invite, and `calls` lets members find a restored device.
+//! - `presence` finds out who is online.
 
 mod calls;
 mod epochs;
@@ -73,7 +80,7 @@ pub(super) use questions::genuine;
 /// Requests of users that may wait.
 const REQUESTS_CAPACITY: usize = 16;
 
-/// Batches of statements from the session that may wait; others give again what does not fit.
+/// Batches of statements from the session that may wait. Further ones are dropped, and members send them again.
 const TOLD_CAPACITY: usize = 64;
 
 /// News of neighbours that may wait.
@@ -85,7 +92,7 @@ const EVENTS_CAPACITY: usize = 1_024;
 /// How long an exchange with one device may take.
 const ASK_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// How long what a device gives in return may take.
+/// How long a device that has asked for statements may take to send those that this one lacks.
 const GIVEN_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Peers of the topic whose addresses are looked up at the start.
@@ -98,7 +105,7 @@ pub(super) struct Group {
     presence: presence::Channels,
 }
 
-/// What the actor of the topic needs of them.
+/// The links through which the topic's actor reaches the membership, the epochs' network and the members.
 pub(super) struct GroupEnds {
     pub(super) link: GroupLink,
     pub(super) events: TopicLink,
@@ -107,8 +114,8 @@ pub(super) struct GroupEnds {
 }
 
 impl Group {
-    /// `stored` is the log as it is on the disk, `joined` what the topic book has to record with the
-    /// first change, if it has not.
+    /// Builds the parts without starting them. `stored` is the log as it is on the disk. If the topic book does not
+    /// list the topic yet, `joined` is the row to store together with the first change.
     pub(super) fn new(
         membership: Membership,
         ports: Ports,
@@ -226,7 +233,7 @@ impl Group {
         self.actor.joined.is_none()
     }
 
-    /// Drives it until the topic is left or the node stops.
+    /// Runs the membership, the epochs and the presence until `over` is cancelled.
     pub(super) async fn run(
         self,
         topic: TopicHandle,
@@ -238,7 +245,8 @@ impl Group {
             epochs,
             presence,
         } = self;
-        // The epochs end last, so that what the membership and the presence still say finds them.
+        // Keep the epochs running until the end, so that the last messages of the membership and the presence can still
+        // be sent.
         let _keeps_epochs = actor.following.clone();
         let mut following = TaskSet::new();
         let followed = CancellationToken::new();
@@ -249,7 +257,7 @@ impl Group {
         );
         let mut presences = TaskSet::new();
         let ending = over.child_token();
-        // The devices' topic has no other person in it.
+        // The topic that the user's own devices share has no other person in it, so it needs no presence.
         if !topic.keys.is_of_devices() {
             let presence = PresenceActor::new(actor.ports.clone(), topic.keys.id, board, presence);
             presences.spawn(
@@ -288,18 +296,18 @@ enum Ended {
     Nothing,
 }
 
-/// What is on the disk now.
+/// The result of a change that was stored.
 struct Changed {
     statements: Vec<SignedEvent>,
-    /// Whether events left the topic or came back with their authors.
+    /// Whether the change hid the events of a removed author, or brought back those of one who is in again.
     has_moved: bool,
-    /// Whether statements, keys or witnesses came.
+    /// Whether it stored statements, keys, or the record of who has heard of a lost device.
     has_changed_roster: bool,
 }
 
 struct GroupActor {
     ports: Ports,
-    /// Through which people are told; `None` while the topic is not joined.
+    /// The topic, whose listeners get the news about members. `None` if only the membership runs.
     topic: Option<TopicHandle>,
     id: GroupId,
     membership: Membership,
@@ -352,11 +360,12 @@ impl GroupActor {
                 self.tasks.spawn(configured_peers(self.ports.clone(), keys));
             }
             None => {
-                // Its first questions need the addresses, and it finds nobody in any other way.
+                // Without a topic, no discovery runs. The remembered peers are the only ones to ask, so their addresses
+                // must be loaded before the first question.
                 let known = known.await;
                 self.tasks.spawn(async { known });
-                // The first command comes before any question, so that a device that leaves asks
-                // once, and the answer proves that the member has the news.
+                // Handle the first command before starting. A device that leaves then asks each member only once, with
+                // the leave already in its log, and an answer proves that the member has heard of it.
                 let first = over.run_until_cancelled(self.requests.recv()).await;
                 let Some(request) = first.flatten() else {
                     return;
@@ -392,7 +401,8 @@ impl GroupActor {
                 }
             }
         }
-        // What a user was told is stored already; the rest is made anew.
+        // Let a running write finish. Whatever a user was told is stored already, and the next start redoes any other
+        // work that is dropped here.
         while self.stores.join_next().await.is_some() {}
     }
 
@@ -485,7 +495,7 @@ impl GroupActor {
         }
     }
 
-    /// Users are told at once. The membership tries again.
+    /// Fails the waiting commands at once after a failed write. The membership itself tries the write again.
     fn not_stored(&mut self, trouble: StoreTrouble) {
         for (_, reply) in self.waiting.drain() {
             // The caller may have gone.
@@ -497,7 +507,7 @@ impl GroupActor {
         }
     }
 
-    /// A ticket or an owner's file says where peers are. After a restart they are asked again.
+    /// Stores the peers that a ticket or an owner key's file names, so that they can also be asked after a restart.
     fn remember(&mut self, peers: &[PeerSpec]) {
         for spec in peers {
             let peer = spec.peer;
@@ -528,7 +538,8 @@ impl GroupActor {
         if self.links.is_empty() {
             self.calls.read_soon();
         } else if is_up && !self.membership.state().has_place(peer) {
-            // It may be a restored device. Only its call can prove that.
+            // The log does not name this neighbour. It may be a device that was restored from a backup, which it can
+            // only prove with its call, so look for that now.
             self.calls.read_eagerly();
         }
         self.drive(if is_up {
@@ -580,13 +591,13 @@ impl GroupActor {
         self.seen_at.insert(peer, self.ports.clock.now().unix);
     }
 
-    /// Only a device that has the secret of an epoch takes part in it.
+    /// Records when a device was first met in an epoch. That proves that it has the epoch's secret.
     fn meet(&mut self, epoch: EventId, peer: PeerId) {
         let now = self.ports.clock.now().unix;
         self.met_at.entry((epoch, peer)).or_insert(now);
     }
 
-    /// Since when devices have the present secret, as far as this one knows.
+    /// For each device, when it was first seen to have the present secret.
     fn secret_since(&self) -> BTreeMap<PeerId, UnixMs> {
         let present = self.following.borrow().talks_in;
         let met = self.met_at.iter();
@@ -608,12 +619,12 @@ impl GroupActor {
         }
     }
 
-    /// Lets those know who take events and requests.
+    /// Publishes who is in to the parts that check events and requests: the session, the network and the presence.
     fn show_state(&mut self) {
         let good = self.membership.state().epochs.iter();
         self.current
             .allow_only(good.map(|epoch| epoch.id).collect());
-        // Nobody waits for a change of these two.
+        // Update these two without waking the receivers, who only wait for the standing itself.
         self.standing.send_if_modified(|stands| {
             stands.put_off_as = self.membership.put_off_as();
             stands.is_device_removed = self.membership.is_device_removed();
@@ -720,7 +731,8 @@ impl GroupActor {
                 });
             }
             Effect::Done { token, outcome } => {
-                // A command may change the standing without news, such as a ticket for a device that is in.
+                // A command can change the standing without an `Effect::Tell`, for example when a device that is
+                // already in accepts a ticket.
                 if outcome.is_ok() && !self.is_storing {
                     self.stand(self.membership.standing());
                 }
@@ -780,7 +792,7 @@ impl GroupActor {
         }
     }
 
-    /// Tells statements in every epoch that is followed.
+    /// Sends statements by gossip in every epoch that this device follows.
     fn broadcast(&mut self, events: Vec<VerifiedEvent>) {
         let network = self.ports.network.clone();
         let epochs = self.following.borrow().epochs.clone();
@@ -789,7 +801,8 @@ impl GroupActor {
                 let whole = GossipFrame::Event(event.to_wire());
                 for epoch in &epochs {
                     let sealed = whole.seal(&epoch.keys, rand::random());
-                    // One that builds on very many is fetched by its id.
+                    // A statement with very many parents does not fit into a frame. Send its id, and the members fetch
+                    // it.
                     let sealed = sealed.or_else(|| {
                         let id = GossipFrame::Have(vec![event.id()]);
                         id.seal(&epoch.keys, rand::random())
@@ -845,7 +858,7 @@ impl GroupActor {
     }
 }
 
-/// Who may write, and whose requests are answered.
+/// The authors whose events the session accepts, and the devices whose requests are answered.
 fn shown(membership: &Membership) -> (Writers, BTreeSet<PeerId>) {
     let state = membership.state();
     let writers = Writers {
@@ -909,7 +922,7 @@ async fn configured_peers(ports: Ports, topic: Arc<TopicKeys>) -> Ended {
     Ended::Known(peers)
 }
 
-/// Whom this device knows from before.
+/// Loads the peers that the topic book remembers for this topic, and gives their addresses to the network.
 async fn known_peers(ports: Ports, topic: TopicId) -> Ended {
     match ports.book.known_peers(topic, KNOWN_MAX).await {
         Ok(known) => {
@@ -930,7 +943,7 @@ async fn known_peers(ports: Ports, topic: TopicId) -> Ended {
 pub(super) fn drawn() -> SecretBytes {
     let mut bytes = [0; 32];
     if let Err(error) = OsRng.try_fill_bytes(&mut bytes) {
-        // The generator of the thread was seeded by it.
+        // Fall back on the thread's generator, which the operating system has seeded.
         tracing::error!(%error, "the operating system gives no random bytes");
         bytes = rand::random();
     }

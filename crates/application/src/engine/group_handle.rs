@@ -1,7 +1,8 @@
-//! What a node can ask of a private topic.
+//! The handle through which use cases reach the membership of a private topic: to invite, to remove, or to read who is
+//! in.
 //!
-//! Owns the messages to its membership, and their errors. Must never say that something is done before it is on the
-//! disk.
+//! The membership runs in a task of its own (`group`). This module has the messages to that task, and their errors. A
+//! command must never be reported as done before it is on the disk.
 
 use std::{collections::BTreeSet, sync::Arc};
 
@@ -38,13 +39,13 @@ pub(super) enum FromTopic {
         arrival: Arrival,
         events: Vec<VerifiedEvent>,
     },
-    /// Nothing comes through: the epochs are to be joined anew.
+    /// No message reaches this device, so the gossip topics are to be left and joined again.
     Deaf,
     /// See [`Input::NetworkChanged`](kukuri_protocol::membership::Input::NetworkChanged).
     NetworkChanged,
 }
 
-/// What other tasks tell the presence.
+/// An input for the task that shares who is online, who is typing and what was read.
 #[derive(Debug)]
 pub(super) enum PresenceInput {
     Frame(PresenceFrame),
@@ -89,7 +90,8 @@ pub struct GroupHandle {
     pub(super) current: Current,
 }
 
-/// Whether this device is in, and what keeps the first change from the disk.
+/// This device's standing in the topic, as the membership last published it. `trouble` is set if a new topic could not
+/// be stored.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Stands {
     pub(super) standing: Standing,
@@ -99,12 +101,13 @@ pub(super) struct Stands {
 }
 
 impl GroupHandle {
-    /// The topic.
+    /// The id of the topic.
     pub fn id(&self) -> GroupId {
         self.id
     }
 
-    /// Does what a member wants. When it returns `Ok`, it is on the disk and on its way to others.
+    /// Runs a command, such as an invite or a removal. When it returns `Ok`, the change is on the disk and on its way
+    /// to the members.
     ///
     /// # Errors
     /// [`GroupError`].
@@ -128,7 +131,7 @@ impl GroupHandle {
 
     /// Tells the members that the user has pressed a key, or with `false` that they have stopped.
     pub fn set_typing(&self, is_typing: bool) {
-        // If it is lost, the next key or the end of the 6 s corrects that.
+        // If it is lost, the next key press corrects that. The members also stop showing "typing" after 6 s.
         let _ = self.presence.try_send(PresenceInput::Typing(is_typing));
     }
 
@@ -138,17 +141,17 @@ impl GroupHandle {
         let _ = self.presence.try_send(PresenceInput::Read(marks));
     }
 
-    /// The endpoints that have a place.
+    /// The endpoints of the devices that are in the topic.
     pub(crate) fn endpoints(&self) -> Arc<BTreeSet<PeerId>> {
         self.places.borrow().clone()
     }
 
-    /// The topic on the network; `None` while this device knows no good epoch.
+    /// The id of the present epoch's gossip topic. `None` while this device has no secret that is safe to send with.
     pub(super) fn swarm(&self) -> Option<SwarmId> {
         self.current.get().ok().map(|keys| keys.topic.swarm)
     }
 
-    /// Whether this device is in.
+    /// Whether this device is in, waits to be let in, or is out, and why.
     pub fn standing(&self) -> Standing {
         self.standing.borrow().standing
     }
@@ -181,7 +184,8 @@ impl GroupHandle {
         }
     }
 
-    /// Waits until this device is in. Before it asks to be let in, it is out.
+    /// Waits until this device is in. Unlike `settled`, it also waits while the device is out, as it is before it has
+    /// asked to be let in.
     ///
     /// # Errors
     /// [`TopicClosed`].
@@ -192,7 +196,7 @@ impl GroupHandle {
         entered.map(drop).map_err(|_| TopicClosed)
     }
 
-    /// Lets the group end by itself as soon as a member has taken or refused its news.
+    /// Lets the membership's task end by itself, as soon as a member has accepted or refused its last statements.
     pub(super) async fn end_when_told(&self) {
         // An error means that it has ended already.
         let _ = self.requests.send(Request::EndWhenTold).await;

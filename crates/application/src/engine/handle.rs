@@ -1,6 +1,10 @@
-//! The handle of a joined topic, its messages to the actor, and the link between a plain topic and its circle topic.
+//! The types that connect a joined topic's handle with its actor: the commands, their results and their errors.
 //!
-//! `actor`, `topic`, `circle` and `group` share these types. Must never import one of them.
+//! A moderated public topic runs as two *halves*: the *plain topic*, in which anybody can write, and the *circle
+//! topic*, which takes only the events of approved people (see `circle`). The methods here lead from one half to the
+//! other. Most other methods of the handle are in `topic`.
+//!
+//! The modules `actor`, `topic`, `circle` and `group` all use these types, so this one must never import them.
 
 use std::{
     collections::BTreeMap,
@@ -47,7 +51,7 @@ pub(super) enum Command {
     Withdrawn(Vec<EventId>),
     /// Compare sets with this member now.
     SyncWith(PeerId),
-    /// A comparison that began `at` this time found the same set at this member.
+    /// A comparison that began at the time `at` found that this member has the same set of events.
     Agreed {
         peer: PeerId,
         set: SetSummary,
@@ -56,19 +60,19 @@ pub(super) enum Command {
     /// The membership of a private topic has just reached this member.
     MemberReached(PeerId),
     NetworkChanged,
-    /// Follow this circle from now on. The reply closes when the commits that began before have ended.
+    /// Accept events by these roles from now on. The sender in the reply closes when all earlier commits have ended.
     Circle {
         circle: Arc<Circle>,
         reply: oneshot::Sender<watch::Sender<()>>,
     },
-    /// The circle has grown, and the stored events of the new keys are copied.
+    /// More people are approved, and their stored events have been copied into the circle topic.
     CircleGrew,
-    /// These events arrived in the plain topic.
+    /// The plain topic hands these events to its circle topic.
     Hand {
         events: Vec<VerifiedEvent>,
         arrival: Arrival,
     },
-    /// These events arrived in the mailbox. The reply closes when their commit has ended.
+    /// These events came from the topic's mailbox. The sender in the reply closes when their commit has ended.
     Mail {
         events: Vec<VerifiedEvent>,
         reply: oneshot::Sender<watch::Sender<()>>,
@@ -102,7 +106,7 @@ pub struct Posted {
     pub id: EventId,
     /// The event.
     pub event: SignedEvent,
-    /// How far it has come.
+    /// How far its delivery has come.
     pub state: PostState,
 }
 
@@ -182,13 +186,13 @@ pub(super) enum Twin {
     Plain(Arc<Keeper>),
 }
 
-/// What the handles of a circle topic share.
+/// The state of a circle topic that its handles share. `circle::keeper` keeps it in step with the labels.
 pub(super) struct Keeper {
     pub(super) plain: TopicHandle,
     pub(super) earlier_founders: Vec<AuthorId>,
     /// The circle that the session follows.
     pub(super) circle: watch::Sender<Arc<Circle>>,
-    /// Whose events the topic holds, once that was read. Locked while they change.
+    /// The people whose events the circle topic holds; `None` until that record is read. Locked while events move.
     pub(super) copied: Mutex<Option<CircleWriters>>,
     /// Held while own labels or pages are written.
     pub(super) writing: Mutex<()>,
@@ -258,8 +262,8 @@ impl TopicHandle {
         Ok(self.keys.plain_id())
     }
 
-    /// The halves to which an own event goes. The circle topic is first, so that it knows the event for an own one
-    /// before the plain topic hands it over.
+    /// The halves to which an own event is submitted. The circle topic comes first, so that it gets the event as an own
+    /// one, and not as one that the plain topic has handed over.
     pub(super) fn halves_for(&self, event: &VerifiedEvent) -> Vec<TopicHandle> {
         let is_for = |half: &TopicHandle| match half.keeper() {
             Some(keeper) => event.circle().is_some() || keeper.circle().takes(event),
@@ -269,14 +273,15 @@ impl TopicHandle {
         halves.filter(is_for).collect()
     }
 
-    /// Hands events that arrived in this plain topic to its circle topic. A stranger's flood ends here.
+    /// Hands events that arrived in this plain topic to its circle topic. Those of unapproved people are dropped here,
+    /// so a flood never reaches the circle topic's actor.
     pub(super) async fn hand_to_circle(&self, mut events: Vec<VerifiedEvent>, arrival: Arrival) {
         let Some((topic, circle)) = self.circle_topic().zip(self.circle()) else {
             return;
         };
         events.retain(|event| circle.takes(event));
         if !events.is_empty() {
-            // A circle topic that has ended copies them when it is chosen again.
+            // This fails if the circle topic has ended. It copies the events if its founder is chosen again.
             let _ = topic.commands.send(Command::Hand { events, arrival }).await;
         }
     }

@@ -1,7 +1,10 @@
-//! The requests of other members for new member keys, as this profile has stored them.
+//! Stores other members' requests for a new member key, which they send after one of their devices was stolen.
 //!
-//! An entry outlasts the deletion of its event, which the thief can write too. Must never derive or keep the
-//! safety words: an admin has to hear them from the member.
+//! A request arrives as an event in the private topic, and is copied into a local entry. The thief can sign as that
+//! member, so he could delete the event, but the copy stays.
+//!
+//! An admin confirms a request with safety words that they hear from the member. So this module must never derive or
+//! keep those words.
 
 use kukuri_domain::{
     AuthorId, SignedEvent, TopicId, TopicKeys, UnixMs,
@@ -16,7 +19,8 @@ use crate::{
     ports::{EntryStore, RecordKey, StoreError},
 };
 
-/// Before the topic, the person and the id of the event. Not expendable: it may be the only sign of a theft.
+/// The prefix of the keys, followed by `topic/person/event id`. Damage is an error, because a request may be the only
+/// sign of a theft.
 const REQUEST: RecordKey<SignedEvent> = record_key("key-request/");
 
 /// A request's event is about 1.5 KB. A larger one is padded, and would only fill the database.

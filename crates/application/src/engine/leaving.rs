@@ -1,6 +1,7 @@
-//! Leaving and erasing a topic, and what remains of a private one.
+//! Leaves, stops and erases topics, and reads what is still stored of a private topic afterwards.
 //!
-//! Leaving must never delete a key. Only erasing does, and moving the owner key to a file.
+//! Leaving keeps the topic's events and must never delete a key. Keys are deleted only when the user erases the topic,
+//! or moves its owner key into a file.
 
 use kukuri_domain::{TopicId, roster::OwnerKey};
 use kukuri_protocol::membership::Refused;
@@ -17,7 +18,7 @@ use crate::{
 };
 
 impl Engine {
-    /// What the others lose if this person leaves the topic.
+    /// Finds out what leaving would mean for the other members, such as losing the last admin.
     ///
     /// # Errors
     /// [`PrivateError`] if the store fails or the topic has ended.
@@ -78,7 +79,8 @@ impl Engine {
         Ok(true)
     }
 
-    /// Stops a private topic that another has replaced. It writes no statement, so the device keeps its place.
+    /// Stops a private topic that a recreated one has replaced. Unlike leaving, it writes no statement, so the device
+    /// remains a member and the user can move back.
     ///
     /// # Errors
     /// [`StoreError`]; then it is still joined.

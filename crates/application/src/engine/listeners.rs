@@ -1,8 +1,8 @@
-//! The listeners of one topic.
+//! The subscribers of one topic.
 //!
-//! Owns the channel to them, which takes a megabyte and is there only while somebody listens: a
-//! node may be in hundreds of topics that nobody looks at. Must never keep a topic from ending:
-//! when it is left, every subscription ends.
+//! Their channel takes a megabyte, and a node may be in hundreds of topics that nobody looks at. So the channel exists
+//! only while somebody subscribes. A subscriber must never keep a topic from ending: when the topic is left, every
+//! subscription ends.
 
 use std::sync::{Mutex, PoisonError};
 
@@ -17,14 +17,14 @@ const SUBSCRIBER_CAPACITY: usize = 4_096;
 pub(super) struct Listeners(Mutex<Option<broadcast::Sender<TopicEvent>>>);
 
 impl Listeners {
-    /// What happens from now on.
+    /// Subscribes to the topic's events, and creates the channel if there is none.
     pub(super) fn subscribe(&self) -> broadcast::Receiver<TopicEvent> {
         let mut channel = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         let sender = channel.get_or_insert_with(|| broadcast::channel(SUBSCRIBER_CAPACITY).0);
         sender.subscribe()
     }
 
-    /// Tells those who listen. The channel goes with the last of them.
+    /// Sends an event to the subscribers. Drops the channel if none is left.
     pub(super) fn notify(&self, event: TopicEvent) {
         let mut channel = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some(sender) = channel.as_ref()

@@ -1,10 +1,10 @@
-//! Entries that only this profile has.
+//! Local entries: a key-value store for small things that only this profile knows, such as received invites.
 //!
-//! Owns their topic, which is on no network, so that they need no table of their own. Unlike a record of the
-//! book, an entry can end by itself, and is listed by the prefix of its key. Both have a [`RecordKey`], and so one
-//! rule for [damage](RecordKey#damage).
+//! They are stored as the entries of a topic that is on no network, so they need no table of their own. Unlike a record
+//! in the topic book, a local entry can expire. Both are named by a [`RecordKey`], so the same rule for
+//! [damage](RecordKey#damage) applies to both.
 //!
-//! Each subject adds the methods for its entries in its own module. Must never know one of these modules.
+//! Each subject adds the methods for its entries in its own module. This module must never know one of those.
 
 use std::{
     collections::{BTreeMap, HashMap, HashSet},
@@ -37,7 +37,7 @@ pub(crate) struct LocalEntries {
     pub(super) clock: Arc<dyn Clock>,
     /// Held from the read of an entry to its write.
     pub(super) writing: Mutex<()>,
-    /// The people whom this person answered in each topic, and when that was read.
+    /// A cache of the people whom the user has answered in each topic, with the time at which it was read.
     pub(super) friends: Mutex<HashMap<TopicId, (UnixMs, HashSet<AuthorId>)>>,
 }
 
@@ -66,7 +66,8 @@ impl<'a> LocalReader<'a> {
 
     /// The value of a key, unless it was deleted or has ended.
     pub(crate) async fn get<T>(self, key: RecordKey<T>) -> Result<Option<T>, StoreError> {
-        // Only a page leaves out what has ended. A key comes before all that begin with it.
+        // Read a page of one entry, because only a page leaves out expired entries. The exact key sorts before all
+        // longer keys with that prefix.
         let page = EntryPage {
             prefix: key.name().to_owned(),
             after: None,
@@ -101,7 +102,7 @@ impl<'a> LocalReader<'a> {
                 let entry = stored.event.entry();
                 let entry = entry.filter(|entry| entry.key.as_str().starts_with(prefix.name()));
                 let Some(entry) = entry else {
-                    // The damage is in its key.
+                    // The entry's key itself is damaged, so only the prefix can be named in the error.
                     prefix.read_damaged()?;
                     continue;
                 };
@@ -118,7 +119,7 @@ impl<'a> LocalReader<'a> {
         }
     }
 
-    /// The same without the keys, in their order.
+    /// Like `list`, but returns only the values, in the order of their keys.
     pub(crate) async fn list_values<T>(self, prefix: RecordKey<T>) -> Result<Vec<T>, StoreError> {
         Ok(self.list(prefix).await?.into_values().collect())
     }
@@ -134,7 +135,7 @@ impl<'a> LocalReader<'a> {
         match &entry.value {
             _ if !self.accepts(entry.rank.author) => Ok(None),
             Some(value) => key.decode_value(Some(value.as_bytes())),
-            // The store has listed it as an entry with a value.
+            // A page lists no deletions, so an entry without a value is damaged.
             None => key.read_damaged(),
         }
     }

@@ -1,6 +1,8 @@
-//! Where the statements, secrets, events and receipts of a mailbox enter a private topic.
+//! Feeds what was fetched from a mailbox into a private topic: membership statements, secrets, events and receipts.
 //!
-//! They pass the checks that those of a peer pass. Must never answer before they are stored.
+//! A mailbox is a set of Nostr relays at which encrypted messages wait for members who are offline.
+//! `use_cases::mailbox` fetches them and calls these methods. Everything passes the same checks as if a peer had sent
+//! it, and no method returns before it is stored.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,8 +17,8 @@ use super::{
 use crate::{ports::StoreError, views::TopicEvent};
 
 impl Engine {
-    /// Gives statements and secrets to the membership of a topic that runs or was left. Returns what its log says
-    /// then.
+    /// Gives statements and secrets to the membership of a topic that is joined or was left. Returns the members
+    /// according to the updated log.
     pub(crate) async fn take_statements(
         &self,
         id: TopicId,
@@ -60,7 +62,7 @@ impl Engine {
 }
 
 impl TopicHandle {
-    /// Stores the genuine ones of these events that the topic takes. Returns `false` if the store takes nothing
+    /// Verifies these events, and stores those that the topic accepts. Returns `false` if the store cannot be written
     /// at the moment.
     pub(crate) async fn take_events(
         &self,
@@ -85,7 +87,7 @@ impl TopicHandle {
         Ok(snapshot.stalled.is_none())
     }
 
-    /// Records that a device holds these events, and tells the listeners of the own ones.
+    /// Records that a device has these events, and reports the new delivery state of the user's own ones.
     pub(crate) async fn take_receipts(
         &self,
         peer: PeerId,

@@ -1,6 +1,7 @@
-//! What people are shown of who belongs to a private topic: members, invites and the log.
+//! Turns a private topic's membership log into what users see: the members, the invites, the warnings and the history.
 //!
-//! Owns how keys become people. Must never show somebody as a member whom the state does not have.
+//! The log speaks of keys: member keys, device keys, invite keys and the owner key. These pure functions find the
+//! person behind each key. They must never show somebody as a member who is not in the log's computed state.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 
@@ -22,7 +23,7 @@ use crate::{
 /// How long members are warned of a stranger or of an invite that several people used.
 const WARNED_MS: u64 = 3 * 24 * 60 * 60_000;
 
-/// Whose a key is, as the statements say.
+/// An index from the keys in the log to the people, devices and invites that they stand for.
 struct Keys<'a> {
     roster: &'a Roster,
     people: HashMap<SignerKey, (AuthorId, PeerId)>,
@@ -30,7 +31,8 @@ struct Keys<'a> {
     invites: HashMap<InviteKey, EventId>,
     /// The people who have entered by the owner key.
     owners: BTreeSet<AuthorId>,
-    /// The `Admin` that named the founder, and the key that it named, unless several have entered by the owner key.
+    /// The `Admin` statement that named the founder, with the founder's member key. `None` if the owner key was used to
+    /// enter more than once, because the founder's entry cannot be told from the others.
     founding: Option<(EventId, SignerKey)>,
     /// The statements that do not count.
     void: BTreeSet<EventId>,
@@ -90,7 +92,7 @@ impl<'a> Keys<'a> {
         if let [(naming, key)] = entries[..] {
             keys.founding = Some((naming.id(), SignerKey(key.0)));
         }
-        // Among several people, nothing tells who has signed with the owner key.
+        // The owner key can only be attributed to a person if just one person has entered with it.
         if keys.owners.len() == 1 {
             keys.people.insert(entries[0].0.by(), people[0]);
         }
@@ -128,7 +130,7 @@ impl<'a> Keys<'a> {
     }
 }
 
-/// Who is in with a device. Names of people are not known here.
+/// Lists the members with their devices, and the people who have left. The caller fills in the names.
 pub fn members(roster: &Roster) -> MembersView {
     let keys = Keys::of(roster);
     let state = &roster.state;
@@ -174,7 +176,7 @@ pub fn members(roster: &Roster) -> MembersView {
             }
         }
     }
-    // A person who left has put out all their devices.
+    // Leaving removes all of a person's devices from the topic, so a member without a device has left.
     let (left, mut members): (Vec<MemberView>, Vec<MemberView>) = members
         .into_values()
         .partition(|member| member.devices.is_empty());
@@ -190,7 +192,8 @@ pub fn members(roster: &Roster) -> MembersView {
     }
 }
 
-/// Those of the people without a device who have a key that has not left: its removals crossed.
+/// Those in `left` who never chose to leave. They have no device because their devices removed each other at the same
+/// time, as an owner and a thief may do.
 fn list_locked_out(roster: &Roster, left: &[AuthorView]) -> Vec<AuthorView> {
     let Some(log) = roster.log.as_ref().filter(|_| !left.is_empty()) else {
         return Vec::new();
@@ -234,7 +237,7 @@ pub(crate) fn endpoints(roster: &Roster) -> BTreeMap<AuthorId, BTreeSet<PeerId>>
     endpoints
 }
 
-/// What the device of `person` at `endpoint` may do.
+/// What the device of `person` at `endpoint` may do in the topic.
 pub(crate) fn access(roster: &Roster, person: AuthorId, endpoint: PeerId) -> Access {
     let state = &roster.state;
     let is_admin = |key: MemberKey| state.members.get(&key).is_some_and(|it| it.is_admin);
@@ -252,7 +255,8 @@ pub(crate) fn access(roster: &Roster, person: AuthorId, endpoint: PeerId) -> Acc
     }
 }
 
-/// What this device still lacks after a loss. A topic without another person needs no answer.
+/// Warnings for a device that has come back from a backup or by the owner key, and is not yet accepted by all members.
+/// A topic without another person needs no answer.
 fn warnings_of_loss(roster: &Roster) -> impl Iterator<Item = MemberWarning> {
     let unknown_to = roster
         .unknown_to
@@ -266,7 +270,8 @@ fn warnings_of_loss(roster: &Roster) -> impl Iterator<Item = MemberWarning> {
         .chain(roster.waits_alone.then_some(MemberWarning::ReturnWaits))
 }
 
-/// A warning about members ends with their removal.
+/// Warns of a member who exceeds their quota of statements, a single-use invite that several people used, and a
+/// stranger among the neighbours. A warning about a member ends when that member is removed.
 fn warnings(keys: &Keys<'_>) -> Vec<MemberWarning> {
     let Roster {
         log,
@@ -322,7 +327,7 @@ fn warnings(keys: &Keys<'_>) -> Vec<MemberWarning> {
     over_quota.chain(reused).chain(stranger).collect()
 }
 
-/// The invites that count, the closed ones too. Their labels and words are not known here.
+/// Lists the valid invites, including closed ones. The caller fills in their labels and safety words.
 pub fn invites(roster: &Roster) -> Vec<InviteView> {
     let keys = Keys::of(roster);
     let mut newcomers = keys.newcomers();
@@ -391,7 +396,8 @@ pub fn log(roster: &Roster) -> LogView {
             LogWhat::Joined { invite: None, .. } => Some(statement.by()) != founder,
             _ => is_owners && Some(statement.id()) != naming,
         };
-        // A member key and the owner key may be on several devices.
+        // Name the device only where the statement proves it. The other statements are signed with a member key or the
+        // owner key, which may be on several devices.
         let device = by.filter(|_| matches!(what, LogWhat::Joined { .. } | LogWhat::NewSecret));
         LogEntryView {
             id: statement.id(),
@@ -404,12 +410,12 @@ pub fn log(roster: &Roster) -> LogView {
         }
     };
     let mut log: Vec<LogEntryView> = keys.statements().map(entry).collect();
-    // What came late stands where it was written.
+    // Sort by the time of writing, not by the order in which statements arrived.
     log.sort_by_key(|entry| entry.at);
     LogView { log }
 }
 
-/// The last removal of each person who is out, as the device with this endpoint saw it.
+/// The last removal of each person who is out, and whether the device `own` was already in the topic at that time.
 pub fn removals(roster: &Roster, own: PeerId) -> Vec<RemovalView> {
     if roster.state.takings.is_empty() {
         return Vec::new();

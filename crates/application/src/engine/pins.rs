@@ -1,8 +1,10 @@
-//! The entries that pin posts. Each post has its own, so that pins made at the same time all count.
+//! The keys under which pinned posts are stored in a topic's key-value store.
+//!
+//! Each pinned post has its own key, so pins that members make at the same time do not overwrite each other.
 
 use kukuri_domain::{EntryKey, EventId};
 
-/// The key of a pin before the id of its post. Lists of entries leave such keys out.
+/// The prefix of a pin's key, followed by the id of the post. Lists of entries leave such keys out.
 pub(crate) const PIN_PREFIX: &str = ".kukuri/pin/";
 
 /// The value of a pin. Only earlier releases show it, among the entries.
@@ -12,6 +14,6 @@ pub(crate) const PIN_VALUE: &str = "pinned post";
 pub(crate) fn pinned_by(key: &EntryKey) -> Option<EventId> {
     let digits = key.as_str().strip_prefix(PIN_PREFIX)?;
     let id: EventId = digits.parse().ok()?;
-    // Nobody could unpin another spelling of the id.
+    // Accept only the canonical spelling of the id. Unpinning deletes that key, so any other would stay for ever.
     (id.to_string() == digits).then_some(id)
 }

@@ -1,8 +1,9 @@
-//! Who is online, active and typing in all private topics of a node, when the others last were, and how far
+//! Collects the presence of all private topics: who is online, active or typing, when they were last seen, and how far
 //! they have read.
 //!
-//! Owns the profile's records of those times and marks, and of what this device shares. Must never send or
-//! show typing or read marks before it has read those choices.
+//! Each topic's presence task (`group::presence`) publishes here, and the use cases read the sum. The times and the
+//! read marks are stored in the topic book now and then. So are the user's choices whether to share typing and read
+//! marks. Neither may be sent or shown before those choices have been read.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -60,7 +61,7 @@ pub(super) struct TopicPresence {
 pub(super) struct Sharing {
     pub(super) typing: bool,
     pub(super) reading: bool,
-    /// In monotonic milliseconds.
+    /// The user counts as active until this time, in monotonic milliseconds.
     pub(super) active_until_ms: u64,
 }
 
@@ -82,7 +83,7 @@ struct State {
     /// When devices went offline. It is kept by topic, so that leaving a topic forgets its members.
     last_seen: BTreeMap<(TopicId, PersonDevice), UnixMs>,
     last_active: BTreeMap<(TopicId, AuthorId), UnixMs>,
-    /// This person is the reader or the author of each.
+    /// The read marks in which the user is the reader, or the author of the posts that were read.
     marks: BTreeMap<MarkKey, UnixMs>,
     saved_at_ms: u64,
 }
@@ -261,7 +262,8 @@ impl PresenceBoard {
         marks.collect()
     }
 
-    /// Keeps the read marks that concern this person, and tells the subscribers of new ones for their posts.
+    /// Keeps the read marks that concern the user. Notifies the subscribers if somebody has read more of the user's
+    /// posts.
     pub(super) fn publish_marks(&self, topic: TopicId, marks: impl Iterator<Item = ReadMark>) {
         let mut state = self.lock();
         let mut has_changed = false;
@@ -359,7 +361,7 @@ impl PresenceBoard {
         }
     }
 
-    /// Forgets the other topics, and returns the records of the times and marks.
+    /// Forgets the topics that are not in `joined`, and returns the times and marks as records to store.
     fn records_of(&self, joined: &BTreeSet<TopicId>) -> RecordChanges {
         let mut state = self.lock();
         state

@@ -1,7 +1,10 @@
-//! Founding, entering, renaming and coming back to private topics.
+//! Founds, enters and renames private topics, and starts them again when the node starts.
 //!
-//! Owns what has to be on the disk before a topic is there, and its name on this profile. Must never
-//! delete a key that the profile had before a command that fails.
+//! A device can enter with an invite (`accept`), with the owner key (`reclaim`, `return_as_owner`), or through another
+//! device of the same person (`enter_with_keys`). Each way stores the topic under a name that is unique on this
+//! profile, and starts its membership (`group`) beside its actor.
+//!
+//! A command that fails is undone, but that must never delete a key that the profile had before.
 
 use std::{
     collections::{BTreeMap, HashSet},
@@ -35,7 +38,7 @@ use crate::{
 /// Why a private topic was not founded, entered or renamed.
 #[derive(Debug, Error)]
 pub enum PrivateError {
-    /// As in a public topic.
+    /// The store or the network failed, or the node is stopping.
     #[error(transparent)]
     Join(#[from] JoinError),
     /// The rules of private topics do not allow it, or it could not be stored.
@@ -62,7 +65,7 @@ impl Engine {
         self.found_as(&name.clone(), Naming::Like(name)).await
     }
 
-    /// The same, where the topic has another name on this device.
+    /// Like `found`, but `naming` gives the topic its name on this device. The members see the name `founded`.
     ///
     /// # Errors
     /// Those of [`found`](Self::found).
@@ -100,7 +103,7 @@ impl Engine {
         self.accept_as(ticket, naming).await
     }
 
-    /// The same, where the topic has another name on this device. A joined topic keeps its name.
+    /// Like `accept`, but `naming` gives the topic its name on this device. A joined topic keeps its name.
     ///
     /// # Errors
     /// Those of [`accept`](Self::accept).
@@ -113,8 +116,8 @@ impl Engine {
             .await
     }
 
-    /// Enters a private topic by its owner key, as an admin. The node calls, and asks the peers of the key's
-    /// file until one answers.
+    /// Enters a private topic as an admin, with an owner key from a file. The node publishes a call for the members to
+    /// find, and asks the peers that the file names until one answers.
     ///
     /// # Errors
     /// [`PrivateError`]; then nothing has changed.
@@ -157,7 +160,7 @@ impl Engine {
         let name = self.choose_name(id, Naming::Exact(name)).await?;
         self.inner.ports.book.name_private(id, name.clone()).await?;
         self.inner.audience.rename_topic(id, Some(name));
-        // Listeners read a topic's view again when it is joined.
+        // There is no event for a new name. `TopicJoined` makes the listeners read the topic's view again.
         topic.announce(TopicEvent::TopicJoined);
         Ok(())
     }
@@ -170,6 +173,8 @@ impl Engine {
         )?)
     }
 
+    /// Starts the topic if it does not run, and gives its membership the command `by`. If that fails, a topic that was
+    /// started for it is stopped again.
     async fn enter(
         &self,
         group: GroupId,
@@ -194,7 +199,8 @@ impl Engine {
             let stored = stored.unwrap_or_else(|| StoredGroup::new(group));
             let (membership, statements) = self.membership_of(stored)?;
             let mut joined = Some(self.recorded(id, name.clone()));
-            // The command may have nothing to store then.
+            // The topic is normally recorded as joined with the membership's first change. If the device is already in
+            // or waiting, the command may change nothing, so record it now.
             let has_entered = matches!(membership.standing(), Standing::In | Standing::Waiting);
             if let Some(joined) = joined.take_if(|_| has_entered) {
                 self.record_joined(group, joined).await?;
@@ -274,7 +280,8 @@ impl Engine {
         self.inner.ports.book.change_group(change).await.map(drop)
     }
 
-    /// Comes back to a private topic after a start; `group` is what is stored of it, if that was read.
+    /// Starts a private topic that is recorded as joined. `group` has its stored log and keys, if the caller has read
+    /// them already.
     pub(super) async fn resume_private(
         &self,
         topic: JoinedTopic,
@@ -296,8 +303,8 @@ impl Engine {
         begun.await.map(Some)
     }
 
-    /// Joins the topics that this device is in and that nobody has left or stopped: a process may have
-    /// ended between storing their keys and joining them. Returns what is stored of each private topic.
+    /// Records as joined each topic that this device is in, unless it was left or stopped. A process may have ended
+    /// between storing a topic's keys and recording it. Returns the stored log and keys of every private topic.
     pub(super) async fn record_found_topics(
         &self,
     ) -> Result<BTreeMap<TopicId, StoredGroup>, StoreError> {
@@ -346,7 +353,7 @@ impl Engine {
         let ports = self.inner.ports.clone();
         let schedule = self.inner.schedule.clone();
         let (group, ends) = Group::new(membership, ports.clone(), schedule, statements, joined);
-        // The session sees one topic, whatever its epoch.
+        // Give the actor a network that follows the epochs, and the log's devices in place of remembered peers.
         let mut sources = ports.sources;
         sources.retain(|source| source.kind() != SourceKind::Known);
         sources.push(ends.members);
@@ -411,7 +418,7 @@ impl Engine {
     }
 }
 
-/// A newcomer can say who they are when somebody has let them in.
+/// Publishes the user's profile in a private topic as soon as this device is let in. Before that, it cannot write.
 pub(super) async fn introduce_when_in(topic: TopicHandle) {
     let Some(group) = topic.group() else { return };
     // An error means that the topic has ended.

@@ -1,23 +1,28 @@
-//! Dates the own events of which only the latest counts: profiles, pages, labels and photos.
+//! Chooses the time of own events of which only the latest counts: profiles, photos, and a moderator's labels and page.
 //!
-//! Others take no event that is dated ahead, and take it when its time has come. So what replaces one is
-//! written twice. Must never delete one: today's clock may be behind. Must never repeat one twice: the second
-//! copy would overrule what somebody else has decided since the first.
+//! The difficulty is an earlier event that was written while the clock was ahead. Members refuse it now, but accept it
+//! when its time has come, and then it would win. So its replacement is written twice: once with the present time, to
+//! take effect now, and once just after the early event, to win later too.
+//!
+//! An early event must never be deleted, because it may be today's clock that is wrong. It may be *repeated* with the
+//! present time, but only once: a second copy would overrule what somebody else has decided since the first.
 
 use kukuri_domain::{EventOrder, UnixMs, event::Draft};
 
 use super::{PostError, Posted, TopicHandle};
 use crate::ports::{RecordKey, StoreError};
 
-/// The record that says that the others have a copy of this event.
+/// The record that an event which is dated ahead has been repeated with the present time.
 fn repeated_record(event: EventOrder) -> RecordKey<()> {
     let name = format!("repeated/{}", event.id);
     RecordKey::new(name.into(), |()| vec![1], |_| Some(()))
 }
 
 impl TopicHandle {
-    /// Publishes an event that others take now: at `earliest`, or just after the times in `replaced` that do
-    /// not lie ahead. If any does, it also publishes one that follows them all. Returns the last one.
+    /// Publishes an event that replaces those with the times `replaced`, and returns the last event that it publishes.
+    ///
+    /// The event is dated at `earliest`, or just after those of the times that do not lie ahead. If one does lie ahead,
+    /// a second event is published that follows them all.
     pub(super) async fn publish_replacing(
         &self,
         earliest: UnixMs,
@@ -32,7 +37,7 @@ impl TopicHandle {
         }
     }
 
-    /// Publishes `copy` for the present, unless the event `early` has one.
+    /// Publishes `copy`, which repeats the event `early` with the present time, unless that was done before.
     pub(crate) async fn repeat_once(
         &self,
         early: EventOrder,
@@ -46,7 +51,7 @@ impl TopicHandle {
         Ok(())
     }
 
-    /// Records that the others have a copy of an event, if it lies ahead.
+    /// Records that an event which is dated ahead needs no further copy. Does nothing for any other event.
     pub(super) async fn record_repeated(&self, event: EventOrder) -> Result<(), StoreError> {
         if !event.at().is_ahead_of(self.ports.clock.now().unix) {
             return Ok(());
@@ -61,7 +66,8 @@ impl TopicHandle {
         let trusted = times.iter().filter(|at| !at.is_ahead_of(now));
         let at = trusted.fold(earliest, |at, earlier| at.max(UnixMs(earlier.0 + 1)));
         if times.iter().any(|at| at.is_ahead_of(now)) {
-            // The one that lies ahead hides the last that this author wrote for the present.
+            // The event that lies ahead hides this author's last one with a true time, so `times` may lack that one.
+            // The author's next own time is later than it.
             at.max(self.next_own_time())
         } else {
             at

@@ -1,7 +1,7 @@
-//! Sending own events again that were written while the clock was ahead.
+//! Sends own events again, with the present time, that were written while the clock was ahead.
 //!
-//! Members refuse them until their time has come. Must never do so unasked, nor remove an event before its copy is
-//! stored: it may be today's clock that is behind.
+//! Members refuse such events until their time has come. It may also be today's clock that is wrong, so this must
+//! happen only when the user asks for it, and an event is removed only after its copy is stored.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -32,7 +32,7 @@ impl TopicHandle {
     pub(crate) async fn resend(&self) -> Result<u64, PostError> {
         let _one_at_a_time = self.entry_writing.lock().await;
         let now = self.ports.clock.now().unix;
-        // The members may know that this clock is behind.
+        // If the members' clocks show that this one is behind, judge by their time what is dated ahead.
         let present = self.clock_view(&self.snapshot(false).await?).present(now);
         let mut copies = BTreeMap::new();
         loop {
@@ -51,7 +51,8 @@ impl TopicHandle {
         }
     }
 
-    /// Adds the id of each copy to `copies`, and each event that may go to `replaced`, also if a later one fails.
+    /// Publishes a copy of each event. `copies` maps each original's id to that of its copy, and `replaced` collects
+    /// the events that may now be removed. Both are valid even if a later event fails.
     async fn publish_copies(
         &self,
         events: Vec<SignedEvent>,
@@ -74,7 +75,7 @@ impl TopicHandle {
             }
             replaced.push(event);
             replaced.extend(small_copies.iter().cloned());
-            // A small copy has the time of its post, so it moves with the post.
+            // The small copy of a picture carries the time of its post, so it is written again for the new post.
             for event in &small_copies {
                 if let Some(small) = SmallCopy::read(event)
                     && let Some(((post, end), jpeg)) = resent.zip(small.jpeg())
@@ -88,8 +89,8 @@ impl TopicHandle {
         Ok(())
     }
 
-    /// The end of a copy that is written `at` this time. A post keeps its lifetime. An edit or a reaction ends with
-    /// the copy of its post.
+    /// The expiry of a copy that is written at the time `at`. A post keeps its lifetime. An edit or a reaction expires
+    /// with the copy of its post.
     async fn find_new_end(
         &self,
         event: &SignedEvent,
@@ -130,7 +131,8 @@ impl TopicHandle {
     }
 }
 
-/// Those of these events that another one of them deletes, and the deletions that name nothing else.
+/// The events that need no copy: those that one of `events` deletes, and deletions whose targets are all among
+/// `events`. No member has accepted either.
 fn never_to_be_seen(events: &[SignedEvent]) -> BTreeSet<EventId> {
     let ids = BTreeSet::from_iter(events.iter().map(SignedEvent::id));
     let mut unwanted = BTreeSet::new();

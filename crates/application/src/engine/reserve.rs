@@ -1,5 +1,7 @@
-//! The disk's reserve, `storage.disk_free_min`: room that is left to the user's own posts and to private
-//! topics. Files do not get it, and neither does what others write in public topics.
+//! The disk space that must stay free, which the setting `storage.disk_free_min` gives.
+//!
+//! Only the user's own posts and private topics may use it. Files may not, and neither may what other people write in
+//! public topics.
 
 use std::sync::Arc;
 

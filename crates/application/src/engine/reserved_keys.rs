@@ -1,13 +1,17 @@
-//! The keys of entries by which kukuri describes a topic. Lists of entries and their events leave them out.
+//! The keys in a topic's key-value store under which kukuri keeps facts about the topic itself.
+//!
+//! They hold its spelling, a proposed mailbox, its timer, and the links between a recreated topic and the old one.
+//! Lists of entries and the events for subscribers leave them out.
 
 use kukuri_domain::{EntryKey, mailbox::PROPOSAL_KEY, timer::TIMER_KEY};
 
 use super::topic_names::SPELLING_KEY;
 
-/// The key of the offer in a recreated topic. Its value is the id of the old topic.
+/// The key by which a topic that was recreated after a theft names the old one. Its value is the old topic's id.
 pub(crate) const OFFER_KEY: &str = ".kukuri/replaces";
 
-/// The key of the notice in the old topic. Any write to it counts, also a deletion.
+/// The key that tells the members of the old topic that it was replaced. Any write to it counts, even a deletion, so
+/// that the thief cannot withdraw the notice.
 pub(crate) const NOTICE_KEY: &str = ".kukuri/replaced";
 
 /// Whether a write to this key changes the view of its topic.

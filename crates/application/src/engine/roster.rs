@@ -1,4 +1,8 @@
-//! A snapshot of who belongs to a private topic, whether or not the topic runs.
+//! A snapshot of who belongs to a private topic, and of this device's standing in it.
+//!
+//! The use cases read it to list members, and to decide what is left to do after a leave or a lost device. It comes
+//! from the running membership, or from the stored log if the topic does not run. A device that is in the topic is said
+//! to have a *place*.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
@@ -17,15 +21,15 @@ use crate::{
 /// Who belongs to a private topic, as this device knows it.
 #[derive(Debug, Clone)]
 pub struct Roster {
-    /// The log; `None` while nobody has let this device in.
+    /// The membership log; `None` while nobody has let this device in.
     pub log: Option<Log>,
-    /// What it says.
+    /// The members, devices and epochs that follow from the log.
     pub state: State,
     /// The standing of this device.
     pub standing: Standing,
     /// Whether this device is in. It may check another ticket meanwhile, and then stands as waiting.
     pub is_in: bool,
-    /// Whether this device has the key of its member, and so can bring devices and put them out.
+    /// Whether this device has the user's member key, with which it can add and remove their devices.
     pub has_member_key: bool,
     /// All member keys on this device, also those that are out or have left.
     pub member_keys: Vec<MemberKey>,
@@ -37,21 +41,21 @@ pub struct Roster {
     pub key_request: Option<KeyRequest>,
     /// Whether another person has heard of all removals, invites and leaves of this device.
     pub is_heard: bool,
-    /// Those of these statements that nobody has heard of.
+    /// This device's statements that no other person has heard of yet.
     pub unheard: BTreeSet<EventId>,
     /// Who has heard of this person's lost devices.
     pub witnessed: Witnessed,
-    /// Whether something is not heard, and somebody is left who could hear it.
+    /// Whether a statement is still unheard, and the topic has another person who could hear it.
     pub is_pending: bool,
     /// Another device of this person that has all unheard statements.
     pub heard_by_own_device: Option<PeerId>,
     /// Whether this device has compared logs with a member since the start.
     pub has_compared: bool,
-    /// Whether no device has answered since this one came from a backup or by the owner's file.
+    /// Whether no device has answered since this one was restored from a backup, or entered with the owner key's file.
     pub is_unanswered: bool,
     /// Whether the owner's return waits for an answer, although the log names no other person.
     pub waits_alone: bool,
-    /// The people whose calling devices do not know this one, and refuse it.
+    /// The people whose devices refuse this one because their log does not have it yet.
     pub unknown_to: BTreeSet<AuthorId>,
     /// When each statement was written, by the clock of its author.
     pub written_at: HashMap<EventId, UnixMs>,
@@ -61,7 +65,7 @@ pub struct Roster {
     pub secret_since: BTreeMap<PeerId, UnixMs>,
     /// The last neighbour that was no member, and when this device noticed it.
     pub stranger: Option<(PeerId, UnixMs)>,
-    /// The present.
+    /// The time of the snapshot.
     pub at: UnixMs,
 }
 
@@ -100,7 +104,7 @@ impl Roster {
     /// What the stored statements and keys say, without regard to any device. `None` if they make no log.
     pub fn stored(stored: StoredGroup, at: UnixMs) -> Option<Self> {
         let mut events = stored.statements;
-        // A newcomer of an earlier release stored its `Join` before it had the `Found`.
+        // The founding statement must come first. A newcomer on an earlier release stored its own `Join` before it.
         events.sort_by_key(|event| event.id().0 != stored.group.0);
         let written_at = written_at(&events);
         let statements = events
@@ -121,7 +125,7 @@ impl Roster {
     pub(crate) fn of_stored(me: Me, stored: StoredGroup, at: UnixMs) -> Option<Self> {
         let statements = stored.statements.clone();
         let is_due = is_leave_due(&stored.records);
-        // It writes nothing, so it needs no randomness.
+        // This membership is only read, so it needs no random seed.
         let membership = Membership::stored(me, stored, &SecretBytes::new([0; 32]))?;
         let mut roster = Self::of(&membership, me.person, &statements, at);
         if is_due {
@@ -191,7 +195,7 @@ impl Roster {
             roster.heard_by_own_device = unheard.own_devices.first().copied();
             roster.unheard = unheard.statements.into_iter().collect();
         }
-        // An owner who returns has yet to write the removals.
+        // An owner who has returned with the owner key has yet to remove the old member keys, so that is unheard.
         if membership.is_returning() {
             (roster.is_heard, roster.heard_by_own_device) = (false, None);
             roster.is_pending = roster.has_others(person);
@@ -226,8 +230,10 @@ impl Roster {
         people
     }
 
-    /// The member keys that have entered by the owner key, each with the `Admin` that names it and builds on no other
-    /// change. The founder's is one of them. Only stated times could tell which, and a thief chooses his.
+    /// The member keys that entered with the owner key, each with the `Admin` statement that names it.
+    ///
+    /// Such a statement builds on nothing but the founding. The founder's key is among them, but it cannot be told from
+    /// the others: only the stated times differ, and a thief can choose his.
     pub(crate) fn owner_entries(&self) -> Vec<(&Statement, MemberKey)> {
         let Some(log) = &self.log else {
             return Vec::new();

@@ -1,7 +1,8 @@
-//! The present, as far as a second clock has confirmed it.
+//! The present time, as far as a second clock has confirmed it: that of a member, a relay or the system's time service.
 //!
-//! One hour under a clock that is a year ahead must not erase the messages that would expire in that year. From the last
-//! agreement on, only monotonic time counts, so a later jump of the wall clock changes nothing.
+//! Expired messages are erased by this time and not by the wall clock alone. Otherwise, one hour with a clock that is a
+//! year ahead would erase every message that expires in that year. After the last agreement with a member or a relay,
+//! the time advances monotonically, so a later jump of the wall clock cannot move it forward.
 
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
@@ -18,7 +19,8 @@ pub(crate) struct SecondClock {
 }
 
 impl SecondClock {
-    /// Records that the clock of a member or a relay is so far ahead of our `now`, if the two agree.
+    /// Records that the clock of a member or a relay is `ahead_ms` ahead of `now`. Ignores it if the two differ too
+    /// much.
     pub(crate) fn record(&self, ahead_ms: i64, now: Now) {
         let theirs = UnixMs(now.unix.0.saturating_add_signed(ahead_ms));
         if !agree(theirs, now.unix) {

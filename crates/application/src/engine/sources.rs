@@ -1,4 +1,7 @@
-//! The sources that need no network of their own: remembered peers and configured ones.
+//! Two simple sources in which discovery finds members: the peers that a topic had before, and those in the
+//! configuration.
+//!
+//! The sources that need the network, such as the DHT and mDNS, are adapters in `infra-iroh`.
 
 use std::sync::Arc;
 
@@ -40,7 +43,8 @@ impl PeerSource for KnownPeersSource {
         let load = async move {
             let mut known = book.known_peers(query.topic.id, KNOWN_PEERS_MAX).await;
             if query.topic.founder().is_some() && known.as_ref().is_ok_and(Vec::is_empty) {
-                // Members of the plain topic may be in its new circle topic.
+                // A new circle topic has no peers of its own yet. Try those of its plain topic, who may follow the same
+                // founder.
                 known = book
                     .known_peers(query.topic.plain_id(), KNOWN_PEERS_MAX)
                     .await;
@@ -110,7 +114,7 @@ impl PeerSource for ConfiguredPeersSource {
     }
 }
 
-/// A candidate of whom nobody knows whether it is in the topic: it is asked by meeting.
+/// A candidate that may not be in the topic. The network asks it before it dials.
 fn unproven(peer: kukuri_domain::PeerId, addresses: Vec<kukuri_domain::PeerAddress>) -> Candidate {
     Candidate {
         peer,

@@ -1,7 +1,7 @@
-//! The record that a private topic is not joined here although its keys are.
+//! Records why a private topic is not joined although its log and keys are still stored.
 //!
-//! A leave is recorded first and written to the log afterwards. So it needs no node, and a crash between
-//! the two steps loses nothing.
+//! Leaving takes two steps: the leave is recorded here as *due*, and a running node then writes it to the membership
+//! log (`farewell`). So the user can leave without a node, and a crash between the steps loses nothing.
 
 use kukuri_domain::topic::GroupId;
 
@@ -22,12 +22,12 @@ pub enum Stopped {
     Left,
     /// It stopped on this device only.
     Out,
-    /// The user has moved to the recreated topic. This device keeps its place, so that they can move back.
+    /// The user has moved to the recreated topic. This device remains a member here, so that they can move back.
     Moved,
 }
 
 impl Stopped {
-    /// What the records of a topic that is not joined say. `None` if an earlier release left it.
+    /// Reads the reason from the records of a topic that is not joined. `None` if an earlier release left it.
     pub fn of(records: &Records) -> Option<Self> {
         let value = records.get(STOPPED)?;
         let mut known = [Self::Left, Self::Moved].into_iter();

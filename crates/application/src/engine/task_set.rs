@@ -1,4 +1,4 @@
-//! The tasks of an actor.
+//! The set in which an actor holds its running tasks. Dropping it aborts them.
 
 use tokio::task::{JoinError, JoinSet};
 use tracing::{Instrument as _, Span};

@@ -1,7 +1,7 @@
-//! What the actor of a topic does not wait for: each ends with what it has to be told.
+//! The tasks that a topic's actor spawns, so that it never waits for the network or the disk itself.
 //!
-//! Owns calls of the ports and their limits in time. Must never decide anything about a protocol:
-//! the session and discovery do.
+//! Each task calls a port, with a timeout where a peer is involved, and returns a [`Done`], which the actor passes to
+//! the session, to discovery or to the listeners. A task must never decide anything about a protocol.
 
 use std::{collections::BTreeSet, sync::Arc, time::Duration};
 
@@ -37,14 +37,14 @@ use crate::{
 /// How long an exchange over a stream may take.
 const CALL_TIMEOUT: Duration = Duration::from_secs(30);
 
-/// Pauses after each attempt to learn whose a neighbour is.
+/// Pauses after each failed attempt to ask a neighbour for its author.
 const AUTHOR_PAUSES: [Duration; 3] = [
     Duration::from_millis(500),
     Duration::from_secs(2),
     Duration::from_secs(10),
 ];
 
-/// Remembered members of whom one is looked at.
+/// The number of remembered members from which `find_partner` picks one.
 const PARTNERS_MAX: u32 = 64;
 
 /// What a task of the topic ends with.
@@ -52,7 +52,7 @@ pub(super) enum Done {
     Session(session::Input),
     Verified(Vec<session::Input>),
     Discovery {
-        /// Under which keys it was asked for; what began under earlier ones does not count.
+        /// How often the topic's keys had changed when the task began. The actor ignores a result under old keys.
         round: u64,
         input: discovery::Input,
     },
@@ -68,9 +68,9 @@ pub(super) enum Done {
     },
     /// The topic is joined anew; without a link the network is closed.
     Rejoined(Option<TopicLink>),
-    /// What follows from events for those who listen.
+    /// Events for the topic's listeners.
     Tell(Vec<TopicEvent>),
-    /// The same for writes to entries.
+    /// Events about key-value writes for the listeners. The actor runs only one such task at a time.
     Entries(Vec<TopicEvent>),
     Nothing,
 }
@@ -168,7 +168,7 @@ pub(super) async fn request_sync(
     })
 }
 
-/// Asks a neighbour whose it is, until it has said so or it is clear that it will not.
+/// Asks a neighbour which author it belongs to, and checks the signed answer. Tries again if the neighbour is busy.
 pub(super) async fn ask_author(
     ports: Ports,
     keys: Arc<TopicKeys>,
@@ -198,7 +198,7 @@ pub(super) async fn ask_author(
         };
         let (statements, _) = answer.into_events();
         let statement = statements.into_iter().next();
-        // A statement of another endpoint, or with a wrong signature, is none.
+        // Ignore an answer that names another endpoint, or has a wrong signature.
         let author = statement
             .filter(|event| event.meaning() == Meaning::Endpoint(peer))
             .and_then(|event| event.verify().ok());
@@ -211,7 +211,10 @@ pub(super) async fn ask_author(
     Done::Nothing
 }
 
-/// Answers a member from the store. While own posts wait there, it is not shown to anybody.
+/// Answers a member's request from the store.
+///
+/// `may_talk` is `false` while own posts must not go out in a private topic. If such posts wait in the store, requests
+/// that would reveal them get no answer.
 pub(super) async fn answer(
     ports: Ports,
     topic: TopicId,
@@ -236,7 +239,7 @@ pub(super) async fn answer(
             return Done::Nothing;
         }
     };
-    // The peer may have hung up; what it told counts all the same.
+    // The peer may have hung up. The session still gets what the request told, such as a receipt.
     let _ = reply.send(answer);
     done
 }
@@ -260,7 +263,7 @@ async fn has_waiting_posts(ports: &Ports, topic: TopicId) -> bool {
     }
 }
 
-/// The answer, and what this node learns by the question.
+/// Builds the answer to a request, and the input that the session gets from the request.
 async fn answered(
     ports: &Ports,
     topic: TopicId,
@@ -293,7 +296,7 @@ async fn answered(
         }
         SyncRequest::Summary(theirs) => {
             let now = ports.clock.now().unix;
-            // Nobody compares sets of another day; further ahead is what everybody takes.
+            // An honest cut is near the present, or at most as far ahead as events are accepted. Refuse any other.
             if theirs.cut.0.abs_diff(now.0) > 4 * EVENT_FUTURE_MS_MAX {
                 return Err("its clock is too far from ours".to_owned());
             }
@@ -311,8 +314,8 @@ async fn answered(
     Ok((SyncAnswer::all(events), Done::Nothing))
 }
 
-/// An answer that grows a piece at a time: a thousand events may have 128 KiB each, of which only
-/// a mebibyte is sent.
+/// An answer that is read from the store in pieces until it is full. A request may name a thousand events of 128 KiB
+/// each, of which only a mebibyte is sent.
 struct Growing {
     events: Vec<SignedEvent>,
     bytes: usize,
@@ -428,7 +431,7 @@ pub(super) async fn reconcile(
     Done::Session(session::Input::Reconciled { peer, outcome })
 }
 
-/// A remembered member who is no neighbour, by chance.
+/// Picks a random remembered member who is not a neighbour, for the session to compare sets with.
 pub(super) async fn find_partner(ports: Ports, topic: TopicId, neighbours: Vec<PeerId>) -> Done {
     match ports.book.known_peers(topic, PARTNERS_MAX).await {
         Ok(known) => {
@@ -437,7 +440,7 @@ pub(super) async fn find_partner(ports: Ports, topic: TopicId, neighbours: Vec<P
             let Some(partner) = others.choose(&mut rand::rng()) else {
                 return Done::Nothing;
             };
-            // Since the start nobody may have had a reason to dial it.
+            // The network may not know its addresses, if nothing has dialled it since the node started.
             ports.network.remember(partner.peer, partner.addresses);
             Done::Session(session::Input::Partner(partner.peer))
         }
@@ -468,7 +471,8 @@ pub(super) async fn load_unsent(store: Arc<dyn EventLog>, topic: TopicId) -> Don
     Done::Session(session::Input::Unsent(events_of(stored)))
 }
 
-/// The name that an author has now: what they told just now may be older than what is known.
+/// Reads an author's current name for the listeners. The profile that has just arrived may be older than the stored
+/// one.
 pub(super) async fn show_profile(
     store: Arc<dyn Timeline>,
     audience: Arc<Audience>,
@@ -487,7 +491,7 @@ pub(super) async fn show_profile(
     }
 }
 
-/// Takes a sealed event that has just arrived.
+/// Runs `take_sealed` for an encrypted event that has just arrived.
 pub(super) async fn open_invitation(
     book: Arc<dyn TopicBook>,
     local: Arc<LocalEntries>,
@@ -502,8 +506,10 @@ pub(super) async fn open_invitation(
     }
 }
 
-/// Stores what an event has sealed for this person: first messages, a welcome, a step that opens a talk, or a
-/// request. Returns what the topic's listeners are told. Doing it again changes nothing.
+/// Stores the content of an event that is encrypted for the user, and returns the event for the topic's listeners.
+///
+/// It may be the first messages of a direct message, a founder's approval, a step that opens a direct message, or an
+/// invite. Doing it again changes nothing.
 pub(super) async fn take_sealed(
     book: &dyn TopicBook,
     local: &LocalEntries,
@@ -513,7 +519,7 @@ pub(super) async fn take_sealed(
 ) -> Result<Option<TopicEvent>, StoreError> {
     if local.take_first_message(event, keys).await? {
         audience.broadcast(NodeEvent::changed(Changed::Inbox));
-        // This wakes `talks::first_messages`, which tells the listeners of the talk.
+        // This wakes `talks::first_messages`, which tells the listeners of the direct message.
         return Ok(Some(TopicEvent::PostChanged { id: event.id() }));
     }
     if local.take_welcome(event, keys).await? {
@@ -531,8 +537,8 @@ pub(super) async fn take_sealed(
     Ok(None)
 }
 
-/// Stores a request for a new member key. Earlier clients fail on an unknown type of event, so the topic's
-/// listeners hear of it as of a photo: by its id.
+/// Stores a member's request for a new member key. The topic's listeners get a `PostChanged` with its id, because
+/// clients of earlier releases fail on an unknown type of event.
 pub(super) async fn store_key_request(
     local: Arc<LocalEntries>,
     audience: Arc<Audience>,
@@ -549,7 +555,7 @@ pub(super) async fn store_key_request(
     }
 }
 
-/// The posts that are shown otherwise now that reactions to them or edits were taken back.
+/// Finds the posts whose reactions or edits `ids` were deleted, and reports them as changed.
 pub(super) async fn show_taken_back(
     store: Arc<dyn Timeline>,
     topic: TopicId,
@@ -564,7 +570,7 @@ pub(super) async fn show_taken_back(
     }
 }
 
-/// Those of the writes that count when it is asked.
+/// Reports those of the writes that are still the current value of their key.
 pub(super) async fn show_entries(
     ports: Ports,
     topic: TopicId,
@@ -581,13 +587,13 @@ pub(super) async fn show_entries(
     Done::Entries(entries.map(|entry| TopicEvent::Entry { entry }).collect())
 }
 
-/// The session is owed an answer also when the database does not give one.
+/// Logs a failed read and returns an empty list. The session waits for an answer even if the database gives none.
 pub(super) fn none_of<T>(error: StoreError) -> Vec<T> {
     tracing::warn!(%error, "the database did not answer");
     Vec::new()
 }
 
-/// A peer that dialled us is remembered by the address from which it did.
+/// Adds addresses to a contact that has none. A peer that dialled this node is remembered by the address it came from.
 pub(super) async fn with_addresses(
     ports: &Ports,
     peer: PeerId,

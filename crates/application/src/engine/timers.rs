@@ -1,19 +1,21 @@
-//! The running timers of one topic: few, so a map is enough.
+//! The timers that a topic's session and discovery have started. The actor sleeps until the next one is due.
+//!
+//! A topic has few timers, so a map is enough.
 
 use std::{collections::HashMap, sync::LazyLock, time::Duration};
 
 use kukuri_protocol::{discovery, session};
 use tokio::time::Instant;
 
-/// A timer that runs for so long fires together with those of other topics.
+/// A timer of at least this length is rounded up to a multiple of `TOGETHER_MS`.
 const LONG_MS: u64 = 10_000;
 
-/// How close the long timers fire. What a thousand topics send to the same peer then goes in few
-/// packets, and the node sleeps in between. So few topics have their turn at once that their reads of
-/// the database need no further threads.
+/// Long timers of all topics fire together, at this interval. What a thousand topics send to one peer then fits into
+/// few packets, and the node sleeps in between. The interval is short enough that the topics of one tick need no
+/// further threads for their database reads.
 const TOGETHER_MS: u64 = 200;
 
-/// From when on that is counted.
+/// The instant from which those intervals are counted.
 static BEGINNING: LazyLock<Instant> = LazyLock::new(Instant::now);
 
 /// A timer of either machine.
@@ -36,7 +38,7 @@ impl Timers {
         self.due.insert(timer, at);
     }
 
-    /// Ends those of discovery.
+    /// Cancels the timers of discovery.
     pub(super) fn end_discovery(&mut self) {
         let is_sessions = |timer: &Timer| matches!(timer, Timer::Session(_));
         self.due.retain(|timer, _| is_sessions(timer));

@@ -1,4 +1,8 @@
-//! What a node asks of a joined topic: the methods of its handle.
+//! The methods of [`TopicHandle`] with which the use cases post, react, edit, delete, read and watch a joined topic.
+//!
+//! A write signs an event and sends it to the topic's actor, which stores it and hands it to the neighbours. A read
+//! asks the store, or takes a snapshot of the actor. In a moderated topic, the *halves* are the plain topic and the
+//! circle topic, which has only the events of approved people.
 
 use std::{iter, sync::atomic::Ordering};
 
@@ -43,15 +47,15 @@ impl TopicHandle {
         &self.keys
     }
 
-    /// The topic on the network; `None` while this device knows no good epoch of a private one.
+    /// The id of the gossip topic. `None` while this device has no secret of a private topic that is safe to send with.
     pub(crate) fn swarm(&self) -> Option<SwarmId> {
         self.group
             .as_ref()
             .map_or(Some(self.keys.swarm), GroupHandle::swarm)
     }
 
-    /// Whether files may go to and come from another endpoint that has proved a key of the topic. In a private
-    /// one it needs a place too: a removed device still has old keys.
+    /// Whether files may be exchanged with a peer that has proved that it knows a key of the topic. In a private topic
+    /// the peer must also be a member device, because a removed one still has the old keys.
     pub(crate) fn admits(&self, peer: PeerId) -> bool {
         let has_place = |group: &GroupHandle| group.endpoints().contains(&peer);
         peer != self.ports.network.local_peer()
@@ -59,7 +63,7 @@ impl TopicHandle {
                 || !Safeguard::GiveFilesToMembersOnly.is_on())
     }
 
-    /// Whose an endpoint is, if it has proved that.
+    /// The author to whom a peer belongs, if the peer has proved it.
     pub(crate) fn author_of(&self, peer: PeerId) -> Option<AuthorId> {
         self.audience.author_of(peer).map(|author| author.pubkey)
     }
@@ -128,7 +132,7 @@ impl TopicHandle {
             .await
     }
 
-    /// Writes the small copy of a picture of an own post, unless the post was deleted or sent again meanwhile. Doing
+    /// Publishes a small copy of a picture in an own post, unless the post was deleted or sent again meanwhile. Doing
     /// it again changes nothing.
     pub(crate) async fn add_small_copy(
         &self,
@@ -146,7 +150,7 @@ impl TopicHandle {
         Ok(())
     }
 
-    /// The stored small copies of an event, live or not. Only a post with pictures has any.
+    /// The stored small copies of a post's pictures, including deleted ones. Only private topics have any.
     pub(super) async fn list_small_copies(
         &self,
         post: &SignedEvent,
@@ -245,7 +249,8 @@ impl TopicHandle {
         let mut parts = deleted.clone();
         parts.extend(copies.iter().map(SignedEvent::id));
         let posted = self.publish_deletion(&event, parts).await?;
-        // One deletion names only so many edits, and each edit has a text of the post.
+        // One deletion can name only a limited number of edits. Each edit holds a text of the post, so go on until none
+        // is left.
         loop {
             let rest = edits().await?;
             if rest.is_empty() || rest == deleted {
@@ -261,7 +266,8 @@ impl TopicHandle {
         event: &SignedEvent,
         parts: Vec<EventId>,
     ) -> Result<Posted, PostError> {
-        // A deletion ends no event that is later than itself, and the clock may have gone back.
+        // A deletion has no effect on events that are dated after it, and the clock may have gone back since they were
+        // written. So date it no earlier than its targets.
         let topic = self.half_with(event.id()).await?;
         let stored = self.ports.store.get(topic, parts).await?;
         let ended = iter::once(event).chain(stored.iter().map(|part| &part.event));
@@ -309,17 +315,17 @@ impl TopicHandle {
         self.publish(draft.ending_by(end)).await
     }
 
-    /// Tells the topic what this author says about themselves, unless it was told that last.
+    /// Publishes the user's profile in this topic, unless the topic already has the same one.
     ///
     /// # Errors
-    /// [`PostError`]; then nothing was told.
+    /// [`PostError`]; then nothing was published.
     pub(super) async fn tell_profile(&self, profile: &Profile) -> Result<(), PostError> {
         let store = &self.ports.store;
         let author = self.ports.identity.author();
         let told = store.profile_in(self.keys.id, author).await?;
         let is_same = told.as_ref().is_some_and(|told| told.profile == *profile);
         let told_at = told.map_or(UnixMs::default(), |told| told.at);
-        // Told while the clock was ahead: others do not know it yet.
+        // Members refuse a profile that was published while the clock was ahead, so it has to be repeated.
         let is_early = told_at.is_ahead_of(self.ports.clock.now().unix);
         if is_same && !is_early {
             return Ok(());
@@ -349,8 +355,10 @@ impl TopicHandle {
         }
     }
 
-    /// The first note of the thread in which a post stands. Earlier versions answered chat messages
-    /// with notes; those begin a thread of notes, since no note answers a chat message (NIP-10).
+    /// The root of the thread that a post is in, for a reply to name.
+    ///
+    /// Earlier versions answered Nostr chat messages with Nostr notes. NIP-10 allows no note to answer a chat message,
+    /// so if the root is of another kind than the post, the post itself becomes the root.
     async fn root_of(&self, post: &SignedEvent) -> Result<EventId, PostError> {
         let Meaning::Post { reply: Some(reply) } = post.meaning() else {
             return Ok(post.id());
@@ -370,8 +378,8 @@ impl TopicHandle {
         self.submit(self.ports.identity.sign(draft).await?).await
     }
 
-    /// Stores an own event, and hands it to the neighbours. With a founder it goes to each half that takes it,
-    /// and one is enough.
+    /// Stores an own event, and hands it to the neighbours. In a moderated topic it goes to each half that takes it,
+    /// and succeeds if one of them stores it.
     pub(crate) async fn submit(&self, event: SignedEvent) -> Result<Posted, PostError> {
         let verified = event
             .clone()
@@ -419,8 +427,8 @@ impl TopicHandle {
         Ok(stored.into_iter().map(PostView::from).collect())
     }
 
-    /// Records that the topic was read up to here. Of the late posts, only those among `seen` were, if it is
-    /// given.
+    /// Marks the topic as read up to `up_to`. Posts that arrived late, behind the read mark, are marked too: all of
+    /// them, or only those in `seen` if it is given.
     ///
     /// # Errors
     /// [`StoreError`].
@@ -444,7 +452,8 @@ impl TopicHandle {
         iter::once(self.keys.id).chain(self.circle().map(|circle| circle.id()))
     }
 
-    /// Records that the reader keeps a post of this topic, or no longer does. Returns whether this counts.
+    /// Stores that the user has bookmarked a post of this topic, or removed the bookmark. Returns whether the record
+    /// took effect, which it does not if a newer one is stored.
     ///
     /// # Errors
     /// [`StoreError`].
@@ -457,7 +466,7 @@ impl TopicHandle {
         Ok(counts)
     }
 
-    /// Somebody looks at the topic now: its members are looked for often for a while.
+    /// Notes that somebody looks at the topic. Discovery then searches for members more often for a while.
     pub fn look_at(&self) {
         self.attention.notify_one();
         if let Some(other) = self.other_half() {
@@ -465,9 +474,9 @@ impl TopicHandle {
         }
     }
 
-    /// What happens from now on. While somebody listens, members are looked for often. A subscriber
-    /// that is too slow misses events and is told so; a
-    /// topic that was left ends the stream.
+    /// Subscribes to the topic's events. While somebody subscribes, discovery searches for members more often.
+    ///
+    /// A subscriber that is too slow misses events, and is told so. The stream ends when the topic is left.
     pub fn subscribe(&self) -> broadcast::Receiver<TopicEvent> {
         match self.listeners.upgrade() {
             Some(listeners) => {
@@ -540,7 +549,7 @@ impl TopicHandle {
         Ok(explained)
     }
 
-    /// Tells those who listen to the topic and those who listen to all.
+    /// Sends an event to the subscribers of this topic and to those of all topics, unless its author is muted.
     pub(crate) fn announce(&self, event: TopicEvent) {
         if let Some(event) = self.audience.shown(event) {
             self.audience.notify(&self.keys, &event);
@@ -559,7 +568,8 @@ impl TopicHandle {
         let _ = self.commands.send(Command::NetworkChanged).await;
     }
 
-    /// Never waits, because the membership calls it.
+    /// Tells the actor that the membership has reached a member. It never waits, so that it cannot hold up the
+    /// membership.
     pub(super) fn member_reached(&self, peer: PeerId) {
         // If the topic is too busy, it tries the member at the usual time.
         let _ = self.commands.try_send(Command::MemberReached(peer));

@@ -1,7 +1,10 @@
-//! The names of topics on one profile, and which topic a name means.
+//! Gives private topics their names on this profile, and finds the topic that a name means.
 //!
-//! Owns that no two private topics share a name, and which names are reserved for private use. Must
-//! never let such a name join a public topic, unless the user asks for the public one.
+//! Founders choose names freely, so two private topics may arrive with the same one. The later one gets a number here,
+//! as in `family-2`. Names that begin with `@` belong to direct messages, which the code calls *talks*.
+//!
+//! Anybody can join a public topic by its name. So a name that is or was private is *reserved*: it must never join a
+//! public topic unless the user asks for the public one, or a private message could go to everybody.
 
 mod spelling;
 #[cfg(test)]
@@ -39,8 +42,8 @@ impl Naming {
         chosen.map_or_else(|| Self::Like(default.clone()), Self::Exact)
     }
 
-    /// The same for a topic that is no talk. A `default` loses its `@`, so that no invite takes the posts that are
-    /// meant for a person or for the notes.
+    /// Like `chosen_or`, for a topic that is not a direct message. A leading `@` is removed from `default`, so that an
+    /// invite cannot capture the posts that are meant for a person or for the user's notes.
     ///
     /// # Errors
     /// If the `chosen` name begins with `@`.
@@ -60,24 +63,25 @@ impl Naming {
     }
 }
 
-/// What the notes are called on a profile: `@me`. No other talk gets this name.
+/// The name of the user's notes to themselves: `@me`. No direct message gets this name.
 pub(crate) fn notes_name(me: AuthorId) -> TopicName {
     TopicName::of_talk_with(me, Some("me"), |_| true)
 }
 
-/// Whether a topic is private, and neither a talk nor the devices' topic.
+/// Whether a topic can be recreated after a theft: it is private, and neither a direct message nor the topic that the
+/// user's own devices share.
 pub(crate) fn can_be_recreated(topic: &JoinedTopic) -> bool {
     topic.visibility == Visibility::Private
         && !topic.name.is_of_devices()
         && !is_talk_name(&topic.name)
 }
 
-/// Whether a name has the form that talks have on a profile.
+/// Whether a name begins with `@`, as the names of direct messages do on a profile.
 pub fn is_talk_name(name: &TopicName) -> bool {
     name.current().as_str().starts_with('@')
 }
 
-/// Refuses the name of a talk for any other topic.
+/// Refuses the name of a direct message for any other topic.
 ///
 /// # Errors
 /// If it begins with `@`.
@@ -88,8 +92,8 @@ pub fn check_group_name(name: &TopicName) -> Result<(), Failure> {
     Ok(())
 }
 
-/// Refuses kukuri's own names: that of the topic that the devices of a person share, and those under
-/// which talks are founded.
+/// Refuses the names that kukuri uses itself: that of the topic which a person's devices share, and those under which
+/// direct messages are founded.
 pub(crate) fn check_name(name: &TopicName) -> Result<(), Failure> {
     if name.is_of_devices() || name.invited_to_talk().is_some() {
         Err(TopicProblem::ReservedName { name: name.clone() }.into())
@@ -118,7 +122,7 @@ pub enum Reserved {
     Lost,
     /// A database was lost with its names, and this may be one of them.
     MaybeLost,
-    /// It has an `@`, like the name of a talk.
+    /// It has an `@`, like the name of a direct message.
     Talk,
 }
 
@@ -164,8 +168,8 @@ pub fn choose(joined: &[JoinedTopic], id: TopicId, naming: Naming) -> Result<Top
     }
 }
 
-/// Those of `joined` that `topic` means. A name that a private and a public topic share means the
-/// private one, so that a post for a few people never goes to everybody. The id names the public one.
+/// The topics in `joined` that `topic` can mean. A name that a private and a public topic share means the private one,
+/// so that a post for a few people never goes to everybody. The public one is reached by its id.
 pub fn resolve(topic: &TopicRef, mut joined: Vec<JoinedTopic>) -> Vec<JoinedTopic> {
     if let TopicRef::Name(_) = topic {
         let private = joined.extract_if(.., |it| it.visibility == Visibility::Private);
@@ -177,7 +181,7 @@ pub fn resolve(topic: &TopicRef, mut joined: Vec<JoinedTopic>) -> Vec<JoinedTopi
     topic.resolve(joined, |it| (&it.name, &it.id))
 }
 
-/// Whether `topic`, which means no joined topic, is reserved for private use.
+/// Finds out why a name or id that matches no joined topic must not join a public one. `None` if it may.
 ///
 /// # Errors
 /// [`StoreError`].
@@ -202,7 +206,8 @@ pub async fn reserved(
     let Some((id, _)) = meant.last() else {
         return Ok(remembered.has_gaps.then_some(Reserved::MaybeLost));
     };
-    // The database forgets the founder's name of a topic that is erased, but none of its own names.
+    // The name was private once. If the database still has the topic under any name, the topic was only erased, which
+    // forgets its founder's name. Otherwise the name comes from a database that was lost.
     let mut known = book.private_names().await?.into_iter();
     Ok(Some(if known.any(|(known, _)| known == *id) {
         Reserved::Private
@@ -245,7 +250,8 @@ pub async fn list_left(book: &dyn TopicBook) -> Result<Vec<LeftTopicView>, Store
     Ok(left)
 }
 
-/// kukuri recognises the devices' topics by their name, so these keep it.
+/// Whether a topic's name must be unique on this profile. The topics that the user's own devices share are exempt,
+/// because kukuri recognises them by their name.
 fn needs_own_name(topic: &JoinedTopic) -> bool {
     topic.visibility == Visibility::Private && !topic.name.is_of_devices()
 }

@@ -1,7 +1,8 @@
-//! Tells somebody who joined a public topic by its name that a founder has welcomed them.
+//! Stores a founder's notice that they have approved the user in a public topic.
 //!
-//! Labels are only in the circle topic, which that person has not joined. So the founder also sends them the link,
-//! sealed like an invite. Must never follow a founder: anybody can send such a link.
+//! An approval is a label in the founder's circle topic, and somebody who joined the topic by its name alone never sees
+//! it. So the founder also sends that person the topic's link, encrypted like an invite. Front ends show it as an offer
+//! to follow the founder. It must never be followed automatically, because anybody can send such a link.
 
 use kukuri_domain::{
     AuthorId, SignedEvent, TopicId, TopicKeys, UnixMs,
@@ -16,13 +17,14 @@ use crate::{
     ports::{EntryStore, RecordKey, StoreError},
 };
 
-/// Before the plain topic and the founder. Expendable: it is only an offer, and the founder's link makes the same.
+/// The prefix of the keys, followed by `topic/founder`. A damaged entry is ignored: it is only an offer, and the
+/// founder's link makes the same one.
 const WELCOME: RecordKey<Welcome> = record_key("welcome/").expendable();
 
-/// Most founders that are stored for one topic. Keys are free.
+/// Most founders that are stored for one topic. Anybody can make new keys, so the number needs a limit.
 const FOUNDERS_MAX: usize = 10;
 
-/// A founder's word that they have welcomed this person.
+/// A founder's notice that they have approved the user.
 #[derive(Debug, Clone, Copy, Serialize, Deserialize)]
 pub(crate) struct Welcome {
     pub(crate) topic: TopicId,
@@ -37,7 +39,8 @@ pub(crate) async fn all_welcomes(store: &dyn EntryStore) -> Result<Vec<Welcome>,
 }
 
 impl LocalEntries {
-    /// Stores an invitation that holds its author's link to this topic. Returns whether that is new.
+    /// Stores the notice if `event` is encrypted for the user and holds a link to this topic with its author as the
+    /// founder. Returns whether it is new.
     pub(super) async fn take_welcome(
         &self,
         event: &SignedEvent,

@@ -1,7 +1,8 @@
-//! Discovery as the actor of a topic drives it: its effects become tasks, which end with its inputs.
+//! The part of a topic's actor that drives discovery, the state machine that finds members.
 //!
-//! Owns when it begins anew. Must never decide whom to look for, and never let discovery go on
-//! under earlier keys.
+//! Each effect of discovery, such as a search, an announcement or a dial, becomes a task here, and the task's result is
+//! discovery's next input. When a private topic gets new keys, discovery starts afresh, and nothing may go on under the
+//! old keys. Whom to look for is decided in `kukuri_protocol::discovery`, never here.
 
 use std::{
     sync::{Arc, MutexGuard, PoisonError},
@@ -71,7 +72,8 @@ impl Actor {
         self.record_listeners();
     }
 
-    /// Nobody tells that the last one has gone.
+    /// Tells discovery whether the topic has subscribers. The timers call this too, because dropping the last
+    /// subscription sends no signal.
     pub(super) fn record_listeners(&mut self) {
         let are_there = self.listeners.are_there();
         if self.is_listened_to != are_there {
@@ -190,7 +192,8 @@ impl Actor {
                 priority,
                 finder,
             };
-            // The limit is that of one attempt, and the source repeats it by itself.
+            // `timeout_ms` limits one attempt, and the source repeats failed attempts by itself. A source with a queue
+            // applies its own limit.
             let limit = if port.queues() {
                 Duration::MAX
             } else {
@@ -204,6 +207,7 @@ impl Actor {
         });
     }
 
+    /// Runs a task of discovery. If the topic's keys change first, the task is cancelled or its result is ignored.
     fn spawn_for_discovery(
         &mut self,
         task: impl Future<Output = discovery::Input> + Send + 'static,

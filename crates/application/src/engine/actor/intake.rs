@@ -1,7 +1,7 @@
-//! Backpressure on the way of events: from a fetch, through the check of signatures, to the commit.
+//! Backpressure for a topic's incoming events, which are fetched, then verified, then committed.
 //!
-//! Owns when a check and a fetch may begin. Must never let fetched events pile up in memory: a member on
-//! the same network sends a history faster than this node checks and stores it.
+//! The actor queues fetches and signature checks here, and asks which of them may begin. Fetched events must never pile
+//! up in memory: a member on the same network sends a history faster than this node checks and stores it.
 
 use std::collections::VecDeque;
 
@@ -15,11 +15,11 @@ const VERIFICATIONS_MAX: usize = 3;
 /// A batch takes no further arrival once it has this many events: about 15 ms of work.
 const BATCH_EVENTS: usize = 256;
 
-/// Genuine events that wait for their commit from which on one check less runs at once: the database
-/// is behind. It would otherwise have everything to do when the checks are done.
+/// When this many verified events wait for their commit, one check fewer runs at once. The database is behind, and
+/// would otherwise still have most of its work to do when the checks are done.
 const UNCOMMITTED_MANY: usize = 2_048;
 
-/// As many as may wait before further events are checked.
+/// No check begins while this many verified events wait for their commit.
 const UNCOMMITTED_MAX: usize = 8_192;
 
 /// No fetch begins while this many events wait for their check. Two full answers keep the cores busy

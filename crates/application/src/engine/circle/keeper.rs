@@ -1,10 +1,17 @@
-//! Keeps the events of a circle topic in step with its labels.
+//! Keeps the events of a circle topic in step with who is approved.
 //!
-//! When a key leaves the circle, its events move aside; so do the labels of a former moderator. When a key enters,
-//! its events are copied in. A record says for whom that is done, so the next start goes on after a crash.
+//! The circle topic of a moderated public topic holds only the events of the *circle*: the founder, the moderators and
+//! the people whom they have approved with labels. The plain topic holds everybody's.
 //!
-//! Must never move events before the session has the new circle and its earlier commits have ended, and never copy
-//! before the plain topic hands over by the new circle. An event on its way would end in the wrong topic.
+//! - When a person leaves the circle, their events are moved *aside*, into a stored topic that nobody joins. So are the
+//!   labels of a former moderator.
+//! - When a person enters, their events are moved back from there, and copied from the plain topic.
+//!
+//! A record says for whom this has been done, so the next start continues after a crash.
+//!
+//! The order matters, or an event that is on its way would end in the wrong topic. Events move only after the session
+//! has the new circle and its earlier commits have ended. They are copied only after the plain topic has begun to hand
+//! over new events by the new circle.
 
 use std::{collections::BTreeSet, sync::Arc, time::Duration};
 
@@ -34,7 +41,8 @@ const BATCH: u32 = 256;
 const RETRY_DELAY: Duration = Duration::from_secs(20);
 
 impl Keeper {
-    /// Follows the labels of `topic` until the future is dropped. The plain topic knows it for that long.
+    /// Applies each new label of the circle topic `topic`, until the future is dropped. The plain topic has only a weak
+    /// reference to `topic`, which this future keeps alive.
     pub(in crate::engine) async fn run(self: Arc<Self>, topic: Arc<TopicHandle>) {
         while let Err(error) = self.keep(&topic).await {
             tracing::debug!(%error, "failed to follow the labels of a circle");
@@ -44,7 +52,8 @@ impl Keeper {
 
     async fn keep(&self, topic: &TopicHandle) -> Result<(), StoreError> {
         topic.follow_labels().await?;
-        // The last process may have ended between the commit in the plain topic and that here.
+        // An event is committed in the plain topic first, and here afterwards. The last process may have ended in
+        // between, so hand over the newest events again.
         let store = &topic.ports.store;
         let newest = store.newest(self.plain.keys.id, NEWEST, None).await?;
         let newest = genuine(newest.into_iter().map(|stored| stored.event).collect()).await?;
@@ -58,6 +67,7 @@ impl Keeper {
         }
     }
 
+    /// Moves events and updates the roles in turn, until both agree with the stored labels.
     async fn follow(&self, topic: &TopicHandle) -> Result<(), StoreError> {
         let mut copied = self.copied.lock().await;
         if copied.is_none() {
@@ -78,7 +88,8 @@ impl Keeper {
                     send(topic, Command::CircleGrew).await?;
                 }
             }
-            // Labels may have come meanwhile, also from aside.
+            // Read the roles again. New labels may have arrived, and the step above may have moved a moderator's labels
+            // back in.
             let store = topic.ports.store.as_ref();
             let next = read_circle(store, &topic.keys.name, circle.founder()).await?;
             if next == *circle {
@@ -99,7 +110,7 @@ impl Keeper {
         Ok(())
     }
 
-    /// Moves and copies the events of the keys whose roles differ.
+    /// Moves and copies the events of the people whose role differs between `before` and `now`.
     async fn sort(
         &self,
         circle: &Circle,
@@ -111,11 +122,12 @@ impl Keeper {
         let is_in = |event: &VerifiedEvent| circle.takes(event);
         let leaving = gained(now, before);
         let mut entering = gained(before, now);
-        // First: a flood that moves aside would push these behind the horizon there.
+        // Move events back in first. Moving a flood aside could exceed the quota there, and drop them.
         self.transfer((aside, id), &entering, true, is_in).await?;
         self.transfer((id, aside), &leaving, true, |event| !is_in(event))
             .await?;
-        // A member who became a host gains only labels, and those lay aside.
+        // An approved person who became a moderator has their posts here already. Only their labels were missing, and
+        // those have just been moved back.
         entering.retain(|key| !before.contains_key(key));
         let keys = &self.plain.keys;
         let mut sources = vec![keys.id];
@@ -152,7 +164,8 @@ impl Keeper {
         Ok(())
     }
 
-    /// The record of [`Self::copied`]. A circle topic without one is new, and takes over the read mark.
+    /// Reads the record of whose events the circle topic holds. Without a record the circle topic is new, and takes
+    /// over the plain topic's read mark.
     async fn read_copied(&self) -> Result<CircleWriters, StoreError> {
         let ports = &self.plain.ports;
         let plain = self.plain.keys.id;
@@ -182,7 +195,8 @@ impl TopicHandle {
     }
 }
 
-/// A store takes only verified events. One that was damaged on the disk is left out.
+/// Verifies stored events again, because the store takes only verified ones. Leaves out any that were damaged on the
+/// disk.
 async fn genuine(events: Vec<SignedEvent>) -> Result<Vec<VerifiedEvent>, StoreError> {
     let checked = spawn_blocking(move || Verifier::default().genuine(events)).await;
     checked.map_err(|error| StoreError::Other(Box::new(error)))

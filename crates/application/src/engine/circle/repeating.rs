@@ -1,11 +1,14 @@
-//! Repeats the own labels and pages that are dated ahead, so that the members take them now.
+//! Publishes the user's moderation labels and founder's page again if they were written while the clock was ahead.
+//!
+//! Members refuse an event until its time has come, so such an approval or page would have no effect yet. The circle
+//! topic's keeper calls this at its start and after each new label.
 
 use kukuri_domain::event::Draft;
 
 use crate::engine::handle::{Keeper, PostError, TopicHandle};
 
 impl TopicHandle {
-    /// Publishes a copy for the present of each own label or page that lies ahead and has none.
+    /// Publishes a copy with the present time of each own label or page that is dated ahead, once for each.
     pub(super) async fn repeat_early_events(&self, keeper: &Keeper) -> Result<(), PostError> {
         let _one_at_a_time = keeper.writing.lock().await;
         let circle = keeper.circle();

@@ -1,6 +1,10 @@
-//! Writes this device's call and reads those of others, in the DHT and on the LAN (ADR 0061).
+//! Lets the members of a private topic find a device that has lost touch with them (ADR 0061).
 //!
-//! Owns how often that happens. Must never judge a call, or dial: the membership does.
+//! A device that was restored from a backup may lack the topic's present secret, so it cannot find the members. Instead
+//! it publishes a *call* in the DHT and on the LAN: its endpoint, signed with its member key or the owner key. The
+//! members read the calls now and then, and dial the caller.
+//!
+//! This module decides how often calls are written and read. It must never judge a call or dial: the membership does.
 
 #[cfg(test)]
 mod tests;
@@ -30,8 +34,8 @@ use crate::ports::{Clock, PeerSource, Priority, Query, SourceError};
 /// 10, 30, 60 and 90 s after the first.
 const BURST_PAUSES_SECS: &[u64] = &[10, 20, 30, 30];
 
-/// The same after a neighbour came whom the log does not name. They follow 1, 3, 7, 15, 30, 60 and 90 s
-/// after the first.
+/// The pauses after a neighbour has connected whom the log does not name. These readings follow 1, 3, 7, 15, 30, 60 and
+/// 90 s after the first.
 const EAGER_PAUSES_SECS: &[u64] = &[1, 2, 4, 8, 15, 30, 30];
 
 /// Time between two regular readings, in milliseconds. The node's schedule may put one off.
@@ -118,7 +122,7 @@ impl Calls {
         }
     }
 
-    /// Reads now, and four more times within 90 s: whoever was lost may be calling soon.
+    /// Reads now, and four more times within 90 s. A member who has just disappeared may publish a call soon.
     pub(super) fn read_soon(&mut self) {
         self.begin_burst(BURST_PAUSES_SECS);
     }
@@ -188,7 +192,7 @@ impl Calls {
     }
 }
 
-/// Where the calls of one topic are.
+/// The keys under which one topic's calls are published, with the tasks that read and write there.
 #[derive(Clone)]
 struct Board {
     keys: Arc<TopicKeys>,
@@ -211,8 +215,10 @@ impl Board {
         }
     }
 
-    /// A source that watches names each call once. So it is watched anew for each reading, and a caller
-    /// who was not reached gets another try.
+    /// Reads the calls at one source whenever `due` changes.
+    ///
+    /// A source that watches for ever, as mDNS does, reports each call only once. So its watch is restarted for each
+    /// reading, which gives a caller who was not reached another try.
     async fn keep_reading(
         self,
         source: Arc<dyn PeerSource>,

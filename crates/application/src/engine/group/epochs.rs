@@ -1,8 +1,11 @@
-//! The gossip topics of a private topic's epochs, joined into one.
+//! Joins the gossip topics of a private topic's epochs, and merges them into one stream of events for the session.
 //!
-//! Owns which of them are joined, and who the neighbours are in each. The session hears the messages
-//! of all, and has the neighbours of the present one. Must never let a request through of somebody
-//! who has no place in the topic, nor anything but statements from an epoch that is over.
+//! An *epoch* is the period in which the members use one secret, and each has its own gossip topic. A device may follow
+//! several while the members move from one to the next. The session gets the decrypted messages of all of them, but
+//! only the neighbours of the present one.
+//!
+//! Two things must never get through: a request from a device that is not in the topic, and anything but membership
+//! statements from an epoch that is *over*, which means that a removed device knows its secret.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -33,7 +36,7 @@ pub(super) struct Following {
     pub(super) epochs: Vec<Followed>,
     /// Where own posts go; they wait while there is none.
     pub(super) talks_in: Option<EventId>,
-    /// Counts how often the topic is to be left and joined anew.
+    /// Raised to make the task leave all gossip topics and join them again.
     pub(super) tries: u64,
 }
 
@@ -49,7 +52,7 @@ pub(super) struct NeighbourNews {
 pub(super) struct Epochs {
     pub(super) network: Arc<dyn TopicNetwork>,
     pub(super) wanted: watch::Receiver<Following>,
-    /// The endpoints that have a place.
+    /// The devices that are in the topic.
     pub(super) places: watch::Receiver<Arc<BTreeSet<PeerId>>>,
     pub(super) current: Current,
     pub(super) topic: mpsc::Sender<PeerEvent>,
@@ -80,7 +83,7 @@ impl Epochs {
             tries: 0,
         };
         let network = self.network.clone();
-        // A task that ends takes its channels along, so nothing is waited for in vain.
+        // When another task of the topic ends, its channels close, so `follow_all` never waits for it in vain.
         let following = self.follow_all(&mut followed);
         if over.run_until_cancelled(following).await.is_some() {
             tracing::debug!("the network of a private topic has ended");
@@ -114,6 +117,8 @@ impl Epochs {
         }
     }
 
+    /// Joins and leaves gossip topics to match `wanted`, and tells the session of a new present epoch and its
+    /// neighbours.
     async fn follow(&mut self, followed: &mut Joint, wanted: Following) -> Result<(), Ended> {
         let best = wanted.epochs.iter().find(|epoch| !epoch.is_over);
         let present = wanted.talks_in.or(best.map(|epoch| epoch.id));
@@ -176,6 +181,7 @@ impl Epochs {
         Ok(())
     }
 
+    /// Handles an event of the gossip topic of epoch `id`, and passes it to the session if it may see it.
     async fn take(&self, followed: &mut Joint, id: EventId, event: PeerEvent) -> Result<(), Ended> {
         let is_present = followed.present == Some(id);
         let Some(joined) = followed.joined.iter_mut().find(|joined| joined.id == id) else {
@@ -210,14 +216,15 @@ impl Epochs {
                     && let Ok(frame) = PresenceFrame::open(&joined.keys, &payload)
                 {
                     if let Some(frame) = frame.filter(|_| !joined.is_over) {
-                        // Senders repeat their frames.
+                        // If the presence is too busy, drop the frame. Senders repeat their frames.
                         let _ = self.presence.try_send(PresenceInput::Frame(frame));
                     }
                     return Ok(());
                 }
-                // What does not open is counted as the message of another program.
+                // A message that cannot be decrypted goes on as an empty one, which the session counts as foreign.
                 let payload = opened.map_or_else(|_| Bytes::new(), Bytes::from);
-                // A removed device can still write here. The sync brings the posts of the others.
+                // A removed device can still write in an epoch that is over, so drop all but statements. The posts that
+                // other members sent there arrive later by sync.
                 if joined.is_over && !is_statement(&payload) {
                     return Ok(());
                 }
@@ -228,13 +235,13 @@ impl Epochs {
                 })
                 .await
             }
-            // Dropping it refuses.
+            // Dropping a request refuses it.
             PeerEvent::Request(incoming) if !self.places.borrow().contains(&incoming.peer) => {
                 tracing::debug!(peer = %incoming.peer.short(), "somebody without a place asks");
                 Ok(())
             }
             PeerEvent::Request(_) | PeerEvent::Lagged => self.notify(event).await,
-            // No network says so.
+            // Only this module produces these two. The network never does.
             PeerEvent::Epoch(_) | PeerEvent::MayTalk(_) => Ok(()),
         }
     }
@@ -254,7 +261,7 @@ impl Epochs {
     }
 }
 
-/// What is followed at the moment.
+/// The epochs that are joined at the moment.
 struct Joint {
     joined: Vec<Joined>,
     /// The one whose neighbours the session has.
@@ -290,7 +297,7 @@ async fn leave(network: &dyn TopicNetwork, joined: &Joined) {
     }
 }
 
-/// What happens next in any of them.
+/// Waits for the next event in any joined epoch. The event is `None` if that epoch's link has closed.
 async fn next_event(joined: &mut [Joined]) -> (EventId, Option<PeerEvent>) {
     poll_fn(|context| {
         for joined in joined.iter_mut() {

@@ -1,7 +1,6 @@
-//! The members themselves, as a way to find members.
+//! A source for discovery that names the devices in a private topic's membership log.
 //!
-//! Owns the choice among the devices that the log names. Must never name a device without a place: it
-//! would learn in which epoch the topic is.
+//! It must never name a device that was removed: a dial would tell that device which epoch the topic is in.
 
 use std::{collections::BTreeSet, sync::Arc};
 
@@ -34,7 +33,7 @@ impl PeerSource for MembersSource {
         false
     }
 
-    /// The network knows where they were, or looks them up.
+    /// Picks devices at random, without addresses. The network remembers their addresses, or looks them up.
     fn find(&self, _: Query) -> CandidateStream {
         let places = self.places.borrow().clone();
         let others = places.iter().copied().filter(|peer| *peer != self.local);
@@ -45,7 +44,7 @@ impl PeerSource for MembersSource {
                 addresses: Vec::new(),
                 listed: Vec::new(),
                 minute: None,
-                // It may not have come to this epoch yet, so it is asked first.
+                // The device may not have joined this epoch yet. With `false`, the network asks it before it dials.
                 is_member: false,
             })
         };

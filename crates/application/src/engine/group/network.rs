@@ -1,7 +1,8 @@
-//! The network as the session of a private topic sees it: one topic, whatever its epoch.
+//! The network as the session of a private topic sees it: one topic, whichever secret is in use.
 //!
-//! Owns sealing what goes to the present epoch. `epochs` joins and leaves the gossip topics,
-//! and opens what comes. Must never send anything while there is no epoch, or in one that is over.
+//! The members change their secret from time to time, and each such *epoch* has its own gossip topic. This wrapper
+//! encrypts outgoing messages and sends them to the present epoch. `epochs` joins and leaves the gossip topics, and
+//! decrypts what comes in. Nothing may be sent while there is no epoch, or in one whose secret a removed device has.
 
 use std::sync::Arc;
 
@@ -18,15 +19,15 @@ use crate::{
     },
 };
 
-/// The network for one private topic. It goes by the present epoch, not by the id that it is given:
-/// that may be the one of a moment ago.
+/// The network for one private topic. Its methods ignore the `SwarmId` that they are given, which may be outdated, and
+/// use that of the present epoch.
 pub(super) struct EpochNetwork {
     pub(super) network: Arc<dyn TopicNetwork>,
     pub(super) current: Current,
 }
 
 impl EpochNetwork {
-    /// Where a frame goes, and how it looks there.
+    /// Encrypts a frame for the present epoch. Returns it with that epoch's gossip topic.
     fn sealed(&self, plain: &[u8]) -> Result<(SwarmId, Bytes), NetworkError> {
         let keys = self.current.get()?;
         let sealed = wire::seal_encoded(&keys, rand::random(), plain);
@@ -41,7 +42,7 @@ impl TopicNetwork for EpochNetwork {
         self.network.local_peer()
     }
 
-    /// Devices that know the epochs join them.
+    /// Always fails. Only `epochs` joins the gossip topics of a private topic.
     async fn join(&self, _: Arc<TopicKeys>) -> Result<TopicLink, NetworkError> {
         Err(NetworkError::NotJoined)
     }

@@ -1,6 +1,8 @@
-//! Drives the presence of one private topic: sends its frames, and shows its state on the node's board.
+//! Tells the members of one private topic that this device is online, typing or has read, and hears the same of them.
 //!
-//! Must never hold up the topic: whoever has an input for it drops the input if its channel is full.
+//! The rules are in the state machine `Presence`. This task sends its frames by gossip, and copies its state to the
+//! node's `PresenceBoard`, where front ends read it. It must never hold up the topic, so senders drop an input if its
+//! channel is full.
 
 use std::{collections::BTreeSet, sync::Arc, time::Duration};
 
@@ -36,10 +38,10 @@ const GOODBYE_PAUSE: Duration = Duration::from_millis(100);
 /// How long the endpoint may take to notice its addresses after a change of the network.
 const NETWORK_SETTLES_MS: u64 = 5_000;
 
-/// Between two looks at those addresses.
+/// Interval of the checks of the machine's network during that time.
 const NETWORK_CHECK_MS: u64 = 1_000;
 
-/// The devices around this one.
+/// The member devices of the topic, and those that this device is connected to.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(super) struct Peers {
     /// Empty while this device is not in the topic.
@@ -207,7 +209,7 @@ impl PresenceActor {
             if is_typing {
                 shown.typing.insert(device.person);
             }
-            // An earlier release tells only of typing.
+            // An earlier release reports typing but not activity, so typing counts as being active.
             if is_typing || self.presence.is_active(device.endpoint, now) {
                 shown.active.insert(device.person);
             }
@@ -246,7 +248,8 @@ impl PresenceActor {
         self.checks_network_until_ms = self.ports.clock.now().mono_ms + NETWORK_SETTLES_MS;
     }
 
-    /// Stores the times while others are online, and once more afterwards, so that a crash loses few.
+    /// Stores when members were last seen, regularly while any is online and once afterwards, so that a crash loses
+    /// little.
     fn save_now_and_then(&mut self, has_company: bool, now_ms: u64) {
         while self.saving.try_join_next().is_some() {}
         if self.save_at_ms.take_if(|at_ms| *at_ms <= now_ms).is_some() && self.saving.is_empty() {

@@ -1,7 +1,8 @@
-//! Questions between devices of a private topic, as the port has them and as the membership has them.
+//! Carries the questions that the devices of a private topic ask each other directly, outside gossip.
 //!
-//! Owns the translation, and that only genuine statements get through. Must never decide who is
-//! answered: the membership does.
+//! A device asks to be let in, asks for the secret of an epoch, or compares membership logs. This module converts
+//! between the network's types and those of the membership, and drops statements whose signature is wrong. It must
+//! never decide who gets an answer: the membership does.
 
 use std::collections::HashSet;
 
@@ -13,13 +14,13 @@ use crate::ports::{
     GroupAnswer, GroupAsked, GroupError, GroupLog, GroupQuestion, GroupReply, TopicNetwork,
 };
 
-/// Statements that are checked among other tasks; more go to a thread of their own.
+/// Up to this many statements are verified on the async runtime. More go to a blocking thread.
 const CHECKED_HERE_MAX: usize = 16;
 
-/// How often logs are compared once more because not everything fitted into one exchange.
+/// Most exchanges in one comparison of logs. Another is needed when the missing statements do not fit into one.
 const EXCHANGES_MAX: usize = 8;
 
-/// The genuine ones of these statements.
+/// Verifies the signatures of these events, and drops the invalid ones.
 pub(in crate::engine) async fn genuine(events: Vec<SignedEvent>) -> Vec<VerifiedEvent> {
     let check = |events: Vec<SignedEvent>| -> Vec<VerifiedEvent> {
         let checked = events.into_iter().map(SignedEvent::verify);
@@ -35,7 +36,7 @@ pub(in crate::engine) async fn genuine(events: Vec<SignedEvent>) -> Vec<Verified
     })
 }
 
-/// What a device asks for, as a question to the membership.
+/// Converts a peer's question for the membership. Returns `None` if its `Join` has a wrong signature.
 pub(super) async fn question_of(asked: GroupAsked) -> Option<Question> {
     Some(match asked {
         GroupAsked::Log => Question::Log(Vec::new()),
@@ -45,7 +46,8 @@ pub(super) async fn question_of(asked: GroupAsked) -> Option<Question> {
     })
 }
 
-/// The membership's answer, and where comes what the asker gives in return.
+/// Converts the membership's answer for the network. A comparison of logs also returns a receiver for the statements
+/// that the asker sends in return.
 pub(super) fn reply_of(
     answer: Answer,
 ) -> (GroupReply, Option<oneshot::Receiver<Vec<SignedEvent>>>) {
@@ -60,7 +62,7 @@ pub(super) fn reply_of(
     }
 }
 
-/// A log from which `statements` are given, and in which `held` counts as there.
+/// Builds this side of a comparison of logs. The peer can get `statements`. It will not send those in `held`.
 pub(super) fn log_of(statements: Vec<VerifiedEvent>, held: Vec<EventId>) -> GroupLog {
     let statements: Vec<SignedEvent> = statements
         .into_iter()
@@ -93,7 +95,8 @@ pub(super) async fn ask(
         peer,
         addresses,
     } = asked;
-    // Whoever is listed at a rendezvous point gets the `Join`. It must not fetch a former member's log.
+    // A request to enter goes to whoever is listed for the invite, which can be a stranger. So offer only the `Join`,
+    // and not the log that this device may have from an earlier membership.
     let log = match &question {
         Question::Enter(join) => vec![join.clone().into_signed()],
         _ => log,

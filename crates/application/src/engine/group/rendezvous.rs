@@ -1,8 +1,8 @@
-//! The rendezvous points of a private topic's invites (ADR 0061).
+//! Lets a newcomer to a private topic find members that their invite does not name (ADR 0061).
 //!
-//! A member lists itself under keys derived from each open invite, and a newcomer looks there for
-//! members that its ticket does not name. Must never use an invite after its end, or one without an end:
-//! everybody who has seen the invite can watch its rendezvous point.
+//! Each member lists itself in the DHT and on the LAN under keys that derive from each open invite. That is the
+//! invite's *rendezvous point*, and the newcomer searches there. Everybody who has seen the invite can watch it too, so
+//! an invite must never be used here after it expires, or if it never expires.
 
 #[cfg(test)]
 mod tests;
@@ -35,8 +35,8 @@ use crate::{
     },
 };
 
-/// Time between two listings in the DHT. Readers also ask the previous half hour's slot in the first
-/// 15 minutes of a new one, so a shorter period is enough.
+/// Time between two listings in the DHT. A listing goes into a slot for the current half hour, and readers also ask the
+/// previous slot for the first 15 minutes. So any period below that leaves no gap.
 const RELIST_PERIOD: Duration = Duration::from_secs(10 * 60);
 
 /// Pause after a listing that failed. It doubles up to the period.
@@ -83,7 +83,7 @@ pub(super) struct Rendezvous {
 
 impl Rendezvous {
     pub(super) fn new(group: GroupId, ports: &Ports) -> Self {
-        // The other sources name the same peers for any keys.
+        // Only the DHT and mDNS look peers up by key. The other sources name the same peers for any keys.
         let sources = ports.sources.iter().cloned();
         let sources =
             sources.filter(|source| matches!(source.kind(), SourceKind::Dht | SourceKind::Mdns));
@@ -101,7 +101,8 @@ impl Rendezvous {
         }
     }
 
-    /// Attends the rendezvous points of the membership's open invites and of its waiting join, and no others.
+    /// Starts and stops tasks to match the membership: a listing for each open invite, and a search for the invite with
+    /// which this device waits to be let in.
     pub(super) fn follow(&mut self, membership: &Membership) {
         if self.sources.is_empty() {
             return;
@@ -192,7 +193,7 @@ impl RendezvousPoint {
         let point = &self;
         let all = join_all(sources.iter().map(|source| async move {
             match role {
-                // A source that watches also keeps showing this device by itself.
+                // A source that watches for ever, as mDNS does, needs only one call to keep this device listed.
                 Role::Member if source.watches() => source.advertise(point.keys.clone()).await,
                 Role::Member => point.keep_listed(source.as_ref()).await,
                 Role::Newcomer => point.keep_searching(source.as_ref()).await,
@@ -289,12 +290,13 @@ impl RendezvousPoint {
             let candidate = candidate?;
             let peer = candidate.peer;
             let has_room = seen.len() < FOUND_PEERS_MAX || seen.contains(&peer);
-            // A `Join` names the newcomer, so it goes only to a peer that a record or a tag lists.
+            // The request to enter reveals who the newcomer is. So it goes only to a peer that is really listed for
+            // this invite, and not to any peer that the source has come across.
             if !candidate.is_member || peer == self.network.local_peer() || !has_room {
                 continue;
             }
             seen.insert(peer);
-            // The directory has no addresses. The network then looks the peer up when it dials.
+            // A listing in the DHT has no addresses. The network then looks the peer up when it dials.
             if !candidate.addresses.is_empty() {
                 self.network.remember(peer, candidate.addresses);
             }
@@ -306,7 +308,7 @@ impl RendezvousPoint {
     }
 }
 
-/// Limits a request to a source that neither limits it itself nor watches for ever.
+/// Applies a timeout to a request, unless the source has its own timeout or watches for ever.
 pub(super) async fn within_limit<T>(
     source: &dyn PeerSource,
     request: impl Future<Output = Result<T, SourceError>>,
