@@ -1,16 +1,26 @@
-//! Files of posts and entries: what is fetched, from whom, who is served, and what stays.
+//! The files of posts and entries: what is fetched, from whom, who is served, and what stays (ADR 0065).
 //!
-//! The `Library` is what this device has, with or without a node. `Files` adds the network:
+//! **A file is served only if the asker is in the topic, an event of that topic names the file, and the file came here
+//! for that topic.** Without the last rule, a removed member could post the hash of a private file in a public topic
+//! and have everybody hand it out.
 //!
-//! ```text
-//! wanting (policy) -> queue -> fetching (download) -> links ~~> serving -> library
-//! attaching -> library -> replication --------------> links
-//!              library <- holders (claims) <--------> links
-//! ```
+//! An event carries only a file's hash and size. The bytes travel separately, in checked pieces. The `Library` is what
+//! this device has, with or without a node, and `Files` adds the network.
 //!
-//! Must never give a file unless the asker is in the topic, an event of that topic names the file, and the
-//! file came here for that topic. Without the last rule, a removed member could post a private hash in a
-//! public topic and have everybody hand it out.
+//! 1. The user's file is prepared and stored before an event names it (`attaching`, `forwarding`, `library`).
+//! 2. The author asks other members to fetch it, so that it outlasts the author going offline (`replication`).
+//! 3. A member's node wants a file because its user asks, or because the `policy` allows it (`wanting`). The file then
+//!    waits in the `queue`.
+//! 4. `fetching` runs each attempt. `download` decides which piece to ask of which of the `members`, and `links`
+//!    carries the requests.
+//! 5. The other side answers (`serving`), within its limits (`slots`).
+//! 6. Members tell each other which files they have (`holders`), and those `claims` age unless they are confirmed.
+//! 7. When the quota for files (the *ceiling*) is reached, `room` evicts in the order that `inventory` gives. Private
+//!    files first go into the automatic backup (`backed_up`).
+//!
+//! Besides, `photos` has the photos of people and topics, and `small_copies` the previews that travel through a
+//! mailbox. `requests` and `views` answer the front ends. This file starts the tasks, and removes the files that no
+//! event names any more.
 
 mod attaching;
 mod authors;
@@ -76,26 +86,26 @@ pub use settings::{Fetch, FileSettings};
 /// How long work waits after the database or the disk has failed.
 const RETRY_DELAY: Duration = Duration::from_secs(20);
 
-/// The least time between two looks for files that no event names.
+/// The shortest pause between two sweeps for files that no event names.
 const SWEEP_PAUSE: Duration = Duration::from_secs(1);
 
-/// The pause is at least so many times as long as the look, which reads every record.
+/// A sweep reads every record, so the pause after it is also at least this many times as long as it took.
 const SWEEP_PAUSE_FACTOR: u32 = 50;
 
-/// The most time between them: events also expire.
+/// The longest pause between two sweeps. They must run even when nothing changes, because events expire.
 const SWEEP_PERIOD: Duration = Duration::from_secs(60 * 60);
 
-/// How long an own file outlives its last event: an entry is taken back before it is written again.
+/// How long an own file outlives the last event that names it, since an entry may be withdrawn and written again.
 const OWN_GRACE: Duration = Duration::from_secs(10);
 
-/// What a profile needs to hold files.
+/// The adapters and settings that a profile needs to hold files.
 #[derive(Clone)]
 pub struct FileServices {
-    /// The bytes.
+    /// Stores the bytes of files.
     pub store: Arc<dyn FileStore>,
     /// The decoder of pictures.
     pub pictures: Arc<dyn Pictures>,
-    /// What the user has set.
+    /// The user's settings for files.
     pub settings: FileSettings,
     /// Where exports go, if this profile can make any.
     pub exports: Option<Arc<dyn ExportDisk>>,
@@ -183,12 +193,13 @@ impl Files {
         );
     }
 
-    /// What this device has of each file, with the state of its transfer.
+    /// Returns how much this device has of each file, with the state of its transfer.
     pub(crate) async fn availability(
         &self,
         keys: &[FileKey],
     ) -> Result<Vec<Availability>, Failure> {
-        // A transfer ends after its record has changed, so it is read first.
+        // Read the transfers before the records. A transfer ends after its record has changed, so in the other order a
+        // file that completes in between would look absent.
         let transfers = Vec::from_iter(keys.iter().map(|key| self.queue.transfer(key)));
         let mut all = self.library.availability(keys).await?;
         for (availability, transfer) in all.iter_mut().zip(transfers) {
@@ -219,7 +230,9 @@ impl Files {
         }
     }
 
-    /// The topic among whose posts those of `topic` are shown: itself, unless the user has moved from it.
+    /// The topic under which screens show the posts of `topic`.
+    ///
+    /// That is `topic` itself, unless it was replaced after a theft and the user has moved to the new one.
     async fn showing_topic(&self, topic: TopicId) -> TopicId {
         if self.engine.topic(&topic).is_some() {
             return topic;
@@ -237,7 +250,7 @@ impl Files {
                 .moves()
                 .await
         };
-        // Without them a screen only learns of the file later.
+        // If the moves cannot be read, a screen only learns of the file later.
         let moves = moves.await.unwrap_or_default();
         let mut running = moves
             .0
@@ -263,7 +276,7 @@ impl Files {
         Ok(())
     }
 
-    /// Takes up what an earlier process left.
+    /// Repairs what a crash has left, and queues again the files that were wanted before the restart.
     async fn resume(&self) -> Result<(), Failure> {
         self.library.recover().await?;
         let mut records = self.ports.store.all_file_records(None).await?;
@@ -294,7 +307,7 @@ impl Files {
         }
     }
 
-    /// Tells the members of each file that goes, and the listeners of each eviction.
+    /// Tells the members about each file that is removed here, and the listeners about each eviction.
     async fn follow_drops(&self) {
         loop {
             let dropped = self.library.room.dropped().await;
@@ -311,10 +324,11 @@ impl Files {
         let changed = self.woken_by(|_, event| match event {
             TopicEvent::Entry { entry } => entry.value.is_none() && entry.value_base64.is_none(),
             TopicEvent::PostChanged { .. } | TopicEvent::Resync => true,
-            // Own files go only in a topic that this device is in.
+            // Own files are removed only in a topic to which this device has access, so sweep when that changes.
             event => matches!(event, TopicEvent::TopicJoined | TopicEvent::Standing { .. }),
         });
-        // The events of a device that is out of a private topic may be set aside, and come back.
+        // Keep the own files of a topic to which this device has no access. Its events there may only have been set
+        // aside, and come back when it regains access.
         let grace_ms = |key: FileKey| {
             let is_in = |topic: TopicHandle| {
                 topic
@@ -342,7 +356,7 @@ impl Files {
                 }
             }
             sleep(pause).await;
-            // Either way it is time.
+            // A change and the timeout are both reasons to sweep.
             let _ = timeout(period, changed.notified()).await;
         }
     }

@@ -1,7 +1,8 @@
-//! Turns files of the user into files of an event.
+//! Prepares the user's files for a post or an entry, and stores them before the event is published (ADR 0066).
 //!
-//! Must never let an event name a file before it is on the disk, nor let a file's location leave without the
-//! user's word.
+//! Pictures are encoded anew, which drops their metadata, and other files are cleaned of it where their format allows.
+//! Must never let an event name a file before that file is on the disk. Must never send a file that tells where it was
+//! taken, unless the user has agreed.
 
 use std::path::{Path, PathBuf};
 
@@ -52,7 +53,7 @@ pub struct FileForm {
     /// Send it even if its bytes say where it was taken.
     #[serde(default)]
     pub with_location: bool,
-    /// What the sender has found by playing it. It counts only for a video or sound.
+    /// The length, waveform and poster frame that the sender's page found by playing it. Only for a video or sound.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub playback: Option<Playback>,
@@ -83,7 +84,7 @@ impl FileForm {
     }
 }
 
-/// A file of the user that exists, and has an allowed size.
+/// A file of the user that exists and has an allowed size.
 #[derive(Clone)]
 struct Opened {
     path: PathBuf,
@@ -109,7 +110,7 @@ pub(super) struct Prepared {
     picture: Option<Picture>,
     alt: Option<String>,
     playback: Playback,
-    /// The index of the video for which this picture stands.
+    /// If this picture is the poster frame of a video, the index of that video among the post's files.
     poster_of: Option<usize>,
 }
 
@@ -132,7 +133,10 @@ impl Prepared {
         }
     }
 
-    /// A picture that has lost its time loses it in its name too. A part of its hash keeps names apart.
+    /// Prepares a picture that was encoded anew.
+    ///
+    /// Encoding drops the time at which it was taken, so a timestamp in its file name is replaced too, by a part of its
+    /// hash that keeps the names distinct.
     fn encoded(file: Opened, picture: Picture) -> Self {
         let hash = blake3::hash(&picture.bytes).to_hex();
         let name = replace_timestamps(&file.name, &hash.as_str()[..NAME_HASH_DIGITS]);
@@ -160,7 +164,7 @@ impl Prepared {
 }
 
 impl Library {
-    /// What a file is, and how it would be sent.
+    /// Inspects a file before it is attached: its kind, whether it holds a location, and how it would be cleaned.
     pub(crate) async fn inspect(
         &self,
         path: &str,
@@ -251,8 +255,9 @@ impl Library {
         Ok(prepared)
     }
 
-    /// A poster is a picture like any other, so earlier releases show it. A video goes without one that does
-    /// not decode.
+    /// Prepares the poster frame of a video, or returns `None` if it has none that decodes.
+    ///
+    /// The poster is attached as an ordinary picture, so that earlier releases show it too.
     async fn prepare_poster(&self, index: usize, video: &Prepared) -> Option<Prepared> {
         let is_video = video.file.media.kind() == MediaKind::Video;
         let poster = video.playback.poster.as_ref().filter(|_| is_video)?;
@@ -269,7 +274,7 @@ impl Library {
         self.open(path).await.map(Prepared::unchanged)
     }
 
-    /// Prepares the photo of a person or a topic. Its name is nobody's business.
+    /// Prepares the photo of a person or a topic. The original file name is not published.
     pub(super) async fn prepare_photo(&self, path: &str, crop: Crop) -> Result<Prepared, Failure> {
         let file = self.open(path).await?;
         let bytes = whole(
@@ -294,7 +299,7 @@ impl Library {
             Treatment::Encode
         };
         let bytes = self.image_bytes(&file).await?;
-        // What cannot be decoded is sent as a file.
+        // A picture that cannot be decoded is sent as an ordinary file.
         let picture = match bytes.map(|bytes| whole(&file, bytes)) {
             Some(Ok(bytes)) => self.pictures.prepare(bytes, treatment).await.ok(),
             _ => None,
@@ -341,7 +346,7 @@ impl Library {
         }
     }
 
-    /// As much of any sort of image as may be decoded.
+    /// Reads an image file, up to the size that may be decoded. Returns `None` if the file is not an image.
     async fn image_bytes(&self, file: &Opened) -> Result<Option<Bytes>, Failure> {
         if !file.media.mime.starts_with("image/") {
             return Ok(None);
@@ -352,7 +357,7 @@ impl Library {
         Ok(Some(peeked.head))
     }
 
-    /// Stores a file for a topic. It stays at least as long as its pin.
+    /// Stores a prepared file for a topic. The returned pin keeps it from being removed while no event names it yet.
     pub(super) async fn import(
         &self,
         topic: TopicId,
@@ -443,7 +448,7 @@ impl Files {
         .await
     }
 
-    /// If anything fails, no file stays.
+    /// Stores prepared files, and has `publish` store the event that names them. If that fails, they are removed again.
     pub(super) async fn publish_with<T, F: Future<Output = Result<T, Failure>>>(
         &self,
         topic: TopicId,
@@ -474,7 +479,7 @@ impl Files {
         published
     }
 
-    /// Hands out the files of a new event, or removes them if it was not stored.
+    /// Starts spreading the files of a new event to other members, or removes them if the event was not stored.
     pub(super) async fn after_publishing(&self, topic: TopicId, keys: &[FileKey], is_stored: bool) {
         if is_stored {
             keys.iter().for_each(|key| self.hand_out(*key));

@@ -1,7 +1,8 @@
-//! Who can still give a file of a private topic again.
+//! Finds out which people are still members of a private topic, and so could send their files again.
 //!
-//! Reading a log checks every signature in it, and a device at its ceiling asks before each file. So an answer is
-//! kept until the log grows.
+//! `inventory` evicts the files of everybody else last, because this device may have the last copy. Reading a
+//! membership log checks every signature in it, and a device whose quota is full asks before each new file. So the
+//! answer is cached until the log grows.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -17,7 +18,7 @@ use crate::{
     ports::{StoredGroup, TopicBook},
 };
 
-/// The people who had a place in each topic when its log was last read.
+/// The people who had access to each topic when its log was last read.
 #[derive(Default)]
 pub(super) struct Authors(Mutex<BTreeMap<TopicId, Known>>);
 
@@ -28,7 +29,9 @@ struct Known {
 }
 
 impl Authors {
-    /// The people who have a device in a private topic: nobody if it has stopped here. `None` without a log.
+    /// Lists the people whom this device can still reach in a private topic. Returns `None` if there is no log.
+    ///
+    /// The list is empty if the topic has stopped here for another reason than the user leaving it.
     pub(super) async fn list_within_reach(
         &self,
         book: &dyn TopicBook,

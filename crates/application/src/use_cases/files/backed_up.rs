@@ -1,6 +1,7 @@
-//! Private files go into the automatic backup before they are evicted, and come back from there.
+//! Saves private files to the automatic backup before they are evicted, and restores them when they are wanted again.
 //!
-//! Must never take a file out of the backup for a topic that only names its hash: it would be served there.
+//! Must never restore a file for a topic that merely names its hash. Anybody can post a hash, and the restored file
+//! would then be served to that topic's members.
 
 use std::mem;
 
@@ -14,8 +15,10 @@ use super::{Library, lock, room::Need};
 use crate::{Code, Failure, ports::FileRecord};
 
 impl Library {
-    /// Saves files that are about to be evicted. If the backup's disk fails they go all the same, so that fetching
-    /// goes on. The daily backup warns of that disk.
+    /// Saves files that are about to be evicted.
+    ///
+    /// If the backup's disk fails, they are evicted all the same, so that fetching can go on. The daily backup warns
+    /// the user about that disk.
     pub(super) async fn back_up(&self, files: Vec<FileId>) {
         let backup = self.backup.as_ref();
         let Some(backup) = backup.filter(|_| Safeguard::BackUpBeforeEviction.is_on()) else {
@@ -24,7 +27,7 @@ impl Library {
         for file in files {
             if let Err(failure) = backup.save(file).await {
                 tracing::warn!(why = %failure.in_one_line(), "evicting a file that the backup lacks");
-                // A smaller one may fit.
+                // If the disk is only full, a smaller file may still fit.
                 if failure.code != Code::DiskFull {
                     return;
                 }
@@ -78,8 +81,10 @@ impl Library {
         }
     }
 
-    /// Whether the file came for this topic: it was evicted here, the user posted it here, or no other topic
-    /// has a record of it, and this one is private.
+    /// Whether the backup's copy may be used for the record's topic, because the file must have come from there.
+    ///
+    /// That is so if it was evicted from this topic, if the user posted it there, or if the topic is private and no
+    /// other topic has a record of the file.
     async fn may_restore(&self, record: &FileRecord) -> Result<bool, Failure> {
         let key = record.key;
         let records = self.index.all_file_records(Some(key.file.hash())).await?;

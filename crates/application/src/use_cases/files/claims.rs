@@ -1,7 +1,8 @@
-//! When each member last confirmed the files that it claims to have.
+//! Records when each member last confirmed that it still has the files that it has claimed to have.
 //!
-//! A record names its holders, and one time for each topic and member says how old all its claims are. So a
-//! confirmation is one small write, however many files there are. Must never let an old claim pass for a fresh one.
+//! Screens show who holds a file, and mark that as unconfirmed after ten minutes without news. A file's record names
+//! its holders, but the time is stored here, once for each topic and member. So a confirmation is one small write,
+//! however many files there are. Must never let an old claim pass for a fresh one.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,10 +16,10 @@ use crate::{
     ports::{FileRecord, RecordKey},
 };
 
-/// Expendable: a claim without a time counts as unconfirmed.
+/// A damaged record may be dropped, because a claim without a time counts as unconfirmed.
 const RECORD: RecordKey<Claims> = record_key("files/claims").expendable();
 
-/// How long a confirmation holds.
+/// How long a confirmation stays valid.
 const CONFIRMED_FOR_MS: u64 = 10 * 60 * 1_000;
 
 /// The time of each member's last confirmation, by topic.
@@ -26,7 +27,7 @@ const CONFIRMED_FOR_MS: u64 = 10 * 60 * 1_000;
 pub(crate) struct Claims(BTreeMap<TopicId, BTreeMap<PeerId, UnixMs>>);
 
 impl Claims {
-    /// Since when a holder has not confirmed a file; `None` while its confirmation holds.
+    /// Since when a holder has not confirmed a file; `None` while its confirmation is valid.
     pub(crate) fn unconfirmed_since(
         &self,
         record: &FileRecord,
@@ -46,7 +47,7 @@ impl Claims {
         all.flat_map(|(topic, members)| members.keys().map(|peer| (*topic, *peer)))
     }
 
-    /// The members of each topic whose confirmation no longer holds.
+    /// The members of each topic whose confirmation has expired.
     pub(super) fn old(&self, now: UnixMs) -> BTreeSet<(TopicId, PeerId)> {
         let all = self.0.iter().flat_map(|(topic, members)| {
             let old = members.iter().filter(move |(_, at)| is_old(**at, now));
@@ -66,7 +67,7 @@ impl Library {
         Ok(self.book.record(RECORD).await?.unwrap_or_default())
     }
 
-    /// Records that all claims of a member in a topic were true at a time, if it has any.
+    /// Records that all claims of a member in a topic were true at `at`. Does nothing for a member without claims.
     pub(super) async fn confirm_claims(
         &self,
         topic: TopicId,
@@ -104,7 +105,7 @@ impl Library {
         Ok(updated.await?)
     }
 
-    /// Leaves a time for exactly those members that the records name as holders.
+    /// Keeps a time for exactly those members that the file records name as holders.
     pub(super) async fn tidy_claims(&self, records: &[FileRecord]) -> Result<(), Failure> {
         let updated = self.book.update_record(RECORD, |Claims(all)| {
             let before = std::mem::take(all);

@@ -1,7 +1,10 @@
-//! One attempt to fetch one file: whom to ask, and which piece of whom.
+//! The state machine of one attempt to fetch one file: which members to ask, and which piece of which member.
 //!
-//! [`Download::handle`] takes an input and returns requests. It knows no network, store or clock. Must never
-//! let one slow or silent provider hold up a piece that another one has.
+//! It asks members which pieces they have, fetches the *outline* (the hashes by which each piece is checked), and then
+//! requests the pieces, the rarest first. A member that has pieces to give is a *provider*.
+//!
+//! [`Download::handle`] takes an input and returns the requests to send; `fetching` does the I/O. Must never let one
+//! slow or silent provider hold up a piece that another one has.
 
 #[cfg(test)]
 mod tests;
@@ -10,14 +13,15 @@ use std::collections::{BTreeMap, VecDeque};
 
 use kukuri_domain::{FileId, PeerId, file::PieceSet};
 
-/// Providers at once: one for each MiB that is missing, up to this many.
+/// The most providers that are used at once. A download uses one for each missing MiB, up to this limit.
 const PROVIDERS_MAX: usize = 16;
 
 /// Pieces under way from all providers together (8 MiB).
 const UNDER_WAY_MAX: usize = 32;
 
-/// Pieces under way from one provider, at first and at most. A lost packet holds up the pieces behind
-/// it, so a lossy link needs what it carries in three round trips.
+/// A provider's window, the number of pieces requested from it at once, starts here and grows to `WINDOW_MAX`.
+///
+/// A lost packet holds up the pieces behind it, so on a lossy link the window must cover three round trips.
 const WINDOW_MIN: usize = 2;
 const WINDOW_MAX: usize = 16;
 
@@ -27,25 +31,25 @@ const QUICK_MS: u64 = 500;
 /// After this time without an answer, a provider's requests go to others as well.
 const STALL_MS: u64 = 8_000;
 
-/// When every piece is under way, one that has been so for this long is asked of an idle provider too.
+/// Once all missing pieces are requested, one that is outstanding for this long is asked of an idle provider too.
 const OVERDUE_MS: u64 = 1_000;
 
-/// Members that are asked at once what they have.
+/// The most members that are asked at once which pieces they have.
 const ASKS_MAX: usize = 4;
 
-/// After this time the next member is asked: this one may be offline.
+/// If a member has not answered within this time, it may be offline, so the next one is asked.
 const ASK_PATIENCE_MS: u64 = 500;
 
 /// How often a member who is busy, or fetches the file too, is asked again.
 const ASK_AGAIN_MS: u64 = 500;
 
-/// How long such members are waited for without a new piece.
+/// How long the attempt waits for such members while no new piece arrives.
 const PATIENCE_MS: u64 = 15_000;
 
-/// Members that one attempt knows of.
+/// The most members that one attempt keeps track of.
 const PEERS_MAX: usize = 64;
 
-/// What is asked of a member.
+/// A request to a member: which pieces it has, the file's outline, or one piece.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Request {
     State,
@@ -53,7 +57,7 @@ pub(super) enum Request {
     Piece(u32),
 }
 
-/// What has happened.
+/// An event that the download reacts to.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) enum Input {
     /// Time has passed.
@@ -95,7 +99,7 @@ pub(super) struct Download {
 
 #[derive(Debug)]
 struct Peer {
-    /// What it has; `None` until it has said so, and while it is busy.
+    /// The pieces that it has; `None` until it has answered, and while it is busy.
     pieces: Option<PieceSet>,
     /// When it was last asked what it has, or answered.
     asked_ms: u64,
@@ -172,7 +176,7 @@ impl Peer {
 }
 
 impl Download {
-    /// `have` is what an earlier attempt left, and `seed` any number.
+    /// Starts an attempt. `have` are the pieces from earlier attempts, and `seed` chooses the piece to begin with.
     pub(super) fn new(
         file: FileId,
         have: PieceSet,
@@ -260,7 +264,8 @@ impl Download {
                 holders,
             } => {
                 if let Some(peer) = self.peer(peer) {
-                    // Only a piece shows that a provider is alive.
+                    // Do not reset the stall timer: an answer about its state does not show that a provider delivers
+                    // pieces.
                     let waiting_ms = peer.waiting_ms;
                     peer.answered(Request::State, now_ms);
                     peer.waiting_ms = waiting_ms;
@@ -418,7 +423,8 @@ impl Download {
             let waited_ms = now_ms - peer.asked_ms;
             sources += usize::from(peer.has_all() && peer.is_provider(now_ms));
             asks += usize::from(!peer.has_answered && waited_ms < ASK_PATIENCE_MS);
-            // Somebody who has nothing of a large file may begin to fetch it.
+            // Ask again whoever may have more by now. Even a member who has nothing of a large file may begin to fetch
+            // it.
             let may_change = !peer.has_all() && (peer.is_promising() || self.providers_max > 1);
             if may_change && !peer.is_asked && waited_ms >= ASK_AGAIN_MS {
                 (peer.is_asked, peer.asked_ms) = (true, now_ms);

@@ -1,6 +1,8 @@
-//! Runs the attempts of the queue: sends the requests of a [`Download`], and checks and stores what comes.
+//! Fetches the files in the `queue` from other members, one task for each attempt.
 //!
-//! Must never write a byte that was not checked, nor record a piece before it is on the disk.
+//! A [`Download`] decides what to ask of whom. This file sends those requests, checks each piece that arrives against
+//! the file's hash, and stores it. Must never write a byte that was not checked, nor record a piece as stored before it
+//! is on the disk.
 
 use std::{collections::HashMap, sync::Arc, time::Duration};
 
@@ -32,24 +34,26 @@ use crate::{
     views::{Availability, FileState},
 };
 
-/// How often an attempt looks at its clocks, and tells its progress.
+/// The interval at which an attempt checks its timeouts and reports its progress.
 const TICK: Duration = Duration::from_millis(250);
 
-/// A checkpoint begins after this time, or with half of these bytes, and ends before more are written. A crash
-/// loses no more than that.
+/// The longest time that written pieces wait for a *checkpoint*, which syncs them to the disk and records them.
+///
+/// A checkpoint also begins once half of `UNSAVED_BYTES_MAX` is unsaved, and writing pauses at the full amount. So a
+/// crash loses no more than that.
 const CHECKPOINT_PERIOD: Duration = Duration::from_secs(2);
 const UNSAVED_BYTES_MAX: u64 = 16 << 20;
 
-/// The least limit that a member can set for a relay.
+/// The lowest limit that a member can configure for the size of files that go over a relay.
 const RELAY_LIMIT_LEAST: u64 = 1 << 20;
 
-/// What a member has answered.
+/// A member's answer to one request.
 enum Reply {
     State(PieceSet, Vec<PeerId>),
     Outline(Outline),
     Piece(u32, Vec<u8>),
     Busy,
-    /// It has the file, but only a relay leads there, for which one of the two finds it too large.
+    /// It has the file, but is reachable only over a relay, and the file exceeds its limit for that or ours.
     Relayed,
     /// It refuses, or was not reached.
     Nothing,
@@ -81,7 +85,7 @@ impl Files {
                     }
                     Err(_) => Outcome::Later(FileState::NotStored),
                 };
-                // A failure that repeats changes nothing, and is logged once.
+                // Log and announce only if the file's state has changed, so that a failure that repeats is logged once.
                 if files.queue.finish(turn.key, outcome) {
                     if let Err(failure) = ended {
                         tracing::warn!(why = %failure.in_one_line(), "failed to store a file");
@@ -112,12 +116,13 @@ impl Files {
         let Some(named) = uses.first() else {
             return Ok(Outcome::Over);
         };
-        // A look for each new file would keep the backup's disk awake.
+        // Try the backup only for files that somebody is waiting for. Doing so for every new file would keep the
+        // backup's disk awake.
         if turn.priority != Priority::Background && self.library.restore_file(&record).await? {
             return Ok(Outcome::Over);
         }
         let Some(topic) = self.engine.topic(&key.topic) else {
-            // A node that has just started comes to its topics one by one.
+            // A topic that is joined but does not run may only not have started yet, so try again later.
             return Ok(if self.is_left(key.topic).await? {
                 Outcome::Over
             } else {
@@ -125,7 +130,7 @@ impl Files {
             });
         };
         self.holders.watch(key.topic);
-        // The user may have left the Wi-Fi since a video was wanted.
+        // The connection may have become metered since this large file was wanted, for example by leaving the Wi-Fi.
         if turn.priority != Priority::Asked
             && key.file.size() > LARGE_BYTES
             && !record.is_kept
@@ -139,7 +144,7 @@ impl Files {
         let members = self.directory.members(&topic).await;
         let candidates = members.candidates(named.author, &record.holders);
         let local = self.ports.network.local_peer();
-        // Members must begin at different pieces, and a test must be able to repeat that.
+        // Members should begin at different pieces. Deriving the seed from the peer id keeps tests repeatable.
         let seed = u32::from_le_bytes([local.0[0], local.0[1], local.0[2], local.0[3]]);
         let mut attempt = Attempt {
             files: self,
@@ -201,8 +206,8 @@ impl Files {
         }
         let send = async |frame| match self.links.request(topic, peer, frame).await {
             Some(answer) if answer.is_busy() => Err(Reply::Busy),
-            // It has said that it has the piece, so its limit for the relay is lower than ours. If it has dropped the
-            // file instead, its next state says so.
+            // The member has said that it has this piece, so a refusal over a relay means that its size limit for
+            // relays is lower than ours. If it has dropped the file instead, its next state says so.
             Some(Answer {
                 frame: FileFrame::Refuse(FileRefusal::NotHere),
                 route: Route::OwnRelay | Route::PublicRelay,
@@ -273,19 +278,21 @@ struct Attempt<'a> {
     is_own: bool,
     download: Download,
     outline: Option<Outline>,
-    /// Each with its member, and that member's generation.
+    /// The outstanding requests, each with its member and that member's generation when it was sent.
     requests: FuturesUnordered<BoxFuture<'a, (PeerId, u32, Request, Reply)>>,
-    /// How often each member has come anew. What it was asked before that no longer counts.
+    /// How often each member has reconnected. Replies to requests of an earlier generation are ignored.
     generations: HashMap<PeerId, u32>,
-    /// At most one task, which returns the bytes that it has saved. A future that is not polled while the attempt
-    /// reads the database could hold the reader that it waits for.
+    /// The running checkpoint, if any, which returns the bytes that it has saved.
+    ///
+    /// It is a task because a plain future would not be polled while the attempt reads the database, and could then
+    /// hold the very connection that the attempt waits for.
     checkpoint: JoinSet<Result<u64, Failure>>,
     /// The bytes of the last checkpoint, and when it ended.
     saved: (u64, Instant),
-    /// Made with the first piece, so that a file that nobody has evicts nothing.
+    /// The room for the file. It is reserved with the first piece, so that a file that nobody has evicts nothing.
     reservation: Option<Reservation<'a>>,
     began: Instant,
-    /// Whether a relay has kept the file back since the last piece.
+    /// Whether a size limit for relays has held the file back since the last piece.
     is_relayed: bool,
 }
 
@@ -375,7 +382,7 @@ impl Attempt<'_> {
                     .distrust(self.key.topic, peer, self.key.file);
                 Input::Failed(peer)
             }
-            // A direct path often follows a moment later.
+            // Treat the member as busy and ask again, because a direct connection often follows a moment later.
             (Reply::Relayed, _) => {
                 self.is_relayed = true;
                 Input::Busy { peer, request }

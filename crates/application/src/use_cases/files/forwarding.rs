@@ -1,7 +1,8 @@
-//! Posts files that are here in another topic, without a second copy on the disk.
+//! Attaches files that this device already has to a post in another topic, as when a message is forwarded.
 //!
-//! Must never let a file count in that topic unless its event is stored, nor let its location leave
-//! without the user's word.
+//! The disk keeps one copy, which gets a record for the second topic. Must never leave that record behind unless the
+//! new event is stored, because the file would be served there. Must never send a file that tells where it was taken,
+//! unless the user has agreed.
 
 use kukuri_domain::{Attachment, TopicId};
 
@@ -9,7 +10,7 @@ use super::Files;
 use crate::{Failure, catalogue::problems::AttachmentProblem, ports::FileKey};
 
 impl Files {
-    /// Lets files of the topic `from` count in `to`, and has `publish` store the event that names them.
+    /// Makes files of the topic `from` available in `to`, and has `publish` store the event that names them.
     pub(crate) async fn attach_copies<T, F: Future<Output = Result<T, Failure>>>(
         &self,
         from: TopicId,

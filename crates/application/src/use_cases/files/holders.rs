@@ -1,9 +1,12 @@
-//! Learns who has which file, and keeps that true.
+//! Learns which members hold which files, and keeps that knowledge current.
 //!
-//! A task follows each member who can be reached. When they meet, it asks about every file that the member claims
-//! or should get. From then on, each side tells the other what it drops, and the answer to that renews the claims.
-//! An earlier release tells nothing, so the task asks it again from time to time, and after it has fetched a file,
-//! for which it may have made room. Must never confirm a claim because a member is merely connected.
+//! Screens show it, and `replication` uses it to see whether an own file has enough copies. A member's word that it has
+//! a file is a *claim*, which counts as unconfirmed after a while (`claims`).
+//!
+//! One task follows each member who can be reached. On meeting the member, it asks about every file that the member
+//! claims or should get. From then on, each side reports the files that it drops, and each such exchange renews the
+//! claims. An earlier release reports nothing, so it is asked again from time to time, and after it has fetched a file,
+//! for which it may have evicted others. Must never confirm a claim merely because a member is connected.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -39,26 +42,27 @@ use crate::{
 
 const SECOND: Duration = Duration::from_secs(1);
 
-/// How often the node looks who is online, and whose claims have become old.
+/// The interval of the check for who is online, and for whose claims have become old.
 const TICK: Duration = Duration::from_secs(60);
 
-/// How often a member who tells what it drops renews its claims: twice while a confirmation holds.
+/// The interval at which the claims of a member who reports its dropped files are renewed: half their lifetime.
 const RENEWAL: Duration = Duration::from_secs(5 * 60);
 
-/// How often such a member is asked about all files all the same.
+/// The interval at which such a member is still asked about all files.
 const FULL_CHECK: Duration = Duration::from_secs(24 * 60 * 60);
 
-/// Any other member is asked after a [`TICK`], or after this time for each file if that is longer. That is about
-/// 30 MB a day at most.
+/// A member who does not report dropped files is asked about all files again after this time for each file.
+///
+/// The pause is at least a [`TICK`]. This limits the traffic to about 30 MB a day.
 const PAUSE_PER_FILE: Duration = Duration::from_millis(500);
 
-/// How many times shorter that pause is after the member has fetched a file.
+/// The factor by which that pause is shortened after the member has fetched a file.
 const HASTE: u32 = 30;
 
 /// The longest pause after a member did not answer.
 const RETRY_MAX: Duration = Duration::from_secs(60 * 60);
 
-/// The newest posts whose listeners hear that claims have become old, or fresh again.
+/// The number of recent posts that screens are told to refresh when claims become old, or fresh again.
 const ANNOUNCED_POSTS: u32 = 100;
 
 /// The members who are followed.
@@ -91,8 +95,7 @@ impl Holders {
         lock(&self.topics).clone()
     }
 
-    /// Tells the members who can be reached that this device no longer has these files. The others ask when they
-    /// come.
+    /// Tells the reachable members that this device no longer has these files. The others ask when they reconnect.
     pub(super) fn notify(&self, dropped: &[FileKey]) {
         for ((topic, _), member) in lock(&self.members).iter() {
             for key in dropped.iter().filter(|key| key.topic == *topic) {
@@ -131,7 +134,7 @@ impl Files {
             let topics = self.holders.topics();
             let mut present = BTreeMap::new();
             for topic in topics.iter().filter_map(|id| self.engine.topic(id)) {
-                // A node that cannot read its records cannot store what it would learn.
+                // Ignore a failure: a node that cannot read its records could not store what it would learn either.
                 for (peer, since) in self.reachable(&topic).await.unwrap_or_default() {
                     present.insert((topic.keys().id, peer), (topic.clone(), since));
                 }
@@ -168,13 +171,13 @@ impl Files {
             if let Err(failure) = reviewed.await {
                 tracing::debug!(why = %failure.in_one_line(), "failed to read the claims");
             }
-            // Either way it is time.
+            // A change and the timeout are both reasons to look again.
             let _ = timeout(TICK, self.holders.changed.notified()).await;
         }
     }
 
-    /// The neighbours, each with the time since which it is one, and in a private topic also the other members who
-    /// are online.
+    /// Lists the peers that can be reached: the neighbours, each with the time at which it connected, and in a private
+    /// topic also the other members who are online.
     pub(super) async fn reachable(
         &self,
         topic: &TopicHandle,
@@ -194,6 +197,7 @@ impl Files {
         Ok(peers)
     }
 
+    /// Keeps the claims of one member current, until the task is aborted.
     async fn follow_member(
         &self,
         topic: &TopicHandle,
@@ -201,13 +205,15 @@ impl Files {
         is_neighbour: bool,
         member: &Member,
     ) {
-        // When the member last answered about all files, and how long that holds unless it tells what it drops.
+        // When the member last answered about all files, and how long that answer stays valid if the member does not
+        // report dropped files.
         let mut checked: Option<(Instant, Duration)> = None;
         let mut retry = SECOND;
         let mut is_first = true;
         loop {
             let began = self.library.now();
-            // Only of a neighbour does this node notice a restart, which loses what it had yet to tell.
+            // Rely on a member's reports only if it is a neighbour. A restart loses the reports that it had yet to
+            // send, and this node notices only the restarts of neighbours.
             let tells = self.tell_dropped(topic, peer, member).await && is_neighbour;
             let holds = |pause| if tells { FULL_CHECK } else { pause };
             checked.take_if(|(at, pause)| at.elapsed() >= holds(*pause));
@@ -247,7 +253,9 @@ impl Files {
         }
     }
 
-    /// Tells a member what this device has dropped, even if that is nothing. Returns whether it has understood.
+    /// Reports the files that this device has dropped to a member, even if there are none.
+    ///
+    /// Returns whether the member has acknowledged that, which an earlier release does not.
     async fn tell_dropped(&self, topic: &TopicHandle, peer: PeerId, member: &Member) -> bool {
         let untold = Vec::from_iter(mem::take(&mut *lock(&member.untold)));
         let mut frames = Vec::from_iter(untold.chunks(FILES_PER_ASK_MAX).map(<[_]>::to_vec));
@@ -260,8 +268,9 @@ impl Files {
         is_told
     }
 
-    /// Asks a member about each file that it claims or should get. Returns how many those are, or `None` if it has
-    /// not answered. With `hands_out`, the newest of those that it should get are handed out.
+    /// Asks a member about each file that it claims or should get. Returns their number, or `None` without an answer.
+    ///
+    /// With `hands_out`, the newest own files that the member lacks are passed to `replication`.
     pub(super) async fn ask_about_all(
         &self,
         topic: &TopicHandle,
@@ -298,7 +307,7 @@ impl Files {
         let topic = &topic;
         let keys = &[key];
         let asked = holders.into_iter().map(|peer| async move {
-            // The claim of a member who does not answer becomes old.
+            // No answer is not an error: that member's claim simply becomes old.
             let asked = timeout(ANSWER_TIMEOUT, self.ask_about(topic, peer, keys)).await;
             asked.unwrap_or(Ok(false)).map(drop)
         });
@@ -359,8 +368,9 @@ impl Files {
             .await
     }
 
-    /// Ends the claims of those who will never say that they have dropped a file: the user's removed devices, and
-    /// the devices that a private topic no longer has.
+    /// Drops the claims of devices that will never report a dropped file.
+    ///
+    /// Those are the user's removed devices, and the devices that have lost access to a private topic.
     pub(crate) async fn forget_former_holders(&self) -> Result<(), Failure> {
         let removed = removed_endpoints(self.ports.book.as_ref()).await?;
         let local = self.ports.network.local_peer();
@@ -372,7 +382,7 @@ impl Files {
                 .map(|it| it.endpoints())
             {
                 Some(places) if places.contains(&local) => !places.contains(peer),
-                // In a public topic a removed device can stay, and answers for itself while it is there.
+                // A removed device cannot be shut out of a public topic. Keep its claims while it can be reached.
                 _ => {
                     removed.contains(peer)
                         && !lock(&self.holders.members).contains_key(&(*topic, *peer))
@@ -389,7 +399,7 @@ impl Files {
         Ok(())
     }
 
-    /// Tells the listeners of the newest own files of each topic in which claims have become old, or fresh again.
+    /// Makes screens refresh the newest own files of each topic in which claims have become old, or fresh again.
     async fn announce_old_claims(
         &self,
         before: &mut Option<BTreeSet<(TopicId, PeerId)>>,
@@ -411,7 +421,7 @@ impl Files {
         Ok(())
     }
 
-    /// Tells the listeners who has these own files, and so their posts.
+    /// Tells the listeners that the holders of these own files have changed, and with them the posts that name them.
     async fn announce_holders(&self, keys: &[FileKey]) -> Result<(), Failure> {
         self.announce(keys).await;
         for key in keys {

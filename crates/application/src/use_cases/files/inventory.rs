@@ -1,7 +1,8 @@
-//! What takes the room of files, and in which order it may go.
+//! Adds up the disk space that files take, and ranks the files for eviction when their quota (the *ceiling*) is full.
 //!
-//! Must never offer a kept file or an own one for eviction, except an own value that was overwritten. Nor
-//! last copies, while they take no more than half of the ceiling.
+//! `room` does the evicting. Must never offer a file that the user has chosen to keep, nor an own file, unless that is
+//! the overwritten value of an entry. A *last copy* is a private file whose author can no longer send it again. Last
+//! copies must not be offered while they take no more than half of the ceiling.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -28,9 +29,9 @@ pub(super) struct Inventory {
     private: BTreeSet<TopicId>,
     /// The files that only overwritten values name.
     overwritten: BTreeSet<FileKey>,
-    /// The private files that no author can give again.
+    /// The private files whose authors can no longer send them again.
     last_copies: BTreeSet<FileKey>,
-    /// The files that belong into a backup: an event names them that does not disappear.
+    /// The files that belong in a backup, because an event without a timer names them.
     pub(super) lasting: BTreeSet<FileId>,
     pub(super) preview_bytes: u64,
 }
@@ -38,19 +39,19 @@ pub(super) struct Inventory {
 /// How much it matters that a file stays. The lowest rank is evicted first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Rank {
-    /// Of a public topic: never looked at, or overwritten.
+    /// A file of a public topic that was never looked at, or is an overwritten value.
     Unseen,
     Public,
     /// An overwritten value of a private topic.
     Overwritten,
     Private,
-    /// Of a private topic in which its author has no device left. The other members may evict theirs too.
+    /// A file of a private topic in which its author has no device left. Other members may evict their copies too.
     LastCopy,
     Kept,
     Own,
 }
 
-/// Bytes on the disk: a whole file, which is stored once for all topics, or the part of one topic.
+/// One unit of eviction: a complete file, which is stored once for all topics, or one topic's partial download.
 pub(super) struct Item<'a> {
     pub(super) records: Vec<&'a FileRecord>,
     pub(super) rank: Rank,
@@ -62,7 +63,7 @@ impl Item<'_> {
     }
 }
 
-/// The room that the files of a profile take and have. It needs no node.
+/// Measures the disk space that a profile's files take, and how much is left for them. It needs no node.
 ///
 /// # Errors
 /// When the database cannot be read.
@@ -90,7 +91,7 @@ pub(super) async fn private_topics(book: &dyn TopicBook) -> Result<BTreeSet<Topi
     Ok(names.into_iter().map(|(topic, _)| topic).collect())
 }
 
-/// The files of private topics whose authors have no place there, or that this device can no longer ask.
+/// Finds the files of private topics whose authors are no longer members, or that this device can no longer ask for.
 async fn find_last_copies(
     book: &dyn TopicBook,
     authors: &Authors,
@@ -194,9 +195,10 @@ impl Inventory {
         usage
     }
 
-    /// What may be evicted, in order: by rank, and of equal ones first what was looked at longest ago. It leaves out
-    /// the `busy` files, parts that were asked for within a day, and the last copies that fit into their share of
-    /// the `ceiling`.
+    /// Lists what may be evicted, in order: by rank, and within a rank the least recently used first.
+    ///
+    /// It leaves out the `busy` files, partial downloads that were asked for within a day, and the last copies that fit
+    /// into their share of the `ceiling`.
     pub(super) fn victims(
         &self,
         busy: &BTreeSet<FileKey>,

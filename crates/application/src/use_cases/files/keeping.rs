@@ -1,4 +1,7 @@
-//! Keeps many files at once, or ends that.
+//! Marks many files as *kept* at once, or removes that mark.
+//!
+//! A kept file is fetched whatever the policy says, and is never evicted. `requests::keep_topic` uses this for all
+//! files of a topic.
 
 use std::collections::BTreeSet;
 
@@ -9,7 +12,7 @@ use crate::{
 };
 
 impl Library {
-    /// Wants and keeps those of the files that are not forgotten, and returns them.
+    /// Marks files as wanted and kept, and returns them. It skips those that the user has removed for good.
     pub(crate) async fn keep_all(&self, mut keys: Vec<FileKey>) -> Result<Vec<FileKey>, Failure> {
         let _adding = self.gate.read().await;
         let forgotten = self.forgotten_among(&keys).await?;
@@ -21,8 +24,9 @@ impl Library {
         Ok(keys)
     }
 
-    /// Keeps the files no longer, and returns those that were kept. Other people's files that have not come yet
-    /// lose their records, so that the policy decides on them again.
+    /// Removes the mark from files, and returns those that had it.
+    ///
+    /// Other people's files that have not arrived yet lose their records, so that the policy decides on them again.
     pub(crate) async fn unkeep_all(&self, keys: Vec<FileKey>) -> Result<Vec<FileKey>, Failure> {
         let _removing = self.gate.write().await;
         let mut kept = self.index.file_records(keys).await?;
@@ -41,8 +45,9 @@ impl Library {
 }
 
 impl Files {
-    /// Fetches in the background what the records want, ends the transfers of the keys without one, and tells the
-    /// listeners.
+    /// Brings the queue in line with the changed `records` of `keys`, and tells the listeners.
+    ///
+    /// Wanted files are fetched in the background, and the transfers of keys that have no record any more are ended.
     pub(crate) async fn follow_records(&self, keys: &[FileKey], records: &[FileRecord]) {
         let recorded = BTreeSet::from_iter(records.iter().map(|record| record.key));
         let removed = keys.iter().filter(|key| !recorded.contains(key));

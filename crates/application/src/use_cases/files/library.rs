@@ -1,7 +1,11 @@
-//! The files that this device has: their records in the index, and their bytes in the store.
+//! The files that this device has: their records in the database (`index`), and their bytes on the disk (`store`).
 //!
-//! Bytes are added before their record and removed after it, so a crash leaves at most bytes without a record.
-//! Must never remove bytes that a record of any topic still needs.
+//! It works with or without a running node. A file has one record for each topic for which it came, but its bytes are
+//! stored once. A *part* is an unfinished download. A *forgotten* file is one that the user has removed for good, and
+//! is not fetched again.
+//!
+//! Bytes are added before their record and removed after it, so a crash leaves at most bytes without a record. Must
+//! never remove bytes that a record of any topic still needs.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -39,7 +43,7 @@ use crate::{
     views::{Availability, FileState, FileUsage},
 };
 
-/// How old the time of the last look at a file may be before it is written again.
+/// The precision of a file's time of last use. A finer one would cost a database write for each view.
 const USE_RESOLUTION_MS: u64 = 60 * 60 * 1_000;
 
 /// Pictures that are read and decoded at once.
@@ -56,7 +60,8 @@ pub(crate) struct Library {
     authors: Authors,
     /// The automatic backups of a running node.
     pub(super) backup: Option<BackedUpFiles>,
-    /// The evicted files that the user has asked for since the start. Their records no longer tell.
+    /// The evicted files that the user has asked for since the start. Their records no longer show the eviction, which
+    /// `backed_up` needs to know.
     pub(super) wanted_again: std::sync::Mutex<BTreeSet<FileKey>>,
     pub(super) disk_reserve: DiskReserve,
     /// Held for reading while bytes and their record are added, and for writing while they are removed.
@@ -65,7 +70,7 @@ pub(crate) struct Library {
     recovered: OnceCell<()>,
 }
 
-/// What a look for unused files has done.
+/// The result of a search for files that no event names.
 pub(super) struct Sweep {
     pub(super) removed: Vec<FileKey>,
     /// Whether the grace period of an own file is running.
@@ -105,7 +110,7 @@ impl Library {
         }
     }
 
-    /// What the records say of each file.
+    /// Returns how much this device has of each file, according to the records.
     pub(crate) async fn availability(
         &self,
         keys: &[FileKey],
@@ -193,7 +198,8 @@ impl Library {
             let records = self.index.all_file_records(Some(file.hash())).await?;
             keys.extend(records.iter().map(|record| record.key));
         }
-        // In this order a crash leaves nothing that is forgotten and still served.
+        // Remove the files before marking them as forgotten, so that a crash never leaves a forgotten file that is
+        // still served.
         self.discard(&keys, FileChange::Remove).await?;
         let files = files
             .into_iter()
@@ -213,8 +219,9 @@ impl Library {
         Ok(removed)
     }
 
-    /// Removes the files that no event names. Own ones first stay for their grace period, and for good if
-    /// they have none.
+    /// Removes the files that no event names.
+    ///
+    /// An own file first stays for the grace period that `grace_ms` returns for it, and for good if that is `None`.
     pub(super) async fn remove_unused(
         &self,
         grace_ms: impl Fn(FileKey) -> Option<u64>,
@@ -296,7 +303,7 @@ impl Library {
             .await?)
     }
 
-    /// A picture of our own making.
+    /// Returns the path of a picture's preview. It is encoded here, so that no screen decodes a stranger's bytes.
     pub(crate) async fn preview(
         &self,
         key: FileKey,
@@ -306,7 +313,7 @@ impl Library {
         if let Some(path) = self.store.preview(key.file, size).await {
             return Ok(path);
         }
-        // Only those that are being decoded are in memory.
+        // Take a turn before reading, so that only the pictures that are being decoded are in memory.
         let _turn = self.decoding.acquire().await;
         let bytes = self.read_picture(key.file).await?;
         let picture = self.pictures.preview(bytes, size).await?;
@@ -314,7 +321,8 @@ impl Library {
             .reserve(Need::of(key, picture.bytes.len() as u64, false))
             .await;
         if reservation.is_err() {
-            // What is here must be shown all the same.
+            // The quota is full, but a picture that is here must still be shown. Make room by dropping the other
+            // previews.
             self.store.clear_previews().await?;
         }
         let _adding = self.gate.read().await;
@@ -325,7 +333,7 @@ impl Library {
             .await?)
     }
 
-    /// The JPEG for the small copy of a picture that is here.
+    /// Makes the small JPEG of a picture that travels through a mailbox in place of the file.
     pub(super) async fn scale_down(&self, file: FileId) -> Result<Bytes, Failure> {
         let _turn = self.decoding.acquire().await;
         let bytes = self.read_picture(file).await?;
@@ -368,7 +376,7 @@ impl Library {
         Ok(forgotten.iter().map(|one| one.file.hash()).collect())
     }
 
-    /// Makes records and bytes agree, once in each process. Nothing may be added before.
+    /// Repairs what a crash has left, so that records and bytes agree. It runs once, before anything is added.
     pub(super) async fn recover(&self) -> Result<(), Failure> {
         let recover = async || {
             let _removing = self.gate.write().await;
@@ -401,7 +409,7 @@ impl Library {
         self.recovered.get_or_try_init(recover).await.copied()
     }
 
-    /// Stores an own file for a topic. Posting a forgotten file takes the forgetting back.
+    /// Stores an own file for a topic. If the user had forgotten that file, posting it undoes that.
     pub(super) async fn add_own(
         &self,
         key: FileKey,
@@ -422,7 +430,7 @@ impl Library {
         .await
     }
 
-    /// Lets a file that is here count in another topic, in which the user posts it. Returns whether it is here.
+    /// Gives a file that is here a record in another topic, in which the user posts it. Returns whether it is here.
     pub(crate) async fn share(&self, from: FileKey, to: TopicId) -> Result<bool, Failure> {
         let _adding = self.gate.read().await;
         let is_here = self
@@ -440,7 +448,7 @@ impl Library {
         Ok(is_here)
     }
 
-    /// Saves the pieces of a part. A part that is no longer wanted is removed.
+    /// Syncs an unfinished download to the disk, and records its pieces. One that is no longer wanted is removed.
     pub(super) async fn checkpoint(&self, key: FileKey, pieces: PieceSet) -> Result<(), Failure> {
         if !self.is_unfinished(key).await? {
             return Ok(self.store.remove_part(key).await?);
@@ -455,8 +463,9 @@ impl Library {
         }
     }
 
-    /// Makes a part whole. The pieces of `earlier` attempts are checked again: they have lain on the disk. Returns
-    /// whether the file is here now.
+    /// Turns a finished download into a complete file. Returns whether the file is here now.
+    ///
+    /// The pieces from `earlier` attempts are checked again, because they may have been damaged on the disk since.
     pub(super) async fn complete(
         &self,
         key: FileKey,
@@ -511,7 +520,9 @@ impl Library {
         Ok(verified?)
     }
 
-    /// Changes records so that they need no bytes, and removes those. The caller holds the gate for writing.
+    /// Applies a change that ends the records' need for bytes, and removes the bytes that no other topic needs.
+    ///
+    /// The caller holds `gate` for writing.
     pub(super) async fn discard(
         &self,
         keys: &[FileKey],

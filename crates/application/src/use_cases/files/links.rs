@@ -1,6 +1,7 @@
-//! The streams that this node opens: one for each topic and member, shared by all files.
+//! The streams on which this node sends requests for files: one for each topic and member, shared by all transfers.
 //!
-//! Must never wait for an answer without a limit, nor ask a member who has lied about a file for it again.
+//! A stream is opened on demand and closed when it is idle; `serving` is the other end. Must never wait for an answer
+//! without a time limit. A member who has sent wrong bytes of a file is not asked for it again for an hour.
 
 mod batch;
 
@@ -31,7 +32,7 @@ use crate::{
 };
 use batch::Waiters;
 
-/// Requests that may wait for a stream, and again for their turn on it: those of all transfers together.
+/// The most requests that may wait for a stream to open, and again for their turn on it. Enough for all transfers.
 const CALLS_CAPACITY: usize = 128;
 
 /// How long a stream stays open without a request.
@@ -89,7 +90,7 @@ impl Links {
     ) -> Option<Answer> {
         let (reply, answer) = oneshot::channel();
         let pending = PendingRequest { request, reply };
-        // The stream may go idle while this waits for its turn.
+        // The stream may close as idle while this waits for its turn. Then try once more on a new one.
         if let Err(closed) = self.link(topic, peer)?.send(pending).await {
             self.link(topic, peer)?.send(closed.0).await.ok()?;
         }
@@ -99,7 +100,7 @@ impl Links {
     /// Sends a request whose answer does not matter, unless too many wait already.
     pub(super) fn notify(&self, topic: &TopicHandle, peer: PeerId, request: FileFrame) {
         if let Some(link) = self.link(topic, peer) {
-            // The member can ask later.
+            // A lost notification is harmless, because the member can ask later.
             let _ = link.try_send(PendingRequest {
                 request,
                 reply: oneshot::channel().0,
@@ -107,8 +108,9 @@ impl Links {
         }
     }
 
-    /// Sends requests on a stream of their own, so that a release that does not know them ends no transfer. Returns
-    /// whether the member has answered each with `Done`.
+    /// Sends requests on a stream of their own. Returns whether the member has answered each with `Done`.
+    ///
+    /// An earlier release closes the stream at a request that it does not know, which must not end any transfer.
     pub(super) async fn send_apart(
         &self,
         topic: &TopicHandle,
@@ -156,7 +158,9 @@ impl Links {
         })
     }
 
-    /// `None` for who is not in the topic: even a request tells a hash.
+    /// Returns the stream to a member, and opens it if needed.
+    ///
+    /// Returns `None` for a peer who is not in the topic, because even a request reveals a file's hash.
     fn link(&self, topic: &TopicHandle, peer: PeerId) -> Option<mpsc::Sender<PendingRequest>> {
         let swarm = topic.swarm().filter(|_| topic.admits(peer))?;
         let key = (topic.keys().id, peer);

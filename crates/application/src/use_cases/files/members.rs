@@ -1,4 +1,7 @@
-//! The members of a topic who may have a file.
+//! Lists the members of a topic whom this node can ask for a file, the most promising first.
+//!
+//! `fetching` takes its candidates from here, and `serving` the members to whom it refers an asker. In a private topic
+//! the list comes from the membership log, and in a public one from the neighbours and the peers that were met earlier.
 
 use std::{
     collections::{BTreeMap, BTreeSet, HashMap},
@@ -15,7 +18,7 @@ use crate::{
     ports::{FileNetwork, Route},
 };
 
-/// How long a list is used: thousands of small files share one.
+/// How long a list of members is cached, so that thousands of small files can share one.
 const FRESH_FOR: Duration = Duration::from_secs(1);
 
 /// Members of a public topic that were met earlier, and are asked after the neighbours.
@@ -39,7 +42,7 @@ impl Members {
         self.endpoints.get(&author).into_iter().flatten().copied()
     }
 
-    /// Whom to ask for a file of this author, the most promising first. A member may stand twice.
+    /// Lists whom to ask for a file of this author, the most promising first. A member may appear twice.
     pub(super) fn candidates(&self, author: AuthorId, holders: &[PeerId]) -> Vec<PeerId> {
         let likely = || self.of(author).chain(holders.iter().copied());
         let near = likely().filter(|peer| self.neighbours.contains_key(peer));
@@ -93,7 +96,7 @@ impl Directory {
         new.map(|(peer, _)| peer).collect()
     }
 
-    /// What cannot be read is left out: a topic that was left has no members.
+    /// Reads the members of a topic. Failures are ignored, since a topic that was left simply has no members.
     async fn read(&self, topic: &TopicHandle) -> Arc<Members> {
         let id = topic.keys().id;
         let peers = topic.peers().await.unwrap_or_default();

@@ -1,7 +1,8 @@
-//! The photos of people and of private topics.
+//! The profile photos of people, and the photos of private topics.
 //!
-//! A photo is an event in each private topic, and the latest counts. The user's own is the latest that any of their
-//! devices has set; each device repeats it in the topics that lack it. Must never publish one in a public topic.
+//! A photo is published as an event in each private topic, and the latest one counts. The user's own photo is the
+//! latest that any of their devices has set, and each device publishes it in the topics that lack it. Must never
+//! publish a photo in a public topic.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -25,11 +26,14 @@ use crate::{
     views::{Changed, NodeEvent, PersonPhoto, PhotosView, Role, Standing, TopicEvent, TopicPhoto},
 };
 
-/// The topic under which this device keeps the photo that was set on it: there may be no private topic yet.
+/// The placeholder topic under which the photo that was set on this device is stored.
+///
+/// The user may set a photo before they have any private topic.
 pub(super) const NO_TOPIC: TopicId = TopicId([0; 32]);
 
-/// The profile's record of that photo: its time, and its tag unless it was removed.
-/// Expendable: the topics still have the photo.
+/// The profile's record of that photo: its time, and its attachment tag unless it was removed.
+///
+/// A damaged record may be dropped, because the topics still have the photo.
 const RECORD: RecordKey<(UnixMs, Option<Vec<String>>)> = record_key("photo").expendable();
 
 /// The least time between two looks at the photos.
@@ -66,7 +70,7 @@ impl Photo {
 }
 
 impl Files {
-    /// The photos that count and are here.
+    /// Returns the current photo of each person and topic, if its file is on this device.
     pub(crate) async fn photos(&self) -> Result<PhotosView, Failure> {
         let events = self.photo_events().await?;
         let muted = self.ports.store.muted().await?;
@@ -151,7 +155,7 @@ impl Files {
         self.publish_with(id, prepared, publish).await
     }
 
-    /// Gives a topic that has never had a photo this one of the topic `from`.
+    /// Copies a photo of the topic `from` to the topic that replaces it, unless that has ever had a photo.
     pub(crate) async fn copy_topic_photo(
         &self,
         from: TopicId,
@@ -223,6 +227,7 @@ impl Files {
         }
     }
 
+    /// Publishes the user's latest photo in each private topic that lacks it.
     async fn spread_own_photo(&self) -> Result<(), Failure> {
         let mut events = self.photo_events().await?;
         let photos = self.own_photos(&events).await?;
@@ -236,7 +241,8 @@ impl Files {
         for local in outdated.filter(|photo| photo.rank() < latest.rank()) {
             self.set_local_photo(local.at, None).await?;
         }
-        // No topic takes a photo that is dated ahead. One that has none gets it for the present.
+        // A photo that a wrong clock has dated in the future would be refused. A topic without any photo gets it with
+        // the present time instead, and the others keep theirs.
         let now = self.library.now();
         let is_early = latest.at.is_ahead_of(now);
         let at = if is_early { now } else { latest.at };
@@ -272,7 +278,9 @@ impl Files {
         Ok(())
     }
 
-    /// Gives the others a copy for the present of each own photo that is dated ahead.
+    /// Publishes again, with the present time, each own photo that a wrong clock has dated in the future.
+    ///
+    /// Other members do not accept the original until its time has come.
     async fn repeat_early_photos(&self) -> Result<(), Failure> {
         let me = self.ports.identity.author();
         let events = self.photo_events().await?;
@@ -295,7 +303,7 @@ impl Files {
         Ok(())
     }
 
-    /// Deletes the user's photos that are dated ahead, which would outrank the one that replaces them.
+    /// Deletes the user's photos that are dated in the future, because they would outrank the new one.
     async fn delete_own_photos_ahead(&self) -> Result<(), Failure> {
         let me = self.ports.identity.author();
         for (id, event) in self.photo_events().await? {
@@ -313,7 +321,7 @@ impl Files {
         Ok(())
     }
 
-    /// Publishes a photo, and deletes the own one among the `earlier` events of that topic.
+    /// Publishes a photo, and deletes the user's own events among the `earlier` photos of that topic.
     async fn publish_photo(
         &self,
         topic: &TopicHandle,
@@ -393,7 +401,7 @@ impl Files {
         }))
     }
 
-    /// The latest of these photos, in a topic for which it is here.
+    /// Finds the latest of these photos, in a topic for which this device has its file.
     async fn latest_here(&self, photos: &[Photo]) -> Result<Option<FileKey>, Failure> {
         let latest = photos.iter().map(Photo::rank).max();
         let keys = Vec::from_iter(
@@ -413,7 +421,9 @@ impl Files {
             .max())
     }
 
-    /// The present, or a time after all of these. Those that lie ahead do not count: no topic would take it.
+    /// The time for a new photo: now, or just after the latest of `times`.
+    ///
+    /// Times in the future are ignored, because no topic would accept a photo that is dated after them.
     fn after(&self, times: impl Iterator<Item = UnixMs>) -> UnixMs {
         let now = self.library.now();
         let trusted = times.filter(|at| !at.is_ahead_of(now));
@@ -423,7 +433,7 @@ impl Files {
     }
 }
 
-/// Nobody in a public topic, or in one that has ended.
+/// Lists the owners and admins of a topic. A public topic, or one that has ended, has none.
 async fn admins(topic: &TopicHandle) -> Vec<AuthorId> {
     let Some(group) = topic.group() else {
         return Vec::new();

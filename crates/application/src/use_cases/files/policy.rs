@@ -1,7 +1,8 @@
-//! Which files are fetched without being asked for.
+//! Decides which files are fetched without the user asking for them. `wanting` applies these rules.
 //!
-//! Pure. Must never put a stranger's file on the disk, nor use a connection that costs money for more than a
-//! glance, unless the user has made the device an archive.
+//! The answer depends on who posted the file, why it is considered, its size and the connection. Unless the user has
+//! made the device an *archive* (`Fetch::All` or `Fetch::Private`), it must never put a stranger's file on the disk,
+//! nor use a metered connection for more than a small file in view. This module does no I/O.
 
 use std::collections::BTreeMap;
 
@@ -16,10 +17,10 @@ const MIB: u64 = 1 << 20;
 
 pub(super) const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
 
-/// The largest file that members are asked to carry.
+/// The largest file that an author asks other members to *carry*: to fetch, so that it has more copies.
 pub(super) const CARRIED_BYTES_MAX: u64 = 5 * MIB;
 
-/// What is fetched unasked in a day in public topics: of one author, and in all.
+/// The bytes that are fetched unasked in one day in public topics: from one author, and below from all together.
 const AUTHOR_BYTES_MAX: u64 = 50 * MIB;
 const PUBLIC_BYTES_MAX: u64 = 500 * MIB;
 
@@ -30,7 +31,7 @@ pub(super) enum Trigger {
     Arrival,
     /// Its post came into view.
     View,
-    /// A member asks this one to carry it.
+    /// Its author asks this device to fetch a copy.
     Keep,
 }
 
@@ -41,14 +42,14 @@ pub(super) enum Origin {
     Own,
     /// A member of the private topic in which it is posted.
     Member,
-    /// In a public topic, somebody with whom the user shares a private topic or a talk. With a founder:
-    /// somebody of the circle.
+    /// In a public topic, somebody with whom the user shares a private topic or a direct message. If the user follows a
+    /// founder there, somebody whom the moderators have approved.
     Contact,
     /// In a public topic, somebody else whose pictures the user always wants to see.
     Shown,
     /// Anybody else.
     Stranger,
-    /// In a topic with a founder, everybody outside the circle. Not even an archive fetches their files.
+    /// In a public topic with a founder, anybody who is not approved. Not even an archive fetches their files.
     Outsider,
 }
 
@@ -56,7 +57,7 @@ pub(super) enum Origin {
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Conditions {
     pub(super) is_private: bool,
-    /// Whether the connection is metered, or only a public relay.
+    /// Whether the connection is metered, or reaches the neighbours only over a public relay.
     pub(super) is_costly: bool,
 }
 

@@ -1,7 +1,9 @@
-//! The files that are wanted: which run now, which wait, and until when.
+//! Schedules the downloads of wanted files: which run now, which wait for a turn, and which wait for a retry.
 //!
-//! It mirrors the records that are wanted, and adds what need not survive a restart. Must never let large
-//! files or a long history keep a picture in view waiting.
+//! It mirrors the file records that are marked as wanted, and adds the state that need not survive a restart. `wanting`
+//! adds files, and `fetching` takes them. A download runs in one of a few *slots*. Small files can also run beyond
+//! these, in a *window* of bytes that adapts to the connection. Must never let large files or a long history keep a
+//! picture on the screen waiting.
 
 use std::{
     cmp::Reverse,
@@ -27,7 +29,7 @@ use crate::{
     views::{Availability, FileState},
 };
 
-/// Files of any size that are fetched at once, and how many of those nobody may be waiting for.
+/// The slots for downloads of any size. A background download starts only while fewer than `BACKGROUND_MAX` are taken.
 const RUNNING_MAX: usize = 8;
 const BACKGROUND_MAX: usize = 6;
 
@@ -35,25 +37,28 @@ const BACKGROUND_MAX: usize = 6;
 const LARGE_MAX: usize = 3;
 pub(super) const LARGE_BYTES: u64 = 10 << 20;
 
-/// A small file spends most of its time on round trips, so more files run while all that run fit into a window
-/// of bytes: this large at first, and at most.
+/// The first size of the window, which grows up to `WINDOW_BYTES_MAX`.
+///
+/// A small file spends most of its time on round trips. So further downloads start beyond the slots, as long as all
+/// running ones together fit into the window.
 const WINDOW_FIRST_BYTES: u64 = 2 << 20;
 const WINDOW_BYTES_MAX: u64 = 8 << 20;
 
-/// A file that comes within this time widens the window by its size, and any other narrows it. On a full line a
-/// picture in view therefore takes about this long.
+/// A file that arrives within this time widens the window by its size, and any other narrows it.
+///
+/// On a saturated connection, a picture on the screen therefore takes about this long.
 const QUICK: Duration = Duration::from_millis(1_500);
 
 /// Files that run in the window at most.
 const WINDOW_FILES_MAX: usize = 64;
 
-/// Seconds until members are asked again after each attempt in vain. The last one repeats.
+/// The seconds before the next attempt, after each attempt that failed. The last value repeats.
 const BACKOFF_SECONDS: [u64; 5] = [2, 10, 30, 120, 600];
 
 /// The least time between two attempts of files that found no room: thousands may wait at a full ceiling.
 const RETRY_PACE: Duration = Duration::from_millis(200);
 
-/// Who waits for a file, the most urgent first.
+/// Why a file is wanted, the most urgent first: the user asked, it is on the screen, or neither.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Priority {
     Asked,
@@ -70,7 +75,7 @@ pub(super) enum Outcome {
     Later(FileState),
 }
 
-/// What a transfer has that its record may not.
+/// The live progress of a download, which may be ahead of its stored record.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Transfer {
     /// The pieces that are written, once the outline is known.
@@ -339,7 +344,7 @@ impl State {
     fn adjust_window(&mut self, ended: FileKey, was_quick: bool) {
         let bytes = self.window_bytes.unwrap_or(WINDOW_FIRST_BYTES);
         self.window_bytes = if self.running.is_empty() && self.ready.is_empty() {
-            // The next files may come over another line.
+            // Reset the window, because the next files may come over another connection.
             None
         } else if was_quick {
             Some(WINDOW_BYTES_MAX.min(bytes + ended.file.size()))

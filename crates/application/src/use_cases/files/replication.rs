@@ -1,8 +1,8 @@
-//! Sees to it that others have the own files.
+//! Makes sure that other members get copies of the user's files.
 //!
-//! A file that only its author has is lost when they close the lid. So the author asks members to carry a small
-//! one until three have it. Must never go on asking while nothing changes, nor let the work of a round grow with
-//! the number of files.
+//! A file that only its author has is unavailable once the author goes offline. So after a post, the author *hands out*
+//! its files: in rounds with growing pauses, it asks members to *carry* (fetch) each small file until three have it.
+//! Must never go on asking while nothing changes, nor let the work of a round grow with the number of files.
 
 use std::{
     collections::{BTreeMap, BTreeSet, VecDeque},
@@ -131,7 +131,7 @@ impl Files {
     async fn round(&self, topic: &TopicHandle, number: u32) -> Result<(), Failure> {
         let id = topic.keys().id;
         let mut peers = Vec::from_iter(self.reachable(topic).await?.into_keys());
-        // Somebody who always refuses must not always be first.
+        // Rotate the members, so that one who always refuses is not always asked first.
         let first = (number as usize).checked_rem(peers.len()).unwrap_or(0);
         peers.rotate_left(first);
 
@@ -174,8 +174,9 @@ impl Files {
         Ok(())
     }
 
-    /// The records of the files that are handed out and that one of these members should still get. The other files
-    /// leave the rounds.
+    /// Returns the records of the files being handed out that one of these members should still get.
+    ///
+    /// The other files are dropped from the rounds.
     async fn still_lacking(
         &self,
         topic: &TopicHandle,
@@ -211,8 +212,9 @@ impl Files {
     }
 }
 
-/// Whether this is an own file that a member is not known to have, and should. In a private topic the author wants
-/// to see that everybody has it.
+/// Whether this is an own file that a member should have, but is not known to have.
+///
+/// In a public topic, `COPIES` holders are enough. In a private topic, the author wants to see that everybody has it.
 pub(super) fn should_get(topic: &TopicHandle, record: &FileRecord, peer: PeerId) -> bool {
     record.is_own
         && record.is_whole()

@@ -1,6 +1,8 @@
-//! The requests for files and photos.
+//! The requests with which front ends list, fetch, keep, open and remove files, and set photos.
 //!
-//! What only changes records works without a node; the next one takes it up.
+//! A *kept* file is never evicted. A *forgotten* one is removed for good, and is not fetched again. A *use* is an event
+//! that names a file. Requests that only change records work without a running node, and the next node to start acts on
+//! them.
 
 mod keep_topic;
 mod small_copies;
@@ -197,16 +199,17 @@ impl Local {
         self.report_progress(key).await
     }
 
+    /// Forgets the files that an author has posted, and returns their number.
     pub(crate) async fn forget_files_of(&self, author: AuthorId) -> Result<usize, Failure> {
         let stored = self.stored();
         let mut files = BTreeMap::new();
         let all = stored.store.file_uses(FileUseQuery::ALL).await?;
         let (mut uses, others): (Vec<_>, Vec<_>) =
             all.into_iter().partition(|named| named.author == author);
-        // Otherwise somebody could repost the files of others to have them removed.
+        // Spare the files that other people have posted too. Otherwise a spammer could repost them to get them removed.
         let muted = stored.store.muted().await?;
         let shared = others.iter().filter(|named| !muted.contains(&named.author));
-        // The node keeps each photo by itself.
+        // Kept files are spared too, except this author's photos: the node keeps those without the user having asked.
         let photos = uses.iter().filter(|named| named.by == UsedBy::Photo);
         let photos = BTreeSet::from_iter(photos.map(|named| named.key));
         let records = stored.store.all_file_records(None).await?.into_iter();
@@ -322,7 +325,8 @@ impl Local {
         .await
     }
 
-    /// A path as text. If the file has turned out to be damaged, the node and the listeners learn of it.
+    /// Converts a file's path to text. If the file turned out to be damaged, it queues the file again and tells the
+    /// listeners.
     async fn report_path(
         &self,
         key: FileKey,
@@ -390,7 +394,7 @@ impl Running {
         picture: Option<(&str, Crop)>,
     ) -> Result<(), Failure> {
         let Some(topic) = topic else {
-            // A node that has just started may not have come to all topics.
+            // Wait until all topics have started, so that each of them gets the photo.
             self.engine.all_topics().await;
             return Box::pin(self.files()?.set_own_photo(picture)).await;
         };
@@ -448,7 +452,7 @@ impl Stored {
         Ok(named.ok_or(AttachmentProblem::NoSuchFile)?)
     }
 
-    /// The first event that names a file in a topic, or else in one of the `earlier` ones.
+    /// Finds the first event that names a file in a topic, or else in one of the `earlier` topics that it has replaced.
     async fn find_use(
         &self,
         topic: TopicId,
@@ -467,7 +471,7 @@ impl Stored {
         Ok(None)
     }
 
-    /// At least `limit` posts of one topic of the store that have files and are shown, if it has so many. Newest first.
+    /// Lists the shown posts with files in one stored topic, newest first: at least `limit`, if it has that many.
     async fn list_events_with_files(
         &self,
         source: &Source,
@@ -501,7 +505,8 @@ impl Stored {
         let topic = named.key.topic;
         let id = named.event.id;
         let mut events = self.store.get(topic, vec![id]).await?;
-        // A flood may have pushed it out of the plain topic.
+        // A flood of spam may have pushed the event out of the public topic. A moderated community keeps the events of
+        // approved people in a second topic too, so look there.
         if events.is_empty()
             && let Some(circle) = circle_topic(self.book.as_ref(), topic).await?
         {

@@ -1,7 +1,7 @@
-//! The ceiling for files: reserving room below it, and evicting.
+//! Keeps files within their quota, the *ceiling*: it reserves room for new bytes, and evicts other files to make it.
 //!
-//! Must never evict a file of a private topic for a public one, nor for a file that would not fit afterwards. Must
-//! never refuse an own file because of the ceiling.
+//! `inventory` says in which order files may be evicted. Must never evict a file of a private topic for a public one,
+//! nor for a file that would not fit afterwards. Must never refuse an own file because of the ceiling.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -24,10 +24,10 @@ use crate::{
     ports::{FileChange, FileKey, FileRecord},
 };
 
-/// Eviction frees this share of the ceiling more than is needed, so that not each new file reads all records.
+/// Eviction frees the ceiling divided by this beyond what is needed, so that not every new file reads all records.
 const SLACK_DIVISOR: u64 = 50;
 
-/// How long files are refused without another look after no room could be made.
+/// After an attempt to make room has failed, files that need more are refused for this long without another attempt.
 const FULL_PERIOD: Duration = Duration::from_secs(10);
 
 #[derive(Default)]
@@ -40,9 +40,9 @@ pub(super) struct Room {
 
 #[derive(Default)]
 struct State {
-    /// At least the bytes that are stored or reserved; `None` until they were counted.
+    /// An upper bound of the bytes that are stored or reserved; `None` until they were counted.
     used: Option<u64>,
-    /// The most that could be freed for a topic when that was too little, and when.
+    /// For each topic for which room could not be made: the most bytes that could have been freed, and when that was.
     obtainable: BTreeMap<TopicId, (u64, Instant)>,
     reservations: Vec<(Option<FileKey>, u64)>,
     /// Own files whose events are about to be stored.
@@ -112,7 +112,7 @@ impl Room {
         self.has_dropped.notify_one();
     }
 
-    /// Whether a recent look has shown that so many bytes do not fit.
+    /// Whether a recent attempt to make room has shown that this many bytes do not fit.
     fn is_full(&self, topic: TopicId, bytes: u64) -> bool {
         let obtainable = lock(&self.state).obtainable.get(&topic).copied();
         obtainable.is_some_and(|(most, at)| bytes > most && at.elapsed() < FULL_PERIOD)
@@ -150,7 +150,7 @@ impl Library {
         }
     }
 
-    /// Makes room below the ceiling. An own file may pass it.
+    /// Reserves room below the ceiling, and evicts files if needed. An own file may exceed the ceiling.
     pub(super) async fn reserve(&self, need: Need) -> Result<Reservation<'_>, Failure> {
         let _one_at_a_time = self.room.making.lock().await;
         let (reservation, used) = {
@@ -208,7 +208,8 @@ impl Library {
             let mut evicted = Vec::new();
             let mut private = Vec::new();
             for item in victims {
-                // No last copy goes for the slack.
+                // A file whose author can no longer send it is evicted only to get below the ceiling, not for the extra
+                // slack.
                 let goal = match item.rank {
                     Rank::LastCopy => ceiling,
                     _ => ceiling - ceiling / SLACK_DIVISOR,

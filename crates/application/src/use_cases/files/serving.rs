@@ -1,7 +1,8 @@
-//! Answers the streams that members open.
+//! Serves files to other members: it answers the requests on the streams that they open.
 //!
-//! Must never tell a file that may not be given from one that is not here, and never let the strangers of a
-//! public topic take every slot.
+//! A file is served only to a member of the topic, only if an event of that topic names it, and only if it came here
+//! for that topic. A refusal must look the same whether the file is not allowed or not here, so that it reveals
+//! nothing. Strangers in public topics must never be able to take all the capacity.
 
 use std::{collections::VecDeque, sync::Arc, time::Duration};
 
@@ -31,7 +32,7 @@ use crate::{
     ports::{AcceptedFileStream, FileError, FileKey, FrameSender},
 };
 
-/// Open streams, and those of them on which pieces are sent.
+/// The limits on open streams. `UPLOADS` limits those of them on which pieces are sent.
 const STREAMS: Limits = Limits {
     per_peer: 16,
     public: 96,
@@ -46,30 +47,32 @@ const UPLOADS: Limits = Limits {
 /// How long a stream stays open without a request: longer than its opener keeps it.
 const IDLE_TIMEOUT: Duration = Duration::from_secs(10);
 
-/// How long the permission for a file holds on one stream, and its slot after the last piece.
+/// How long a stream caches that a file may be served, and keeps its upload slot after the last piece.
 const GRANT_PERIOD: Duration = Duration::from_secs(1);
 
 /// Permissions that one stream remembers: those of the files under way, and of the next `Ask`.
 const GRANTS_MAX: usize = 2 * FILES_PER_ASK_MAX;
 
-/// The streams of public topics together may have 10,000 files looked up in a second, and so many at once.
+/// The time that is charged for looking up one file for a public topic, which allows 10,000 lookups a second.
+///
+/// `LOOKUP_BURST` lets a second's worth of them run at once.
 const LOOKUP_COST: Duration = Duration::from_micros(100);
 const LOOKUP_BURST: Duration = Duration::from_secs(1);
 
 const NOT_HERE: FileFrame = FileFrame::Refuse(FileRefusal::NotHere);
 const BUSY: FileFrame = FileFrame::Refuse(FileRefusal::Busy);
 
-/// What the streams share.
+/// The limits that all served streams share.
 struct Server {
     streams: Slots,
     uploads: Slots,
-    /// Keeps `upload_max`, piece by piece.
+    /// Paces the pieces, so that the upload stays within the setting `upload_max`.
     pieces: Pacer,
     /// Keeps the streams of public topics from occupying the database.
     lookups: Pacer,
 }
 
-/// What may be given of a file.
+/// The permission to serve a file: all of it, or the pieces that a running download has so far.
 #[derive(Clone)]
 enum Grant {
     Whole,
@@ -153,7 +156,7 @@ impl<'a> Session<'a> {
             FileFrame::Ask(files) | FileFrame::Got(files) | FileFrame::Dropped(files) => {
                 self.pace_lookups(files.len()).await;
             }
-            // It looks up the user's contacts too.
+            // This request also reads the user's contacts, so it is charged like the largest `Ask`.
             FileFrame::Keep(_) => self.pace_lookups(FILES_PER_ASK_MAX).await,
             _ => {}
         }
@@ -201,7 +204,8 @@ impl<'a> Session<'a> {
         let uses = self.files.unmuted_uses(&keys).await?;
         let records = self.files.ports.store.file_records(keys.clone()).await?;
         let members = self.files.directory.members(&self.topic).await;
-        // They may have it, or fetch it too. Each asker hears of others first.
+        // Refer the asker to the neighbours too, who may have the file or be fetching it. The list starts at the
+        // asker's own id, so that different askers are sent to different members first.
         let neighbours = members
             .neighbours
             .range(self.peer..)
@@ -276,7 +280,7 @@ impl<'a> Session<'a> {
         }
         let store = &self.files.library.store;
         let bytes = match grant {
-            // A removal may have come during the wait.
+            // The peer may have been removed from the topic during the wait.
             _ if !self.topic.admits(self.peer) => return Ok(NOT_HERE),
             Grant::Whole => {
                 self.checked(file, store.read_piece(file, index).await)
@@ -285,14 +289,16 @@ impl<'a> Session<'a> {
             Grant::Part(_, pieces) if !pieces.contains(index) => return Ok(NOT_HERE),
             Grant::Part(..) => match store.read_part(self.key(file), index).await {
                 Ok(bytes) => bytes,
-                // It has just become whole, or was removed.
+                // The download has just completed, or was removed. The asker will try again.
                 Err(_) => return Ok(BUSY),
             },
         };
         Ok(FileFrame::Piece(PieceBytes(bytes)))
     }
 
-    /// Refuses unless it will have all of them, so that the author asks somebody else.
+    /// Answers an author who asks this device to fetch copies of files.
+    ///
+    /// It refuses unless it has or will fetch all of them, so that the author asks somebody else.
     async fn carry(&self, files: &[FileId]) -> Result<FileFrame, Failure> {
         let keys = self.keys(files);
         let uses = self.files.unmuted_uses(&keys).await?;
@@ -342,10 +348,11 @@ impl<'a> Session<'a> {
         Some(Grant::Part(outline, pieces))
     }
 
-    /// Passes on what was read of a whole file. One that turns out to be missing is offered no longer.
+    /// Passes on the result of reading a complete file. If the file is missing, it is no longer offered, and is queued
+    /// again if it is still wanted.
     async fn checked<T>(&self, file: FileId, read: Result<T, FileError>) -> Result<T, Failure> {
         if matches!(read, Err(FileError::Missing)) {
-            // Only the side effect matters.
+            // `verify` updates the records of the missing file. Its result is already known.
             let _ = self.files.library.verify(file).await;
             self.files.requeue(file).await?;
         }

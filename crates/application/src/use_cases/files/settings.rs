@@ -1,15 +1,15 @@
-//! What a user may change about files.
+//! The user's settings for files: what is fetched automatically, and the limits on traffic and disk space.
 
 use crate::ports::Route;
 
-/// The settings.
+/// The settings for files, which the node takes from its configuration.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct FileSettings {
     /// What is fetched without being asked.
     pub fetch: Fetch,
     /// Whether traffic costs money; `None` asks the system.
     pub is_metered: Option<bool>,
-    /// Whether small files are fetched because their author asks for it.
+    /// Whether small files are fetched when their author asks for more copies of them.
     pub carry: bool,
     /// The bytes of files that are sent in a second; `None` for no limit.
     pub upload_max: Option<u64>,
@@ -19,7 +19,7 @@ pub struct FileSettings {
     pub public_relay_bytes_max: Option<u64>,
     /// The room that files and previews may take; `None` for no ceiling.
     pub bytes_max: Option<u64>,
-    /// The room on the disk that files leave to the database.
+    /// The disk space that must stay free, so that files leave room for the database.
     pub disk_free_min: u64,
 }
 

@@ -1,4 +1,7 @@
-//! What the streams that are served share: slots, and turns in time.
+//! Two limiters for `serving`, which sends files to other members.
+//!
+//! `Slots` limits how many streams or uploads run at once: in all, for one peer, and for public topics. `Pacer` limits
+//! a rate, such as the bytes uploaded in a second.
 
 use std::{collections::HashMap, sync::Mutex, time::Duration};
 
@@ -33,7 +36,8 @@ impl Pacer {
 #[derive(Clone, Copy)]
 pub(super) struct Limits {
     pub(super) per_peer: usize,
-    /// For all who have no place in a private topic.
+    /// The limit for all public topics together, including peers who are not members of the private topic they ask
+    /// about.
     pub(super) public: usize,
     pub(super) total: usize,
 }
@@ -44,7 +48,7 @@ pub(super) struct Slots {
     taken: Mutex<HashMap<(PeerId, bool), usize>>,
 }
 
-/// Dropping it frees the slot.
+/// A taken slot. Dropping it frees the slot.
 pub(super) struct Slot<'a>(&'a Slots, (PeerId, bool));
 
 impl Slots {

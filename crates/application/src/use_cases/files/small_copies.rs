@@ -1,6 +1,8 @@
-//! Writes small copies of the pictures of own posts. They travel through a mailbox, where files do not.
+//! Writes a *small copy* of each picture in the user's posts: a scaled-down JPEG inside an event.
 //!
-//! Must never make a post wait for its copies.
+//! A mailbox, in which posts wait at relays for members who are offline, carries events but no files. With the copy, a
+//! reader sees the picture before the file itself can be fetched. Copies are made in the background, and only in topics
+//! with a mailbox. Must never make a post wait for them.
 
 use std::{collections::VecDeque, time::Duration};
 
@@ -22,7 +24,7 @@ const BACKLOG_POSTS_MAX: usize = 256;
 pub(super) struct Backlog(watch::Sender<VecDeque<(TopicId, SignedEvent)>>);
 
 impl Files {
-    /// Has the copies of a new own post written, if its topic has a mailbox. Never waits.
+    /// Queues a new own post for its small copies, if it has pictures. Never waits.
     pub(crate) fn request_small_copies(&self, topic: TopicId, post: &PostView) {
         if post.files.iter().any(is_picture) {
             self.small_copies.0.send_modify(|posts| {

@@ -1,6 +1,7 @@
-//! Waits until the files of a topic have moved as far as the rules take them, for `kukuri sync`.
+//! The part of `kukuri sync` that waits for a topic's files to be transferred, and counts those that were not.
 //!
-//! Must never wait for a file that nobody is going to fetch, nor leave one out of the count of what is missing.
+//! It waits for the files that this device is fetching, and for own files that no other device has yet. Must never wait
+//! for a file that nobody is going to fetch, nor leave one out of the count of what is missing.
 
 use std::{collections::BTreeSet, time::Duration};
 
@@ -20,8 +21,8 @@ use crate::{
 const PAUSE: Duration = Duration::from_millis(250);
 
 impl Files {
-    /// Returns when this device fetches nothing more in a topic, and no member is about to fetch an own file that
-    /// nobody has. The caller limits the time.
+    /// Waits until this device fetches nothing more in a topic, and no member is about to fetch an own file that only
+    /// this device has. The caller limits the time.
     pub(crate) async fn exchange(&self, topic: &TopicHandle) -> Result<(), Failure> {
         let id = topic.keys().id;
         self.consider_arrivals().await?;
@@ -32,7 +33,8 @@ impl Files {
             .map(|peer| self.ask_about_all(topic, *peer, false));
         try_join_all(asked).await?;
         let mut lone = self.missing(id).await?.1;
-        // An earlier release agrees to carry a large file only once it has come to its event, so it is asked twice.
+        // Stop only after two quiet passes. An earlier release agrees to fetch a large file only once it has processed
+        // the event that names it, which may be after the first request.
         let mut was_quiet = false;
         loop {
             let mut records = self.ports.store.file_records(lone).await?;
@@ -48,7 +50,7 @@ impl Files {
         }
     }
 
-    /// How many files of a topic have not moved.
+    /// Counts the files of a topic that are not here yet, and the own files that are only here.
     pub(crate) async fn count_missing(&self, topic: TopicId) -> Result<MissingFiles, Failure> {
         let (not_here, only_here) = self.missing(topic).await?;
         Ok(MissingFiles {
@@ -80,8 +82,9 @@ impl Files {
         Ok((not_here, only_here))
     }
 
-    /// Whether a member says that it will fetch one of these files. One request for each, since it refuses all
-    /// files of a request for the sake of one.
+    /// Whether a member says that it will fetch one of these files.
+    ///
+    /// Each file gets a request of its own, because a member refuses a whole request if it refuses one file in it.
     async fn takes_any(&self, topic: &TopicHandle, peer: PeerId, keys: &[FileKey]) -> bool {
         for key in keys.iter().take(HANDED_OUT_MAX) {
             if self.ask_to_carry(topic, peer, &[key.file]).await {

@@ -1,4 +1,7 @@
-//! What this device has of the files of posts and entries, and which small copies stand in for the others.
+//! Adds the state of their files to the views of posts and entries.
+//!
+//! That is how much of each file this device has. For a picture that has not arrived, it is also the *small copy*, a
+//! scaled-down version inside an event, that a screen can show meanwhile.
 
 use kukuri_domain::{TopicId, file::MediaKind, mailbox::SmallCopy};
 
@@ -55,13 +58,13 @@ impl Stored {
         }
     }
 
-    /// Names the copy of each picture that a post lacks. Its files must have their availability.
+    /// Names the small copy of each picture of a post that is not here. Call `add_availability` first.
     pub(crate) async fn add_small_copies(
         &self,
         topic: TopicId,
         post: &mut PostView,
     ) -> Result<(), Failure> {
-        // The deletion of an earlier release names the post alone.
+        // Check the post too: a deletion by an earlier release names only the post, and leaves its small copies live.
         if post.deleted_at.is_some() || !post.files.iter().any(is_missing_picture) {
             return Ok(());
         }

@@ -1,7 +1,11 @@
-//! Puts files into the queue: because the user asks, or because the policy allows it.
+//! Decides which files to fetch, and puts them into the `queue`: because the user asks, or because `policy` allows it.
 //!
-//! Must never want a forgotten file, nor by itself an overwritten value, one that the user has stopped, or
-//! somebody else's that was evicted.
+//! A file is considered when its event is stored, when its post comes into view, and when its author asks for more
+//! copies. A *use* is one event naming one file. Somebody else's file that is fetched unasked in a public topic stays
+//! *hidden* until its post is in view and its author is no stranger.
+//!
+//! Must never want a file that the user has forgotten (removed for good). Unless the user asks, it must not want an
+//! overwritten value, a file whose download the user has stopped, or somebody else's file that was evicted.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -35,10 +39,10 @@ use crate::{
 /// New uses that are considered together.
 const PAGE_USES: u32 = 256;
 
-/// How often the node looks whether a costly connection has become cheap.
+/// The interval at which a metered or relayed connection is checked again, while files wait for a better one.
 const COSTLY_RECHECK: Duration = Duration::from_secs(10);
 
-/// Expendable: without it, one day's budget starts again.
+/// The record of what was fetched unasked today. If it is damaged and dropped, the day's budget only starts again.
 const BUDGET: RecordKey<DailyBudget> = record_key("files/budget").expendable();
 
 /// How far the stored events have been considered.
@@ -56,7 +60,7 @@ pub(super) struct Arrivals {
 #[derive(Default)]
 struct Origins {
     people: OnceCell<BTreeMap<AuthorId, Origin>>,
-    /// The circle of each joined topic with a founder.
+    /// Who is approved in each public topic in which the user follows a founder.
     circles: OnceCell<BTreeMap<TopicId, Arc<Circle>>>,
 }
 
@@ -74,7 +78,7 @@ impl Files {
         self.unhide(keys, &uses).await
     }
 
-    /// Shows the hidden files that are not only a stranger's.
+    /// Unhides those of the files that somebody other than a stranger has posted.
     async fn unhide(&self, keys: &[FileKey], uses: &[FileUse]) -> Result<(), Failure> {
         let records = self.ports.store.file_records(keys.to_vec()).await?;
         let origins = Origins::default();
@@ -112,7 +116,7 @@ impl Files {
         loop {
             match self.consider_arrivals().await {
                 Ok(false) => arrived.notified().await,
-                // Either way it is time.
+                // An arrival and the timeout are both reasons to look again.
                 Ok(true) => drop(timeout(COSTLY_RECHECK, arrived.notified()).await),
                 Err(failure) => {
                     tracing::debug!(why = %failure.in_one_line(), "failed to look at new files");
@@ -190,8 +194,10 @@ impl Files {
         Ok(uses)
     }
 
-    /// Removes the uses by muted authors. An archive of private topics serves the whole family, so it ignores whom
-    /// its person has muted there.
+    /// Removes the uses by muted authors.
+    ///
+    /// A device that is set to fetch everything of private topics is an archive for all their members, so it ignores
+    /// its own user's mutes there.
     pub(super) async fn remove_muted(&self, uses: &mut Vec<FileUse>) -> Result<(), Failure> {
         let muted = self.ports.store.muted().await?;
         let archived = match self.library.settings.fetch {
@@ -208,7 +214,7 @@ impl Files {
         uses: Vec<FileUse>,
         trigger: Trigger,
     ) -> Result<Considered, Failure> {
-        // Nothing may be forgotten between the check and the record.
+        // Hold the gate, so that no file is forgotten between the check below and the writing of its record.
         let _adding = self.library.gate.read().await;
         let keys = Vec::from_iter(uses.iter().map(|named| named.key));
         let records = self.ports.store.file_records(keys.clone()).await?;
@@ -226,7 +232,7 @@ impl Files {
             let is_own = named.author == me;
             let is_new = match record.map(|record| record.status) {
                 None => !forgotten.contains(&key.file.hash()),
-                // Earlier releases evicted own files.
+                // An own file is fetched again: only earlier releases evicted those.
                 Some(FileStatus::Evicted) => is_own,
                 Some(FileStatus::Stopped) => false,
                 Some(status) => {
@@ -272,14 +278,15 @@ impl Files {
         Ok(considered)
     }
 
-    /// The changes that want a file unasked.
+    /// The changes to a file's record that mark it as wanted without the user having asked.
     fn wants(
         &self,
         named: &FileUse,
         trigger: Trigger,
         topic: Conditions,
     ) -> impl Iterator<Item = (FileKey, FileChange)> + use<> {
-        // Of a history that does not fit below the ceiling, the newest files stay.
+        // Date the file by its event, not by its arrival. Eviction goes by this time, so of a history that exceeds the
+        // quota, the newest files stay.
         let at = match trigger {
             Trigger::View => self.library.now(),
             Trigger::Arrival | Trigger::Keep => self.library.now().min(named.event.at()),
@@ -289,7 +296,7 @@ impl Files {
         } else {
             FileChange::WantHidden(at)
         };
-        // Nobody could ask for an evicted photo again.
+        // Keep profile and topic photos, because the user has no way to ask for an evicted one again.
         let keep = (named.by == UsedBy::Photo).then_some(FileChange::Keep(true));
         let key = named.key;
         let changes = [want].into_iter().chain(keep);
@@ -306,7 +313,7 @@ impl Files {
     ) -> Result<Admission, Failure> {
         let settings = &self.library.settings;
         let size = named.key.file.size();
-        // A photo is always in view.
+        // A profile or topic photo can appear on any screen, so it always counts as in view.
         let trigger = match named.by {
             UsedBy::Photo if topic.is_private => Trigger::View,
             UsedBy::Photo => return Ok(Admission::Never),
@@ -320,7 +327,8 @@ impl Files {
         };
         let is_charged = matches!(origin, Origin::Contact | Origin::Shown)
             && !policy::is_archived(settings, topic.is_private);
-        // A file that is too large for the relay costs it nothing. It waits in the queue, where it says why.
+        // A file that exceeds the limit for public relays will not be fetched over one, so wanting it costs nothing.
+        // Queue it anyway, so that its state tells the user why it waits.
         let is_allowed = fits(topic)
             || fits(cheap)
                 && !settings.allows(Route::PublicRelay, size)
@@ -392,7 +400,7 @@ impl Files {
         Ok(circles)
     }
 
-    /// `None` for a topic that was left.
+    /// Returns what the policy needs to know of a topic, or `None` if the topic was left.
     async fn conditions(&self, topic: TopicId) -> Result<Option<Conditions>, Failure> {
         let Some(joined) = self.ports.book.joined_topic(topic).await? else {
             return Ok(None);

@@ -1,6 +1,7 @@
-//! Joins the waiting requests of many transfers into one frame, and splits its answer.
+//! Joins the waiting requests of many file transfers into one frame, and splits the answer among them.
 //!
-//! Must never delay a request for the sake of a batch, nor give a caller the state of another one's file.
+//! An `Ask` asks a member which pieces it has of some files, and a `Got` tells it that files have arrived. Both can
+//! name many files. Must never delay a request to fill a batch, nor give a caller the state of another caller's file.
 
 use std::collections::VecDeque;
 
@@ -9,7 +10,7 @@ use tokio::sync::oneshot;
 
 use super::{Answer, PendingRequest};
 
-/// Who waits for the answer to one frame, each with the number of files that it has named.
+/// The callers who wait for the answer to one frame, each with the number of files that it has named.
 pub(super) struct Waiters(Vec<(oneshot::Sender<Answer>, usize)>);
 
 /// Takes the first request. An `Ask` or a `Got` takes the others of its kind along, as far as they fit.

@@ -1,6 +1,7 @@
-//! Keeps all files that a topic shows, or ends that.
+//! The request that marks all files which a topic shows as *kept*, or removes that mark.
 //!
-//! Must never change whether a photo is kept: nobody could ask for it again.
+//! A kept file is fetched, and never evicted. Must never change whether a profile or topic photo is kept: the node
+//! keeps those by itself, because the user has no way to ask for an evicted one again.
 
 use std::collections::BTreeSet;
 
@@ -40,7 +41,8 @@ impl Local {
             });
             Box::pin(library.keep_all(Vec::from_iter(shown))).await?
         } else {
-            // By the records: a kept file outlasts the place of its post in a circle.
+            // Go by the file records, not by the posts that are shown. A file stays kept after a moderator has hidden
+            // its post, and must be released too.
             let photos = keys_of(&|named| named.by == UsedBy::Photo);
             let records = stored.store.all_file_records(None).await?.into_iter();
             let keys = records.map(|record| record.key);

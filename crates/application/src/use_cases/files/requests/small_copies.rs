@@ -1,7 +1,8 @@
-//! Shows the small copy of a picture until its file is here.
+//! The request that shows the *small copy* of a picture until the picture itself has arrived.
 //!
-//! Nothing proves that a copy shows its file, so it must never count for another post, nor become the file's
-//! preview. It is encoded anew for each look and never cached, so no deletion has to find it among the previews.
+//! A small copy is a scaled-down JPEG inside an event, so it can travel through a mailbox, which files cannot. Nothing
+//! proves that it shows the file that it names. So it must never count for another post, nor become the file's preview.
+//! It is encoded anew for each request and never cached, so deleting a post leaves no cached copy behind.
 
 use data_encoding::BASE64;
 use kukuri_domain::{EventId, TopicId, mailbox::SmallCopy};
@@ -27,7 +28,7 @@ impl Local {
             let Some(copy) = found.as_ref().and_then(|it| SmallCopy::read(&it.event)) else {
                 continue;
             };
-            // The post's view decides, so that one set of rules holds for both.
+            // Show the copy only if the post's view names it, so that the same rules decide in both places.
             let Some(mut post) = stored.get_stored_posts(topic, vec![copy.post]).await?.pop()
             else {
                 continue;
