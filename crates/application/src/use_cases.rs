@@ -1,19 +1,24 @@
-//! What a person does with a profile, above the engine.
+//! The use cases: everything that a person can do with a profile, such as posting, inviting or making a backup.
 //!
-//! The rows of the request table name methods of the types in [`context`]. Each layer knows only those below it:
+//! Each row of the request table in `client` names a method of one of the types in [`context`]. That method is written
+//! in the module of its subject, and works through the engine and the ports. A *service* is a subject that also keeps
+//! state or runs in the background while a node runs.
+//!
+//! The modules form layers, each of which knows only those below it:
 //!
 //! | layer | modules |
 //! |---|---|
 //! | subjects | [`posts`], [`topics`], [`members`] and others, and the `requests` of each service |
-//! | shared reads | [`topic_views`] and [`delivery`], over [`scope`], over the `views` of each service, over [`lookup`] |
+//! | shared reads | [`topic_views`], [`delivery`], over [`scope`], over the `views` of each service, over [`lookup`] |
 //! | context | [`context`], which holds the services |
 //! | services | [`files`], [`talks`], [`recovery`] and others, without their `requests` and `views` |
 //!
-//! A service must not know `context`, so its folder has these methods in two modules of their own: `requests` does
-//! what the user asks, and `views` adds what the service knows to the answers of others. A port that speaks of one
-//! use case stands beside it.
+//! A service must not know `context`, which holds it. So its methods on the context's types are in two modules of their
+//! own: `requests` does what the user asks, and `views` adds what the service knows to other subjects' answers. A port
+//! that only one use case needs is defined beside that use case.
 //!
-//! Must never know the client. Its modules form no cycle, by imports or by calls of the context's methods.
+//! The use cases must never know the client. Their modules form no cycle, by imports or by calls of the context's
+//! methods.
 
 pub mod backup;
 pub mod browsers;

@@ -1699,9 +1699,9 @@ export type InboxItemView = {
   is_new: boolean;
 };
 
-/** What of the inbox is wanted. */
+/** A request for a page of the inbox. */
 export type InboxQuery = {
-  /** How much at most, up to `PAGE_POSTS_MAX`. */
+  /** The greatest number of items, up to `PAGE_POSTS_MAX`. */
   limit: number;
   /** Only what was written before this time. */
   before: UnixMs | null;

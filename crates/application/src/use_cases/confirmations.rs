@@ -1,7 +1,10 @@
-//! Asks the members of a private topic who are no neighbours whether they have the user's posts.
+//! Asks the members of a private topic whether they have the user's posts, if they would not say so by themselves.
 //!
-//! Only neighbours send receipts, and a device has about five. Without this, a larger family would seldom see
-//! that everybody has a post. Must never ask in a public topic, nor a device that is not online.
+//! Only gossip neighbours send receipts, and a device has about five. Without this, a larger family would seldom see
+//! that everybody has a post. Sending a post calls `expect`. A background task then asks the other online members in
+//! rounds, with growing pauses, until everybody has confirmed.
+//!
+//! It must never ask in a public topic, nor ask a device that is not online.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -32,7 +35,7 @@ const DELAY_MAX: Duration = Duration::from_secs(64);
 /// The devices of one topic that are asked at once.
 const ASKED_MAX: usize = 16;
 
-/// Size of the newest own events that are checked: some thousand short posts.
+/// How many bytes of the newest own events are checked for missing receipts: some thousand short posts.
 pub(crate) const CHECKED_BYTES_MAX: usize = 1 << 20;
 
 /// Whether a device of this member is among the receipts.
@@ -49,7 +52,7 @@ pub(crate) fn has_confirmed(member: &MemberView, receipts: &[Receipt]) -> bool {
 pub(crate) struct Confirmations {
     engine: Engine,
     ports: Ports,
-    /// The topics with posts of this run that somebody may not have confirmed.
+    /// The topics in which the user has posted since the node started, and a receipt may still be missing.
     open: Arc<Mutex<BTreeMap<TopicId, Round>>>,
     posted: Arc<Notify>,
 }
@@ -72,7 +75,7 @@ impl Confirmations {
         }
     }
 
-    /// The user has posted in this private topic.
+    /// Starts the rounds of questions after the user has posted in this private topic.
     pub(crate) fn expect(&self, topic: TopicId) {
         self.schedule(topic, 0);
         self.posted.notify_one();
@@ -150,7 +153,7 @@ impl Confirmations {
             }
             is_open = roster.is_in;
             devices.retain(|device| online.contains(device) && !neighbours.contains(device));
-            // Take turns, so that a device that cannot be reached does not hide the others.
+            // Ask another of this person's devices in each round, in case one of them cannot be reached.
             if let Some(turn) = (round as usize).checked_rem(devices.len()) {
                 questions.push((devices[turn], lacking));
             }

@@ -1,8 +1,11 @@
-//! The profile as use cases see it: its database ([`Stored`]), its node ([`Running`]), or either ([`Local`]).
+//! The three types on which all use cases are methods, and the start of a node's background services.
 //!
-//! Use cases are methods of these three, each in the folder of its subject. One that works with and without a node
-//! is written once, on [`Local`]. A running node reads through its [`Stored`] too, so both give the same answers.
-//! A method of [`Stored`] must never wait for the network.
+//! - [`Stored`] is a profile's database. Its methods work without a node, and must never wait for the network.
+//! - [`Running`] is a node: the engine and the services, with a [`Stored`] inside.
+//! - [`Local`] is either of them. A use case that works with and without a node is written once, on this type.
+//!
+//! `Client` holds a [`Local`], and calls the method that a request names. Each method is in the module of its subject.
+//! A running node reads through its [`Stored`] too, so the answers are the same with and without a node.
 
 mod founded_names;
 pub(crate) mod safety_words;
@@ -51,13 +54,13 @@ pub const PAGE_POSTS_MAX: u32 = 1_000;
 pub struct Profile {
     /// Name of the profile.
     pub name: String,
-    /// Its folder, for people.
+    /// The path of its folder, for display.
     pub home: String,
     /// Version of the program that answers.
     pub version: String,
-    /// The author of what is posted here.
+    /// The user's public key.
     pub author: AuthorId,
-    /// The endpoint.
+    /// The id of this device on the network.
     pub peer_id: PeerId,
     /// Where the secrets are.
     pub key_store: KeyStore,
@@ -72,7 +75,7 @@ pub(crate) enum Local {
     Stored(Arc<Stored>),
 }
 
-/// What a node needs from its machine beyond the engine's ports. A request that needs an absent one fails.
+/// The adapters that a node needs beyond the engine's ports. A request fails if it needs one that is `None`.
 #[derive(Clone, Default)]
 pub struct Services {
     /// Checks the profile, the machine and the network.
@@ -83,7 +86,7 @@ pub struct Services {
     pub profile: Option<Arc<dyn ProfileFiles>>,
     /// Where backups go.
     pub archives: Option<Arc<dyn Archives>>,
-    /// Automatic backups, and the vault as the start of the node has opened it. No request gets that vault.
+    /// Automatic backups, with the vault that was unlocked when the node started. Requests cannot reach that vault.
     pub auto_backups: Option<(AutoBackups, Arc<dyn SecretVault>)>,
     /// How a new device reaches this one.
     pub pairing: Option<Arc<dyn PairingLink>>,
@@ -127,7 +130,7 @@ pub(crate) struct Stored {
     pub(crate) browsers: Option<Arc<Browsers>>,
     pub(crate) exports: Option<Arc<dyn ExportDisk>>,
     pub(crate) operations: Operations,
-    /// The engine of a running node, which has the circles at hand.
+    /// The engine, if a node runs. It has the roles of moderated topics in memory, which saves reading them.
     pub(crate) engine: Option<Engine>,
     /// The mailboxes of a running node, which know what the relays have.
     pub(crate) mailboxes: Option<Mailboxes>,
@@ -158,6 +161,7 @@ impl Local {
 }
 
 impl Running {
+    /// Builds the services, and spawns their background tasks into `tasks`.
     pub(crate) fn start(
         engine: Engine,
         ports: &Ports,
@@ -321,8 +325,8 @@ impl Stored {
     }
 }
 
-/// Runs what founds or joins a topic in a task of its own. It needs more of the stack than is left below a
-/// request over the control socket.
+/// Runs `work` in a task of its own, which is aborted if the returned future is dropped. Founding or joining a topic
+/// needs more stack than is left below a request over the control socket.
 pub(crate) fn apart<T: Send + 'static>(
     work: impl Future<Output = Result<T, Failure>> + Send + 'static,
 ) -> impl Future<Output = Result<T, Failure>> + Send {

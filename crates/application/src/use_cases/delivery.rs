@@ -1,7 +1,10 @@
-//! Which people have the user's events.
+//! Works out which people have received the user's events, for the delivery mark of a post and its list of recipients.
 //!
-//! The store has the receipts of endpoints, and the membership log says whose they are. Must never count
-//! an event that was only sent, nor a device of the user.
+//! A device that has stored an event sends a *receipt*. The store has these receipts by endpoint, and the membership
+//! log says which person an endpoint belongs to. In a private topic the result counts people. In a public one it only
+//! says whether anybody else has the event.
+//!
+//! An event that was only sent must never count as delivered, and neither does a receipt from the user's own device.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -34,7 +37,7 @@ const PUBLIC_RECEIPTS_MAX: u32 = 64;
 /// The newest replies of a thread that are searched for answers to a post.
 const REPLIES_MAX: u32 = 64;
 
-/// Counts deliveries for one request. It reads at most once what all topics share.
+/// Counts deliveries for one request, and caches what it reads that is the same for all topics.
 pub(crate) struct Deliveries<'a> {
     stored: &'a Stored,
     node: Option<&'a Running>,
@@ -45,11 +48,11 @@ pub(crate) struct Deliveries<'a> {
     claims: OnceCell<Claims>,
 }
 
-/// The receipts of an event.
+/// The evidence that other devices have an event.
 #[derive(Default)]
 struct Held {
     receipts: Vec<Receipt>,
-    /// Since when each of these devices has not confirmed that it still has the event's files.
+    /// The devices that have not lately confirmed that they still have the event's files, each with since when.
     unconfirmed: BTreeMap<PeerId, UnixMs>,
     /// Who has replied or reacted to it.
     answered_by: BTreeSet<AuthorId>,
@@ -57,7 +60,8 @@ struct Held {
 }
 
 impl Held {
-    /// Whether one of these holders is confirmed, or else since when none is. `None` without a holder.
+    /// Whether these devices still have the event's files: `Ok` if one has confirmed it, otherwise `Err` with the time
+    /// since which none has. `None` if there are no devices.
     fn confirmation(&self, holders: impl Iterator<Item = PeerId>) -> Option<Result<(), UnixMs>> {
         let mut latest = None;
         for holder in holders {
@@ -110,13 +114,13 @@ impl<'a> Deliveries<'a> {
         Ok(deliveries)
     }
 
-    /// The delivery of an event that was written a moment ago.
+    /// The delivery of an event that was written a moment ago, and has no receipts yet.
     pub(crate) async fn unconfirmed(&self, topic: TopicId) -> Result<DeliveryView, Failure> {
         let recipients = self.recipients(topic).await?;
         self.count(recipients.as_ref(), &Held::default()).await
     }
 
-    /// Who has an event.
+    /// Lists who has an event and who does not.
     pub(crate) async fn receipts(
         &self,
         topic: &TopicRef,
@@ -154,7 +158,8 @@ impl<'a> Deliveries<'a> {
         })
     }
 
-    /// The receipts of own events. One with files counts only at a device that has all of those too.
+    /// Reads the receipts of own events. For an event with files, a receipt counts only if that device has all the
+    /// files too.
     async fn receipts_of(
         &self,
         topic: TopicId,
@@ -192,15 +197,16 @@ impl<'a> Deliveries<'a> {
             };
             let records = store.file_records(keys.iter().copied().collect()).await?;
             let claims = self.claims.get_or_try_init(|| library.claims()).await?;
-            // Nobody is known to have a file that has no record here.
+            // If a file has no record here, nobody is known to have it, so no receipt counts.
             if let Some(first) = records.first().filter(|_| records.len() == keys.len()) {
-                // A holder of the files may have them from another post, so it needs its receipt too.
+                // A device needs both the receipt and the files. The files alone may come from another post.
                 let has_all = |peer| records.iter().all(|it| it.holders.contains(&peer));
                 for receipt in receipts.into_iter().filter(|it| has_all(it.peer)) {
                     let peer = receipt.peer;
                     held.receipts.push(receipt);
                     let since = claims.unconfirmed_since(first, peer, now);
-                    // The holder's last confirmation of all its files may be older than this one.
+                    // A device confirms all its files at once. Its last confirmation may be older than this event,
+                    // which cannot have been unconfirmed before it was written.
                     let since = since.map(|since| since.max(event.order().at()));
                     held.unconfirmed.extend(since.map(|since| (peer, since)));
                 }
@@ -210,8 +216,10 @@ impl<'a> Deliveries<'a> {
         Ok(all)
     }
 
-    /// Adds who has answered the posts of a private topic that lack a receipt. A member who never meets this
-    /// device sends none. An answer says nothing of a post's files.
+    /// Adds who has replied or reacted to those posts of a private topic for which a receipt is missing.
+    ///
+    /// A member who never connects to this device sends it no receipt, but an answer proves that they have the post. It
+    /// does not prove that they have its files, so posts with files are left out.
     async fn add_answers(
         &self,
         topic: TopicId,
@@ -298,7 +306,7 @@ impl<'a> Deliveries<'a> {
         })
     }
 
-    /// `None` for a public topic.
+    /// The people who should get an event in this topic. `None` for a public topic.
     async fn recipients(&self, topic: TopicId) -> Result<Option<Recipients>, Failure> {
         let Some(roster) = self.roster(topic).await? else {
             return Ok(None);
@@ -307,7 +315,7 @@ impl<'a> Deliveries<'a> {
             .talks
             .get_or_try_init(|| all_talks(self.stored.store.as_ref()))
             .await?;
-        // The other person of a talk counts before they have come, and after they have left.
+        // In a direct message, the other person counts even before they have accepted, and after they have left.
         let mut people = match talks.iter().find(|talk| talk.topic == topic) {
             Some(talk) => vec![talk.person],
             None => {
@@ -342,7 +350,7 @@ impl<'a> Deliveries<'a> {
         Ok(own)
     }
 
-    /// `None` for a public topic.
+    /// The roster of a private topic, from the node or else from the database. `None` for a public topic.
     async fn roster(&self, topic: TopicId) -> Result<Option<Roster>, Failure> {
         if let Some(running) = self.node.and_then(|node| node.engine.topic(&topic)) {
             let Some(group) = running.group() else {
@@ -383,7 +391,7 @@ fn reply_of(event: &SignedEvent) -> Option<Reply> {
     }
 }
 
-/// The time of the first receipt from these endpoints, if there is one.
+/// `Some` if one of these endpoints has sent a receipt, with the time of the first one if that is known.
 fn first_receipt(receipts: &[Receipt], endpoints: &BTreeSet<PeerId>) -> Option<Option<UnixMs>> {
     let theirs = receipts.iter().filter(|one| endpoints.contains(&one.peer));
     theirs.map(|one| one.at).min()

@@ -1,7 +1,11 @@
-//! Checks what a node needs, one thing after another: for `kukuri doctor`, the window and scripts.
+//! Checks, one after another, everything that a node needs, and names what has to be mended first.
 //!
-//! Owns which checks run, their order and their time limits. A [`Probe`] observes, and `judge` draws
-//! the conclusions. Must never wait without a limit: a check that hangs is a finding.
+//! `kukuri doctor`, the app and scripts call it, with or without a running node. This file decides which checks run, in
+//! which order and with which time limits. Each check observes through the [`Probe`] port or asks the node. It returns
+//! a *finding*, which says what it saw, and for a problem a *cause*, which has the remedy. `judge` has the pure rules
+//! between the two, and `report` writes a redacted report for sharing.
+//!
+//! No check may wait without a limit: one that hangs is itself a finding.
 
 mod app;
 mod judge;
@@ -43,7 +47,7 @@ const CHECK_MAX: Duration = Duration::from_secs(45);
 pub struct Doctor {
     /// What a node of the profile would use.
     pub setup: Arc<Setup>,
-    /// Observes it.
+    /// Observes the profile, the machine and the network.
     pub probe: Arc<dyn Probe>,
 }
 
@@ -62,17 +66,17 @@ pub struct Setup {
     pub dht_enabled: bool,
     /// The bootstrap nodes of the DHT, as `host:port`.
     pub dht_bootstrap: Vec<String>,
-    /// Whether the configuration names them. Such a DHT may be a private one, without internet.
+    /// Whether the configuration names the bootstrap nodes. Such a DHT may be a private one, without internet.
     pub is_dht_configured: bool,
     /// Whether relays are on.
     pub relays_enabled: bool,
     /// The URLs of the relays.
     pub relay_urls: Vec<String>,
-    /// The same as `host:port`.
+    /// The relays as `host:port`.
     pub relay_hosts: Vec<String>,
     /// The URLs of the Pkarr relays.
     pub pkarr_urls: Vec<String>,
-    /// Whether the configuration names a host of the app.
+    /// Whether the configuration names a host that serves the web app for phones.
     pub has_app_url: bool,
     /// What is known of the machine and the environment without a probe.
     pub warnings: Vec<CheckView>,
@@ -112,7 +116,7 @@ impl Doctor {
             Ok(Err(failure)) if failure.code == Code::ReadOnly && database == CheckResult::Ok => {
                 Some(judge::failed(failure, Cause::ReadOnly))
             }
-            // The check of the database reports one that fails or hangs.
+            // If the database fails or hangs, its own check has reported that.
             _ => None,
         };
         if let Some(outcome) = files {
@@ -130,7 +134,7 @@ impl Doctor {
         let web = async {
             match node {
                 Some(node) => web::check(&*node.client).await,
-                // The port may be that of a node which does not answer.
+                // A process holds the profile but does not answer. If the port is taken, that process may have it.
                 None if is_held => None,
                 None => web::check_settings(&*self.probe).await,
             }
@@ -157,12 +161,13 @@ impl Doctor {
                 run.check(CheckName::Members, members).await?;
             }
         }
-        // They share a released name, because an earlier client cannot read a check with a new one.
+        // The mailboxes are reported under `PrivateTopics`, because a client of an earlier release cannot read a check
+        // with a new name.
         for outcome in self.judge_mailboxes(node).await {
             run.check(CheckName::PrivateTopics, async { outcome })
                 .await?;
         }
-        // A running node has an environment of its own.
+        // Prefer the node's warnings. It was started with its own environment, which may differ from ours.
         for warning in node.map_or(&self.setup.warnings, |it| &it.status.warnings) {
             (run.on_check)(warning)?;
             run.checks.push(warning.clone());
@@ -170,9 +175,10 @@ impl Doctor {
         Ok(run.finish())
     }
 
-    /// What has to be mended first for a topic that shows this cause, or none. A full disk always
-    /// counts, because an idle topic does not notice it. The network counts if the cause may follow
-    /// from it. The causes of other topics never count.
+    /// Looks for the root cause behind `shown`, the cause that a topic reports, if it reports any.
+    ///
+    /// The disk is always checked, because an idle topic does not notice that it is full. The network is checked if
+    /// `shown` could be a result of it. The problems of other topics are ignored.
     pub async fn root_cause(
         &self,
         client: Arc<dyn NodeReports>,
@@ -187,7 +193,7 @@ impl Doctor {
         } else if let Some(shown) = shown
             && (shown.is_effect() || shown == Cause::NoMemberOnline)
         {
-            // Without an answer of the node, the checks observe for themselves.
+            // If the node does not answer, the checks use the probe alone.
             let node = timeout(CHECK_MAX, Node::of(client)).await;
             let node = node.ok().and_then(Result::ok);
             let relay = node.as_ref().map(|node| node.status.discovery.relay);
@@ -213,14 +219,14 @@ impl Doctor {
         run.finish()
     }
 
-    /// What the node knows of the mailboxes, or else the database.
+    /// Checks the mailboxes with what the node knows, or without a node with what the database has.
     async fn judge_mailboxes(&self, node: Option<&Node>) -> Vec<Outcome> {
         if let Some(Node { client, status }) = node {
             return mailboxes::judge(&status.topics, client.now());
         }
         match timeout(CHECK_MAX, self.probe.stored_topics()).await {
             Ok(Ok((topics, now))) => mailboxes::judge(&topics, now),
-            // The check of the database reports one that is missing, fails or hangs.
+            // If the database is missing, fails or hangs, its own check has reported that.
             Ok(Err(_)) | Err(_) => Vec::new(),
         }
     }
@@ -323,22 +329,22 @@ struct Outcome {
 }
 
 impl Outcome {
-    /// As it should be.
+    /// The check passed.
     fn ok(finding: Finding) -> Self {
         Self::new(CheckResult::Ok, finding)
     }
 
-    /// Not as it should be, and not fatal.
+    /// The check found a problem that does not stop the node.
     fn warn(finding: Finding) -> Self {
         Self::new(CheckResult::Warn, finding)
     }
 
-    /// It does not work.
+    /// The check found something that does not work.
     fn fails(finding: Finding) -> Self {
         Self::new(CheckResult::Fails, finding)
     }
 
-    /// It was not looked at, and why.
+    /// The check did not run, for the reason `why`.
     fn skipped(why: Finding) -> Self {
         Self::new(CheckResult::Skipped, why)
     }

@@ -1,5 +1,8 @@
-//! How a [`Notice`](crate::views::Notice) reaches the user, on a desktop or on a phone: its words, and how
-//! often.
+//! Turns a [`Notice`](crate::views::Notice) into a system notification: `words` writes its text, and `pace` limits how
+//! often one is shown.
+//!
+//! The desktop app and the push notifications for browsers both use this, so that they say the same. Which posts cause
+//! a notice is decided in `unread`.
 
 mod pace;
 mod words;

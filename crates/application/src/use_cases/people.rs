@@ -1,4 +1,7 @@
-//! Authors: their profiles and names, the user's contacts, and muting.
+//! The requests about people.
+//!
+//! `profiles` sets the user's name and mutes authors. `contacts` lists the people whom the user knows, and keeps their
+//! nicknames. `person` shows one person with their topics, and `authors` finds the person whom a typed name means.
 
 mod authors;
 mod contacts;

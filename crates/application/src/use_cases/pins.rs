@@ -1,6 +1,8 @@
-//! Pinned posts of private topics (ADR 0013). Those of a public topic are on its founder's page.
+//! Pins and unpins posts, and lists the pinned ones (ADR 0013).
 //!
-//! Must never put a post's text into its pin: the pin would outlive a deletion.
+//! In a private topic, each pin is an entry in the topic's key-value store, which any member can write. In a public
+//! topic, the pins are on the page that its founder publishes. A pin must never contain the post's text, which would
+//! then outlive the post's deletion.
 
 use std::cmp::Reverse;
 
@@ -24,7 +26,7 @@ impl Local {
     pub(crate) async fn list_pins(&self, topic: &TopicRef) -> Result<Vec<PostView>, Failure> {
         let stored = self.stored();
         let (topic, source) = stored.resolve_source(topic, Scope::Circle).await?;
-        // Anybody can write entries in a public topic.
+        // Anybody can write entries in a public topic, so only the founder's page is trusted there.
         if topic.visibility == Visibility::Public {
             return self
                 .list_page_pins(&Community::required(topic, source)?)

@@ -1,4 +1,8 @@
-//! Joining, listing, naming, syncing and leaving topics.
+//! The requests about whole topics.
+//!
+//! `join` and `links` join a public topic, `list` lists the joined ones, `rename` names them, and `leave` leaves and
+//! erases them. `sync` waits for one exchange with the members, and `status` reports on the node and its connections.
+//! Founding a private topic and accepting an invite are in `members`.
 
 mod clock_dispute;
 mod join;

@@ -1,6 +1,8 @@
-//! Finds what this device has written in a private topic, and a member has not confirmed.
+//! Lists the posts from this device in a private topic that some member has not confirmed, and who is missing.
 //!
-//! Must never count the receipt of a removed device: it may be the thief's.
+//! A member confirms a post with a receipt from one of their devices. Front ends show this list so that the user knows
+//! what has not arrived, for example before leaving the topic. The receipt of a removed device must never count,
+//! because that device may be with a thief.
 
 use std::{cmp::Reverse, collections::BTreeSet};
 

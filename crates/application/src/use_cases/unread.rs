@@ -1,6 +1,8 @@
-//! What is new to the user: which posts are read and which notify, which items of the inbox are new, and the count of all.
+//! Decides what is new to the user: marks posts as read, picks those that cause a notification, and counts the unread.
 //!
-//! Must never count or report anything from a muted topic or a muted person.
+//! Front ends call it for their badges, and `client::composed::alerts` for notifications. The *inbox* is the list of
+//! replies, reactions and mentions that concern the user. Nothing from a muted topic or a muted person may be counted
+//! or cause a notification.
 
 pub(crate) mod inbox;
 
@@ -25,7 +27,7 @@ use crate::{
 const COUNTED_ITEMS_MAX: u32 = 100;
 
 impl Local {
-    /// Marks both topics, if there is a founder.
+    /// Marks a topic as read up to a post. In a moderated topic, that applies to both the plain and the circle topic.
     pub(crate) async fn mark_read(
         &self,
         topic: &TopicRef,
@@ -35,11 +37,12 @@ impl Local {
         let stored = self.stored();
         let (_, source) = stored.resolve_source(topic, Scope::Plain).await?;
         let order = stored.find_order(&source, up_to).await?;
-        // No page lists the late posts of an earlier topic, so they do not wait until they are seen.
+        // Mark the topics that this one has replaced too. A post that arrived late normally stays unread until it is
+        // among `seen`, but no page lists those of an earlier topic, so mark them all.
         for earlier in &source.earlier {
             stored.store.mark_read(*earlier, order, None).await?;
         }
-        // A topic that was left can still be read.
+        // A topic that was left does not run, but can still be read. It is marked in the store below.
         if let Some(node) = self.running()
             && let Some(topic) = node.engine.topic(&source.topic)
         {
@@ -55,6 +58,7 @@ impl Local {
 }
 
 impl Stored {
+    /// Picks those of the posts `ids` that should cause a notification, by the user's choice for the topic.
     pub(crate) async fn list_notifications(
         &self,
         topic: &TopicRef,
@@ -181,6 +185,7 @@ impl Stored {
         })
     }
 
+    /// Whether the user has never read this topic, although it has posts from before they joined.
     pub(crate) async fn is_new_topic(
         &self,
         topic: &TopicRef,
@@ -196,7 +201,7 @@ impl Stored {
         let me = self.profile.author;
         let has_history = !store.posts(source.shown(), page, me).await?.is_empty();
         let marks = store.read_marks().await?;
-        // The marks of the earlier topics say what was read.
+        // A topic that replaces earlier ones is not new, because their marks say what was read.
         Ok(
             has_history
                 && source.earlier.is_empty()

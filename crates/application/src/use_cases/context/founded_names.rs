@@ -1,4 +1,4 @@
-//! A cache of the names under which private topics were founded.
+//! A cache of the names that founders gave their private topics, which may differ from the names on this profile.
 
 use std::{
     collections::HashMap,

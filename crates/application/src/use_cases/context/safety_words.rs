@@ -1,5 +1,7 @@
-//! The safety words of invites. Deriving them takes tens of milliseconds, so it must never run on an
-//! async thread, and never for a request that nobody looks at.
+//! Derives and caches the safety words of invites, which two people compare by voice to rule out an impostor.
+//!
+//! Deriving them takes tens of milliseconds. So it must never run on an async thread, and never for a request whose
+//! answer nobody looks at.
 
 use std::collections::HashMap;
 
@@ -14,7 +16,7 @@ use crate::Failure;
 /// Far more than the open requests of one person. A full cache is emptied.
 const CACHED_MAX: usize = 256;
 
-/// The words that lists of topics and requests show again and again.
+/// A cache of the safety words that the lists of topics and requests show again and again.
 #[derive(Default)]
 pub(crate) struct SafetyWordsCache(Mutex<HashMap<(GroupId, InviteKey), String>>);
 

@@ -1,4 +1,6 @@
-//! Checks what a phone needs to work from anywhere: the files on the host, and a relay.
+//! The check of `doctor` for a phone that reaches its node from anywhere.
+//!
+//! Such a phone loads the web app from a static host, and then connects to the node through a relay. Both must work.
 
 use super::Outcome;
 use crate::{

@@ -1,6 +1,7 @@
-//! Judges observations: the result of a check, and the cause that it names.
+//! Turns what `doctor` has observed into the result of a check, and the cause of a problem.
 //!
-//! Pure. The order of causes is that of [`Cause`].
+//! These functions are pure, so each rule can be tested without a network. If several checks name a cause, the one that
+//! comes first in [`Cause`] is reported.
 
 use std::{
     io,
@@ -26,7 +27,7 @@ use crate::{
     views::{CheckName, CheckResult, Standing},
 };
 
-/// A check that met the failure of a command. `otherwise` is the cause if its code has none.
+/// The outcome of a check that ran into an error. `otherwise` is the cause if the error's code implies none.
 pub(super) fn failed(failure: Failure, otherwise: Cause) -> Outcome {
     let finding = finding_of(&failure);
     let cause = cause_of(failure.code).unwrap_or(otherwise);
@@ -59,7 +60,7 @@ pub(super) fn unfinished(name: CheckName, limit: Duration) -> Outcome {
     Outcome::fails(Finding::Unfinished { secs }).with_cause(cause)
 }
 
-/// The cause behind a failure of this kind; `None` where it says too little.
+/// The cause that an error code implies, or `None` if the code is too general.
 pub(super) fn cause_of(code: Code) -> Option<Cause> {
     Some(match code {
         Code::DiskFull => Cause::DiskFull,
@@ -73,8 +74,8 @@ pub(super) fn cause_of(code: Code) -> Option<Cause> {
     })
 }
 
-/// Whether files can be fetched; `None` if they can and there are none. Posts do not depend on it, so it
-/// names no cause.
+/// Whether there is room to fetch files. Returns `None` if there is room and no file is stored. It names no cause,
+/// because posts work without files.
 pub(super) fn files(room: &FileRoom) -> Option<Outcome> {
     let size = size_text(room.usage.bytes);
     let ceiling = room.usage.ceiling_bytes;
@@ -92,8 +93,8 @@ pub(super) fn files(room: &FileRoom) -> Option<Outcome> {
     (room.usage.bytes > 0).then(|| Outcome::ok(Finding::FilesFit { size, most }))
 }
 
-/// Whether others can reach a node that listens there. `usual` is the address by which this machine
-/// reaches others, where that matters.
+/// Whether others can reach a node that listens on `listen`. `usual` is the address from which this machine reaches
+/// others, or `None` if that need not be checked.
 pub(super) fn listening(listen: &[SocketAddr], usual: Option<IpAddr>) -> Outcome {
     let Some(first) = listen.first() else {
         return Outcome::skipped(Finding::AnyPort);
@@ -112,7 +113,7 @@ pub(super) fn listening(listen: &[SocketAddr], usual: Option<IpAddr>) -> Outcome
     }
 }
 
-/// Whether a node could have the configured ports, each with what came of trying it.
+/// Whether a node could bind the configured ports. `tried` has the result of binding each.
 pub(super) fn ports(tried: impl Iterator<Item = (SocketAddr, io::Result<()>)>) -> Outcome {
     let mut outcome = Outcome::skipped(Finding::AnyPort);
     for (address, bound) in tried {
@@ -126,15 +127,15 @@ pub(super) fn ports(tried: impl Iterator<Item = (SocketAddr, io::Result<()>)>) -
                 return Outcome::fails(Finding::NoSuchAddress { address })
                     .with_cause(Cause::WrongInterface);
             }
-            // A node does without a family of addresses that this machine does not have.
+            // Any other error is harmless: on a machine without IPv6, for example, a node runs without it.
             Ok(()) | Err(_) => outcome = Outcome::ok(Finding::PortFree),
         }
     }
     outcome
 }
 
-/// What members and the system say about this machine's clock. A clock that only one member
-/// contradicts is not called wrong.
+/// Judges this machine's clock by what the members and the system say. A clock that only one member contradicts is not
+/// called wrong.
 pub(super) fn clock(view: &ClockView) -> Outcome {
     let Some(dispute) = &view.dispute else {
         return match (view.members, view.is_synchronised) {
@@ -181,7 +182,7 @@ pub(super) fn private_topics<'a>(
         if standing != Standing::In {
             let topic = topic.clone();
             let outcome = Outcome::warn(Finding::NotInTopic { topic, standing });
-            // Only the node knows whether somebody answers: `members::private` asks it.
+            // Only the node knows whether a peer has answered. `members::private` asks it, and refines the cause.
             let cause = diagnosis::standing(standing, epoch, None);
             return Some(outcome.with_cause(cause.unwrap_or(Cause::NotInTopic)));
         }
@@ -199,7 +200,7 @@ pub(super) fn private_topics<'a>(
     }
 }
 
-/// "12 s", "58 min": the same in every language.
+/// Formats a duration as "12 s" or "58 min", which reads the same in every language.
 fn short(ms: u64) -> String {
     match ms / 1_000 {
         secs @ 0..90 => format!("{secs} s"),
@@ -207,8 +208,9 @@ fn short(ms: u64) -> String {
     }
 }
 
-/// What the DHT says about UDP, since an answer of it is one by UDP; `None` where it says nothing.
-/// Where configured nodes are is not known: a private DHT needs no internet.
+/// Judges UDP by the result of the DHT's check, since the DHT answers by UDP. Returns `None` if that check failed.
+///
+/// An answer from configured bootstrap nodes does not prove that the internet works, because they may be local.
 pub(super) fn udp_by_dht(dht: CheckResult, is_configured: bool) -> Option<Outcome> {
     match (dht, is_configured) {
         (CheckResult::Skipped, _) => Some(Outcome::skipped(Finding::InternetNotAsked)),
@@ -218,13 +220,13 @@ pub(super) fn udp_by_dht(dht: CheckResult, is_configured: bool) -> Option<Outcom
     }
 }
 
-/// What TCP says about UDP that nobody answers: why it failed, or `None`. A machine that refuses was
-/// reached.
+/// Judges a network in which UDP got no answer, by the `error` of a TCP connection. If TCP connects or is refused, the
+/// host was reached, so it is UDP that is blocked.
 pub(super) fn udp_by_tcp(error: Option<io::Error>, is_configured: bool) -> Outcome {
     match error {
         Some(error) if error.kind() != io::ErrorKind::ConnectionRefused => {
             if is_configured {
-                // Nothing follows about the internet, so that it is not said to be blocked.
+                // The configured nodes may simply be down, which says nothing about the internet.
                 Outcome::skipped(Finding::ConfiguredSilent)
             } else {
                 let why = error.to_string();
@@ -235,7 +237,7 @@ pub(super) fn udp_by_tcp(error: Option<io::Error>, is_configured: bool) -> Outco
     }
 }
 
-/// A network that blocks UDP still carries tickets and remembered members if a relay works.
+/// Lowers a failure of UDP to a warning if a relay works. Invites and remembered members are then still reached.
 pub(super) fn udp_beside_relay(udp: Outcome, has_relay: bool) -> Outcome {
     match udp.finding {
         Finding::UdpBlocked | Finding::NoInternet { .. } if has_relay => {

@@ -1,6 +1,7 @@
-//! Reports what the relays of mailboxes last did, and what keeps posts out of them.
+//! The check of `doctor` for mailboxes, the Nostr relays at which messages wait for members who are offline.
 //!
-//! Must never contact a relay: the node has recorded how each one answered.
+//! It reports how each relay last answered, and what keeps posts out of a mailbox. It must never contact a relay
+//! itself: the node has recorded the answers.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,5 @@
-//! Checks the joined topics: whether this device belongs to them, and whether members are connected.
+//! The checks of `doctor` for the joined topics: whether this device belongs to them, and whether members are
+//! connected.
 
 use kukuri_domain::{TopicName, TopicRef};
 
@@ -12,10 +13,10 @@ use crate::{
     views::TopicView,
 };
 
-/// Topics about which the node is asked. With more, the first ones tell enough.
+/// Most topics that the node is asked to explain. The first ones are enough to find a problem.
 const ASKED_MAX: usize = 16;
 
-/// Somebody in any topic shows that the node works: then an empty topic is no fault.
+/// Checks whether members are connected. If any topic has one, the node works, and an empty topic is no fault.
 pub(super) async fn connected(client: &dyn NodeReports, topics: &[TopicView]) -> Outcome {
     let has_members = topics.iter().filter(|topic| topic.neighbours > 0).count();
     let mut found: Option<(TopicName, Diagnosis)> = None;

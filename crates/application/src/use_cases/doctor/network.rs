@@ -1,4 +1,4 @@
-//! Checks what can keep a node from its peers: the clock, its port, the DHT, the LAN and UDP.
+//! The checks of `doctor` for what can keep a node from its peers: the clock, its port, the DHT, the LAN and UDP.
 //!
 //! Must never contact a host that a node would not contact.
 
@@ -16,7 +16,8 @@ use crate::{
 /// How long the DHT may take to answer.
 const DHT_MAX: Duration = Duration::from_secs(5);
 
-/// A node that knows no more nodes of the DHT than this may only have heard of them from the bootstrap nodes.
+/// Up to this many DHT nodes may be known only because the bootstrap nodes named them. That does not prove that any of
+/// them answers, so the DHT is probed.
 const NAMED_BY_BOOTSTRAP_MAX: usize = 64;
 
 /// How long TCP may take.
@@ -130,7 +131,7 @@ async fn udp_without_dht(Doctor { setup, probe }: &Doctor, node: Option<&Node>) 
     if !setup.is_dht_configured {
         match probe.proxy() {
             Ok(Some(proxy)) => hosts = vec![proxy],
-            // The check of the relay names a proxy that is ignored.
+            // An error means that the proxy is ignored, which the check of the relay reports.
             Ok(None) | Err(_) => hosts.extend_from_slice(&setup.relay_hosts),
         }
     }
@@ -140,7 +141,7 @@ async fn udp_without_dht(Doctor { setup, probe }: &Doctor, node: Option<&Node>) 
     )
 }
 
-/// Whether packets from beyond this network arrive.
+/// Whether the node has a direct connection over the internet, which proves that UDP works.
 async fn has_direct_peer(node: Option<&Node>) -> bool {
     let Some(node) = node else { return false };
     // A node that has just ended has no peers.

@@ -23,9 +23,11 @@ use crate::{
     },
 };
 
-/// Single observations. A method with a `limit` gives up after it, and resolving names does not count
-/// against it. [`dht`](Self::dht) and [`relay`](Self::relay) wait for a slow name server as a node does.
-/// [`udp`](Self::udp) and [`tcp`](Self::tcp) wait only briefly, and are for hosts that those have tried.
+/// Makes single observations for `doctor`.
+///
+/// A method with a `limit` gives up after that time, not counting the time to resolve names. [`dht`](Self::dht) and
+/// [`relay`](Self::relay) wait for a slow name server as long as a node does. [`udp`](Self::udp) and [`tcp`](Self::tcp)
+/// wait only briefly, because they are for hosts that those two have already tried.
 #[async_trait]
 pub trait Probe: Send + Sync {
     /// Who uses the profile now.
@@ -49,7 +51,7 @@ pub trait Probe: Send + Sync {
     /// The first damage found, or those of [`database`](Self::database).
     async fn integrity(&self) -> Result<(), Failure>;
 
-    /// The room that files take and have. Returns `None` if there is no database yet.
+    /// The disk space that files use, and what is left for them. Returns `None` if there is no database yet.
     ///
     /// # Errors
     /// Those of [`database`](Self::database); `read_only` for a file that this user may not open.
@@ -85,7 +87,7 @@ pub trait Probe: Send + Sync {
     /// The failure that a node would have.
     async fn web_settings(&self) -> Result<(), Failure>;
 
-    /// Compares the files on the host of the app with its list.
+    /// Compares the files on the host of the web app with that host's list of them.
     ///
     /// # Errors
     /// What is wrong with the host, or the setting that leaves it unused.
@@ -198,7 +200,7 @@ pub enum NodeState {
     Killed,
     /// A node holds the lock, and has no control socket yet.
     Starting,
-    /// This process holds the lock, and serves no control socket.
+    /// The process that is described here holds the lock, and serves no control socket.
     Locked(String),
     /// The control socket does not answer.
     Silent,
@@ -232,7 +234,7 @@ pub struct TopicUsage {
     pub dated_ahead: u64,
 }
 
-/// The room that files take and have.
+/// The disk space that files use, and what is left for them.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct FileRoom {
     /// What they take, and their ceiling.

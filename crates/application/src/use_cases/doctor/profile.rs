@@ -1,4 +1,4 @@
-//! Checks the profile: its node, its database and its vault.
+//! The checks of `doctor` for the profile itself: its node, its database, its backups, and the vault that has its keys.
 
 use std::{sync::Arc, time::Duration};
 
@@ -17,7 +17,7 @@ use crate::{
 /// How long the search of the whole database may take.
 const INTEGRITY_MAX: Duration = Duration::from_secs(20);
 
-/// How long a command that ends by itself may hold the profile.
+/// How long to wait for a short command to release the profile's lock.
 const BRIEF_MAX: Duration = Duration::from_secs(5);
 
 /// The pause between two probes of a locked profile.
@@ -77,7 +77,7 @@ async fn running(client: Arc<dyn NodeReports>) -> (Outcome, Option<Node>) {
     (outcome, Some(node))
 }
 
-/// Also returns a warning if own posts in it are dated ahead.
+/// Checks the database. The second outcome is a warning if own posts in it are dated ahead.
 pub(super) async fn database(probe: &dyn Probe) -> (Outcome, Option<Outcome>) {
     let mut posts = 0;
     let checked = async {
@@ -110,10 +110,10 @@ fn largest_topic(topics: Vec<TopicUsage>) -> Option<TopicRoom> {
     })
 }
 
-/// `None` while automatic backups are off, and no key needs one.
+/// Checks the automatic backups. Returns `None` if they are off and no topic's keys lack a backup.
 pub(super) async fn backups(probe: &dyn Probe) -> Option<Outcome> {
     let Some(automatic) = probe.auto_backups().transpose() else {
-        // The check of the database reports one that fails or hangs.
+        // If the database fails or hangs, its own check has reported that.
         let unsaved = timeout(CHECK_MAX, probe.unsaved_topics()).await;
         let topics = unsaved.ok()?.ok()?.len();
         return (topics > 0).then(|| Outcome::warn(Finding::BackupMissing { topics }));

@@ -1,4 +1,4 @@
-//! Checks whether push services take the notifications of browsers.
+//! The check of `doctor` for push notifications: whether the browsers' push services accept what the node sends.
 
 use super::Outcome;
 use crate::{
@@ -9,7 +9,8 @@ use crate::{
 
 /// `None` if no browser wants notifications.
 pub(super) async fn check(client: &dyn NodeReports) -> Option<Outcome> {
-    // The node of an earlier release knows no such request, and the check of the port reports other failures.
+    // Errors are ignored. A node of an earlier release does not know this request, and the check in `web` reports any
+    // other failure.
     judge(client.check_push().await.ok()?)
 }
 

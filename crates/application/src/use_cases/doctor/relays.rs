@@ -1,4 +1,5 @@
-//! Checks the relays and the Pkarr relays.
+//! The checks of `doctor` for relays, which forward packets between nodes, and Pkarr relays, which store their
+//! addresses.
 
 use std::time::Duration;
 
@@ -20,7 +21,8 @@ const RELAY_MAX: Duration = Duration::from_secs(5);
 /// The pause between two questions to the node.
 const RELAY_RETRY: Duration = Duration::from_millis(100);
 
-/// Whether members behind NATs can be reached. The check of UDP needs the outcome too.
+/// Checks whether a relay works, so that members behind NATs can be reached. The outcome is cached, because the check
+/// of UDP needs it too.
 pub(super) struct RelayCheck<'a> {
     doctor: &'a Doctor,
     node: Option<&'a Node>,
@@ -56,7 +58,7 @@ impl<'a> RelayCheck<'a> {
         if status.discovery.relay.connected {
             return Outcome::ok(Finding::RelayConnected);
         }
-        // The node does not say why it has no relay; the probe does.
+        // The node does not say why it has no relay, so probe the relay while waiting for the node to connect.
         let given_up = async {
             let started = Instant::now();
             let probed = probed.await;
@@ -64,7 +66,8 @@ impl<'a> RelayCheck<'a> {
                 sleep_until(started + RELAY_MAX).await;
                 return probed;
             }
-            // The node may have waited for a slow name server as long as the probe.
+            // The probe got through. The node may have waited just as long for a slow name server, so give it the full
+            // time from now.
             sleep(RELAY_MAX).await;
             no_relay(None, Cause::RelayDown)
         };
@@ -114,8 +117,10 @@ async fn probe_relays(probe: &dyn Probe, kind: RelayKind, urls: &[String]) -> Ou
     no_relay(Some(why), cause)
 }
 
-/// A guest network leads every name to its login page, and nobody should be advised to trust that
-/// page's CA. A proxy resolves names itself, so this machine's name server says nothing about it.
+/// Tells a wrong certificate from a guest network's login page.
+///
+/// Such a network resolves every name to that page, and nobody should be advised to trust its CA. Behind a proxy the
+/// test does not apply, because the proxy resolves names itself.
 async fn cause_of_untrusted_certificate(probe: &dyn Probe) -> Cause {
     let has_proxy = matches!(probe.proxy(), Ok(Some(_)));
     if !has_proxy && probe.has_false_names().await {

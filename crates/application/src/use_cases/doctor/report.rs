@@ -1,7 +1,8 @@
-//! A report that is safe to post in public: for somebody who asks others for help.
+//! Writes a report about a profile that is safe to post in public, for a user who asks others for help.
 //!
-//! Owns its content. Posts, values, secrets and names are never in it; ids, addresses and paths get
-//! placeholders. Must never include a foreign text without redacting it.
+//! It has the checks of `doctor`, the settings, the state of the topics and the end of the log. Posts, values, secrets
+//! and names are never in it, and ids, addresses and paths become placeholders. Every text that this file does not
+//! write itself must pass through `placeholders`.
 
 mod log;
 mod placeholders;
@@ -32,7 +33,7 @@ const EXPLAINED_MAX: usize = 20;
 /// Attempts that are shown of each topic.
 const ATTEMPTS_MAX: usize = 40;
 
-/// What stands above everything.
+/// The text at the top of the report.
 const INTRODUCTION: &str = "\
 # Report of kukuri
 
@@ -80,7 +81,7 @@ pub struct Report {
     status: Option<StatusView>,
     peers: Vec<PeerView>,
     explained: Vec<ExplainView>,
-    /// What did not answer.
+    /// The errors of the requests that failed.
     failures: Vec<Failure>,
 }
 
@@ -131,7 +132,8 @@ impl Report {
         Ok(())
     }
 
-    /// Records what things are called before any text names them.
+    /// Registers the names and ids of the topics, the user and this device, so that later texts get placeholders for
+    /// them.
     fn know(&mut self, status: &StatusView) {
         for topic in &status.topics {
             let name = topic.name.to_string();
@@ -200,8 +202,9 @@ impl Report {
         checks.collect()
     }
 
-    /// A finding about a mailbox with placeholders for its host or its people; `None` for any other. These may
-    /// consist of plain words, such as `relay.local`, which a redacted text keeps.
+    /// Puts placeholders for the host or the people in a finding about a mailbox. Returns `None` for any other finding.
+    ///
+    /// Redacting the finished text would not do: a host such as `relay.local` consists of words that it keeps.
     fn rename(&mut self, finding: &Finding) -> Option<Finding> {
         let mut finding = finding.clone();
         match &mut finding {
@@ -383,7 +386,7 @@ fn section(text: &mut String, title: &str, lines: &[String]) {
     }
 }
 
-/// The word of a value that has one in JSON.
+/// The string that an enum's variant has in JSON.
 fn json_word(value: &impl serde::Serialize) -> String {
     // Such a value is written without an error.
     match serde_json::to_value(value) {
@@ -392,7 +395,7 @@ fn json_word(value: &impl serde::Serialize) -> String {
     }
 }
 
-/// "12 stored": what was counted at all.
+/// Formats the counters that are not zero, as in "12 stored".
 fn counts(counters: &impl serde::Serialize) -> Vec<String> {
     let Ok(Value::Object(counters)) = serde_json::to_value(counters) else {
         return Vec::new();

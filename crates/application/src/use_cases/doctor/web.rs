@@ -1,4 +1,4 @@
-//! Checks what keeps a phone out: the port, the certificate and the public address.
+//! The check of `doctor` for the web server that browsers and phones use: its port, certificate and public address.
 
 use kukuri_domain::UnixMs;
 
@@ -20,7 +20,7 @@ pub(super) async fn check(client: &dyn NodeReports) -> Option<Outcome> {
     }
 }
 
-/// The same without a node. `None` if nothing would stop one.
+/// Checks the web settings while no node runs. Returns `None` if a node could serve with them.
 pub(super) async fn check_settings(probe: &dyn Probe) -> Option<Outcome> {
     probe.web_settings().await.err().as_ref().map(closed)
 }

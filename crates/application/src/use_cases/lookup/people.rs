@@ -1,4 +1,4 @@
-//! Finds the profiles and names of authors.
+//! Looks up the name and the description that an author has published, for any view that shows a person.
 
 use std::collections::HashMap;
 

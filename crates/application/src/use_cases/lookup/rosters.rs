@@ -1,4 +1,6 @@
-//! Finds the roster of a private topic, in the node or in the database.
+//! Looks up the roster of a private topic, the snapshot of who belongs to it.
+//!
+//! It comes from the running node if there is one, and otherwise from the membership log in the database.
 
 use kukuri_domain::{TopicId, TopicRef};
 

@@ -1,7 +1,7 @@
-//! Resolves the topic that a request names.
+//! Finds the topic that a request names by its name or its id, among the joined topics or those that were left.
 //!
-//! Owns the failures for what `topic_names` decides. Must never advise joining a public topic by a name that is
-//! reserved for private use.
+//! The rules for names are in `engine::topic_names`. This module applies them, and builds the error and its remedy when
+//! nothing matches. A remedy must never advise joining a public topic under a name that is or was private.
 
 use std::collections::BTreeMap;
 
@@ -38,10 +38,11 @@ pub(crate) enum JoinTarget {
 }
 
 impl Running {
-    /// The joined topic that is meant. Each request for a topic counts as a look at it.
+    /// The handle of the joined topic that `topic` names. The call counts as looking at the topic, which makes it
+    /// search for members more often.
     ///
-    /// The book says what a name means. A node that has just started may already run the public topic
-    /// of a name, and not yet the private one.
+    /// A name is resolved in the topic book, not among the running topics. A node that has just started may already run
+    /// the public topic of that name, but not yet the private one.
     pub(crate) async fn resolve_handle(&self, topic: &TopicRef) -> Result<TopicHandle, Failure> {
         let whole_id = match topic {
             TopicRef::IdPrefix(digits) => digits.parse::<TopicId>().ok(),
@@ -73,7 +74,7 @@ impl Stored {
         if let Some(left) = self.find_left_private(topic).await? {
             return Ok(left);
         }
-        // The book forgets a topic that was left. The id of a public one follows from its name.
+        // The topic book forgets a public topic that was left, but its id can be derived from its name.
         let names = match topic {
             TopicRef::Name(name) => vec![name.clone(), name.current()],
             TopicRef::IdPrefix(digits) => Vec::from_iter(self.find_public_name(digits).await?),
@@ -101,7 +102,7 @@ impl Stored {
         Ok(names.find(|name| TopicKeys::public(name.clone()).id == id))
     }
 
-    /// The private topic or talk that had this name last, and is not joined and not erased.
+    /// The private topic or direct message that last had this name, if it was left but not erased.
     async fn find_left_private(&self, topic: &TopicRef) -> Result<Option<JoinedTopic>, Failure> {
         // For a topic that an earlier version left, only the log still has a name.
         let left = self.list_left_topics().await?.into_iter();
@@ -126,7 +127,7 @@ impl Stored {
         Ok(None)
     }
 
-    /// Adds the posts of its earlier topics to the counts of a view.
+    /// Adds to a view's counts the posts of the `earlier` topics that its topic has replaced.
     pub(crate) async fn count_earlier(
         &self,
         view: &mut TopicView,
@@ -150,7 +151,8 @@ impl Stored {
     pub(crate) async fn find_topic(&self, topic: &TopicRef) -> Result<JoinedTopic, Failure> {
         let mut joined = self.list_joined().await?;
         if matches!(topic, TopicRef::Name(name) if name.is_of_devices()) {
-            // Closed devices' topics have that name too.
+            // The topic that the user's devices share is replaced after a loss, and the old ones keep the name. Only
+            // the current one is meant.
             let current = device_record::current_topic(self.book.as_ref()).await?;
             joined.retain(|topic| {
                 topic.visibility == Visibility::Public || Some(topic.id) == current
@@ -173,7 +175,7 @@ impl Stored {
         )
     }
 
-    /// How to get into a private topic again that is not joined.
+    /// The remedy for a private topic that is not joined: return with the owner key, or ask for an invite.
     async fn suggest_way_back(&self, topic: &TopicRef) -> Result<TopicRemedy, Failure> {
         let left = topic.resolve(self.list_left_topics().await?, |left| {
             (&left.name, &left.id)
@@ -187,7 +189,8 @@ impl Stored {
         })
     }
 
-    /// With `is_public`, picks the public topic even if the name also matches a private one.
+    /// Decides which topic a request to join means. With `is_public`, it picks the public topic even if the name also
+    /// matches a private one.
     pub(crate) async fn resolve_join_target(
         &self,
         topic: &TopicRef,
@@ -245,13 +248,13 @@ impl Stored {
         Ok(meant.pop())
     }
 
-    /// The chosen founder of each topic that has one.
+    /// For each public topic that has one, the founder whose moderation the user follows.
     pub(crate) async fn list_founders(&self) -> Result<BTreeMap<TopicId, AuthorId>, Failure> {
         let all = Founders::all(self.book.as_ref()).await?.into_iter();
         Ok(all.filter_map(|(id, it)| Some((id, it.chosen?))).collect())
     }
 
-    /// The joined topic whose circle topic this reference names.
+    /// Resolves the id of a circle topic, the moderated half of a public topic, to that joined public topic.
     pub(crate) async fn find_by_circle(
         &self,
         topic: &TopicRef,

@@ -1,4 +1,4 @@
-//! The pace of notifications: at most one per topic in 5 seconds. Later ones wait and are merged.
+//! Limits notifications to one per topic in 5 seconds. Later ones wait, and are merged into one.
 
 use std::{collections::HashMap, time::Duration};
 
@@ -14,7 +14,7 @@ const PACE: Duration = Duration::from_secs(5);
 pub enum Subject {
     /// Posts in a topic.
     Posts(TopicId),
-    /// Requests to talk, and invites.
+    /// Requests for a direct message, and invites.
     Requests,
 }
 
@@ -47,7 +47,7 @@ impl Pacer {
         self.waiting.insert(subject, (due, notice));
     }
 
-    /// Drops or replaces the waiting notice of a withdrawn post.
+    /// Drops or replaces the waiting notice about a post that should no longer be shown, such as a deleted one.
     pub fn withdraw(&mut self, withdrawal: &Withdrawal) {
         let subject = Subject::Posts(withdrawal.topic_id);
         let Some((_, notice)) = self.waiting.get_mut(&subject) else {
@@ -55,7 +55,8 @@ impl Pacer {
         };
         match &withdrawal.instead {
             _ if notice.post != Some(withdrawal.post) => {}
-            // If the withdrawn post waited alone, the others were shown already.
+            // `instead` names another post of the topic. Use it only if more posts were waiting: otherwise that post
+            // has already been shown.
             Some(instead) if notice.more > 0 => *notice = instead.clone(),
             _ => drop(self.waiting.remove(&subject)),
         }

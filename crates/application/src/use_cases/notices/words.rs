@@ -1,6 +1,6 @@
-//! The words of a notification.
+//! Writes the heading and the body of a notification, in English or Japanese.
 //!
-//! Must never show a post's text unless the user asked for it: a locked screen may show it too.
+//! It must never show a post's text unless the user has asked for that, because a locked screen may show it too.
 
 use kukuri_domain::{circle::CircleRole, file::MediaKind};
 
@@ -47,7 +47,8 @@ impl NoticeText {
     }
 }
 
-/// The author's name with its mark. A warning comes first, because systems cut a long heading.
+/// The author's name, with a warning if they are a stranger or share a name. The warning comes first, because systems
+/// cut a long heading.
 fn author(notice: &Notice, language: Language) -> String {
     use {Language::*, NameMark::*};
     let name = name(&notice.author);
@@ -63,7 +64,8 @@ fn author(notice: &Notice, language: Language) -> String {
     }
 }
 
-/// What a post without a text holds. `None` for no file, and for one document: its name says more.
+/// Describes the files of a post without a text. Returns `None` for no file, and for a single document, whose name says
+/// more.
 fn files(kinds: &[MediaKind], language: Language) -> Option<String> {
     use {Language::*, MediaKind::*};
     let first = *kinds.first()?;

@@ -1,6 +1,6 @@
-//! Resolves an author from a unique name or a prefix of their key.
+//! Finds the author whom the user means by a name, a key, or the beginning of a key.
 //!
-//! Must never choose one of several: a stranger may take any name.
+//! If several match, it must fail and never choose one: a stranger may take any name.
 
 use std::{collections::BTreeMap, ops::RangeInclusive};
 

@@ -1,4 +1,7 @@
-//! The people whom the user knows, their nicknames, and who shares a name.
+//! Lists the user's contacts, sets their nicknames, and marks the names that could be mistaken for somebody else's.
+//!
+//! A contact is somebody with whom the user shares a private topic or a direct message. The list also has everybody to
+//! whom the user has given a nickname. The rule for the marks is in `engine::contacts`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -57,7 +60,7 @@ impl Local {
         let mut namesakes = Namesakes::new(&stored.get_own_author().await?, &contacts, everybody);
         for (key, role) in communities.iter().flat_map(|it| it.circle.roles()) {
             let name = match names.get(&key) {
-                // A flood of profiles may have pushed it out of the list.
+                // The list of names is full, so a flood of profiles may have pushed this one out. Look it up.
                 None if names.len() == NAMES_MAX as usize => stored.get_author(key).await?.name,
                 name => name.cloned(),
             };
@@ -66,7 +69,7 @@ impl Local {
         Ok(authors.iter().map(|it| namesakes.mark(it)).collect())
     }
 
-    /// Without a node, the stored logs say who they are.
+    /// The members of the user's private topics and direct messages. Without a node, the stored logs are read.
     async fn list_known_people(&self) -> Result<BTreeSet<AuthorId>, Failure> {
         let store = self.stored().store.as_ref();
         if let Some(node) = self.running() {

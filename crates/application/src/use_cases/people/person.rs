@@ -1,6 +1,6 @@
-//! A person's author profile, and the joined topics that they are in.
+//! Shows one person: their name and description, and the joined topics that they are in.
 //!
-//! Must never name a private topic from which the person was removed, if the node knows of it.
+//! A running node must never list a private topic from which it knows that the person was removed.
 
 use kukuri_domain::{AuthorId, TopicId, TopicName};
 

@@ -1,4 +1,6 @@
-//! Sets the user's profile, and mutes authors.
+//! Sets the user's own name and description, and mutes or unmutes other authors.
+//!
+//! Both work without a node, on the database alone. The next node then publishes the name in the topics.
 
 use kukuri_domain::{AuthorId, event};
 

@@ -15,7 +15,7 @@ use crate::{
     views::{NamedTopic, SyncView},
 };
 
-/// Without it, `status` only lacks a warning until the next sync.
+/// A damaged record is ignored. `status` then only lacks a warning until the next sync.
 const DISPUTE: RecordKey<Dispute> = record_key("sync/clock-dispute").expendable();
 
 /// The record is shown for at most this long, because the other member may have set their clock meanwhile.
@@ -29,7 +29,8 @@ struct Dispute {
 }
 
 impl Dispute {
-    /// Whether it still holds. A clock that was set has jumped by the whole difference, either forwards or backwards.
+    /// Whether the record still applies. Setting the clock makes it jump by the whole difference, forwards or
+    /// backwards. So the record is dropped if the time has gone back, or on by half the difference.
     fn holds_at(&self, now: UnixMs) -> bool {
         let difference_ms = self
             .clock

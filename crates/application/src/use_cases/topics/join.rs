@@ -1,4 +1,6 @@
-//! Joins a topic by its name. Without a node, the next one finds the topic in the database.
+//! Joins a public topic by its name, or opens a private one that is already joined.
+//!
+//! Without a node, the topic is only recorded in the database, and the next node joins it.
 
 use kukuri_domain::{TopicKeys, TopicRef};
 

@@ -1,4 +1,7 @@
-//! Leaving and erasing topics, returning as the owner, and whether the others have heard of a change.
+//! Leaves and erases topics, and lets an owner return to a private topic with the owner key.
+//!
+//! Leaving ends the membership and keeps the events. Erasing deletes them from this device. A leave or a removal only
+//! takes effect for the others once one of them has *heard* of it, so this module also reports where that is pending.
 
 #[cfg(test)]
 mod tests;
@@ -20,7 +23,7 @@ use crate::{
     views::{HeardView, LeavePreview, TopicView},
 };
 
-/// A topic of which the profile has something, whether it is joined or not.
+/// A topic that is stored on this profile, whether it is joined or not.
 struct Kept {
     id: TopicId,
     name: TopicName,
@@ -29,7 +32,7 @@ struct Kept {
 }
 
 impl Kept {
-    /// The refusal to erase it.
+    /// The error for erasing a topic that has not been left yet.
     fn not_left(self) -> Failure {
         let topic = self.name;
         match self.visibility {
@@ -40,7 +43,7 @@ impl Kept {
 }
 
 impl Local {
-    /// Without a node, the next one writes the leave to the log and tells the members.
+    /// Leaves a topic. Without a node, the next one writes the leave to the log and tells the members.
     pub(crate) async fn leave_topic(&self, topic: &TopicRef) -> Result<bool, Failure> {
         let stored = self.stored();
         let id = stored.find_topic(topic).await?.id;
@@ -101,6 +104,7 @@ impl Local {
         Ok(self.stored().build_heard_view(kept.id, kept.name, &roster))
     }
 
+    /// The private topics with a change of membership from this device that no other person has heard of.
     pub(crate) async fn list_unheard(&self) -> Result<Vec<HeardView>, Failure> {
         let stored = self.stored();
         let joined = stored.list_joined().await?.into_iter();
@@ -109,13 +113,14 @@ impl Local {
         let talks = all_talks(stored.store.as_ref()).await?;
         let person_in = |id: TopicId| Some(talks.iter().find(|talk| talk.topic == id)?.person);
         let partners = BTreeSet::from_iter(joined.clone().filter_map(|(id, _)| person_in(id)));
-        // Nobody needs to hear the end of a talk that was begun anew, and its other device may be lost.
+        // Skip a direct message that was left if a new one with the same person exists. Nobody needs to hear of its
+        // end, and the only device that could hear it may be lost.
         let left = stored.list_left_topics().await?.into_iter();
         let left = left.filter(|it| person_in(it.id).is_none_or(|one| !partners.contains(&one)));
         let topics: Vec<_> = joined.chain(left.map(|it| (it.id, it.name))).collect();
         let mut views = Vec::new();
         for (id, name) in topics {
-            // All that is not heard has a record, and reading a log is slow.
+            // Reading a log is slow. A topic with an unheard change always has a record, so skip those without any.
             let records = stored.book.group_records(id).await?;
             let is_replaced = Stopped::of(&records) == Some(Stopped::Moved);
             if name.is_of_devices() || records.is_empty() || is_replaced {
@@ -172,7 +177,7 @@ impl Stored {
         let (id, name, visibility) = match self.find_readable(topic).await {
             Ok(found) => (found.id, found.name, found.visibility),
             Err(failure) if failure.code == Code::NotJoined => {
-                // Nobody ever let this device in, so the topic has keys and no events.
+                // The topic may have keys but no events, if nobody ever let this device in.
                 let (id, name) = self
                     .list_stopped_private(topic)
                     .await?
@@ -200,7 +205,8 @@ impl Stored {
         };
         let is_left_public = self.book.joined_topic(id).await?.is_none()
             && self.book.group(id).await?.is_none()
-            // A circle topic goes only with its plain topic, which may be empty itself.
+            // The circle topic of a moderated topic is erased only together with its plain topic. That one may have no
+            // events, and is then recognised by its stored founder.
             && self.book.record(plain_record(id)).await?.is_none()
             && (self.store.count(id).await? > 0
                 || Founders::read(self.book.as_ref(), id).await? != Founders::default());

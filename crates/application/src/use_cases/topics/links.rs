@@ -1,7 +1,8 @@
-//! Reads links to public topics, joins by them, and tells whether anybody writes there.
+//! Parses links to public topics, joins by them, and counts how many people write in a topic.
 //!
-//! Must never let a link join a name that is reserved for private use, unless the user asks for the
-//! public topic. Choosing a link's founder is a request of its own.
+//! A link must never join under a name that is or was private, unless the user asks for the public topic. A link can
+//! also name a founder, whose moderation the user may follow. Joining does not choose that founder: another request
+//! does.
 
 use kukuri_domain::{TopicRef, topic::TopicLink};
 

@@ -1,4 +1,7 @@
-//! Lists the joined topics, and shows one with the counts of a scope.
+//! Lists the joined topics, or shows one of them.
+//!
+//! In a moderated public topic, the counts of posts depend on the *scope*: `Circle` counts only what approved people
+//! wrote, and `Plain` counts everything. The topic that the user's own devices share is never listed.
 
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
 use kukuri_domain::{TopicRef, topic::Visibility};
@@ -13,7 +16,7 @@ use crate::{
     views::TopicView,
 };
 
-/// Topics that are looked at together: each waits for its actor and for the database.
+/// Topics whose views are read concurrently. Each waits for its actor and for the database.
 pub(crate) const VIEWS_AT_ONCE: usize = 16;
 
 impl Local {

@@ -1,4 +1,6 @@
-//! Renames a private topic on this device, and gives any topic a nickname.
+//! Renames a private topic for this user, and gives any topic a nickname.
+//!
+//! The name is what commands use to address the topic, and a nickname is only shown. Other members see neither.
 
 use kukuri_domain::{TopicName, TopicRef};
 
@@ -21,7 +23,7 @@ impl Running {
     ) -> Result<TopicView, Failure> {
         check_name(&name)?;
         let topic = self.resolve_handle(topic).await?;
-        // The devices find their topic by its name.
+        // The topic that the user's devices share cannot be renamed, because they find it by its name.
         check_name(&topic.name())?;
         if topic.group().is_none() {
             return Err(Failure::not_private(&topic.name()));

@@ -1,4 +1,4 @@
-//! The status of the node, the peers of its topics, and why a topic is connected the way it is.
+//! Reports on the node, for `kukuri status` and `kukuri explain`: its state, its peers, and why a topic has no members.
 
 use futures_util::{StreamExt as _, TryStreamExt as _, stream};
 use kukuri_domain::{ClockView, TopicRef};
@@ -26,7 +26,8 @@ impl Local {
         Ok(())
     }
 
-    /// The status with the unread counts of a scope. Its other figures are about storage, and stay.
+    /// The status of the node. In moderated topics, the unread counts follow `scope`. The other figures describe what
+    /// is stored, and do not.
     pub(crate) async fn show_status(&self, scope: Scope) -> Result<StatusView, Failure> {
         let stored = self.stored();
         let mut status = self.load_status().await?;
@@ -120,15 +121,18 @@ impl Running {
         })
     }
 
-    /// Why a topic is connected the way it is. Only the roster says whether members have lost each other.
+    /// Like `explain_discovery`, with the causes that only a private topic's roster shows, such as members who do not
+    /// know this device.
     pub(crate) async fn explain_topic(&self, topic: &TopicRef) -> Result<ExplainView, Failure> {
         let mut explained = self.explain_discovery(topic).await?;
         if let Some(group) = self.resolve_handle(topic).await?.group() {
             let roster = group.roster().await?;
             let found = explained.conclusion.diagnosis.take();
-            // Without a cause it is connected, or not everybody was asked yet.
+            // If discovery found no cause, the topic is connected or the search is not finished. Then it is too early
+            // to say that nobody answers.
             let is_unanswered = roster.is_unanswered && found.is_some();
-            // Nobody has the secret yet: a restored device begins an epoch a moment after its start.
+            // A restored device begins a new epoch a moment after its start. If nobody has answered it, nobody else has
+            // that secret, so waiting for the secret is not the cause.
             let found = found.filter(|it| !(is_unanswered && it.cause == Cause::NoSecretYet));
             let is_alone = matches!(&found, Some(it) if it.cause == Cause::NobodyElse);
             let are_offline = is_alone && roster.has_others(self.stored.profile.author);

@@ -1,6 +1,8 @@
-//! One exchange with the members of a topic, for scripts that keep no node running.
+//! Waits for one exchange with the members of a topic, for scripts that keep no node running.
 //!
-//! Must never call a topic complete unless a member has just shown the same set of events.
+//! The engine does the syncing. This module compares the set of events with the connected members until one has the
+//! same or the time is up, and waits for files and mailboxes too. It must never call a topic complete unless a member
+//! has just shown the same set.
 
 #[cfg(test)]
 mod tests;
@@ -29,7 +31,7 @@ use crate::{
 const PAUSE: Duration = Duration::from_millis(50);
 const PAUSE_MAX: Duration = Duration::from_secs(1);
 
-/// How long a member is waited for after the mailboxes were read.
+/// How long to wait for a member once all mailboxes have been read.
 const AFTER_MAILBOX: Duration = Duration::from_secs(2);
 
 impl Running {
@@ -111,7 +113,8 @@ impl Running {
         let synced = shown.iter().map(|topic| sync_topic(topic, files, end));
         let synced = synced.map(|view| view.map(|view| self.engine.skip_ended(view)));
         let views = Vec::from_iter(try_join_all(synced).await?.into_iter().flatten());
-        // The other devices are often off, so only those that are connected by now are waited for.
+        // The topics in `hidden` are those that the user's own devices share. The other devices are often off, so wait
+        // only for those that are connected by now.
         for topic in &hidden {
             let members = connected_members(topic).await;
             if members.is_some_and(|members| !members.is_empty()) {
@@ -121,7 +124,7 @@ impl Running {
         Ok(views)
     }
 
-    /// Waits for the mailboxes, which have worked meanwhile, and adds what they reached.
+    /// Waits until the topics' mailboxes have finished their work, and adds their state to the views.
     async fn add_flushed_mailboxes(
         &self,
         views: &mut [SyncView],
@@ -159,7 +162,7 @@ async fn sync_topic(
 ) -> Result<SyncView, Failure> {
     let exchange_until_end = |half: TopicHandle| async move {
         let mut best = Comparison::Unanswered;
-        // At the timeout, `best` says how far it came.
+        // If the time runs out, `best` keeps the best result so far.
         let exchanged = timeout_at(end, exchange(&half, &mut best)).await;
         exchanged.unwrap_or(Ok(())).map(|()| best)
     };
@@ -197,14 +200,14 @@ async fn sync_topic(
     })
 }
 
-/// Exchanges events with the connected members until one holds the same, or none can come.
+/// Exchanges events with the connected members until one has the same set, or no member can connect.
 async fn exchange(topic: &TopicHandle, best: &mut Comparison) -> Result<(), StoreError> {
     // While somebody listens, the topic looks for members in the foreground.
     let mut events = topic.subscribe();
     let mut pause = PAUSE;
     while let Some(members) = connected_members(topic).await {
         if members.is_empty() {
-            // Any outcome is a reason to look again.
+            // An event, a lag and a timeout all mean the same: check again for members.
             let _ = timeout(PAUSE_MAX, events.recv()).await;
             continue;
         }

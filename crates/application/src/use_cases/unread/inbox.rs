@@ -1,4 +1,6 @@
-//! Lists the replies, reactions and mentions that concern the user, and marks them as read.
+//! The inbox: lists the replies, reactions and mentions that concern the user in all topics, and marks them as read.
+//!
+//! The store finds replies and reactions. Mentions are found by a full-text search for the user's name and key.
 
 use std::{
     cmp::Reverse,
@@ -20,15 +22,16 @@ use crate::{
     views::InboxItemView,
 };
 
-/// Page size and page limit of the search for mentions. It is bounded because many names may begin like this one.
+/// Page size and page limit of the search for mentions. The search also finds longer names that begin with the user's,
+/// so it could otherwise go through very many posts.
 const MENTIONS_PAGE: u32 = 100;
 const MENTION_PAGES_MAX: u32 = 20;
 
-/// What of the inbox is wanted.
+/// A request for a page of the inbox.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct InboxQuery {
-    /// How much at most, up to [`PAGE_POSTS_MAX`].
+    /// The greatest number of items, up to [`PAGE_POSTS_MAX`].
     pub limit: u32,
     /// Only what was written before this time.
     #[serde(default)]
@@ -124,7 +127,7 @@ impl Stored {
         let mut items: Vec<InboxItem> = Vec::new();
         let at_name = (!name.is_empty()).then(|| format!("@{name}"));
         for words in at_name.iter().chain([&key]) {
-            // A name from elsewhere may be longer than a query.
+            // A name that another client has set may be too long for a search.
             let Ok(words) = SearchQuery::parse(words) else {
                 continue;
             };

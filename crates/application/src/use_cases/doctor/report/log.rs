@@ -1,15 +1,16 @@
-//! Redacts the lines of the log.
+//! Redacts lines of the node's log for the public report of `doctor`.
 //!
-//! Must never pass on a line as it is: the libraries below kukuri write there too.
+//! A line is split into its time, level, spans and fields, and each part is redacted. No line may be passed on as it
+//! is, because the libraries that kukuri uses write to the log too.
 
 use serde_json::Value;
 
 use super::placeholders::{Kind, Placeholders};
 
-/// The longest time at the begin of a line.
+/// The greatest length of the timestamp at the start of a line.
 const TIME_CHARS_MAX: usize = 32;
 
-/// A line without what it names.
+/// Redacts one line, which may be in the log's text format or its JSON format.
 pub(super) fn line(line: &str, placeholders: &mut Placeholders) -> String {
     let as_text = of_json(line);
     let line = as_text.as_deref().unwrap_or(line);
@@ -41,7 +42,7 @@ fn span_of(text: &str) -> Option<(&str, &str, &str)> {
     (!name.contains(' ')).then_some((name, values, after))
 }
 
-/// A line of the form `json` in the form `text`; `None` if it is of another one.
+/// Converts a line of the JSON format to the text format. Returns `None` for any other line.
 fn of_json(line: &str) -> Option<String> {
     // What is no JSON is a line of text.
     let line: Value = serde_json::from_str(line).ok()?;
@@ -80,7 +81,7 @@ fn is_time(text: &str) -> bool {
     text.len() <= TIME_CHARS_MAX && text.starts_with("20") && text.chars().all(is_part)
 }
 
-/// The message and what follows it as `name=value`; a value goes up to the next name.
+/// Redacts a message and the `name=value` fields after it. A value ends where the next name begins.
 fn fields(text: &str, placeholders: &mut Placeholders) -> String {
     let mut begins: Vec<usize> = text
         .match_indices(' ')

@@ -1,4 +1,4 @@
-//! Redacts texts for a public report.
+//! Redacts texts for the public report of `doctor`, by keeping only what is known to be harmless.
 //!
 //! A text keeps only numbers, and the words that kukuri, its libraries or the system use themselves
 //! (`words.txt`). A name or an id gets a placeholder such as `topic-1`, the same one everywhere.
@@ -16,13 +16,13 @@ const LEFT_OUT: &str = "…";
 /// The words that may stay, in small letters.
 const WORDS: &str = include_str!("words.txt");
 
-/// Digits by which an id is known in messages for people.
+/// The length of the short form of an id, as messages show it.
 const SHORT_ID_DIGITS: usize = 8;
 
 /// The longest number that stays. Longer ones may be of a telephone or an account.
 const NUMBER_DIGITS_MAX: usize = 7;
 
-/// What a name or an id is of.
+/// The kind of thing that a placeholder stands for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(super) enum Kind {
     Topic,
@@ -50,7 +50,7 @@ impl Kind {
 #[derive(Debug, Default)]
 pub(super) struct Placeholders {
     counts: BTreeMap<Kind, usize>,
-    /// By what the thing is called, in small letters.
+    /// The placeholder of each known name or id, by its lower-case form.
     by_name: HashMap<String, String>,
 }
 
@@ -80,7 +80,7 @@ impl Placeholders {
         placeholder
     }
 
-    /// An address, or the name of a host. Those that every machine has stay.
+    /// Redacts an address or the name of a host. Loopback and unspecified addresses stay, since every machine has them.
     pub(super) fn address(&mut self, text: &str) -> String {
         let ip = match (text.parse::<SocketAddr>(), text.parse::<IpAddr>()) {
             (Ok(address), _) => Some(address.ip()),
@@ -94,7 +94,7 @@ impl Placeholders {
         }
     }
 
-    /// The text with placeholders for what is known, and without what is not.
+    /// Redacts a text: known names become placeholders, harmless words stay, and the rest is left out.
     pub(super) fn text(&mut self, text: &str) -> String {
         let text = self.with_known_names(text);
         let text = self.without_addresses(&text);
@@ -109,7 +109,7 @@ impl Placeholders {
         shown.join(" ")
     }
 
-    /// Puts placeholders for the names that are no single words, or that say something by themselves.
+    /// Replaces the registered names in a text. This comes first, because a name may span several words.
     fn with_known_names(&self, text: &str) -> String {
         let mut names: Vec<(&String, &String)> = self.by_name.iter().collect();
         // The longest first: it may contain another one.
@@ -125,7 +125,7 @@ impl Placeholders {
             text = if is_telling {
                 replaced(&text, name, placeholder)
             } else {
-                // Such a word may as well be one of a message.
+                // The name consists of harmless words that a message may use too. Replace it only after a `#`.
                 replaced(&text, &format!("#{name}"), &format!("#{placeholder}"))
             };
             lower = text.to_lowercase();
@@ -157,7 +157,7 @@ impl Placeholders {
         shown
     }
 
-    /// What stands between two spaces.
+    /// Redacts one run of characters between spaces, and keeps the punctuation around it.
     fn part(&mut self, part: &str) -> String {
         let is_edge = |c: char| !c.is_alphanumeric() && !matches!(c, '/' | '~' | '…' | '%');
         let core = part.trim_matches(is_edge);
@@ -203,10 +203,10 @@ impl Placeholders {
     }
 }
 
-/// The address in a run of digits and signs: marks of the sentence around it are none of it.
+/// Finds the IP address in a run of digits and signs, without the punctuation of the sentence around it.
 fn address_in(run: &str) -> Option<&str> {
     let is_address = |text: &&str| {
-        // The end of a word and a mark may look like one: "node::".
+        // Require a digit. Otherwise the "de::" of "node::" would parse as an IPv6 address.
         let has_digits = text.contains(|c: char| c.is_ascii_digit());
         has_digits && (text.parse::<SocketAddr>().is_ok() || text.parse::<IpAddr>().is_ok())
     };
@@ -219,14 +219,13 @@ fn address_in(run: &str) -> Option<&str> {
         .find(is_address)
 }
 
-/// Whether a run of digits and signs may be a part of an address. A time has two signs.
+/// Whether a run of digits and signs may be a part of an IPv6 address. A time of day has only two colons.
 fn looks_like_ipv6(run: &str) -> bool {
     let has_digits = run.contains(|c: char| c.is_ascii_digit());
     has_digits && (run.matches(':').count() > 2 || run.contains("::") && run.len() > 5)
 }
 
-/// Punctuation of sentences and of Rust's forms for programmers; another sign may be a letter of its
-/// own.
+/// Keeps only ASCII punctuation. Any other symbol, such as an emoji, could be somebody's name.
 fn edges(text: &str) -> String {
     text.chars().filter(char::is_ascii_punctuation).collect()
 }
@@ -259,7 +258,7 @@ fn is_placeholder(text: &str) -> bool {
 /// Replaces a name, in whatever letters it is written, where it is no part of a longer word.
 fn replaced(text: &str, name: &str, placeholder: &str) -> String {
     let lower = text.to_lowercase();
-    // Some letters change their length with their case; then the places are not the same.
+    // Some letters change their length with their case. Then offsets in `lower` do not fit `text`.
     if lower.len() != text.len() || !lower.contains(name) {
         return if lower.contains(name) {
             lower.replace(name, placeholder)

@@ -1,6 +1,7 @@
-//! The report of two throw-away nodes that have tried the network.
+//! Writes the report of a trial, in which two temporary nodes test whether kukuri works over the real network.
 //!
-//! Must never include a foreign text without redacting it: its own lines are fixed words and numbers.
+//! Like the report of `doctor`, it is meant to be shared. Its own lines are fixed words and numbers, and every other
+//! text must be redacted.
 
 use std::time::Duration;
 
