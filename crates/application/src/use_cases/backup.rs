@@ -1,8 +1,19 @@
-//! Backup and restore: a profile goes into one sealed file, and comes out of it on another machine.
+//! Backup and restore: a profile goes into one sealed file, and comes out of it on another machine (ADR 0077).
 //!
-//! Owns the steps of a backup: copy the database, seal it with the secrets and the files, read the
-//! archive back, and only then give it its name. Must never put a ticket into a backup, and never
-//! replace a backup by one that lacks some of its files, unless the user allows that.
+//! **A backup gets its name only after it was read back, and a restore changes the profile only in its last step.**
+//!
+//! 1. `make`, in this file, copies the database and takes out the secrets of open invites, which would let whoever
+//!    finds the backup into those topics.
+//! 2. `files` chooses the attached files to include, and `packing` turns them into one stream.
+//! 3. The `archive` seals the secrets, the database and the files with a passphrase, and is read back. It never
+//!    replaces a backup that has files which it lacks, unless the user allows that.
+//! 4. With `automatic` backups on, a node does this every day, into a `folder`. It keeps the newest archives
+//!    (`daily_archives`), and stores each file once beside them (`sealed_files`).
+//! 5. While they are off, `missing` finds the topics whose keys are in no backup, so that the user is warned.
+//! 6. `restore` opens a backup in a new profile, which becomes another device of the same person.
+//!
+//! Front ends reach this through `requests` while a node runs, and call `make`, `AutoBackups` and `Restore` directly
+//! otherwise.
 
 mod archive;
 mod automatic;
@@ -74,7 +85,8 @@ pub async fn make(
     // Fail before anybody types a passphrase.
     archive.check()?;
     let keys = load_keys(vault.as_ref()).await?;
-    // A database of an earlier release cannot be read before its migration, and still deserves a backup.
+    // Only warn if this fails. A database of an earlier release cannot be read before its migration, and can still be
+    // backed up.
     let Topics { missing_keys, replaced } = Topics::read(profile.as_ref(), &keys).await.unwrap_or_else(|failure| {
         tracing::warn!(why = %failure.in_one_line(), "failed to list the keys that a backup lacks");
         Topics::default()
@@ -107,12 +119,12 @@ pub async fn make(
     progress.blocking(steps).await
 }
 
-/// What a backup needs to know of the private topics.
+/// The facts about the private topics that a backup needs.
 #[derive(Default)]
 struct Topics {
     /// The keys of the person that are not on this device.
     missing_keys: Vec<MissingKeyView>,
-    /// The topics from which the user has moved.
+    /// The topics that were replaced by new ones after a theft, and from which the user has moved.
     replaced: BTreeSet<TopicId>,
 }
 
@@ -135,7 +147,7 @@ fn replaced_files(
     progress: &Progress,
 ) -> Result<BTreeSet<FileId>, Failure> {
     let mut unpacker = Unpacker::checking();
-    // Nobody can restore a damaged backup, so it has no file to lose.
+    // Nobody can restore a damaged backup, so replacing it loses no file.
     Ok(if archive.read_replaced(&mut unpacker, progress)? {
         unpacker.finish().unwrap_or_default()
     } else {
@@ -146,7 +158,7 @@ fn replaced_files(
 /// Which files go into the archive itself.
 enum Packed {
     Nothing,
-    /// And all files of the `replaced` topics, which no member serves any more.
+    /// The user's own and kept files, and all files of the `replaced` topics, which no member serves any more.
     OwnAndKept {
         replaced: BTreeSet<TopicId>,
     },
@@ -157,7 +169,7 @@ enum Packed {
 struct Plan {
     made_at: UnixMs,
     packed: Packed,
-    /// The files without which the backup must not get its name.
+    /// The files of the backup that this one replaces. If one of them is missing, the new backup is not published.
     required: BTreeSet<FileId>,
 }
 
@@ -184,7 +196,8 @@ fn write(
     let author = AuthorId(profile.public_key(&keys.identity_secret)?);
     let mut snapshot = profile.snapshot(&keys.database_key, author, progress)?;
     for group in &mut snapshot.groups {
-        // A ticket would let a finder of the file in, and is of no use in a restored profile.
+        // The secret of an invite would let whoever finds the file into the topic, and a restored profile does not need
+        // it.
         let secrets = &mut group.secrets;
         secrets.retain(|secret| !matches!(secret.name, GroupSecretName::Ticket(_)));
     }
@@ -213,11 +226,11 @@ fn write(
         (&mut packer, packed_bytes),
         progress,
     )?;
-    // Free the room of the copy before the slow check.
+    // Delete the copy of the database now, to free its disk space during the slow check.
     drop(snapshot.database);
     let included = packer.finish();
     let mut unpacker = Unpacker::checking();
-    // A file may have turned out to be damaged.
+    // Check again, because a file may have turned out to be damaged while it was packed.
     plan.check(&included, &file)?;
     let read = archive.read_back(&mut unpacker, progress)?;
     if read.is_some_and(|read| read != contents || unpacker.finish().as_ref() != Some(&included)) {
@@ -225,7 +238,7 @@ fn write(
     }
     archive.publish()?;
     if let Err(failure) = profile.record_saved_keys(&SavedKeys::of(&contents)) {
-        // The backup exists anyway.
+        // Only warn, because the backup itself has succeeded.
         tracing::warn!(why = %failure.in_one_line(), "failed to record the keys of a backup");
     }
     Ok(BackupView {

@@ -1,7 +1,8 @@
-//! The sealed file of a backup.
+//! The ports through which a backup writes and reads its *archive*: one file, sealed with a passphrase.
 //!
-//! An archive knows its location and where its passphrase comes from. Its methods block, and may ask
-//! a user for the passphrase.
+//! An archive holds the profile's secrets, its database, and optionally its attached files as one stream (`packing`).
+//! The adapter, in `wiring`, knows the location and where the passphrase comes from. Its methods block, and may ask the
+//! user for the passphrase.
 
 use std::io::{Read, Write};
 
@@ -40,8 +41,9 @@ pub trait ArchiveWriter: Send {
     /// If there is no passphrase, or the output does not open.
     fn begin(&mut self) -> Result<(), Failure>;
 
-    /// Writes the packed files of the backup that `publish` would replace. Comes after `begin`. Returns
-    /// `false` if there is no such backup, or it has no files, or it is damaged.
+    /// Reads the packed files of the backup that `publish` would replace into `files`. Comes after `begin`.
+    ///
+    /// Returns `false` if there is no such backup, or it has no files, or it is damaged.
     ///
     /// # Errors
     /// If that backup may have files and does not open, or `progress` is cancelled.
@@ -71,7 +73,7 @@ pub trait ArchiveWriter: Send {
         progress: &Progress,
     ) -> Result<Option<BackupContents>, Failure>;
 
-    /// Gives the archive its name.
+    /// Gives the finished archive its final file name.
     ///
     /// # Errors
     /// If the name was taken meanwhile.
@@ -92,7 +94,7 @@ pub trait ArchiveReader: Send {
     ) -> Result<Extracted, Failure>;
 }
 
-/// What an unlocked archive gives beside its database and its packed files.
+/// The contents of an unlocked archive, apart from its database and its packed files.
 pub struct Extracted {
     /// Its name in messages.
     pub file: String,

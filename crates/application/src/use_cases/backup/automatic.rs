@@ -1,7 +1,11 @@
-//! Backups that make themselves: an archive a day in a folder, and each file once beside them.
+//! Automatic backups: one archive a day in a folder that the user chose, and each attached file once beside them.
 //!
-//! The vault keeps the key that the passphrase gave, and never the passphrase. Must never make the folder
-//! except when the user switches backups on: on an unmounted disk it would fill the wrong one.
+//! This file switches them on and off, and makes one backup. `schedule` decides when a node makes the next, and
+//! `single_files` saves and reads one file in between. The vault keeps the key that was derived from the passphrase,
+//! and never the passphrase itself.
+//!
+//! Must never create the folder, except when the user switches backups on. While the backup's disk is not mounted, a
+//! folder at its path would lie on the wrong disk and fill that.
 
 mod schedule;
 mod single_files;
@@ -45,7 +49,7 @@ const OVERDUE_DAYS: u64 = 7;
 /// The most folders of one device on a disk. Each passphrase has its own.
 const FOLDERS_MAX: u32 = 100;
 
-/// The keys of one folder that a passphrase is tried on. Each try takes a second.
+/// The most salts in one folder with which a passphrase is tried. Each try takes a second.
 const KEYS_TRIED_MAX: usize = 8;
 
 /// Context for BLAKE3 `derive_key` of [`AutoSettings::key_hash`].
@@ -62,7 +66,7 @@ pub struct AutoBackups {
     pub clock: Arc<dyn Clock>,
 }
 
-/// What it takes to make automatic backups with one set of settings.
+/// The settings of automatic backups, with the keys from the vault that are needed to make one.
 #[derive(Clone)]
 pub struct Unlocked {
     settings: AutoSettings,
@@ -71,7 +75,7 @@ pub struct Unlocked {
 }
 
 impl AutoBackups {
-    /// Their state; `None` while they are off.
+    /// The state of automatic backups; `None` while they are off.
     ///
     /// # Errors
     /// If the settings cannot be read.
@@ -79,8 +83,9 @@ impl AutoBackups {
         Ok(self.folders.settings()?.map(|it| self.view_of(it)))
     }
 
-    /// Switches them on, or changes their folder or passphrase. Makes no backup yet. `passphrase` may block,
-    /// and is called only when the vault and the folder are in order.
+    /// Switches automatic backups on, or changes their folder or passphrase. Makes no backup yet.
+    ///
+    /// `passphrase` may block, and is called only after the vault and the folder were found to work.
     ///
     /// # Errors
     /// [`Failure`]; then they are as before, or off.
@@ -122,8 +127,9 @@ impl AutoBackups {
         })
     }
 
-    /// Switches them off, and removes their key from the vault. The backups stay. Returns the folder if they
-    /// were on.
+    /// Switches automatic backups off, and removes their key from the vault.
+    ///
+    /// The existing backups stay. Returns their folder if they were on.
     ///
     /// # Errors
     /// [`Failure`]; then they may be on still, and the call can be repeated.
@@ -188,7 +194,8 @@ impl AutoBackups {
             folder.lock().map(|()| folder)
         };
         let folder: Arc<dyn BackupFolder> = progress.blocking(opening).await?.into();
-        // Before the copy, so that a key which comes meanwhile makes this backup outdated.
+        // Take the fingerprint before the database is copied. A key that arrives in between then changes the
+        // fingerprint, and causes another backup.
         let book = self.profile.read_book(None).await?;
         let fingerprint = fingerprint(&unlocked.settings, book.as_ref()).await?;
         drop(book);
@@ -198,7 +205,7 @@ impl AutoBackups {
         let keys = unlocked.keys.clone();
         let author = AuthorId(self.profile.public_key(&keys.identity_secret)?);
 
-        // The keys come first: the files may take hours, or not fit.
+        // Write the archive with the keys first, because the files may take hours, or not fit.
         let profile = self.profile.clone();
         let open = folder.clone();
         let writing = progress.blocking(move |progress| {
@@ -244,7 +251,7 @@ impl AutoBackups {
     }
 
     fn record_failure(&self, failure: &Failure) {
-        // Neither says anything about the folder.
+        // A cancellation, or another backup that is running, is no failure of the backups.
         if matches!(failure.code, Code::Interrupted | Code::Busy) {
             return;
         }
@@ -255,7 +262,7 @@ impl AutoBackups {
         });
     }
 
-    /// Leaves nothing behind if they were switched off meanwhile.
+    /// Records the state, unless automatic backups were switched off meanwhile.
     fn record_state(&self, state: &AutoState) {
         if matches!(self.folders.settings(), Ok(Some(_))) {
             self.folders.record_state(state);
@@ -343,8 +350,10 @@ fn key_hash(key: &SecretBytes) -> String {
     data_encoding::HEXLOWER.encode(&blake3::derive_key(KEY_HASH, key.expose()))
 }
 
-/// Changes with the settings, the member keys and the owner keys. It also changes when a device or a further key is
-/// let in, because a member key is of no use without the log that admits it.
+/// A hash that changes whenever a new backup is needed for the sake of the keys.
+///
+/// It covers the settings, the member keys and the owner keys. It also changes when this device or a further member key
+/// is admitted to a topic, because a member key is of no use without the log that admits it.
 async fn fingerprint(settings: &AutoSettings, book: &dyn TopicBook) -> Result<String, Failure> {
     let mut hasher = blake3::Hasher::new();
     hasher.update(settings.key_hash.as_bytes());
@@ -360,7 +369,8 @@ async fn fingerprint(settings: &AutoSettings, book: &dyn TopicBook) -> Result<St
                 GroupSecretName::Ticket(_) => None,
             });
         }
-        // A first key is in when the first epoch comes. Only the log tells it of a further one.
+        // The first member key is known to be admitted once the secret of an epoch has arrived. For a further key, only
+        // the log shows that: it then has a statement by that key.
         if held.iter().filter(|(kind, _)| *kind == 2).count() > 1
             && let Some(group) = book.group(topic).await?
         {
@@ -375,7 +385,7 @@ async fn fingerprint(settings: &AutoSettings, book: &dyn TopicBook) -> Result<St
     Ok(hasher.finalize().to_hex().to_string())
 }
 
-/// Writes the archive of this day, and then removes the oldest ones. On a full disk they go first.
+/// Writes today's archive, and then removes the oldest ones. If the disk is full, it removes old ones until it fits.
 fn write_archive(
     profile: &dyn ProfileFiles,
     keys: &ProfileKeys,

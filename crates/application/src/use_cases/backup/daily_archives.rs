@@ -1,6 +1,7 @@
-//! The archives in the folder of automatic backups: their names, and which of them go.
+//! Names the daily archives in the folder of automatic backups, and deletes the old ones.
 //!
-//! Must never delete an archive that the folder's key does not open, nor the newest that it opens.
+//! The seven newest stay, or fewer if the disk is full. Must never delete an archive that the folder's key does not
+//! open, nor the newest one that it opens.
 
 use chrono::DateTime;
 use kukuri_domain::UnixMs;
@@ -59,10 +60,10 @@ pub(super) fn make_room(
     Ok(true)
 }
 
-/// The daily archives up to today's, oldest first.
+/// Lists the daily archives up to today's, oldest first. Only these are ever deleted.
 ///
-/// A copy under another name is the user's. An archive of a later day stays too, because one of the two clocks
-/// was wrong.
+/// An archive under another name is a copy that the user made. One of a later day is left out too, because either the
+/// clock that dated it or today's is wrong.
 fn list_daily(folder: &dyn BackupFolder, now: UnixMs) -> Result<Vec<ListedArchive>, Failure> {
     let today = archive_name(now);
     let mut archives = folder.archives()?;

@@ -1,7 +1,7 @@
-//! Which files a backup holds: those that the user posted from any device, and the kept ones.
+//! Chooses the attached files that a backup holds: those that the user posted from any device, or chose to keep.
 //!
-//! Other files can be fetched again, and would make a backup as large as the ceiling for files. They
-//! are in it only if the user asks for all, or has moved from their topic.
+//! Other files can be fetched again from members, and would make a backup as large as the quota for files. They are
+//! included only if the user asks for all files, or if their topic was replaced by a new one and nobody serves them.
 
 use std::collections::BTreeSet;
 
@@ -15,13 +15,13 @@ use crate::{
 
 /// The files of a profile, as a backup sorts them.
 pub(super) struct Inventory {
-    /// Whether they are here or not.
+    /// The user's own and kept files, whether they are on this device or not.
     own_or_kept: BTreeSet<FileId>,
     whole: BTreeSet<FileId>,
 }
 
 impl Inventory {
-    /// `own_uses` are the uses by the user's author.
+    /// Sorts the files of a profile. `own_uses` lists where the user's own events name a file.
     pub(super) fn new(records: &[FileRecord], own_uses: &[FileUse]) -> Self {
         Self {
             own_or_kept: &own_files(records, own_uses) | &files_where(records, |one| one.is_kept),
@@ -29,7 +29,7 @@ impl Inventory {
         }
     }
 
-    /// The same, without the files that are not among these.
+    /// Restricts the inventory to `files`.
     pub(super) fn among(self, files: &BTreeSet<FileId>) -> Self {
         Self {
             own_or_kept: &self.own_or_kept & files,
@@ -59,7 +59,7 @@ impl Inventory {
     }
 }
 
-/// The changes after which the records claim no bytes but those of `included`.
+/// The changes that make the restored file records match the disk, which has only the `included` files.
 pub(super) fn changes_after_restore(
     records: &[FileRecord],
     included: &BTreeSet<FileId>,

@@ -1,7 +1,8 @@
-//! The folder of automatic backups, and what a profile remembers about it.
+//! The ports to the folder of automatic backups, and the settings and state that a profile stores about it.
 //!
-//! None of this is in the database, so neither a backup nor a pairing carries it to another device. The
-//! methods block.
+//! The folder holds one archive for each day, and each attached file once beside them as a *sealed file*. The settings
+//! and the state are not in the database, so neither a backup nor a pairing carries them to another device. The methods
+//! block.
 
 use std::{
     collections::BTreeMap,
@@ -20,7 +21,7 @@ use crate::{
 /// Called with the bytes of a file that are done. An error ends the work.
 pub type OnBytes<'a> = &'a mut dyn FnMut(u64) -> io::Result<()>;
 
-/// What the user has chosen. It exists only while automatic backups are on.
+/// The settings of automatic backups. They exist only while those are on.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AutoSettings {
     /// The folder of this device.
@@ -39,7 +40,7 @@ pub struct AutoSettings {
     pub earlier_folder: Option<String>,
 }
 
-/// What the backups so far have left. Losing it only repeats a backup.
+/// The results of the automatic backups so far. Losing this only causes one more backup.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AutoState {
     /// When the newest backup was made.
@@ -47,7 +48,7 @@ pub struct AutoState {
     /// When the last backup of another day was made. It stands in for `made_at` if the clock was wrong.
     #[serde(default)]
     pub earlier_made_at: Option<UnixMs>,
-    /// The fingerprint of its settings and keys, once its files are written too.
+    /// A hash of the newest backup's settings and keys. It is set only once that backup's files are written too.
     pub fingerprint: Option<String>,
     /// Why the last attempt failed.
     pub failure: Option<Words>,
@@ -56,8 +57,9 @@ pub struct AutoState {
     pub has_checked_files: bool,
 }
 
-/// The files that backups may have sealed, each with the time since which no event names it. Only these are
-/// ever deleted, so losing it loses no file.
+/// The files that backups may have written to the folder, each with the time since which no event names it.
+///
+/// Only the files in this list are ever deleted from the folder, so losing the list loses no file.
 pub type FileLedger = BTreeMap<FileId, Option<UnixMs>>;
 
 /// An archive that the key of its folder opens.
@@ -181,7 +183,7 @@ pub trait BackupFolder: SealedFiles + Sync {
 
 /// The sealed files beside an archive that was unlocked.
 pub trait SealedFiles: Send {
-    /// Writes a packed file. Returns `false` if it is absent or damaged, or `on_bytes` has ended it.
+    /// Decrypts a file into `packed`. Returns `false` if it is absent or damaged, or `on_bytes` has ended the work.
     ///
     /// # Errors
     /// If `packed` fails.

@@ -1,6 +1,8 @@
-//! Which private topics have keys that no backup of this device holds.
+//! Finds the private topics whose keys are in no backup of this device, so that the user can be warned.
 //!
-//! A restored device counts as having made none: its backup's passphrase and folder may be lost or stolen.
+//! Each backup records the names of the keys that it holds (`SavedKeys`), and they are compared with the profile's. A
+//! restored device counts as having made no backup, because the passphrase and the folder of the one that it came from
+//! may be lost or stolen.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -96,7 +98,8 @@ impl AutoBackups {
             let mut keys = names_of_keys(book.secret_names(topic.id).await?);
             match &saved {
                 Some(saved) => keys.retain(|key| !saved.has(topic.id, key)),
-                // Earlier releases recorded only the time. A second member key came after the joining.
+                // Earlier releases recorded only the time of the last backup. If the topic was joined before it, that
+                // backup has the owner key and one member key. Any further member key came later.
                 None if Some(topic.joined_at) <= last_made_at => {
                     keys.remove(OWNER_KEY);
                     keys.pop_first();
@@ -109,7 +112,7 @@ impl AutoBackups {
             if !keys.is_empty() && !topic.name.is_of_devices() {
                 unsaved.push(Unsaved {
                     topic: topic.name,
-                    // Full devices share their member keys, and no owner key.
+                    // A paired full device has a copy of the member keys, but owner keys are never synced.
                     is_only_here: !is_paired || keys.contains(OWNER_KEY),
                 });
             }
@@ -137,7 +140,9 @@ impl SavedKeys {
     }
 }
 
-/// Names the owner key and the member keys among a topic's secrets. They are of no use before the first epoch.
+/// Names the owner key and the member keys among a topic's secrets.
+///
+/// Returns none before the device was admitted and has an epoch's secret, since until then they are of no use.
 fn names_of_keys(secrets: Vec<GroupSecretName>) -> BTreeSet<String> {
     if !secrets
         .iter()
@@ -153,7 +158,7 @@ fn names_of_keys(secrets: Vec<GroupSecretName>) -> BTreeSet<String> {
     keys.collect()
 }
 
-/// Nobody needs the owner key of a talk.
+/// Whether the topic is a direct message, whose owner key nobody needs.
 async fn is_talk(book: &dyn TopicBook, topic: TopicId) -> Result<bool, Failure> {
     let name = book.group(topic).await?.as_ref().and_then(founded_name);
     Ok(name.is_some_and(|name| name.invited_to_talk().is_some()))

@@ -1,9 +1,10 @@
-//! The files of a backup as one stream, which the archive seals.
+//! Packs the attached files of a backup into one stream, which the archive seals, and unpacks them again.
 //!
-//! Each file is its hash (32 bytes), its size (8 bytes, big-endian), its bytes, and a mark (1 byte). An
-//! archive states its length first, and a node may remove a file at any time. So a file that turns out
-//! to be damaged or gone keeps its length, and the mark says to skip it. Must never hold a file in
-//! memory, and never pass on one that does not have its hash.
+//! Each file is its hash (32 bytes), its size (8 bytes, big-endian), its bytes, and a mark (1 byte). An archive states
+//! its length before it is written, but a running node may remove a file at any time. So a file that turns out to be
+//! damaged or gone still takes its full length in the stream, and its mark tells the reader to skip it.
+//!
+//! Must never hold a whole file in memory, and never accept one whose bytes do not match its hash.
 
 use std::{
     collections::BTreeSet,
@@ -52,7 +53,7 @@ pub(super) struct Unpacker {
     is_damaged: bool,
 }
 
-/// The bytes of a file on their way.
+/// The progress through the bytes of one file, with their hash so far.
 struct Body {
     file: FileId,
     left: u64,
@@ -180,7 +181,7 @@ impl Unpacker {
         }
     }
 
-    /// Writes the files into `staged`, which is worthless unless `finish` returns them.
+    /// Writes the files into `staged`. They must not be used unless `finish` returns them as intact.
     pub(super) fn staging(staged: Arc<dyn StagedFiles>) -> Self {
         Self {
             staged: Some(staged),

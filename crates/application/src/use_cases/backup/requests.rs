@@ -1,4 +1,7 @@
-//! The requests that start a backup, and those about automatic backups.
+//! The requests with which front ends start a backup on a running node, and show or change its automatic backups.
+//!
+//! A backup by hand runs as a long operation (`operations`), so the request returns at once and progress follows as
+//! events.
 
 use kukuri_domain::TopicName;
 use zeroize::Zeroizing;

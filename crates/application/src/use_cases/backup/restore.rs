@@ -1,8 +1,10 @@
-//! Restoring a profile from a backup.
+//! Restores a backup into a new profile, which becomes another device of the same person.
 //!
-//! Owns the order: the database and the files are staged, and published last. Until then the profile is empty for
-//! everybody else, and the restore can be repeated. Must never touch a profile that was used, and never
-//! give a device the keys of another one.
+//! `Restore::open` unpacks the database and the files into a staging area, so that the user can see what the backup
+//! holds and name the devices that are lost. `Restore::finish` makes this device's keys, adds it to the private topics,
+//! and publishes the database last. Until then the profile looks empty, and the restore can be repeated.
+//!
+//! Must never touch a profile that was used, and never give this device the device keys of another one.
 
 use std::{
     collections::{BTreeMap, BTreeSet, HashMap},
@@ -66,7 +68,9 @@ pub async fn check_restorable(profile: &dyn ProfileFiles, replace: Replace) -> R
     }
 }
 
-/// Whether the profile has an account that nobody has used. Keys whose database is lost may be anybody's.
+/// Whether the profile has an account that nobody has used.
+///
+/// Keys without a database do not count: the database may have been lost, and the account been in use.
 ///
 /// # Errors
 /// If the profile cannot be read.
@@ -229,7 +233,7 @@ impl Restore {
             let Some(name) = self.names.get(&group.group) else {
                 continue;
             };
-            // A join that still waits has no log.
+            // A topic that has not admitted the device yet has no log.
             let Some(roster) = Roster::stored(group, self.contents.made_at) else {
                 continue;
             };
@@ -239,7 +243,7 @@ impl Restore {
                 topics.extend(name);
             }
         }
-        // A profile that has lost only its database is still the same device.
+        // Do not list this device itself. A profile that has lost only its database still has the same keys.
         let this = self.profile.state()?.device;
         devices.retain(|(device, _), _| Some(*device) != this);
         let names = device_names(self.book.as_ref()).await?;
@@ -291,7 +295,7 @@ impl Restore {
             self.book.change_group(learned).await?;
         }
         let now = self.clock.now();
-        // The user may have read on the earlier device what was written since the backup.
+        // Count the posts up to now as history, not as unread: the user may have read them on the earlier device.
         for topic in self.book.list_joined().await? {
             self.store.end_history(topic.id, now.unix).await?;
         }
@@ -347,7 +351,7 @@ fn membership(me: Me, group: StoredGroup) -> Result<Membership, Failure> {
     Ok(membership.ok_or_else(|| StoreError::Corrupt(cause.into()))?)
 }
 
-/// The name for users, who never see the devices' topic.
+/// The topic's name, unless it is the hidden topic through which a person's devices sync.
 fn shown(name: &TopicName) -> Option<TopicName> {
     (!name.is_of_devices()).then(|| name.clone())
 }

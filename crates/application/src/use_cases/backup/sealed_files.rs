@@ -1,8 +1,11 @@
-//! The files beside automatic backups: which are written, which are removed, and which come back.
+//! Writes, removes and restores the attached files that automatic backups keep beside their daily archives.
 //!
-//! A file is written once, and stays while an event names it, also if this device has evicted it. Must
-//! never delete a file that it cannot name. Must never restore a file that the restored database does not name,
-//! nor for a topic that never had it.
+//! Each file is sealed once, so that a daily backup need not write all of them again. It stays while an event names it,
+//! even if this device has evicted its own copy. The *ledger* lists the files that backups have written, and a file
+//! that is not in it must never be deleted.
+//!
+//! Must never restore a file that the restored database does not name, nor for a topic that never had it, where it
+//! would be served to the wrong people.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -30,8 +33,9 @@ use crate::{
 /// How long a file stays after it was deleted, overwritten or forgotten.
 const UNNEEDED_STAYS_MS: u64 = 30 * 24 * 60 * 60 * 1_000;
 
-/// The room that files leave for the next archive, as a multiple of the last one. Without it a full disk would
-/// take no new key.
+/// The disk space that files leave free for the next archive, as a multiple of the last archive's size.
+///
+/// Without this reserve, a disk that files have filled could not take the archive with a new key.
 const ARCHIVE_RESERVE_FACTOR: u64 = 2;
 
 /// One backup's pass over the sealed files.
@@ -52,7 +56,8 @@ pub(super) fn remove_unneeded(
     census: &FileCensus,
     pass: &Pass,
 ) -> Result<(), Failure> {
-    // A long gap since the last backup may be a clock that is ahead. It counts from the next day on.
+    // If the last backup seems very long ago, this clock may be wrong. Then do not count that time yet, so that no file
+    // is removed before tomorrow's backup.
     let is_long_ago = |at: &UnixMs| pass.now.0.saturating_sub(at.0) >= UNNEEDED_STAYS_MS;
     let aged_until = pass.earlier_made_at.filter(is_long_ago).unwrap_or(pass.now);
     let before = folders.recorded_ledger();
@@ -128,7 +133,7 @@ pub(super) fn write_missing(
     }
 }
 
-/// Seals one file between two backups. It too leaves room for the next archive.
+/// Seals one file between two daily backups. Like them, it leaves room for the next archive.
 pub(super) fn save_one(
     folder: &dyn BackupFolder,
     profile: &dyn ProfileFiles,
@@ -141,7 +146,7 @@ pub(super) fn save_one(
         let size = size_text(file.size());
         return Err(BackupProblem::BackupDiskFull { count: 1, size }.into());
     }
-    // A backup that begins meanwhile takes the unfinished file for the remains of a crash.
+    // Try twice: a daily backup that begins meanwhile deletes the unfinished file as the remains of a crash.
     let try_to_seal = || seal(folder, profile, file, &mut |_| Ok(()));
     try_to_seal().or_else(|_| try_to_seal()).map(drop)
 }
@@ -155,12 +160,12 @@ fn seal(
 ) -> Result<bool, Failure> {
     let mut packer = Packer::of_one(profile, file);
     match folder.write_file(file, (&mut packer, packed_bytes(file)), on_bytes) {
-        // The summary counts it, and the next backup tries again.
+        // The profile's copy is bad. The summary reports the file as missing, and the next backup tries again.
         Err(_) if packer.has_failed() => return Ok(false),
         written => written?,
     }
     if !is_intact(folder, file, &mut |_| Ok(()))? {
-        // Its length would pass for that of a good one.
+        // Remove the bad copy. Later backups compare only its length, and would take it for a good one.
         folder.remove_file(file)?;
         let file = file.hash().short();
         return Err(BackupProblem::BackupNotKept { file }.into());
@@ -201,7 +206,7 @@ fn for_each_file(
     for file in files {
         let mut report = |bytes: u64| progress.report(step, total.min(before + bytes), total);
         let is_done = work(file, &mut report)?;
-        // A read that was cancelled looks like a damaged file.
+        // Fail here if the operation was cancelled, because a cancelled read looks like a damaged file.
         report(file.size()).map_err(Failure::unexpected)?;
         done.extend(is_done.then_some(file));
         before += file.size();
@@ -220,14 +225,17 @@ pub(super) fn stage(
     for_each_file(wanted, Step::Restoring, progress, |file, on_bytes| {
         let is_staged = unpack(sealed, file, Unpacker::staging(into.clone()), on_bytes)?;
         if !is_staged {
-            // Most were never begun. A node deletes what has no record.
+            // Usually there is nothing to remove. If removing fails, the node later deletes the unrecorded file.
             let _ = into.remove(file);
         }
         Ok(is_staged)
     })
 }
 
-/// The changes after which only the `staged` files are whole, and nobody fetches a file that was let go.
+/// The changes that make the restored file records match the `staged` files.
+///
+/// A file that is not backed up because it was deleted, overwritten or disappears is marked as evicted, so that it is
+/// not fetched again.
 pub(super) fn changes_after_staging(
     census: &FileCensus,
     staged: &BTreeSet<FileId>,
@@ -257,8 +265,10 @@ fn inventory(census: &FileCensus) -> Inventory {
     Inventory::new(&census.records, &census.own_uses).among(&census.named)
 }
 
-/// The records that a sealed file can make whole. One that was not whole counts only if no other topic
-/// has a record of the file, because anybody can name the hash of a file from elsewhere.
+/// The file records that may be restored from the sealed files.
+///
+/// A record whose file was not on the device at the backup counts only if it was evicted, own or kept, and no other
+/// topic has a record of that file. Anybody can post the hash of another topic's file.
 fn restorable(census: &FileCensus) -> Vec<&FileRecord> {
     let mut topics = BTreeMap::<FileId, usize>::new();
     for record in &census.records {

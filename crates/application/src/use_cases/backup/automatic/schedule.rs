@@ -1,6 +1,7 @@
-//! When a node makes its automatic backups: once a day, and soon after its keys have changed.
+//! Decides when a running node makes its automatic backups: once a day, and soon after its keys have changed.
 //!
-//! While they are off, it has no timer and follows no event.
+//! A change is noticed by a *fingerprint*, a hash of the backup's settings and of which keys the profile holds. While
+//! automatic backups are off, this task has no timer and follows no event.
 
 use std::{pin::pin, sync::Arc, time::Duration};
 
@@ -22,13 +23,13 @@ use crate::{
 /// The wait after a change, so that one backup covers a burst of them.
 const DEBOUNCE: Duration = Duration::from_secs(5);
 
-/// The longest wait. A timer does not count the time in which the machine sleeps.
+/// The longest wait between two checks. A timer does not run while the machine sleeps, so a longer one could be late.
 const WAIT_MAX: Duration = Duration::from_secs(60 * 60);
 
-/// The wait for a disk that is not mounted. Looking for it costs nothing.
+/// The wait before a retry if the backup's disk is not mounted. It is short, because checking costs nothing.
 const FOLDER_RETRY: Duration = Duration::from_secs(5 * 60);
 
-/// The wait for a command that is making a backup.
+/// The wait before a retry if another process is making a backup in the same folder.
 const BUSY_RETRY: Duration = Duration::from_secs(30);
 
 /// Makes the automatic backups of a running node. Cheap to clone.
@@ -41,7 +42,7 @@ pub(crate) struct Schedule {
     switched: Arc<Notify>,
 }
 
-/// What is kept while automatic backups are on.
+/// The state of the schedule while automatic backups are on.
 #[derive(Default)]
 struct Run {
     /// Wakes when keys may have changed.
@@ -50,7 +51,7 @@ struct Run {
     retry: Option<(String, Instant)>,
 }
 
-/// Ends the blocking work of a node that stops.
+/// Cancels a backup's blocking work when the node stops and drops the task.
 struct CancelOnDrop(Progress);
 
 impl Drop for CancelOnDrop {
@@ -113,7 +114,7 @@ impl Schedule {
         }
     }
 
-    /// Returns how long nothing is due.
+    /// Makes a backup if one is due. Returns how long to wait before the next check.
     async fn make_if_due(
         &self,
         settings: AutoSettings,
@@ -142,7 +143,9 @@ impl Schedule {
         Ok(Duration::ZERO)
     }
 
-    /// Gives up once the backup is outdated. The next one keeps the files that this one has written.
+    /// Makes a backup, and cancels it if the keys or settings change meanwhile.
+    ///
+    /// The next backup keeps the files that this one has written.
     async fn make(
         &self,
         settings: AutoSettings,
@@ -195,7 +198,10 @@ impl Schedule {
     }
 }
 
-/// A topic stores its first keys before it runs, so no change of its log announces them.
+/// Whether an event may mean that the profile has gained or lost keys.
+///
+/// Following the logs is not enough: a topic stores its first keys before it runs, so no change of its log announces
+/// them.
 fn may_change_keys(_: &TopicName, event: &TopicEvent) -> bool {
     matches!(
         event,

@@ -1,6 +1,8 @@
-//! The automatic backup as a second place for one file: before it is evicted, and when it is wanted again.
+//! Saves a single file to the folder of automatic backups, or reads one back from there.
 //!
-//! Takes no lock, so it works beside the daily backup. Must never wait for ever for the backup's disk.
+//! `use_cases::files` saves a private file here before it evicts it, and reads it back when it is wanted again. This
+//! takes no lock on the folder, so it also works during the daily backup. Must never wait without a time limit for the
+//! backup's disk, which may hang.
 
 use std::{
     io::{self, Write},
@@ -35,7 +37,7 @@ const ANSWER_WITHIN: Duration = Duration::from_secs(30);
 /// The speed of the slowest disk that is waited for.
 const BYTES_PER_SECOND_LEAST: u64 = 1 << 20;
 
-/// Chunks of a file between the backup's disk and the profile's: about 1 MB.
+/// The chunks of a file that are buffered between the backup's disk and the profile's: about 1 MB.
 const CHUNKS_AHEAD: usize = 16;
 
 /// The sealed files of a running node's automatic backups. Cheap to clone.
@@ -44,7 +46,7 @@ pub(crate) struct BackedUpFiles {
     backups: AutoBackups,
     /// The vault as the start of the node has opened it, so that nobody has to type a passphrase.
     vault: Arc<dyn SecretVault>,
-    /// Read once, because a keyring may be locked later.
+    /// The keys, read from the vault once, because a keyring may be locked later.
     unlocked: Arc<Mutex<Option<Unlocked>>>,
 }
 
@@ -100,7 +102,7 @@ impl BackedUpFiles {
             return Ok(None);
         };
         let (sender, receiver) = mpsc::channel(CHUNKS_AHEAD);
-        // It ends when the receiver is dropped, and its failure is the early end of the chunks.
+        // The task ends when the receiver is dropped. If it fails, the receiver sees the chunks end early.
         spawn_blocking(move || {
             let unpacker = Unpacker::staging(Arc::new(ChunkWriter(sender)));
             sealed_files::unpack(folder.as_ref(), file, unpacker, &mut |_| Ok(()))
@@ -108,7 +110,7 @@ impl BackedUpFiles {
         Ok(Some(Chunks(receiver)))
     }
 
-    /// The key for these settings.
+    /// Returns the keys for these settings, and reads them from the vault if they are not cached.
     pub(super) async fn unlock(&self, settings: AutoSettings) -> Result<Unlocked, Failure> {
         let mut kept = self.unlocked.lock().await;
         let unlocked = match kept.take_if(|it| it.settings == settings) {
@@ -153,7 +155,7 @@ impl StagedFiles for ChunkWriter {
         Ok(Box::new(self.clone()))
     }
 
-    /// The reader checks the hash itself.
+    /// Does nothing: the chunks are already sent, and their reader checks the file's hash itself.
     fn remove(&self, _: FileId) -> io::Result<()> {
         Ok(())
     }
