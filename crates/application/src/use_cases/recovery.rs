@@ -101,12 +101,12 @@ impl Recovery {
                 .await?;
         }
         let removed = self.devices.remove(peer_id, loss).await?;
-        // The node may end with this request.
+        // Do this now, not in the next sync: a node that a command started for this request stops right after it.
         Box::pin(self.follow_checklist()).await?;
         Ok(removed)
     }
 
-    /// Does what is due of steps 2 and 3. Returns `false` if it needs a retry.
+    /// Does what is due of steps 2 and 3 in this module's header. Returns `false` if it needs a retry.
     async fn catch_up(&self) -> bool {
         let followed = Box::pin(self.follow_checklist()).await;
         if let Err(failure) = &followed {

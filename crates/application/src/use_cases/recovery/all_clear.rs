@@ -1,15 +1,17 @@
-//! The code by which a user says that all is well with the statements of one warning.
+//! The code with which a user dismisses a warning about a possible thief in a private topic.
 //!
-//! Must never let an all-clear cover a statement that the user was not shown.
+//! Such a warning names devices or people who joined around a theft, and may be honest. If the user knows them, they
+//! give an *all-clear*. Its code is a hash of the membership statements that the warning is about. So an all-clear can
+//! never cover a statement that arrived after the user saw the warning.
 
 use std::collections::BTreeSet;
 
 use kukuri_domain::EventId;
 
-/// The length of a code. Nobody can try out statements until another warning has the same.
+/// The length of a code. It is too long for an attacker to search for statements that give the same code.
 const CODE_BYTES: usize = 8;
 
-/// Names a warning as it is now. Any further statement changes it.
+/// The code of a warning about these statements. Any further statement changes it.
 pub(super) fn code_of(statements: &BTreeSet<EventId>) -> String {
     let mut hasher = blake3::Hasher::new();
     for id in statements {

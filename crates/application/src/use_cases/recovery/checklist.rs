@@ -1,8 +1,12 @@
-//! The checklist after the loss of a device: a line for each private topic that it may know.
+//! The checklist that the user sees after removing a lost device: what each private topic needs to be safe again.
 //!
-//! `cure` chooses the step by the log, `evidence` says who has heard, `exposed_invites` finds the thief's ways back,
-//! and `shared` exchanges open lines with the paired devices. Reading takes no lock, so it answers while a sync waits
-//! for the network.
+//! Each topic that the device may know has a *line*. Its *cure* is the next step, such as asking an admin for a new
+//! key. The line stays *open* until the device is shut out and another person's device, a *witness*, has confirmed that
+//! it knows of the removal.
+//!
+//! `cure` chooses the step by the membership log, `evidence` says who has confirmed, `exposed_invites` finds invites by
+//! which a thief could come back, and `shared` exchanges open lines with the paired devices. Reading takes no lock, so
+//! it answers even while a sync waits for the network.
 
 mod cure;
 mod evidence;
@@ -29,7 +33,7 @@ use evidence::{add_evidence, await_witnesses, has_line};
 use exposed_invites::ExposedInvites;
 
 impl Recovery {
-    /// What is left to do after devices were removed, here and on the paired devices.
+    /// Builds the checklist: what is left to do after devices were removed, here and on the paired devices.
     pub(crate) async fn checklist(&self) -> Result<ChecklistView, Failure> {
         let topics = self.devices.private_topics().await;
         let record = self.devices.record().await?;
@@ -54,7 +58,7 @@ impl Recovery {
         Ok(checklist)
     }
 
-    /// Makes each topic find out who has heard of the removals, and tells the paired devices the open lines.
+    /// Makes each topic ask its members to confirm the removals, and sends the open lines to the paired devices.
     pub(super) async fn follow_checklist(&self) -> Result<(), Failure> {
         let mut record = self.devices.record().await?;
         let shared = self.devices.shared().await?;
@@ -78,7 +82,7 @@ impl Recovery {
             .await
     }
 
-    /// The `Join`s of the newcomers whom the line of a topic names.
+    /// Lists the `Join`s of the people who came into a topic by an invite that a thief may have read.
     pub(super) async fn list_newcomers_joins(
         &self,
         topic: TopicId,
@@ -101,7 +105,7 @@ impl Recovery {
         Ok(ExposedInvites::find(&record, &found.roster, &found.own, me, &dismissed).list_joins())
     }
 
-    /// The checklist of the topics that run here.
+    /// Builds the part of the checklist for the topics that run on this device.
     async fn own_checklist(
         &self,
         record: &Record,
@@ -154,7 +158,7 @@ impl Recovery {
                 has_owner_key: topic.roster.has_owner_key,
             };
             let mut line = ChecklistLine::new(topic.topic.name(), topic.id(), cure(record, &facts));
-            // No other person is in the notes to oneself, so none could ever be a witness.
+            // The user's notes are a topic without another person, so no witness could ever close its line.
             if line.cure == Cure::ShutOut && facts.talk_with == Some(self.ports.identity.author()) {
                 continue;
             }
@@ -165,8 +169,9 @@ impl Recovery {
                 self.ports.identity.author(),
                 &dismissed,
             );
-            // A device that is out removes nobody and gets no answers. Its person was removed before the
-            // loss, and may have joined again on the lost device.
+            // This device has no access to the topic, so it can neither remove the lost one nor get a confirmation. But
+            // its person may have been removed before the loss, and have joined again on the lost device. So replace
+            // the steps that wait for this device by one that gets the person back in.
             if !topic.is_in() {
                 let can_return = facts.has_owner_key && talk.is_none();
                 let cure = match line.cure {
@@ -195,7 +200,9 @@ impl Recovery {
         Ok(lines)
     }
 
-    /// The senders of open requests that a thief can read: older ones, and those in public topics.
+    /// Lists the senders of unanswered requests, such as for a direct message, whose invites a thief can read.
+    ///
+    /// Those are the requests from before the removal, and all that came through public topics.
     async fn exposed_requests(
         &self,
         record: &Record,

@@ -1,7 +1,8 @@
-//! Brings values and the photo from an old topic into the recreated one.
+//! Copies key-value entries and the photo from a topic whose owner key was stolen into the topic that replaces it.
 //!
-//! Each device brings what was written on it, and the owner's also what it had at her [`Report`]. Must never ask which
-//! write wins in the old topic, because the thief decides that, and never overwrite what the new topic has got since.
+//! Each device copies the values that were written on it. The owner's device also copies what it had when she reported
+//! the theft, which her [`Report`] lists. Must never go by which write wins in the old topic now, because the thief can
+//! decide that. Must never overwrite a newer value in the new topic.
 
 use std::collections::BTreeMap;
 
@@ -23,7 +24,7 @@ use crate::{
 const KEYS_PER_BATCH: usize = 256;
 
 impl Recovery {
-    /// Copies what this device wrote, and what it had at the report.
+    /// Copies what this device wrote, and what it had when the theft was reported.
     pub(super) async fn copy_reported(
         &self,
         old: TopicId,
@@ -74,7 +75,7 @@ impl Recovery {
         Ok(())
     }
 
-    /// The first `limit` keys whose last change in the old topic the new one lacks.
+    /// Lists up to `limit` keys whose winning write in the old topic was not copied, so that the owner can review them.
     pub(super) async fn list_changed_keys(
         &self,
         old: TopicId,
@@ -98,7 +99,9 @@ impl Recovery {
         Ok(changed)
     }
 
-    /// Deletions are copied too. Otherwise another device would bring back the value that it wrote before.
+    /// Copies those of the writes that the new topic lacks, with their files.
+    ///
+    /// Deletions are copied too. Otherwise another device would bring back the value that it wrote before the deletion.
     async fn copy_writes(
         &self,
         old: TopicId,
@@ -119,7 +122,9 @@ impl Recovery {
         Ok(new.copy_entries(&writes).await?)
     }
 
-    /// Those of the writes that belong into the new topic, and for whose key it has none as great.
+    /// Keeps the writes for whose key the new topic has no write with an equal or later clock.
+    ///
+    /// It drops the entries that describe the old topic itself: its notice, its offer and its proposal of relays.
     async fn find_lacking(
         &self,
         new: TopicId,

@@ -1,4 +1,7 @@
-//! Whose deletions a thief may have written. They hide their messages, and erase nothing.
+//! Finds the people in whose name a thief may be deleting messages, so that those deletions erase nothing.
+//!
+//! A stolen device signs as its person, and could delete everything that they ever wrote. `erasing` therefore asks here
+//! before it erases deleted messages from the disk. A deletion by such a person then only hides its message.
 
 use std::collections::BTreeSet;
 
@@ -11,8 +14,10 @@ use crate::Failure;
 type People = BTreeSet<(TopicId, AuthorId)>;
 
 impl Recovery {
-    /// Those of `people` of whose lost device their topic warns, or who have recreated it. `None` if that cannot be
-    /// told, because a joined private topic does not run.
+    /// Returns those of `people` who may have been robbed of a device that can write in their topic.
+    ///
+    /// That is so if the topic warns of a lost device of theirs, or if they have recreated it. Returns `None` if a
+    /// joined private topic does not run, because its log might show a theft.
     pub(crate) async fn find_robbed(&self, mut people: People) -> Result<Option<People>, Failure> {
         if people.is_empty() {
             return Ok(Some(people));
@@ -32,7 +37,8 @@ impl Recovery {
         }
         let offers = self.notices().list_offers().await?;
         let dismissed = self.devices.preferences.reader().await?.dismissed().await?;
-        // The events of somebody who is shut out lie in the topic beside theirs.
+        // The events of somebody who is shut out of a topic are moved to a separate one (`aside`). Each of the two ids
+        // is the other's `aside`, so check both.
         let named = people.iter().flat_map(|(topic, _)| [*topic, topic.aside()]);
         let named = BTreeSet::from_iter(named);
         for topic in named {
@@ -44,12 +50,12 @@ impl Recovery {
             robbed.contains(&(topic, person)) || robbed.contains(&(topic.aside(), person))
         });
 
-        // Last, so that it also notices a node that has begun to stop.
+        // Check last that every private topic runs, so that this also notices a node that has begun to stop.
         let book = &self.ports.book;
         for joined in book.list_joined().await? {
             let was_seen = topics.iter().any(|topic| topic.id() == joined.id)
                 && self.engine.topic(&joined.id).is_some();
-            // A topic whose log is lost never runs.
+            // Do not wait for a topic whose log is lost, because it never runs.
             if joined.visibility == Visibility::Private
                 && !was_seen
                 && book.group(joined.id).await?.is_some()

@@ -1,8 +1,11 @@
-//! Member keys whose devices removed devices without knowing of each other, while something else came in.
+//! Detects when two devices of one person have removed each other from a private topic, and one may be a thief's.
 //!
-//! A thief may have paired a further device, or let in a profile, before he removed his victim's device. An honest
-//! restore from a backup that is older than the last removal leaves the same log, so the user can give an all-clear.
-//! Pure.
+//! Two removals *cross* if neither was written with knowledge of the other. The thief may have paired a further device,
+//! or admitted another identity, before he removed his victim's device. So if anything joined on only one side of a
+//! crossing, the member key is *disputed*, and members are warned.
+//!
+//! An honest restore from a backup that is older than the last removal leaves the same log, so the user can dismiss the
+//! warning with an *all-clear*. This module does no I/O.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -26,7 +29,7 @@ pub(crate) struct Dispute {
     pub(crate) topic: TopicId,
     pub(crate) person: AuthorId,
     name: TopicName,
-    /// The removals and the arrivals. An all-clear dismisses each.
+    /// The crossing removals, and the statements by which something joined. An all-clear dismisses all of them.
     pub(super) statements: BTreeSet<EventId>,
     /// The devices that came in, except those with which `people` did.
     devices: BTreeSet<PeerId>,
@@ -78,7 +81,9 @@ impl Dispute {
     }
 }
 
-/// The disputes in the topics that this device is in, without the crossings that are `dismissed` whole.
+/// Finds the disputes in the topics to which this device has access.
+///
+/// It skips a crossing if the user has `dismissed` all of its statements.
 pub(super) fn find_disputes(
     topics: &[PrivateTopic],
     dismissed: &BTreeSet<EventId>,
@@ -106,7 +111,7 @@ pub(super) fn find_disputes(
     disputes
 }
 
-/// Whether `device` is out of a topic by a crossing after which no known device of the person can add it again.
+/// Whether `device` has lost its access by crossing removals, and no trusted device of the person can add it again.
 pub(super) fn is_locked_out(topic: &PrivateTopic, device: DeviceId) -> bool {
     let roster = &topic.roster;
     let is_out = !topic.is_in() && !topic.is_of_devices();
@@ -136,7 +141,7 @@ fn list_crossings(log: &Log, key: MemberKey) -> Vec<Crossing> {
             .is_some_and(|one| matches!(one.act(), Act::Join(_) | Act::Device { .. }))
     };
     let histories = Vec::from_iter(removals.iter().map(|(id, _)| log.history(*id)));
-    // Parents come first, so only the later of two can know the other.
+    // The log lists parents first, so only the later of two statements can know the other.
     for (at, (later, later_device)) in removals.iter().enumerate() {
         for ((earlier, earlier_device), history) in removals[..at].iter().zip(&histories) {
             if earlier_device != later_device && !histories[at].contains(earlier) {

@@ -1,7 +1,8 @@
-//! Where something that is sealed to an identity may go: tickets, requests and first messages.
+//! Decides through which topics an invite, a request for a direct message, or its first messages may be sent.
 //!
-//! A stolen device has its person's identity, and opens all that either of the two seals for the other. So nothing goes
-//! through a topic in which a thief of either may read. A third person's thief cannot open it.
+//! These travel in a topic that the two people share, sealed for their identities. A stolen device has its person's
+//! identity, so it can open all that either of the two seals for the other. Nothing may therefore go through a topic
+//! that a thief of either can read. The thief of a third person does not matter, because he cannot open it.
 
 use std::collections::BTreeSet;
 
@@ -11,15 +12,16 @@ use kukuri_protocol::safeguard::Safeguard;
 use super::{Recovery, new_keys::open_request};
 use crate::{Failure, engine::key_requests, use_cases::devices::PrivateTopic};
 
-/// What this device knows of thieves at one moment.
+/// A snapshot of where thieves may read, by all that this device knows.
 #[derive(Debug)]
 pub(crate) struct Gate {
     me: AuthorId,
-    /// Private topics, each with a person whose thief may read it. One with this person is closed for every pair.
+    /// Private topics, each with a person whose thief may read it. If that person is the user, the topic may carry
+    /// nothing for anybody.
     exposed: BTreeSet<(TopicId, AuthorId)>,
     /// The people of whom a theft is known. Their thieves read every public topic.
     robbed: BTreeSet<AuthorId>,
-    /// The topics that were founded in place of others.
+    /// The topics that were founded to replace others after a theft.
     new_topics: BTreeSet<TopicId>,
 }
 
@@ -31,13 +33,15 @@ impl Gate {
             .all(|person| !self.exposed.contains(&(topic, *person)))
     }
 
-    /// Whether a public topic may do so without the user's yes.
+    /// Whether a public topic may carry something between this person and `other` without asking the user first.
     pub(crate) fn is_open_in_public(&self, other: AuthorId) -> bool {
         !self.robbed.contains(&self.me) && !self.robbed.contains(&other)
     }
 
-    /// Whether an invite to this topic may be sealed at all. The thief may have let a profile into any topic before
-    /// the report, and must never come into the one that was founded to be rid of him.
+    /// Whether an invite to this topic may be sent to `other` through any topic at all.
+    ///
+    /// A topic that replaces another was founded to be rid of a thief, who may have put another identity of his into
+    /// any topic before the theft was reported. So it is not offered this way if either person was robbed.
     pub(crate) fn allows_invite(&self, topic: TopicId, other: AuthorId) -> bool {
         !self.new_topics.contains(&topic) || self.is_open_in_public(other)
     }
@@ -82,13 +86,13 @@ impl Recovery {
         let offers = notices.list_offers().await?;
         for PrivateTopic { topic, roster, .. } in self.devices.private_topics().await {
             let id = topic.keys().id;
-            // The user may have chosen to stay, but that does not put the thief out.
+            // A topic that its owner has recreated counts even if the user chose to stay: the thief is still in it.
             let claims = notices.claims_on(id, &offers).await?;
             gate.robbed.extend(claims.iter().map(|claim| claim.by));
             if !claims.is_empty() || roster.is_unanswered || roster.key_request.is_some() {
                 gate.exposed.insert((id, me));
             }
-            // These are back after a loss, and not accepted yet.
+            // These people have asked for a new key or returned after a loss, and have not been accepted yet.
             let requests = key_requests::list_received(self.ports.store.as_ref(), id, None).await?;
             let askers = requests
                 .iter()

@@ -1,7 +1,8 @@
-//! The topics that warn of a lost device, and so keep their posts out of the mailbox.
+//! Finds the topics that a lost device may still read, whose posts must therefore be kept out of the mailbox.
 //!
-//! Without a mailbox a thief has to be online with a member. With one, he could collect for weeks what a partner
-//! seals for the stolen device. Must never answer from before a change of any log.
+//! A mailbox stores posts at relays, sealed for each device of the topic. Without one, a thief has to be online at the
+//! same time as a member. With one, he could collect for weeks what members seal for the stolen device. So `mailbox`
+//! asks here before it sends. A cached answer must never be used after any membership log has changed.
 
 use std::{collections::BTreeSet, sync::Arc, time::Duration};
 
@@ -19,10 +20,10 @@ use tokio::{
 use super::Recovery;
 use crate::{Failure, engine::reserved_keys::NOTICE_KEY, views::TopicEvent};
 
-/// How long an answer is used again while no log changes. All topics ask together after a start.
+/// How long an answer is cached while no log changes, because all topics ask at once after a start.
 const REUSE: Duration = Duration::from_secs(1);
 
-/// The notices of other devices that go into a mailbox: those that arrived last.
+/// The most notices of a recreated topic that go into its mailbox, besides this device's own: the latest to arrive.
 const NOTICES_MAX: usize = 4;
 
 pub(crate) struct MailboxHolds {
@@ -31,7 +32,9 @@ pub(crate) struct MailboxHolds {
     last: Mutex<Option<(Instant, BTreeSet<TopicId>)>>,
 }
 
-/// Whether an own event goes into the mailbox in spite of a lost device, because it helps to shut that out.
+/// Whether an own event goes into the mailbox in spite of a lost device.
+///
+/// Only a request for a new member key does, because it helps to shut that device out.
 pub(crate) fn is_warning(event: &SignedEvent) -> bool {
     event.kind() == KEY_REQUEST_KIND
 }
@@ -84,7 +87,9 @@ impl MailboxHolds {
         Ok(lost)
     }
 
-    /// The notices that go into a topic's mailbox, whoever wrote them and whatever has overwritten them.
+    /// Lists the notices that the topic was recreated, which go into its mailbox even while posts are held back.
+    ///
+    /// They count whichever owner wrote them, and even if a later write, such as the thief's, has replaced them.
     pub(crate) async fn list_notices(&self, topic: TopicId) -> Result<Vec<SignedEvent>, Failure> {
         let notices = self.recovery.notices();
         let last = notices

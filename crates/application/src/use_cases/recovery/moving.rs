@@ -1,8 +1,10 @@
-//! Moves a person from a private topic to the recreated one, on all their devices (ADR 0076).
+//! Moves a person, on all their devices, to the topic that an owner has founded in place of a stolen one (ADR 0076).
 //!
-//! The new topic gets the name, the nickname and the settings, and the old one is renamed and stopped. Must never
-//! move anybody but the owner unasked, and never leave the old topic: a thief can offer a move too, and it has to
-//! be undone without an invite.
+//! The new topic gets the old one's name, nickname and settings, and this device's key-value entries. The old one is
+//! renamed and stopped. The move is stored among the preferences, so the person's other devices follow it.
+//!
+//! A thief can offer a move too. So it must never move anybody but the owner without asking, and never leave the old
+//! topic: a move has to be undone without a new invite.
 
 use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
@@ -27,10 +29,10 @@ use crate::{
 /// What the name of the old topic ends with after a move.
 const OLD_SUFFIX: &str = "-old";
 
-/// The least time between two passes. Each write to an entry of any topic asks for one.
+/// The shortest pause between two passes, since every write to an entry of any topic triggers one.
 const PAUSE: Duration = Duration::from_millis(500);
 
-/// The time between two passes while values wait for a sync, of which no event tells.
+/// The pause between two passes while values wait for the new topic to sync. No event announces that sync.
 const RETRY: Duration = Duration::from_secs(5);
 
 impl Recovery {
@@ -107,8 +109,9 @@ impl Recovery {
         self.devices.preferences.reader().await?.moves().await
     }
 
-    /// Records a move for all devices, and gives the new topic the settings. Unless it `keeps_names`, it gets the
-    /// name too. The caller holds `moving`.
+    /// Records a move for all of this person's devices, and gives the new topic the old one's settings.
+    ///
+    /// Unless `keeps_names` is set, it gets the name too. The caller holds `moving`.
     pub(super) async fn begin_move(
         &self,
         old: TopicId,
@@ -136,7 +139,7 @@ impl Recovery {
             after,
             is_undone: false,
         };
-        // Recorded first, so that the next start finishes it.
+        // Record the move before carrying it out, so that the next start finishes it after a crash.
         let shared = self.shared().await?;
         let preferences = &self.devices.preferences;
         preferences.set_move(shared.as_ref(), new, &moved).await?;
@@ -146,8 +149,9 @@ impl Recovery {
         self.hand_over_settings(old, new).await
     }
 
-    /// Carries out what the user has chosen on another device, and what is left of a move here. Returns whether values
-    /// still wait for a sync.
+    /// Carries out the moves that the user chose on another device, and finishes interrupted ones.
+    ///
+    /// Returns whether values still wait to be copied until the new topic has synced.
     async fn carry_out_moves(&self) -> Result<bool, Failure> {
         let _one_at_a_time = self.moving.lock().await;
         let moves = self.list_moves().await?;
@@ -177,7 +181,7 @@ impl Recovery {
         Ok(has_values_due)
     }
 
-    /// Records what this device has to bring and what it may lack, and stops the topic.
+    /// Stops the old topic, after recording that its values are still to be copied and since when posts may be missing.
     async fn stop_old_topic(&self, old: TopicId) -> Result<(), Failure> {
         if let Some((topic, joined)) = self
             .engine
@@ -190,8 +194,10 @@ impl Recovery {
         Ok(self.engine.stop(old).await?)
     }
 
-    /// Brings this device's values once it was in sync in the new topic. Before that, a value that is outdated there
-    /// would count for a moment, and a bot would run it. Returns whether they wait for that.
+    /// Copies this device's values into the new topic, once that has been in sync with a member.
+    ///
+    /// Copied earlier, a value that is outdated there would win for a moment, and a bot would act on it. Returns
+    /// whether the values are still waiting for that sync.
     async fn bring_values(&self, old: TopicId, new: TopicId) -> Result<bool, Failure> {
         let book = self.ports.book.as_ref();
         let mut record = TopicRecord::load(book, old).await?;
@@ -246,7 +252,7 @@ impl Recovery {
     ) -> Result<(), Failure> {
         self.try_rename(from, from_name).await?;
         self.try_rename(to, to_name).await?;
-        // Only now can those who listen to the first by its name find the second.
+        // Wake those who follow the first topic by its name, now that the name leads to the second.
         if let Some(topic) = self.engine.topic(&from) {
             topic.announce(TopicEvent::TopicJoined);
         }
@@ -298,7 +304,7 @@ impl Recovery {
         self.copy_notify_level(from, to).await
     }
 
-    /// Each device has a level of its own.
+    /// Copies the notification level. It is not synced, so each device copies its own.
     async fn copy_notify_level(&self, from: TopicId, to: TopicId) -> Result<(), Failure> {
         let preferences = &self.devices.preferences;
         let choices = preferences.reader().await?.choices().await?;
@@ -309,7 +315,9 @@ impl Recovery {
         Ok(())
     }
 
-    /// Each device chooses its own relays. The mailboxes read the choices again when the topics are renamed.
+    /// Copies the old topic's mailbox relays to the new one. They are not synced, so each device copies its own.
+    ///
+    /// The mailbox notices the change when the topics are renamed.
     async fn copy_mailbox(&self, old: TopicId, new: TopicId) -> Result<(), Failure> {
         let book = &self.ports.book;
         if book.record(CHOICES).await?.is_some()
@@ -336,7 +344,7 @@ fn with_old_suffix(name: &TopicName) -> TopicName {
     TopicName::kept(&(stem + OLD_SUFFIX)).expect("the start of a name and a word are a name")
 }
 
-/// Whether an event may bring a move of another device, or a member whom the owner awaits.
+/// Whether an event may mean that another device has moved, or that a member has joined the new topic.
 fn may_change_moves(_: &TopicName, event: &TopicEvent) -> bool {
     matches!(
         event,

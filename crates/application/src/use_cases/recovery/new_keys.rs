@@ -1,7 +1,11 @@
-//! Replaces the member keys that a thief has, on the device where the user reported the theft.
+//! Replaces the member keys that a thief has, on the device where the user reported the theft (ADR 0076).
 //!
-//! Decides from the logs each time, so a restart loses nothing. Must never act on a removal that it only
-//! read in a log: two devices would remove each other's new keys.
+//! With the topic's owner key, this device *returns*: it joins with a new member key and removes the old one. Otherwise
+//! it publishes a *request* for a new key, which an admin confirms after hearing its safety words. If the thief has the
+//! owner key, only `recreating` helps.
+//!
+//! It decides from the logs each time, so a restart loses nothing. Must never act on a removal that it only read in a
+//! log: two devices would then both replace the key, and remove each other's new one.
 
 use kukuri_domain::{AuthorId, DeviceId, SignedEvent, UnixMs, roster::KeyRequest, topic::GroupId};
 use kukuri_protocol::membership::Command;
@@ -24,13 +28,13 @@ use crate::{
 /// How a stolen key is replaced in one topic. The first case that fits counts.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum Case {
-    /// The thief has the owner key.
+    /// The thief has the owner key, so the topic must be recreated.
     Recreate,
-    /// The owner key is here.
+    /// The owner key is on this device, which can admit a new member key by itself.
     Return,
-    /// This person owns the topic, and the owner key is elsewhere.
+    /// This person owns the topic, but must first import the owner key from elsewhere.
     FetchOwnerKey,
-    /// This device has a place, and one of these people can confirm a request.
+    /// This device has access, and one of these people can confirm its request for a new key.
     Request(Vec<AuthorId>),
 }
 
@@ -41,12 +45,12 @@ pub(crate) struct Exposed {
 }
 
 impl Exposed {
-    /// Whether the owner's return has begun.
+    /// Whether the owner has begun to replace the key by means of the owner key.
     pub(crate) fn is_returning(&self) -> bool {
         self.topic.roster.is_returning
     }
 
-    /// Whether a device of another person than `me` has a place.
+    /// Whether a device of another person than `me` has access to the topic.
     pub(crate) fn has_others(&self, me: AuthorId) -> bool {
         self.topic.roster.has_others(me)
     }
@@ -58,7 +62,8 @@ impl Exposed {
 }
 
 impl Recovery {
-    /// Begins the returns and sends the requests that are due. Returns `false` if it needs a retry.
+    /// Starts replacing each stolen key that is due, by the owner key or by a request. Returns `false` to ask for a
+    /// retry.
     pub(crate) async fn try_to_replace_keys(&self) -> bool {
         let replaced = Box::pin(self.replace_keys()).await;
         replaced.unwrap_or_else(|failure| {
@@ -67,14 +72,15 @@ impl Recovery {
         })
     }
 
-    /// One topic's failure does not stop the others.
+    /// Does the work of `try_to_replace_keys`. A failure in one topic does not stop the others.
     async fn replace_keys(&self) -> Result<bool, Failure> {
         let _one_at_a_time = self.replacing.lock().await;
         let record = self.devices.list_old_keys().await?;
         let Some(since) = last_theft(&record, self.devices.me()) else {
             return Ok(true);
         };
-        // The clock went back a little. A key that is made now would count as stolen too.
+        // The clock is behind the time of the theft. A key that is made now would be dated before it and count as
+        // stolen too, so try again later.
         if self.ports.clock.now().unix.secs() < since.secs() {
             return Ok(false);
         }
@@ -94,7 +100,7 @@ impl Recovery {
         outcome.map(|()| true)
     }
 
-    /// The running topics in which a stolen key can be replaced without a removal and a ticket.
+    /// Lists the running topics with a stolen key for which there is a better way than being removed and invited again.
     pub(crate) async fn exposed_topics(&self) -> Result<Vec<Exposed>, Failure> {
         let record = self.devices.record().await?;
         if record.removed.values().all(|removal| removal.is_wiped()) {
@@ -111,7 +117,9 @@ impl Recovery {
         Ok(exposed.collect())
     }
 
-    /// Sends the request, unless the topic holds it. It may have ended, or the thief may have deleted it.
+    /// Publishes the request for a new key, unless the topic still holds it.
+    ///
+    /// An earlier copy may have expired, or the thief may have deleted it.
     async fn send_request(
         &self,
         record: &Record,
@@ -124,7 +132,7 @@ impl Recovery {
                 !removal.is_wiped() && record.is_old_key(*device, request.key())
             })
         };
-        // The thief may have the key of the waiting request, whatever its time says.
+        // If the thief may have the new key of the waiting request too, force another request, whatever its time.
         let since = if topic.roster.key_request.as_ref().is_some_and(is_stolen) {
             UnixMs(u64::MAX)
         } else {
@@ -139,7 +147,7 @@ impl Recovery {
         if let Some(sent) = record.key_requests.get(&id).filter(|sent| sent.key == key) {
             let held = self.ports.store.get_live(id, vec![sent.event]).await?;
             let now = self.ports.clock.now().unix;
-            // No admin takes one that is dated ahead.
+            // A request that is dated in the future must be sent again, because no admin accepts it.
             if held
                 .iter()
                 .any(|it| !it.event.order().at().is_ahead_of(now))
@@ -156,7 +164,7 @@ impl Recovery {
     }
 }
 
-/// From when on no thief has a key that `me` makes, if the user reported any theft here.
+/// The time from which the keys that `me` makes are safe from all thieves. `None` if no theft was reported here.
 fn last_theft(record: &Record, me: DeviceId) -> Option<UnixMs> {
     let stolen = || {
         let removed = record.removed.iter();
@@ -169,7 +177,7 @@ fn last_theft(record: &Record, me: DeviceId) -> Option<UnixMs> {
     last.filter(|_| is_reported)
 }
 
-/// Whether a device whose theft the user reported here had a key that is in.
+/// Whether a device whose theft the user reported here had a member key of the topic that is still valid.
 fn is_reported_here(record: &Record, topic: &PrivateTopic) -> bool {
     record.removed.iter().any(|(device, removal)| {
         let mut keys = topic.own.keys.values();
@@ -179,10 +187,13 @@ fn is_reported_here(record: &Record, topic: &PrivateTopic) -> bool {
     })
 }
 
-/// `None` if no key was stolen, and where only the line's cure helps.
+/// Chooses how a topic's stolen key is replaced.
+///
+/// Returns `None` if no key was stolen, or if none of the cases applies. The checklist then tells the user what to do.
 fn case(record: &Record, topic: &PrivateTopic, is_talk: bool, me: AuthorId) -> Option<Case> {
     let PrivateTopic { own, roster, .. } = topic;
-    // A talk's owner key is in every backup of its founder and in no file, so any full device may have it.
+    // Skip a direct message that this person began. Its owner key is in every backup of theirs, so any full device may
+    // have it, and `talks` begins the direct message anew instead.
     let is_own_talk = is_talk && (own.is_owner() || roster.has_owner_key);
     if topic.is_of_devices() || is_own_talk {
         return None;

@@ -1,8 +1,11 @@
-//! The two entries by which members learn that a private topic was recreated (ADR 0076).
+//! Reads the two entries by which members learn that a private topic was recreated after a theft (ADR 0076).
 //!
-//! The new topic has the *offer*, which names the old one, and the old topic has the *notice*. Both count from
-//! everybody who has entered by the owner key. A thief can write them too, so a notice only stops a node, and only the
-//! safety words prove that a new topic is the owner's. Must never let anything but the user end a notice.
+//! The old topic gets a *notice*, which stops members from writing there. The new topic gets an *offer*, which names
+//! the old one. Both count if their author is an owner, which is anybody who has entered by the owner key.
+//!
+//! A thief with that key can write both too. So neither moves anybody: only the safety words, compared by voice, prove
+//! that a new topic is the real owner's. Only the user may dismiss a notice. Overwriting or deleting its entry must
+//! never end it, or the thief could silence the warning.
 
 use std::collections::BTreeSet;
 
@@ -22,10 +25,10 @@ use crate::{
 /// The value of the notice. Only earlier releases show it, among the entries.
 const NOTICE_VALUE: &str = "this topic was recreated";
 
-/// Stands between that and the time at which the owner reported the theft, in seconds.
+/// Separates `NOTICE_VALUE` from the time at which the owner reported the theft, in seconds.
 const REPORTED: &str = "; reported at ";
 
-/// The writes of one author to one of the two keys that count: those that arrived last.
+/// The most writes of one author to the notice's or the offer's key that are read: those that arrived last.
 const WRITES_MAX: u32 = 16;
 
 /// The notices that a device keeps of one topic: those that arrived last.
@@ -39,7 +42,7 @@ pub(crate) struct Claim {
     pub(crate) by: AuthorId,
     /// When it was stored here.
     pub(super) received_at: UnixMs,
-    /// When its author reported the theft, by its own word.
+    /// When its author says that they reported the theft.
     reported_at: Option<UnixMs>,
 }
 
@@ -91,11 +94,11 @@ impl Notices<'_> {
         Ok(offers)
     }
 
-    /// The notices in a topic, in the order of their arrival: those in its record, and those that came since.
+    /// Lists the notices in a topic in the order of their arrival: those that `record` has saved, and newer ones.
     pub(crate) async fn list(&self, topic: TopicId) -> Result<Vec<Claim>, StoreError> {
         let mut notices = TopicRecord::load(self.book, topic).await?.notices;
         let mut writes = self.writes(topic, NOTICE_KEY).await?;
-        // Reading a log is slow.
+        // Return early if all are known, because finding the owners reads the membership log, which is slow.
         if writes.iter().all(|write| has(&notices, write)) {
             return Ok(notices);
         }
@@ -119,7 +122,7 @@ impl Notices<'_> {
             .collect())
     }
 
-    /// Whether anybody has written an offer into a topic. Few have one, and this is quick.
+    /// Whether anybody has written an offer into a topic. This is a quick check before the slower `list_offers`.
     pub(crate) async fn has_offer(&self, topic: TopicId) -> Result<bool, StoreError> {
         Ok(!self
             .store
@@ -137,7 +140,7 @@ impl Notices<'_> {
             .pop())
     }
 
-    /// Whether a later write has taken the key from a notice.
+    /// Whether another write has replaced this notice as the value of its key.
     pub(super) async fn has_lost(
         &self,
         topic: TopicId,
@@ -174,7 +177,10 @@ impl Claim {
         }
     }
 
-    /// From when on a thief may have written as its author. A stated time only makes that earlier.
+    /// The time from which a thief may have written in this author's name.
+    ///
+    /// The author's stated time of the report can only make it earlier than the notice's arrival, since a thief could
+    /// state a later one.
     pub(super) fn doubts_since(&self) -> UnixMs {
         self.reported_at
             .map_or(self.received_at, |at| at.min(self.received_at))

@@ -1,6 +1,9 @@
-//! What this device remembers of a private topic for the day on which it is recreated.
+//! Saves two facts about each private topic that matter if its owner recreates it after a theft.
 //!
-//! A notice that has lost its key leaves the store in time, and a node forgets at each start when it was in sync.
+//! The first is its *notices*, the entries that say that the topic was recreated. A thief can overwrite one, and an
+//! overwritten write leaves the store after a while, so this record keeps them. The second is when this device was last
+//! in sync with a member, which a node otherwise forgets at each start. When the user moves to the new topic, that
+//! tells since when posts of the old one may be missing.
 
 use std::{sync::Arc, time::Duration};
 
@@ -20,13 +23,14 @@ use crate::{
     views::{Changed, NodeEvent, TopicEvent},
 };
 
-/// A record of the topic. Not expendable: without it a member could write to a thief.
+/// The record, stored with each topic. A damaged one must not be dropped: without its notices, the user could write to
+/// a thief unwarned.
 const KEY: RecordKey<TopicRecord> = record_key("recovery/topic");
 
-/// The least time between two passes over the topics. Readers look into the store too, so nobody waits for one.
+/// The shortest pause between two passes over the topics. It delays no warning, because readers also check the store.
 const PAUSE: Duration = Duration::from_secs(30);
 
-/// The most time between two passes. Notices age without an event.
+/// The longest pause between two passes. An own notice must be repeated when it grows old, which no event announces.
 const PAUSE_MAX: Duration = Duration::from_secs(60 * 60);
 
 /// The precision of the recorded time of a sync, in milliseconds. Screens show its date.
@@ -35,13 +39,13 @@ const IN_SYNC_STEP_MS: u64 = 24 * 60 * 60_000;
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub(super) struct TopicRecord {
-    /// In the order of their arrival.
+    /// The notices that the topic was recreated, in the order of their arrival.
     pub(super) notices: Vec<Claim>,
-    /// When this device was in sync with a member. It may have been so later.
+    /// A time at which this device was in sync with a member. It is updated about once a day, so it may be behind.
     in_sync_at: Option<UnixMs>,
     /// From when on this device may lack posts, if it has moved without a sync after the notice.
     pub(super) missing_since: Option<UnixMs>,
-    /// Whether this device has moved, and has yet to bring its values.
+    /// Whether this device has moved to the new topic, and has yet to copy its key-value entries there.
     pub(super) has_values_due: bool,
 }
 
@@ -52,7 +56,7 @@ impl TopicRecord {
             .unwrap_or_default())
     }
 
-    /// The caller holds `moving`.
+    /// Stores the record. The caller holds `moving`.
     pub(super) async fn store(
         &self,
         book: &dyn TopicBook,
@@ -79,7 +83,7 @@ impl TopicRecord {
 }
 
 impl Recovery {
-    /// Keeps the records up to date and the own notices alive, until the future is dropped.
+    /// Keeps the records up to date, and repeats this device's overwritten notices, until the future is dropped.
     pub(crate) async fn follow_notices(self) {
         let changed = Arc::new(Notify::new());
         self.engine.notify_on(may_change_record, &changed);
@@ -96,7 +100,7 @@ impl Recovery {
         }
     }
 
-    /// Returns whether a topic awaits a sync after its notice. No event tells of that.
+    /// Updates the record of each topic. Returns whether one has not synced since its notice, which needs polling.
     async fn review_notices(&self) -> Result<bool, Failure> {
         let mut awaits_sync = false;
         for joined in self.ports.book.list_joined().await? {
@@ -142,7 +146,7 @@ impl Recovery {
             record.store(book, topic.keys().group).await?;
         }
         if record.notices != before.notices {
-            // The engine reports only a write that wins its key.
+            // Tell the screens. The engine announces only a write that wins its key, and a notice counts without that.
             self.engine.broadcast(NodeEvent::changed(Changed::Names));
         }
         Ok(record)

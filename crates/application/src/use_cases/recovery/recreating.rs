@@ -1,7 +1,10 @@
-//! The owner recreates a private topic whose owner key a thief has, and waits for its members.
+//! The owner's side of recreating a private topic, which is the only remedy once a thief has its owner key.
 //!
-//! Members who have moved no longer run the old topic. So the owner's node does, and brings the notice to the others.
-//! Must never send a ticket through a topic: the thief has the identity, and would open it.
+//! The owner founds a new topic, copies the old one's values, writes a *notice* into the old topic and an *offer* into
+//! the new one (see `notices`), and invites each member again. Members who have moved no longer run the old topic. So
+//! the owner's node keeps running it until nobody is missing, to bring the notice to the others.
+//!
+//! Must never send the new invites through a topic: the thief has the owner's identity, and could open them.
 
 use std::collections::BTreeSet;
 
@@ -24,7 +27,9 @@ use crate::{
     views::Standing,
 };
 
-/// The age at which a notice that has lost its key is written again, in milliseconds. It leaves the sync set at 30 days.
+/// The age at which an overwritten notice is written again, in milliseconds.
+///
+/// Members stop syncing an overwritten write after 30 days.
 const NOTICE_REPEAT_MS: u64 = 21 * 24 * 60 * 60_000;
 
 /// A topic that was recreated.
@@ -34,9 +39,10 @@ pub(crate) struct Recreated {
     pub(crate) new: TopicHandle,
     /// The members of the old topic who have not come, and were not skipped.
     pub(crate) missing: Vec<AuthorId>,
-    /// Whether nobody is missing, as far as this device can know. One from a backup may know no member yet.
+    /// Whether nobody is missing, as far as this device can know. It is `false` on a device that was restored from a
+    /// backup and has not yet learned who the members are.
     pub(crate) is_complete: bool,
-    /// Those of the missing whom this device did not know at the report. The thief may have invited them.
+    /// Those of the missing whom this device did not know when the theft was reported. The thief may have invited them.
     pub(crate) newcomers: BTreeSet<AuthorId>,
 }
 
@@ -59,7 +65,7 @@ impl Recovery {
         let new = Box::pin(self.engine.found_as(&name, naming)).await?;
         let new = new.keys().id;
         let recorded = self.devices.update(|record| {
-            // Whoever was still to come to the old topic is to come here instead.
+            // If the old topic was itself a replacement, those who have yet to join it are now awaited in the new one.
             for earlier in record.recreations.values_mut() {
                 if earlier.new == old_id {
                     earlier.new = new;
@@ -114,7 +120,8 @@ impl Recovery {
         };
         let roster = self.engine.running_roster(recreation.new).await;
         let came = roster.map(|it| it.state.authors).unwrap_or_default();
-        // The log may have been stale when the topic was recreated, and the thief may remove people since.
+        // Await the members of both then and now. The log may have been stale when the topic was recreated, and the
+        // thief may have removed people since.
         let old = self.engine.roster(old_id).await?.unwrap_or_default();
         let mut people = old.others(self.ports.identity.author());
         people.extend(recreation.people);
@@ -132,8 +139,9 @@ impl Recovery {
         }))
     }
 
-    /// Fills the new topic, tells the members, and moves the user. Does nothing unless this person has entered the old
-    /// topic by the owner key, and nothing twice.
+    /// Fills the new topic, tells the members in the old one, and moves the user.
+    ///
+    /// It does nothing unless this person is an owner of the old topic. A repeated call skips the steps that are done.
     pub(crate) async fn announce(
         &self,
         recreated: &Recreated,
@@ -148,7 +156,7 @@ impl Recovery {
             return Ok(());
         }
         let report = self.reports().find_or_make(old, &roster).await?;
-        // The offer is written last, so it says that the copy is complete.
+        // The offer is written last, so if it exists, the copy is complete.
         let is_first = !self.notices().has_offer(new.keys().id).await?;
         if is_first {
             Box::pin(self.copy_reported(old, new, &report)).await?;
@@ -156,7 +164,8 @@ impl Recovery {
             writes.push(write(OFFER_KEY, Some(old.to_string()))?);
             new.write_entries(writes).await?;
         }
-        // A notice that is there may be the thief's, and members may have chosen to stay in spite of it.
+        // Write this device's own notice even if there is one. That one may be the thief's, and members may have
+        // dismissed it.
         if let Some(topic) = self.engine.topic(&old).filter(is_in)
             && (is_first || self.notices().find_own(old).await?.is_none())
         {
@@ -177,8 +186,9 @@ impl Recovery {
         self.stop_if_complete(recreated).await
     }
 
-    /// The write that proposes the relays which this device uses for the old topic. That topic's proposal may be the
-    /// thief's.
+    /// Builds the entry that proposes, for the new topic's mailbox, the relays that this device uses for the old one.
+    ///
+    /// The old topic's own proposal is not copied, because the thief may have written it.
     async fn propose_own_relays(&self, old: TopicId) -> Result<Option<EntryWrite>, Failure> {
         let relays = self
             .ports
@@ -193,8 +203,9 @@ impl Recovery {
         write(PROPOSAL_KEY, Some(json(&relays)?)).map(Some)
     }
 
-    /// Writes this device's notice again if it has lost its key and will soon leave the sync set. A member who is away
-    /// would never get it.
+    /// Writes this device's notice again if it was overwritten and members will soon stop syncing it.
+    ///
+    /// Otherwise a member who has been offline for that long would never get it.
     pub(super) async fn repeat_lost_notice(&self, old: &TopicHandle) -> Result<(), Failure> {
         let id = old.keys().id;
         let notices = self.notices();
@@ -229,8 +240,10 @@ impl Recovery {
         self.stop_if_complete(recreated).await
     }
 
-    /// A device that could leave no notice is not in the old topic, and does not know who has joined since. The topic
-    /// then keeps its line, which asks the user to tell the members.
+    /// Stops the old topic once nobody is missing, the user has moved, and this device has written its notice there.
+    ///
+    /// A device that could not write the notice has no access to the old topic, and does not know who has joined since.
+    /// The topic then stays on the checklist, which asks the user to tell the members.
     pub(super) async fn stop_if_complete(&self, recreated: &Recreated) -> Result<(), Failure> {
         if recreated.is_complete
             && self
@@ -252,8 +265,9 @@ pub(super) fn is_in(topic: &TopicHandle) -> bool {
         .is_some_and(|group| group.standing() == Standing::In)
 }
 
-/// The post beside the notice, which notifies and which earlier releases show. After the move it stands among the
-/// earlier posts, so it must be true there too.
+/// The text of the post that accompanies the notice. Unlike the entry, it notifies, and earlier releases show it.
+///
+/// After a move it is shown among the new topic's earlier posts, so its words must be true there too.
 pub(super) fn notice_text() -> Words {
     Words::new(
         "The keys of this topic are no longer safe, so I have recreated it. Others may be able to read the old one. If you \

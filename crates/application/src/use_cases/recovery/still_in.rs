@@ -1,7 +1,8 @@
-//! Devices that another person removed in one topic, and that still have a place in another.
+//! Finds devices that another person has removed from one private topic, but that still have access to another.
 //!
-//! The person may have restored a backup that is older than that topic, so that only its other members can
-//! notice. Pure. Must never take a leave for a removal.
+//! That person may have lost the device and restored a backup that is older than the second topic. They then do not
+//! know that topic, so only its other members can notice, and are warned. Leaving a topic also writes `RemoveDevice`
+//! statements, which must never be taken for a removal. This module does no I/O.
 
 use std::collections::{BTreeMap, BTreeSet};
 

@@ -1,4 +1,7 @@
-//! What the other use cases need to know of stolen devices: where a thief can read.
+//! Tells the other use cases which private topics a stolen device may still read.
+//!
+//! `find_thefts` answers for the user's own devices, and the other methods for those of other members. Callers use this
+//! to hold back posts from a mailbox, to refuse writes to the user's notes, and to distrust deletions.
 
 use std::collections::BTreeSet;
 
@@ -25,9 +28,9 @@ use crate::{
 pub(crate) struct Thefts {
     /// Those of which he has a member key or the owner key.
     pub(crate) with_keys: BTreeSet<TopicId>,
-    /// Those in which the device still has its place.
+    /// Those to which the stolen device itself still has access.
     pub(crate) with_place: BTreeSet<TopicId>,
-    /// Both kinds.
+    /// The union of the two sets above.
     pub(crate) readable: BTreeSet<TopicId>,
     /// Whether the user reported a theft on this device.
     pub(crate) is_reported_here: bool,
@@ -77,7 +80,9 @@ impl Recovery {
         Ok(thefts)
     }
 
-    /// The talks in which a device has a place that the other person removed in a topic that is gone.
+    /// Lists the direct messages to which a lost device of the other person still has access.
+    ///
+    /// These are devices whose removal was seen in a topic that is no longer here. The direct message remembers them.
     pub(super) async fn list_talks_with_lost_device(&self) -> Result<Vec<Talk>, Failure> {
         let mut talks = all_talks(self.ports.store.as_ref()).await?;
         talks.retain(|talk| {
@@ -90,7 +95,7 @@ impl Recovery {
         Ok(talks)
     }
 
-    /// The disputed keys in the running topics, except those for which the user has given an all-clear.
+    /// Lists the member keys whose devices have removed each other (see `disputes`), unless the user dismissed that.
     pub(crate) async fn list_disputes(&self) -> Result<Vec<Dispute>, Failure> {
         self.list_disputes_in(&self.devices.private_topics().await)
             .await
@@ -104,7 +109,7 @@ impl Recovery {
         Ok(find_disputes(topics, &dismissed))
     }
 
-    /// The devices that other people have removed in one topic, and that still have a place in another.
+    /// The devices that other people have removed from one topic, and that still have access to another.
     pub(crate) async fn list_still_in(&self) -> Vec<StillInView> {
         still_in(
             &self.devices.private_topics().await,

@@ -1,4 +1,7 @@
-//! What a move adds to the views of topics, and which earlier topics have posts to show.
+//! Shows in the views of topics and posts that a private topic was recreated after a theft.
+//!
+//! The old topic gets a warning, and posts there that the thief may have written are marked. The new topic names the
+//! one that it replaces. Once the user has moved, the posts of that *earlier* topic are shown among the new one's.
 
 use std::collections::BTreeSet;
 
@@ -21,8 +24,7 @@ use crate::{
 };
 
 impl Stored {
-    /// Adds to the views of private topics the old topic that each continues, with its posts after a move, and
-    /// the warning if it was recreated itself.
+    /// Adds to each private topic's view the topic that it replaces, and the warning if it was itself recreated.
     pub(crate) async fn add_moves(&self, views: &mut [TopicView]) -> Result<(), Failure> {
         let is_group =
             |view: &TopicView| view.visibility == Visibility::Private && view.talk.is_none();
@@ -42,8 +44,9 @@ impl Stored {
         Ok(())
     }
 
-    /// The topics whose posts are shown among those of `topic`, newest first: those from which the user has moved,
-    /// or the earlier talks with the same person.
+    /// Lists the topics whose posts are shown among those of `topic`, newest first.
+    ///
+    /// Those are the topics from which the user has moved to it, or the earlier direct messages with the same person.
     pub(crate) async fn list_earlier_topics(
         &self,
         topic: TopicId,
@@ -65,6 +68,7 @@ impl Stored {
         }
     }
 
+    /// Builds the warning that a topic was recreated, unless the user has dismissed all its notices and offers.
     pub(super) async fn find_warning(
         &self,
         topic: TopicId,
@@ -103,7 +107,9 @@ impl Stored {
         }))
     }
 
-    /// The topic that has yet to let this device in, by an invite of one of the authors of these claims.
+    /// Finds a topic that has not admitted this device yet, and whose invite came from the author of one of the claims.
+    ///
+    /// That is probably the new topic, whose offer cannot be read before the admission.
     async fn find_awaited_topic(&self, claims: &[Claim]) -> Result<Option<TopicName>, Failure> {
         for joined in self
             .book
@@ -120,7 +126,9 @@ impl Stored {
         Ok(None)
     }
 
-    /// Marks the posts that a thief may have written or edited in an owner's name. A quote does not repeat one.
+    /// Marks the posts that a thief may have written or edited in the name of an owner who has recreated the topic.
+    ///
+    /// A quote of such a post loses the quoted text.
     pub(crate) async fn mark_doubtful(
         &self,
         topic: TopicId,

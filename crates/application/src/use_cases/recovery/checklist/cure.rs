@@ -1,6 +1,8 @@
-//! The step that a private topic needs until no removed device can read it or return.
+//! Chooses the *cure* for one private topic: the step that the user must take to shut a removed device out of it.
 //!
-//! Pure. Must never say "shut out" while a removed device has a place, or a key that is in.
+//! The step depends on which keys a thief has. For a member key, an admin or the owner can replace it. For the owner
+//! key, the topic has to be recreated. Must never answer `ShutOut` while a removed device still has access, or a thief
+//! has a member key that is still valid. This module does no I/O.
 
 use kukuri_domain::{AuthorId, DeviceId};
 
@@ -18,12 +20,14 @@ use crate::{
 /// What this device knows of one private topic.
 pub(super) struct TopicFacts<'a> {
     pub(super) own: &'a OwnKeys,
-    /// The other person, if the topic is a talk.
+    /// The other person, if the topic is a direct message.
     pub(super) talk_with: Option<AuthorId>,
     pub(super) has_owner_key: bool,
 }
 
-/// The most urgent step for any removed device, by this log alone. `evidence` says who knows of it.
+/// The most urgent step for any removed device, judged by this device's log alone.
+///
+/// `evidence` then checks whether other members know of the removal too.
 pub(super) fn cure(record: &Record, topic: &TopicFacts<'_>) -> Cure {
     let removed = record.removed.iter();
     let cures = removed.map(|(device, removal)| cure_for(record, *device, removal, topic));

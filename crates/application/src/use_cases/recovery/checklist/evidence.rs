@@ -1,7 +1,9 @@
-//! Who has heard of a removal, and what that makes of a line of the checklist.
+//! Decides whether a topic on the checklist for a lost device is done, by who else has *heard* of the removal.
 //!
-//! Must never tick a line by this device's log alone: it may be older than every other member's. Must never tick one
-//! while an invite is open that a thief may have read.
+//! A member has heard once their device has compared its membership log with this one after the removal. Such a member
+//! is a *witness*. A topic's line on the checklist must never be closed by this device's log alone, which after a
+//! restore may be older than every other member's. Nor may it be closed while an invite is open that a thief may have
+//! read.
 
 use std::collections::BTreeSet;
 
@@ -26,7 +28,7 @@ use crate::{
     views::{AuthorView, ChecklistLine, Cure, LogWhat, OpenInvites, Role},
 };
 
-/// Makes each topic find out who has heard of the removed devices.
+/// Makes each topic on the checklist ask its members until they have heard of the removed devices.
 pub(super) async fn await_witnesses(
     record: &Record,
     topics: &[PrivateTopic],
@@ -41,11 +43,13 @@ pub(super) async fn await_witnesses(
     Ok(())
 }
 
-/// Whether the topic needs a line. It needs none for a device that never knew it, or if it cannot have
-/// another member.
+/// Whether the topic needs a line on the checklist.
+///
+/// It needs none if no removed device can have known it, or if it cannot have another member.
 pub(super) fn has_line(record: &Record, topic: &PrivateTopic, me: DeviceId) -> bool {
     let mut statements = topic.roster.log.iter().flat_map(Log::statements);
-    // The founding device has no older log than the others, and a limited device cannot invite.
+    // If this device founded the topic, nobody has an older part of its log. Without an invite in it, there is no other
+    // member, unless the lost device could invite.
     let is_alone = topic.own.is_founded_by(|key| key.made_by == me)
         && topic.own.keys.len() == 1
         && !statements.any(|one| matches!(one.act(), Act::Invite { .. }));
@@ -61,12 +65,16 @@ pub(super) fn has_line(record: &Record, topic: &PrivateTopic, me: DeviceId) -> b
     !topic.is_of_devices() && !topic.own.keys.is_empty() && record.removed.iter().any(matters)
 }
 
-/// Whether the device had no key that invites to a topic which another device founded.
+/// Whether the device was unable to invite anybody to a topic that another device founded.
+///
+/// That is so for a limited device without an owner key.
 fn is_powerless(record: &Record, device: DeviceId, removal: &Removal) -> bool {
     record.is_limited(device) && !removal.loss.is_some_and(|loss| loss.had_owner_keys)
 }
 
-/// Adds who has heard to a line with no step left. The line stays open while nobody has, or an earlier invite is.
+/// Adds the people who joined by an exposed invite to a line, and, if no step is left, who has heard of the removal.
+///
+/// The line stays open while nobody has heard, or while an invite from before the theft is open.
 pub(super) fn add_evidence(
     line: &mut ChecklistLine,
     record: &Record,
@@ -97,14 +105,15 @@ pub(super) fn add_evidence(
         heard.extend(removers(roster, me, removed_at));
     }
     heard.retain(|person| others.contains(person));
-    // The member key may have been removed weeks after the device.
+    // Count the waiting time from the latest statement: the member key may have been removed weeks after the device.
     let written = witnessed.statements.iter();
     let written = written.filter_map(|id| roster.written_at.get(id).copied());
     let is_old = is_long_ago(written.fold(removed_at, UnixMs::max), roster.at);
     if heard.is_empty() {
         (line.cure, line.is_quiet) = (Cure::KeepRunning, is_old);
     }
-    // A revocation puts out each newcomer whom it does not know, so it waits for the log of another member.
+    // Revoking invites shuts out everybody whose `Join` this device has not seen yet. So suggest that only after it has
+    // compared logs with another member.
     let has_compared = !heard.is_empty() || others.is_empty() && !roster.is_unanswered;
     if roster.is_in && has_compared && !exposed.invites.is_empty() {
         line.cure = Cure::KeepRunning;
@@ -137,13 +146,14 @@ pub(super) fn last_removal<'a>(removals: impl Iterator<Item = &'a Removal>) -> U
     removals.map(|removal| removal.at).max().unwrap_or_default()
 }
 
-/// Whether kukuri has stopped waiting for members to hear of what happened `at` that time.
+/// Whether an event at the time `at` is so old that the node no longer waits for members to hear of it.
 pub(super) fn is_long_ago(at: UnixMs, now: UnixMs) -> bool {
     at.0.saturating_add(UNHEARD_MS) <= now.0
 }
 
-/// The people who removed `me` since that time. A device that is out cannot compare logs, but their own
-/// statement shows that they know.
+/// Lists the people who have removed `me` from the topic since that time.
+///
+/// A device that has lost its access cannot compare logs with them, but their statement shows that they know.
 fn removers(roster: &Roster, me: AuthorId, since: UnixMs) -> impl Iterator<Item = AuthorId> {
     let log = members::log(roster).log.into_iter();
     let removals = log.filter(move |entry| {

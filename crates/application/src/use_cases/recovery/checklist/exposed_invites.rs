@@ -1,7 +1,8 @@
-//! The invites by which a thief can come back, and who has come by them.
+//! Finds the invites by which a thief could get back into a private topic, and the people who have joined by them.
 //!
-//! An invite may stand in a post or a note that the stolen device has read. Pure. Must never count an invite as
-//! closed while no other member has heard of that.
+//! An invite may appear in a post or a note that the stolen device has read. The thief can use it with a new identity,
+//! so anybody who joined by one (a *newcomer*) may be him. The checklist shows both. Must never count an invite as
+//! revoked while no other member has heard of that, since they would still accept it. This module does no I/O.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
@@ -19,29 +20,29 @@ use crate::{
     use_cases::{device_record::Record, devices::own_keys::OwnKeys},
 };
 
-/// The ways back into one topic.
+/// The ways in which a thief could return to one topic.
 #[derive(Debug, Default)]
 pub(super) struct ExposedInvites {
     /// The open invites from before a theft.
     pub(super) invites: BTreeSet<EventId>,
     /// Whether this device has revoked such an invite, and nobody has heard of that.
     pub(super) has_unheard_revocation: bool,
-    /// The members who came by such an invite, and whom the removal did not know, each with their `Join`. Any of them
-    /// may be the thief, whatever time he states.
+    /// The members who joined by such an invite and were not known when the device was removed, each with their `Join`.
+    /// Any of them may be the thief, whatever time the `Join` states.
     pub(super) newcomers: BTreeMap<AuthorId, EventId>,
 }
 
-/// The report of one theft, as a log has it.
+/// One reported theft, with the membership log in which it is looked up.
 struct Theft<'a> {
     roster: &'a Roster,
     log: &'a Log,
     at: UnixMs,
-    /// The statements that put the device out. There is none where it never had a place.
+    /// The statements that removed the stolen device. There are none if it never had access to this topic.
     removals: Vec<EventId>,
 }
 
 impl ExposedInvites {
-    /// Leaves out the newcomers whose `Join` the user has `dismissed` by an all-clear.
+    /// Finds the exposed invites of a topic. It skips the newcomers whose `Join` the user has `dismissed` as harmless.
     pub(super) fn find(
         record: &Record,
         roster: &Roster,
@@ -70,7 +71,7 @@ impl ExposedInvites {
         exposed
     }
 
-    /// The statements that an all-clear dismisses.
+    /// The `Join`s of the newcomers, which the user can dismiss as harmless.
     pub(super) fn list_joins(&self) -> BTreeSet<EventId> {
         self.newcomers.values().copied().collect()
     }
@@ -111,8 +112,11 @@ impl Theft<'_> {
         !self.removals.iter().any(|removal| known.contains(removal))
     }
 
-    /// The members who came by an invite that the thief may have read or made, and whom the removal did not know.
-    /// Where there is no removal, the own first `Join` stands for it. A stated time only ever adds a name.
+    /// Lists the members who joined by an invite that the thief may have read or made, and who were not known when the
+    /// device was removed.
+    ///
+    /// "Known" means that their `Join` is in the history of the removal, or of this person's first `Join`. The thief
+    /// can state any time in a `Join`, so a time can only add somebody to the list, and never clear them.
     fn list_newcomers(&self, me: AuthorId) -> BTreeMap<AuthorId, EventId> {
         let mut invites = HashMap::new();
         let mut first_joins = BTreeMap::new();

@@ -1,7 +1,10 @@
-//! What paired devices tell each other of the checklist: whom they removed, and their open lines.
+//! Exchanges the checklist for a lost device between a person's paired devices.
 //!
-//! A server may know a topic that a device from a backup does not. Must never put a device out or tick a
-//! line because of an entry: a limited device can write any of them.
+//! Each publishes which devices it has removed, and the *lines* (topics) of its checklist that still need a step. So a
+//! laptop that was restored from an old backup also shows a topic that only the user's server knows.
+//!
+//! These entries are only shown and warned of. Must never remove a device or close a line because of one, since even a
+//! limited device can write any entry.
 
 use std::collections::BTreeSet;
 
@@ -19,7 +22,7 @@ use crate::{
     views::{ChecklistLine, Cure, PairedLinesView},
 };
 
-/// The most lines of one device, so that they fit into an entry.
+/// The most lines that one device publishes, so that they fit into one entry.
 const SHARED_LINES_MAX: usize = 64;
 
 /// The open ones of these lines, as a device writes them into its description.
@@ -38,8 +41,10 @@ pub(super) fn to_share(lines: Vec<ChecklistLine>) -> Result<Vec<Value>, Failure>
 }
 
 impl Recovery {
-    /// The record that the lines rest on: with the devices that a paired one has removed, and that still have
-    /// a place in one of `topics`. This device may have been paired after that removal.
+    /// Returns the device record with the removals that paired devices have reported added to it.
+    ///
+    /// This device may have been paired after such a removal. Only devices that still have access to one of `topics`
+    /// are added, and the result is not stored.
     pub(in crate::use_cases::recovery) fn with_reported(
         &self,
         record: &Record,
@@ -77,7 +82,7 @@ impl Recovery {
             let is_old = is_long_ago(last_removal(removals), shared.roster.at);
             let mut lines = Vec::new();
             for value in description.open.into_iter().take(SHARED_LINES_MAX) {
-                // A later version may know other steps.
+                // Skip a line that does not parse: a later version may know other steps.
                 if let Ok(mut line) = serde_json::from_value::<ChecklistLine>(value)
                     && line.is_open()
                     && shown.insert(line.topic_id)

@@ -1,4 +1,8 @@
-//! The request by which the user ends the warning of a disputed key, or of newcomers after a theft.
+//! The request with which the user dismisses a warning about a possible thief in a private topic.
+//!
+//! There are two such warnings: devices of one person have removed each other (`disputes`), or people have joined by an
+//! invite that a thief may have read. The request carries the warning's code, so it dismisses only the statements that
+//! the user was shown. The dismissal is synced to the user's other devices.
 
 use kukuri_domain::TopicRef;
 
@@ -24,7 +28,7 @@ impl Running {
             let preferences = &self.devices.preferences;
             preferences.dismiss(shared.as_ref(), statement).await?;
         }
-        // A newcomer may now be the witness that a line has waited for.
+        // A person who is now trusted may be the member whose confirmation the checklist has waited for.
         Box::pin(self.recovery.follow_checklist()).await
     }
 }

@@ -1,4 +1,7 @@
-//! The requests that remove a lost device, and that list the devices with the checklist.
+//! The requests that remove a lost device, and that list the user's devices.
+//!
+//! The list includes the *checklist*, which says what each private topic still needs until a removed device is shut out
+//! of it.
 
 use kukuri_domain::PeerId;
 
@@ -20,7 +23,8 @@ impl Running {
         self.refuse_this_device(peer_id)?;
         let recovery = self.recovery.clone();
         let removed = apart(async move { recovery.remove_device(peer_id, loss).await }).await?;
-        // The node may end with this request, before it would notice. The removal holds either way.
+        // Forget at once which files the device held: a node that a command started for this request stops before its
+        // own task would do so. A failure does not undo the removal.
         if let Some(files) = &self.files
             && let Err(failure) = Box::pin(files.forget_former_holders()).await
         {
@@ -30,7 +34,7 @@ impl Running {
     }
 
     pub(crate) async fn list_own_devices(&self) -> Result<OwnDevicesView, Failure> {
-        // A node that was started for this request may not have sent its key requests yet.
+        // A node that was started for this request may not have asked for new member keys yet, so catch up first.
         let recovery = self.recovery.clone();
         apart(async move { Ok(recovery.catch_up().await) }).await?;
         let mut view = self.devices.list().await?;

@@ -1,6 +1,8 @@
-//! A member's requests about a recreated topic, and the writes that a move refuses.
+//! A member's requests about a private topic that its owner has recreated after a theft: move, undo the move, or stay.
 //!
-//! Must never let anything be written into a topic whose owner has recreated it, until the user has chosen to stay.
+//! The *offer* is the new topic's claim to replace the old one. This file also has `resolve_writable`, through which
+//! requests that write to a topic pass. It must never let anything be written into a topic that was recreated, where a
+//! thief may read, until the user has chosen to stay.
 
 use kukuri_domain::{EventId, TopicId, TopicRef};
 use kukuri_protocol::safeguard::Safeguard;
@@ -39,7 +41,7 @@ impl Running {
             None => None,
         };
         let mut messages = Box::pin(self.list_unconfirmed(old.id)).await?;
-        // The offer is to forward them.
+        // The user is offered to forward these to the new topic, and disappearing messages cannot be forwarded.
         messages.retain(|message| message.expires_at.is_none());
         Ok(MoveOfferView {
             topic: new.name,
@@ -95,11 +97,13 @@ impl Running {
         self.load_topic_view(&by_id(old)).await
     }
 
-    /// The joined topic that is meant, for a request that writes there.
+    /// Resolves a topic for a request that writes there, and refuses if the topic was recreated or is the user's notes
+    /// and a thief can read them.
     pub(crate) async fn resolve_writable(&self, topic: &TopicRef) -> Result<TopicHandle, Failure> {
         let handle = self.resolve_handle(topic).await?;
         let topic = handle.name();
-        // A limited device can report a theft, but cannot take the thief out of the notes.
+        // The notes may still be readable after a theft was reported: a limited device can report one, but cannot shut
+        // the thief out of them.
         if topic == notes_name(self.stored.profile.author) {
             let thefts = Box::pin(self.recovery.find_thefts()).await?;
             let id = handle.keys().id;
@@ -130,7 +134,7 @@ impl Running {
         Err(problem.into())
     }
 
-    /// Refuses a ticket for a topic from which the user has moved. The node would stop it again.
+    /// Refuses an invite to a topic from which the user has moved, because the node would stop that topic again.
     pub(crate) async fn refuse_moved_from(&self, topic: TopicId) -> Result<(), Failure> {
         let moves = self.recovery.list_moves().await?;
         match moves
@@ -144,7 +148,7 @@ impl Running {
 }
 
 impl Stored {
-    /// Refuses to answer or change a post from before a move. Nobody would get that.
+    /// Refuses to reply to or change a post that is shown from an earlier topic. Nobody runs that topic any more.
     pub(crate) async fn refuse_earlier(
         &self,
         topic: &TopicHandle,
@@ -164,7 +168,7 @@ impl Stored {
         }
     }
 
-    /// The offer whose old or new topic is meant.
+    /// Finds the offer in which `topic` is the old or the new topic. Fails if there is none, or more than one.
     async fn find_offer(&self, topic: &TopicRef) -> Result<Offer, Failure> {
         let JoinedTopic {
             id, name: topic, ..

@@ -1,7 +1,10 @@
-//! The requests about new member keys after a theft, and what the checklist says of them.
+//! The requests with which an admin lists and confirms members' requests for a new key after a theft.
 //!
-//! Must never give an admin the words of a request, not even in an error: they prove something only if the
-//! member says them.
+//! The thief can send such a request too. So the member reads five *safety words* to the admin by voice, and the admin
+//! types them. This file also adds to the member's own checklist how each key is being replaced, with those words.
+//!
+//! Must never show an admin the words of a request, not even in an error: they prove something only if the member says
+//! them.
 
 use kukuri_domain::{
     AuthorId, TopicRef,
@@ -31,7 +34,7 @@ impl Local {
                 continue;
             }
             let events = key_requests::list_received(stored.store.as_ref(), topic.id, None).await?;
-            // Reading a log is slow.
+            // Skip the topic before reading its membership log, which is slow.
             if events.is_empty() {
                 continue;
             }
@@ -91,8 +94,9 @@ impl Running {
         }))
     }
 
-    /// Adds to each line how its key is replaced. A topic that was recreated keeps a line while somebody is
-    /// missing, also after it was left.
+    /// Adds to each line of the checklist how that topic's stolen key is being replaced.
+    ///
+    /// A topic that was recreated keeps a line while a member has not joined the new one, even after it was left.
     pub(crate) async fn add_replacements(&self, list: &mut ChecklistView) -> Result<(), Failure> {
         if list.removed.is_empty() {
             return Ok(());
@@ -147,7 +151,7 @@ fn offers_recreating(line: &ChecklistLine) -> bool {
     line.cure == Cure::FoundAnew || line.replacement == Some(Replacement::FetchOwnerKey)
 }
 
-/// The members whose requests are for `me`: an admin confirms plain members, and the owner admins too.
+/// Lists the members whose new keys `me` can confirm: an admin confirms plain members, and the owner admins too.
 fn confirmable(roster: &Roster, me: AuthorId) -> Vec<AuthorId> {
     let members = members(roster).members;
     let own = members.iter().find(|member| member.author.pubkey == me);

@@ -1,4 +1,7 @@
-//! The owner's requests: recreate a private topic, and stop waiting for a member.
+//! The requests of an owner whose owner key was stolen: recreate the private topic, and stop waiting for a member.
+//!
+//! Recreating founds a new topic in place of the old one. The answer says which members have yet to join it, and which
+//! key-value entries were not copied because the thief may have written them.
 
 use kukuri_domain::{AuthorId, TopicName, TopicRef, topic::Visibility};
 
@@ -22,7 +25,7 @@ use crate::{
     views::{JoinedView, RemadeView},
 };
 
-/// The most entries that the answer of `topic.remake` names.
+/// The most keys that the answer of `topic.remake` lists as changed in the old topic but not copied.
 const DOUBTFUL_ENTRIES_MAX: usize = 100;
 
 impl Running {
@@ -54,7 +57,7 @@ impl Running {
         .await?;
         let new = recreated.new.keys().id;
         let mut doubtful_entries = Vec::new();
-        // Only an owner has copied anything.
+        // Entries were copied only if the user is an owner of the old topic, and then the new one has an offer.
         if self.recovery.notices().has_offer(new).await? {
             let changed =
                 self.recovery
@@ -102,8 +105,10 @@ impl Running {
         })
     }
 
-    /// The topic to recreate. Once the new one has the name, that name means the same recreation, unless the user names a
-    /// further topic or a thief has the new one too.
+    /// Resolves the topic to recreate.
+    ///
+    /// After a recreation the new topic has the old name. Repeating the request with that name then means the same
+    /// recreation, unless the user gives another name for the result, or a thief has the new topic's keys too.
     async fn resolve_recreated(
         &self,
         topic: &TopicRef,
