@@ -1,11 +1,14 @@
-//! The secrets of a profile: found at start-up or made once, imported, moved between stores.
+//! Loads, creates and imports the secrets of a profile, which are kept in a *vault*: the keyring or a sealed file.
 //!
-//! Owns the rule of when a secret may be made: only when the vault says that it definitely has
-//! no such entry and the profile was never used. A vault that is merely locked or unreachable
-//! looks like an empty one to a careless caller, and a secret made then would cut the profile
-//! off from everything it has ever signed and sealed. Must never write anything before every
-//! entry was asked for. Only [`import_identity`] and a failed pairing of an unused profile overwrite
-//! an entry. [`move_keys`] removes one only after it has read the same secrets back from another store.
+//! There are two. The *identity* signs the person's events. The *root* secret belongs to this device, and its endpoint,
+//! device and database keys derive from it. A node's start, a pairing, a backup and a restore get their keys here.
+//! `moving` moves them to another vault, and `failures` words the errors.
+//!
+//! A secret is made only when the vault says that it definitely has no such entry, and the profile was never used. A
+//! vault that is merely locked or unreachable can look empty, and a secret made then would cut the profile off from
+//! everything that it has ever signed and sealed. So nothing is written before every entry was asked for. Only
+//! [`import_identity`] and a failed pairing of an unused profile overwrite an entry. [`move_keys`] removes one only
+//! after it has read the same secrets back from another store.
 
 mod failures;
 mod moving;
@@ -58,8 +61,9 @@ pub struct ProfileKeys {
     pub created: bool,
 }
 
-/// Why a profile's keys are not at hand. Nothing was written unless the vault itself failed
-/// while an entry was being created.
+/// Why a profile's keys could not be loaded or created.
+///
+/// Nothing was written, unless the vault itself failed while an entry was being created.
 #[derive(Debug, Error)]
 pub enum KeySetupError {
     /// The vault did not answer the question whether it has the entry.
@@ -67,7 +71,7 @@ pub enum KeySetupError {
     Load {
         /// Which entry.
         name: SecretName,
-        /// What the vault said.
+        /// The vault's error.
         #[source]
         source: VaultError,
     },
@@ -76,7 +80,7 @@ pub enum KeySetupError {
     Create {
         /// Which entry.
         name: SecretName,
-        /// What the vault said.
+        /// The vault's error.
         #[source]
         source: VaultError,
     },
@@ -252,7 +256,7 @@ pub async fn open_or_create_device_keys(
     })
 }
 
-/// Gives a profile that was never used other device and endpoint keys.
+/// Gives a profile that was never used new device and endpoint keys, after a pairing has failed.
 ///
 /// # Errors
 /// [`VaultError`]; then it keeps its keys.

@@ -1,7 +1,8 @@
-//! The long operations of a profile: a request starts one, events report its progress, and further
-//! requests cancel it or fetch its result.
+//! Runs the long operations of a profile: a backup, a pairing or an export.
 //!
-//! Owns their tasks. Must never abort one: a cancelled operation first undoes what it began.
+//! A request starts one and returns at once. Events report its progress, and further requests cancel it or fetch its
+//! result. This module owns their tasks. It must never abort one, because a cancelled operation first has to undo what
+//! it began.
 
 mod progress;
 mod requests;

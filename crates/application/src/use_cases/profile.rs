@@ -1,4 +1,8 @@
-//! A profile as a whole, as a backup, a restore, a pairing or an erasure needs it.
+//! The port to a profile as a whole: the folder with one device's database, its files and the record of its keys.
+//!
+//! A backup, a restore, a pairing, a rescue and an erasure use it, because they must copy, replace or delete these
+//! parts together, mostly while no node runs. A replacement is first built beside the profile as a *staged* database,
+//! and published in one last step. The adapter is in `wiring`.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -195,14 +199,14 @@ pub struct Snapshot {
     pub own_uses: Vec<FileUse>,
 }
 
-/// What a database says about its files.
+/// A snapshot of the file records in a database, from which a backup or a restore chooses its files.
 #[derive(Debug)]
 pub struct FileCensus {
     /// The records of all files.
     pub records: Vec<FileRecord>,
-    /// The uses of files by the user's author.
+    /// Where the user's own events name a file, except events that disappear by a timer.
     pub own_uses: Vec<FileUse>,
-    /// The files that an event names, and that are not deleted, overwritten or forgotten.
+    /// The files that a lasting event names, and that are not deleted, overwritten or forgotten.
     pub named: BTreeSet<FileId>,
     /// The private topics, joined or left.
     pub private: BTreeSet<TopicId>,

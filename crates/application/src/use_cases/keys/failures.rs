@@ -1,7 +1,7 @@
-//! Turns the errors of a vault into failures.
+//! Converts the errors of a vault, which holds a profile's secrets, into failures with advice for the user.
 //!
-//! A vault that is a file and one that is a keyring fail with the same variants of one error, and
-//! need different advice. All of these end with the exit code of vaults.
+//! A vault that is a file and one that is the system's keyring fail with the same variants of one error, but need
+//! different advice.
 
 use kukuri_domain::words;
 
@@ -15,7 +15,7 @@ use crate::{
     use_cases::keys::{KeySetupError, MoveError},
 };
 
-/// What a vault of this kind said.
+/// Converts a vault's error into a failure whose advice fits that kind of vault.
 pub fn of_vault(store: KeyStore, error: &VaultError) -> Failure {
     if store != KeyStore::Os {
         return error.into();
@@ -42,7 +42,7 @@ pub fn of_vault(store: KeyStore, error: &VaultError) -> Failure {
     Failure::caused(problem, error)
 }
 
-/// What the keyring said when a profile was to be made: there is another way for it.
+/// Converts the keyring's error while a new profile is made. The advice adds that a file can hold the keys instead.
 pub fn of_first_start(error: &VaultError) -> Failure {
     if let VaultError::Unavailable(_) = error {
         return Failure::caused(KeyProblem::NoKeyringForNewProfile, error);
@@ -54,7 +54,7 @@ pub fn of_first_start(error: &VaultError) -> Failure {
     }
 }
 
-/// Why the keys of a start are not there.
+/// Converts an error of loading or creating a profile's keys into a failure.
 pub fn of_setup(store: KeyStore, error: &KeySetupError) -> Failure {
     if store != KeyStore::Os {
         return error.into();
@@ -68,7 +68,7 @@ pub fn of_setup(store: KeyStore, error: &KeySetupError) -> Failure {
     }
 }
 
-/// Why keys were not moved.
+/// Converts an error of moving the keys to another vault into a failure.
 pub fn of_move(error: &MoveError) -> Failure {
     let problem = match *error {
         MoveError::Load {
@@ -99,10 +99,10 @@ pub fn of_move(error: &MoveError) -> Failure {
     Failure::caused(problem, error)
 }
 
-/// For a passphrase that only a backup or a copy of a key has. `need` says who needs it.
+/// Converts an error about the passphrase of a backup or an exported key. `need` says what needs the passphrase.
 pub fn of_passphrase(error: &VaultError, need: Words) -> Failure {
     if let VaultError::PassphraseNeeded = error {
-        // Only the terminal has this failure: the window always asks.
+        // Only a command can get here, because the desktop app always asks for the passphrase.
         let Words { en, ja } = need;
         let message = words!(
             "{en}, and there is no terminal to ask on",
@@ -113,7 +113,7 @@ pub fn of_passphrase(error: &VaultError, need: Words) -> Failure {
     }
     let failure = Failure::from(error);
     match failure.code {
-        // The remedy for the profile's passphrase would lead to another file.
+        // The usual advice is about the profile's own passphrase, and would point to the wrong file.
         Code::VaultLocked => Failure::caused(KeyProblem::PassphraseUnreadable, error),
         _ => failure,
     }

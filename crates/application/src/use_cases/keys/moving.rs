@@ -1,9 +1,9 @@
-//! The move of a profile's secrets from one store to another.
+//! Moves a profile's secrets from one store to another, such as from a sealed file to the system's keyring.
 //!
-//! Owns the order that makes it all or nothing: written to the new store, read back, recorded,
-//! and only then removed from the old. Whenever it is interrupted, the store that the profile
-//! records holds both secrets, and the same call again finishes the work. Must never remove a
-//! secret of which no second copy was read back, and never overwrite what it finds.
+//! The order makes it all or nothing: the secrets are written to the new store and read back, the profile records that
+//! store, and only then are they removed from the old one. Whenever it is interrupted, the recorded store holds all
+//! secrets, and a second call finishes the work. Must never remove a secret of which no second copy was read back, and
+//! never overwrite what it finds.
 
 use thiserror::Error;
 
@@ -22,7 +22,7 @@ pub enum MoveError {
         store: KeyStore,
         /// Which entry.
         name: SecretName,
-        /// What it said.
+        /// The store's error.
         #[source]
         source: VaultError,
     },
@@ -49,7 +49,7 @@ pub enum MoveError {
         store: KeyStore,
         /// Which entry.
         name: SecretName,
-        /// What it said.
+        /// The store's error.
         #[source]
         source: VaultError,
     },
@@ -69,7 +69,7 @@ pub enum MoveError {
     Leftover {
         /// Which store.
         store: KeyStore,
-        /// What it said.
+        /// The store's error.
         #[source]
         source: VaultError,
     },
@@ -82,13 +82,14 @@ pub struct Moved {
     pub leftover: Option<VaultError>,
 }
 
-/// Moves both secrets, and the key of automatic backups, from `from` to `to`. `record` says in the profile, durably, that `to`
-/// holds them from now on. A move that was interrupted before that is finished by the same
-/// call, one that was interrupted after it by [`clear_leftovers`].
+/// Moves the profile's secrets, including the key of automatic backups, from `from` to `to`.
+///
+/// `record` must note durably in the profile that `to` holds them from now on. A move that was interrupted before that
+/// is finished by the same call, and one that was interrupted after it by [`clear_leftovers`].
 ///
 /// # Errors
-/// [`MoveError`]; then `from` is as it was. What was newly put into `to` is taken out again as
-/// far as that works, unless it is not certain that nothing was recorded.
+/// [`MoveError`]; then `from` is as it was. The new copies in `to` are removed again if possible, except after a
+/// failure of `record`, which may have taken effect.
 pub async fn move_keys(
     from: &dyn SecretVault,
     to: &dyn SecretVault,
@@ -175,7 +176,7 @@ async fn write(
     Ok(())
 }
 
-/// After a failure: what stays behind is found and accepted by the next attempt.
+/// Removes the new copies after a failure. If one stays behind, the next attempt finds and accepts it.
 async fn take_back(to: &dyn SecretVault, copied: Vec<(SecretName, SecretBytes)>) {
     if let Err(error) = remove(to, copied).await {
         tracing::warn!(store = to.kind().code(), %error, "a copy of a key stays behind");

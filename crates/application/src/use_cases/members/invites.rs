@@ -1,6 +1,7 @@
-//! Founds a private topic, invites to it, and joins it by a ticket.
+//! The requests that found a private topic, make and list its invites, and join a topic by an invite.
 //!
-//! Owns how a ticket gets the addresses of its peers. Must never put a ticket or a key into a log or an error.
+//! A *ticket* is the text of an invite. This file adds to it the addresses at which the newcomer can reach members.
+//! Must never put a ticket or a key into a log or an error.
 
 use kukuri_domain::{
     TopicName, TopicRef, UnixMs,
@@ -27,8 +28,10 @@ use crate::{
     views::{InviteView, TicketView, TopicView},
 };
 
-/// The safety words of an invite, before its id. They are stored, and not derived from the log, because the log also
-/// has invites whose words an admin must hear from somebody else.
+/// The prefix of the record with the safety words of an invite that this device made; the invite's id follows.
+///
+/// They are stored, and not derived from the log, because the log also has the invites of members' requests for a new
+/// key. An admin must hear the words of those from the member, and never see them on the screen.
 const WORDS: RecordKey<String> = record_key("invite-words/").expendable();
 
 impl Local {
@@ -81,7 +84,7 @@ impl Running {
         let naming = naming(&ticket.name, local_name.clone())?;
         let engine = self.engine.clone();
         let topic = apart(async move { Ok(engine.accept_as(ticket, naming).await?) }).await?;
-        // Somebody who was removed still has the topic under its old name.
+        // Somebody who was removed and is invited again still has the topic under its old name, so rename it.
         if let Some(name) = local_name.filter(|name| *name != topic.name()) {
             self.devices.rename(&topic, name).await?;
         }

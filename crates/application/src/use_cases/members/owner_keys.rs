@@ -1,6 +1,7 @@
-//! Export and import of the owner keys of private topics.
+//! The requests that export, forget and import the *owner key* of a private topic, which names and removes its admins.
 //!
-//! A key can still be exported after its topic was left. Must never put a key into a log or an error.
+//! With an imported key, an owner who is no longer a member can join again. A key can still be exported after its topic
+//! was left. Must never put a key into a log or an error.
 
 use kukuri_domain::{
     TopicId, TopicRef,
@@ -40,7 +41,7 @@ impl Running {
             let is_on_loopback = self.is_on_loopback().await;
             add_addresses(self.network.as_ref(), &mut way.peers, is_on_loopback).await;
         }
-        // The buffer moves, so no copy of the secret stays behind.
+        // Move the string out of its wiping wrapper instead of cloning it, so that no second copy of the secret exists.
         Ok(std::mem::take(&mut *key.encode()))
     }
 
@@ -69,7 +70,8 @@ impl Running {
             Err(failure) if matches!(failure.code, Code::NotJoined | Code::NotPrivate) => failure,
             taken => return taken,
         };
-        // The user names the topic as its founder does, or as this profile did before it left.
+        // The topic is not joined. The user must have named it by its original name, or by the name that it had in this
+        // profile before it was left.
         let id = key.group.local_id();
         let left = self.stored.list_left_topics().await?;
         let former = left.into_iter().find(|left| left.id == id);

@@ -1,4 +1,7 @@
-//! The requests for who is online, who is typing and who has read.
+//! The requests that show which members of private topics are online, and that share typing and reading.
+//!
+//! A *read mark* tells an author that the user has read all their posts up to a time. A *late* post is one that arrived
+//! after the user had read past its position. It is still unread, so no read mark may cover it.
 
 #[cfg(test)]
 mod tests;
@@ -18,7 +21,9 @@ use crate::{
     views::PresenceView,
 };
 
-/// The authors of this many posts up to the read mark are told. The others were told earlier, or skipped.
+/// The number of posts, back from the read position, whose authors get a read mark.
+///
+/// The authors of older posts were told earlier, or are skipped.
 const READ_POSTS: u32 = 100;
 
 impl Running {
@@ -48,7 +53,7 @@ impl Running {
         Ok(self.engine.presence().set_shares_reading(is_on).await?)
     }
 
-    /// The late posts of a private topic, oldest first. Only such a topic has read marks to share.
+    /// Lists the unread posts that arrived late in a private topic, oldest first. Public topics share no read marks.
     pub(crate) async fn list_late_private_posts(
         &self,
         topic: &TopicHandle,
@@ -62,8 +67,10 @@ impl Running {
             .await?)
     }
 
-    /// Tells a private topic that the user has read it on this device. `were_late` are its late posts before that.
-    /// A mark that comes from a paired device must never be shared here: that device has its own setting.
+    /// Tells the members of a private topic that the user has read it on this device, as far as `up_to`.
+    ///
+    /// `were_late` are its late posts from before this reading. What was read on a paired device must never be shared
+    /// here, because that device has its own setting for sharing.
     pub(crate) async fn share_read_marks(
         &self,
         topic: &TopicHandle,
@@ -89,7 +96,7 @@ impl Running {
                 .into_iter()
                 .filter(|post| post.event.order() <= up_to),
         );
-        // A mark covers all earlier posts of its author, so it stays before the first that is unread.
+        // A mark covers all earlier posts of its author, so it must not pass that author's first unread post.
         let late = self.list_late_private_posts(topic).await?;
         let mut first_unread = BTreeMap::new();
         for post in &late {
@@ -97,7 +104,7 @@ impl Running {
                 .entry(post.event.author())
                 .or_insert(post.event.order().at());
         }
-        // Anybody may have written the late posts beyond a full page.
+        // If the list of late posts was cut at a full page, any author may have more after its end.
         let beyond = late
             .get(PAGE_POSTS_MAX as usize - 1)
             .map(|last| last.event.order().at());

@@ -1,4 +1,7 @@
-//! Lists the members and the log of a private topic, and runs the commands that change them.
+//! The requests that list the members and the membership log of a private topic, and run commands that change them.
+//!
+//! The *roster* is the state that follows from the log's signed statements. A command, such as removing a member or
+//! naming an admin, is passed to the running topic, which checks that the user may give it.
 
 use kukuri_domain::{TopicRef, topic::Visibility};
 use kukuri_protocol::membership::Command;

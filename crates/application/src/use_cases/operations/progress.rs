@@ -1,4 +1,7 @@
-//! The handle that an operation shares with whoever watches or cancels it.
+//! The handle through which a long operation, such as a backup, reports its progress and learns that it is cancelled.
+//!
+//! The operation and whoever watches it each hold a clone. Cancelling is cooperative: the operation checks between its
+//! steps, and undoes what it began.
 
 use std::io;
 

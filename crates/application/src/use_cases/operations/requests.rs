@@ -1,4 +1,4 @@
-//! The requests that follow and cancel long operations.
+//! The requests with which front ends list long operations, such as a backup, fetch their results, and cancel them.
 
 use crate::{
     Failure,
