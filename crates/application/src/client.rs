@@ -1,9 +1,14 @@
-//! The one API by which commands and desktop use a profile: in this process, over the control
-//! socket of the process that runs its node, or, without a node, on its database alone.
+//! [`Client`], the one API through which every front end uses a profile.
 //!
-//! Owns the table of requests, so that all three ways answer the same; the use cases are in `use_cases`. Must
-//! never hand out a port, an engine handle or a closure. A method that reaches a use case returns a boxed
-//! future ([`Pending`]), or each crate that awaits it would compile that use case again.
+//! A client works in one of three ways, and answers the same in each:
+//!
+//! - The node runs in this process ([`Client::start`]).
+//! - The node runs in another process, and is reached over its control socket ([`Client::remote`]).
+//! - No node runs, and the client works on the database alone ([`Client::offline`]).
+//!
+//! Its methods are generated from the table in `request`, and each calls a use case. They return plain data, and must
+//! never hand out a port, an engine handle or a closure. A method that reaches a use case returns a boxed future
+//! ([`Pending`]), or each crate that awaits it would compile that use case again.
 
 mod browser_requests;
 mod composed;
@@ -76,7 +81,7 @@ use crate::{
     },
 };
 
-/// A user of one profile. Cheap to clone.
+/// Makes requests to one profile. Cheap to clone.
 ///
 /// # Example
 ///
@@ -131,14 +136,14 @@ impl WeakClient {
 }
 
 impl Client {
-    /// The same client in another scope. A new one has [`Scope::Plain`].
+    /// Returns a client for the same profile with another scope. A new client has [`Scope::Plain`].
     #[must_use]
     pub fn in_scope(&self, scope: Scope) -> Self {
         let way = self.way.clone();
         Self { way, scope }
     }
 
-    /// What the name of a topic with a founder means to this client.
+    /// Whose posts this client shows in a moderated public topic: everybody's, or only those of approved people.
     pub fn scope(&self) -> Scope {
         self.scope
     }
@@ -177,8 +182,8 @@ impl Client {
         })
     }
 
-    /// The client of a node in this process. It spawns the tasks that sync a person's devices,
-    /// keep their talks, collect receipts, move files and notify browsers into `tasks`.
+    /// Starts the services of a node in this process, and returns its client. Their background tasks, such as those
+    /// that sync the user's devices and fetch files, are spawned into `tasks`.
     pub fn start(
         engine: Engine,
         ports: &Ports,
@@ -248,8 +253,7 @@ impl Client {
         !matches!(self.way, Way::Local(Local::Stored(_)))
     }
 
-    /// Whether the node runs in another process and ends with the command that it was started
-    /// for, which may be in a moment.
+    /// Whether the node runs in another process only for the length of one command, and so may end at any moment.
     pub fn is_brief(&self) -> bool {
         matches!(&self.way, Way::Remote(remote) if remote.is_brief())
     }
@@ -262,7 +266,7 @@ impl Client {
         }
     }
 
-    /// The author of what is posted here.
+    /// The user's public key.
     pub fn author(&self) -> AuthorId {
         self.profile().author
     }
@@ -280,7 +284,7 @@ impl Client {
         }
     }
 
-    /// Gives a node in this process up to two seconds to send its parcels, before it stops.
+    /// Gives a node in this process up to two seconds to upload what waits for its mailboxes. Call it before stopping.
     pub fn flush_mailboxes(&self) -> BoxFuture<'_, ()> {
         Box::pin(async move {
             if let Way::Local(Local::Running(node)) = &self.way {
@@ -290,7 +294,7 @@ impl Client {
         })
     }
 
-    /// Cancels the operations in this process, and waits until they have finished.
+    /// Cancels the long operations in this process, such as a backup, and waits until they have ended.
     pub fn stop_operations(&self) -> BoxFuture<'_, ()> {
         Box::pin(async move {
             if let Way::Local(local) = &self.way {

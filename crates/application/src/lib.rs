@@ -1,17 +1,18 @@
-//! What kukuri does, apart from how it is stored and sent.
+//! The application layer of kukuri: everything that it does, independent of how data is stored and sent.
 //!
-//! Each floor knows only those below it:
+//! The command line, the desktop app and the web server all use it through [`Client`]. It has five *floors*, each of
+//! which knows only those below it:
 //!
 //! | floor | what it has |
 //! |---|---|
-//! | [`client`] | the request table, by which every front end reaches the rest |
+//! | [`client`] | the table of requests, by which every front end reaches the rest |
 //! | use cases, such as [`files`] and [`backup`] | what a person does with a profile |
-//! | [`engine`] | tasks and timers that drive the machines of [`protocol`] through the [`ports`] |
-//! | [`views`] | what people and JSON see |
-//! | [`catalogue`] | what can go wrong, in every language |
+//! | [`engine`] | tasks and timers that drive the state machines of [`protocol`] through the [`ports`] |
+//! | [`views`] | the plain data that requests return, for screens and for JSON |
+//! | [`catalogue`] | every error and finding, in English and Japanese |
 //!
-//! Must never know an adapter: no SQL, no QUIC, no file, no keyring. No use case may announce an event before the
-//! store has committed it.
+//! This crate must never know an adapter: no SQL, no QUIC, no file, no keyring. No use case may announce an event
+//! before the store has committed it.
 
 pub mod catalogue;
 pub mod client;

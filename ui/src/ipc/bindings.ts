@@ -4017,17 +4017,23 @@ export type Requests = {
    * automatic backups are on, and after `backup.decline`.
    */
   "backup.unsaved": { args: Record<string, never>; result: Array<TopicName> };
-  /** Keeps a post for the reader. Returns whether it was not kept before. */
+  /** Bookmarks a post. Returns whether it had no bookmark before. */
   "bookmark.add": { args: { topic: TopicRef; id: EventId }; result: boolean };
-  /** The posts that the reader keeps, in all topics, the newest bookmark first. */
+  /** The bookmarked posts in all topics, the newest bookmark first. */
   "bookmark.list": { args: BookmarkQuery; result: Array<BookmarkView> };
-  /** Keeps a post no longer. Returns which one is meant. */
+  /** Removes a bookmark. Returns the full id of its post. */
   "bookmark.remove": { args: { id: string }; result: EventId };
   /** The hosts and the page of a public topic, and the reader's role; `None` without a founder. */
   "community": { args: { topic: TopicRef }; result: CommunityView | null };
-  /** Whom this person could welcome as the founder: the circle of the founder before, or else who has written. */
+  /**
+   * The people whom this person could approve on becoming the founder: those whom the previous founder had approved,
+   * or else everybody who has posted.
+   */
   "community.candidates": { args: { topic: TopicRef }; result: CandidatesView };
-  /** Makes a moderator a member. With `keeps_labels`, the founder first repeats those that would stop counting. */
+  /**
+   * Makes a moderator an ordinary member, which voids their decisions. With `keeps_labels`, the founder first
+   * repeats those decisions as their own.
+   */
   "community.dismiss": { args: { topic: TopicRef; person: AuthorId; keeps_labels: boolean }; result: null };
   /** What would change if the founder ended a moderator's role. Nothing changes. */
   "community.dismissal": { args: { topic: TopicRef; person: AuthorId }; result: DismissalView };
@@ -4038,7 +4044,10 @@ export type Requests = {
    * the topic. After a failure, it can be repeated.
    */
   "community.found": { args: { topic: TopicRef; people: Array<AuthorId>; about: string | null; announcement: string | null; inherits: boolean }; result: TopicView };
-  /** The others who have posted their link in a public topic or have welcomed this person, the first seen first. */
+  /**
+   * The other founders whom the user could follow in a public topic: those who have posted their link there, or have
+   * approved the user. They are in the order in which they were first seen.
+   */
   "community.founders": { args: { topic: TopicRef }; result: Array<FounderView> };
   /** The people and posts that hosts have hidden, the last hidden first. */
   "community.hidden": { args: { topic: TopicRef }; result: Array<HiddenView> };
@@ -4056,7 +4065,10 @@ export type Requests = {
   "community.set_about": { args: { topic: TopicRef; about: string }; result: null };
   /** Follows a founder on all devices of this person, or with `None` goes back to the plain topic. */
   "community.set_founder": { args: { topic: TopicRef; founder: AuthorId | null }; result: TopicView };
-  /** Welcomes the first people as the founder. It overrules no label, also none that this device has yet to get. */
+  /**
+   * Approves the first people as the founder. It overrules no moderator's decision, not even one that this device
+   * has yet to receive.
+   */
   "community.welcome_first": { args: { topic: TopicRef; people: Array<AuthorId> }; result: null };
   /** The people who share a private topic or a talk with the user, and those with a nickname, by key. */
   "contact.list": { args: Record<string, never>; result: Array<ContactView> };
@@ -4081,7 +4093,7 @@ export type Requests = {
   "draft.set": { args: { topic: TopicRef; thread: EventId | null; text: string }; result: null };
   /** Gives an own post of the topic another text. */
   "edit": { args: { topic: TopicRef; id: EventId; text: string }; result: SentView };
-  /** Why the topic is connected the way it is. */
+  /** Explains how the topic's members were searched for, and why none is connected if that is so. */
   "explain": { args: { topic: TopicRef }; result: ExplainView };
   /**
    * Starts an export of a topic, or of all, into a new or empty folder. In any scope it holds what the person
@@ -4107,7 +4119,7 @@ export type Requests = {
   /** The posts of a topic that have files, newest first, without those of muted authors. */
   "file.list": { args: { topic: TopicRef; limit: number; before: EventId | null }; result: Array<PostView> };
   /**
-   * Says that up to 256 files are in view. Those that may be fetched without asking are, and `file`
+   * Tells the node that up to 256 files are on the screen. It fetches those that need no confirmation, and `file`
    * events follow. Files that no event names are left out.
    */
   "file.look": { args: { topic: TopicRef; files: Array<FileId> }; result: Array<FileProgress> };
@@ -4126,7 +4138,7 @@ export type Requests = {
   "file.stop": { args: { topic: TopicRef; file: FileId }; result: FileProgress };
   /** Lets a forgotten file be fetched again. Returns whether it was forgotten. */
   "file.unforget": { args: { file: FileId }; result: boolean };
-  /** The room that files take. */
+  /** The disk space that files use. */
   "file.usage": { args: Record<string, never>; result: FileUsage };
   /**
    * Posts the text and the files of a post in `into` as the user's own; with `file`, only that file.
@@ -4140,17 +4152,14 @@ export type Requests = {
   "inbox": { args: InboxQuery; result: Array<InboxItemView> };
   /** Marks items of the inbox as read on all devices: these, and all that arrived up to `until`. */
   "inbox.mark_read": { args: { ids: Array<string>; until: UnixMs | null }; result: null };
-  /**
-   * The write that counts of a key, also where it deletes or has expired; `None` if the key was
-   * never written.
-   */
+  /** The current write of a key, even if it is a deletion or has expired. `None` if the key was never written. */
   "kv.get": { args: { topic: TopicRef; key: EntryKey }; result: EntryView | null };
   /**
-   * The writes to a key: that which counts first, then those that lost, greatest first. At
-   * least those of the last 30 days; at most `PAGE_ENTRIES_MAX`.
+   * The writes to a key: the current one first, then those that it replaced, newest first. It has at least those of
+   * the last 30 days, and at most `PAGE_ENTRIES_MAX`.
    */
   "kv.history": { args: { topic: TopicRef; key: EntryKey; limit: number }; result: Array<EntryView> };
-  /** Entries that hold something, by key. */
+  /** A page of the entries that have a value, in the order of their keys. */
   "kv.list": { args: EntryQuery; result: Entries };
   /** Writes entries, or deletes them. When it returns `Ok`, all are on the disk. */
   "kv.write": { args: { topic: TopicRef; writes: Array<EntryForm> }; result: Array<EntryView> };
@@ -4173,8 +4182,8 @@ export type Requests = {
   /** Dismisses the warnings that messages may be missing here, and that own ones have left the mailbox. */
   "mailbox.dismiss": { args: { topic: TopicRef }; result: MailboxView };
   /**
-   * Takes relays from a topic's mailbox and from the talks that have them through it, or without `relays`
-   * switches it off. The node then tries once to erase its parcels there.
+   * Removes relays from a topic's mailbox, and from the direct messages that got them from this topic. Without
+   * `relays`, it switches the mailbox off. The node then tries once to erase what it has stored there.
    */
   "mailbox.drop": { args: { topic: TopicRef; relays: Array<string> }; result: MailboxView };
   /**
@@ -4192,13 +4201,13 @@ export type Requests = {
   /** The relays of the setting `mailbox.suggested`, in the order in which they are tried. It contacts none. */
   "mailbox.suggested": { args: Record<string, never>; result: Array<RelayUrl> };
   /**
-   * Marks a topic as read up to and including this post. With `seen`, the late posts up to there stay
-   * unread unless it names them.
+   * Marks a topic as read up to and including this post. With `seen`, posts that arrived late and lie before it stay
+   * unread unless `seen` names them.
    */
   "mark_read": { args: { topic: TopicRef; up_to: EventId; seen: Array<EventId> | null }; result: null };
   /**
-   * Shows nothing of this author any more, here and in no other place. Returns whether they
-   * were not muted before.
+   * Hides everything by this author from the user. Nobody else is affected. Returns whether the author was not muted
+   * before.
    */
   "mute": { args: { author: AuthorId }; result: boolean };
   /** The muted authors. */
@@ -4208,8 +4217,8 @@ export type Requests = {
   /** The result of an operation; `None` while it runs. */
   "operation.result": { args: { id: number }; result: OperationResult | null };
   /**
-   * Makes a ticket with which another device becomes this person, and waits for that device for ten
-   * minutes. It ends the ticket before. The device is limited unless `kind` says otherwise.
+   * Makes a ticket with which another device joins this person's account, and waits ten minutes for that device. Any
+   * earlier ticket ends. The device is limited unless `kind` says otherwise.
    */
   "pairing.start": { args: { kind: DeviceKind | null }; result: PairingOffer };
   /** Who is connected in this topic, or in any. */
@@ -4241,18 +4250,18 @@ export type Requests = {
   "posts.late": { args: { topic: TopicRef; limit: number }; result: Array<PostView> };
   /** Who is online and who is typing in the private topics. */
   "presence": { args: Record<string, never>; result: PresenceView };
-  /** What an author told about themselves; without a name where nothing is known. */
+  /** The name and description that an author has published. The name is missing if none is known. */
   "profile": { args: { author: AuthorId }; result: ProfileView };
   /**
-   * Shows a post of `topic` again in the topic `into`, or in its own, with these words or without any.
-   * `timer_ms` is the timer of that topic that the user was shown, 0 for none.
+   * Quotes a post of `topic` in the topic `into`, or in its own. Without a text, it is a repost. `timer_ms` is the
+   * timer of that topic that the user was shown, 0 for none.
    */
   "quote": { args: { topic: TopicRef; id: EventId; text: string; into: TopicRef | null; timer_ms: number | null }; result: PostView };
   /** Reacts, or deletes the own reaction with the same content. Returns the post as it is then. */
   "react.toggle": { args: { topic: TopicRef; id: EventId; content: string }; result: PostView };
   /** Posts of a topic, newest first; also of one that was left, as long as they are here. */
   "read": { args: ReadQuery; result: Posts };
-  /** The same with everybody's posts, also where a founder is followed. */
+  /** Like `read`, but with everybody's posts, even in a moderated topic. */
   "read.all": { args: ReadQuery; result: Posts };
   /** Up to `limit` posts from this one on, oldest first. */
   "read.from": { args: { topic: TopicRef; id: EventId; limit: number }; result: Array<PostView> };
@@ -4265,8 +4274,8 @@ export type Requests = {
   /** Declines a request, which hides further ones of its sender for 30 days. The sender is not told. */
   "request.decline": { args: { id: EventId }; result: null };
   /**
-   * The requests of others that wait for an answer: those of people whom one knows first, each the newest
-   * first.
+   * The invites and requests for a direct message that wait for the user's answer. Those of known people come first,
+   * and within each group the newest.
    */
   "request.list": { args: Record<string, never>; result: Array<RequestView> };
   /** The requests and personal invites from this device that have no receipt. */
@@ -4279,36 +4288,39 @@ export type Requests = {
   /** Posts that match, newest first. A post is found from the moment on at which it is stored. */
   "search": { args: FindQuery; result: Array<FoundView> };
   /**
-   * Tells everybody, in the joined topics and in those that will be, how this author wants to
-   * be called. Without a node it is recorded, and the next node tells.
+   * Sets the user's name and description, and publishes them in every topic that is or will be joined. Without a
+   * node they are recorded, and the next node publishes them.
    */
   "set_profile": { args: { name: string; about: string | null }; result: ProfileView };
   /** The node and its topics; without a node, what the profile holds. */
   "status": { args: Record<string, never>; result: StatusView };
   /**
-   * The private topic of two with a person. If there is none yet, it is founded, and the other one is
-   * asked through a topic that both share; or their request is accepted. With the own key it is the notes
-   * to oneself. The request waits while a thief may read each private topic that the two share. After a theft,
-   * it goes through a public topic only with `through_public`.
+   * Opens the direct message with a person, a private topic of two. If they have asked for one, this accepts their
+   * request. Otherwise it is founded, and they are asked through a topic that both share. With the user's own key,
+   * it opens their notes. After a theft, the request waits while the thief may read every shared private topic, and
+   * goes through a public topic only with `through_public`.
    */
   "talk": { args: { person: AuthorId; through_public: boolean }; result: TopicView };
-  /** Records that the user has seen the lines of a talk that were written up to this time. */
+  /** Records that the user has seen the first messages of a direct message, up to this time. */
   "talk.seen": { args: { topic: TopicRef; until: UnixMs }; result: null };
   /**
    * A post and the answers in its thread, oldest first; of more than `PAGE_POSTS_MAX` answers
    * the newest. Empty if the topic holds none of it.
    */
   "thread": { args: { topic: TopicRef; id: EventId }; result: Array<PostView> };
-  /** What a ticket claims, and its safety words. Nothing is sent, and nothing changes. */
+  /** Reads what an invite claims, and derives its safety words. Nothing is sent, and nothing changes. */
   "ticket.preview": { args: { ticket: string }; result: TicketPreview };
   /**
-   * Asks the members of a private topic to let this device in. Whether they do, the topic's view and
-   * events say. `local_name` is as in `topic.create`.
+   * Asks the members of a private topic to let this device in. The topic's view and events later show whether they
+   * have. `local_name` is as in `topic.create`.
    */
   "topic.accept": { args: { ticket: string; local_name: TopicName | null }; result: TopicView };
   /** Names an admin of a private topic. */
   "topic.admin": { args: { topic: TopicRef; person: AuthorId }; result: null };
-  /** Ends the warning of crossed removals, or of newcomers after a theft, that has this `code`, on all devices. What comes later warns again. */
+  /**
+   * Dismisses the warning with this `code` on all devices: one about devices that removed each other, or about
+   * people who joined after a theft. A later case causes a new warning.
+   */
   "topic.all_clear": { args: { topic: TopicRef; code: string }; result: null };
   /**
    * Confirms the request of `person` that has these safety words: lets their new member key in, closes
@@ -4322,8 +4334,8 @@ export type Requests = {
    */
   "topic.create": { args: { name: TopicName; local_name: TopicName | null; spelling: string | null }; result: TopicView };
   /**
-   * Records on this device what the user has seen: the `change` of the timer with this revision, and the count of
-   * messages that disappeared `unconfirmed`.
+   * Dismisses the notices about a topic's timer on this device: that of the `change` with this revision, and that of
+   * the `unconfirmed` number of messages which disappeared before a member had confirmed them.
    */
   "topic.dismiss_timer_notices": { args: { topic: TopicRef; change: EventId | null; unconfirmed: number }; result: null };
   /** Deletes the posts, the log and the keys of a topic that this device is not in. Nobody is told. */
@@ -4354,7 +4366,7 @@ export type Requests = {
   "topic.left": { args: Record<string, never>; result: Array<LeftTopicView> };
   /** The joined topics, by name. Private topics and talks have their last post. */
   "topic.list": { args: Record<string, never>; result: Array<TopicView> };
-  /** What was written about who belongs to a private topic. */
+  /** The membership log of a private topic: its invites, joins and removals. */
   "topic.log": { args: { topic: TopicRef }; result: LogView };
   /** The members of a private topic. */
   "topic.members": { args: { topic: TopicRef }; result: MembersView };
@@ -4363,15 +4375,15 @@ export type Requests = {
    * and the settings, and shows the earlier posts. The old one is renamed and stopped, and not left.
    */
   "topic.move": { args: { topic: TopicRef }; result: TopicView };
-  /** The question before a move. `topic` is the old or the new one. */
+  /** What the user should know before moving to a recreated topic. `topic` is the old or the new one. */
   "topic.move_offer": { args: { topic: TopicRef }; result: MoveOfferView };
   /** The preferences of each topic for which this person has ever chosen any. */
   "topic.preferences": { args: Record<string, never>; result: Array<TopicPreferences> };
   /**
-   * Founds a private topic in place of `topic`, and says which of its members have not come. It invites
-   * nobody. If this person founded `topic`, the new one gets its entries and its photo, the old one gets a notice
-   * in the `language`, and this person moves. With a `name`, both keep their names. Doing it again, by either
-   * name, founds nothing.
+   * Recreates a private topic whose owner key was stolen, and says which of its members have not joined the new one.
+   * It invites nobody. If this person founded `topic`, the new one gets its entries and its photo, the old one gets
+   * a notice in the `language`, and this person moves. With a `name`, both keep their names. Doing it again, by
+   * either name, founds nothing.
    */
   "topic.remake": { args: { topic: TopicRef; name: TopicName | null; language: Language | null }; result: RemadeView };
   /**
@@ -4385,11 +4397,11 @@ export type Requests = {
    */
   "topic.return": { args: { topic: TopicRef }; result: TopicView };
   /**
-   * Finishes a return that waits although this device knows no other person. Whoever has joined
-   * unknown to it is shut out. Does nothing if no return waits.
+   * Finishes an owner's return without waiting for another member's answer, if this device knows of no other person.
+   * Anybody who has joined without its knowledge is shut out. Does nothing if no return is waiting.
    */
   "topic.return_alone": { args: { topic: TopicRef }; result: null };
-  /** Closes one invite, or all. With `since`, who came by it after that statement is out, too. */
+  /** Closes one invite, or all. With `since`, it also removes the people who joined by it after that statement. */
   "topic.revoke": { args: { topic: TopicRef; invite: EventId | null; since: EventId | null }; result: null };
   /** Gives a topic a title on all devices of this person, or removes it. For a talk it names the person. */
   "topic.set_nickname": { args: { topic: TopicRef; nickname: string | null }; result: TopicView };
@@ -4400,7 +4412,7 @@ export type Requests = {
    * for ever. `None` if it was so already.
    */
   "topic.set_timer": { args: { topic: TopicRef; duration_ms: number }; result: SentView | null };
-  /** Stops waiting for a member of `topic` to come to the one that took its place. */
+  /** Stops waiting for a member of `topic` to join the recreated topic that has replaced it. */
   "topic.skip": { args: { topic: TopicRef; person: AuthorId }; result: RemadeView };
   /** Dismisses the warning that a topic was recreated, on all devices, so that it can be written to. Returns it. */
   "topic.stay": { args: { topic: TopicRef }; result: TopicView };
@@ -4411,7 +4423,10 @@ export type Requests = {
   "topic.unconfirmed": { args: { topic: TopicRef }; result: Array<UnconfirmedMessage> };
   /** Undoes a move on all devices, and returns the old topic. The new one stays joined. */
   "topic.undo_move": { args: { topic: TopicRef }; result: TopicView };
-  /** The private topics, joined or left, in which other members have yet to hear of such a change. */
+  /**
+   * The private topics, joined or left, whose other members have yet to hear of this device's removal, invite or
+   * leave.
+   */
   "topic.unheard": { args: Record<string, never>; result: Array<HeardView> };
   /** How many people have posted in a topic in the last seven days, without muted ones. */
   "topic.writers": { args: { topic: TopicRef }; result: number };
@@ -4435,11 +4450,11 @@ export type Requests = {
   "web.end_codes": { args: Record<string, never>; result: number };
   /** The signed-in browsers, and the signed-out ones that have open invites or newcomers. */
   "web.list": { args: Record<string, never>; result: BrowsersView };
-  /** What has become of a code. */
+  /** The state of a sign-in code, such as whether a browser has used it. */
   "web.offer": { args: { id: number }; result: OfferState };
   /**
-   * Signs out the browser that has this id or name, at once. Returns it as it was, with the newcomers
-   * of whom the members have told meanwhile. It stays listed if there are such, and while it has open invites.
+   * Signs out the browser that has this id or name, at once. Returns it as it was, with the people who are known to
+   * have joined by its invites. It stays listed if there are any, and while it has open invites.
    */
   "web.remove": { args: { browser: string; close_invites: boolean }; result: BrowserView };
   /** Renames the browser that has this id or name. */

@@ -1,5 +1,7 @@
-//! What the web server asks for a browser. The server runs in the node's process, so none of this is on the
-//! control socket.
+//! The methods that the web server calls for a browser: signing in and out, push notifications, and its requests.
+//!
+//! The server runs in the node's process, so none of these is offered on the control socket. The sessions themselves
+//! are kept by `use_cases::browsers`.
 
 use std::collections::BTreeSet;
 
@@ -33,8 +35,10 @@ impl Client {
         Box::pin(async move { self.sessions()?.serve().await })
     }
 
-    /// Uses up a code for the browser that calls itself `agent`. A code from anywhere works only in the tunnel,
-    /// and no other does there.
+    /// Redeems a sign-in code for the browser with the user agent `agent`.
+    ///
+    /// The *tunnel* is a phone's way to its node through a relay. A code that was made for it works only there, and no
+    /// other code works there.
     ///
     /// # Errors
     /// [`Code::Ticket`] for a code that is wrong, used or ended; [`Code::DiskFull`] and its kin.
@@ -47,7 +51,7 @@ impl Client {
         Box::pin(async move { self.sessions()?.redeem(code, agent, is_tunnel).await })
     }
 
-    /// Waits a while for the user to allow the browser that has this claim.
+    /// Waits a while for the user to allow the browser that got this `claim` when it redeemed its code.
     ///
     /// # Errors
     /// [`Code::Refused`] if they refuse it; [`Code::Ticket`] if the code has ended.
@@ -67,7 +71,7 @@ impl Client {
         Box::pin(async move { self.sessions()?.authenticate(cookie, token).await })
     }
 
-    /// Counts one event stream of a browser. Opening it is the page's first confirmation.
+    /// Registers an event stream that a browser has opened. That also counts as a `confirm_page`.
     ///
     /// # Errors
     /// [`Code::Busy`] for too many streams; [`Code::Refused`] if it is signed out.
@@ -75,7 +79,7 @@ impl Client {
         Box::pin(async move { self.sessions()?.attend(browser).await })
     }
 
-    /// Records that a browser's page is there. If it `has_seen_all` events, no push message repeats them.
+    /// Records that a browser's page is open. If it `has_seen_all` events, no push notification repeats them.
     ///
     /// # Errors
     /// [`Code::Refused`] if it is signed out.
@@ -95,7 +99,8 @@ impl Client {
         Box::pin(async move { self.sessions()?.test_push(browser).await })
     }
 
-    /// Ends a session at the browser's own wish. It stays listed with what it has done: a thief may wish that.
+    /// Ends a session because the browser asks for it. The browser stays listed with what it has done, because a thief
+    /// could sign out to hide that.
     ///
     /// # Errors
     /// [`Code::DiskFull`] and its kin.
@@ -132,8 +137,10 @@ impl Client {
         Box::pin(async move { self.sessions()?.set_push(browser, subscription).await })
     }
 
-    /// Makes a request for a browser. With a `key` that has succeeded before, it returns the first answer.
-    /// The caller must let it finish.
+    /// Makes a request for a browser.
+    ///
+    /// A browser that has lost an answer repeats the request with the same `key`. If the first try succeeded, its
+    /// answer is returned and nothing is done twice. The caller must not cancel the future.
     ///
     /// # Errors
     /// Those of [`call_as`](Self::call_as).
@@ -186,7 +193,7 @@ impl Client {
         self.post_once_with_timer(key, topic, text, reply_to, files, None)
     }
 
-    /// The same for [`publish_with_timer`](Self::publish_with_timer).
+    /// Like `post_once`, for [`publish_with_timer`](Self::publish_with_timer).
     ///
     /// # Errors
     /// Those of that request.
@@ -225,7 +232,8 @@ impl Client {
         })
     }
 
-    /// Makes a request so that what outlasts the session is recorded: changes of mailboxes, and invites.
+    /// Makes a request, and records under the browser's name the effects that outlast its session: changes of
+    /// mailboxes, and invites. The user can undo those if the phone is lost.
     async fn call_recording(
         &self,
         browser: &BrowserId,
@@ -255,7 +263,7 @@ impl Client {
                 let replacing = Box::pin(node()?.replace_relays(&topic, by));
                 json!(replacing.instrument(span).await?)
             }
-            // That would be a proposal of which nothing is recorded.
+            // Writing this key directly would propose relays to the members, without a record that this browser did it.
             Request::KvWrite { writes, .. }
                 if writes.iter().any(|it| it.key.as_str() == PROPOSAL_KEY) =>
             {
@@ -288,7 +296,8 @@ impl Client {
         for invite in own_invites().await?.difference(&before) {
             let sessions = self.sessions()?;
             if let Err(failure) = sessions.record_invite(browser, topic, *invite).await {
-                // The browser has signed out meanwhile, or the disk is full. No list would show this invite.
+                // The browser has signed out meanwhile, or the disk is full. Revoke the invite, because the user could
+                // not find it among this browser's later.
                 let invite = Some(*invite);
                 let since = None;
                 let node = self.local()?.node()?;

@@ -1,4 +1,7 @@
-//! What consists of other requests. It runs in the caller's process, whichever process the node is in.
+//! Methods of the client that are built from other requests, such as following a topic or importing values.
+//!
+//! They run in the caller's process, wherever the node runs, so they also work with a node of an earlier release. The
+//! small ones are in this file, and each larger one has a module.
 
 pub(super) mod alerts;
 pub(super) mod backup_lacks;
@@ -26,8 +29,10 @@ use crate::{
 };
 
 impl Client {
-    /// Fetches a file, and reports each change. Returns when the file is here or no longer wanted, or when `report`
-    /// breaks; the node goes on fetching then.
+    /// Fetches a file, and calls `report` with each change of its state.
+    ///
+    /// It returns when the file is here or no longer wanted. If `report` breaks, it returns early, and the node goes on
+    /// fetching.
     ///
     /// # Errors
     /// Those of [`fetch_file`](Self::fetch_file); [`Code::Closed`].
@@ -52,15 +57,19 @@ impl Client {
             };
             latest = match told.filter(Availability::is_here_or_coming) {
                 Some(told) => told,
-                // Bad news may be older than the request.
+                // An event that says the file is not coming may be older than our request, so ask for the present
+                // state.
                 None => self.file(&topic, file).await?.file.availability,
             };
         }
         Ok(latest)
     }
 
-    /// The request with lines whose talk would get this name, unless a joined topic has it or two people
-    /// share it. An answer to that name accepts the request.
+    /// Finds the request for a direct message that a name such as `@ken` means, so that answering to that name can
+    /// accept it.
+    ///
+    /// Only a request that brings first messages counts. Returns `None` if a topic already has the name, or if two
+    /// requests would get it.
     ///
     /// # Errors
     /// [`Code::Database`].
@@ -131,7 +140,7 @@ pub(super) async fn toggle_reaction(
     client.find_post(topic, id.into()).await
 }
 
-/// A reaction as people see it: `+` is a thumb (NIP-25), and U+FE0F only chooses a picture.
+/// Normalises a reaction for comparison: `+` means a thumbs-up (NIP-25), and U+FE0F only selects the emoji style.
 fn emoji_of(content: &str) -> String {
     match content.trim() {
         "+" => "👍".to_owned(),
@@ -140,7 +149,7 @@ fn emoji_of(content: &str) -> String {
 }
 
 pub(super) async fn preview_ticket(client: &Client, text: &str) -> Result<TicketPreview, Failure> {
-    // Accepting it decides whether it may lead to this machine.
+    // Allow loopback addresses here. Whether the invite may name this machine is checked when it is accepted.
     let ticket = Ticket::parse(text, true)?;
     let words = safety_words::derive(ticket.group, ticket.secret.key()).await?;
     Ok(TicketPreview {
@@ -155,7 +164,7 @@ pub(super) async fn preview_ticket(client: &Client, text: &str) -> Result<Ticket
 pub(super) async fn owned_topics(client: &Client) -> Result<Vec<OwnedTopicView>, Failure> {
     let mut owned = Vec::new();
     for view in client.topics().await? {
-        // A talk needs no admin.
+        // Skip public topics, and direct messages, whose owner has nothing to administer.
         if view.standing.is_none() || view.talk.is_some() {
             continue;
         }

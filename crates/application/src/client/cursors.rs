@@ -1,6 +1,7 @@
-//! A follower's positions as text: a line that says whose they are, and then a line of JSON for each.
+//! The text format of a cursor file, in which a script that follows posts or values saves how far it has come.
 //!
-//! Must never take the cursor of another topic or command, nor a damaged one for a new one.
+//! The first line names the command and the topic, and each further line is a position in JSON. The cursor of another
+//! topic or command must never be accepted. A damaged one is an error too, and never counts as a fresh start.
 
 use kukuri_domain::{TopicId, TopicName};
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
@@ -58,7 +59,7 @@ pub enum CursorError {
     Damaged(u64),
 }
 
-/// The positions, oldest first, without a last line that a crash has torn.
+/// Parses a cursor, and returns its positions, oldest first. A last line that a crash has cut off is ignored.
 ///
 /// # Errors
 /// [`CursorError`].

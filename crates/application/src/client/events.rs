@@ -1,6 +1,8 @@
-//! What happens in a topic or in all of them, in order, whichever process the node runs in.
+//! Subscriptions to the events of one topic or of all, wherever the node runs.
 //!
-//! A topic with a founder has two streams of events. Its subscribers get one, under the plain topic's id.
+//! A moderated public topic runs as two topics. The *plain topic* has everybody's posts, and the *circle topic* only
+//! those of approved people. Their events are merged here by the client's [`Scope`], so that a subscriber gets one
+//! stream, under the plain topic's id.
 
 use std::sync::Weak;
 
@@ -29,7 +31,7 @@ use crate::{
     views::{NodeEvent, TopicEvent},
 };
 
-/// What happens in a topic, in order.
+/// A subscription to the events of one topic, in order.
 #[derive(Debug)]
 pub struct TopicEvents {
     feed: Feed<TopicEvent>,
@@ -71,7 +73,8 @@ impl TopicEvents {
                 Some((id, circle)) => tokio::select! {
                     biased;
                     event = local(circle, || TopicEvent::Resync) => (Some(*id), event),
-                    // Only a flood overflows this one, and the circle's posts come by the other.
+                    // Only a flood of newcomers makes this stream lag. The approved people's posts come by the other
+                    // one, so the subscriber need not read everything again.
                     event = local(plain, || TopicEvent::Newcomers) => (None, event),
                 },
             };
@@ -102,7 +105,7 @@ impl TopicEvents {
     }
 }
 
-/// What happens in all topics, in order.
+/// A subscription to the events of all topics, in order.
 #[derive(Debug)]
 pub struct NodeEvents {
     feed: Feed<NodeEvent>,
@@ -110,7 +113,7 @@ pub struct NodeEvents {
 }
 
 impl NodeEvents {
-    /// What comes from the engine of a node in this process.
+    /// Wraps a subscription to the engine of a node in this process.
     pub fn local(receiver: broadcast::Receiver<NodeEvent>) -> Self {
         Self::filtered(receiver, Filter::default())
     }
@@ -144,7 +147,8 @@ impl NodeEvents {
             if !event.topic.as_ref().is_some_and(TopicName::is_of_devices) {
                 return Some(event);
             }
-            // That topic is hidden, but some of its entries are preferences.
+            // The topic that the user's devices share is hidden from subscribers. But it carries their preferences, so
+            // report a change of those.
             if let TopicEvent::Entry { entry } = &event.event
                 && let Some(changed) = preferences::changed_by(entry.key.as_str())
             {
@@ -168,7 +172,7 @@ impl Filter {
 
     /// What a subscriber gets of an event of this topic, and under which id.
     fn apply(&self, id: TopicId, event: TopicEvent) -> Option<(TopicId, TopicEvent)> {
-        // Released clients fail on an unknown type.
+        // Scripts of released versions use the plain scope, and fail on an unknown type of event.
         if self.scope == Scope::Plain && event == TopicEvent::Community {
             return None;
         }
@@ -207,7 +211,7 @@ enum Feed<E> {
 }
 
 impl Client {
-    /// What happens in the topic from now on.
+    /// Subscribes to the events of a topic.
     ///
     /// # Errors
     /// [`Code::NoNode`], [`Code::NotJoined`].
@@ -228,7 +232,7 @@ impl Client {
         })
     }
 
-    /// What happens in all topics from now on.
+    /// Subscribes to the events of all topics.
     ///
     /// # Errors
     /// [`Code::NoNode`], [`Code::Closed`].
@@ -272,7 +276,7 @@ impl Local {
     }
 }
 
-/// The circle topic tells of posts. Neighbours and the connection are those of the plain topic.
+/// Picks the circle topic's events about posts. Those about neighbours and the connection come from the plain topic.
 fn of_circle_topic(event: TopicEvent) -> Option<TopicEvent> {
     match event {
         TopicEvent::Resync => Some(TopicEvent::Community),
@@ -288,7 +292,8 @@ fn of_circle_topic(event: TopicEvent) -> Option<TopicEvent> {
     }
 }
 
-/// The plain topic's events without those that the circle topic has too. What a newcomer does is one event.
+/// Picks the plain topic's events that the circle topic does not have too. Whatever an unapproved person does becomes
+/// the one event `Newcomers`, without its content.
 fn of_plain_topic(event: TopicEvent, circle: &Circle, screen: Screen<'_>) -> Option<TopicEvent> {
     let is_newcomer = |author| screen.role(author) == CircleRole::Newcomer;
     match &event {

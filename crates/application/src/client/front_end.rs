@@ -1,7 +1,8 @@
-//! What a front end that shows the posts of strangers may ask.
+//! Limits what the page in the desktop window or in a browser may ask.
 //!
-//! Such a front end may be taken over. It must never get a key, name a path, let a device in, or reach the devices'
-//! topic: the entries there make all devices of a person join and leave topics.
+//! The page shows the posts of strangers, so it could be taken over. It may call only the requests whose row in the
+//! table names it. It must never get a key, name a path, or let a device in. Nor may it reach the topic that the user's
+//! devices share, because the entries there make all of them join and leave topics.
 
 use kukuri_domain::{TopicRef, topic::Visibility};
 use serde_json::Value;
@@ -71,7 +72,9 @@ impl Query for BookmarkQuery {
 }
 
 impl Client {
-    /// Makes a request for a front end in the circle's scope, and returns the answer as JSON, without what deleted posts said.
+    /// Makes a request for a front end, after checking that it may, and returns the answer as JSON.
+    ///
+    /// In moderated topics the answer shows only approved people. The text of deleted posts is removed.
     ///
     /// # Errors
     /// [`Code::Refused`] if the front end may not make it; those of the request's method.
@@ -106,7 +109,7 @@ impl Client {
         Ok(())
     }
 
-    /// Checks a topic that a front end named.
+    /// Fails if a front end has named the topic that the user's devices share.
     ///
     /// # Errors
     /// [`Code::Refused`] if it means the devices' topic; those of [`topic`](Self::topic) except
@@ -120,7 +123,7 @@ impl Client {
                 _ => None,
             };
             let is_meant = match (topic, running) {
-                // Also while there is no such topic: pairing may found it before the request runs.
+                // Refuse the name even while there is no such topic. A pairing may found it before the request runs.
                 (TopicRef::Name(name), _) => name.current().is_of_devices(),
                 (_, Some(running)) => running.keys().is_of_devices(),
                 (_, None) => match self.topic(topic).await {

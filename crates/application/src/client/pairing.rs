@@ -1,7 +1,11 @@
-//! The parts of a pairing that need a running node: the provider, and the wait for the new device's topics.
+//! Pairing, which adds a new device to the user's account: the parts that need a running node.
 //!
-//! The identity travels over the pairing link and no other way. Must never send it before the guest is in the
-//! private topics, and never give the guest a member key before it has confirmed.
+//! The *provider* is the device that already has the account, and the *guest* is the new one. `provider` makes a
+//! ticket, waits for the guest and lets it in. [`wait_for_topics`] then waits until the guest has the user's topics.
+//! The guest's side is in `use_cases::pairing`.
+//!
+//! The account's key travels over the pairing link and in no other way. It must never be sent before the guest is in
+//! the private topics, and the guest never gets a member key before it has confirmed.
 
 mod provider;
 #[cfg(test)]

@@ -1,11 +1,11 @@
-//! Removes what deleted posts said from the JSON that a page gets.
+//! Removes the text of deleted posts from the JSON that the page gets.
 //!
-//! Until a deleted post is erased, the control socket and `--json` carry its signed event whole. A page checks no
-//! signature, and needs only the place of a deleted post.
+//! Until a deleted post is erased, the control socket and `--json` carry its whole signed event. The page checks no
+//! signatures, and only needs to know where in the conversation a deleted post was.
 
 use serde_json::{Map, Value, json};
 
-/// The tags that a deleted post keeps: the milliseconds of its time, which order it.
+/// The one tag that a deleted post keeps. It has the milliseconds of the post's time, by which posts are ordered.
 const ORDER_TAG: &str = "ms";
 
 /// The tag in which a quote carries a post of another topic.

@@ -1,4 +1,6 @@
 //! The port through which a client reaches a node in another process.
+//!
+//! The crate `node` implements it with the control socket. Requests and answers cross it as JSON.
 
 use std::fmt;
 

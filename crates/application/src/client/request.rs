@@ -1,17 +1,27 @@
-//! Every request to a profile, declared once for the process, the control socket, the window and browsers.
+//! The table of all requests to a profile. Each is declared once, for Rust, the control socket, the window and
+//! browsers.
 //!
-//! A row has the method's name, the [`FrontEnd`]s that may call it, its variant of [`Request`] with the
-//! parameters, the type of the answer, the method of [`Client`], and the use case. The control socket may
-//! call every method. Must never lose or rename a method or a parameter: programs of others rely on both.
+//! A row has these parts, from which `table` generates the code:
+//!
+//! - the method's name on the control socket, which may call every method;
+//! - the [`FrontEnd`]s that may call it too;
+//! - its variant of [`Request`] with the parameters, and the type of the answer;
+//! - the method of [`Client`], and the use case that it calls.
+//!
+//! A method or a parameter must never be removed or renamed, because other people's programs rely on both.
 //!
 //! A request that only reads resolves its topic with `find_readable`, and so works in a topic that was left.
 //! `topic.show` does not: it tells whether a topic is joined.
 //!
-//! One that takes the client's [`Scope`] answers from the circle topic if the scope says so. In that scope,
-//! every answer then passes `screening`, which must know its type.
+//! A use case that takes the client's [`Scope`] can leave out the unapproved people of a moderated topic. In that
+//! scope, every answer also passes `screening`, which must know its type.
 //!
-//! A use case that takes `(client)` consists of other requests. It runs in the caller's process, so it also
-//! works with the node of an earlier release.
+//! A method that is marked `(client)` consists of other requests. It runs in the caller's process, so it also works
+//! with the node of an earlier release.
+//!
+//! The rows use the code's names (see `docs/glossary.md`): a *talk* is a direct message, a *ticket* is an invite, a
+//! *host* is a founder or a moderator, and to *welcome* is to approve. "And its kin" after an error code stands for the
+//! other errors of the disk and the database.
 
 use kukuri_domain::{
     AuthorId, DeviceId, EntryKey, EventId, EventRef, FileId, PeerId, TopicId, TopicName, TopicRef,
@@ -55,7 +65,7 @@ use crate::{
     },
 };
 
-/// The rows take only one level of generics.
+/// An alias, because the macro accepts only one level of generics in a parameter's type.
 type EventIds = Vec<EventId>;
 
 requests! {
@@ -208,8 +218,8 @@ requests! {
     "topic.set_timer" [Window, Browser] TopicSetTimer { topic: TopicRef, duration_ms: u64 } -> Option<SentView>,
     pub fn set_timer = local.node()?.set_timer(&topic, duration_ms);
 
-    /// Records on this device what the user has seen: the `change` of the timer with this revision, and the count of
-    /// messages that disappeared `unconfirmed`.
+    /// Dismisses the notices about a topic's timer on this device: that of the `change` with this revision, and that of
+    /// the `unconfirmed` number of messages which disappeared before a member had confirmed them.
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::DiskFull`] and its kin.
@@ -261,8 +271,8 @@ requests! {
     } -> MailboxView,
     pub fn answer_mailbox = local.node()?.answer_proposal(&topic, accept, &relays, None);
 
-    /// Takes relays from a topic's mailbox and from the talks that have them through it, or without `relays`
-    /// switches it off. The node then tries once to erase its parcels there.
+    /// Removes relays from a topic's mailbox, and from the direct messages that got them from this topic. Without
+    /// `relays`, it switches the mailbox off. The node then tries once to erase what it has stored there.
     ///
     /// # Errors
     /// [`Code::NotFound`] for a relay that the topic never used; [`Code::Usage`], [`Code::NoNode`], and those of
@@ -289,7 +299,7 @@ requests! {
     "mailbox.dismiss" [Window, Browser] MailboxDismiss { topic: TopicRef } -> MailboxView,
     pub fn dismiss_mailbox_warnings = local.node()?.dismiss_mailbox_warnings(&topic);
 
-    /// Runs the trial on all suggested relays, and returns those that fail. It changes no mailbox.
+    /// Tests all suggested relays, and returns those that fail. It changes no mailbox.
     ///
     /// # Errors
     /// [`Code::NoNode`].
@@ -344,8 +354,8 @@ requests! {
     "topic.rename" [] TopicRename { topic: TopicRef, name: TopicName } -> TopicView,
     pub fn rename = local.node()?.rename_topic(&topic, name);
 
-    /// Founds a private topic and invites everybody who is in `from`, but those `without`. `through_public` is
-    /// as in `talk`.
+    /// Founds a private topic, and invites everybody who is in the topic `from`, except the people in `without`.
+    /// `through_public` is as in `talk`.
     ///
     /// # Errors
     /// [`Code::NotFound`] if nobody else is known there; those of
@@ -360,15 +370,15 @@ requests! {
     } -> FoundedView,
     pub fn create_from_with = local.node()?.create_from(name, &from, &without, local_name, spelling.as_deref(), through_public);
 
-    /// What a ticket claims, and its safety words. Nothing is sent, and nothing changes.
+    /// Reads what an invite claims, and derives its safety words. Nothing is sent, and nothing changes.
     ///
     /// # Errors
     /// [`Code::Ticket`], [`Code::Database`].
     "ticket.preview" [Window, Browser] TicketPreview { ticket: String } -> TicketPreview,
     pub fn preview_ticket(client) = composed::preview_ticket(client, &Zeroizing::new(ticket));
 
-    /// Asks the members of a private topic to let this device in. Whether they do, the topic's view and
-    /// events say. `local_name` is as in `topic.create`.
+    /// Asks the members of a private topic to let this device in. The topic's view and events later show whether they
+    /// have. `local_name` is as in `topic.create`.
     ///
     /// # Errors
     /// [`Code::Ticket`], [`Code::Refused`], [`Code::NoNode`], [`Code::DiskFull`] and its kin.
@@ -413,14 +423,15 @@ requests! {
     "topic.heard" [Window, Browser] TopicHeard { topic: TopicRef } -> HeardView,
     pub fn heard = local.show_heard(&topic);
 
-    /// The private topics, joined or left, in which other members have yet to hear of such a change.
+    /// The private topics, joined or left, whose other members have yet to hear of this device's removal, invite or
+    /// leave.
     ///
     /// # Errors
     /// [`Code::Database`].
     "topic.unheard" [Window, Browser] TopicUnheard -> Vec<HeardView>,
     pub fn unheard = local.list_unheard();
 
-    /// Closes one invite, or all. With `since`, who came by it after that statement is out, too.
+    /// Closes one invite, or all. With `since`, it also removes the people who joined by it after that statement.
     ///
     /// # Errors
     /// [`Code::Refused`], [`Code::NotFound`], [`Code::NotPrivate`], [`Code::NotJoined`],
@@ -439,7 +450,8 @@ requests! {
     "topic.members" [Window, Browser] TopicMembers { topic: TopicRef } -> MembersView,
     pub fn members = local.list_members(&topic);
 
-    /// Ends the warning of crossed removals, or of newcomers after a theft, that has this `code`, on all devices. What comes later warns again.
+    /// Dismisses the warning with this `code` on all devices: one about devices that removed each other, or about
+    /// people who joined after a theft. A later case causes a new warning.
     ///
     /// # Errors
     /// [`Code::NotFound`] if the warning has ended or changed; [`Code::NotJoined`], [`Code::NoNode`].
@@ -475,10 +487,10 @@ requests! {
     "topic.confirm" [Window, Browser] TopicConfirm { topic: TopicRef, person: AuthorId, words: String } -> (),
     pub fn confirm_key = local.node()?.confirm_key(&topic, person, &words);
 
-    /// Founds a private topic in place of `topic`, and says which of its members have not come. It invites
-    /// nobody. If this person founded `topic`, the new one gets its entries and its photo, the old one gets a notice
-    /// in the `language`, and this person moves. With a `name`, both keep their names. Doing it again, by either
-    /// name, founds nothing.
+    /// Recreates a private topic whose owner key was stolen, and says which of its members have not joined the new one.
+    /// It invites nobody. If this person founded `topic`, the new one gets its entries and its photo, the old one gets
+    /// a notice in the `language`, and this person moves. With a `name`, both keep their names. Doing it again, by
+    /// either name, founds nothing.
     ///
     /// # Errors
     /// [`Code::Refused`] for a talk; [`Code::NotPrivate`], [`Code::NotJoined`], [`Code::NoNode`].
@@ -489,7 +501,7 @@ requests! {
     } -> RemadeView,
     pub fn remake = local.node()?.recreate_topic(&topic, name, language);
 
-    /// The question before a move. `topic` is the old or the new one.
+    /// What the user should know before moving to a recreated topic. `topic` is the old or the new one.
     ///
     /// # Errors
     /// [`Code::NotFound`] without an offer; [`Code::Ambiguous`] for an old topic with several; [`Code::NotJoined`],
@@ -519,7 +531,7 @@ requests! {
     "topic.stay" [Window, Browser] TopicStay { topic: TopicRef } -> TopicView,
     pub fn stay = local.node()?.stay_in_topic(&topic);
 
-    /// Stops waiting for a member of `topic` to come to the one that took its place.
+    /// Stops waiting for a member of `topic` to join the recreated topic that has replaced it.
     ///
     /// # Errors
     /// [`Code::NotFound`] if it was not made anew; [`Code::NotJoined`], [`Code::NoNode`].
@@ -567,8 +579,8 @@ requests! {
     "topic.return" [Window] TopicReturn { topic: TopicRef } -> TopicView,
     pub fn return_as_owner = local.node()?.return_as_owner(&topic);
 
-    /// Finishes a return that waits although this device knows no other person. Whoever has joined
-    /// unknown to it is shut out. Does nothing if no return waits.
+    /// Finishes an owner's return without waiting for another member's answer, if this device knows of no other person.
+    /// Anybody who has joined without its knowledge is shut out. Does nothing if no return is waiting.
     ///
     /// # Errors
     /// [`Code::Refused`] without the owner key; [`Code::NotPrivate`], [`Code::NotJoined`], [`Code::NoNode`].
@@ -582,7 +594,7 @@ requests! {
     "topic.rotate" [] TopicRotate { topic: TopicRef } -> (),
     pub fn rotate = local.node()?.run_command(&topic, Command::Rotate);
 
-    /// What was written about who belongs to a private topic.
+    /// The membership log of a private topic: its invites, joins and removals.
     ///
     /// # Errors
     /// [`Code::NotPrivate`], [`Code::NotJoined`], [`Code::NoNode`].
@@ -615,7 +627,8 @@ requests! {
     } -> TopicView,
     pub fn set_founder = local.set_founder(&topic, founder, scope);
 
-    /// Whom this person could welcome as the founder: the circle of the founder before, or else who has written.
+    /// The people whom this person could approve on becoming the founder: those whom the previous founder had approved,
+    /// or else everybody who has posted.
     ///
     /// # Errors
     /// [`Code::Refused`] for a private topic; [`Code::NotJoined`], [`Code::Database`].
@@ -638,7 +651,8 @@ requests! {
     } -> TopicView,
     pub fn found_community = local.found_community(&topic, people, about.as_deref(), announcement.as_deref(), inherits, scope);
 
-    /// Welcomes the first people as the founder. It overrules no label, also none that this device has yet to get.
+    /// Approves the first people as the founder. It overrules no moderator's decision, not even one that this device
+    /// has yet to receive.
     ///
     /// # Errors
     /// [`Code::Refused`] for anybody else; those of [`post`](Self::post).
@@ -673,14 +687,16 @@ requests! {
     "community.dismissal" [Window, Browser] CommunityDismissal { topic: TopicRef, person: AuthorId } -> DismissalView,
     pub fn dismissal = local.stored().preview_dismissal(&topic, person);
 
-    /// Makes a moderator a member. With `keeps_labels`, the founder first repeats those that would stop counting.
+    /// Makes a moderator an ordinary member, which voids their decisions. With `keeps_labels`, the founder first
+    /// repeats those decisions as their own.
     ///
     /// # Errors
     /// Those of [`dismissal`](Self::dismissal) and [`post`](Self::post).
     "community.dismiss" [Window, Browser] CommunityDismiss { topic: TopicRef, person: AuthorId, keeps_labels: bool } -> (),
     pub fn dismiss = local.node()?.dismiss_moderator(&topic, person, keeps_labels);
 
-    /// The others who have posted their link in a public topic or have welcomed this person, the first seen first.
+    /// The other founders whom the user could follow in a public topic: those who have posted their link there, or have
+    /// approved the user. They are in the order in which they were first seen.
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
@@ -724,8 +740,8 @@ requests! {
     "device.list" [Window, Browser] DeviceList -> OwnDevicesView,
     pub fn own_devices = local.node()?.list_own_devices();
 
-    /// Gives a device a place in every private topic of this person. It proved the ticket, and gets the
-    /// identity next.
+    /// Adds a device to every private topic of this person. Pairing calls it after the device has proved the ticket,
+    /// and before it gets the account's key.
     ///
     /// # Errors
     /// [`Code::Refused`] if only another device can do this; [`Code::NoNode`], [`Code::DiskFull`] and its
@@ -756,10 +772,10 @@ requests! {
     "device.remove" [Window] DeviceRemove { peer_id: PeerId, #[serde(default)] loss: Loss } -> DeviceRemovedView,
     pub fn remove_device = local.node()?.remove_device(peer_id, loss);
 
-    /// The private topic of two with a person. If there is none yet, it is founded, and the other one is
-    /// asked through a topic that both share; or their request is accepted. With the own key it is the notes
-    /// to oneself. The request waits while a thief may read each private topic that the two share. After a theft,
-    /// it goes through a public topic only with `through_public`.
+    /// Opens the direct message with a person, a private topic of two. If they have asked for one, this accepts their
+    /// request. Otherwise it is founded, and they are asked through a topic that both share. With the user's own key,
+    /// it opens their notes. After a theft, the request waits while the thief may read every shared private topic, and
+    /// goes through a public topic only with `through_public`.
     ///
     /// # Errors
     /// [`Code::NotConfirmed`] if it needs that, [`Code::NotFound`] if they share no topic, [`Code::Refused`]
@@ -767,15 +783,15 @@ requests! {
     "talk" [Window, Browser] Talk { person: AuthorId, #[serde(default)] through_public: bool } -> TopicView,
     pub fn talk_with = local.node()?.open_talk(person, through_public);
 
-    /// Records that the user has seen the lines of a talk that were written up to this time.
+    /// Records that the user has seen the first messages of a direct message, up to this time.
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::NoNode`], and those of the disk.
     "talk.seen" [Window, Browser] TalkSeen { topic: TopicRef, until: UnixMs } -> (),
     pub fn mark_lines_seen = local.node()?.mark_messages_seen(&topic, until);
 
-    /// The requests of others that wait for an answer: those of people whom one knows first, each the newest
-    /// first.
+    /// The invites and requests for a direct message that wait for the user's answer. Those of known people come first,
+    /// and within each group the newest.
     ///
     /// # Errors
     /// [`Code::Database`].
@@ -825,8 +841,8 @@ requests! {
     } -> PostView,
     pub fn publish_with_timer = local.node()?.publish_post(&topic, &text, reply_to, files, timer_ms, None);
 
-    /// Shows a post of `topic` again in the topic `into`, or in its own, with these words or without any.
-    /// `timer_ms` is the timer of that topic that the user was shown, 0 for none.
+    /// Quotes a post of `topic` in the topic `into`, or in its own. Without a text, it is a repost. `timer_ms` is the
+    /// timer of that topic that the user was shown, 0 for none.
     ///
     /// # Errors
     /// [`Code::Refused`] if it would leave a private topic, or has an end; [`Code::NoEvent`] also where it was deleted;
@@ -934,7 +950,7 @@ requests! {
     "read" [Window, Browser] Read(query: ReadQuery) -> Posts,
     pub fn read = local.read_posts(&query, scope);
 
-    /// The same with everybody's posts, also where a founder is followed.
+    /// Like `read`, but with everybody's posts, even in a moderated topic.
     ///
     /// # Errors
     /// Those of [`read`](Self::read).
@@ -983,7 +999,7 @@ requests! {
     "receipts" [Window, Browser] Receipts { topic: TopicRef, id: EventId } -> ReceiptsView,
     pub fn receipts = local.list_receipts(&topic, id);
 
-    /// The post of the topic that is meant, deleted or not.
+    /// Finds a post of the topic by its id or the beginning of it, even if it was deleted.
     ///
     /// # Errors
     /// [`Code::NoEvent`] if there is none, [`Code::Ambiguous`] if there are several, which it
@@ -1031,8 +1047,8 @@ requests! {
     "unread" [] Unread -> UnreadView,
     pub fn unread = local.stored().count_unread(scope);
 
-    /// Marks a topic as read up to and including this post. With `seen`, the late posts up to there stay
-    /// unread unless it names them.
+    /// Marks a topic as read up to and including this post. With `seen`, posts that arrived late and lie before it stay
+    /// unread unless `seen` names them.
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::NoEvent`], [`Code::ReadOnly`] and its kin.
@@ -1057,7 +1073,7 @@ requests! {
     "topic.is_new" [Window, Browser] TopicIsNew { topic: TopicRef } -> bool,
     pub fn is_new_topic = local.stored().is_new_topic(&topic, scope);
 
-    /// Keeps a post for the reader. Returns whether it was not kept before.
+    /// Bookmarks a post. Returns whether it had no bookmark before.
     ///
     /// # Errors
     /// [`Code::NoEvent`] also where it was deleted; [`Code::NotJoined`], [`Code::Ambiguous`],
@@ -1065,7 +1081,7 @@ requests! {
     "bookmark.add" [Window, Browser] BookmarkAdd { topic: TopicRef, id: EventId } -> bool,
     pub fn add_bookmark = local.add_bookmark(&topic, id);
 
-    /// Keeps a post no longer. Returns which one is meant.
+    /// Removes a bookmark. Returns the full id of its post.
     ///
     /// # Errors
     /// [`Code::NoEvent`] if the reader keeps no such post, [`Code::Ambiguous`] if there are several,
@@ -1073,7 +1089,7 @@ requests! {
     "bookmark.remove" [Window, Browser] BookmarkRemove { id: EventRef } -> EventId,
     pub fn remove_bookmark = local.remove_bookmark(id);
 
-    /// The posts that the reader keeps, in all topics, the newest bookmark first.
+    /// The bookmarked posts in all topics, the newest bookmark first.
     ///
     /// # Errors
     /// [`Code::Database`].
@@ -1099,23 +1115,22 @@ requests! {
     } -> EntryView,
     pub fn write_file_entry = local.node()?.write_file_entry(&topic, key, &path, ttl_ms, only_if);
 
-    /// The write that counts of a key, also where it deletes or has expired; `None` if the key was
-    /// never written.
+    /// The current write of a key, even if it is a deletion or has expired. `None` if the key was never written.
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
     "kv.get" [Window, Browser] KvGet { topic: TopicRef, key: EntryKey } -> Option<EntryView>,
     pub fn entry = local.get_entry(&topic, key);
 
-    /// Entries that hold something, by key.
+    /// A page of the entries that have a value, in the order of their keys.
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
     "kv.list" [Window, Browser] KvList(query: EntryQuery) -> Entries,
     pub fn entries = local.list_entries(&query);
 
-    /// The writes to a key: that which counts first, then those that lost, greatest first. At
-    /// least those of the last 30 days; at most `PAGE_ENTRIES_MAX`.
+    /// The writes to a key: the current one first, then those that it replaced, newest first. It has at least those of
+    /// the last 30 days, and at most `PAGE_ENTRIES_MAX`.
     ///
     /// # Errors
     /// [`Code::NotJoined`], [`Code::Ambiguous`], [`Code::Database`].
@@ -1149,7 +1164,7 @@ requests! {
     "file.show" [] FileShow { topic: TopicRef, file: FileId } -> FileDetails,
     pub fn file = local.show_file(&topic, file);
 
-    /// Says that up to 256 files are in view. Those that may be fetched without asking are, and `file`
+    /// Tells the node that up to 256 files are on the screen. It fetches those that need no confirmation, and `file`
     /// events follow. Files that no event names are left out.
     ///
     /// # Errors
@@ -1274,7 +1289,7 @@ requests! {
     "file.small_copy" [] FileSmallCopy { topic_id: TopicId, id: EventId } -> SmallCopyView,
     pub fn small_copy = local.show_small_copy(topic_id, id);
 
-    /// The room that files take.
+    /// The disk space that files use.
     ///
     /// # Errors
     /// [`Code::Database`].
@@ -1326,15 +1341,15 @@ requests! {
 
     // People
 
-    /// What an author told about themselves; without a name where nothing is known.
+    /// The name and description that an author has published. The name is missing if none is known.
     ///
     /// # Errors
     /// [`Code::Database`].
     "profile" [Window, Browser] Profile { author: AuthorId } -> ProfileView,
     pub fn profile_of = local.stored().get_profile(author);
 
-    /// Tells everybody, in the joined topics and in those that will be, how this author wants to
-    /// be called. Without a node it is recorded, and the next node tells.
+    /// Sets the user's name and description, and publishes them in every topic that is or will be joined. Without a
+    /// node they are recorded, and the next node publishes them.
     ///
     /// # Errors
     /// [`Code::Profile`]; those of [`post`](Self::post): then topics that were not told are told
@@ -1381,8 +1396,8 @@ requests! {
     "find_author" [] FindAuthor { author: String } -> Option<AuthorView>,
     pub fn find_author = local.stored().find_author(&author);
 
-    /// Shows nothing of this author any more, here and in no other place. Returns whether they
-    /// were not muted before.
+    /// Hides everything by this author from the user. Nobody else is affected. Returns whether the author was not muted
+    /// before.
     ///
     /// # Errors
     /// [`Code::Database`] and its kin.
@@ -1510,8 +1525,8 @@ requests! {
     "backup.auto_reload" [] BackupAutoReload -> (),
     pub fn reload_auto_backups = local.reload_auto_backups();
 
-    /// Makes a ticket with which another device becomes this person, and waits for that device for ten
-    /// minutes. It ends the ticket before. The device is limited unless `kind` says otherwise.
+    /// Makes a ticket with which another device joins this person's account, and waits ten minutes for that device. Any
+    /// earlier ticket ends. The device is limited unless `kind` says otherwise.
     ///
     /// # Errors
     /// [`Code::Refused`] if only another device can add one; [`Code::MissingPassphrase`] if the vault's
@@ -1568,7 +1583,7 @@ requests! {
     } -> BrowserOffer,
     pub fn add_browser = local.add_browser(name.as_deref(), reach, asks);
 
-    /// What has become of a code.
+    /// The state of a sign-in code, such as whether a browser has used it.
     ///
     /// # Errors
     /// [`Code::Database`] and its kin.
@@ -1604,8 +1619,8 @@ requests! {
     "web.rename" [Window] WebRename { browser: String, name: String } -> BrowserView,
     pub fn rename_browser = local.rename_browser(&browser, &name);
 
-    /// Signs out the browser that has this id or name, at once. Returns it as it was, with the newcomers
-    /// of whom the members have told meanwhile. It stays listed if there are such, and while it has open invites.
+    /// Signs out the browser that has this id or name, at once. Returns it as it was, with the people who are known to
+    /// have joined by its invites. It stays listed if there are any, and while it has open invites.
     ///
     /// # Errors
     /// [`Code::NotFound`], [`Code::DiskFull`] and its kin; with `close_invites`, [`Code::NoNode`] and, after
@@ -1627,7 +1642,7 @@ requests! {
     "web.check" [] WebCheck -> Option<WebObservation>,
     pub fn check_web = local.check_web();
 
-    /// Says whether the notifications of browsers have a contact, and whose last one failed.
+    /// Reports whether a contact is configured for push services, and for which browsers the last notification failed.
     ///
     /// # Errors
     /// [`Code::NoNode`]; when the sessions cannot be read.
@@ -1643,7 +1658,7 @@ requests! {
     "peers" [Window, Browser] Peers { topic: Option<TopicRef> } -> Vec<PeerView>,
     pub fn peers_of = local.node()?.list_peers(topic.as_ref());
 
-    /// Why the topic is connected the way it is.
+    /// Explains how the topic's members were searched for, and why none is connected if that is so.
     ///
     /// # Errors
     /// [`Code::NoNode`], [`Code::NotJoined`], [`Code::Database`].

@@ -1,8 +1,11 @@
-//! The one place that keeps outsiders out of what a client in the circle's scope gets.
+//! Removes what unapproved people wrote from the answers and events of a moderated public topic.
 //!
-//! Every answer and every event passes here, so a use case may read the plain topic without asking for roles.
-//! Nothing by a hidden person passes. Of a newcomer, only what was asked for passes: a post by its id, an entry, a
-//! request; but no reaction and no name beside something else. Must never touch what the user wrote.
+//! The *circle* is the founder, the moderators and the people whom they have approved. Everybody else is an outsider: a
+//! *newcomer*, or a person whom a moderator has *hidden*. For a client with [`Scope::Circle`], every answer and every
+//! event passes through here, so a use case may read everybody's posts without checking roles.
+//!
+//! Nothing by a hidden person passes. Of a newcomer, only what was asked for passes, such as a post by its id, an entry
+//! or a request. Their reactions do not, nor their name beside something else. What the user wrote is never removed.
 
 use std::{collections::BTreeMap, sync::Arc};
 
@@ -69,7 +72,7 @@ pub(super) fn screened<'a, T: Screened + Send + 'a>(
         _ => return answer,
     };
     Box::pin(async move {
-        // First, so that a request never fails after it has written something.
+        // Load the roles first, so that this cannot fail after the request has written something.
         let circles = Box::pin(load_circles(stored, topic.as_ref())).await?;
         let mut answer = answer.await?;
         let screen = Screen {
@@ -96,7 +99,7 @@ async fn load_circles(stored: &Stored, topic: Option<&TopicRef>) -> Result<Circl
     for topic in topics {
         match stored.resolve_source(&topic, Scope::Circle).await {
             Ok((_, source)) => circles.extend(source.circle.map(|circle| (source.topic, circle))),
-            // Nothing is read from such a topic, and the request says why.
+            // The request cannot read such a topic either, and reports the error itself.
             Err(failure) if matches!(failure.code, Code::NotJoined | Code::Ambiguous) => {}
             Err(failure) => return Err(failure),
         }
@@ -272,14 +275,14 @@ macro_rules! unscreened {
     )+};
 }
 
-// The lists of moderators, and what is known about a person whom the user has named.
+// These show outsiders on purpose: the lists that moderators work with, and a person whom the user has asked about.
 unscreened! {
     views::{
         AuthorView, CandidatesView, ContactView, DismissalView, HiddenView, LinkPreview, PersonView, ProfileView,
     }
 }
 
-// These hold nothing that others wrote in a plain topic.
+// These hold nothing that an outsider wrote.
 unscreened! {
     (), bool, u64, usize, String, EventId, TopicName, RelayUrl, Conclusion, DeviceAdmission,
 }

@@ -1,4 +1,6 @@
-//! Requests of the table with their usual parameters.
+//! Short forms of the most common requests, such as `join` and `post`, which fill in the usual parameters.
+//!
+//! Most only call the full method that the table in `request` declares.
 
 use kukuri_domain::{AuthorId, EventId, FileId, TopicName, TopicRef, UnixMs};
 use zeroize::Zeroizing;
@@ -44,7 +46,7 @@ impl Client {
         self.create_as(name, None, None)
     }
 
-    /// [`create_from_with`](Self::create_from_with) without a yes to public topics after a theft.
+    /// [`create_from_with`](Self::create_from_with), without allowing invites through a public topic after a theft.
     ///
     /// # Errors
     /// Those of [`create_from_with`](Self::create_from_with).
@@ -59,7 +61,7 @@ impl Client {
         self.create_from_with(name, from, without, local_name, spelling, false)
     }
 
-    /// [`talk_with`](Self::talk_with) without a yes to public topics after a theft.
+    /// Opens a direct message: [`talk_with`](Self::talk_with), without allowing a public topic after a theft.
     ///
     /// # Errors
     /// Those of [`talk_with`](Self::talk_with).

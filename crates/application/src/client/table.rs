@@ -1,4 +1,8 @@
-//! Makes the enum, the methods of the client and the dispatch from the rows in `request.rs`.
+//! The macro that turns the rows in `request.rs` into code.
+//!
+//! From each row it generates a variant of the enum `Request`, a typed method of `Client`, an arm of `Client::call`,
+//! and a [`Method`] that describes the row. The method calls the use case if the profile is open in this process, and
+//! otherwise sends the request to the node.
 
 use futures_util::future::BoxFuture;
 use serde::Serialize;
@@ -14,7 +18,7 @@ use crate::Failure;
 /// code in every crate that calls it.
 pub type Pending<'a, T> = BoxFuture<'a, Result<T, Failure>>;
 
-/// A request as its row declares it. Tests hold the reference and the window's types to it.
+/// A request as its row declares it. Tests check the reference and the page's TypeScript types against it.
 #[derive(Debug, Clone, Copy)]
 pub struct Method {
     /// Its name on the control socket.
@@ -46,7 +50,7 @@ macro_rules! argument {
     ($same:ty) => { $same };
 }
 
-/// The parameter for such an argument.
+/// Converts an argument of a client's method to the owned type that the request holds.
 macro_rules! owned {
     ($given:ident: Option<String>) => {
         $given.map(str::to_owned)
@@ -156,7 +160,8 @@ macro_rules! requests {
                     },)+)?
                     $($query.topic().map(std::slice::from_ref).unwrap_or_default(),)?
                 ];
-                // Of two topics, the answer is about the one that is written to.
+                // If a request names two topics, as `forward` does, the answer is about the last one, which is written
+                // to.
                 let topic = topics.concat().pop();
                 let answer: Pending<'_, $answer> = requests!(
                     @answer this $local $scope $($client)?,
@@ -173,7 +178,8 @@ macro_rules! requests {
             /// # Errors
             /// Those of the request's method.
             pub fn call(&self, request: Request) -> Pending<'_, serde_json::Value> {
-                // The JSON of another process passes as it is, with the fields that only a later version knows.
+                // Pass on the JSON of another process unparsed, so that it keeps the fields that only a later version
+                // knows.
                 if let Way::Remote(remote) = &self.way && !request.is_composed() {
                     return in_span(request.method(), remote.call(request, self.scope));
                 }

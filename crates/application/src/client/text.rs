@@ -1,4 +1,4 @@
-//! The lines of a file, whichever system has saved it.
+//! Splits an imported file or a cursor file into lines, whichever system's line endings it has.
 
 /// Splits at LF, CRLF and CR, and counts from 1. Byte-order marks and blank lines are left out.
 pub(super) fn numbered_lines(bytes: &[u8]) -> impl Iterator<Item = (&[u8], u64)> {

@@ -1,7 +1,8 @@
-//! Notifications and the unread count of a node, in whichever process it runs.
+//! Turns a node's events into notifications and an unread count, for the desktop app and for push notifications.
 //!
-//! Owns their pace: a flood is one notification for each topic and second. The requests `notifications`,
-//! `request.list` and `unread` decide what is reported.
+//! A watcher collects the events and reports at most once a second, so a flood of posts causes one notification for
+//! each topic and second. It asks the requests `notifications`, `request.list` and `unread` what to report. It also
+//! withdraws a notification whose post has been read or deleted.
 
 use std::{
     collections::{BTreeMap, BTreeSet, VecDeque},
@@ -28,7 +29,7 @@ use crate::{
     },
 };
 
-/// How long an event waits for those that belong to it, such as the name of a post's author.
+/// How long to wait after an event for related ones, such as the one with the name of a post's author.
 const SETTLE: Duration = Duration::from_millis(200);
 
 /// Least time between two reports.
@@ -37,10 +38,10 @@ const PACE: Duration = Duration::from_secs(1);
 /// Most time between two counts. Some changes have no event: a request ends, or another device declines it.
 const RECOUNT: Duration = Duration::from_secs(60);
 
-/// The latest posts of a topic that can take the place of one whose notification is withdrawn.
+/// How many of a topic's latest reported posts are remembered. If a notification is withdrawn, one of them replaces it.
 const REPORTED_MAX: usize = 20;
 
-/// Characters of a key that stands for a name: `npub1` and seven more.
+/// How much of the key is shown for an author without a name: `npub1` and seven more characters.
 const KEY_CHARS: usize = 12;
 
 /// The alerts of a node, in order.
@@ -54,7 +55,7 @@ impl Alerts {
 }
 
 impl Client {
-    /// The unread count now, and from then on its changes and all notifications.
+    /// Subscribes to the alerts: first the present unread count, then each change of it and each notification.
     ///
     /// # Errors
     /// [`Code::NoNode`], [`Code::Closed`], [`Code::Database`].
@@ -65,7 +66,7 @@ impl Client {
     async fn watch_alerts(&self) -> Result<Alerts, Failure> {
         let client = self.in_scope(Scope::Circle);
         let events = client.subscribe_all().await?;
-        // The node of an earlier release knows no founders.
+        // A node of an earlier release does not know this request, and has no moderated topics.
         let news = client.community_news().await.unwrap_or_default();
         let requests = notifying_requests(&client).await?;
         let mut known_messages = BTreeMap::new();
@@ -108,14 +109,14 @@ struct Watcher {
     earliest: Instant,
     recount_at: Instant,
     count: Option<u64>,
-    /// The requests that were reported, each with the number of posts that wait behind it.
+    /// The requests for a direct message and the invites that were reported, each with the number of its posts.
     known_requests: BTreeMap<EventId, usize>,
-    /// The time of each person's newest first message that was reported.
+    /// For each person, the time of the newest reported message that they sent before their direct message was open.
     known_messages: BTreeMap<AuthorId, UnixMs>,
     /// The topic and the person of each request for a new key that was reported.
     known_key_requests: BTreeSet<(TopicId, AuthorId)>,
     reported: BTreeMap<TopicId, Reported>,
-    /// The ids of the news of communities that were there at the last look.
+    /// The ids of the items about moderated topics, such as an approval, that existed at the last report.
     known_news: BTreeSet<String>,
     ready: VecDeque<Alert>,
 }
@@ -131,7 +132,7 @@ struct Reported {
 #[derive(Default)]
 struct Pending {
     posts: BTreeMap<TopicId, BTreeMap<EventId, Arrival>>,
-    /// The topics whose notification may no longer hold, each with whether it was read.
+    /// The topics whose notification may have to be withdrawn, each with whether the user has read in it.
     doubted: BTreeMap<TopicId, bool>,
     has_requests: bool,
     has_key_requests: bool,
@@ -191,7 +192,7 @@ impl Watcher {
             if let Some(alert) = self.ready.pop_front() {
                 return Some(alert);
             }
-            // In a flood the next event is always there, and the timeout would never end.
+            // Check the time first. In a flood the next event is always ready, so the timeout below would never fire.
             if Instant::now() >= self.due {
                 self.report().await;
             } else if let Ok(event) = timeout_at(self.due, self.events.next()).await
@@ -248,7 +249,8 @@ impl Watcher {
                 Err(failure) => log(&failure),
             }
         }
-        // They follow the count, which a browser's message carries.
+        // Withdrawals come after the new count, because the push message that withdraws a notification carries the
+        // count.
         self.ready
             .extend(withdrawals.into_iter().map(Alert::Withdrawal));
         self.earliest = Instant::now() + PACE;
@@ -265,7 +267,8 @@ impl Watcher {
         let ids = Vec::from_iter(posts.keys().copied());
         let mut views = self.client.notifications(topic, ids).await?;
         let are_counted = !views.is_empty();
-        // A locked screen has no room to say that a thief may have written it.
+        // Leave out posts that a thief may have written with a stolen device. A notification has no room to warn of
+        // that.
         views.retain(|view| !view.post.is_doubtful);
         // A live post is new, whatever its author's clock says.
         views.retain(|view| {
@@ -277,7 +280,7 @@ impl Watcher {
         Ok(are_counted)
     }
 
-    /// Withdraws a topic's notification if its post no longer notifies, or `is_read` and was among the read.
+    /// Withdraws a topic's notification if its post should no longer cause one, or if the user has read it (`is_read`).
     async fn recheck(
         &mut self,
         topic_id: TopicId,
@@ -290,7 +293,8 @@ impl Watcher {
         let ids = latest.posts.clone();
         let topic = TopicRef::IdPrefix(topic_id.to_string());
         let mut views = self.client.notifications(topic, ids).await?;
-        // A live post may have been old from the start.
+        // A post that arrived live is reported even if it counts as old. So being old withdraws it only after the user
+        // has read in the topic.
         views.retain(|view| !view.is_old || (!is_read && view.post.event.id() == post));
         if views.iter().any(|view| view.post.event.id() == post) {
             return Ok(None);
@@ -322,7 +326,7 @@ impl Watcher {
         let posts = earlier.split_off(earlier.len().saturating_sub(REPORTED_MAX));
         self.reported.insert(topic_id, Reported { shown, posts });
         let mark = mark_of(&self.client, &view.post.author).await;
-        // The system keeps a notification beyond the end of its post.
+        // Leave out the text of a disappearing message. The system would keep the notification after the post is gone.
         let lasting = view.post.expires_at.is_none().then_some(&view.post);
         Some(Notice {
             kind: match (view.is_talk, view.is_for_me) {
@@ -344,7 +348,8 @@ impl Watcher {
         })
     }
 
-    /// Reports each new role of the user. An offer waits in the inbox: anybody can make one.
+    /// Reports each new role that the user was given in a moderated topic. An offer to follow a founder causes no
+    /// notification, because anybody can send one.
     async fn report_roles(&mut self) -> Result<(), Failure> {
         let news = self.client.community_news().await?;
         let ids = news.iter().map(|item| item.id.clone()).collect();
@@ -358,7 +363,8 @@ impl Watcher {
                 self.ready.push_back(Alert::Notice(Notice {
                     kind: NoticeKind::Role(role),
                     author: shown_name(&host, None),
-                    // Only a host's label counts, so the name misleads nobody.
+                    // Only the founder or a moderator can give a role, so this cannot be a stranger with a borrowed
+                    // name.
                     mark: NameMark::Plain,
                     pubkey: host.pubkey,
                     topic_id: item.topic_id,
@@ -397,7 +403,8 @@ impl Watcher {
         Ok(())
     }
 
-    /// Reports the newest first message of each talk that has a new one.
+    /// For each direct message that is not open yet, reports the newest message that came with the request, if it is
+    /// new.
     async fn report_first_messages(&mut self) -> Result<(), Failure> {
         for topic in self.client.topics().await? {
             let Some(talk) = &topic.talk else {
@@ -430,7 +437,8 @@ impl Watcher {
         Ok(())
     }
 
-    /// Reports the first request that is new or has a new message. Those of known people come first.
+    /// Reports the first invite or request for a direct message that is new or has a new message. Those of known people
+    /// come first.
     async fn report_requests(&mut self) -> Result<(), Failure> {
         let mut requests = notifying_requests(&self.client).await?;
         let known = mem::replace(&mut self.known_requests, waiting_posts(&requests));
@@ -496,7 +504,7 @@ fn waiting_posts(requests: &[RequestView]) -> BTreeMap<EventId, usize> {
     requests.iter().map(|it| (it.id, posts(it))).collect()
 }
 
-/// The node of an earlier release marks no names. The key then stands beside each.
+/// The mark for an author's name. A node of an earlier release cannot tell, so the fallback shows the key beside it.
 async fn mark_of(client: &Client, author: &AuthorView) -> NameMark {
     let marks = client.name_marks(vec![author.clone()]).await;
     let mark = marks.ok().and_then(|marks| marks.first().copied());
@@ -509,7 +517,7 @@ fn shown_name(author: &AuthorView, nickname: Option<String>) -> String {
     name.unwrap_or_else(|| author.pubkey.npub().chars().take(KEY_CHARS).collect())
 }
 
-/// The topic may have been left meanwhile, or an earlier release runs the node. The next report tries again.
+/// Logs a failure that needs no action: the topic was left meanwhile, or the node is of an earlier release.
 fn log(failure: &Failure) {
     tracing::debug!(why = %failure.in_one_line(), "failed to prepare a notification");
 }

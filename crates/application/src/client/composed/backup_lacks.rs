@@ -1,6 +1,7 @@
-//! What a backup lacks.
+//! Finds what has happened since a backup was made: new posts, new private topics and new devices.
 //!
-//! Must never count what the backup has, and never read a large profile to its end.
+//! Front ends show it so that the user can decide whether to make another one. It must never count what the backup has,
+//! and never read a large profile to its end.
 
 use kukuri_domain::{TopicRef, UnixMs};
 
@@ -37,7 +38,7 @@ pub(crate) async fn lacks(client: &Client, since: UnixMs) -> Result<BackupLacks,
     }
     if client.has_node() {
         let own = client.own_devices().await?;
-        // A restored device is always newer than its backup.
+        // Skip this device. If it was restored from the backup, it is always newer than that.
         let mut others = own.devices.iter().filter(|device| !device.is_this);
         let is_added = others.any(|device| device.since > Some(since));
         lacks.has_new_device = is_added || own.paired_at > Some(since);
@@ -45,7 +46,8 @@ pub(crate) async fn lacks(client: &Client, since: UnixMs) -> Result<BackupLacks,
     Ok(lacks)
 }
 
-/// Counts from the newest post, up to the first page with a post that was here before.
+/// Counts the posts that arrived after `since`, up to `most`. It reads from the newest post, and stops at the first
+/// page that has an earlier one.
 async fn posts_since(
     client: &Client,
     topic: &TopicRef,

@@ -1,4 +1,7 @@
-//! The checks of `doctor`, run by the node itself.
+//! Connects `doctor` with the client, in both directions.
+//!
+//! The requests `doctor` and `doctor.cause` run the checks in the node's own process. The checks in turn question a
+//! node through the trait `NodeReports`, which the client implements here.
 
 use std::sync::Arc;
 

@@ -1,4 +1,4 @@
-//! Visiting and deleting entries by the beginning of their keys, and reading one revision.
+//! Helpers for a topic's key-value store: visit or delete all keys with a prefix, page by page, and read one revision.
 
 use kukuri_domain::{EntryKey, EventRef, TopicRef};
 
@@ -44,7 +44,7 @@ impl Client {
         }
     }
 
-    /// One write to a key, whether it counts or has lost. `None` unless it is among the latest 1,000.
+    /// One write to a key, whether it is current or was replaced. `None` unless it is among the latest 1,000.
     ///
     /// # Errors
     /// Those of [`entry_history`](Self::entry_history).

@@ -1,7 +1,9 @@
-//! The changes of a topic's entries, in order.
+//! Follows the changes of a topic's key-value store, for `kukuri kv watch` and for Rust programs.
 //!
-//! Must never return a write after a greater one of the same key that still counts, nor one twice. What was missed is
-//! read again.
+//! An [`EntryWatch`] remembers the last handled write of each key. [`EntryChanges`] first compares it with the store,
+//! and then follows the topic's events. After missed events it compares again.
+//!
+//! It must never return a write twice, nor an older write of a key after a newer one that is still current.
 
 mod watch;
 
@@ -17,11 +19,10 @@ use crate::{
     views::{EntryView, Outcome, TopicEvent},
 };
 
-/// Longest sleep until a time to live ends: the machine may sleep, and its clock be set.
+/// Longest sleep while waiting for a value to expire. The machine may sleep meanwhile, or its clock be set.
 const SLEEP_MAX: Duration = Duration::from_secs(60);
 
-/// When a value is looked at again whose time is over by this process's clock, but not yet by the
-/// node's.
+/// How soon to check again a value that has expired by this process's clock, but not yet by the node's.
 const LOOK_AGAIN_MS: u64 = 100;
 
 /// An item of [`EntryChanges`].
@@ -80,7 +81,7 @@ impl Client {
         })
     }
 
-    /// Records the present values in `watch` as handled.
+    /// Records the present values in `watch` as handled, so that it reports only later changes.
     ///
     /// # Errors
     /// Those of [`entries`](Self::entries).
@@ -181,7 +182,7 @@ impl EntryChanges<'_> {
         }
     }
 
-    /// Reads everything that is watched, and queues the news in the order of their arrival.
+    /// Reads all watched keys, and queues the writes that the watch has not seen, in the order of their arrival.
     async fn catch_up(&mut self) -> Result<(), Failure> {
         let mut gone = self.watch.live_keys();
         let mut news = Vec::new();
@@ -195,7 +196,7 @@ impl EntryChanges<'_> {
         self.client
             .visit_entries(&self.topic, &prefix, compare)
             .await?;
-        // What held something and is not among the entries now was deleted or has expired.
+        // A key that had a value and is no longer listed was deleted or has expired.
         let mut missing = Vec::new();
         for key in gone {
             match self.client.entry(&self.topic, key.clone()).await? {
@@ -226,7 +227,7 @@ impl EntryChanges<'_> {
         Ok(())
     }
 
-    /// Returns the write and its position, if it is news.
+    /// Returns the write and its position, if the watch has not handled it yet.
     async fn check_write(
         &mut self,
         mut entry: EntryView,

@@ -1,6 +1,7 @@
-//! Imports keys and values from JSON.
+//! Imports keys and values from JSON into a topic's key-value store, for `kukuri kv import` and for Rust programs.
 //!
-//! Owns the batches in which they are written. Must never write anything of a file that has a wrong line.
+//! [`Import::parse`] checks the whole input first, so nothing is written from a file that has a wrong line. Values that
+//! the topic already has are then skipped, and the rest is written in batches.
 
 mod foreign;
 mod lines;
@@ -32,7 +33,7 @@ pub struct Import {
     pub written: u64,
     /// Number of keys that had their value already.
     pub unchanged: u64,
-    /// Number of values whose time was over.
+    /// Number of values that were skipped because they have expired.
     pub expired: u64,
     /// The last write.
     pub last: Option<EntryView>,
@@ -41,7 +42,8 @@ pub struct Import {
 }
 
 impl Client {
-    /// Writes all that differs from the topic's values. With files or progress, take the steps of [`Import`].
+    /// Writes every value that differs from the topic's. To import files or to show progress, call the methods of
+    /// [`Import`] one by one instead.
     ///
     /// # Errors
     /// Those of the steps; `import` says how far it came.
@@ -104,7 +106,8 @@ impl Import {
         client.visit_entries(topic, &prefix, compare).await
     }
 
-    /// Asks for the path of each file that a line names, by its key, id and name. Its URL alone would lead nowhere.
+    /// Asks `locate` for the path of each file that a line names, by its key, id and name. Such a line holds only the
+    /// file's URL, which is useless without the file.
     ///
     /// # Errors
     /// That of `locate`; [`Code::Usage`] if it returns no path.
@@ -203,7 +206,7 @@ fn only_named(key: &EntryKey) -> Failure {
     Failure::new(Code::Usage, message)
 }
 
-/// What two texts, and all between them in order, begin with.
+/// The longest common prefix of two keys. Every key that sorts between them has it too.
 fn common_prefix<'a>(first: &'a str, last: &str) -> &'a str {
     let same = first.char_indices().zip(last.chars());
     let differs = same.clone().find(|((_, a), b)| a != b);

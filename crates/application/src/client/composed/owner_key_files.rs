@@ -1,7 +1,8 @@
-//! Copies or moves an owner key into a file, and borrows it from there. It runs in the caller's process,
-//! because the file is the caller's.
+//! Copies or moves a private topic's owner key into a file, and borrows it from there for one action.
 //!
-//! Must never delete a key before it was read back from its file, and never keep a borrowed one.
+//! The owner key names and removes admins, so an owner may prefer to keep it off the device. This runs in the caller's
+//! process, because the file is the caller's. It must never delete a key before reading it back from the file, and
+//! never keep a borrowed one.
 
 use kukuri_domain::{AuthorId, TopicId, TopicRef, UnixMs, roster::OwnerKey};
 use serde::Deserialize;
@@ -11,7 +12,7 @@ use crate::{Failure, catalogue::problems::UserFileProblem, client::Client};
 
 /// The port to a file that the user has named for an owner key.
 pub trait OwnerKeyFile: Send + Sync {
-    /// Its name, for people.
+    /// Its name, for messages.
     fn name(&self) -> String;
 
     /// Whether it is a pipe or a device, which cannot be read back.

@@ -1,5 +1,7 @@
-//! Deletions that the user can still undo. The page carries them out after a few seconds; if the
-//! program ends first, this module does, before the node stops.
+//! Keeps the deletions of posts that the user can still undo.
+//!
+//! The page waits a few seconds before it deletes a post, and registers the post here meanwhile. If the program ends
+//! first, it calls `flush`, which deletes the posts before the node stops.
 
 use std::{
     collections::BTreeSet,

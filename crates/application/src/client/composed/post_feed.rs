@@ -1,7 +1,8 @@
-//! The posts of a topic from a cursor on, as they arrive.
+//! Follows the posts of a topic in the order of their arrival, for bots and scripts.
 //!
-//! An event only wakes the feed, which then reads the posts behind its cursor. So it loses none to a full queue or a
-//! restart, and returns each as it is now.
+//! The store numbers posts as they arrive, and a *cursor* is a position in that order. An event only wakes the feed,
+//! which then reads the posts after its cursor. So a full queue or a restart loses no post, and each is returned in its
+//! present state.
 
 use std::collections::VecDeque;
 
@@ -19,8 +20,8 @@ const PAGE_POSTS: u32 = 100;
 /// An item of a [`PostFeed`].
 #[derive(Debug)]
 pub enum Followed {
-    /// A post, which may be a deleted one. Save the cursor once it is handled. The own post of a newcomer has none,
-    /// and comes again after the approval.
+    /// A post, which may be a deleted one. Save the cursor once it is handled. In a moderated topic, the user's own
+    /// post has no cursor while they are not approved, and comes again after the approval.
     Post(Box<PostView>, Arrival, Option<Cursor>),
     /// The cursor has passed posts that the reader does not see.
     Skipped(Cursor),
@@ -28,24 +29,24 @@ pub enum Followed {
     Event(Box<TopicEvent>),
 }
 
-/// The posts behind a cursor.
+/// A feed of the posts after a cursor.
 pub struct PostFeed<'a> {
     client: &'a Client,
     topic: TopicRef,
     events: TopicEvents,
-    /// `None` with the node of an earlier release, which has only its events.
+    /// `None` with a node of an earlier release, which has no cursors. The feed then passes on its events.
     cursor: Option<Cursor>,
     page_posts: u32,
     ready: VecDeque<Followed>,
     is_behind: bool,
     /// The post whose event has woken the feed.
     announced: Option<(EventId, Arrival)>,
-    /// An event that comes after the posts which it has brought.
+    /// An event that is held back until the posts that it stands for have been returned.
     deferred: Option<TopicEvent>,
 }
 
 impl Client {
-    /// Follows the posts of a topic behind a cursor, or else from now on.
+    /// Follows the posts of a topic after a cursor, or without one from now on.
     ///
     /// # Errors
     /// Those of [`subscribe`](Self::subscribe) and [`arrivals`](Self::arrivals).
@@ -64,7 +65,7 @@ impl Client {
         }
         Ok(PostFeed {
             client: self,
-            // The name may pass to another topic.
+            // Follow the topic by its id, because its name may pass to another topic.
             topic: TopicRef::from(&self.topic(&topic).await?.named()),
             events,
             cursor,
@@ -108,7 +109,8 @@ impl PostFeed<'_> {
         self.announced = None;
         match event {
             TopicEvent::Post { post, arrival } => {
-                // A newcomer's own post is not in the circle topic, whose posts the cursor counts.
+                // In this scope the cursor counts only the posts of approved people. If the user is not approved, their
+                // own post would never be read by it, so pass it on directly.
                 let is_outside = self.client.scope() == Scope::Circle
                     && matches!(post.role, Some(CircleRole::Newcomer | CircleRole::Hidden));
                 if self.cursor.is_none() || is_outside {
@@ -119,7 +121,7 @@ impl PostFeed<'_> {
                     self.announced = Some((post.event.id(), arrival));
                 }
             }
-            // Posts may have come without an event each, as those of somebody who was welcomed do.
+            // Posts may have arrived without an event each, as the earlier posts of a newly approved person do.
             TopicEvent::Community | TopicEvent::Fetched { .. } => {
                 self.is_behind = true;
                 self.deferred = Some(event);
@@ -131,8 +133,10 @@ impl PostFeed<'_> {
         }
     }
 
-    /// Only an event says how a post came. So after one the feed stops at that post, and leaves the later ones to
-    /// their events.
+    /// Reads the posts after a cursor.
+    ///
+    /// Only a post's event says whether it arrived live. So after such an event, reading stops at that post, and leaves
+    /// the later ones to their own events.
     async fn read_page(&mut self, after: Cursor) -> Result<(), Failure> {
         let limit = self.announced.map_or(self.page_posts, |_| 1);
         let page = self

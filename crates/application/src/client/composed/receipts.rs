@@ -1,6 +1,7 @@
-//! The wait until another device has an own event and its files.
+//! Waits until another device confirms that it has a post or a key-value write, and its files.
 //!
-//! Must never take a mailbox, or a peer to which the event was only sent, for a receipt.
+//! A script uses this before it exits, to know that its write is not only on this device. Only a receipt from a device
+//! counts. It is not enough that the event is in a mailbox, or was sent to a peer.
 
 use std::time::Duration;
 
@@ -14,7 +15,7 @@ use crate::{
     views::{EntryView, FileView, PostView, TopicEvent},
 };
 
-/// Something that was said or written.
+/// The own event whose receipt is awaited.
 #[derive(Debug, Clone)]
 pub enum Sent {
     /// A post.
@@ -96,13 +97,15 @@ impl Receipts<'_> {
             self.wait_for_holder(sent, &mut state, |_| {}).await;
             self.wait_for_copies(&mut files).await
         };
-        // The check says what is missing.
+        // After a timeout, `check` returns the error that says what is missing.
         let _ = timeout(within, both).await;
         Self::check(state, &files)
     }
 
-    /// Updates `state` until somebody holds the event, or the topic has stopped. The node writes an entry anew if a
-    /// member shows that this clock is ahead; `on_rewrite` gets the new id.
+    /// Waits until another device has the event, or the topic has stopped, and keeps `state` up to date.
+    ///
+    /// If a member shows that this machine's clock is ahead, the node repeats a key-value write under a new id. That
+    /// one is then awaited, and `on_rewrite` gets its id.
     pub async fn wait_for_holder(
         &mut self,
         sent: Sent,
@@ -127,7 +130,7 @@ impl Receipts<'_> {
         }
     }
 
-    /// Updates the files until another device has each.
+    /// Waits until another device has each of the files, and keeps their availability up to date.
     ///
     /// # Errors
     /// Those of [`Client::file`]; [`Code::Closed`].

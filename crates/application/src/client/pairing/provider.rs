@@ -1,4 +1,10 @@
-//! The side of the device that is the person already.
+//! The side of a pairing that already has the user's account.
+//!
+//! 1. `start` opens an endpoint and makes a ticket, which the user carries to the new device, the *guest*.
+//! 2. `run` waits for a guest that proves the ticket, and adds it to the private topics.
+//! 3. The guest gets the account's key, and confirms. Only then does a full device get the member keys.
+//!
+//! If a new guest breaks off before it has confirmed, it is removed again.
 
 use std::time::Duration;
 
@@ -25,13 +31,13 @@ use crate::{
 /// How long a ticket is valid.
 const VALID_FOR: Duration = Duration::from_secs(10 * 60);
 
-/// A guest that never confirmed was given no member key and no owner key.
+/// How a failed guest is removed. It was given no member key and no owner key, so nothing has to be replaced.
 const FAILED_GUEST: Loss = Loss {
     is_wiped: true,
     had_owner_keys: false,
 };
 
-/// A device that waits for another one of its person.
+/// A device that waits for the user's new device.
 pub struct Provider {
     client: Client,
     kind: DeviceKind,
@@ -119,8 +125,8 @@ impl Provider {
         let device = guest.device();
         let was_known = self.has_device(peer, device).await?;
         if let Err(failure) = self.admit(guest).await {
-            // A new guest may be in some topics by now, and must read nothing. A known one keeps what it
-            // had, and for a removed one the user's answers about its loss stay.
+            // A new guest may be in some topics by now, so remove it. Leave a guest alone that was known before: it
+            // keeps what it had, and removing it again would overwrite what the user has said about its loss.
             if !was_known && self.has_device(peer, device).await? {
                 self.client.remove_device(peer, FAILED_GUEST).await?;
             }

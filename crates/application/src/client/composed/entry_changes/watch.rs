@@ -1,4 +1,7 @@
-//! The last handled write of each watched key, which decides whether another write is news.
+//! The memory of a watch on a key-value store: the last handled write of each key.
+//!
+//! It decides whether another write is *news*, a change that the caller has yet to handle. A script can save the
+//! positions and load them again, to continue where its last run stopped.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,18 +15,18 @@ use crate::{
     views::{EntryView, Outcome},
 };
 
-/// Keys without a value that are remembered. Beyond it they are forgotten, which does no harm: an
-/// event comes only with a write that counts.
+/// Most deleted or expired keys that are remembered. Beyond that all are forgotten, which does no harm: the node sends
+/// an event only for a write that is current, never for an older one.
 const DEAD_MAX: usize = 10_000;
 
-/// What is known of the keys that are watched. It outlasts a node.
+/// The last handled write of each watched key. It is independent of a node, so it can be used again after a restart.
 #[derive(Debug, Default)]
 pub struct EntryWatch {
     pub(super) prefix: String,
     known: BTreeMap<EntryKey, EntryPosition>,
-    /// When the values with a time to live are looked at.
+    /// The values that expire, by the time at which to check them.
     ends: BTreeSet<(UnixMs, EntryKey)>,
-    /// Keys that hold something.
+    /// The number of keys that hold a value.
     live: usize,
 }
 
@@ -59,7 +62,7 @@ impl EntryPosition {
         }
     }
 
-    /// The end of this write. Like an expiry, it has the write's own revision and author.
+    /// A deletion that reports this value as gone. Like an expiry, it has the write's own revision and author.
     fn to_deletion(&self, now: UnixMs) -> EntryView {
         EntryView {
             key: self.key.clone(),
@@ -120,7 +123,8 @@ impl EntryWatch {
         }
     }
 
-    /// Takes a write for the known one if it repeats its clock and its value, as the copy in a recreated topic does.
+    /// Treats a write as the known one if it has the same clock and value. A topic that is recreated after a theft gets
+    /// such copies, and they must not be reported as changes.
     pub(super) fn adopt_copy(&mut self, entry: &EntryView) {
         if let Some(known) = self.known.get_mut(&entry.key)
             && known.clock == entry.clock
@@ -136,8 +140,10 @@ impl EntryWatch {
         }
     }
 
-    /// Like [`is_news`](Self::is_news), for a write that the store says counts now. A greater one that is known has then left the store, as
-    /// one from a clock that was ahead does, and must not hide the later writes.
+    /// Like [`is_news`](Self::is_news), for a write that the store has just named as current.
+    ///
+    /// If the known write is newer, it has been withdrawn from the store, as one from a clock that was ahead is. Its
+    /// clock is then reset, so that it does not hide later writes.
     pub(super) fn differs_from(&mut self, present: &EntryView) -> bool {
         self.adopt_copy(present);
         if let Some(known) = self.known.get_mut(&present.key)
@@ -158,14 +164,14 @@ impl EntryWatch {
         self.live
     }
 
-    /// Reports a value as deleted that the store lacks without a deletion, as a recreated topic may.
+    /// Reports a value as deleted that is missing from the store without a deletion, as it may be in a recreated topic.
     pub(super) fn report_missing(
         &self,
         key: &EntryKey,
         now: UnixMs,
     ) -> Option<(EntryView, EntryPosition)> {
         let entry = self.known.get(key)?.to_deletion(now);
-        // The same write is news if a member brings it back, as after a restore.
+        // Reset the clock, so that the same write is reported again if a member brings it back, as after a restore.
         let position = EntryPosition {
             clock: Hlc::default(),
             ..EntryPosition::of(&entry)
@@ -208,7 +214,7 @@ impl EntryWatch {
         self.ends.first().map(|(at, _)| *at)
     }
 
-    /// The keys whose values are to be looked at now.
+    /// Removes and returns the keys whose values should have expired by now.
     pub(super) fn take_ended(&mut self, now: UnixMs) -> Vec<EntryKey> {
         let mut ended = Vec::new();
         while let Some((at, _)) = self.ends.first()

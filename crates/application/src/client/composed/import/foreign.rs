@@ -1,6 +1,7 @@
-//! The exports of Consul and etcd, which look like kukuri's own but hold base64.
+//! Recognises the exports of Consul and etcd in a file that is imported.
 //!
-//! Must never guess: an object that has only a part of their form is refused.
+//! They look much like kukuri's own, but their `value` is base64. Guessing wrong would store garbage, so an object that
+//! matches their form only in part is refused.
 
 use data_encoding::BASE64;
 use kukuri_domain::words;
@@ -30,7 +31,7 @@ pub(super) fn read_item(item: &Value) -> Option<Result<Form, Words>> {
     } else if is_consuls {
         read_consul(&item["key"], &item["value"])
     } else if has("ModifyIndex") && has("Value") {
-        // The answer of its HTTP API.
+        // This is the form in which Consul's HTTP API answers.
         read_consul(&item["Key"], &item["Value"])
     } else {
         let is_marked = ["flags", "create_revision", "mod_revision"]
@@ -86,7 +87,7 @@ pub(super) fn read_etcd_item(item: &Value) -> Result<Form, Words> {
 }
 
 fn to_form(key: String, value: &Value) -> Result<Form, Words> {
-    // Both leave an empty value out, or write `null`.
+    // etcd leaves an empty value out, and Consul writes `null`.
     if !value.is_null() && decode(value).is_none() {
         return Err(ambiguous());
     }

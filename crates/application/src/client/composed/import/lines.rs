@@ -1,6 +1,7 @@
-//! The lines of a file that is imported.
+//! Parses and checks the input of an import into the key-value store.
 //!
-//! Owns their form. Must never give any of them on if one is wrong.
+//! The input may be JSON lines, a JSON array, or one plain object. Each key with its value is called a *line* here. If
+//! any line is wrong, none is returned, and the error lists the wrong ones.
 
 use std::collections::{BTreeMap, HashMap};
 
@@ -22,18 +23,18 @@ use crate::{
     views::EntryView,
 };
 
-/// Wrong lines that are named.
+/// Most wrong lines that the error lists.
 const NAMED_MAX: usize = 10;
 
-/// Times to live end at a full second; a write may be made this much after it was asked for and
-/// still end at the same one.
+/// An expiry is rounded up to a full second. So a time to live is shortened by this much: the write then gets the same
+/// expiry as the line, even if the node makes it a little later.
 const SLACK_MS: u64 = 999;
 
 /// A line of the file.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct Line {
     pub(super) write: EntryWrite,
-    /// In full seconds.
+    /// When the value expires, rounded up to a full second.
     expires_at: Option<UnixMs>,
     /// The file whose URL the value is.
     pub(super) file: Option<NamedFile>,
@@ -50,7 +51,7 @@ pub(super) struct NamedFile {
 }
 
 impl Line {
-    /// Whether an entry holds the same, as long.
+    /// Whether an entry already has this line's value, file and expiry.
     pub(super) fn is_held_by(&self, entry: &EntryView) -> bool {
         let value = self.write.value.as_ref().map(EntryValue::as_bytes);
         let is_same_value = match &entry.value {
@@ -64,7 +65,7 @@ impl Line {
         is_same_value && is_same_file && self.expires_at == entry.expires_at
     }
 
-    /// The write, made now; `None` if its time is over.
+    /// The write for this line at the time `now`. `None` if the value has expired.
     pub(super) fn write_at(&self, now: UnixMs) -> Option<EntryWrite> {
         let mut write = self.write.clone();
         if let Some(end) = self.expires_at {
@@ -75,7 +76,7 @@ impl Line {
     }
 }
 
-/// What is looked at of a line. Exported lines hold more, which does not matter here.
+/// The fields that are read from a line. An exported line has more, which are ignored.
 #[derive(Debug, Deserialize)]
 pub(super) struct Form {
     key: EntryKey,
@@ -85,7 +86,7 @@ pub(super) struct Form {
     value_base64: Option<String>,
     #[serde(default)]
     expires_at: Option<String>,
-    /// Anything: a user's own lines may have a field of this name.
+    /// Any JSON is accepted here, because a user's own lines may have an unrelated field of this name.
     #[serde(default)]
     file: Value,
 }
@@ -179,7 +180,7 @@ impl Reading {
                     None => self.take_lines(bytes),
                 }
             }
-            // The lines name the place of a byte that is no text.
+            // Reading line by line also lets the error name the line that is not valid text.
             _ => self.take_lines(bytes),
         }
         Ok(())
@@ -209,7 +210,7 @@ impl Reading {
         }
     }
 
-    /// Takes a line, or why it is none.
+    /// Records a line, or the reason why it is wrong.
     fn take(&mut self, location: Words, form: Result<Form, Words>) {
         let Words {
             en: at_en,
@@ -271,7 +272,7 @@ fn parsed(line: &str) -> Result<Form, Words> {
         return form;
     }
     serde_json::from_str(line).map_err(|error| {
-        // Each line is read by itself: to the reader all are the first.
+        // Each line is parsed by itself, so the parser always says "line 1". The caller adds the true number.
         untranslated(error.to_string().replace(" at line 1 column", ", column"))
     })
 }

@@ -1,6 +1,7 @@
-//! A plain JSON object that is imported: each field is a key.
+//! Reads an import that is one plain JSON object, in which each field is a key with its value.
 //!
-//! Must never take a mistyped line of an export for such an object, and never change a number.
+//! A mistyped line of an export must never be taken for such an object. A value that is not a string is kept as the
+//! JSON text that it was, so a number never loses a digit.
 
 use std::fmt;
 
@@ -21,7 +22,7 @@ pub(super) fn read(text: &str) -> serde_json::Result<Option<Vec<(String, String)
     let mut json = serde_json::Deserializer::from_str(text);
     let fields = match Fields::deserialize(&mut json) {
         Ok(Fields(fields)) => fields,
-        // An error beyond the first line would read as one in every line.
+        // This is one object over several lines. Parsing it as JSON lines instead would report an error in every line.
         Err(error) if text.trim_start().lines().next().map(str::trim) == Some("{") => {
             return Err(error);
         }

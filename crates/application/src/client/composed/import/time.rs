@@ -1,4 +1,4 @@
-//! Times as people and other programs write them.
+//! Parses a time in the many forms that people and other programs write, such as the expiry of an imported value.
 
 use chrono::{DateTime, FixedOffset};
 
