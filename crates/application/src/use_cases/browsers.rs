@@ -1,8 +1,13 @@
-//! The browsers that show this node: signing in and out, their sessions, and when the port is open.
+//! The browsers, such as a phone's, that show this node: their sessions, and the ways by which they reach it.
 //!
-//! A browser is a screen of the node, and holds no key of the person. The port is open while the
-//! configuration names it, a browser is signed in, or a code is open. Browsers and codes from anywhere
-//! open the tunnel instead. Must never keep a cookie or a token on the disk, only their hashes.
+//! A browser is only a screen of the node, and holds no key of the person (ADR 0067). The `web` crate serves its HTTP
+//! requests, and asks this module through `Client` who may do what. A browser signs in with a code (`offers`,
+//! `sign_in`) and then has a session (`sessions`). A request that it repeats is carried out once (`repeats`), and it
+//! gets notifications while its page is closed (`push`, `queue`). `requests` answers the user's front ends.
+//!
+//! This file opens and closes the two ways in. The *port* is open while the configuration names it, a browser is signed
+//! in, or a code is unused. Browsers and codes that work from anywhere use the *tunnel* through a relay instead
+//! (ADR 0086). Must never keep a cookie or a token on the disk, only their hashes.
 
 mod mailboxes;
 mod offers;
@@ -50,7 +55,7 @@ pub use sign_in::SignInStep;
 /// The adapters for browsers.
 #[derive(Clone)]
 pub struct BrowserServices {
-    /// Where the sessions are.
+    /// Stores the sessions.
     pub store: Arc<dyn BrowserStore>,
     /// The port; `None` without a node.
     pub listener: Option<Arc<dyn WebListener>>,
@@ -66,7 +71,7 @@ pub(crate) struct Browsers {
     is_serving: OnceLock<()>,
     /// Read from the store at the first use.
     state: Mutex<Option<State>>,
-    /// Held from recording a change of a mailbox until it is made. Taken before `state`.
+    /// Held from the recording of a browser's change to a mailbox until that change is made. Taken before `state`.
     changing_mailbox: Mutex<()>,
     /// Signals each change of the records or the offers.
     changes: watch::Sender<()>,
@@ -114,7 +119,7 @@ impl Browsers {
         }
     }
 
-    /// Ends codes when their time is over, and sends push messages for the alerts that `subscribe` returns.
+    /// Ends sign-in codes when they expire, and sends push messages for the alerts that `subscribe` returns.
     pub(crate) async fn run(self: Arc<Self>, subscribe: impl Fn() -> PendingAlerts) {
         tokio::join!(self.end_offers(), self.send_notices(subscribe));
     }
@@ -191,7 +196,9 @@ impl Browsers {
         listener.set_tunnel(is_needed || is_awaited).await
     }
 
-    /// Adjusts the port and the tunnel after something has ended. That stays ended if this fails.
+    /// Closes the port or the tunnel as far as nobody needs them after a session or a code has ended.
+    ///
+    /// A failure is only logged, because the session or code has ended either way.
     async fn narrow_port(&self, state: &State) {
         warn_of(self.adjust_tunnel(state).await);
         warn_of(self.adjust_port(state).await);

@@ -1,6 +1,8 @@
-//! Remembers what each browser changes of mailboxes, so that the user can revert it after a loss.
+//! Remembers what each browser changes in the mailboxes of topics, so that the user can revert it after losing a phone.
 //!
-//! Must never let a browser make a change that is not on the disk first, or after it was signed out.
+//! A mailbox is the list of relays at which a topic's posts wait for members who are offline. `mailbox` calls this
+//! around each change, which is called a *step*. A browser's change must be recorded on the disk before it is made, and
+//! must be refused once that browser is signed out.
 
 use tokio::sync::MutexGuard;
 
@@ -8,12 +10,12 @@ use super::{BrowserRecord, Browsers};
 use crate::{Failure, use_cases::mailbox_record::MailboxChanges, views::BrowserId};
 
 impl Browsers {
-    /// Keeps other changes of mailboxes, and signing out, waiting.
+    /// Takes the lock that makes other changes of mailboxes, and the signing out of browsers, wait.
     pub(crate) async fn lock_mailboxes(&self) -> MutexGuard<'_, ()> {
         self.changing_mailbox.lock().await
     }
 
-    /// Records a step that a browser is about to make.
+    /// Records a change that a browser is about to make. Fails if the browser is signed out.
     pub(crate) async fn record_mailbox_step(
         &self,
         browser: &BrowserId,
@@ -30,7 +32,8 @@ impl Browsers {
         .await
     }
 
-    /// Takes the values that the user has changed in a step out of the changes of all browsers.
+    /// Removes the values that the user has now changed from the records of all browsers, so that they are not
+    /// reverted.
     pub(crate) async fn yield_to_mailbox_step(&self, step: &MailboxChanges) -> Result<(), Failure> {
         let is_concerned = |changes: &MailboxChanges| changes.topic() == step.topic();
         let mut state = self.state().await?;

@@ -1,4 +1,7 @@
-//! The codes that sign in a browser. They live in memory, for ten minutes and one browser each.
+//! The codes with which a browser signs in. Each code, with the state of its sign-in, is an *offer*.
+//!
+//! An offer has a long code for a link and a short one to type. It is kept only in memory, lasts ten minutes, and signs
+//! in one browser. `sign_in` has the steps.
 
 use kukuri_domain::UnixMs;
 
@@ -10,7 +13,7 @@ use crate::{
 
 const OFFER_MS: u64 = 10 * 60 * 1_000;
 
-/// Unused codes at once.
+/// The most unused codes at once.
 pub(super) const OFFERS_MAX: usize = 16;
 
 /// Wrong tries after which a short code ends. The link goes on working.
@@ -26,11 +29,11 @@ pub(super) struct Offer {
     pub(super) id: u32,
     pub(super) name: Option<String>,
     pub(super) reach: WebReach,
-    /// Whether the user must allow the browser.
+    /// Whether the user must confirm the browser that presents the code.
     pub(super) asks: bool,
     pub(super) ends_at: UnixMs,
     pub(super) stage: Stage,
-    /// The hash of the secret with which the browser collects the answer.
+    /// The hash of the secret with which that browser collects the user's answer.
     pub(super) claim_hash: Option<String>,
     long_hash: String,
     short_hash: String,
@@ -38,7 +41,7 @@ pub(super) struct Offer {
 }
 
 impl Offer {
-    /// A code that was made under a clock that was ahead does not last until that time.
+    /// Whether the offer is still valid. One that was made while the clock was ahead ends when the clock is set back.
     fn lasts(&self, now: UnixMs) -> bool {
         let made_at = UnixMs(self.ends_at.0 - OFFER_MS);
         made_at.is_within(OFFER_MS, now)
@@ -92,8 +95,10 @@ impl Offers {
         Ok((offer, long, short))
     }
 
-    /// The unused offer that has this code. A wrong short code counts against every offer. Anybody in the world
-    /// may try in the tunnel, so it knows no short codes.
+    /// Finds the unused offer that has this code.
+    ///
+    /// A wrong short code counts against every offer. Short codes are not accepted through the tunnel, where anybody in
+    /// the world could guess.
     pub(super) fn by_code(
         &mut self,
         code: &str,
@@ -144,7 +149,7 @@ impl Offers {
         self.all.iter().map(|offer| offer.ends_at).min()
     }
 
-    /// The reach of each offer that may still sign in a browser.
+    /// From where the browser may come, for each offer that may still sign one in.
     pub(super) fn reaches(&self) -> impl Iterator<Item = WebReach> {
         let open = self.all.iter().filter(|offer| offer.is_open());
         open.map(|offer| offer.reach)

@@ -1,4 +1,7 @@
-//! What serving browsers needs of the system: a place for sessions, a TCP port, a tunnel, and push services.
+//! The ports that the node needs to serve browsers, and the record that it stores of each browser.
+//!
+//! `BrowserStore` keeps the sessions. `WebListener` opens the TCP port, and the *tunnel* by which a phone reaches the
+//! node through a relay. `PushService` delivers notifications while a page is closed.
 
 use std::time::Duration;
 
@@ -33,33 +36,35 @@ pub struct BrowserRecord {
     pub signed_in_at: UnixMs,
     /// When it last made a request, to within minutes.
     pub last_used_at: UnixMs,
-    /// Until when the tunnel stays open after it was signed out, so that it can hear of that.
+    /// Until when the tunnel stays open after the browser was signed out, so that it can still learn of that.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub tunnel_until: Option<UnixMs>,
     /// The invites that it made.
     pub invites: Vec<(TopicId, EventId)>,
-    /// What it changed of mailboxes, by topic.
+    /// Its changes to the mailboxes of topics, which the user can revert.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub mailboxes: Vec<MailboxChanges>,
     /// Until when these changes can be reverted, once the user has removed it from the list.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub revertible_until: Option<UnixMs>,
-    /// Its latest posts, oldest first.
+    /// The posts that were signed for its latest requests, oldest first, so that a repeated request posts once.
     pub journal: Vec<JournalEntry>,
     /// Where it gets notifications while its page is closed.
     pub push: Option<PushForm>,
-    /// What became of the last of them.
+    /// The result of the last push notification.
     #[serde(default)]
     pub last_push: Option<PushOutcome>,
 }
 
 impl BrowserRecord {
-    /// Whether it has a session. One without is kept for what it has done, and has no hashes.
+    /// Whether it has a session. A signed-out browser has no hashes, and is kept only for its invites and changes.
     pub fn is_signed_in(&self) -> bool {
         !self.cookie_hash.is_empty()
     }
 
-    /// Whether the user can name it. Any other record only keeps the tunnel open, or changes revertible.
+    /// Whether the browser is still listed for the user.
+    ///
+    /// Any other record exists only to keep the tunnel open, or its changes to mailboxes revertible.
     pub(super) fn is_known(&self) -> bool {
         let has_changes = !self.mailboxes.is_empty() && self.revertible_until.is_none();
         self.is_signed_in() || !self.invites.is_empty() || has_changes
@@ -127,7 +132,7 @@ pub trait WebListener: Send + Sync {
     /// Whether a browser on the network gets a self-signed certificate.
     fn is_self_signed(&self) -> bool;
 
-    /// The origin of the app's host.
+    /// The origin of the static host from which a phone loads the page when it uses the tunnel.
     ///
     /// # Errors
     /// The setting that keeps codes from working anywhere.
@@ -151,8 +156,9 @@ pub trait WebListener: Send + Sync {
     /// [`BrowserProblem::NoRelayForPhones`].
     async fn tunnel_address(&self) -> Result<WebAddress, BrowserProblem>;
 
-    /// Opens the port or changes its reach. Open connections stay.
-    /// With `may_move`, no session belongs to the port's number, so a taken one is given up.
+    /// Opens the port, or changes from where it can be reached. Open connections stay.
+    ///
+    /// `may_move` says that no session depends on the port's number, so another one may be chosen if it is taken.
     ///
     /// # Errors
     /// When the port is taken, the certificate is unusable, or the program has no page.

@@ -1,4 +1,8 @@
-//! Notifications for browsers whose page is closed or silent. What notifies is the same as for the window.
+//! Sends Web Push notifications to browsers whose page is closed or has stopped answering.
+//!
+//! It follows the same alerts as the desktop app, so the same messages notify. Each browser has a `queue` that decides
+//! when a notification is due. The message is encrypted for the browser and handed to its push service, and the page's
+//! service worker shows it.
 
 use futures_util::{
     StreamExt as _,
@@ -73,7 +77,7 @@ impl Browsers {
         .await
     }
 
-    /// Records that a browser's page is there, and whether it has all of the node's events.
+    /// Records a page's periodic sign of life. `has_seen_all` says that it has received all of the node's events.
     pub(crate) async fn confirm(
         &self,
         browser: &BrowserId,
@@ -148,10 +152,11 @@ impl Browsers {
         let mut alerts = alerts.await?;
         let mut unread = 0;
         loop {
-            // A confirmation only postpones this, so it need not wake the loop.
+            // A page's confirmation can only postpone what is due, so it need not wake this loop.
             let due = self.state().await?.next_due();
             tokio::select! {
-                // The count follows its notice, and the message carries both.
+                // Take all alerts before sending: the unread count arrives after its notice, and the push message
+                // carries both.
                 biased;
                 alert = alerts.next() => match alert {
                     Some(Alert::Notice(notice)) => {
@@ -213,7 +218,7 @@ impl Browsers {
         Ok(())
     }
 
-    /// Tells the browsers that show the notification. A page that is open closes it itself.
+    /// Tells the browsers that show a notification that its message was deleted. An open page closes it by itself.
     async fn withdraw(&self, withdrawal: &Withdrawal, unread: u64) -> Result<(), Failure> {
         let mut showing = Vec::new();
         let mut state = self.state().await?;
@@ -275,7 +280,7 @@ impl Browsers {
         if sent.is_ok() {
             state.queue(browser).count_taken();
         }
-        // Only a new answer is worth a write. A full disk must not stop notifications.
+        // Save only when the service's answer has changed, and only warn: a full disk must not stop notifications.
         if is_news && let Err(failure) = self.services.store.save(&state.records).await {
             tracing::warn!(why = %failure.in_one_line(), "failed to record a push service's answer");
         }

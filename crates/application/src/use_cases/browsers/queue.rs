@@ -1,7 +1,8 @@
-//! The notifications that wait for one browser, and when they are due.
+//! The push notifications that wait for one browser, and when they are due. `push` sends them.
 //!
-//! An open socket proves nothing: a proxy keeps it for minutes after the phone has left. So only the page's
-//! own confirmation holds a notification back, and only its word that it has seen everything drops one.
+//! A browser whose page is open needs no push. But an open socket does not prove that, because a proxy keeps it for
+//! minutes after the phone has gone. So the page *confirms* regularly that it is there. Only a recent confirmation
+//! holds a notification back, and only the page's word that it has seen everything drops one.
 
 use std::{collections::BTreeMap, time::Duration};
 
@@ -28,7 +29,8 @@ const ASKED_PAUSE_MAX: Duration = Duration::from_secs(60 * 60);
 /// Failures in a row after which the waiting notifications are given up: about two hours.
 pub(super) const RETRIES_MAX: u32 = 16;
 
-/// Messages since the page's last confirmation from which on further ones replace each other at the service.
+/// After this many push messages without a confirmation, further ones replace each other at the push service.
+///
 /// Google stores 100 for a phone that is off, and drops them all when another comes.
 pub(super) const STORED_MAX: u32 = 50;
 
@@ -36,9 +38,9 @@ pub(super) const STORED_MAX: u32 = 50;
 pub(super) struct PushQueue {
     waiting: Pacer,
     confirmed_at: Option<Instant>,
-    /// Messages that the service has taken since then.
+    /// The messages that the push service has accepted since the last confirmation.
     unconfirmed: u32,
-    /// Failures in a row that may pass, and the time of the next try.
+    /// The number of temporary failures in a row, and the time of the next try.
     retry: Option<(u32, Instant)>,
     /// The post of each topic whose notification the browser may still show.
     shown: BTreeMap<TopicId, EventId>,
@@ -75,10 +77,11 @@ impl PushQueue {
         self.waiting = Pacer::default();
     }
 
-    /// Drops or replaces a waiting notification. Returns the post whose notification the browser must give up.
+    /// Drops or replaces a waiting notification whose post was deleted or read.
     ///
-    /// A post that was read is never returned. Each push message must leave something visible, so it would only
-    /// trade one notification for another. The page closes that one when it opens.
+    /// Returns the post whose notification the browser already shows and must close. A post that was read is never
+    /// returned: each push message must show something, so it would only trade one notification for another. The page
+    /// closes that notification when it opens.
     pub(super) fn withdraw(&mut self, withdrawal: &Withdrawal) -> Option<EventId> {
         let topic = withdrawal.topic_id;
         self.waiting.withdraw(withdrawal);
@@ -86,7 +89,7 @@ impl PushQueue {
             return None;
         }
         match withdrawal.instead.as_ref().and_then(|notice| notice.post) {
-            // The browser may show an earlier post, which is not new either.
+            // Nothing is left to notify of in this topic, so withdraw whichever of its posts the browser shows.
             None => self.shown.remove(&topic),
             Some(_) if self.shown.get(&topic) != Some(&withdrawal.post) => None,
             Some(post) => self.shown.insert(topic, post),
@@ -108,7 +111,7 @@ impl PushQueue {
         }
     }
 
-    /// Records that the service has given its last word on a notification.
+    /// Records that the push service has accepted a notification (`is_taken`), or has refused it for good.
     pub(super) fn settle(&mut self, notice: &Notice, is_taken: bool, now: Instant) {
         self.retry = None;
         self.waiting.pause(Subject::of(notice), now);
@@ -117,7 +120,7 @@ impl PushQueue {
         }
     }
 
-    /// Takes back notifications that the service could not take now. It may have `asked` for a pause.
+    /// Queues notifications again after a temporary failure of the push service, which may have `asked` for a pause.
     pub(super) fn postpone(&mut self, notices: Vec<Notice>, asked: Option<Duration>, now: Instant) {
         let failures = self.retry.take().map_or(0, |(failures, _)| failures);
         if failures == RETRIES_MAX {

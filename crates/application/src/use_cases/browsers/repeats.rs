@@ -1,7 +1,8 @@
-//! Answers a repeated request with its first answer, so that a lost connection writes nothing twice.
+//! Answers a browser's repeated request with its first answer, so that a lost connection writes nothing twice.
 //!
-//! Answers stay in memory. A post is also in a journal on the disk, which is written after signing and before
-//! the commit: after a crash, the request was carried out exactly if the store has that event.
+//! The page gives each request an id, and sends it again if no answer arrives. Answers are kept only in memory. To
+//! survive a restart, a post's event id is also written to a *journal* on the disk, after signing and before the
+//! commit. After a crash, the request was carried out if and only if the store has that event.
 
 use std::{
     collections::VecDeque,

@@ -1,4 +1,7 @@
-//! The requests by which the user signs browsers in and out.
+//! The requests by which the user signs browsers in and out, and lists them.
+//!
+//! Signing out a lost phone is not enough if it has made invites or changed mailboxes. So the list also shows those,
+//! and who has joined by the invites. Removing the browser can revoke the invites.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -88,7 +91,8 @@ impl Local {
                     closed = Err(failure);
                 }
             }
-            // Before it closes an invite, the node asks the members who has used it.
+            // Read the invites again. Before it revokes one, the node compares logs with members, and so may have
+            // learned who has used it.
             let mut after = BrowserView {
                 newcomers: Vec::new(),
                 open_in_left: Vec::new(),
@@ -98,11 +102,11 @@ impl Local {
                 closed?;
             }
             view.newcomers = after.newcomers;
-            // They may also have told it that it is out.
+            // It may also have learned that this device is no longer a member, and so cannot revoke the invite.
             view.open_in_left = after.open_in_left;
         }
-        // An invite that this device cannot close, or a changed mailbox, keeps the browser listed until the user
-        // removes it again.
+        // Keep the browser listed, until the user removes it a second time, if it has an invite that this device cannot
+        // revoke or has changed a mailbox.
         let is_told =
             (view.open_in_left.is_empty() && view.mailboxes.is_empty()) || view.is_signed_out;
         if (closes || view.open_invites == 0) && view.newcomers.len() <= known && is_told {

@@ -1,4 +1,4 @@
-//! Random secrets, and the hashes by which the node recognises them.
+//! Makes the random secrets of browsers, such as sign-in codes and cookies, and the hashes that the node keeps of them.
 
 use data_encoding::BASE32_NOPAD;
 use rand::{Rng as _, seq::IndexedRandom as _};
@@ -29,7 +29,7 @@ pub(super) fn normalised(code: &str) -> String {
     chars.map(|c| c.to_ascii_uppercase()).collect()
 }
 
-/// The hash of a secret. The time that comparing hashes takes tells nothing about the secret.
+/// The hash of a secret. Hashes need no constant-time comparison, because its timing reveals nothing of the secret.
 pub(super) fn hash(secret: &str) -> String {
     blake3::hash(secret.as_bytes()).to_string()
 }

@@ -1,4 +1,7 @@
-//! The signed-in browsers: recognising, naming and signing out.
+//! The sessions of signed-in browsers: recognising a browser by its secrets, listing, renaming and signing it out.
+//!
+//! The web server calls `authenticate` for a browser's requests. A signed-out browser keeps its record for as long as
+//! the user may need to undo what it did: the invites that it made, and its changes to mailboxes.
 
 use std::sync::Arc;
 
@@ -27,18 +30,20 @@ const NAME_CHARS_MAX: usize = 64;
 /// Invites of one browser that are remembered.
 const INVITES_MAX: usize = 256;
 
-/// How old the stored time of the last use may be.
+/// The precision of the stored time of the last use. A finer one would cost a disk write for each request.
 const LAST_USE_MS: u64 = 5 * 60 * 1_000;
 
-/// How long the tunnel stays open for a browser that was signed out: it erases its posts when it hears of that.
+/// How long the tunnel stays open for a signed-out browser, and its changes to mailboxes stay revertible.
+///
+/// The browser erases the posts that it has cached only when it reaches the node and learns that it is signed out.
 pub(super) const REMOVAL_MS: u64 = 30 * 24 * 60 * 60 * 1_000;
 
 /// The two secrets of a session.
 #[derive(Clone)]
 pub struct Credentials {
-    /// For the cookie. Browsers send it to every port of the host.
+    /// The secret in the cookie. It is not enough alone, because browsers send cookies to every port of a host.
     pub cookie: String,
-    /// For the page's storage, which belongs to one origin.
+    /// The secret in the page's storage, which only this origin can read.
     pub token: String,
 }
 
@@ -59,7 +64,7 @@ impl Default for Session {
     }
 }
 
-/// An event stream of a browser. With it, the browser is online while its page confirms that.
+/// Held while a browser has an event stream open. The browser then counts as online while its page keeps confirming.
 #[derive(Debug)]
 pub struct Attendance {
     _stream: OwnedSemaphorePermit,
@@ -157,7 +162,7 @@ impl Browsers {
 
     pub(crate) async fn list(&self) -> Result<BrowsersView, Failure> {
         let state = self.state().await?;
-        // Without a node there is none.
+        // Without a running node there is no listener, and so no address.
         let listener = self.listener().ok();
         let address = match listener {
             Some(listener) => listener.address(WebReach::Network).await,
@@ -175,7 +180,7 @@ impl Browsers {
     pub(crate) async fn find(&self, typed: &str) -> Result<BrowserView, Failure> {
         let state = self.state().await?;
         let by_id = state.known().find(|record| record.id.0 == typed);
-        // One that is signed out may have the name of another.
+        // Prefer a signed-in browser, because a signed-out one may have the same name.
         let mut records = signed_in(&state.records).chain(state.known());
         let by_name = || records.find(|it| is_named(it, typed.trim()));
         let browser = one_line(typed);
@@ -187,7 +192,7 @@ impl Browsers {
         let rename = |records: &mut Vec<BrowserRecord>| {
             let index = records.iter().position(|record| record.id == *browser);
             let index = index.ok_or(BrowserProblem::SignedOut)?;
-            // It may keep its name, in another case.
+            // Clear the old name first, so that a change of only its case is not refused as taken.
             records[index].name.clear();
             records[index].name = checked_name(name, records)?;
             Ok(())

@@ -1,4 +1,9 @@
-//! From a code to a session: the user makes a code, a browser redeems it, and the user allows that browser.
+//! The steps by which a browser signs in.
+//!
+//! 1. The user makes a code (`offer`), and opens its link or types it in the browser.
+//! 2. The browser presents the code (`redeem`). If the code was made to ask, the browser and the node show the same
+//!    three words, and the browser waits (`await_answer`).
+//! 3. The user compares the words and allows the browser (`answer`), which then gets its session.
 
 use std::time::Duration;
 
@@ -18,7 +23,7 @@ use crate::{
     views::{BrowserId, BrowserOffer, OfferState, WebReach},
 };
 
-/// How long a browser's question for the answer stays open. Proxies give up after a minute.
+/// The longest time that a browser's request waits for the user's answer. Proxies give up after a minute.
 const WAIT_MAX: Duration = Duration::from_secs(25);
 
 /// How far a browser has come.
@@ -35,7 +40,7 @@ pub enum SignInStep {
     SignedIn(Credentials),
 }
 
-/// A code that has no address yet.
+/// A new code, before the address at which it works is known.
 struct OpenCode {
     id: u32,
     expires_at: UnixMs,
@@ -67,8 +72,9 @@ impl OpenCode {
 }
 
 impl Browsers {
-    /// Makes a code, and opens the port or the tunnel for it. Where a code cannot work from anywhere, it is one
-    /// for the network.
+    /// Makes a code, and opens the port or the tunnel for it.
+    ///
+    /// If a code that works from anywhere is asked for but not possible, it makes one for the local network instead.
     pub(crate) async fn offer(
         &self,
         name: Option<&str>,
@@ -78,7 +84,8 @@ impl Browsers {
         let listener = self.listener()?;
         let mut why_not = None;
         if reach == WebReach::Anywhere {
-            // Both checks take seconds, so they hold no lock: each request of a browser needs that.
+            // Both checks take seconds, so they run without the lock on the state, which each request of a browser
+            // needs.
             let problem = match listener.check_site().await {
                 Ok(()) => {
                     let code = self.open_code(name, reach, asks).await?;

@@ -1,4 +1,7 @@
-//! What a browser has changed of mailboxes, as the user sees it.
+//! Shows the user what a browser has changed in the mailboxes of topics, so that they can revert it.
+//!
+//! A mailbox is the list of relays at which a topic's posts wait for members who are offline. The changes are recorded
+//! by `browsers::mailboxes`.
 
 use std::collections::BTreeMap;
 
@@ -12,7 +15,7 @@ use crate::{
 };
 
 impl Stored {
-    /// What a browser has changed of mailboxes, and nobody has changed since.
+    /// Lists a browser's changes to mailboxes, except the values that somebody else has changed since.
     pub(crate) async fn show_mailbox_changes(
         &self,
         browser: &BrowserId,
