@@ -1,9 +1,13 @@
-//! Drafts, the preferences of topics, nicknames, whose pictures are shown, the labels of invites, moves to new
-//! topics, and the read marks of the inbox.
+//! The user's own settings and marks, which no other person sees and which follow them to all their devices.
 //!
-//! They are entries in the devices' topic, in the forms that released windows read. While this device cannot
-//! write there, a change waits among the local entries and overrides the shared entry. What concerns only
-//! this device stays there. Must never share a key that a caller chose.
+//! They are drafts, muted topics, nicknames, whose pictures are shown, the labels of invites, moves to new topics, and
+//! the read marks of the inbox. Front ends change them through `requests`, and other use cases read them with a
+//! `Reader`.
+//!
+//! A *shared* preference is an entry in the *devices' topic*, the private topic through which a person's devices sync,
+//! in the form that released versions read. While this device cannot write there, a change is *pending*: it waits among
+//! the *local* entries, and overrides the shared one. What concerns only this device stays local. Must never write a
+//! shared entry under a key that a caller chose, because that topic also holds the devices' keys.
 
 mod drafts;
 mod founders;
@@ -41,7 +45,7 @@ pub(crate) use writes::{json, write};
 /// it may be the only copy of a draft.
 const PENDING: RecordKey<String> = text_key("pending/");
 
-/// The prefixes of the shared entries that outlast their devices' topic.
+/// The prefixes of the shared entries that are carried over when a devices' topic is closed after the loss of a device.
 const COPIED: [&str; 7] = [
     "topic-draft/",
     topics::MUTED,
@@ -62,7 +66,8 @@ pub(crate) struct Reader<'a> {
     author: AuthorId,
     /// When it was opened.
     now: UnixMs,
-    /// The devices' topic, also if this device was removed from it; not a closed one.
+    /// The devices' topic, even if this device was removed from it. `None` once it is closed and its entries are
+    /// copied.
     shared: Option<TopicId>,
 }
 
@@ -77,7 +82,7 @@ pub(crate) struct Writer {
     writing: Arc<Mutex<()>>,
 }
 
-/// What a write to this key of the devices' topic changes, if it is a preference.
+/// Which part of the screens a write to this key of the devices' topic changes. `None` if the key is no preference.
 pub(crate) fn changed_by(key: &str) -> Option<Changed> {
     if key == inbox::SHARED {
         Some(Changed::Inbox)
@@ -113,7 +118,7 @@ impl<'a> Reader<'a> {
         LocalReader::new(self.store).written_by(self.author)
     }
 
-    /// The write that counts of a key, also a deletion.
+    /// The winning write of a key, which may be a deletion. `None` if it is not by this person.
     async fn last_write(
         &self,
         topic: Option<TopicId>,
@@ -166,7 +171,7 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// The shared values under a prefix, with the changes that wait. An empty text is a deletion that waits.
+    /// The shared values under a prefix, overridden by the pending changes. An empty text is a pending deletion.
     async fn current(&self, prefix: &str) -> Result<BTreeMap<String, String>, Failure> {
         let mut texts = self.texts(self.shared, prefix).await?;
         texts.extend(self.local().list(PENDING.join(prefix)).await?);
@@ -187,7 +192,7 @@ impl Writer {
         }
     }
 
-    /// Shares the changes that wait, and the read marks that the other devices lack.
+    /// Writes the pending changes to the devices' topic, and the inbox's read marks that the other devices lack.
     pub(crate) async fn share_pending(&self, shared: &TopicHandle) -> Result<(), Failure> {
         let _one_at_a_time = self.writing.lock().await;
         let reader = self.reader().await?;
@@ -197,7 +202,9 @@ impl Writer {
         self.share_inbox(&reader, shared).await
     }
 
-    /// Copies the preferences of a closed devices' topic into the local entries, where they wait for the next one.
+    /// Copies the preferences out of a devices' topic that was closed because a device is lost.
+    ///
+    /// They become pending changes, and are shared again once the user has paired the devices anew.
     pub(crate) async fn keep_locally(&self, closed: TopicId) -> Result<(), Failure> {
         let writing = self.writing.lock().await;
         let reader = self.reader().await?;
@@ -205,7 +212,7 @@ impl Writer {
         for prefix in COPIED {
             for (rest, text) in reader.texts(closed, prefix).await? {
                 let key = format!("{prefix}{rest}");
-                // No release writes a longer key.
+                // Skip a key that is too long with the pending prefix. No release writes such a key.
                 let fits = EntryKey::new(PENDING.join(&key).name()).is_ok();
                 if fits && reader.pending(&key).await?.is_none() {
                     self.set_pending(&key, Some(&text)).await?;
@@ -251,7 +258,7 @@ impl Writer {
         if let Some(shared) = shared {
             return self.share(&reader, shared, key, text).await;
         }
-        // Without a devices' topic there is no entry to delete later.
+        // A deletion needs to be pending only if there is a devices' topic with an entry to delete later.
         let text = Some(text).filter(|text| !text.is_empty() || reader.shared.is_some());
         self.set_pending(key, text).await?;
         if let Some(changed) = changed_by(key) {
@@ -280,7 +287,7 @@ impl Writer {
     /// Stores the text that waits for a shared key, or with `None` deletes it.
     async fn set_pending(&self, key: &str, text: Option<&str>) -> Result<(), Failure> {
         if let Some(text) = text {
-            // A text that is too long is no fault of the database.
+            // Check the length here, so that a text that is too long is not reported as a failure of the database.
             EntryValue::new(text.into())?;
         }
         let text = text.map(str::to_owned);
@@ -306,7 +313,7 @@ const fn text_key(name: &'static str) -> RecordKey<String> {
     RecordKey::new(
         Cow::Borrowed(name),
         |text: &String| text.as_bytes().to_vec(),
-        // The key decides whether the damage is an error.
+        // Invalid UTF-8 counts as damage, which is an error unless the key is expendable.
         |bytes| String::from_utf8(bytes.to_vec()).ok(),
     )
 }

@@ -1,7 +1,8 @@
-//! Which founder the person follows in each public topic.
+//! Syncs between a person's devices which founder, and so whose moderation, they follow in each public topic.
 //!
-//! The book has the choice, also one that was made while no node ran. A local entry has it as of the last sync,
-//! which tells a change here from a change on another device. Must never undo either.
+//! The choice itself is stored in the `TopicBook`, and can be changed while no node runs. A local entry keeps the value
+//! of the last sync. Comparing with it tells a change that was made here from one made on another device, so that
+//! neither is undone.
 
 use std::collections::BTreeSet;
 
@@ -15,14 +16,16 @@ use crate::{
     views::TopicEvent,
 };
 
-/// The prefix of the shared entry, before the plain topic's id.
+/// The prefix of the shared entry; the public topic's id follows.
 const PREFIX: &str = "founder/";
 
-/// The shared entry as of the last sync. Expendable: without it a founder who is followed here counts as a new
-/// choice, which the user can change again.
+/// The shared entry's value at the last sync.
+///
+/// A damaged record may be dropped. The founder who is followed here then counts as a new choice, which the user can
+/// change again.
 const LAST_SYNCED: RecordKey<String> = text_key(PREFIX).expendable();
 
-/// The value for the plain topic. Otherwise it is the founder's key.
+/// The value if the user follows no founder. Otherwise the value is the founder's key.
 const NONE: &str = "none";
 
 impl Writer {

@@ -1,7 +1,7 @@
-//! Which items of the inbox were read.
+//! Records which items of the inbox, such as replies and reactions, the user has read, on any of their devices.
 //!
-//! A device has its own marks, and shares the newest read items. Two such lists merge into the same list in
-//! either order, so devices that read at the same time agree.
+//! Each device has its own marks, and shares a list of the newest read items with the person's other devices. Two such
+//! lists merge into the same list in either order, so devices that read at the same time still agree.
 
 use std::{cmp::Reverse, collections::BTreeMap};
 
@@ -26,20 +26,20 @@ pub const INBOX_MARKS_MAX: usize = 500;
 /// Greatest length of an item's id, in bytes.
 const ID_BYTES_MAX: usize = 32;
 
-/// The start of the id of an item that is no post.
+/// The prefix of the id of an item that is not a post, such as news of a community.
 pub(crate) const NEWS_ID_PREFIX: &str = "n+";
 
 /// The shared entry with the [`ReadList`].
 pub(super) const SHARED: &str = "inbox";
 
-/// A local entry. Expendable: without it some items show as new again.
+/// This device's marks. A damaged record may be dropped, because some items then only show as new again.
 const OWN: RecordKey<Marks> = record_key("inbox-marks").expendable();
 
 /// The newest read items by id, each with its time. If it is full, all older items count as read.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 struct ReadList(BTreeMap<String, UnixMs>);
 
-/// What was read on this device.
+/// The items that were read on this device.
 #[derive(Default, Serialize, Deserialize)]
 #[serde(default)]
 struct Marks {
@@ -54,7 +54,7 @@ struct Marks {
 impl ReadList {
     const LEN_MAX: usize = 100;
 
-    /// Leaves out what a later version wrote in another form.
+    /// Parses the shared list, and skips the items that a later version wrote in another form.
     fn parse(text: &str) -> Self {
         let items: BTreeMap<String, Value> = serde_json::from_str(text).unwrap_or_default();
         let items = items.into_iter();
@@ -97,7 +97,9 @@ impl Marks {
             || self.newest.0.contains_key(&item.id)
     }
 
-    /// Replaces `until` by the list of the newest read items, which says the same without this device's clock.
+    /// Replaces `until`, which a wrong clock has put in the future, by the list of the newest read items.
+    ///
+    /// That list says the same without relying on this device's clock.
     fn fall_back_on_newest(&mut self) {
         self.until = self.newest.watermark();
         self.read.retain(|id| !self.newest.0.contains_key(id));
@@ -116,7 +118,7 @@ impl Reader<'_> {
         Ok(())
     }
 
-    /// The same for the news of communities. They are marked only by their ids.
+    /// Sets `is_new` of the news of communities. They count as read only by their ids, never by their time.
     pub(crate) async fn flag_new_news(&self, items: &mut [CommunityNews]) -> Result<(), Failure> {
         let marks = self.marks().await?;
         let shared = self.read_list().await?;
@@ -184,7 +186,7 @@ impl Writer {
         }
     }
 
-    /// Adds what the shared list lacks. A write of another device may have replaced ours.
+    /// Adds this device's read items to the shared list, also again if another device's write has replaced them.
     pub(super) async fn share_inbox(
         &self,
         reader: &Reader<'_>,

@@ -1,4 +1,6 @@
-//! The labels of invites, such as "for Oma". No other member sees them.
+//! The labels that the user gives their invites, such as "for Grandma", to tell them apart.
+//!
+//! A label is synced between the user's own devices. No other member sees it.
 
 use kukuri_domain::EventId;
 

@@ -1,4 +1,8 @@
-//! The topics from which the user has moved to new ones, and the warnings that they have dismissed.
+//! Stores the user's decisions after a theft, so that all their devices act on them.
+//!
+//! When a thief has a private topic's owner key, the owner founds a new topic in its place. Each member then *moves*
+//! there, or *dismisses* the warning and stays. `recovery` carries both out, and dismisses its other warnings the same
+//! way.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,7 +15,7 @@ use crate::{Failure, engine::TopicHandle};
 /// The prefix of a shared [`Move`], before the id of the new topic.
 pub(super) const MOVE: &str = "move/";
 
-/// The prefix of a dismissal, before the id of an offer, a notice or a statement of a dispute.
+/// The prefix of a dismissal; the id of the event that caused the warning follows.
 pub(super) const STAY: &str = "stay/";
 
 /// A move to a new topic, which every device of the person carries out.
@@ -23,7 +27,7 @@ pub(crate) struct Move {
     pub(crate) is_undone: bool,
 }
 
-/// What the two topics of a move are called.
+/// The names of the old and the new topic, before or after a move.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct TopicNames {
     pub(crate) old: TopicName,
@@ -47,7 +51,7 @@ impl MoveList {
         found.map(|(new, _)| *new)
     }
 
-    /// The topics whose place `topic` has taken, the latest first.
+    /// The topics that `topic` has replaced through a chain of moves, the latest first.
     pub(crate) fn list_earlier(&self, topic: TopicId) -> Vec<TopicId> {
         let mut chain = vec![topic];
         while let Some(moved) = chain.last().and_then(|last| self.move_into(*last))
@@ -69,7 +73,9 @@ impl Reader<'_> {
         Ok(MoveList(entries.filter_map(parse).collect()))
     }
 
-    /// The offers and notices in spite of which the user stays in a topic, and the statements of an all-clear.
+    /// The events whose warnings the user has dismissed.
+    ///
+    /// These are announcements that a topic was recreated, and membership statements that might have been a thief's.
     pub(crate) async fn dismissed(&self) -> Result<BTreeSet<EventId>, Failure> {
         let keys = self.current(STAY).await?.into_keys();
         Ok(keys.filter_map(|key| key.parse().ok()).collect())

@@ -1,4 +1,7 @@
 //! The names that only the user sees: nicknames of people and topics, and the spelling of public topics.
+//!
+//! A public topic's name is normalised, so its *spelling* keeps it as the user typed it. These names are synced between
+//! the user's own devices.
 
 use std::collections::BTreeMap;
 
@@ -71,7 +74,7 @@ impl Names {
 impl Reader<'_> {
     pub(crate) async fn names(&self) -> Result<Names, Failure> {
         let mut names = self.current(PREFIX).await?;
-        // A script may have written anything.
+        // Skip invalid names, since any program with access to the devices' topic may have written the entry.
         names.retain(|_, text| matches!(Nickname::new(Some(text)), Ok(Some(_))));
         Ok(Names(names))
     }

@@ -1,4 +1,7 @@
 //! The people whose pictures the user always wants to see in public topics.
+//!
+//! A stranger's picture is otherwise fetched only when the user asks for it; `files` applies this list. It is synced
+//! between the user's own devices.
 
 use kukuri_domain::AuthorId;
 

@@ -1,4 +1,6 @@
-//! Which topics are muted, and which of their posts notify.
+//! Stores which topics the user has muted, and which posts of each topic cause a notification.
+//!
+//! Muting is synced between the user's devices. The notification level is chosen on each device by itself.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,11 +15,13 @@ use crate::{
     views::{Changed, NotifyLevel, TopicPreferences},
 };
 
-/// The prefix of a shared entry, before the topic's id: two devices may call a topic by different names.
+/// The prefix of the shared entry that mutes a topic. The topic's id follows, since its name may differ between
+/// devices.
 pub(super) const MUTED: &str = "muted-topic/";
 
-/// The prefix of a local entry, before the topic's id. Expendable: without it the topic has its default level. A
-/// later version may know more levels.
+/// The prefix of the local entry with a topic's notification level; the topic's id follows.
+///
+/// An entry that does not parse, such as a level of a later version, is dropped, and the topic has its default level.
 const NOTIFY: RecordKey<NotifyLevel> = record_key("notify/").expendable();
 
 /// What the person has chosen for their topics.

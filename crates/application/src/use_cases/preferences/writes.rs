@@ -1,4 +1,6 @@
-//! Makes the writes of entries in the devices' topic.
+//! Builds the write of a key-value entry whose value is text or JSON.
+//!
+//! Preferences and device sync store their state this way, and a few other use cases their entries of a topic.
 
 use kukuri_domain::{EntryKey, EntryValue};
 use serde::Serialize;
