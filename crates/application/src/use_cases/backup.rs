@@ -1,6 +1,6 @@
 //! Backup and restore: a profile goes into one sealed file, and comes out of it on another machine (ADR 0077).
 //!
-//! **A backup gets its name only after it was read back, and a restore changes the profile only in its last step.**
+//! **A backup gets its name only after it was read back, and a restored database is used only once it is complete.**
 //!
 //! 1. `make`, in this file, copies the database and takes out the secrets of open invites, which would let whoever
 //!    finds the backup into those topics.
@@ -12,8 +12,7 @@
 //! 5. While they are off, `missing` finds the topics whose keys are in no backup, so that the user is warned.
 //! 6. `restore` opens a backup in a new profile, which becomes another device of the same person.
 //!
-//! Front ends reach this through `requests` while a node runs, and call `make`, `AutoBackups` and `Restore` directly
-//! otherwise.
+//! Front ends send `requests` to a running node, or call `make`, `AutoBackups` and `Restore`, which need none.
 
 mod archive;
 mod automatic;

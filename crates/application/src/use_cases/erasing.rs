@@ -10,8 +10,8 @@
 //! 2. It counts the user's expired posts that others have not confirmed, while they still exist (`unconfirmed`).
 //! 3. It asks whose deletions a thief may have written (`recovery::deletions`), and takes those out of the store's
 //!    queue. They then only hide their messages.
-//! 4. The store erases what is due (`EventStore::erase_ended`). The originals of erased notes are deleted too
-//!    (`talks`), and the mailboxes are told to drop the erased events.
+//! 4. The store erases what is due (`EventStore::erase_ended`). If an erased note was a copy from an earlier notes
+//!    topic, its original is deleted too (`talks`). The mailboxes are told to drop the erased events.
 //! 5. The files that only the erased messages used are removed (`files`).
 //! 6. The user's edits of deleted posts are deleted, and once an hour replaced drafts are erased (`preferences`).
 //!

@@ -1,8 +1,8 @@
 //! Loads, creates and imports the secrets of a profile, which are kept in a *vault*: the keyring or a sealed file.
 //!
-//! There are two. The *identity* signs the person's events. The *root* secret belongs to this device, and its endpoint,
-//! device and database keys derive from it. A node's start, a pairing, a backup and a restore get their keys here.
-//! `moving` moves them to another vault, and `failures` words the errors.
+//! Every profile has two. The *identity* signs the person's events. The *root* secret belongs to this device, and its
+//! endpoint, device and database keys derive from it. A node's start, a pairing, a backup and a restore get their keys
+//! here. `moving` moves them to another vault, and `failures` words the errors.
 //!
 //! A secret is made only when the vault says that it definitely has no such entry, and the profile was never used. A
 //! vault that is merely locked or unreachable can look empty, and a secret made then would cut the profile off from

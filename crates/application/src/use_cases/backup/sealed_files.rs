@@ -56,8 +56,8 @@ pub(super) fn remove_unneeded(
     census: &FileCensus,
     pass: &Pass,
 ) -> Result<(), Failure> {
-    // If the last backup seems very long ago, this clock may be wrong. Then do not count that time yet, so that no file
-    // is removed before tomorrow's backup.
+    // If the last backup seems very long ago, this clock may be wrong. Then that gap counts towards the age of unneeded
+    // files only from tomorrow's backup on.
     let is_long_ago = |at: &UnixMs| pass.now.0.saturating_sub(at.0) >= UNNEEDED_STAYS_MS;
     let aged_until = pass.earlier_made_at.filter(is_long_ago).unwrap_or(pass.now);
     let before = folders.recorded_ledger();

@@ -1,4 +1,5 @@
-//! Backup and restore on fake ports.
+//! Tests of making a backup by hand and restoring it, on fake ports: which keys and files come back, and what a failure
+//! leaves behind.
 
 use kukuri_domain::{FileId, TopicId, TopicName, file::PieceSet};
 use rstest::rstest;
@@ -261,7 +262,7 @@ async fn a_backup_with_fewer_files_replaces_another_only_if_that_is_allowed() {
     assert_eq!(all.left_out, FileTotal::default());
     assert_eq!(replace(false, false).await, lacks(1));
 
-    // As many files as before are not the same files, and damage shows only while a file is read.
+    // The new backup has as many files as the old one, but not the same: the damage shows only when the file is read.
     add_file(&profile, 1, 4, &[complete(true)]).await;
     profile.files().damage(own);
     assert_eq!(replace(true, false).await, lacks(1));

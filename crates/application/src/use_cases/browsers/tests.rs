@@ -1,4 +1,5 @@
-//! Browsers at whole nodes on fake ports.
+//! Tests of signing browsers in and out, of their repeated requests and of their notifications, with whole nodes on
+//! fake ports.
 
 mod mailboxes;
 

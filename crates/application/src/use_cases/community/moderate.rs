@@ -181,8 +181,8 @@ impl Running {
 
     /// Sends the founder's link to people who were approved.
     ///
-    /// Labels are only in the founder's own copy of the topic, so people who do not follow the founder would never
-    /// learn of their approval.
+    /// Labels travel in a second topic that only the founder's followers join. Without the link, anybody else would
+    /// never learn of their approval.
     async fn send_link(&self, handle: &TopicHandle, community: &Community, people: &[Subject]) {
         let link = TopicLink {
             name: community.topic.name.clone(),

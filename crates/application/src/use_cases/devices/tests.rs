@@ -1,4 +1,6 @@
-//! Device sync on fake ports: changes reach the other device, also after an outage.
+//! Tests of the sync between one person's devices: changes reach the other device, also after an outage.
+//!
+//! Each `Device` is a whole node on fake ports and a paused clock. The tests of `recovery` use it too.
 
 mod kinds;
 mod returning;
@@ -353,7 +355,7 @@ async fn a_failed_write_after_following_a_change_does_not_undo_the_next_one(
         }
     };
 
-    // The phone stores the laptop's entry, and follows it when it can no longer write its own.
+    // The phone receives the laptop's change and applies it, but its disk is full, so it cannot record its own sync.
     phone.profile.book().set_fault(FULL);
     set_joined(!is_joined_at_first).await;
     sleep(OUTAGE).await;

@@ -1,4 +1,6 @@
-//! The start-up rule against mocked and faked vaults: was `create` called, and when.
+//! Tests that a profile's secrets are made only when the vault certainly has none and the profile was never used.
+//!
+//! Mocked and fake vaults show whether `create` was called, and when.
 
 use mockall::{Sequence, predicate::eq};
 use rstest::rstest;
@@ -172,7 +174,7 @@ async fn a_missing_secret_beside_a_used_database_stops_the_start(
 async fn a_failing_vault_is_reported_and_left_alone(#[case] fault: VaultFault) {
     let expected = fault.error().expect("these faults are errors").to_string();
     for database_is_empty in [true, false] {
-        // At the first question.
+        // The vault fails when it is asked for the first secret.
         let mut vault = MockSecretVault::new();
         vault
             .expect_load()
@@ -190,7 +192,7 @@ async fn a_failing_vault_is_reported_and_left_alone(#[case] fault: VaultFault) {
         };
         assert_eq!(source.to_string(), expected);
 
-        // At the second one, when the first entry is known to be missing.
+        // It fails when it is asked for the second, after saying that the first is missing.
         let vault = read_only_vault(None, Err(fault.error().expect("an error")));
         let error = open_or_create_keys(&vault, database_is_empty)
             .await

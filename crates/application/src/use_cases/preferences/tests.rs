@@ -1,4 +1,5 @@
-//! The use cases through a client on fakes, on one device and on two.
+//! Tests of the user's own settings and marks, such as muted topics and the inbox's read marks, on one device and on
+//! two.
 
 use std::{sync::Arc, time::Duration};
 

@@ -1,4 +1,6 @@
-//! Recoveries on fake ports.
+//! Tests of recovering from a lost or stolen device, between whole nodes on fake ports.
+//!
+//! A thief is played by a node that keeps running on the stolen device's profile.
 
 mod deletions;
 mod evidence;

@@ -1,7 +1,8 @@
 //! Tells the other use cases which private topics a stolen device may still read.
 //!
 //! `find_thefts` answers for the user's own devices, and the other methods for those of other members. Callers use this
-//! to hold back posts from a mailbox, to refuse writes to the user's notes, and to distrust deletions.
+//! to hold back posts from a mailbox, to avoid direct messages and notes that a thief can read, and to distrust
+//! deletions.
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,6 @@
-//! Automatic backups on fake ports and a paused clock.
+//! Tests of the daily automatic backups, on fake ports and a paused clock.
+//!
+//! They cover when a backup is made, which archives and files stay, and a wrong clock or an absent or full disk.
 
 use std::time::Duration;
 
@@ -227,7 +229,7 @@ async fn a_clock_that_is_ahead_removes_no_sealed_file() {
     clock.set_ahead_ms(YEAR_MS);
     run_after(&profile, 1).await;
     assert_eq!(profile.sealed_file_counts(), (1, 1));
-    // The year has really passed if the next day agrees.
+    // A jump of the clock is believed only at the next day's backup, which then removes the file.
     run_after(&profile, 1).await;
     assert_eq!(profile.sealed_file_counts(), (0, 1));
 }
@@ -360,7 +362,7 @@ async fn a_damaged_sealed_file_is_written_again() {
     sleep(HOUR * 24).await;
     assert!(restored(&profile).await.0.open_file(file).is_some());
 
-    // Only switching on reads a file whose length is right.
+    // Damage that keeps a file's length is found only by the first backup after switching on, which reads all files.
     profile.damage_sealed_files(|packed| packed[41] ^= 1);
     back_up_again(&profile, &node).await;
     assert!(restored(&profile).await.0.open_file(file).is_some());

@@ -1,4 +1,6 @@
-//! What a lost phone has changed of mailboxes, and the way back.
+//! Tests that the user can see and revert what a lost phone's browser has changed in the mailboxes of topics.
+//!
+//! A mailbox is the list of relays at which a topic's posts wait for members who are offline.
 
 use kukuri_domain::{TopicId, mailbox::RelayUrl};
 
@@ -45,7 +47,7 @@ fn with_relays() -> FakeProfile {
     profile
 }
 
-/// A family with the relays `one` and `two`, Ken, the talk with him, and a phone.
+/// A private topic with the relays `one` and `two`, its member Ken, a direct message with him, and a phone.
 async fn start() -> (Home, FakeNode, TopicId, BrowserId) {
     let home = Home::of(Hub::new(), with_relays(), Arc::default()).await;
     home.client.create_private(family()).await.expect("founded");

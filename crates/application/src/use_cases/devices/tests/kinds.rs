@@ -1,4 +1,5 @@
-//! Full and limited devices, and their names.
+//! Tests that a paired *full* device gets the person's member keys and a *limited* one none, and that devices can be
+//! named.
 
 use kukuri_domain::limits::PROFILE_NAME_CHARS_MAX;
 

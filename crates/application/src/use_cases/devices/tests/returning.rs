@@ -1,4 +1,7 @@
-//! Devices that are out of a topic while their person is not, or comes back.
+//! Tests of a device that has lost its access to a private topic.
+//!
+//! It gets in again when its person is invited back, and stopping the topic on it does not make the other devices
+//! leave.
 
 use super::*;
 use crate::catalogue::problems::MemberProblem;

@@ -1,4 +1,4 @@
-//! The requests of one attempt.
+//! Tests of the state machine that fetches one file: which members it asks, for which pieces, and when it gives up.
 
 use kukuri_domain::{file::FileHash, limits::PIECE_BYTES};
 

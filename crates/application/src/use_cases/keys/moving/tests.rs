@@ -1,4 +1,5 @@
-//! The move with a crash before and after each of its writes, and with every kind of refusal.
+//! Tests of moving a profile's secrets to another store, with a crash before and after each write and with every kind
+//! of refusal.
 
 use std::{
     future,
@@ -54,8 +55,9 @@ impl Profile {
     }
 }
 
-/// Lets so many moments pass, and then the process is gone: nothing returns any more. There is
-/// one moment before each write and one after it.
+/// Simulates a crash after a number of *moments*: from then on, no call returns.
+///
+/// There is one moment before each write and one after it.
 struct Fuse(AtomicUsize);
 
 impl Fuse {
@@ -108,7 +110,7 @@ impl SecretVault for Mortal<'_> {
     }
 }
 
-/// Moves until the fuse is through; whether the move came to its end.
+/// Moves the secrets, and crashes after that many moments. Returns whether the move finished first.
 async fn move_until(profile: &Profile, moments: usize) -> bool {
     let fuse = Fuse(AtomicUsize::new(moments));
     let old = &profile.old;

@@ -1,4 +1,4 @@
-//! Presence, typing and read marks between whole nodes on fake ports.
+//! Tests of who is shown as online, as typing and as having read a post, between whole nodes on fake ports.
 
 use std::{sync::Arc, time::Duration};
 

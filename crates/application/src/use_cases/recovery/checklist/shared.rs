@@ -3,8 +3,8 @@
 //! Each publishes which devices it has removed, and the *lines* (topics) of its checklist that still need a step. So a
 //! laptop that was restored from an old backup also shows a topic that only the user's server knows.
 //!
-//! These entries are only shown and warned of. Must never remove a device or close a line because of one, since even a
-//! limited device can write any entry.
+//! These entries can only make this device warn, or hold back what a thief could read. Must never remove a device or
+//! close a line because of one, since even a limited device can write any entry.
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,4 @@
-//! A thief's deletions hide, and erase nothing.
+//! Tests that a deletion which a thief may have written only hides its post, and does not erase it from the disk.
 
 use kukuri_domain::EventId;
 

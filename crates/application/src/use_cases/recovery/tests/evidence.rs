@@ -1,4 +1,7 @@
-//! A line is ticked only when somebody has heard, and no topic is left without a line or a warning.
+//! Tests of the checklist that follows the removal of a device.
+//!
+//! A topic's line is closed only when another member has heard of the removal, and every topic that the device may know
+//! gets a line or a warning.
 
 use super::{
     losses::{STOLEN, WIPED},

@@ -1,4 +1,6 @@
-//! After a theft a line stays open while an earlier invite is.
+//! Tests that after a theft, a topic stays open on the checklist while an invite that the thief may have read is valid.
+//!
+//! People who have joined by such an invite are named, and do not count as having confirmed the removal.
 
 use std::sync::Arc;
 

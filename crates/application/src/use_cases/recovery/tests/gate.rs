@@ -1,4 +1,6 @@
-//! Nothing that is sealed to an identity goes where a thief of either person reads.
+//! Tests that no invite or request for a direct message goes through a topic that a thief of either person can read.
+//!
+//! These are sealed for a person's identity, which their stolen device has too.
 
 use kukuri_domain::TopicKeys;
 
@@ -56,7 +58,7 @@ async fn a_request_waits_until_the_two_share_the_new_topic() {
     let Family { mika, ken, .. } = &after_theft().await;
     mika.remake().await;
     sleep(OUTAGE).await;
-    // Staying does not put the thief out.
+    // Ken dismisses the warning and stays in the old topic, but the thief is still in it.
     ken.client.stay(name("family")).await.expect("dismissed");
     ken.client
         .talk(mika.client.author())

@@ -1,4 +1,7 @@
-//! Removing a device, the closing of the devices' topic, and the checklist.
+//! Tests of removing a lost device, and of the checklist that follows.
+//!
+//! Removing a *full* device, which has all member keys, ends the sync between the others until they are paired again.
+//! Removing a *limited* one does not.
 
 use std::sync::Arc;
 

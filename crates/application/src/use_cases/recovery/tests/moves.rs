@@ -1,4 +1,4 @@
-//! A topic that is recreated after the theft of its owner's device takes the old one's place.
+//! Tests of recreating a private topic after its owner's device was stolen, and of the members moving to the new topic.
 
 use kukuri_domain::{EntryValue, TopicId, timer::Timer};
 
@@ -140,7 +140,7 @@ async fn the_owner_brings_what_she_had_at_the_report_and_each_member_their_own()
     assert_eq!(mika.entries().await, ["door=1234", "wifi=heron"]);
     assert_eq!(mika.remake().await, remade);
 
-    // What a member has written comes when he moves, unless the new topic has something later.
+    // A member's own values are copied when he moves, unless the new topic has a later write of that key.
     jun.client.stay(name("family")).await.expect("dismissed");
     jun.put("bins", None).await;
     jun.put("door", Some("0000")).await;
@@ -381,7 +381,7 @@ async fn an_offer_names_what_the_move_would_leave_behind() {
     sleep(OUTAGE).await;
     mika.remake().await;
     jun.follow(&mika).await;
-    // With its last member gone over, the owner has stopped the old topic.
+    // The last member has moved, so the owner has stopped running the old topic.
     jun.client.stay(name("family")).await.expect("dismissed");
     jun.post("family", "stranded").await;
     sleep(OUTAGE).await;

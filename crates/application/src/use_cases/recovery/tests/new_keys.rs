@@ -1,4 +1,7 @@
-//! The four ways in which a stolen member key is replaced.
+//! Tests of the ways in which a stolen member key is replaced.
+//!
+//! An admin confirms a request, the owner uses the owner key (after importing it, if need be), or the topic is
+//! recreated.
 
 use std::sync::Arc;
 
@@ -68,7 +71,7 @@ async fn her_words_confirm_only_her_request(
     let early = jun.client.confirm_key(&topic, hana, "able").await;
     assert_eq!(early.err().map(|it| it.code), Some(Code::NotFound));
 
-    // The thief has her key, so he can stay in on a copy and report a loss as well.
+    // The thief has her member key, so he can restore a copy of the phone and report a loss as well.
     let backup = phone.back_up().await;
     laptop.remove(&phone, STOLEN).await;
     let words = laptop.words_for(&jun, &topic).await;

@@ -1,4 +1,4 @@
-//! Notes and talks after the loss of a device, and their names.
+//! Tests of direct messages (*talks*) and the user's notes after the loss of a device, and of their reserved names.
 
 use kukuri_domain::TopicRef;
 

@@ -1,4 +1,6 @@
-//! Whatever a thief writes in the old topic, the notice stays and the new topic gets nothing of it.
+//! Tests of a thief who has a private topic's owner key, and writes there after the owner has recreated it.
+//!
+//! Whatever he writes, the members keep the *notice* that warns them, and nothing of his reaches the new topic.
 
 use kukuri_domain::EntryValue;
 
@@ -87,7 +89,7 @@ async fn no_write_of_a_profile_that_the_thief_let_in_is_copied_later() {
     let puppet = laptop.neighbour().await;
     laptop.invite(&ken, "family").await;
     let desktop = laptop.paired(DeviceKind::Full).await;
-    // He lets it in before the report, so nothing tells it from an honest member.
+    // He admits his second identity before the theft is reported, so it cannot be told from an honest member.
     laptop.invite(&puppet, "family").await;
     ken.put("bins", Some("monday")).await;
     sleep(OUTAGE).await;
@@ -191,7 +193,7 @@ async fn a_move_names_who_lacks_a_message_and_keeps_the_unread_ones() {
     sleep(4 * OUTAGE).await;
     let moved = ken.client.move_topic(new).await.expect("moved");
     assert_eq!(moved.replaces.expect("it has moved").missing_since, None);
-    // The other one is the post beside the notice.
+    // The second unread post is the owner's announcement that the topic was recreated.
     assert_eq!(moved.unread, 2);
     assert_eq!(ken.client.unread().await.expect("counted").posts, 2);
     let newest = ken.posts().await[0].event.id();
