@@ -1,9 +1,15 @@
-//! What the application shows: states and events of topics, ready for a screen or for JSON.
+//! Views: the plain data that requests return and subscriptions deliver, ready for a screen or for JSON.
 //!
-//! Owns plain data without behaviour, and its fixed form in JSON: the same for scripts, the
-//! control socket and the desktop. Fields may be added, never renamed or retyped within a major
-//! version. Must never hold a secret, except the ticket in [`TicketView`], and never a type of an
-//! adapter.
+//! This file has the central ones: events, posts, topics and the node's status. The use cases build them, and the front
+//! ends show them. Their JSON is the same for scripts, the control socket and the page. The page's TypeScript types are
+//! generated from them, with these comments.
+//!
+//! Fields may be added, but never renamed or retyped within a major version. A view must never hold a type of an
+//! adapter, nor a secret, unless it exists to hand one over, as [`TicketView`] does.
+//!
+//! The fields use the code's names (see `docs/glossary.md`): a *talk* is a direct message, a *ticket* is an invite, and
+//! an *entry* is a key with its value. In a moderated topic, a *host* is the founder or a moderator, and the *circle*
+//! is the hosts and the people whom they have approved.
 
 mod alerts;
 mod backups;
@@ -109,7 +115,7 @@ pub use process::ProcessView;
 pub use timer::TimerView;
 pub use topics::{LeavePreview, LeftTopicView, LimitsView, LinkPreview, NamedTopic, SyncView};
 
-/// Something that happened in a topic, told to subscribers.
+/// An event that the subscribers of a topic get.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(tag = "type", rename_all = "snake_case")]
 #[expect(
@@ -123,38 +129,38 @@ pub enum TopicEvent {
         /// The post.
         #[serde(flatten)]
         post: PostView,
-        /// How it came.
+        /// Whether it was written here, arrived live, or was fetched later.
         arrival: Arrival,
     },
-    /// What is shown with a post changed: answers, reactions, its pin, its deletion, its end, or whether the
-    /// reader keeps it. It is to be read again.
+    /// Something that is shown with a post has changed, such as its replies, reactions, pin, bookmark or deletion. The
+    /// subscriber should read the post again.
     PostChanged {
-        /// Which.
+        /// The id of the post.
         id: EventId,
     },
-    /// An author told something about themselves.
+    /// An author has published a new name or description.
     Profile {
         /// Who, with the name that they have now.
         author: AuthorView,
     },
-    /// A write was committed here that counts: what its key holds changed.
+    /// A write to the key-value store was committed here, and is now the current one of its key.
     Entry {
         /// The write.
         #[serde(flatten)]
         entry: EntryView,
     },
-    /// An own post or write came further.
+    /// The delivery of an own post or write has advanced.
     PostState {
-        /// Which.
+        /// The id of the post or write.
         id: EventId,
-        /// How far.
+        /// To how many peers it was sent, and how many have confirmed it.
         #[serde(with = "json::post_state")]
         #[cfg_attr(feature = "typescript", ts(as = "json::post_state::Form"))]
         state: PostState,
     },
     /// A peer became a neighbour.
     PeerJoined {
-        /// Who.
+        /// The peer.
         peer: PeerId,
         /// How it was found.
         found_by: FoundBy,
@@ -165,21 +171,21 @@ pub enum TopicEvent {
         #[cfg_attr(feature = "typescript", ts(optional))]
         search_ms: Option<u64>,
     },
-    /// A neighbour has proved whose it is.
+    /// A neighbour has proved which author it belongs to.
     PeerAuthor {
-        /// Which.
+        /// The neighbour.
         peer: PeerId,
-        /// Whose.
+        /// Its author.
         author: AuthorView,
     },
     /// A neighbour is gone.
     PeerLeft {
-        /// Who.
+        /// The peer.
         peer: PeerId,
     },
     /// The topic's connection state changed.
     State {
-        /// Where it stands now.
+        /// The new state.
         state: ConnectionState,
     },
     /// History was fetched from a member.
@@ -190,42 +196,43 @@ pub enum TopicEvent {
         /// How many events were new here.
         new: u64,
     },
-    /// What is lacking here is being fetched from a member.
+    /// Missing events are being fetched from a member.
     Progress {
         /// From whom.
         peer: PeerId,
         /// How many events have come.
         fetched: u64,
-        /// How many are known to be lacking, those included.
+        /// How many are known to be missing, including those that have come.
         of: u64,
     },
-    /// The store began to refuse what others hold, or takes it again.
+    /// The store has begun to refuse the events of other people, or accepts them again.
     Storage {
         /// Since when and why; `None` when it works.
         stalled: Option<StalledView>,
     },
     /// The topic or the inbox was read further, here or on another device of this person.
     Read,
-    /// Somebody came to a private topic, was named admin, or went.
+    /// Somebody has joined a private topic, was named admin, or is no longer in it.
     Member {
-        /// Who.
+        /// The member.
         author: AuthorView,
         /// What happened.
         change: MemberChange,
     },
-    /// Somebody invites this person to a private topic, through this one.
+    /// Somebody has sent the user an invite to a private topic, through this one.
     Invited {
-        /// Who.
+        /// The sender.
         author: AuthorView,
     },
-    /// A member's device calls after a loss, and refuses this one. If that lasts, a new ticket is needed.
+    /// A member's restored device refuses this one, because its log does not have it. If that lasts, a new invite is
+    /// needed.
     UnknownTo {
         /// Whose device it is.
         author: AuthorView,
     },
     /// Whether this device belongs to a private topic has changed.
     Standing {
-        /// What is so now.
+        /// The new standing.
         standing: Standing,
     },
     /// More of a file is here, or something else about it has changed. At most five a second for each file.
@@ -238,17 +245,17 @@ pub enum TopicEvent {
         /// Its state.
         operation: OperationView,
     },
-    /// The founder, the page or the labels have changed, and with them which posts are shown; or a founder has
-    /// welcomed the reader. Only in the circle's scope.
+    /// The founder, the founder's page or the moderators' decisions have changed, and with them which posts are shown.
+    /// Or a founder has approved the user. Only sent with the scope `Circle`.
     Community,
-    /// The newcomers or their posts may have changed. Only in the circle's scope.
+    /// The unapproved people of a moderated topic, or their posts, may have changed. Only sent with the scope `Circle`.
     Newcomers,
     /// The topic was joined.
     TopicJoined,
     /// The topic was left; nothing follows.
     TopicLeft,
-    /// Read again what is shown: the subscriber was too slow and missed events, or posts came or went
-    /// with their authors.
+    /// The subscriber should read everything again. It was too slow and missed events, or posts have appeared or
+    /// disappeared because their author was let in or removed.
     Resync,
 }
 
@@ -256,13 +263,13 @@ pub enum TopicEvent {
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct NodeEvent {
-    /// Where; `None` for [`TopicEvent::Resync`] of a subscription to all topics, and for
+    /// The name of the topic. `None` for [`TopicEvent::Resync`] of a subscription to all topics, and for
     /// [`TopicEvent::Read`] with `changed`.
     pub topic: Option<TopicName>,
     /// The id of that topic.
     #[serde(default)]
     pub topic_id: Option<TopicId>,
-    /// What a `read` without a topic changed. Earlier releases do not say.
+    /// What has changed, if the event is a `read` without a topic. Earlier releases do not send it.
     #[serde(
         default,
         skip_serializing_if = "Option::is_none",
@@ -296,7 +303,8 @@ impl NodeEvent {
         }
     }
 
-    /// A change of preferences. It has the type `read`, because released clients fail on an unknown type.
+    /// An event that says what to read again, such as the preferences. It has the type `read`, because released clients
+    /// fail on an unknown type.
     pub fn changed(changed: Changed) -> Self {
         Self {
             changed: Some(changed),
@@ -348,20 +356,20 @@ pub struct PostView {
     #[serde(with = "json::time")]
     #[cfg_attr(feature = "typescript", ts(type = "string"))]
     pub received_at: UnixMs,
-    /// How far it has come.
+    /// To how many peers it was sent, and how many have confirmed it.
     #[serde(with = "json::post_state")]
     #[cfg_attr(feature = "typescript", ts(as = "json::post_state::Form"))]
     pub state: PostState,
-    /// What it answers.
+    /// The ids of the post that it replies to, and of its thread.
     #[serde(default)]
     pub reply: Option<Reply>,
     /// The answers to it, if it is the first post of a thread.
     #[serde(default)]
     pub replies: RepliesView,
-    /// What others said about it with one sign or word.
+    /// The reactions to it.
     #[serde(default)]
     pub reactions: Vec<ReactionView>,
-    /// When its author took it back; then its text is not to be shown.
+    /// When its author deleted it. Its text must not be shown then.
     #[serde(default, with = "json::time_option")]
     #[cfg_attr(feature = "typescript", ts(type = "string | null"))]
     pub deleted_at: Option<UnixMs>,
@@ -377,10 +385,10 @@ pub struct PostView {
     )]
     #[cfg_attr(feature = "typescript", ts(optional, type = "string"))]
     pub expires_at: Option<UnixMs>,
-    /// What its author made of it since.
+    /// Its latest edit.
     #[serde(default)]
     pub edited: Option<EditedView>,
-    /// Since when the reader keeps it.
+    /// When the user bookmarked it.
     #[serde(default, with = "json::time_option")]
     #[cfg_attr(feature = "typescript", ts(type = "string | null"))]
     pub bookmarked_at: Option<UnixMs>,
@@ -407,20 +415,21 @@ pub struct PostView {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub role: Option<CircleRole>,
-    /// The host who hid it, or its author.
+    /// The founder or moderator who has hidden this post or its author.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub hidden_by: Option<AuthorView>,
-    /// The recreated topic or earlier talk in which it was written, if it is not this one. It can only be read.
+    /// The topic in which it was written, if that is one that this topic has replaced. Such a post can only be read.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub earlier_topic_id: Option<TopicId>,
-    /// Whether it is an earlier post of this device that nobody has confirmed. It no longer travels.
+    /// Whether this device wrote it in a replaced topic, and nobody has confirmed it. It is no longer sent.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_undelivered: bool,
-    /// Whether a thief may have written or edited it: it has the name of an owner who has recreated the topic, and came
-    /// after her report. Never show it as the reader's own. A `post` event does not have it.
+    /// Whether a thief may have written or edited it. Its author is an owner who has recreated the topic after a theft,
+    /// and it arrived after she reported that. Never show it as the reader's own. A `post` event does not have this
+    /// field.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_doubtful: bool,
@@ -483,28 +492,28 @@ pub(crate) fn one_line(text: &str) -> String {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct QuoteView {
-    /// Which.
+    /// The id of the quoted post.
     pub id: EventId,
     /// What the author of the quote says about it; empty if they only show it again.
     pub words: String,
     /// The topic from which it comes, if that is another one.
     pub from: Option<TopicName>,
-    /// The post; `None` if this device does not have it, or if the reader has muted its author. What it
-    /// quotes itself is not among it.
+    /// The quoted post, without any post that it quotes in turn. `None` if this device does not have it, or if the
+    /// reader has muted its author.
     pub post: Option<Box<PostView>>,
     /// Whether the reader has muted its author.
     pub is_muted: bool,
-    /// The host who hid it, or its author. Then `post` is `None`.
+    /// The founder or moderator who has hidden the quoted post or its author. Then `post` is `None`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub hidden_by: Option<AuthorView>,
 }
 
-/// The latest text that an author gave an own post.
+/// The latest edit of a post.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct EditedView {
-    /// The event that says so.
+    /// The id of the edit's event.
     pub id: EventId,
     /// What the post says now.
     pub text: String,
@@ -515,7 +524,7 @@ pub struct EditedView {
 }
 
 impl PostView {
-    /// A post of which nothing more is known yet.
+    /// The view of a post from its event alone, without names, reactions, edits or replies.
     pub fn bare(event: SignedEvent, received_at: UnixMs, state: PostState) -> Self {
         let reply = match event.meaning() {
             Meaning::Post { reply } => reply,
@@ -555,8 +564,8 @@ impl PostView {
         }
     }
 
-    /// What it says now, without what it quotes and the URLs of its files; [`deleted_at`](Self::deleted_at) says whether anybody is
-    /// to see it.
+    /// The present text, without the quoted post and the URLs of its files. Check [`deleted_at`](Self::deleted_at)
+    /// before showing it.
     pub fn text(&self) -> &str {
         let text = match (&self.edited, &self.quote) {
             (Some(edited), _) => &edited.text,
@@ -670,13 +679,13 @@ impl From<StoredPost> for PostView {
     }
 }
 
-/// An own event that is shown with another one, or takes it back: a reaction, an edit or a deletion.
+/// A reaction, an edit or a deletion that the user has just sent.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct SentView {
     /// Its id.
     pub id: EventId,
-    /// How far it has come.
+    /// To how many peers it was sent, and how many have confirmed it.
     #[cfg_attr(feature = "typescript", ts(as = "json::post_state::Form"))]
     #[serde(with = "json::post_state")]
     pub state: PostState,
@@ -704,7 +713,7 @@ pub struct ReactionView {
     pub content: String,
     /// By how many authors.
     pub count: u32,
-    /// The own one, which can be taken back.
+    /// The id of the user's own reaction, with which it can be deleted.
     pub own: Option<EventId>,
     /// The first 20 of those authors, by key.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -732,13 +741,13 @@ impl From<ReactionCount> for ReactionView {
     }
 }
 
-/// What an author told about themselves.
+/// The name and description that an author has published.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct ProfileView {
     /// Who, and how they want to be called.
     pub author: AuthorView,
-    /// A few words.
+    /// Their description of themselves.
     pub about: Option<String>,
 }
 
@@ -766,7 +775,7 @@ pub struct FoundView {
 pub struct PeerView {
     /// Endpoint id.
     pub id: PeerId,
-    /// Who runs it, where it has proved that.
+    /// The author to whom it belongs, if it has proved that.
     #[serde(default)]
     pub author: Option<AuthorView>,
     /// Their name, where one is known.
@@ -796,7 +805,7 @@ pub struct PeerView {
     pub connected_at: UnixMs,
 }
 
-/// A member that is not known to hold what this device holds now.
+/// A member's device that was in sync with this one earlier, and is not known to be now.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct OutOfStepView {
@@ -812,7 +821,7 @@ pub struct OutOfStepView {
     pub last: UnixMs,
 }
 
-/// A member that is known to hold the same set as this one.
+/// A member's device that is known to have the same events as this one.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct InStepView {
@@ -842,13 +851,13 @@ pub struct TopicView {
     pub id: TopicId,
     /// Who may join.
     pub visibility: Visibility,
-    /// Epoch.
+    /// The number of a private topic's present epoch, the period in which its members use one secret.
     pub epoch: Epoch,
     /// Whether this device belongs to it; `None` in a public topic, and while no node is running.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub standing: Option<Standing>,
-    /// With whom, if it is a private topic of two.
+    /// The other person and the state of the conversation, if it is a direct message.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub talk: Option<TalkView>,
@@ -856,7 +865,7 @@ pub struct TopicView {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub replaced: Option<Box<ReplacedView>>,
-    /// The topic whose place it takes; absent if there is none.
+    /// The old topic, if this one was recreated to replace it; absent otherwise.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub replaces: Option<Box<ReplacesView>>,
@@ -864,7 +873,7 @@ pub struct TopicView {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub mailbox: Option<Box<MailboxView>>,
-    /// The timer of new messages; absent while it is off.
+    /// The timer after which new messages disappear; absent while it is off.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub timer: Option<Box<TimerView>>,
@@ -880,20 +889,20 @@ pub struct TopicView {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub founder: Option<AuthorView>,
-    /// The id of that founder's circle topic.
+    /// The id of the circle topic, which has only the events of the people whom that founder has approved.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub circle_id: Option<TopicId>,
-    /// What to call it: the user's nickname for it, or else its name as it was spelled. For a talk, the
+    /// The title to show: the user's nickname for it, or else its name as it was spelled. For a direct message, the
     /// nickname or name of the other person.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub title: Option<String>,
-    /// What its maker calls it, if the title is another name.
+    /// The name that its founder gave it, if the title is another one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub original_title: Option<String>,
-    /// Which posts notify unless it is muted: the user's choice, or the default.
+    /// Which posts cause a notification unless it is muted: the user's choice, or the default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub notify: Option<NotifyLevel>,
@@ -901,7 +910,7 @@ pub struct TopicView {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub last_post: Option<Box<PostView>>,
-    /// Where it stands; `None` while no node is running.
+    /// The state of its connection; `None` while no node is running.
     pub state: Option<ConnectionState>,
     /// Connected neighbours.
     pub neighbours: usize,
@@ -922,7 +931,7 @@ pub struct TopicView {
     #[serde(with = "json::time_option")]
     #[cfg_attr(feature = "typescript", ts(type = "string | null"))]
     pub last_post_at: Option<UnixMs>,
-    /// What was written before is not kept here, for lack of room; `None` while everything is.
+    /// Earlier events were dropped for lack of room. `None` while the whole history is kept.
     #[serde(default, with = "json::time_option")]
     #[cfg_attr(feature = "typescript", ts(type = "string | null"))]
     pub complete_since: Option<UnixMs>,
@@ -932,18 +941,17 @@ pub struct TopicView {
     /// The part of `stored_bytes` that is kept from before `complete_since`.
     #[serde(default)]
     pub spared_bytes: u64,
-    /// The part of `stored_bytes` that is current entries, profiles and statements.
+    /// The part of `stored_bytes` that the current entries, the profiles and the membership log take.
     #[serde(default)]
     pub current_bytes: u64,
     /// The most that the rest, the recent events, may take; `None` for no ceiling.
     #[serde(default)]
     pub ceiling_bytes: Option<u64>,
-    /// Fingerprint of the topic's sync set at the last cut that was told to the neighbours; `None`
-    /// until then.
+    /// A hash of the topic's events, as last sent to the neighbours for comparison. `None` until one was sent.
     pub fingerprint: Option<String>,
     /// How many members are known to hold the same set now; `None` while no node is running.
     pub complete_with: Option<u64>,
-    /// Which, by id.
+    /// The devices that are known to hold the same set now, sorted by id.
     #[serde(default)]
     pub in_step: Vec<InStepView>,
     /// The other members whose set was the same as this one since the node started. Absent if there are none.
@@ -953,7 +961,7 @@ pub struct TopicView {
         ts(as = "Option<Vec<OutOfStepView>>", optional)
     )]
     pub out_of_step: Vec<OutOfStepView>,
-    /// Why nothing that others hold is stored at the moment; `None` while it is.
+    /// Why the events of other people cannot be stored at the moment; `None` while they can.
     #[serde(default)]
     pub stalled: Option<StalledView>,
     /// The limits that a public topic has reached; absent while it has reached none.
@@ -963,7 +971,7 @@ pub struct TopicView {
     /// What its members say about this machine's clock.
     #[serde(default)]
     pub clock: ClockView,
-    /// What the session counted.
+    /// Counts of the events that were received, stored and refused.
     pub counters: Counters,
     /// How fast posts arrive, and what waits; nothing while no node is running.
     #[serde(default)]
@@ -974,7 +982,7 @@ fn is_zero(count: &u64) -> bool {
     *count == 0
 }
 
-/// The node.
+/// The status of a node, or of a profile whose node does not run.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct StatusView {
@@ -1012,10 +1020,10 @@ pub struct StatusView {
     /// What the connections carried.
     #[serde(default)]
     pub traffic: TrafficView,
-    /// What the node takes of its machine.
+    /// The memory and processor time that the node uses.
     #[serde(default)]
     pub process: ProcessView,
-    /// What the node has found in its machine and its environment at its start.
+    /// The problems that the node found in its machine and its environment when it started.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<CheckView>>", optional))]
     pub warnings: Vec<CheckView>,

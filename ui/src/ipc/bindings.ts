@@ -107,13 +107,13 @@ export type AutoBackupView = {
   made_at: string | null;
   /** Whether its files are written too. */
   is_complete: boolean;
-  /** The days without a backup, from a week on. */
+  /** The number of days since the last backup, once it is a week or more. */
   overdue_days: number | null;
   /** Why the last attempt failed. */
   failure: Words | null;
   /** Whether the folder is on the profile's own disk, and is lost with it. Absent if not. */
   is_on_profile_disk?: boolean;
-  /** The folder beside it that holds this device's backups under another passphrase. kukuri leaves it alone. */
+  /** A neighbouring folder with this device's earlier backups, which have another passphrase. kukuri leaves it alone. */
   earlier_folder?: string;
 };
 
@@ -129,16 +129,13 @@ export type BackupFilesView = {
   missing: FileTotal;
 };
 
-/** What came after a backup. */
+/** What has happened since a backup was made, and so is not in it. */
 export type BackupLacks = {
   /** The private topics that this person has entered since. */
   topics: Array<TopicName>;
   /** At least so many posts have come since. */
   posts: number;
-  /**
-   * Always empty, and kept for programs that read it. A restored device calls the members whom it does
-   * not know.
-   */
+  /** Always empty, and only kept for programs that read it. */
   first_newcomers: Array<TopicName>;
   /** Whether a device was added since. */
   has_new_device: boolean;
@@ -183,15 +180,15 @@ export type BookmarkQuery = {
   before: UnixMs | null;
 };
 
-/** A post that the reader keeps. */
+/** A bookmarked post. */
 export type BookmarkView = {
   /** In which topic, which may have been left. */
   topic: TopicName;
   /** The id of that topic. */
   topic_id: TopicId;
-  /** Which post. */
+  /** The id of the post. */
   id: EventId;
-  /** Since when. */
+  /** When it was bookmarked. */
   at: string;
   /** The post; `None` while this device does not have it. */
   post: PostView | null;
@@ -217,7 +214,7 @@ export type BrowserOffer = {
   other_addresses: Array<string>;
   /** Whether it works from anywhere. `address` is then the host of the app. */
   is_anywhere: boolean;
-  /** Why it does not, although that was asked for and `web.app_url` is set. */
+  /** Why it does not work from anywhere, although that was asked for and `web.app_url` is set. */
   why_not_anywhere: Words | null;
 };
 
@@ -253,15 +250,18 @@ export type BrowserView = {
   is_online: boolean;
   /** Whether it gets notifications while the page is closed. */
   has_push: boolean;
-  /** What became of the last of them. */
+  /** The result of the last such notification. */
   last_push: PushOutcome | null;
   /** How many of the invites that it made are open, and can be closed here. */
   open_invites: number;
-  /** The topics that this device is no longer in, and in which such an invite was open then. Absent if there is none. */
+  /**
+   * The topics that this device has left while an invite from this browser was open, and so cannot close it. Absent
+   * if there is none.
+   */
   open_in_left?: Array<TopicName>;
   /** Who has joined by its invites. */
   newcomers: Array<NewcomerView>;
-  /** What it has changed of mailboxes, by topic. Absent if there is nothing. */
+  /** Its changes to mailboxes, by topic. Absent if there are none. */
   mailboxes?: Array<MailboxChangeView>;
   /** Whether its session has ended. It is listed while it has open invites, newcomers or changed mailboxes. */
   is_signed_out: boolean;
@@ -277,15 +277,15 @@ export type BrowsersView = {
   browsers: Array<BrowserView>;
   /** The host of the app, if the settings let a code work from anywhere. */
   app_url: string | null;
-  /** Whether a browser on the network gets a certificate that it warns of. It then gets no notifications. */
+  /** Whether the certificate is self-signed. A browser on the network warns of it, and then gets no notifications. */
   is_self_signed: boolean;
 };
 
-/** The people whom a founder is offered to welcome. */
+/** The people whom the user can approve on becoming the founder. */
 export type CandidatesView = {
   /** Who. */
   people: Array<AuthorView>;
-  /** Whether they are the circle of another founder. Otherwise they have written in the topic. */
+  /** Whether an earlier founder had approved them. Otherwise they are the people who have posted in the topic. */
   is_earlier_circle: boolean;
   /** The first hundred of those who have written, each with a post to judge them by. Empty for an earlier circle. */
   writers: Array<WaitingView>;
@@ -310,7 +310,7 @@ export type CheckResult = "ok" | "warn" | "fails" | "skipped";
 
 /** The check of something that a node needs. */
 export type CheckView = {
-  /** What was looked at. */
+  /** The subject of the check. */
   name: CheckName;
   /** How it ended. */
   result: CheckResult;
@@ -334,26 +334,32 @@ export type ChecklistLine = {
   cure: Cure;
   /** The other people who are in and have compared logs after the removal. */
   heard: Array<AuthorView>;
-  /** Those who have not, and may still serve the device. Empty from 30 days after the removal. */
+  /** The people who have not heard of the removal, and may still serve the device. Empty from 30 days after it. */
   unheard: Array<AuthorView>;
   /** Whether nobody has answered for 30 days. The line stays open, but warns no more. */
   is_quiet: boolean;
-  /** How this device replaces the stolen key. Without it, only the cure helps. */
+  /** How this device replaces the stolen key by itself. If it is absent, the user has to follow the cure. */
   replacement?: Replacement;
   /**
-   * The invites that the thief may have read, if they are the last thing left. The cure is then `keep_running`,
-   * which earlier clients know.
+   * The open invites that the thief may have read, if nothing else is left to do. The cure is then `keep_running`,
+   * because earlier clients know no cure for this.
    */
   open_invites?: OpenInvites;
-  /** The members who came by such an invite, and whom this device did not know at the report. They are no witnesses. */
+  /**
+   * The members who joined by such an invite, and whom this device did not know when the theft was reported. Any of
+   * them may be the thief, so they do not count as having heard.
+   */
   newcomers?: Array<AuthorView>;
-  /** The code for `topic.all_clear` that vouches for all of them. Only this device's own lines have it. */
+  /**
+   * The code with which `topic.all_clear` declares all those newcomers genuine. Only this device's own lines have
+   * it.
+   */
   all_clear?: string;
   /** Whether the line is open and the topic has a mailbox. A thief can then read without meeting a member. */
   has_mailbox?: boolean;
 };
 
-/** The steps until no removed device can read or return. It knows only the topics of this device. */
+/** The steps that are left until no removed device can read or come back. It covers only the topics of this device. */
 export type ChecklistView = {
   /** The removed devices. Without any, the list is empty. */
   removed: Array<RemovedDeviceView>;
@@ -365,17 +371,20 @@ export type ChecklistView = {
   open_requests: Array<AuthorId>;
   /** The open lines of paired devices, for topics that have no line here. */
   elsewhere: Array<PairedLinesView>;
-  /** Devices that other people removed in one topic, and that still have a place in another. */
+  /** Other people's devices that their owner has removed in one topic, but that are still in another. */
   still_in: Array<StillInView>;
   /** The people whose devices disagree about who is in a topic. */
   disputes?: Array<DisputeView>;
-  /** Whether this device is out of a topic by a removal that crossed another. It then needs a new invite. */
+  /**
+   * Whether this device is out of a topic because it and another device removed each other. It then needs a new
+   * invite.
+   */
   is_locked_out?: boolean;
   /** The last line: whether a backup of this device has its keys. Absent if the user wants none, or there is no key. */
   is_backed_up?: boolean;
 };
 
-/** What a node needs, looked at. */
+/** The results of all checks, with their conclusion. */
 export type ChecksView = {
   /** In the order in which they were made. */
   checks: Array<CheckView>;
@@ -401,11 +410,11 @@ export type ChosenPhoto = {
   preview: string;
 };
 
-/** A host or a member. */
+/** A founder, a moderator or an approved person. */
 export type CircleMember = {
   /** Who. */
   author: AuthorView;
-  /** Which of the two. */
+  /** Whether they are a host or an approved member. */
   role: CircleRole;
 };
 
@@ -468,7 +477,7 @@ export type CommunityNews = {
   is_offer?: boolean;
 };
 
-/** What the founder and the moderators have made of a topic. */
+/** A moderated topic's description, hosts and pinned posts, with the reader's role in it. */
 export type CommunityView = {
   /** The founder whom the reader follows. */
   founder: AuthorView;
@@ -482,9 +491,9 @@ export type CommunityView = {
   role: CircleRole;
   /** Who hid the reader. */
   hidden_by: AuthorView | null;
-  /** The hosts and the people whom they welcomed. */
+  /** The number of hosts and of people whom they have approved. */
   members: number;
-  /** The newcomers who have posted, without the reader and muted ones. */
+  /** The number of unapproved people who have posted, without the reader and muted ones. */
   newcomers: number;
 };
 
@@ -504,7 +513,7 @@ export type Conclusion = {
   remedy_words?: Words;
 };
 
-/** What must be so here for a write to be made. */
+/** A condition of a write. It is checked against this device's store only. */
 export type Condition =
   | "absent"
   | "present"
@@ -615,8 +624,8 @@ export type DeliveryView = {
   /** Whether a paired device has it, while nobody else has confirmed it. That device may have passed it on. */
   is_on_own_device?: boolean;
   /**
-   * Whether a relay has given it back, and another person uses that relay. It says nothing of the post's files,
-   * and only a running node knows it.
+   * Whether it was read back from a relay of the topic's mailbox, which another person uses too. That says nothing
+   * of the post's files, and only a running node knows it.
    */
   is_in_mailbox?: boolean;
 };
@@ -624,17 +633,17 @@ export type DeliveryView = {
 /** What a device may do for its person. */
 export type DeviceKind = "full" | "limited";
 
-/** What came of shutting out a device. */
+/** The result of removing one of the user's devices. */
 export type DeviceRemovedView = {
-  /** Which. */
+  /** The endpoint of the removed device. */
   peer_id: PeerId;
   /** The private topics that it can read no more. */
   topics: Array<TopicName>;
-  /** Those in which no key on this device can put it out. */
+  /** The private topics in which it stays, because no key on this device can remove it. */
   kept: Array<TopicName>;
   /** Those of `topics` whose member key it had. With that key a thief can return. */
   has_key_of: Array<TopicName>;
-  /** Whether the removal has ended the sync. The other devices must be paired again. */
+  /** Whether the removal has stopped the sync between the user's devices. The others must be paired again. */
   is_closed: boolean;
 };
 
@@ -642,7 +651,7 @@ export type DeviceRemovedView = {
 export type DeviceView = {
   /** Its endpoint. */
   peer_id: PeerId;
-  /** When it came, by the clock of who brought it. */
+  /** When it was added, by the clock of the device that added it. */
   since: string;
   /** When this node last saw it online; the present if it is. `None` if it does not know. */
   last_seen: string | null;
@@ -685,7 +694,7 @@ export type DiscoveryView = {
   relay: RelayView;
 };
 
-/** What changes when a moderator's labels stop counting. */
+/** What would change if the founder dismissed a moderator, whose decisions then stop counting. */
 export type DismissalView = {
   /** The people who get another role. */
   changes: Array<RoleChange>;
@@ -693,7 +702,10 @@ export type DismissalView = {
   posts: number;
 };
 
-/** Two removals of a person's devices that crossed, and what came in that only one of them knew. */
+/**
+ * A warning that two devices of one person have removed each other, so one of them may be a thief's. It lists who came
+ * in without the other device knowing.
+ */
 export type DisputeView = {
   /** The topic. */
   topic: TopicName;
@@ -707,7 +719,7 @@ export type DisputeView = {
   devices: Array<PeerId>;
   /** The other people who came in. */
   people: Array<AuthorView>;
-  /** Names the warning for `topic.all_clear`. It changes with the warning. */
+  /** The code with which `topic.all_clear` dismisses this warning. It changes with the warning. */
   code: string;
 };
 
@@ -727,9 +739,9 @@ export type DraftFile = {
   no_picture: NoPicture | null;
   /** Whether its bytes say where it was taken. That matters if they are sent unchanged. */
   has_location: boolean;
-  /** What it loses, unless the user wants the original. */
+  /** The metadata that is removed from it before sending, unless the user wants the original. */
   cleaning: Cleaning;
-  /** A small picture of our own making, as a `data:` URL. */
+  /** A small preview that the node has made, as a `data:` URL. */
   preview: string | null;
 };
 
@@ -755,9 +767,9 @@ export type EarlierDeviceView = {
   topics: Array<TopicName>;
 };
 
-/** The latest text that an author gave an own post. */
+/** The latest edit of a post. */
 export type EditedView = {
-  /** The event that says so. */
+  /** The id of the edit's event. */
   id: EventId;
   /** What the post says now. */
   text: string;
@@ -806,27 +818,27 @@ export type EntryQuery = {
 export type EntryView = {
   /** The key. */
   key: EntryKey;
-  /** What was written, if that is a text; neither this nor the next for a deletion. */
+  /** The value, if it is a text. A deletion has neither this nor `value_base64`. */
   value?: string;
-  /** What was written, in base64, if it is no text. */
+  /** The value in base64, if it is not a text. */
   value_base64?: string;
   /** The file that it holds; the value is then its URL. */
   file?: FileView;
-  /** Names this write: the event's id. */
+  /** The id of the write's event. */
   revision: EventId;
   /** By whom. */
   author: AuthorView;
-  /** When, in the order of cause and effect. */
+  /** Its hybrid logical clock, which orders the writes to a key. */
   clock: Hlc;
   /** When, by the greatest clock that the author knew of. */
   written_at: string;
-  /** From when on it counts as deleted. */
+  /** When the value expires. */
   expires_at: string | null;
   /** When it was stored here. */
   received_at: string;
-  /** How far it has come. */
+  /** To how many peers it was sent, and how many have confirmed it. */
   state: PostState;
-  /** What became of it. */
+  /** Whether it is the current value, was replaced, or leaves the key empty. */
   outcome: Outcome;
 };
 
@@ -843,9 +855,9 @@ export type EventId = string;
 export type ExplainView = {
   /** The topic. */
   topic: TopicView;
-  /** Where it stands. */
+  /** The state of its connection. */
   state: ConnectionState | null;
-  /** Each path, in a fixed order. */
+  /** Each way of finding members, such as the DHT, in a fixed order. */
   sources: Array<SourceView>;
   /** Attempts, oldest first. */
   attempts: Array<AttemptView>;
@@ -883,7 +895,7 @@ export type ExportView = {
   expiring_messages: number;
   /** Texts, values and files that were left out because they hold an invite or a key. */
   secrets: number;
-  /** Topics that warn of missing messages, after a move, a long absence or a full ceiling. */
+  /** Topics in which messages may be missing, because they were recreated, long out of touch, or at their quota. */
   incomplete_topics: number;
 };
 
@@ -909,7 +921,7 @@ export type FileId = string;
 
 /** A file and what this device has of it. */
 export type FileProgress = {
-  /** Which. */
+  /** The id of the file. */
   id: FileId;
   /** Whether it is here, and if not, why. */
   state: FileState;
@@ -923,11 +935,11 @@ export type FileProgress = {
   held_by: number;
   /** Since when one of those devices has not confirmed that; `None` if all have within ten minutes. */
   unconfirmed_since: string | null;
-  /** Whether it stays when room is made. */
+  /** Whether the user keeps it, so that it is never evicted. */
   is_kept: boolean;
   /**
-   * Whether it came unasked in a public topic. It has no preview until `file.fetch` asks for it, or `file.look`
-   * finds that its author is no stranger.
+   * Whether it was fetched in a public topic without the user asking. It then has no preview until `file.fetch` asks
+   * for it, or `file.look` finds that its author is no stranger.
    */
   is_hidden: boolean;
 };
@@ -946,9 +958,9 @@ export type FileTotal = {
   bytes: number;
 };
 
-/** The room that files take. */
+/** The disk space that files use. */
 export type FileUsage = {
-  /** The whole files. */
+  /** The number of complete files. */
   files: number;
   /** All bytes: of files, parts and previews. */
   bytes: number;
@@ -1004,7 +1016,10 @@ export type FileView = {
   waveform?: Array<number>;
   /** The number of the picture in the same post that stands for this video. */
   poster?: number;
-  /** The event with the author's small copy of a picture that is not here. A `post` event never has it. */
+  /**
+   * The id of an event with a small copy of this picture, to show while the file is not here. A `post` event never
+   * has it.
+   */
   small_copy?: EventId;
   /** Whether it is here, and if not, why. */
   state: FileState;
@@ -1018,11 +1033,11 @@ export type FileView = {
   held_by: number;
   /** Since when one of those devices has not confirmed that; `None` if all have within ten minutes. */
   unconfirmed_since: string | null;
-  /** Whether it stays when room is made. */
+  /** Whether the user keeps it, so that it is never evicted. */
   is_kept: boolean;
   /**
-   * Whether it came unasked in a public topic. It has no preview until `file.fetch` asks for it, or `file.look`
-   * finds that its author is no stranger.
+   * Whether it was fetched in a public topic without the user asking. It then has no preview until `file.fetch` asks
+   * for it, or `file.look` finds that its author is no stranger.
    */
   is_hidden: boolean;
 };
@@ -1493,7 +1508,7 @@ export type Finding =
     text: string;
   };
 
-/** A message of a talk whose post is not on this device yet. */
+/** A first message of a direct message, shown until its post is on this device. */
 export type FirstLine = {
   /** The id for `edit` and `delete`, if the line waits on this device. */
   id: EventId | null;
@@ -1513,9 +1528,9 @@ export type FirstLine = {
   is_in_mailbox?: boolean;
 };
 
-/** The newest post of a talk that this person has not entered yet. */
+/** The newest message of a direct message that the user has not joined yet. */
 export type FirstMessage = {
-  /** The talk. */
+  /** The id of the direct message's topic. */
   topic_id: TopicId;
   /** The start of its text. */
   text: string;
@@ -1542,9 +1557,9 @@ export type FlowView = {
   missing: number;
 };
 
-/** A file that was forgotten. */
+/** A file that the user has removed, and that is never fetched again. */
 export type ForgottenView = {
-  /** Which. */
+  /** The id of the file. */
   id: FileId;
   /** What it was called. */
   name: string;
@@ -1572,23 +1587,23 @@ export type FoundView = {
   author: AuthorView;
   /** When it was stored here. */
   received_at: string;
-  /** How far it has come. */
+  /** To how many peers it was sent, and how many have confirmed it. */
   state: PostState;
-  /** What it answers. */
+  /** The ids of the post that it replies to, and of its thread. */
   reply: Reply | null;
   /** The answers to it, if it is the first post of a thread. */
   replies: RepliesView;
-  /** What others said about it with one sign or word. */
+  /** The reactions to it. */
   reactions: Array<ReactionView>;
-  /** When its author took it back; then its text is not to be shown. */
+  /** When its author deleted it. Its text must not be shown then. */
   deleted_at: string | null;
   /** Whether this device has erased it after its deletion. Its event then has no content, and does not verify. */
   is_erased?: boolean;
   /** When it disappears. */
   expires_at?: string;
-  /** What its author made of it since. */
+  /** Its latest edit. */
   edited: EditedView | null;
-  /** Since when the reader keeps it. */
+  /** When the user bookmarked it. */
   bookmarked_at: string | null;
   /** The post that it quotes. */
   quote: QuoteView | null;
@@ -1602,24 +1617,31 @@ export type FoundView = {
   delivery?: DeliveryView;
   /** The role of its author, if the topic has a founder. */
   role?: CircleRole;
-  /** The host who hid it, or its author. */
+  /** The founder or moderator who has hidden this post or its author. */
   hidden_by?: AuthorView;
-  /** The recreated topic or earlier talk in which it was written, if it is not this one. It can only be read. */
+  /** The topic in which it was written, if that is one that this topic has replaced. Such a post can only be read. */
   earlier_topic_id?: TopicId;
-  /** Whether it is an earlier post of this device that nobody has confirmed. It no longer travels. */
+  /** Whether this device wrote it in a replaced topic, and nobody has confirmed it. It is no longer sent. */
   is_undelivered?: boolean;
   /**
-   * Whether a thief may have written or edited it: it has the name of an owner who has recreated the topic, and came
-   * after her report. Never show it as the reader's own. A `post` event does not have it.
+   * Whether a thief may have written or edited it. Its author is an owner who has recreated the topic after a theft,
+   * and it arrived after she reported that. Never show it as the reader's own. A `post` event does not have this
+   * field.
    */
   is_doubtful?: boolean;
 };
 
-/** Somebody else who has posted their link in a topic, or has welcomed the reader there. */
+/**
+ * A founder whom the reader could follow: somebody who has posted their link in the topic, or has approved the reader
+ * there.
+ */
 export type FounderView = {
   /** Who. */
   author: AuthorView;
-  /** When their oldest event in the topic arrived on this device. They could choose the event's own date. */
+  /**
+   * When their oldest event in the topic arrived on this device. The event's own date is not used, because they
+   * could forge it.
+   */
   first_seen_at: string;
   /** Whether they have welcomed the reader, who follows nobody and has never followed them. */
   is_offered: boolean;
@@ -1647,7 +1669,7 @@ export type HiddenView = {
   post: EventId | null;
   /** The host. */
   by: AuthorView;
-  /** When, by the host's clock. For what a successor has inherited, when that arrived here. */
+  /** When it was hidden, by the host's clock. If a new founder has taken the decision over, when that arrived here. */
   at: string;
 };
 
@@ -1662,10 +1684,10 @@ export type Hlc = {
   counter: number;
 };
 
-/** Why messages stay on this device until their talk opens. */
+/** Why the user's messages stay on this device until the other person has joined the direct message. */
 export type Hold = "no_private_topic" | "removed" | "lost_device" | "request_ended" | "over_limit";
 
-/** A member that is known to hold the same set as this one. */
+/** A member's device that is known to have the same events as this one. */
 export type InStepView = {
   /** Its endpoint. */
   peer: PeerId;
@@ -1726,7 +1748,10 @@ export type InviteView = {
   used_by: Array<AuthorView>;
   /** What the inviter recorded, such as "for Oma". Only their own devices know it. */
   label: string | null;
-  /** The safety words, while it is open. Only the device that made it to be handed over knows them. */
+  /**
+   * The safety words, while it is open. Only the device that made the ticket knows them, and only if the ticket was
+   * made to be passed on by hand.
+   */
   words?: string;
   /** Whether it is used up, has ended or was revoked. */
   is_closed: boolean;
@@ -1751,7 +1776,10 @@ export type JoinedView = {
 /** A key of a private topic. */
 export type KeyKind = "member" | "owner";
 
-/** A member who asks for a new key. It never has the words: an admin must hear them from the member. */
+/**
+ * A member who asks for a new key after a theft. The safety words are not included: an admin must hear them from the
+ * member.
+ */
 export type KeyRequestView = {
   /** The topic. */
   topic: TopicName;
@@ -1782,7 +1810,7 @@ export type KeyStore = "os" | "file" | "memory";
 /** A language that kukuri speaks. */
 export type Language = "en" | "ja";
 
-/** What the others lose if this person leaves a topic. All false in a public topic and in a talk. */
+/** What the other members lose if the user leaves a topic. All false in a public topic and in a direct message. */
 export type LeavePreview = {
   /** Whether this person founded the topic, or has its owner key here. */
   is_owner: boolean;
@@ -1802,7 +1830,7 @@ export type LeftTopicView = {
   name: TopicName;
   /** Whether this device has its owner key. */
   has_owner_key: boolean;
-  /** Whether it was a talk. */
+  /** Whether it was a direct message. */
   is_talk: boolean;
   /** Whether the user has moved to a topic that replaces it, and shows its posts. Absent if not. */
   is_replaced?: boolean;
@@ -1810,11 +1838,11 @@ export type LeftTopicView = {
 
 /** The limits that a public topic has reached. Own events are stored all the same. */
 export type LimitsView = {
-  /** Too much came at once: it takes nothing from others for up to about 20 minutes. */
+  /** Too many events came at once, so the topic accepts none from others for up to about 20 minutes. */
   is_flooded: boolean;
   /** It takes no more entries and profiles from others. */
   is_full: boolean;
-  /** The founder's circle topic is flooded. */
+  /** The circle topic, which has only the events of approved people, is flooded. */
   is_circle_flooded: boolean;
 };
 
@@ -1822,7 +1850,7 @@ export type LimitsView = {
 export type LinkPreview = {
   /** The name of the topic. */
   name: TopicName;
-  /** The id of the plain topic. */
+  /** The id of the public topic. */
   id: TopicId;
   /** The founder, with the name by which this device knows them. */
   founder: AuthorView | null;
@@ -1841,8 +1869,8 @@ export type LogEntryView = {
   /** The device that wrote a join or a new secret. Any device with the key may have written the others. */
   device: PeerId | null;
   /**
-   * Whether the owner key signed it, or let its author in, after the founding. Anybody may hold that key:
-   * `by` names the founder for its signature.
+   * Whether the owner key signed it, or let its author in, after the founding. For that key's signature `by` names
+   * the founder, although anybody who has the key could have made it.
    */
   by_owner_key?: boolean;
   /** Whether it does not count: its author had no right to it, or the owner undid it. */
@@ -1879,7 +1907,7 @@ export type LogEntryView = {
     "what": "joined";
     /** By which; `None` for the founder. */
     invite: EventId | null;
-    /** Whether it was only a try, which did not let them in. */
+    /** Whether the attempt failed, so that they were not let in. */
     is_refused: boolean;
   }
   | {
@@ -1897,7 +1925,7 @@ export type LogEntryView = {
   }
 );
 
-/** What was written about who belongs to a private topic. Each line was verified. */
+/** The membership log of a private topic. The signature of each statement was verified. */
 export type LogView = {
   /** The statements, oldest first. */
   log: Array<LogEntryView>;
@@ -1912,8 +1940,8 @@ export type Loss = {
 };
 
 /**
- * What a browser has changed of a topic's mailbox, and nobody has changed since. Talks that inherit the relays
- * have changed with it.
+ * The changes that a browser has made to a topic's mailbox, and that nobody has changed since. They also affect the
+ * direct messages that get their relays from this topic.
  */
 export type MailboxChangeView = {
   /** The topic. */
@@ -1963,13 +1991,13 @@ export type MailboxProposal = {
 export type MailboxRelay = {
   /** Its URL. The path may be a secret of the members. */
   url: RelayUrl;
-  /** Where it stands. */
+  /** Its state. */
   state: MailboxRelayState;
-  /** Whether a talk has it from a topic that its two people share. */
+  /** Whether this is a direct message that got the relay from a topic which its two people share. */
   is_inherited: boolean;
   /** When it last answered a fetch. */
   read_at: string | null;
-  /** When it last gave back a parcel that it had been sent. */
+  /** When a parcel that was uploaded there was last read back. */
   stored_at: string | null;
   /** Its last failure, unless it has recovered. */
   failure: MailboxFailure | null;
@@ -1984,7 +2012,7 @@ export type MailboxRelayState = "idle" | "reading" | "sending" | "ready" | "fail
 
 /** The mailbox of a private topic on this device. */
 export type MailboxView = {
-  /** The relays that this device uses, and those that it is clearing. */
+  /** The relays that this device uses, and those from which it is still erasing its parcels. */
   relays: Array<MailboxRelay>;
   /** The proposal that the user has yet to answer. */
   proposal: MailboxProposal | null;
@@ -1992,11 +2020,11 @@ export type MailboxView = {
   declined: MailboxProposal | null;
   /** The other members who were not seen at these relays; `None` until one was read. */
   missing: Array<AuthorView> | null;
-  /** The members who use it and seal nothing for this device. They do not know it yet, or it was removed. */
+  /** The members who use it but encrypt nothing for this device. They do not know the device yet, or it was removed. */
   unaware: Array<AuthorView>;
-  /** Why posts stay out of it. */
+  /** Why posts are not put into it at the moment. */
   pause: MailboxPause | null;
-  /** The parcels that wait for their turn, at all relays together. */
+  /** The number of parcels that wait to be uploaded, at all relays together. */
   waiting: number;
   /** Whether the topic's log, with every removal, is in the mailbox. */
   has_log: boolean;
@@ -2004,7 +2032,10 @@ export type MailboxView = {
   gap?: MailboxGap;
   /** How many own messages that a member has not confirmed are not in the mailbox yet. */
   unsent?: number;
-  /** How many have left it or found no room, among the newest few thousand. They may have arrived all the same. */
+  /**
+   * How many unconfirmed own messages were dropped from it or found no room, among the newest few thousand. They may
+   * have arrived all the same.
+   */
   left_out?: number;
   /** Whether a copy of this profile runs elsewhere. The two overwrite each other's parcels. */
   runs_twice?: boolean;
@@ -2069,7 +2100,10 @@ export type MembersView = {
   members: Array<MemberView>;
   /** What the members should look into. */
   warnings?: Array<MemberWarning>;
-  /** What this device still lacks after a loss. Earlier clients fail on these among the `warnings`. */
+  /**
+   * Warnings that the members have not yet accepted this device after a restore. They have their own field, because
+   * earlier clients fail on them among the `warnings`.
+   */
   loss_warnings?: Array<MemberWarning>;
   /** Those who left and were not removed. Their member key is still in, so an admin can remove them. */
   left: Array<AuthorView>;
@@ -2083,11 +2117,11 @@ export type MembersView = {
 export type MissingKeyView = {
   /** Of which topic. */
   topic: TopicName;
-  /** Which. */
+  /** The kind of key. */
   key: KeyKind;
 };
 
-/** The question before a move. */
+/** What the user is shown before they decide to move to a recreated topic. */
 export type MoveOfferView = {
   /** The new topic. */
   topic: TopicName;
@@ -2108,7 +2142,7 @@ export type MoveOfferView = {
   unconfirmed: Array<string>;
   /**
    * This device's messages of the last 90 days in the old topic that a member has not confirmed, newest first. After
-   * the move they travel only if the user forwards them.
+   * the move, they are only delivered if the user forwards them.
    */
   messages: Array<UnconfirmedMessage>;
 };
@@ -2116,7 +2150,7 @@ export type MoveOfferView = {
 /** The user's answer to the offer of a move. */
 export type MoveState = "offered" | "declined" | "moved";
 
-/** Why a name alone may mislead the user. */
+/** The mark that a front end shows beside a name, because anybody can take any name. */
 export type NameMark = "plain" | "namesake" | "stranger" | "stranger_with_namesake" | "lookalike";
 
 /** Which help from strangers a node uses. */
@@ -2154,18 +2188,18 @@ export type NoPicture = "format" | "heic" | "too_large" | "damaged";
 /** Something that happened in one of the node's topics. */
 export type NodeEvent = {
   /**
-   * Where; `None` for `TopicEvent::Resync` of a subscription to all topics, and for
+   * The name of the topic. `None` for `TopicEvent::Resync` of a subscription to all topics, and for
    * `TopicEvent::Read` with `changed`.
    */
   topic: TopicName | null;
   /** The id of that topic. */
   topic_id: TopicId | null;
-  /** What a `read` without a topic changed. Earlier releases do not say. */
+  /** What has changed, if the event is a `read` without a topic. Earlier releases do not send it. */
   changed?: Changed;
 } & (
   | {
     "type": "post";
-    /** How it came. */
+    /** Whether it was written here, arrived live, or was fetched later. */
     arrival: Arrival;
     /** The event. */
     event: SignedEvent;
@@ -2173,23 +2207,23 @@ export type NodeEvent = {
     author: AuthorView;
     /** When it was stored here. */
     received_at: string;
-    /** How far it has come. */
+    /** To how many peers it was sent, and how many have confirmed it. */
     state: PostState;
-    /** What it answers. */
+    /** The ids of the post that it replies to, and of its thread. */
     reply: Reply | null;
     /** The answers to it, if it is the first post of a thread. */
     replies: RepliesView;
-    /** What others said about it with one sign or word. */
+    /** The reactions to it. */
     reactions: Array<ReactionView>;
-    /** When its author took it back; then its text is not to be shown. */
+    /** When its author deleted it. Its text must not be shown then. */
     deleted_at: string | null;
     /** Whether this device has erased it after its deletion. Its event then has no content, and does not verify. */
     is_erased?: boolean;
     /** When it disappears. */
     expires_at?: string;
-    /** What its author made of it since. */
+    /** Its latest edit. */
     edited: EditedView | null;
-    /** Since when the reader keeps it. */
+    /** When the user bookmarked it. */
     bookmarked_at: string | null;
     /** The post that it quotes. */
     quote: QuoteView | null;
@@ -2203,21 +2237,22 @@ export type NodeEvent = {
     delivery?: DeliveryView;
     /** The role of its author, if the topic has a founder. */
     role?: CircleRole;
-    /** The host who hid it, or its author. */
+    /** The founder or moderator who has hidden this post or its author. */
     hidden_by?: AuthorView;
-    /** The recreated topic or earlier talk in which it was written, if it is not this one. It can only be read. */
+    /** The topic in which it was written, if that is one that this topic has replaced. Such a post can only be read. */
     earlier_topic_id?: TopicId;
-    /** Whether it is an earlier post of this device that nobody has confirmed. It no longer travels. */
+    /** Whether this device wrote it in a replaced topic, and nobody has confirmed it. It is no longer sent. */
     is_undelivered?: boolean;
     /**
-     * Whether a thief may have written or edited it: it has the name of an owner who has recreated the topic, and came
-     * after her report. Never show it as the reader's own. A `post` event does not have it.
+     * Whether a thief may have written or edited it. Its author is an owner who has recreated the topic after a theft,
+     * and it arrived after she reported that. Never show it as the reader's own. A `post` event does not have this
+     * field.
      */
     is_doubtful?: boolean;
   }
   | {
     "type": "post_changed";
-    /** Which. */
+    /** The id of the post. */
     id: EventId;
   }
   | {
@@ -2229,39 +2264,39 @@ export type NodeEvent = {
     "type": "entry";
     /** The key. */
     key: EntryKey;
-    /** What was written, if that is a text; neither this nor the next for a deletion. */
+    /** The value, if it is a text. A deletion has neither this nor `value_base64`. */
     value?: string;
-    /** What was written, in base64, if it is no text. */
+    /** The value in base64, if it is not a text. */
     value_base64?: string;
     /** The file that it holds; the value is then its URL. */
     file?: FileView;
-    /** Names this write: the event's id. */
+    /** The id of the write's event. */
     revision: EventId;
     /** By whom. */
     author: AuthorView;
-    /** When, in the order of cause and effect. */
+    /** Its hybrid logical clock, which orders the writes to a key. */
     clock: Hlc;
     /** When, by the greatest clock that the author knew of. */
     written_at: string;
-    /** From when on it counts as deleted. */
+    /** When the value expires. */
     expires_at: string | null;
     /** When it was stored here. */
     received_at: string;
-    /** How far it has come. */
+    /** To how many peers it was sent, and how many have confirmed it. */
     state: PostState;
-    /** What became of it. */
+    /** Whether it is the current value, was replaced, or leaves the key empty. */
     outcome: Outcome;
   }
   | {
     "type": "post_state";
-    /** Which. */
+    /** The id of the post or write. */
     id: EventId;
-    /** How far. */
+    /** To how many peers it was sent, and how many have confirmed it. */
     state: PostState;
   }
   | {
     "type": "peer_joined";
-    /** Who. */
+    /** The peer. */
     peer: PeerId;
     /** How it was found. */
     found_by: FoundBy;
@@ -2272,19 +2307,19 @@ export type NodeEvent = {
   }
   | {
     "type": "peer_author";
-    /** Which. */
+    /** The neighbour. */
     peer: PeerId;
-    /** Whose. */
+    /** Its author. */
     author: AuthorView;
   }
   | {
     "type": "peer_left";
-    /** Who. */
+    /** The peer. */
     peer: PeerId;
   }
   | {
     "type": "state";
-    /** Where it stands now. */
+    /** The new state. */
     state: ConnectionState;
   }
   | {
@@ -2300,7 +2335,7 @@ export type NodeEvent = {
     peer: PeerId;
     /** How many events have come. */
     fetched: number;
-    /** How many are known to be lacking, those included. */
+    /** How many are known to be missing, including those that have come. */
     of: number;
   }
   | {
@@ -2313,14 +2348,14 @@ export type NodeEvent = {
   }
   | {
     "type": "member";
-    /** Who. */
+    /** The member. */
     author: AuthorView;
     /** What happened. */
     change: MemberChange;
   }
   | {
     "type": "invited";
-    /** Who. */
+    /** The sender. */
     author: AuthorView;
   }
   | {
@@ -2330,7 +2365,7 @@ export type NodeEvent = {
   }
   | {
     "type": "standing";
-    /** What is so now. */
+    /** The new standing. */
     standing: Standing;
   }
   | {
@@ -2360,10 +2395,10 @@ export type NodeEvent = {
   }
 );
 
-/** Which posts of a topic notify. */
+/** Which posts of a topic cause a notification. */
 export type NotifyLevel = "all" | "mine" | "none";
 
-/** What has become of a code. */
+/** The state of a sign-in code. */
 export type OfferState =
   | {
     "state": "waiting"
@@ -2455,7 +2490,7 @@ export type OtherCopyView = {
   seen_at: string;
 };
 
-/** A member that is not known to hold what this device holds now. */
+/** A member's device that was in sync with this one earlier, and is not known to be now. */
 export type OutOfStepView = {
   /** Its endpoint. */
   peer: PeerId;
@@ -2474,7 +2509,7 @@ export type OwnDeviceView = {
   device: string;
   /** Whether it is this one. */
   is_this: boolean;
-  /** When it came first, by the clock of who brought it; `None` if it is in no private topic. */
+  /** When it was first added, by the clock of the device that added it; `None` if it is in no private topic. */
   since: string | null;
   /** When this node heard of it last; `None` if it has not since it started. */
   last_seen: string | null;
@@ -2485,9 +2520,9 @@ export type OwnDeviceView = {
    * added by `kukuri device add`.
    */
   lacks: number | null;
-  /** Its name; `None` if it has not told one. */
+  /** Its name; `None` if it has not published one. */
   name: string | null;
-  /** What it may do; `None` if it has not told. */
+  /** Whether it is full or limited; `None` if it has not published that. */
   kind: DeviceKind | null;
   /** Whether it is a limited device that has always said that it holds no owner key. */
   has_no_owner_keys: boolean;
@@ -2495,13 +2530,13 @@ export type OwnDeviceView = {
 
 /** The devices of this person, this one first. */
 export type OwnDevicesView = {
-  /** Them. */
+  /** The devices. */
   devices: Array<OwnDeviceView>;
   /** How many joined topics they share. */
   topics: number;
   /** Whether this device can add others. A limited one cannot. */
   can_add: boolean;
-  /** Whether the loss of a full device has ended the sync. The devices must be paired again. */
+  /** Whether the devices have stopped syncing because a full one was lost. They must be paired again. */
   is_closed: boolean;
   /** Whether another device of the person has removed this one. */
   is_removed: boolean;
@@ -2540,7 +2575,7 @@ export type PairedLinesView = {
 export type PairingOffer = {
   /** The operation that waits. */
   operation: number;
-  /** The ticket. It is a secret: the first device that uses it becomes this person. */
+  /** The ticket. It is a secret: the first device that uses it gets the user's account. */
   ticket: string;
   /** When the ticket expires. */
   expires_at: string;
@@ -2576,7 +2611,7 @@ export type PeerId = string;
 export type PeerView = {
   /** Endpoint id. */
   id: PeerId;
-  /** Who runs it, where it has proved that. */
+  /** The author to whom it belongs, if it has proved that. */
   author: AuthorView | null;
   /** Their name, where one is known. */
   name: string | null;
@@ -2682,23 +2717,23 @@ export type PostView = {
   author: AuthorView;
   /** When it was stored here. */
   received_at: string;
-  /** How far it has come. */
+  /** To how many peers it was sent, and how many have confirmed it. */
   state: PostState;
-  /** What it answers. */
+  /** The ids of the post that it replies to, and of its thread. */
   reply: Reply | null;
   /** The answers to it, if it is the first post of a thread. */
   replies: RepliesView;
-  /** What others said about it with one sign or word. */
+  /** The reactions to it. */
   reactions: Array<ReactionView>;
-  /** When its author took it back; then its text is not to be shown. */
+  /** When its author deleted it. Its text must not be shown then. */
   deleted_at: string | null;
   /** Whether this device has erased it after its deletion. Its event then has no content, and does not verify. */
   is_erased?: boolean;
   /** When it disappears. */
   expires_at?: string;
-  /** What its author made of it since. */
+  /** Its latest edit. */
   edited: EditedView | null;
-  /** Since when the reader keeps it. */
+  /** When the user bookmarked it. */
   bookmarked_at: string | null;
   /** The post that it quotes. */
   quote: QuoteView | null;
@@ -2712,15 +2747,16 @@ export type PostView = {
   delivery?: DeliveryView;
   /** The role of its author, if the topic has a founder. */
   role?: CircleRole;
-  /** The host who hid it, or its author. */
+  /** The founder or moderator who has hidden this post or its author. */
   hidden_by?: AuthorView;
-  /** The recreated topic or earlier talk in which it was written, if it is not this one. It can only be read. */
+  /** The topic in which it was written, if that is one that this topic has replaced. Such a post can only be read. */
   earlier_topic_id?: TopicId;
-  /** Whether it is an earlier post of this device that nobody has confirmed. It no longer travels. */
+  /** Whether this device wrote it in a replaced topic, and nobody has confirmed it. It is no longer sent. */
   is_undelivered?: boolean;
   /**
-   * Whether a thief may have written or edited it: it has the name of an owner who has recreated the topic, and came
-   * after her report. Never show it as the reader's own. A `post` event does not have it.
+   * Whether a thief may have written or edited it. Its author is an owner who has recreated the topic after a theft,
+   * and it arrived after she reported that. Never show it as the reader's own. A `post` event does not have this
+   * field.
    */
   is_doubtful?: boolean;
 };
@@ -2754,7 +2790,7 @@ export type PresenceView = {
   shares_reading: boolean | null;
 };
 
-/** What the process of a node takes. `None` where the system does not say it. */
+/** The resources that a node's process uses. A field is `None` if the system does not report it. */
 export type ProcessView = {
   /** Resident memory. */
   memory_bytes: number | null;
@@ -2762,11 +2798,11 @@ export type ProcessView = {
   cpu_ms: number | null;
 };
 
-/** What an author told about themselves. */
+/** The name and description that an author has published. */
 export type ProfileView = {
   /** Who, and how they want to be called. */
   author: AuthorView;
-  /** A few words. */
+  /** Their description of themselves. */
   about: string | null;
 };
 
@@ -2806,20 +2842,20 @@ export type PushOutcome = {
 
 /** A quoted post. */
 export type QuoteView = {
-  /** Which. */
+  /** The id of the quoted post. */
   id: EventId;
   /** What the author of the quote says about it; empty if they only show it again. */
   words: string;
   /** The topic from which it comes, if that is another one. */
   from: TopicName | null;
   /**
-   * The post; `None` if this device does not have it, or if the reader has muted its author. What it
-   * quotes itself is not among it.
+   * The quoted post, without any post that it quotes in turn. `None` if this device does not have it, or if the
+   * reader has muted its author.
    */
   post: PostView | null;
   /** Whether the reader has muted its author. */
   is_muted: boolean;
-  /** The host who hid it, or its author. Then `post` is `None`. */
+  /** The founder or moderator who has hidden the quoted post or its author. Then `post` is `None`. */
   hidden_by?: AuthorView;
 };
 
@@ -2832,7 +2868,7 @@ export type ReactionView = {
   content: string;
   /** By how many authors. */
   count: number;
-  /** The own one, which can be taken back. */
+  /** The id of the user's own reaction, with which it can be deleted. */
   own: EventId | null;
   /** The first 20 of those authors, by key. */
   by?: Array<AuthorView>;
@@ -3126,7 +3162,7 @@ export type RelayView = {
   connected: boolean;
 };
 
-/** A topic that takes the place of another. */
+/** A recreated topic, and which members of the old one have joined it. */
 export type RemadeView = {
   /** The new topic. */
   topic: TopicName;
@@ -3140,9 +3176,12 @@ export type RemadeView = {
   is_finished: boolean;
   /** Those of the missing whom this device did not know when the theft was reported. The thief may have invited them. */
   newcomers: Array<AuthorView>;
-  /** Only from `topic.remake`: those who have come, each with the words that they compare before they move. */
+  /**
+   * The members who have joined, each with the safety words to compare before they move. Only `topic.remake` fills
+   * it.
+   */
   joined: Array<JoinedView>;
-  /** Only from `topic.remake`: up to 100 entries whose last change may be the thief's, and was not carried over. */
+  /** Up to 100 keys whose last change may be the thief's, and was not copied. Only `topic.remake` fills it. */
   doubtful_entries: Array<string>;
 };
 
@@ -3160,7 +3199,7 @@ export type RemovedDeviceView = {
 
 /** The warning in a topic whose owner has recreated it. Nothing can be written there until the user moves or stays. */
 export type ReplacedView = {
-  /** The owner. Her thief can write in her name too. */
+  /** The owner who has recreated it. The thief of her device can write in her name too. */
   by: AuthorView;
   /** The new topic; `None` until this person has joined it. */
   new_topic: TopicName | null;
@@ -3172,7 +3211,7 @@ export type ReplacedView = {
   waits_for?: TopicName;
 };
 
-/** How this device replaces a stolen key in one topic. It spares the user the steps of the line's cure. */
+/** How this device replaces a stolen key in one topic. With it, the user need not follow the cure on the checklist. */
 export type Replacement =
   | {
     "what": "remake";
@@ -3195,7 +3234,7 @@ export type Replacement =
     words: string;
   };
 
-/** The topic whose place a new one takes. */
+/** The old topic that a recreated one replaces. */
 export type ReplacesView = {
   /** The old topic. */
   topic: TopicName;
@@ -3203,7 +3242,10 @@ export type ReplacesView = {
   topic_id: TopicId;
   /** What the user has chosen. */
   state: MoveState;
-  /** From when on earlier messages may be missing, if this device has moved without a sync after the notice. */
+  /**
+   * The time from which messages of the old topic may be missing, if this device moved without syncing after the
+   * owner's notice.
+   */
   missing_since?: string;
 };
 
@@ -3225,7 +3267,7 @@ export type Reply = {
   parent: EventId;
 };
 
-/** Somebody invites this person to a private topic. */
+/** An invite to a private topic, or a request for a direct message, that waits for the user's answer. */
 export type RequestView = {
   /** The event by which they ask. */
   id: EventId;
@@ -3235,7 +3277,7 @@ export type RequestView = {
   topic: TopicName;
   /** The id of that topic. */
   topic_id: TopicId;
-  /** To which topic; `None` for a talk between the two. */
+  /** The name of the topic to join; `None` for a direct message. */
   invited_to: TopicName | null;
   /** When it came. */
   at: string;
@@ -3243,11 +3285,14 @@ export type RequestView = {
   expires_at: string;
   /** Whether this person ever wrote with them. */
   is_known: boolean;
-  /** The safety words, if the two have a talk already. A thief could ask too, so only `talk` accepts. */
+  /**
+   * The safety words, if the two already have a direct message. The sender could then be a thief, so only the
+   * request `talk` accepts it.
+   */
   anew_words: string | null;
-  /** The newest that they wrote in the talk, if they ask for a first one through a private topic. */
+  /** Their newest message, if they ask for their first direct message with the user through a private topic. */
   message?: FirstMessage;
-  /** All lines that came, oldest first, with those that the user wrote on another device. */
+  /** All first messages that came with it, oldest first, including those that the user wrote on another device. */
   lines?: Array<FirstLine>;
   /** Their role, if the topic through which it came has a founder. */
   role?: CircleRole;
@@ -3266,7 +3311,7 @@ export type RoleChange = {
   to: CircleRole;
 };
 
-/** A request of this person of which the other has not confirmed the receipt. */
+/** An invite or a request for a direct message that the user has sent, and whose receipt is not confirmed. */
 export type SentRequestView = {
   /** To whom. */
   to: AuthorView;
@@ -3276,19 +3321,19 @@ export type SentRequestView = {
   topic_id: TopicId;
   /** Whether that is a talk. */
   is_talk: boolean;
-  /** The topics in which it waits. */
+  /** The shared topics through which it is sent. */
   through: Array<TopicId>;
   /** Whether the node has stopped sending it: after 90 days, or because it has no way to. */
   is_undelivered: boolean;
-  /** Whether that is because a thief may read each topic that the two share. It leaves by itself when one is safe. */
+  /** Whether it is held back because a thief may read every topic that the two share. It is sent when one is safe. */
   waits_for_safe_topic?: boolean;
 };
 
-/** An own event that is shown with another one, or takes it back: a reaction, an edit or a deletion. */
+/** A reaction, an edit or a deletion that the user has just sent. */
 export type SentView = {
   /** Its id. */
   id: EventId;
-  /** How far it has come. */
+  /** To how many peers it was sent, and how many have confirmed it. */
   state: PostState;
 };
 
@@ -3497,7 +3542,7 @@ export type StalledView = {
 /** Whether this device belongs to a private topic. */
 export type Standing = "waiting" | "in" | "out" | "left" | "invite_ended" | "invite_withdrawn" | "invite_used" | "full" | "false_ticket" | "unsigned";
 
-/** The node. */
+/** The status of a node, or of a profile whose node does not run. */
 export type StatusView = {
   /** Program version. */
   version: string;
@@ -3530,18 +3575,18 @@ export type StatusView = {
   other_copy: OtherCopyView | null;
   /** What the connections carried. */
   traffic: TrafficView;
-  /** What the node takes of its machine. */
+  /** The memory and processor time that the node uses. */
   process: ProcessView;
-  /** What the node has found in its machine and its environment at its start. */
+  /** The problems that the node found in its machine and its environment when it started. */
   warnings?: Array<CheckView>;
 };
 
 /** A step of a backup, a restore, a pairing or an export. */
 export type Step = "waiting" | "copying" | "writing" | "checking" | "restoring" | "adding" | "topics" | "exporting";
 
-/** A device that its person removed in one topic, and that can still read another. */
+/** A device that its owner has removed in one topic, and that can still read another. */
 export type StillInView = {
-  /** The topic in which it still has a place. */
+  /** The topic that it is still in. */
   topic: TopicName;
   /** Its id. */
   topic_id: TopicId;
@@ -3567,21 +3612,24 @@ export type SwitchedOnView = {
   unfit: Array<UnfitRelay>;
 };
 
-/** The other one in a private topic of two. */
+/** The other person in a direct message, and the state of the conversation. */
 export type TalkView = {
   /** Who. */
   with: AuthorView;
-  /** Whether they are in; `None` while no node is running. */
+  /** Whether they have joined; `None` while no node is running. */
   has_come: boolean | null;
   /** Whether either has left it, or somebody else has used its ticket. `talk` then founds a new one. */
   is_over: boolean;
   /** Whether it is over because they have lost every device that was in it. Meeting a restored one undoes that. */
   has_lost_device?: boolean;
-  /** The safety words of the request, until the other has come. They see them if the two had a talk. */
+  /**
+   * The safety words of the request, until the other person has joined. That person is shown them too if the two had
+   * a direct message before.
+   */
   words: string | null;
   /** The newest that they wrote, until the posts of the talk have arrived. */
   message?: FirstMessage;
-  /** The lines of both people whose posts are not on this device yet, oldest first. */
+  /** The first messages of both people whose posts are not on this device yet, oldest first. */
   lines?: Array<FirstLine>;
   /** Why own messages stay on this device until the talk opens; `None` also while no node is running. */
   hold?: Hold;
@@ -3626,7 +3674,7 @@ export type TimerView = {
   duration_ms: number;
   /** The member who chose it. */
   by: AuthorView;
-  /** The write that set it. */
+  /** The id of the key-value write that set it. */
   revision: EventId;
 };
 
@@ -3699,19 +3747,19 @@ export type TopicView = {
   id: TopicId;
   /** Who may join. */
   visibility: Visibility;
-  /** Epoch. */
+  /** The number of a private topic's present epoch, the period in which its members use one secret. */
   epoch: Epoch;
   /** Whether this device belongs to it; `None` in a public topic, and while no node is running. */
   standing?: Standing;
-  /** With whom, if it is a private topic of two. */
+  /** The other person and the state of the conversation, if it is a direct message. */
   talk?: TalkView;
   /** The warning that its owner has recreated it; absent if there is none. */
   replaced?: ReplacedView;
-  /** The topic whose place it takes; absent if there is none. */
+  /** The old topic, if this one was recreated to replace it; absent otherwise. */
   replaces?: ReplacesView;
   /** Its mailbox; absent if this device uses no relay for it, and nobody proposes one. */
   mailbox?: MailboxView;
-  /** The timer of new messages; absent while it is off. */
+  /** The timer after which new messages disappear; absent while it is off. */
   timer?: TimerView;
   /** The last change of the timer, if another device made it and the user has not seen it here. */
   timer_change?: TimerView;
@@ -3719,20 +3767,20 @@ export type TopicView = {
   expired_unconfirmed?: number;
   /** The founder whom the user follows in a public topic. */
   founder?: AuthorView;
-  /** The id of that founder's circle topic. */
+  /** The id of the circle topic, which has only the events of the people whom that founder has approved. */
   circle_id?: TopicId;
   /**
-   * What to call it: the user's nickname for it, or else its name as it was spelled. For a talk, the
+   * The title to show: the user's nickname for it, or else its name as it was spelled. For a direct message, the
    * nickname or name of the other person.
    */
   title?: string;
-  /** What its maker calls it, if the title is another name. */
+  /** The name that its founder gave it, if the title is another one. */
   original_title?: string;
-  /** Which posts notify unless it is muted: the user's choice, or the default. */
+  /** Which posts cause a notification unless it is muted: the user's choice, or the default. */
   notify?: NotifyLevel;
   /** The newest post that is not deleted. Only in `topic.list`, and not for a public topic. */
   last_post?: PostView;
-  /** Where it stands; `None` while no node is running. */
+  /** The state of its connection; `None` while no node is running. */
   state: ConnectionState | null;
   /** Connected neighbours. */
   neighbours: number;
@@ -3749,34 +3797,31 @@ export type TopicView = {
   dated_ahead?: number;
   /** When the newest post was written, by its author's clock. */
   last_post_at: string | null;
-  /** What was written before is not kept here, for lack of room; `None` while everything is. */
+  /** Earlier events were dropped for lack of room. `None` while the whole history is kept. */
   complete_since: string | null;
   /** About how much room the events take. */
   stored_bytes: number;
   /** The part of `stored_bytes` that is kept from before `complete_since`. */
   spared_bytes: number;
-  /** The part of `stored_bytes` that is current entries, profiles and statements. */
+  /** The part of `stored_bytes` that the current entries, the profiles and the membership log take. */
   current_bytes: number;
   /** The most that the rest, the recent events, may take; `None` for no ceiling. */
   ceiling_bytes: number | null;
-  /**
-   * Fingerprint of the topic's sync set at the last cut that was told to the neighbours; `None`
-   * until then.
-   */
+  /** A hash of the topic's events, as last sent to the neighbours for comparison. `None` until one was sent. */
   fingerprint: string | null;
   /** How many members are known to hold the same set now; `None` while no node is running. */
   complete_with: number | null;
-  /** Which, by id. */
+  /** The devices that are known to hold the same set now, sorted by id. */
   in_step: Array<InStepView>;
   /** The other members whose set was the same as this one since the node started. Absent if there are none. */
   out_of_step?: Array<OutOfStepView>;
-  /** Why nothing that others hold is stored at the moment; `None` while it is. */
+  /** Why the events of other people cannot be stored at the moment; `None` while they can. */
   stalled: StalledView | null;
   /** The limits that a public topic has reached; absent while it has reached none. */
   limits?: LimitsView;
   /** What its members say about this machine's clock. */
   clock: ClockView;
-  /** What the session counted. */
+  /** Counts of the events that were received, stored and refused. */
   counters: Counters;
   /** How fast posts arrive, and what waits; nothing while no node is running. */
   flow: FlowView;
@@ -3798,7 +3843,7 @@ export type TypingView = {
   author: AuthorView;
 };
 
-/** An own message in the old topic that somebody may lack. */
+/** A message from this device that some member has not confirmed. */
 export type UnconfirmedMessage = {
   /** The post. */
   id: EventId;
@@ -3812,7 +3857,7 @@ export type UnconfirmedMessage = {
   expires_at?: string;
 };
 
-/** A relay that has failed the trial. */
+/** A relay that failed the test which a node runs before it uses one. */
 export type UnfitRelay = {
   /** Its URL. */
   url: RelayUrl;
@@ -3826,7 +3871,7 @@ export type UnixMs = number;
 /** Who may join a topic. */
 export type Visibility = "public" | "private";
 
-/** A newcomer who has posted. */
+/** An unapproved person who has posted in a moderated topic. */
 export type WaitingView = {
   /** Who. */
   author: AuthorView;

@@ -1,9 +1,11 @@
-//! What a front end shows while its user looks elsewhere: notifications and one count.
+//! Notifications and the unread count, which a front end shows while the user is not looking at the conversation.
+//!
+//! `Client::alerts` produces them, and `use_cases::notices` turns a [`Notice`] into text.
 
 use kukuri_domain::{EventId, TopicId};
 use serde::{Deserialize, Serialize};
 
-/// What waits for the user. Muted topics and muted people never count.
+/// The counts of what is unread. Muted topics and muted people never count.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 pub struct UnreadView {
     /// The sum of the others.
@@ -23,7 +25,7 @@ pub enum Alert {
     Count(u64),
     /// A notification.
     Notice(Notice),
-    /// The latest notification of a topic no longer holds.
+    /// The latest notification of a topic should be removed.
     Withdrawal(Withdrawal),
 }
 
@@ -47,7 +49,7 @@ pub struct Notice {
     pub kind: NoticeKind,
     /// The author's nickname or name, or the start of their key.
     pub author: String,
-    /// Why that name alone may mislead.
+    /// Whether the author is a stranger, or shares their name with somebody else.
     pub mark: super::NameMark,
     /// The author's key.
     pub pubkey: kukuri_domain::AuthorId,
@@ -61,25 +63,25 @@ pub struct Notice {
     pub text: Option<String>,
     /// The kinds of the post's files, if it has no text.
     pub files: Vec<kukuri_domain::file::MediaKind>,
-    /// The further posts or requests for which it stands.
+    /// The number of further posts or requests that were merged into this notification.
     pub more: usize,
 }
 
 /// The reason for a notification.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum NoticeKind {
-    /// A post in a talk.
+    /// A post in a direct message.
     Talk,
     /// A post in a topic in which every post notifies.
     Post,
     /// A post that mentions the user or replies to them.
     ForMe,
-    /// A request to talk.
+    /// A request for a direct message.
     TalkRequest,
     /// A request to join a private topic.
     Invite,
     /// A member has lost a device, and asks for a new key.
     KeyRequest,
-    /// A host has given the user this role.
+    /// A founder or moderator has given the user this role in a moderated topic.
     Role(kukuri_domain::circle::CircleRole),
 }

@@ -1,4 +1,4 @@
-//! Backups, and what came out of one.
+//! The views of backups: one that was made, the state of automatic ones, and what a restore finds and brings back.
 
 use kukuri_domain::{DeviceId, FileId, PeerId, TopicName, UnixMs};
 use serde::{Deserialize, Serialize};
@@ -40,7 +40,7 @@ pub struct AutoBackupView {
     pub made_at: Option<UnixMs>,
     /// Whether its files are written too.
     pub is_complete: bool,
-    /// The days without a backup, from a week on.
+    /// The number of days since the last backup, once it is a week or more.
     #[cfg_attr(feature = "typescript", ts(type = "number | null"))]
     pub overdue_days: Option<u64>,
     /// Why the last attempt failed.
@@ -49,7 +49,7 @@ pub struct AutoBackupView {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_on_profile_disk: bool,
-    /// The folder beside it that holds this device's backups under another passphrase. kukuri leaves it alone.
+    /// A neighbouring folder with this device's earlier backups, which have another passphrase. kukuri leaves it alone.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub earlier_folder: Option<String>,
@@ -110,7 +110,7 @@ impl FileTotal {
 pub struct MissingKeyView {
     /// Of which topic.
     pub topic: TopicName,
-    /// Which.
+    /// The kind of key.
     pub key: KeyKind,
 }
 
@@ -125,7 +125,7 @@ pub enum KeyKind {
     Owner,
 }
 
-/// What came after a backup.
+/// What has happened since a backup was made, and so is not in it.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct BackupLacks {
@@ -133,8 +133,7 @@ pub struct BackupLacks {
     pub topics: Vec<TopicName>,
     /// At least so many posts have come since.
     pub posts: usize,
-    /// Always empty, and kept for programs that read it. A restored device calls the members whom it does
-    /// not know.
+    /// Always empty, and only kept for programs that read it.
     #[serde(default)]
     pub first_newcomers: Vec<TopicName>,
     /// Whether a device was added since.

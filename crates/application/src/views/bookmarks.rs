@@ -1,4 +1,4 @@
-//! The posts that a reader keeps.
+//! The view of a bookmark: a post that the user has saved for later, in any topic.
 
 use kukuri_domain::{EventId, TopicId, TopicName, UnixMs};
 use serde::{Deserialize, Serialize};
@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use super::{PostView, json, topics};
 use crate::ports::StoredBookmark;
 
-/// A post that the reader keeps.
+/// A bookmarked post.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct BookmarkView {
@@ -15,9 +15,9 @@ pub struct BookmarkView {
     /// The id of that topic.
     #[serde(default = "topics::unknown_id")]
     pub topic_id: TopicId,
-    /// Which post.
+    /// The id of the post.
     pub id: EventId,
-    /// Since when.
+    /// When it was bookmarked.
     #[serde(with = "json::time")]
     #[cfg_attr(feature = "typescript", ts(type = "string"))]
     pub at: UnixMs,

@@ -1,4 +1,7 @@
-//! The browsers that show this node, and their signing in.
+//! The views of browsers that use this node: sign-in codes, signed-in browsers, push notifications and their checks.
+//!
+//! A browser is only a screen of the node, and has no keys. It reaches the node on a local port, or *from anywhere*
+//! through a tunnel over a relay. In that case it loads the page from a static host, the *host of the app*.
 
 use std::{fmt, net::SocketAddr};
 
@@ -51,7 +54,7 @@ pub struct BrowserOffer {
     /// Whether it works from anywhere. `address` is then the host of the app.
     #[serde(default)]
     pub is_anywhere: bool,
-    /// Why it does not, although that was asked for and `web.app_url` is set.
+    /// Why it does not work from anywhere, although that was asked for and `web.app_url` is set.
     #[serde(default)]
     pub why_not_anywhere: Option<Words>,
 }
@@ -62,7 +65,7 @@ impl fmt::Debug for BrowserOffer {
     }
 }
 
-/// What has become of a code.
+/// The state of a sign-in code.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "state", rename_all = "snake_case")]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
@@ -108,19 +111,20 @@ pub struct BrowserView {
     pub is_online: bool,
     /// Whether it gets notifications while the page is closed.
     pub has_push: bool,
-    /// What became of the last of them.
+    /// The result of the last such notification.
     #[serde(default)]
     pub last_push: Option<PushOutcome>,
     /// How many of the invites that it made are open, and can be closed here.
     pub open_invites: usize,
-    /// The topics that this device is no longer in, and in which such an invite was open then. Absent if there is none.
+    /// The topics that this device has left while an invite from this browser was open, and so cannot close it. Absent
+    /// if there is none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<TopicName>>", optional))]
     pub open_in_left: Vec<TopicName>,
     /// Who has joined by its invites.
     #[serde(default)]
     pub newcomers: Vec<NewcomerView>,
-    /// What it has changed of mailboxes, by topic. Absent if there is nothing.
+    /// Its changes to mailboxes, by topic. Absent if there are none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(
         feature = "typescript",
@@ -156,7 +160,7 @@ pub struct BrowsersView {
     /// The host of the app, if the settings let a code work from anywhere.
     #[serde(default)]
     pub app_url: Option<String>,
-    /// Whether a browser on the network gets a certificate that it warns of. It then gets no notifications.
+    /// Whether the certificate is self-signed. A browser on the network warns of it, and then gets no notifications.
     #[serde(default)]
     pub is_self_signed: bool,
 }
@@ -209,14 +213,14 @@ pub struct PushObservation {
     pub failed: Vec<(String, String)>,
 }
 
-/// The host of the app, whose files are all as its list says.
+/// The result of a check of the web app's host, whose files all match its list.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SiteObservation {
     /// Its origin.
     pub url: String,
     /// How many files it has.
     pub files: usize,
-    /// Whether its page is of an earlier interface than the node.
+    /// Whether its page was built for an earlier version of the API than the node's.
     pub is_behind: bool,
 }
 

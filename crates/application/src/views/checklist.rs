@@ -1,11 +1,15 @@
-//! What is left to do after the loss of a device.
+//! The checklist that tells the user what is left to do after one of their devices was lost or stolen.
+//!
+//! It has a *line* for each private topic that the removed device may know. A line names the next step, its *cure*, and
+//! the members who have *heard* of the removal. Only those members refuse the device. `use_cases::recovery` builds the
+//! list, and explains the steps.
 
 use kukuri_domain::{AuthorId, PeerId, TopicId, TopicName};
 use serde::{Deserialize, Serialize};
 
 use super::{AuthorView, Replacement};
 
-/// The steps until no removed device can read or return. It knows only the topics of this device.
+/// The steps that are left until no removed device can read or come back. It covers only the topics of this device.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct ChecklistView {
@@ -20,14 +24,15 @@ pub struct ChecklistView {
     /// The open lines of paired devices, for topics that have no line here.
     #[serde(default)]
     pub elsewhere: Vec<PairedLinesView>,
-    /// Devices that other people removed in one topic, and that still have a place in another.
+    /// Other people's devices that their owner has removed in one topic, but that are still in another.
     #[serde(default)]
     pub still_in: Vec<StillInView>,
     /// The people whose devices disagree about who is in a topic.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<DisputeView>>", optional))]
     pub disputes: Vec<DisputeView>,
-    /// Whether this device is out of a topic by a removal that crossed another. It then needs a new invite.
+    /// Whether this device is out of a topic because it and another device removed each other. It then needs a new
+    /// invite.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_locked_out: bool,
@@ -66,11 +71,11 @@ pub struct PairedLinesView {
     pub lines: Vec<ChecklistLine>,
 }
 
-/// A device that its person removed in one topic, and that can still read another.
+/// A device that its owner has removed in one topic, and that can still read another.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct StillInView {
-    /// The topic in which it still has a place.
+    /// The topic that it is still in.
     pub topic: TopicName,
     /// Its id.
     pub topic_id: TopicId,
@@ -82,7 +87,8 @@ pub struct StillInView {
     pub removed_in: TopicName,
 }
 
-/// Two removals of a person's devices that crossed, and what came in that only one of them knew.
+/// A warning that two devices of one person have removed each other, so one of them may be a thief's. It lists who came
+/// in without the other device knowing.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct DisputeView {
@@ -98,7 +104,7 @@ pub struct DisputeView {
     pub devices: Vec<PeerId>,
     /// The other people who came in.
     pub people: Vec<AuthorView>,
-    /// Names the warning for `topic.all_clear`. It changes with the warning.
+    /// The code with which `topic.all_clear` dismisses this warning. It changes with the warning.
     pub code: String,
 }
 
@@ -130,26 +136,28 @@ pub struct ChecklistLine {
     /// The other people who are in and have compared logs after the removal.
     #[serde(default)]
     pub heard: Vec<AuthorView>,
-    /// Those who have not, and may still serve the device. Empty from 30 days after the removal.
+    /// The people who have not heard of the removal, and may still serve the device. Empty from 30 days after it.
     #[serde(default)]
     pub unheard: Vec<AuthorView>,
     /// Whether nobody has answered for 30 days. The line stays open, but warns no more.
     #[serde(default)]
     pub is_quiet: bool,
-    /// How this device replaces the stolen key. Without it, only the cure helps.
+    /// How this device replaces the stolen key by itself. If it is absent, the user has to follow the cure.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub replacement: Option<Replacement>,
-    /// The invites that the thief may have read, if they are the last thing left. The cure is then `keep_running`,
-    /// which earlier clients know.
+    /// The open invites that the thief may have read, if nothing else is left to do. The cure is then `keep_running`,
+    /// because earlier clients know no cure for this.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub open_invites: Option<OpenInvites>,
-    /// The members who came by such an invite, and whom this device did not know at the report. They are no witnesses.
+    /// The members who joined by such an invite, and whom this device did not know when the theft was reported. Any of
+    /// them may be the thief, so they do not count as having heard.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<AuthorView>>", optional))]
     pub newcomers: Vec<AuthorView>,
-    /// The code for `topic.all_clear` that vouches for all of them. Only this device's own lines have it.
+    /// The code with which `topic.all_clear` declares all those newcomers genuine. Only this device's own lines have
+    /// it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub all_clear: Option<String>,
@@ -222,7 +230,7 @@ pub enum LineState {
 #[serde(tag = "what", rename_all = "snake_case")]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub enum Cure {
-    /// The device had a key of this talk. When all else is done, leave the talk and begin a new one.
+    /// The lost device had a key of this direct message. When all else is done, leave it and begin a new one.
     TalkAnew {
         /// The other person.
         with: AuthorId,
@@ -235,9 +243,9 @@ pub enum Cure {
     AskOwner,
     /// It had a member key that is in. Ask an admin for a removal, then for a ticket.
     AskAdmin,
-    /// No key here can put it out. Remove it on a full device, ask an admin for a removal, or begin a talk anew.
+    /// No key on this device can remove it. Remove it on a full device, ask an admin to, or begin a new direct message.
     UseFullDevice,
-    /// It is put out here, but no other member has answered since. Keep the node running.
+    /// It is removed here, but no other member has answered since. Keep the node running.
     KeepRunning,
     /// It can neither read nor return through the members who have heard.
     ShutOut,

@@ -1,4 +1,4 @@
-//! The checks that `doctor` makes, as people and scripts see them.
+//! The results of the checks that `kukuri doctor` makes, as screens and scripts get them.
 
 use serde::{Deserialize, Serialize};
 
@@ -10,13 +10,13 @@ use crate::catalogue::{Words, causes::Conclusion, findings::Finding};
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub enum CheckResult {
-    /// As it should be.
+    /// The check passed.
     Ok,
-    /// A way of finding members is missing, others remain.
+    /// There is a problem that does not stop the node, such as one of several ways to find members being unavailable.
     Warn,
     /// It does not work.
     Fails,
-    /// It was not looked at.
+    /// The check did not run.
     Skipped,
 }
 
@@ -29,7 +29,7 @@ pub enum CheckName {
     Node,
     /// The database.
     Database,
-    /// The room for files, if there are any or no room is left.
+    /// The disk space for files. It is checked only if there are files, or no room is left.
     Files,
     /// Automatic backups, if they are on.
     Backups,
@@ -66,7 +66,7 @@ pub enum CheckName {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct CheckView {
-    /// What was looked at.
+    /// The subject of the check.
     pub name: CheckName,
     /// How it ended.
     pub result: CheckResult,
@@ -102,7 +102,7 @@ impl CheckView {
     }
 }
 
-/// What a node needs, looked at.
+/// The results of all checks, with their conclusion.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct ChecksView {
@@ -114,7 +114,7 @@ pub struct ChecksView {
 }
 
 impl ChecksView {
-    /// The same with its findings in English only, which is the form that `--json` prints.
+    /// Removes the translations and the structured findings, which gives the form that `--json` prints.
     pub fn in_english(mut self) -> Self {
         for check in &mut self.checks {
             check.finding = None;

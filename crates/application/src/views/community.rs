@@ -1,11 +1,14 @@
-//! A public topic with a founder: its page, its hosts, and who waits or was hidden.
+//! The views of a moderated public topic, a *community*.
+//!
+//! Its *founder* names moderators, and both are called *hosts*. Hosts *welcome* (approve) people or hide them, with
+//! signed *labels*. Hosts and approved people form the *circle*, and everybody else who posts is a *newcomer*.
 
 use kukuri_domain::{EventId, TopicId, TopicName, UnixMs, circle::CircleRole};
 use serde::{Deserialize, Serialize};
 
 use super::{AuthorView, PostView, json};
 
-/// What the founder and the moderators have made of a topic.
+/// A moderated topic's description, hosts and pinned posts, with the reader's role in it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct CommunityView {
@@ -21,13 +24,13 @@ pub struct CommunityView {
     pub role: CircleRole,
     /// Who hid the reader.
     pub hidden_by: Option<AuthorView>,
-    /// The hosts and the people whom they welcomed.
+    /// The number of hosts and of people whom they have approved.
     pub members: usize,
-    /// The newcomers who have posted, without the reader and muted ones.
+    /// The number of unapproved people who have posted, without the reader and muted ones.
     pub newcomers: usize,
 }
 
-/// A newcomer who has posted.
+/// An unapproved person who has posted in a moderated topic.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct WaitingView {
@@ -51,19 +54,19 @@ pub struct HiddenView {
     pub post: Option<EventId>,
     /// The host.
     pub by: AuthorView,
-    /// When, by the host's clock. For what a successor has inherited, when that arrived here.
+    /// When it was hidden, by the host's clock. If a new founder has taken the decision over, when that arrived here.
     #[serde(with = "json::time")]
     #[cfg_attr(feature = "typescript", ts(type = "string"))]
     pub at: UnixMs,
 }
 
-/// The people whom a founder is offered to welcome.
+/// The people whom the user can approve on becoming the founder.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct CandidatesView {
     /// Who.
     pub people: Vec<AuthorView>,
-    /// Whether they are the circle of another founder. Otherwise they have written in the topic.
+    /// Whether an earlier founder had approved them. Otherwise they are the people who have posted in the topic.
     pub is_earlier_circle: bool,
     /// The first hundred of those who have written, each with a post to judge them by. Empty for an earlier circle.
     #[serde(default)]
@@ -73,23 +76,25 @@ pub struct CandidatesView {
     pub has_others: bool,
 }
 
-/// A host or a member.
+/// A founder, a moderator or an approved person.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct CircleMember {
     /// Who.
     pub author: AuthorView,
-    /// Which of the two.
+    /// Whether they are a host or an approved member.
     pub role: CircleRole,
 }
 
-/// Somebody else who has posted their link in a topic, or has welcomed the reader there.
+/// A founder whom the reader could follow: somebody who has posted their link in the topic, or has approved the reader
+/// there.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct FounderView {
     /// Who.
     pub author: AuthorView,
-    /// When their oldest event in the topic arrived on this device. They could choose the event's own date.
+    /// When their oldest event in the topic arrived on this device. The event's own date is not used, because they
+    /// could forge it.
     #[serde(with = "json::time")]
     #[cfg_attr(feature = "typescript", ts(type = "string"))]
     pub first_seen_at: UnixMs,
@@ -97,7 +102,7 @@ pub struct FounderView {
     pub is_offered: bool,
 }
 
-/// What changes when a moderator's labels stop counting.
+/// What would change if the founder dismissed a moderator, whose decisions then stop counting.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct DismissalView {

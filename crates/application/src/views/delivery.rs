@@ -1,4 +1,7 @@
-//! Which people have an own post.
+//! The views of how far one of the user's own posts has been delivered: a count for its mark, and the list of
+//! recipients.
+//!
+//! `use_cases::delivery` computes them from the receipts that other devices send.
 
 use kukuri_domain::UnixMs;
 use serde::{Deserialize, Serialize};
@@ -39,8 +42,8 @@ pub struct DeliveryView {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_on_own_device: bool,
-    /// Whether a relay has given it back, and another person uses that relay. It says nothing of the post's files,
-    /// and only a running node knows it.
+    /// Whether it was read back from a relay of the topic's mailbox, which another person uses too. That says nothing
+    /// of the post's files, and only a running node knows it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_in_mailbox: bool,

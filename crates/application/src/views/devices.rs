@@ -1,4 +1,4 @@
-//! The devices of one person.
+//! The views of the user's own devices: the list of those that are paired, and the result of removing one.
 
 use kukuri_domain::{DeviceId, PeerId, TopicName, UnixMs};
 use serde::{Deserialize, Serialize};
@@ -46,7 +46,7 @@ pub struct OwnDeviceView {
     pub device: DeviceId,
     /// Whether it is this one.
     pub is_this: bool,
-    /// When it came first, by the clock of who brought it; `None` if it is in no private topic.
+    /// When it was first added, by the clock of the device that added it; `None` if it is in no private topic.
     #[serde(with = "json::time_option")]
     #[cfg_attr(feature = "typescript", ts(type = "string | null"))]
     pub since: Option<UnixMs>,
@@ -59,10 +59,10 @@ pub struct OwnDeviceView {
     /// How many of the joined topics it does not have yet; `None` if it has not looked yet, or was not
     /// added by `kukuri device add`.
     pub lacks: Option<u64>,
-    /// Its name; `None` if it has not told one.
+    /// Its name; `None` if it has not published one.
     #[serde(default)]
     pub name: Option<String>,
-    /// What it may do; `None` if it has not told.
+    /// Whether it is full or limited; `None` if it has not published that.
     #[serde(default)]
     pub kind: Option<DeviceKind>,
     /// Whether it is a limited device that has always said that it holds no owner key.
@@ -74,13 +74,13 @@ pub struct OwnDeviceView {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct OwnDevicesView {
-    /// Them.
+    /// The devices.
     pub devices: Vec<OwnDeviceView>,
     /// How many joined topics they share.
     pub topics: u64,
     /// Whether this device can add others. A limited one cannot.
     pub can_add: bool,
-    /// Whether the loss of a full device has ended the sync. The devices must be paired again.
+    /// Whether the devices have stopped syncing because a full one was lost. They must be paired again.
     #[serde(default)]
     pub is_closed: bool,
     /// Whether another device of the person has removed this one.
@@ -95,19 +95,19 @@ pub struct OwnDevicesView {
     pub checklist: ChecklistView,
 }
 
-/// What came of shutting out a device.
+/// The result of removing one of the user's devices.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct DeviceRemovedView {
-    /// Which.
+    /// The endpoint of the removed device.
     pub peer_id: PeerId,
     /// The private topics that it can read no more.
     pub topics: Vec<TopicName>,
-    /// Those in which no key on this device can put it out.
+    /// The private topics in which it stays, because no key on this device can remove it.
     pub kept: Vec<TopicName>,
     /// Those of `topics` whose member key it had. With that key a thief can return.
     pub has_key_of: Vec<TopicName>,
-    /// Whether the removal has ended the sync. The other devices must be paired again.
+    /// Whether the removal has stopped the sync between the user's devices. The others must be paired again.
     #[serde(default)]
     pub is_closed: bool,
 }

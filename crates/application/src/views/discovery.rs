@@ -1,4 +1,4 @@
-//! How members are found, as people and scripts see it.
+//! The answer of `kukuri explain`: how a topic's members were searched for, and what keeps them away.
 
 use kukuri_domain::peer::ConnectionState;
 use serde::{Deserialize, Serialize};
@@ -12,22 +12,22 @@ use crate::catalogue::causes::Conclusion;
 pub struct ExplainView {
     /// The topic.
     pub topic: TopicView,
-    /// Where it stands.
+    /// The state of its connection.
     pub state: Option<ConnectionState>,
-    /// Each path, in a fixed order.
+    /// Each way of finding members, such as the DHT, in a fixed order.
     pub sources: Vec<SourceView>,
     /// Attempts, oldest first.
     pub attempts: Vec<AttemptView>,
     /// Who is connected.
     pub peers: Vec<PeerView>,
-    /// What keeps members away, or what they say from arriving; empty while everything works, and
-    /// while not everybody was asked.
+    /// The cause that keeps members or their posts away, with its remedy. Empty while everything works, and while the
+    /// search is not finished.
     #[serde(flatten)]
     pub conclusion: Conclusion,
 }
 
 impl ExplainView {
-    /// The same with its reasons in English only, which is the form that `--json` prints.
+    /// Removes the translations and the structured reasons, which gives the form that `--json` prints.
     pub fn in_english(mut self) -> Self {
         for source in &mut self.sources {
             source.reasons = None;

@@ -1,6 +1,8 @@
-//! Entries as they are shown.
+//! The view of one write to a topic's key-value store, which the `kv` commands `get`, `list`, `history` and `watch`
+//! share.
 //!
-//! Owns the one form that `get`, `list`, `history`, `why` and `watch` share.
+//! Members may write the same key at the same time. Each write has a hybrid logical clock, and the one with the
+//! greatest clock is the key's current write.
 
 use data_encoding::BASE64;
 use kukuri_domain::{EntryKey, EntryValue, EventId, Hlc, UnixMs, entry::EntryRank};
@@ -14,11 +16,11 @@ use crate::ports::{PostState, StoredEntry};
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub enum Outcome {
-    /// It is what the key holds.
+    /// It is the key's current value.
     Won,
-    /// A greater write took its place.
+    /// A write with a greater clock has replaced it.
     Lost,
-    /// It counts, and the key holds nothing: it deletes, or it has expired.
+    /// It is the current write, but the key has no value: it is a deletion, or has expired.
     Deleted,
 }
 
@@ -28,11 +30,11 @@ pub enum Outcome {
 pub struct EntryView {
     /// The key.
     pub key: EntryKey,
-    /// What was written, if that is a text; neither this nor the next for a deletion.
+    /// The value, if it is a text. A deletion has neither this nor `value_base64`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub value: Option<String>,
-    /// What was written, in base64, if it is no text.
+    /// The value in base64, if it is not a text.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub value_base64: Option<String>,
@@ -40,17 +42,17 @@ pub struct EntryView {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub file: Option<Box<FileView>>,
-    /// Names this write: the event's id.
+    /// The id of the write's event.
     pub revision: EventId,
     /// By whom.
     pub author: AuthorView,
-    /// When, in the order of cause and effect.
+    /// Its hybrid logical clock, which orders the writes to a key.
     pub clock: Hlc,
     /// When, by the greatest clock that the author knew of.
     #[serde(with = "json::time")]
     #[cfg_attr(feature = "typescript", ts(type = "string"))]
     pub written_at: UnixMs,
-    /// From when on it counts as deleted.
+    /// When the value expires.
     #[serde(default, with = "json::time_option")]
     #[cfg_attr(feature = "typescript", ts(type = "string | null"))]
     pub expires_at: Option<UnixMs>,
@@ -58,16 +60,16 @@ pub struct EntryView {
     #[serde(with = "json::time")]
     #[cfg_attr(feature = "typescript", ts(type = "string"))]
     pub received_at: UnixMs,
-    /// How far it has come.
+    /// To how many peers it was sent, and how many have confirmed it.
     #[serde(with = "json::post_state")]
     #[cfg_attr(feature = "typescript", ts(as = "json::post_state::Form"))]
     pub state: PostState,
-    /// What became of it.
+    /// Whether it is the current value, was replaced, or leaves the key empty.
     pub outcome: Outcome,
 }
 
 impl EntryView {
-    /// The write that counts of its key, as of `now`; `None` for an event that is no write.
+    /// The view of a key's current write, as of `now`. `None` if the event is not a write.
     pub fn counting(stored: StoredEntry, now: UnixMs) -> Option<Self> {
         let is_live = stored.event.entry()?.is_live(now);
         let outcome = if is_live {
@@ -110,7 +112,7 @@ impl EntryView {
         })
     }
 
-    /// Whether it is the deletion with which the writer's node follows an expired value.
+    /// Whether it is the deletion that the writer's node makes by itself after a value has expired.
     pub fn is_expiry(&self) -> bool {
         self.value.is_none() && self.value_base64.is_none() && self.expires_at.is_some()
     }

@@ -1,4 +1,4 @@
-//! What an export holds and lacks.
+//! The result of an export, a readable copy of topics in a folder: what it holds, and what was left out.
 
 use kukuri_domain::words;
 use serde::{Deserialize, Serialize};
@@ -25,7 +25,7 @@ pub struct ExportView {
     pub expiring_messages: u64,
     /// Texts, values and files that were left out because they hold an invite or a key.
     pub secrets: u64,
-    /// Topics that warn of missing messages, after a move, a long absence or a full ceiling.
+    /// Topics in which messages may be missing, because they were recreated, long out of touch, or at their quota.
     pub incomplete_topics: u64,
 }
 

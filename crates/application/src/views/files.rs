@@ -1,4 +1,8 @@
-//! Files as they are shown.
+//! The views of files: the attachments of posts and entries, how much of each is on this device, and the disk space.
+//!
+//! A post only names its files. The node fetches their bytes from members in pieces, and evicts them when the space for
+//! files, the *ceiling*, is used up. A file that the user *keeps* is never evicted, and one that they *forget* is never
+//! fetched again.
 
 use data_encoding::BASE64;
 use kukuri_domain::{
@@ -51,17 +55,18 @@ pub struct FileView {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub poster: Option<usize>,
-    /// The event with the author's small copy of a picture that is not here. A `post` event never has it.
+    /// The id of an event with a small copy of this picture, to show while the file is not here. A `post` event never
+    /// has it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub small_copy: Option<EventId>,
-    /// What this device has of it. In a `post` or `entry` event it is always absent.
+    /// How much of it this device has. In a `post` or `entry` event, the state is always `absent`.
     #[serde(flatten)]
     pub availability: Availability,
 }
 
 impl FileView {
-    /// The files of an event, as absent.
+    /// The files that an event names, each with the state `Absent`.
     pub fn all_of(event: &SignedEvent) -> Vec<Self> {
         let files = event.files();
         (1..)
@@ -70,7 +75,7 @@ impl FileView {
             .collect()
     }
 
-    /// Whether it only stands for a video among these files of its post.
+    /// Whether it is only the preview picture of a video among these files of its post.
     pub fn is_poster(&self, files: &[Self]) -> bool {
         files.iter().any(|file| file.poster == Some(self.n))
     }
@@ -120,10 +125,10 @@ pub struct Availability {
     #[serde(default, with = "json::time_option")]
     #[cfg_attr(feature = "typescript", ts(type = "string | null"))]
     pub unconfirmed_since: Option<UnixMs>,
-    /// Whether it stays when room is made.
+    /// Whether the user keeps it, so that it is never evicted.
     pub is_kept: bool,
-    /// Whether it came unasked in a public topic. It has no preview until `file.fetch` asks for it, or `file.look`
-    /// finds that its author is no stranger.
+    /// Whether it was fetched in a public topic without the user asking. It then has no preview until `file.fetch` asks
+    /// for it, or `file.look` finds that its author is no stranger.
     #[serde(default)]
     pub is_hidden: bool,
 }
@@ -170,9 +175,9 @@ pub enum FileState {
     Here,
     /// Some of it is here.
     Partly,
-    /// Nobody who is online has the rest. It comes by itself.
+    /// Nobody who is online has the rest. The node fetches it when somebody is.
     Nobody,
-    /// It is too large for a relay, and there is no direct path to those who have it. It comes by itself.
+    /// It is too large for a relay, and there is no direct path to those who have it. The node keeps trying.
     Relayed,
     /// The ceiling is reached, or the disk is full. It comes by itself when there is room.
     NoRoom,
@@ -180,7 +185,7 @@ pub enum FileState {
     NotStored,
     /// It was removed to make room, and can be fetched again.
     Evicted,
-    /// The user forgot it.
+    /// The user has removed it, and it is never fetched again.
     Forgotten,
     /// Nothing of it is here.
     #[default]
@@ -192,7 +197,7 @@ pub enum FileState {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct FileProgress {
-    /// Which.
+    /// The id of the file.
     pub id: FileId,
     /// What is here.
     #[serde(flatten)]
@@ -218,7 +223,7 @@ pub struct PlayableFile {
     pub mime: String,
 }
 
-/// A small copy, as the node has encoded it anew.
+/// The small copy of a picture, which the node has decoded and encoded again.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SmallCopyView {
     /// A JPEG or a PNG.
@@ -246,18 +251,18 @@ pub struct InspectedFile {
     pub no_picture: Option<NoPicture>,
     /// Whether its bytes say where it was taken. That matters if they are sent unchanged.
     pub has_location: bool,
-    /// What it loses, unless the user wants the original.
+    /// The metadata that is removed from it before sending, unless the user wants the original.
     #[serde(default)]
     pub cleaning: Cleaning,
-    /// A small picture of our own making, as a `data:` URL.
+    /// A small preview that the node has made, as a `data:` URL.
     pub preview: Option<String>,
 }
 
-/// The room that files take.
+/// The disk space that files use.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct FileUsage {
-    /// The whole files.
+    /// The number of complete files.
     pub files: u64,
     /// All bytes: of files, parts and previews.
     pub bytes: u64,
@@ -289,7 +294,7 @@ pub struct FileUsage {
     pub has_last_copies_at_risk: bool,
 }
 
-/// The files of a topic that have not moved.
+/// The files of a topic that a sync has not transferred.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct MissingFiles {
@@ -301,7 +306,7 @@ pub struct MissingFiles {
     pub files_only_here: usize,
 }
 
-/// The files of a topic that are kept now, or are kept no longer.
+/// The files of a topic that a request has just marked as kept, or as no longer kept.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct KeptFiles {
     /// How many.
@@ -312,11 +317,11 @@ pub struct KeptFiles {
     pub missing: u64,
 }
 
-/// A file that was forgotten.
+/// A file that the user has removed, and that is never fetched again.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct ForgottenView {
-    /// Which.
+    /// The id of the file.
     pub id: FileId,
     /// What it was called.
     pub name: String,

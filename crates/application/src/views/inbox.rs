@@ -1,4 +1,8 @@
-//! What others wrote for the reader.
+//! The views of what other people have sent to the user: replies, mentions and reactions, invites, and direct messages.
+//!
+//! A direct message, a *talk* in the code, is a private topic of two. It begins with a *request* that travels through a
+//! topic which both people share. Until the other person has joined, the first messages travel with that request, and
+//! are called *lines*. `use_cases::talks` explains how they become posts.
 
 use std::iter::successors;
 
@@ -74,7 +78,7 @@ fn id_of(item: &InboxItem) -> String {
     id
 }
 
-/// Somebody invites this person to a private topic.
+/// An invite to a private topic, or a request for a direct message, that waits for the user's answer.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct RequestView {
@@ -87,7 +91,7 @@ pub struct RequestView {
     /// The id of that topic.
     #[serde(default = "topics::unknown_id")]
     pub topic_id: TopicId,
-    /// To which topic; `None` for a talk between the two.
+    /// The name of the topic to join; `None` for a direct message.
     pub invited_to: Option<TopicName>,
     /// When it came.
     #[serde(with = "json::time")]
@@ -99,14 +103,15 @@ pub struct RequestView {
     pub expires_at: UnixMs,
     /// Whether this person ever wrote with them.
     pub is_known: bool,
-    /// The safety words, if the two have a talk already. A thief could ask too, so only `talk` accepts.
+    /// The safety words, if the two already have a direct message. The sender could then be a thief, so only the
+    /// request `talk` accepts it.
     #[serde(default)]
     pub anew_words: Option<String>,
-    /// The newest that they wrote in the talk, if they ask for a first one through a private topic.
+    /// Their newest message, if they ask for their first direct message with the user through a private topic.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub message: Option<FirstMessage>,
-    /// All lines that came, oldest first, with those that the user wrote on another device.
+    /// All first messages that came with it, oldest first, including those that the user wrote on another device.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<FirstLine>>", optional))]
     pub lines: Vec<FirstLine>,
@@ -117,13 +122,14 @@ pub struct RequestView {
 }
 
 impl RequestView {
-    /// Whether it notifies and counts as unread. That of somebody outside the circle does not.
+    /// Whether it causes a notification and counts as unread. One from an unapproved person in a moderated topic does
+    /// not.
     pub fn notifies(&self) -> bool {
         !matches!(self.role, Some(CircleRole::Newcomer | CircleRole::Hidden))
     }
 }
 
-/// A message of a talk whose post is not on this device yet.
+/// A first message of a direct message, shown until its post is on this device.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct FirstLine {
@@ -149,7 +155,7 @@ pub struct FirstLine {
     pub is_in_mailbox: bool,
 }
 
-/// Why messages stay on this device until their talk opens.
+/// Why the user's messages stay on this device until the other person has joined the direct message.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
@@ -160,17 +166,17 @@ pub enum Hold {
     Removed,
     /// One of the two has a warning of a lost device.
     LostDevice,
-    /// The request has ended. The lines go with the next one.
+    /// The request has expired. The messages go with the next one.
     RequestEnded,
-    /// The first 20 lines go, each up to 500 characters. The rest and the files stay.
+    /// Only the first 20 messages go with the request, each up to 500 characters. The rest and the files stay.
     OverLimit,
 }
 
-/// The newest post of a talk that this person has not entered yet.
+/// The newest message of a direct message that the user has not joined yet.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct FirstMessage {
-    /// The talk.
+    /// The id of the direct message's topic.
     pub topic_id: TopicId,
     /// The start of its text.
     pub text: String,
@@ -180,7 +186,7 @@ pub struct FirstMessage {
     pub posts: usize,
 }
 
-/// A request of this person of which the other has not confirmed the receipt.
+/// An invite or a request for a direct message that the user has sent, and whose receipt is not confirmed.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct SentRequestView {
@@ -192,23 +198,23 @@ pub struct SentRequestView {
     pub topic_id: TopicId,
     /// Whether that is a talk.
     pub is_talk: bool,
-    /// The topics in which it waits.
+    /// The shared topics through which it is sent.
     pub through: Vec<TopicId>,
     /// Whether the node has stopped sending it: after 90 days, or because it has no way to.
     pub is_undelivered: bool,
-    /// Whether that is because a thief may read each topic that the two share. It leaves by itself when one is safe.
+    /// Whether it is held back because a thief may read every topic that the two share. It is sent when one is safe.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub waits_for_safe_topic: bool,
 }
 
-/// The other one in a private topic of two.
+/// The other person in a direct message, and the state of the conversation.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct TalkView {
     /// Who.
     pub with: AuthorView,
-    /// Whether they are in; `None` while no node is running.
+    /// Whether they have joined; `None` while no node is running.
     pub has_come: Option<bool>,
     /// Whether either has left it, or somebody else has used its ticket. `talk` then founds a new one.
     #[serde(default)]
@@ -217,14 +223,15 @@ pub struct TalkView {
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub has_lost_device: bool,
-    /// The safety words of the request, until the other has come. They see them if the two had a talk.
+    /// The safety words of the request, until the other person has joined. That person is shown them too if the two had
+    /// a direct message before.
     #[serde(default)]
     pub words: Option<String>,
     /// The newest that they wrote, until the posts of the talk have arrived.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub message: Option<FirstMessage>,
-    /// The lines of both people whose posts are not on this device yet, oldest first.
+    /// The first messages of both people whose posts are not on this device yet, oldest first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<FirstLine>>", optional))]
     pub lines: Vec<FirstLine>,

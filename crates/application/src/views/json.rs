@@ -1,5 +1,6 @@
-//! The forms in JSON that differ from the type in memory: a post's state says that it is stored, an author
-//! has a second form of the key, addresses are texts.
+//! Serde adapters for the values whose JSON differs from their Rust type.
+//!
+//! A post's state gains the field `stored`, and an author gains `npub`. Ranges become pairs, and addresses strings.
 
 use kukuri_domain::AuthorId;
 pub(super) use kukuri_protocol::json::{known, time, time_option};
@@ -17,7 +18,7 @@ pub(super) struct AuthorForm<'a> {
     pub(super) name: Option<&'a str>,
 }
 
-/// How far a post has come. What is shown is always stored here.
+/// Serialises a post's delivery state. It adds `stored`, which is always true, because only stored posts are shown.
 pub(super) mod post_state {
     use super::*;
     use crate::ports::PostState;

@@ -1,4 +1,6 @@
-//! Turns what the protocol's state machines report into the events of a topic.
+//! Converts the events of the protocol's two state machines, the session and discovery, into a [`TopicEvent`].
+//!
+//! A topic's actor does that before it passes them to the subscribers.
 
 use kukuri_protocol::{discovery, session};
 

@@ -1,4 +1,7 @@
-//! The mailbox of a private topic.
+//! The views of a private topic's mailbox: Nostr relays at which messages wait for members who are offline.
+//!
+//! Each device uploads its messages there in encrypted *parcels*. A member can *propose* relays, but a node contacts
+//! only those that its own user has accepted.
 
 use kukuri_domain::{TopicId, TopicName, UnixMs, mailbox::RelayUrl};
 use serde::{Deserialize, Serialize};
@@ -10,7 +13,7 @@ use crate::ports::RelayError;
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct MailboxView {
-    /// The relays that this device uses, and those that it is clearing.
+    /// The relays that this device uses, and those from which it is still erasing its parcels.
     pub relays: Vec<MailboxRelay>,
     /// The proposal that the user has yet to answer.
     pub proposal: Option<MailboxProposal>,
@@ -18,11 +21,11 @@ pub struct MailboxView {
     pub declined: Option<MailboxProposal>,
     /// The other members who were not seen at these relays; `None` until one was read.
     pub missing: Option<Vec<AuthorView>>,
-    /// The members who use it and seal nothing for this device. They do not know it yet, or it was removed.
+    /// The members who use it but encrypt nothing for this device. They do not know the device yet, or it was removed.
     pub unaware: Vec<AuthorView>,
-    /// Why posts stay out of it.
+    /// Why posts are not put into it at the moment.
     pub pause: Option<MailboxPause>,
-    /// The parcels that wait for their turn, at all relays together.
+    /// The number of parcels that wait to be uploaded, at all relays together.
     pub waiting: usize,
     /// Whether the topic's log, with every removal, is in the mailbox.
     pub has_log: bool,
@@ -34,7 +37,8 @@ pub struct MailboxView {
     #[serde(default)]
     #[cfg_attr(feature = "typescript", ts(as = "Option<usize>", optional))]
     pub unsent: usize,
-    /// How many have left it or found no room, among the newest few thousand. They may have arrived all the same.
+    /// How many unconfirmed own messages were dropped from it or found no room, among the newest few thousand. They may
+    /// have arrived all the same.
     #[serde(default)]
     #[cfg_attr(feature = "typescript", ts(as = "Option<usize>", optional))]
     pub left_out: usize,
@@ -83,15 +87,15 @@ impl MailboxView {
 pub struct MailboxRelay {
     /// Its URL. The path may be a secret of the members.
     pub url: RelayUrl,
-    /// Where it stands.
+    /// Its state.
     pub state: MailboxRelayState,
-    /// Whether a talk has it from a topic that its two people share.
+    /// Whether this is a direct message that got the relay from a topic which its two people share.
     pub is_inherited: bool,
     /// When it last answered a fetch.
     #[serde(with = "json::time_option")]
     #[cfg_attr(feature = "typescript", ts(type = "string | null"))]
     pub read_at: Option<UnixMs>,
-    /// When it last gave back a parcel that it had been sent.
+    /// When a parcel that was uploaded there was last read back.
     #[serde(with = "json::time_option")]
     #[cfg_attr(feature = "typescript", ts(type = "string | null"))]
     pub stored_at: Option<UnixMs>,
@@ -129,8 +133,8 @@ pub struct MailboxProposal {
     pub relays: Vec<RelayUrl>,
 }
 
-/// What a browser has changed of a topic's mailbox, and nobody has changed since. Talks that inherit the relays
-/// have changed with it.
+/// The changes that a browser has made to a topic's mailbox, and that nobody has changed since. They also affect the
+/// direct messages that get their relays from this topic.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct MailboxChangeView {
@@ -160,7 +164,7 @@ pub struct SwitchedOnView {
     pub unfit: Vec<UnfitRelay>,
 }
 
-/// A relay that has failed the trial.
+/// A relay that failed the test which a node runs before it uses one.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct UnfitRelay {

@@ -1,4 +1,7 @@
-//! Who belongs to a private topic, as people and scripts see it.
+//! The views of a private topic's membership: its members and their devices, its invites, and its log.
+//!
+//! The *log* is the list of signed *statements*, such as invites, joins and removals, from which every member computes
+//! who is in. A *ticket* is the secret text of an invite. `engine::members` builds these views from the log.
 
 use kukuri_domain::{AuthorId, EventId, PeerId, TopicId, TopicName, UnixMs};
 use serde::{Deserialize, Serialize};
@@ -44,7 +47,8 @@ pub struct MembersView {
         ts(as = "Option<Vec<MemberWarning>>", optional)
     )]
     pub warnings: Vec<MemberWarning>,
-    /// What this device still lacks after a loss. Earlier clients fail on these among the `warnings`.
+    /// Warnings that the members have not yet accepted this device after a restore. They have their own field, because
+    /// earlier clients fail on them among the `warnings`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(
         feature = "typescript",
@@ -101,29 +105,31 @@ pub struct HeardView {
 #[serde(tag = "what", rename_all = "snake_case")]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub enum MemberWarning {
-    /// A member wrote more statements than one may.
+    /// A member has written more statements than the log allows one member.
     OverQuota {
         /// Who.
         member: AuthorView,
     },
-    /// Several members came by an invite for one.
+    /// Several members have joined by an invite that was for one person.
     InviteReused {
         /// Who.
         members: Vec<AuthorView>,
     },
-    /// A device that is no member found where the topic meets.
+    /// A device that is not a member has connected in the topic.
     Stranger {
         /// Its endpoint.
         peer_id: PeerId,
     },
-    /// A member's device calls after a loss, and refuses this one. If that lasts, a new ticket is needed.
+    /// A member's restored device refuses this one, because its log does not have it. If that lasts, a new invite is
+    /// needed.
     UnknownTo {
         /// Whose device it is.
         member: AuthorView,
     },
-    /// No member has answered since this device came from a backup or by the owner's file.
+    /// No member has answered since this device was restored from a backup, or entered with the owner key's file.
     Unanswered,
-    /// The owner's earlier member keys stay until a member has answered, and this device knows none.
+    /// The owner has returned, but their old member keys are removed only after a member has answered. This device
+    /// knows of no other member.
     ReturnWaits,
 }
 
@@ -149,7 +155,7 @@ pub struct MemberView {
 pub struct DeviceView {
     /// Its endpoint.
     pub peer_id: PeerId,
-    /// When it came, by the clock of who brought it.
+    /// When it was added, by the clock of the device that added it.
     #[serde(with = "json::time")]
     #[cfg_attr(feature = "typescript", ts(type = "string"))]
     pub since: UnixMs,
@@ -218,7 +224,8 @@ pub struct InviteView {
     /// What the inviter recorded, such as "for Oma". Only their own devices know it.
     #[serde(default)]
     pub label: Option<String>,
-    /// The safety words, while it is open. Only the device that made it to be handed over knows them.
+    /// The safety words, while it is open. Only the device that made the ticket knows them, and only if the ticket was
+    /// made to be passed on by hand.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub words: Option<String>,
@@ -272,7 +279,8 @@ impl RemovalView {
         let came_at = if self.was_here {
             post.received_at
         } else {
-            // This device received every post after the removal.
+            // This device joined later, so every post arrived here after the removal. Only the post's own time is left
+            // to go by.
             post.event.order().at()
         };
         // A statement has only whole seconds.
@@ -280,7 +288,7 @@ impl RemovalView {
     }
 }
 
-/// What was written about who belongs to a private topic. Each line was verified.
+/// The membership log of a private topic. The signature of each statement was verified.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct LogView {
@@ -302,8 +310,8 @@ pub struct LogEntryView {
     pub by: Option<AuthorView>,
     /// The device that wrote a join or a new secret. Any device with the key may have written the others.
     pub device: Option<PeerId>,
-    /// Whether the owner key signed it, or let its author in, after the founding. Anybody may hold that key:
-    /// `by` names the founder for its signature.
+    /// Whether the owner key signed it, or let its author in, after the founding. For that key's signature `by` names
+    /// the founder, although anybody who has the key could have made it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub by_owner_key: bool,
@@ -354,16 +362,16 @@ pub enum LogWhat {
     Joined {
         /// By which; `None` for the founder.
         invite: Option<EventId>,
-        /// Whether it was only a try, which did not let them in.
+        /// Whether the attempt failed, so that they were not let in.
         #[serde(default)]
         is_refused: bool,
     },
-    /// A member brought a device.
+    /// A member added a device.
     AddedDevice {
         /// Its endpoint.
         peer_id: PeerId,
     },
-    /// A member put out one of their devices.
+    /// A member removed one of their devices.
     PutOutDevice {
         /// Its endpoint.
         peer_id: Option<PeerId>,

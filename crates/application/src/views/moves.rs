@@ -1,4 +1,7 @@
-//! A private topic that takes the place of another.
+//! The views of a move from a private topic to the one that replaces it.
+//!
+//! If a thief has a topic's owner key, the owner *recreates* the topic. The old one then shows a warning, and each
+//! member decides whether to *move* to the new one or to stay. `use_cases::recovery` explains the steps.
 
 use kukuri_domain::{EventId, TopicId, TopicName, UnixMs};
 use serde::{Deserialize, Serialize};
@@ -9,7 +12,7 @@ use super::{AuthorView, json};
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct ReplacedView {
-    /// The owner. Her thief can write in her name too.
+    /// The owner who has recreated it. The thief of her device can write in her name too.
     pub by: AuthorView,
     /// The new topic; `None` until this person has joined it.
     pub new_topic: Option<TopicName>,
@@ -23,7 +26,7 @@ pub struct ReplacedView {
     pub waits_for: Option<TopicName>,
 }
 
-/// The topic whose place a new one takes.
+/// The old topic that a recreated one replaces.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct ReplacesView {
@@ -33,7 +36,8 @@ pub struct ReplacesView {
     pub topic_id: TopicId,
     /// What the user has chosen.
     pub state: MoveState,
-    /// From when on earlier messages may be missing, if this device has moved without a sync after the notice.
+    /// The time from which messages of the old topic may be missing, if this device moved without syncing after the
+    /// owner's notice.
     #[serde(
         default,
         with = "json::time_option",
@@ -56,7 +60,7 @@ pub enum MoveState {
     Moved,
 }
 
-/// The question before a move.
+/// What the user is shown before they decide to move to a recreated topic.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct MoveOfferView {
@@ -76,12 +80,12 @@ pub struct MoveOfferView {
     /// The texts of those `messages` that nobody has confirmed.
     pub unconfirmed: Vec<String>,
     /// This device's messages of the last 90 days in the old topic that a member has not confirmed, newest first. After
-    /// the move they travel only if the user forwards them.
+    /// the move, they are only delivered if the user forwards them.
     #[serde(default)]
     pub messages: Vec<UnconfirmedMessage>,
 }
 
-/// An own message in the old topic that somebody may lack.
+/// A message from this device that some member has not confirmed.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct UnconfirmedMessage {

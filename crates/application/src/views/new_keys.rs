@@ -1,11 +1,15 @@
-//! How the member keys that a thief has are replaced.
+//! The views of replacing the user's member keys after a device was stolen.
+//!
+//! A member key lets its holder back into a private topic, so removing the device is not enough. An ordinary member
+//! asks an admin to confirm a new key, and an owner returns with the owner key. If the thief has the owner key too, the
+//! topic must be recreated.
 
 use kukuri_domain::{EntryKey, TopicId, TopicName};
 use serde::{Deserialize, Serialize};
 
 use super::AuthorView;
 
-/// How this device replaces a stolen key in one topic. It spares the user the steps of the line's cure.
+/// How this device replaces a stolen key in one topic. With it, the user need not follow the cure on the checklist.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "what", rename_all = "snake_case")]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
@@ -31,7 +35,7 @@ pub enum Replacement {
     },
 }
 
-/// A topic that takes the place of another.
+/// A recreated topic, and which members of the old one have joined it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct RemadeView {
@@ -50,10 +54,11 @@ pub struct RemadeView {
     /// Those of the missing whom this device did not know when the theft was reported. The thief may have invited them.
     #[serde(default)]
     pub newcomers: Vec<AuthorView>,
-    /// Only from `topic.remake`: those who have come, each with the words that they compare before they move.
+    /// The members who have joined, each with the safety words to compare before they move. Only `topic.remake` fills
+    /// it.
     #[serde(default)]
     pub joined: Vec<JoinedView>,
-    /// Only from `topic.remake`: up to 100 entries whose last change may be the thief's, and was not carried over.
+    /// Up to 100 keys whose last change may be the thief's, and was not copied. Only `topic.remake` fills it.
     #[serde(default)]
     #[cfg_attr(feature = "typescript", ts(type = "Array<string>"))]
     pub doubtful_entries: Vec<EntryKey>,
@@ -69,7 +74,8 @@ pub struct JoinedView {
     pub words: String,
 }
 
-/// A member who asks for a new key. It never has the words: an admin must hear them from the member.
+/// A member who asks for a new key after a theft. The safety words are not included: an admin must hear them from the
+/// member.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct KeyRequestView {

@@ -1,4 +1,6 @@
-//! Long operations: how far one is, and what came of it.
+//! The views of long operations, such as a backup, a pairing or an export: their progress and their result.
+//!
+//! A request starts one and returns at once. The caller then follows it by its number.
 
 use kukuri_domain::{PeerId, UnixMs};
 use serde::{Deserialize, Serialize};
@@ -88,7 +90,7 @@ pub enum OperationResult {
         /// The backup.
         backup: BackupView,
     },
-    /// The device is this person now.
+    /// The new device was added to the user's account.
     Pairing {
         /// Its endpoint.
         peer_id: PeerId,
@@ -106,7 +108,7 @@ pub enum OperationResult {
 pub struct PairingOffer {
     /// The operation that waits.
     pub operation: u32,
-    /// The ticket. It is a secret: the first device that uses it becomes this person.
+    /// The ticket. It is a secret: the first device that uses it gets the user's account.
     pub ticket: String,
     /// When the ticket expires.
     #[serde(with = "json::time")]

@@ -1,4 +1,4 @@
-//! A person, as others in the same topics see them.
+//! The views of other people: one person's details, the user's contacts, and the marks that warn of a misleading name.
 
 use kukuri_domain::{TopicId, TopicName};
 use serde::{Deserialize, Serialize};
@@ -36,12 +36,12 @@ pub struct ContactView {
     pub has_namesake: bool,
 }
 
-/// Why a name alone may mislead the user.
+/// The mark that a front end shows beside a name, because anybody can take any name.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub enum NameMark {
-    /// It cannot: the user, somebody without a name, or the only known person of that name.
+    /// No mark is needed: it is the user, somebody without a name, or the only known person of that name.
     Plain,
     /// A known person with the name of the user or of another known person.
     Namesake,
@@ -49,7 +49,8 @@ pub enum NameMark {
     Stranger,
     /// A stranger with the name of another stranger.
     StrangerWithNamesake,
-    /// A stranger with the name of the user, or of somebody in a circle, or the name or nickname of a known person.
+    /// A stranger with the name of the user, of a known person, or of a moderator or approved person in a moderated
+    /// topic. A known person's nickname counts too.
     Lookalike,
 }
 

@@ -1,11 +1,11 @@
-//! What a person has chosen for a topic, and what follows from it.
+//! The views of the user's choices about notifications, of a post that causes one, and of what a change affects.
 
 use kukuri_domain::{TopicId, TopicName, topic::Visibility};
 use serde::{Deserialize, Serialize};
 
 use super::{PostView, topics};
 
-/// Which posts of a topic notify.
+/// Which posts of a topic cause a notification.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
@@ -40,7 +40,7 @@ pub struct TopicPreferences {
     pub notify: NotifyLevel,
 }
 
-/// A post that notifies.
+/// A post that causes a notification, with what is needed to word it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct NotificationView {
     /// The name of its topic.
@@ -55,7 +55,7 @@ pub struct NotificationView {
     /// The title of its topic.
     #[serde(default)]
     pub title: Option<String>,
-    /// Whether its topic is a talk.
+    /// Whether its topic is a direct message.
     #[serde(default)]
     pub is_talk: bool,
     /// The user's nickname for its author.

@@ -1,4 +1,4 @@
-//! Who is online, who is typing and who has read in the private topics.
+//! The views of presence in private topics: who is online, who is typing, and how far they have read the user's posts.
 
 use kukuri_domain::{AuthorId, PeerId, TopicId, UnixMs};
 use serde::{Deserialize, Serialize};

@@ -1,8 +1,8 @@
-//! What the node's process takes, as `top` and monitoring systems show it.
+//! The memory and processor time of the node's process, for `top` and for monitoring systems.
 
 use serde::{Deserialize, Serialize};
 
-/// What the process of a node takes. `None` where the system does not say it.
+/// The resources that a node's process uses. A field is `None` if the system does not report it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct ProcessView {

@@ -1,4 +1,4 @@
-//! The timer of a private topic.
+//! The view of a private topic's timer, the time after which its new messages disappear.
 
 use kukuri_domain::EventId;
 use serde::{Deserialize, Serialize};
@@ -13,6 +13,6 @@ pub struct TimerView {
     pub duration_ms: u64,
     /// The member who chose it.
     pub by: AuthorView,
-    /// The write that set it.
+    /// The id of the key-value write that set it.
     pub revision: EventId,
 }

@@ -1,4 +1,7 @@
-//! Topics as front ends refer to them, and what leaving a private one means.
+//! Smaller views about whole topics: a link, a topic that was left, the limits that one has reached, and a sync's
+//! result.
+//!
+//! The main view of a topic, [`TopicView`], is in the parent module.
 
 use std::fmt;
 
@@ -14,7 +17,7 @@ use crate::catalogue::causes::Cause;
 pub struct LinkPreview {
     /// The name of the topic.
     pub name: TopicName,
-    /// The id of the plain topic.
+    /// The id of the public topic.
     pub id: TopicId,
     /// The founder, with the name by which this device knows them.
     pub founder: Option<AuthorView>,
@@ -63,11 +66,11 @@ impl fmt::Display for NamedTopic {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct LimitsView {
-    /// Too much came at once: it takes nothing from others for up to about 20 minutes.
+    /// Too many events came at once, so the topic accepts none from others for up to about 20 minutes.
     pub is_flooded: bool,
     /// It takes no more entries and profiles from others.
     pub is_full: bool,
-    /// The founder's circle topic is flooded.
+    /// The circle topic, which has only the events of approved people, is flooded.
     pub is_circle_flooded: bool,
 }
 
@@ -92,7 +95,7 @@ pub struct LeftTopicView {
     pub name: TopicName,
     /// Whether this device has its owner key.
     pub has_owner_key: bool,
-    /// Whether it was a talk.
+    /// Whether it was a direct message.
     #[serde(default)]
     pub is_talk: bool,
     /// Whether the user has moved to a topic that replaces it, and shows its posts. Absent if not.
@@ -101,7 +104,7 @@ pub struct LeftTopicView {
     pub is_replaced: bool,
 }
 
-/// What the others lose if this person leaves a topic. All false in a public topic and in a talk.
+/// What the other members lose if the user leaves a topic. All false in a public topic and in a direct message.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct LeavePreview {
@@ -122,7 +125,7 @@ impl LeavePreview {
     }
 }
 
-/// What came of one topic's sync.
+/// The result of syncing one topic.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct SyncView {
@@ -154,7 +157,7 @@ pub struct SyncView {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub mailbox: Option<super::MailboxView>,
-    /// The files that have not moved.
+    /// The files that were not transferred.
     #[serde(flatten)]
     pub missing: super::MissingFiles,
 }
