@@ -1,4 +1,4 @@
-//! What can go wrong, as data with its words in every language.
+//! The catalogue of everything that can go wrong, as data with its text in English and Japanese.
 //!
 //! A front end keeps no copy of these texts: it receives [`Words`] and shows the chosen language.
 //!

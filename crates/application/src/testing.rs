@@ -1,6 +1,9 @@
-//! The fakes of `kukuri-ports`, those of the use cases' own ports, and a whole node on them.
+//! Support for tests: fakes of all ports, and a whole node that runs on them in memory (`profile`).
 //!
-//! Must never be reached by an ordinary command: it is compiled for tests and under the feature `testing` only.
+//! It re-exports the fakes of `kukuri-ports`, and adds those of the ports that the use cases define. A *contract* is a
+//! suite of assertions that runs on both a fake and the real adapter, so that the two cannot drift apart.
+//!
+//! An ordinary command must never reach this module. It is compiled only with the feature `testing`.
 
 pub mod browsers;
 pub mod contract_probe;

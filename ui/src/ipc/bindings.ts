@@ -294,8 +294,8 @@ export type CandidatesView = {
 };
 
 /**
- * Something that has to be mended. Of several the least is named: what is greater may follow
- * from it.
+ * Something that has to be mended. Of several causes the first in this list is reported, because the later
+ * ones may follow from it.
  */
 export type Cause = "disk_full" | "read_only" | "database_damaged" | "old_program" | "database" | "disk_low" | "keyring_locked" | "keyring_slow" | "no_keyring" | "keys" | "profile_in_use" | "node_version" | "node" | "node_killed" | "port_taken" | "wrong_interface" | "clock_ahead" | "clock_behind" | "false_names" | "proxy" | "proxy_ignored" | "relay_certificate" | "no_internet" | "no_network" | "udp_blocked" | "dht" | "removed" | "invite_ended" | "invite_withdrawn" | "invite_used" | "not_in_topic" | "unknown_to_member" | "other_secret" | "no_secret_yet" | "no_log_yet" | "no_member_online" | "other_version" | "peer_elsewhere" | "relay_only" | "only_ipv6" | "relay_version" | "relay_refuses" | "relay_down" | "no_way_through" | "search_timed_out" | "no_address" | "name_or_clock" | "all_off" | "check_hangs" | "lost_device" | "web_closed" | "web_certificate" | "web_public_url" | "web_loopback" | "web_app" | "push_contact" | "push_failed" | "clock_off" | "dated_ahead" | "time_limit" | "pkarr_relay_down" | "multicast" | "clocks_differ" | "clock_of_member" | "unanswered" | "members_offline" | "nobody_else";
 
@@ -390,11 +390,11 @@ export type ChecksView = {
   checks: Array<CheckView>;
   /** The first thing that has to be mended, in English; `None` if nothing has to. */
   cause: string | null;
-  /** How, in English. */
+  /** How to mend it, in English. */
   remedy: string | null;
-  /** The cause in a word, for programs. */
+  /** The code of the cause, for programs. */
   cause_code?: string;
-  /** All of it as data. `None` from a node that knows causes which this program does not. */
+  /** The cause and its remedy as data. `None` if the node names a cause that this program does not know. */
   diagnosis?: Diagnosis;
   /** The cause in every language. `None` from an older node. */
   cause_words?: Words;
@@ -497,15 +497,15 @@ export type CommunityView = {
   newcomers: number;
 };
 
-/** What a diagnosis ends in. All of it is empty if nothing has to be mended. */
+/** The result of a diagnosis, as JSON carries it. All fields are empty if nothing has to be mended. */
 export type Conclusion = {
   /** The first thing that has to be mended, in English; `None` if nothing has to. */
   cause: string | null;
-  /** How, in English. */
+  /** How to mend it, in English. */
   remedy: string | null;
-  /** The cause in a word, for programs. */
+  /** The code of the cause, for programs. */
   cause_code?: string;
-  /** All of it as data. `None` from a node that knows causes which this program does not. */
+  /** The cause and its remedy as data. `None` if the node names a cause that this program does not know. */
   diagnosis?: Diagnosis;
   /** The cause in every language. `None` from an older node. */
   cause_words?: Words;
@@ -865,11 +865,11 @@ export type ExplainView = {
   peers: Array<PeerView>;
   /** The first thing that has to be mended, in English; `None` if nothing has to. */
   cause: string | null;
-  /** How, in English. */
+  /** How to mend it, in English. */
   remedy: string | null;
-  /** The cause in a word, for programs. */
+  /** The code of the cause, for programs. */
   cause_code?: string;
-  /** All of it as data. `None` from a node that knows causes which this program does not. */
+  /** The cause and its remedy as data. `None` if the node names a cause that this program does not know. */
   diagnosis?: Diagnosis;
   /** The cause in every language. `None` from an older node. */
   cause_words?: Words;
@@ -1055,8 +1055,8 @@ export type FindQuery = {
 };
 
 /**
- * What a check found, or why nothing was looked at. Sizes and times are texts such as "1.2 MiB" and
- * "58 min", which are the same in every language.
+ * What a check found, or why it was skipped. Sizes and times are texts such as "1.2 MB" and "58 min", which are the
+ * same in every language.
  */
 export type Finding =
   | {
@@ -1187,7 +1187,7 @@ export type Finding =
     size: string;
     /** Their ceiling. */
     most: string;
-    /** What those of people without a device in their topic take. */
+    /** The size of the files whose author has no device left in the topic. */
     last: string;
   }
   | {
@@ -1280,7 +1280,7 @@ export type Finding =
     "kind": "dht_silent";
     /** How many were asked. */
     asked: number;
-    /** For how long it was waited. */
+    /** How long the check waited, in seconds. */
     secs: number;
     /** What the last attempt failed with. */
     why: string | null;
@@ -1344,7 +1344,7 @@ export type Finding =
     variable: string;
     /** Whether a node can use such a proxy. */
     is_usable: boolean;
-    /** Whether the DHT goes past it. */
+    /** Whether the DHT bypasses it. */
     by_dht: boolean;
     /** Whether relays and Pkarr relays do. */
     by_relays: boolean;
@@ -1363,7 +1363,7 @@ export type Finding =
   }
   | {
     "kind": "topic_trouble";
-    /** What keeps them away from one of the topics. */
+    /** The cause, in one of the topics. */
     cause: Cause;
     /** Which topic. */
     topic: TopicName;
@@ -1502,7 +1502,7 @@ export type Finding =
   }
   | {
     "kind": "failed";
-    /** The code of the error, by which other languages say it. */
+    /** The code of the error, from which its text in other languages is chosen. */
     code: string;
     /** Its exact words, in English. */
     text: string;

@@ -1,7 +1,7 @@
-//! What has to be mended, as data: the one cause in which `doctor` and `explain` end.
+//! The causes that `kukuri doctor` and `kukuri explain` can name as the first thing to mend.
 //!
-//! Owns the order of causes, and the codes by which programs know them. Must never rename one.
-//! `words` has their wording.
+//! Several checks may fail for one reason, so the causes are ordered from the most basic to the most remote, and only
+//! the first is reported. Programs know each cause by its code, which must never be renamed. `words` has their texts.
 
 mod words;
 
@@ -9,21 +9,21 @@ use serde::{Deserialize, Serialize};
 
 use crate::catalogue::{Remedy, Words};
 
-/// What a diagnosis ends in. All of it is empty if nothing has to be mended.
+/// The result of a diagnosis, as JSON carries it. All fields are empty if nothing has to be mended.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Conclusion {
     /// The first thing that has to be mended, in English; `None` if nothing has to.
     #[serde(default)]
     pub cause: Option<String>,
-    /// How, in English.
+    /// How to mend it, in English.
     #[serde(default)]
     pub remedy: Option<String>,
-    /// The cause in a word, for programs.
+    /// The code of the cause, for programs.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub cause_code: Option<String>,
-    /// All of it as data. `None` from a node that knows causes which this program does not.
+    /// The cause and its remedy as data. `None` if the node names a cause that this program does not know.
     #[serde(
         default,
         skip_serializing_if = "Option::is_none",
@@ -42,10 +42,11 @@ pub struct Conclusion {
 }
 
 impl Conclusion {
-    /// Of all that was found, what has to be mended first.
+    /// Picks, of all that was found, the cause that has to be mended first.
     pub fn of(found: impl IntoIterator<Item = Diagnosis>) -> Self {
         let mut found: Vec<Diagnosis> = found.into_iter().collect();
-        // These explain why the DHT is silent, and are no reason to hide the causes in between.
+        // These two explain why the DHT is silent, so `Dht` is dropped beside them. They cannot simply rank before it,
+        // because they would then also hide the causes that rank in between.
         let explains_dht = |it: &Diagnosis| matches!(it.cause, Cause::RelayOnly | Cause::OnlyIpv6);
         if found.iter().any(explains_dht) {
             found.retain(|found| found.cause != Cause::Dht);
@@ -54,7 +55,7 @@ impl Conclusion {
         first.into()
     }
 
-    /// The same in English only, which is the form that `--json` prints.
+    /// Removes the translations and the structured diagnosis, which gives the form that `--json` prints.
     pub fn in_english(self) -> Self {
         Self {
             diagnosis: None,
@@ -108,8 +109,8 @@ impl From<Cause> for Diagnosis {
 
 macro_rules! causes {
     ($($(#[$doc:meta])* $name:ident = $code:literal,)*) => {
-        /// Something that has to be mended. Of several the least is named: what is greater may follow
-        /// from it.
+        /// Something that has to be mended. Of several causes the first in this list is reported, because the later
+        /// ones may follow from it.
         #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
         #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
         pub enum Cause {
@@ -141,7 +142,7 @@ causes! {
     OldProgram = "old_program",
     /// The database cannot be used.
     Database = "database",
-    /// The disk is below its reserve.
+    /// The disk has less free space than `storage.disk_free_min`.
     DiskLow = "disk_low",
 
     /// The keyring is locked.
@@ -198,13 +199,14 @@ causes! {
     InviteUsed = "invite_used",
     /// This device does not belong to a private topic.
     NotInTopic = "not_in_topic",
-    /// A member's device calls after a loss, does not know this one, and refuses it.
+    /// A member's restored device refuses this one, because its log does not have it.
     UnknownToMember = "unknown_to_member",
     /// Members have another secret of a private topic than this device.
     OtherSecret = "other_secret",
     /// This device belongs to a private topic, and lacks its secret.
     NoSecretYet = "no_secret_yet",
-    /// A peer answers a newcomer without the log: it is busy, has left, or does not know the invite.
+    /// A peer answers this device's request to enter, but sends no membership log: it is busy, has left, or does not
+    /// know the invite.
     NoLogYet = "no_log_yet",
     /// No member of a private topic has answered yet.
     NoMemberOnline = "no_member_online",
@@ -248,7 +250,7 @@ causes! {
     WebPublicUrl = "web_public_url",
     /// The port for browsers is configured on the loopback, without a proxy.
     WebLoopback = "web_loopback",
-    /// The host of the app lacks a file, or has a version that does not fit.
+    /// The host of the web app lacks a file, or has a version that does not fit.
     WebApp = "web_app",
 
     /// Browsers want notifications, and push services are given no contact.
@@ -270,7 +272,7 @@ causes! {
     ClocksDiffer = "clocks_differ",
     /// The clock of a member is wrong.
     ClockOfMember = "clock_of_member",
-    /// No member has answered since this device came from a backup or by the owner's file.
+    /// No member has answered since this device was restored from a backup, or entered with the owner key's file.
     Unanswered = "unanswered",
     /// A private topic has other members, and none of them is online.
     MembersOffline = "members_offline",
@@ -279,8 +281,8 @@ causes! {
 }
 
 impl Cause {
-    /// Whether a topic shows only what follows from it, so that a look at the machine and its network
-    /// may find more.
+    /// Whether this may be only the symptom of another problem, which a check of the machine and its network could
+    /// find.
     pub fn is_effect(self) -> bool {
         matches!(
             self,

@@ -1,4 +1,4 @@
-//! Why something was not done, in the same form in this process and over the control socket.
+//! [`Failure`], the error of every request. It has the same form in this process and over the control socket.
 //!
 //! A failure is made from a [`Problem`] of the [catalogue](crate::catalogue::problems). It carries the
 //! problem and its remedy as data for front ends, and in English for logs and for clients of another
@@ -26,7 +26,7 @@ use crate::{
 
 pub use code::{Code, Exit};
 
-/// Why something was not done.
+/// The error of a request.
 #[derive(Debug, Clone, PartialEq, Eq, Error, Serialize, Deserialize)]
 #[error("{message}")]
 pub struct Failure {
@@ -43,13 +43,13 @@ pub struct Failure {
     /// The message in every language, if it is no problem of the catalogue. It never leaves the process.
     #[serde(skip)]
     pub words: Option<Box<Words>>,
-    /// The hint in every language, if it is no remedy of the catalogue. Likewise.
+    /// The hint in every language, if it is no remedy of the catalogue. It never leaves the process either.
     #[serde(skip)]
     pub hint_words: Option<Box<Words>>,
     /// The message as data. `None` if only the terminal has it, or if its kind is unknown.
     #[serde(default, deserialize_with = "kukuri_protocol::json::known")]
     pub problem: Option<Box<Problem>>,
-    /// The hint as data, likewise.
+    /// The hint as data. `None` if only the terminal has it, or if its kind is unknown.
     #[serde(default, deserialize_with = "kukuri_protocol::json::known")]
     pub remedy: Option<Box<Remedy>>,
 }
@@ -105,12 +105,12 @@ impl Failure {
         NodeProblem::Interrupted.into()
     }
 
-    /// Nobody reads the output any more.
+    /// The reader of the output has gone, as when a pipe is closed.
     pub fn output_gone() -> Self {
         Self::new(Code::OutputGone, Code::OutputGone.meaning())
     }
 
-    /// What is wrong has been said already.
+    /// A failure without a message, for an error that has already been printed.
     pub fn said() -> Self {
         Self::new(Code::Unexpected, Words::new("", ""))
     }
@@ -133,13 +133,13 @@ impl Failure {
         }
     }
 
-    /// Names the kind more closely.
+    /// Replaces the code with a more specific one.
     pub fn code(mut self, code: Code) -> Self {
         self.code = code;
         self
     }
 
-    /// The exit code of a command that fails so.
+    /// The exit code of a command that ends with this failure.
     pub fn exit(&self) -> Exit {
         self.code.exit()
     }
@@ -181,7 +181,7 @@ impl Failure {
         self
     }
 
-    /// What is so, with its details, for a table.
+    /// The English message and its details on one line, for a table or the log.
     pub fn in_one_line(&self) -> String {
         let mut line = self.message.clone();
         for detail in &self.details {
@@ -192,7 +192,7 @@ impl Failure {
     }
 }
 
-/// The failure for an input with this name that is no text.
+/// The failure for an input with this name that is not UTF-8 text.
 pub fn not_text_in(name: &Words, why: NotText) -> Failure {
     let Words { en, ja } = name;
     let japanese = match why {

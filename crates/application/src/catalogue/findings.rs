@@ -1,6 +1,6 @@
-//! The findings of `doctor`, as data. `causes` has what follows from them.
+//! The findings of `kukuri doctor`: what each of its checks saw, good or bad, as data.
 //!
-//! `words` has their wording.
+//! `words` has their texts. For a problem, a check also names a cause from `causes`, which has the remedy.
 
 mod words;
 
@@ -17,8 +17,8 @@ use crate::{
 
 pub use words::explain_pause;
 
-/// What a check found, or why nothing was looked at. Sizes and times are texts such as "1.2 MiB" and
-/// "58 min", which are the same in every language.
+/// What a check found, or why it was skipped. Sizes and times are texts such as "1.2 MB" and "58 min", which are the
+/// same in every language.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "kind", rename_all = "snake_case")]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
@@ -123,7 +123,7 @@ pub enum Finding {
     /// Root uses another user's profile.
     RootInProfile,
 
-    /// Files have room.
+    /// There is enough disk space for files.
     FilesFit {
         /// What they take.
         size: String,
@@ -152,7 +152,7 @@ pub enum Finding {
         size: String,
         /// Their ceiling.
         most: String,
-        /// What those of people without a device in their topic take.
+        /// The size of the files whose author has no device left in the topic.
         last: String,
     },
     /// The disk has too little room to fetch files.
@@ -241,7 +241,7 @@ pub enum Finding {
     DhtSilent {
         /// How many were asked.
         asked: usize,
-        /// For how long it was waited.
+        /// How long the check waited, in seconds.
         secs: u64,
         /// What the last attempt failed with.
         why: Option<String>,
@@ -291,13 +291,13 @@ pub enum Finding {
         /// What the last attempt failed with, where that is known.
         why: Option<String>,
     },
-    /// The environment names a proxy. Name look-ups and direct connections to members always go past it.
+    /// The environment names a proxy. Name look-ups and direct connections to members always bypass it.
     ProxyBypassed {
         /// The variable. Its value may hold a password.
         variable: String,
         /// Whether a node can use such a proxy.
         is_usable: bool,
-        /// Whether the DHT goes past it.
+        /// Whether the DHT bypasses it.
         by_dht: bool,
         /// Whether relays and Pkarr relays do.
         by_relays: bool,
@@ -312,11 +312,11 @@ pub enum Finding {
         /// Of how many that are joined.
         of: usize,
     },
-    /// Nobody was found yet, and not everybody was asked.
+    /// No member was found yet, and the search is not finished.
     StillLooking,
     /// Something keeps a topic from working.
     TopicTrouble {
-        /// What keeps them away from one of the topics.
+        /// The cause, in one of the topics.
         cause: Cause,
         /// Which topic.
         topic: TopicName,
@@ -336,9 +336,9 @@ pub enum Finding {
     },
     /// The checklist of a removed device has open steps.
     ChecklistOpen,
-    /// A device that another member removed in one topic still has a place in another.
+    /// Another member's device that they removed in one topic is still in another.
     DeviceStillIn,
-    /// It belongs to one, and no member has told it the secret yet.
+    /// This device is in a private topic, but no member has given it the secret yet.
     NoTopicSecret {
         /// Which.
         topic: TopicName,
@@ -425,12 +425,12 @@ pub enum Finding {
         /// Their names, or the first digits of their keys.
         people: Vec<String>,
     },
-    /// Parcels wait for their turn at the relays.
+    /// Encrypted messages wait to be uploaded to the relays of mailboxes.
     MailboxParcelsWait {
         /// How many.
         count: usize,
     },
-    /// The host has the app, and a relay answers.
+    /// The host serves the web app for phones, and a relay answers.
     AppServed {
         /// The host.
         url: String,
@@ -442,7 +442,7 @@ pub enum Finding {
         /// The host.
         url: String,
     },
-    /// No new phone works from anywhere.
+    /// A new phone could not reach this node through the web app's host and a relay.
     AppUnusable {
         /// Why.
         why: Words,
@@ -453,9 +453,9 @@ pub enum Finding {
         /// After how long.
         secs: u64,
     },
-    /// What a command would fail with.
+    /// The check ran into an error, which a command would meet too.
     Failed {
-        /// The code of the error, by which other languages say it.
+        /// The code of the error, from which its text in other languages is chosen.
         code: String,
         /// Its exact words, in English.
         text: String,

@@ -1,9 +1,8 @@
-//! How much room something takes, as people read it.
+//! Formats a number of bytes for people.
 //!
-//! Owns the unit: powers of 1000, as on phones and on the labels of disks. The configuration reads
-//! "5 GB" the same way.
+//! The units are powers of 1000, as on phones and on the labels of disks. The configuration reads "5 GB" the same way.
 
-/// "640 kB", "1.2 MB", "1 GB". Less than a whole kB is one.
+/// Formats a size as "640 kB", "1.2 MB" or "1 GB". A part of a kB counts as a whole one.
 pub fn size_text(bytes: u64) -> String {
     const KB: u64 = 1_000;
     const UNITS: [(u64, &str); 3] = [(KB.pow(4), "TB"), (KB.pow(3), "GB"), (KB.pow(2), "MB")];
@@ -11,7 +10,7 @@ pub fn size_text(bytes: u64) -> String {
     let Some((unit, name)) = unit else {
         return format!("{} kB", bytes.div_ceil(KB));
     };
-    // Rounded down: what takes less than its ceiling never seems to have reached it.
+    // Round down, so that a size below its limit never seems to have reached it.
     match (bytes / unit, bytes % unit * 10 / unit) {
         (whole, 0) => format!("{whole} {name}"),
         (whole, tenth) => format!("{whole}.{tenth} {name}"),

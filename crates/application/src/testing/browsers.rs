@@ -1,4 +1,6 @@
-//! Fakes of the ports for browsers, and the promises of a [`BrowserStore`].
+//! Fakes of the ports that serve browsers: the store of sessions, the listening port and the push service.
+//!
+//! [`contract`] checks that the fake and the real [`BrowserStore`] behave alike.
 
 use std::{
     collections::VecDeque,

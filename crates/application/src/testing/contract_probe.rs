@@ -1,4 +1,6 @@
-//! The promises of [`Probe`], as far as they can be tested on the loopback interface.
+//! The contract of [`Probe`], through which `doctor` observes a machine: assertions for both the fake and the real one.
+//!
+//! They cover what can be tested on the loopback interface.
 
 use std::{io::ErrorKind, net::SocketAddr, time::Duration};
 
@@ -52,7 +54,7 @@ pub async fn network(probe: &dyn Probe, hosts: TestAddresses) {
         Err(ErrorKind::AddrInUse)
     );
     assert_eq!(kind(probe.bind_udp(silent_udp)), Err(ErrorKind::AddrInUse));
-    // The rest shows that it released the port.
+    // The assertions after these also show that binding has released the port again.
     assert_eq!(kind(probe.bind_tcp(closed)), Ok(()));
     assert_eq!(kind(probe.bind_udp(closed)), Ok(()));
 

@@ -1,5 +1,7 @@
-//! What every profile folder and archive must do, as suites that run on the fakes and on
-//! the real adapters.
+//! The contracts of the ports for a profile's folder, for backup archives and for the folder of automatic backups.
+//!
+//! Each function runs the same assertions on the fake and on the real adapter, so that tests on the fakes can be
+//! trusted.
 
 use std::{
     io::{Cursor, Read as _, Write as _},

@@ -1,4 +1,4 @@
-//! A disk in memory for exports.
+//! A fake of the disk to which topics are exported. It keeps the files in memory, where a test can read them.
 
 use std::{
     collections::BTreeMap,

@@ -1,4 +1,4 @@
-//! The file of an owner key in memory, and the contract that it shares with the real one.
+//! A fake of the file into which a topic's owner key is saved, and the assertions that it shares with the real one.
 
 use std::sync::OnceLock;
 

@@ -1,4 +1,4 @@
-//! A [`Probe`] of an invented machine, on which any observation can fail or hang.
+//! A fake [`Probe`] for the tests of `doctor`: an invented machine, on which any observation can fail or hang.
 
 use std::{
     collections::BTreeMap,

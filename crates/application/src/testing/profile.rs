@@ -1,4 +1,7 @@
-//! A profile in memory, archives in memory, and a node over them.
+//! A whole profile in memory, for tests: its vault, database, files and backup archives, and a node that runs on them.
+//!
+//! [`FakeProfile::start`] returns a node with a real engine and real use cases on fake ports. A test can make one step
+//! fail with [`FakeProfile::set_fault`], or copy a device with [`FakeProfile::fork`].
 
 mod backup_disk;
 
@@ -58,8 +61,8 @@ use backup_disk::{BackupDisk, FilesBeside};
 
 pub use backup_disk::{BACKUP_DISK, BACKUP_PASSPHRASE};
 
-/// The copied databases by number. The bytes of a snapshot are only that number, so a copy loses nothing.
-/// A copy lives as long as its snapshot, or an archive with it.
+/// The databases that were copied for a backup, by number. A fake database cannot be serialised, so the bytes of its
+/// snapshot are only that number. A copy lives as long as its snapshot, or an archive that holds it.
 static COPIES: Mutex<BTreeMap<u64, Weak<Database>>> = Mutex::new(BTreeMap::new());
 static NEXT_COPY: AtomicU64 = AtomicU64::new(0);
 
@@ -277,7 +280,8 @@ impl FakeProfile {
         self.database().expect("the profile has a database").book
     }
 
-    /// Takes all events out of a public topic as a flood does, and leaves those of its circles.
+    /// Removes all events from a public topic, as a flood that exceeds its quota does. Its circle topics, which hold
+    /// the events of approved people, keep theirs.
     ///
     /// # Panics
     /// If the profile has no database yet.
@@ -321,7 +325,7 @@ impl FakeProfile {
         self.start_with(hub, link, Vec::new()).await
     }
 
-    /// The same, with more sources of peers than the known ones.
+    /// Like `start`, with further sources of peers beside the remembered ones.
     ///
     /// # Panics
     /// If the vault or a fault refuses.

@@ -1,5 +1,4 @@
-//! The view of one write to a topic's key-value store, which the `kv` commands `get`, `list`, `history` and `watch`
-//! share.
+//! The view of one write to a topic's key-value store, which all the `kv` commands share.
 //!
 //! Members may write the same key at the same time. Each write has a hybrid logical clock, and the one with the
 //! greatest clock is the key's current write.

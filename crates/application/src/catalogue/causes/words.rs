@@ -1,4 +1,6 @@
-//! The wording of causes and their remedies.
+//! The English and Japanese texts of each [`Cause`]: what is wrong, and what to do about it.
+//!
+//! A remedy has two forms. The page shows one without commands, and the terminal one with them.
 
 use std::fmt;
 

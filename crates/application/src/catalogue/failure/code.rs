@@ -1,7 +1,6 @@
-//! The kinds of failures, and the exit code of each.
+//! The public error codes, and the exit code of each.
 //!
-//! Owns the words and numbers on which scripts rely; docs/reference/errors.md explains them. Must
-//! never rename one.
+//! Scripts rely on these words and numbers, so none may ever change. `docs/reference/errors.md` explains them.
 
 use std::process::ExitCode;
 
@@ -10,7 +9,7 @@ use serde::{Deserialize, Serialize};
 /// The exit codes; they are fixed, because scripts use them.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Exit {
-    /// Done; nobody reads the rest of the output.
+    /// The reader of the output has gone, which is no error.
     OutputGone = 0,
     /// Nothing else fits.
     Unexpected = 1,
@@ -42,7 +41,7 @@ impl From<Exit> for ExitCode {
 
 macro_rules! codes {
     ($($(#[$doc:meta])* $name:ident = $word:literal => $exit:ident,)*) => {
-        /// What kind of failure it is: a word for programs.
+        /// The kind of a failure, as a fixed word for programs.
         #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
         #[serde(from = "String", into = "&'static str")]
         pub enum Code {
@@ -75,7 +74,7 @@ codes! {
     Usage = "usage" => Usage,
     /// There is nothing to search for.
     Query = "query" => Usage,
-    /// More than one topic or post is meant.
+    /// More than one topic or post matches.
     Ambiguous = "ambiguous" => Usage,
     /// Wrong configuration.
     Config = "config" => Config,
@@ -85,7 +84,7 @@ codes! {
     Protocol = "protocol" => InUse,
     /// The UDP port is taken.
     PortTaken = "port_taken" => Network,
-    /// The network.
+    /// The network cannot be used, or nobody answered.
     Network = "network" => Network,
     /// It needs a running node.
     NoNode = "no_node" => Network,
@@ -115,7 +114,7 @@ codes! {
     ProfileDamaged = "profile_damaged" => Vault,
     /// The signing key could not be used.
     Signing = "signing" => Vault,
-    /// The database.
+    /// The database or the disk failed.
     Database = "database" => Disk,
     /// The disk is full.
     DiskFull = "disk_full" => Disk,
@@ -143,15 +142,15 @@ codes! {
     FileTooLarge = "file_too_large" => Refused,
     /// The file cannot be shown as a picture.
     NoPicture = "no_picture" => Refused,
-    /// Nothing in it.
+    /// A message, a key or a file is empty.
     Empty = "empty" => Refused,
-    /// Too large.
+    /// A message, a key or a value is too long.
     TooLong = "too_long" => Refused,
-    /// The key holds another write than was expected.
+    /// The key's current write is not the expected one.
     Conflict = "conflict" => Refused,
-    /// Somebody else's, which cannot be changed here.
+    /// Only the author of the event may change it.
     NotYours = "not_yours" => Refused,
-    /// What is told about an author is not of the form that it must have.
+    /// An author's name or description is not valid.
     Profile = "profile" => Refused,
     /// The text is no ticket, or the invite is no longer good.
     Ticket = "ticket" => Refused,
@@ -159,13 +158,13 @@ codes! {
     NotPrivate = "not_private" => Refused,
     /// The topic's rules do not allow it.
     Refused = "refused" => Refused,
-    /// Some lines of a pipe could not be sent.
+    /// Some lines from a pipe could not be sent.
     LinesRefused = "lines_refused" => Refused,
-    /// Nobody confirmed it.
+    /// The action needs the user's confirmation, which was not given.
     NotConfirmed = "not_confirmed" => Refused,
-    /// Other keys are in the place to which keys were to be moved.
+    /// The store to which keys were to be moved already holds other keys.
     StoreOccupied = "store_occupied" => Refused,
-    /// There is a profile already where one should come out of a backup.
+    /// A profile already exists where a backup was to be restored.
     ProfileExists = "profile_exists" => Refused,
     /// Too many clients.
     Busy = "busy" => Refused,
@@ -173,7 +172,7 @@ codes! {
     Closed = "closed" => Unexpected,
     /// The request is not of the form that was expected.
     Request = "request" => Unexpected,
-    /// Anything else, and what a newer version says.
+    /// Any other failure, and any code of a newer version.
     Unexpected = "unexpected" => Unexpected,
     /// The process was asked to end.
     Interrupted = "interrupted" => Interrupted,

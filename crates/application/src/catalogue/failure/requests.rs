@@ -1,4 +1,6 @@
-//! Turns the errors of the protocols and of the domain's rules into failures.
+//! Converts the errors of the domain and of the protocols into a [`Failure`], and has shortcuts for common failures.
+//!
+//! Each error becomes a problem of the catalogue, which gives it a code, a text and a remedy.
 
 use kukuri_domain::{
     EntryKey, EventId, EventRef, TopicName, TopicRef,
@@ -35,7 +37,7 @@ impl Failure {
             topic: topic.clone(),
         };
         match topic {
-            // It was read as a name only because it is no id.
+            // The user meant an id, but it is malformed, so it was parsed as a name.
             TopicRef::Name(name) if name.as_str().starts_with("id:") => {
                 Self::from(TopicProblem::InvalidTopicId).detail(Self::from(problem).message)
             }
@@ -84,7 +86,7 @@ impl Failure {
         PostProblem::NoEntry { key: key.clone() }.into()
     }
 
-    /// More than one post is meant.
+    /// More than one post matches the beginning of an id.
     pub(crate) fn ambiguous_post(post: EventRef, ids: &[EventId]) -> Self {
         let details = ids.iter().map(ToString::to_string).collect();
         Self {

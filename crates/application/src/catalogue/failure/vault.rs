@@ -1,4 +1,4 @@
-//! Why the keys of a profile could not be opened.
+//! Converts an error of the vault, which holds a profile's keys, into a [`Failure`].
 
 use std::error::Error;
 
@@ -28,7 +28,8 @@ impl From<&VaultError> for Failure {
             VaultError::Access(_) => KeyProblem::VaultInaccessible,
             VaultError::Exists => KeyProblem::VaultEntryExists,
             VaultError::Changed => KeyProblem::VaultEntryChanged,
-            // Only a keyring fails in these ways, and its caller names the problem.
+            // Only the system's keyring fails in these ways. The code that opens it chooses a more specific problem, so
+            // this is just a fallback.
             VaultError::Unavailable(_)
             | VaultError::Refused(_)
             | VaultError::Slow { .. }

@@ -1,4 +1,6 @@
-//! Files of posts and entries, pictures and photos.
+//! The errors of sending, fetching and showing the files of posts and entries, and of photos, with their remedies.
+//!
+//! The parent module explains the form of a row.
 
 use std::io;
 

@@ -1,4 +1,6 @@
-//! Backups, restores, and erasing a profile.
+//! The errors of making and restoring backups, and of erasing a profile, with their remedies.
+//!
+//! The parent module explains the form of a row.
 
 use super::{FileRemedy, NodeRemedy, UserFileRemedy};
 

@@ -1,4 +1,6 @@
-//! Serving browsers: the port, signing in, and the guards of the server.
+//! The errors of serving browsers, with their remedies: the port, signing in, and the requests that the server refuses.
+//!
+//! The parent module explains the form of a row.
 
 problems! {
     /// A problem with a browser, or with serving browsers.

@@ -1,5 +1,7 @@
-//! The meaning of each public code, which heads a failure that has no words of its own, such as one
-//! from a node of another version.
+//! A general sentence for each public error code, in English and Japanese.
+//!
+//! It is shown for a failure that has no text of its own in the user's language, such as one from a node of another
+//! version.
 
 use crate::catalogue::{Words, failure::Code};
 

@@ -1,4 +1,6 @@
-//! Founders, moderators, and what they do.
+//! The errors of moderating a public topic as its founder or a moderator, with their remedies.
+//!
+//! The parent module explains the form of a row.
 
 use kukuri_domain::{
     EventId, TopicName,

@@ -1,4 +1,6 @@
-//! A person's own devices.
+//! The errors of listing, removing and pairing again the user's own devices.
+//!
+//! The parent module explains the form of a row.
 
 use kukuri_domain::PeerId;
 

@@ -1,4 +1,6 @@
-//! How the fields of problems and remedies appear in a sentence.
+//! Formats the values that the text of a problem or a remedy names, such as the `{topic}` in "{topic} is not joined".
+//!
+//! Every type that a row of the catalogue has as a field must implement [`Field`].
 
 use kukuri_domain::{EntryKey, EventId, EventRef, PeerId, TopicName, TopicRef, roster::SecretKind};
 use serde::{Deserialize, Serialize};

@@ -1,4 +1,6 @@
-//! The files of a profile: its folder, its database and its configuration.
+//! The errors of a profile's own files, with their remedies: its folder, its database and its configuration.
+//!
+//! The files of posts are in `attachments`. The parent module explains the form of a row.
 
 use kukuri_domain::encoding::NotText;
 

@@ -1,4 +1,6 @@
-//! What a front end may not ask, and the tasks that only a desktop has.
+//! The errors for a request that the page may not make, and those of tasks that only the desktop app has.
+//!
+//! The parent module explains the form of a row.
 
 use super::MisplacedSecret;
 

@@ -1,4 +1,7 @@
-//! A profile's keys, and the vault that holds them.
+//! The errors of a profile's keys and of the vault that holds them, a keyring or an encrypted file, with their
+//! remedies.
+//!
+//! The parent module explains the form of a row.
 
 use super::{FileRemedy, Remedy};
 use crate::ports::KeyStore;

@@ -1,4 +1,6 @@
-//! The mailbox of a private topic.
+//! The errors of mailboxes, the Nostr relays at which messages wait for members who are offline, with their remedies.
+//!
+//! The parent module explains the form of a row.
 
 use kukuri_domain::TopicName;
 

@@ -1,4 +1,6 @@
-//! Membership of private topics: roles, invites, tickets and owner keys.
+//! The errors of membership in private topics, with their remedies: roles, invites (*tickets*) and owner keys.
+//!
+//! The parent module explains the form of a row.
 
 use kukuri_domain::{
     TopicName, TopicRef,

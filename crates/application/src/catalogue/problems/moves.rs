@@ -1,4 +1,6 @@
-//! Moving to a topic that replaces another.
+//! The errors of moving to a private topic that its owner has recreated after a theft, with their remedies.
+//!
+//! The parent module explains the form of a row.
 
 use kukuri_domain::TopicName;
 

@@ -1,4 +1,6 @@
-//! The node: whether it runs, its network, and its control socket.
+//! The errors of the node itself, with their remedies: it does not run, or its network or its control socket fails.
+//!
+//! The parent module explains the form of a row.
 
 problems! {
     /// A problem with the node, its network or its control socket.

@@ -1,4 +1,6 @@
-//! Long operations.
+//! The errors of starting or asking about a long operation, such as a backup or a pairing.
+//!
+//! The parent module explains the form of a row.
 
 problems! {
     /// A problem with a long operation.

@@ -1,4 +1,6 @@
-//! Adding a device.
+//! The errors of pairing, which adds a new device to the user's account, with their remedies.
+//!
+//! The parent module explains the form of a row.
 
 problems! {
     /// A problem on either side of a pairing.

@@ -1,4 +1,6 @@
-//! Posts, searches, author profiles and entries.
+//! The errors of posts, searches, authors' names and the key-value store, with their remedies.
+//!
+//! The parent module explains the form of a row.
 
 use kukuri_domain::{
     EntryKey, EventId, EventRef, TopicName,

@@ -89,7 +89,8 @@ macro_rules! problems {
 
             pub(super) fn words(&self) -> $crate::catalogue::Words {
                 use $crate::catalogue::{Language::*, Words, problems::fields::Field as _};
-                // `format!` refuses a named argument that its text does not use.
+                // `format!` refuses a named argument that its text does not use. So a row compiles only if both of its
+                // texts use every field.
                 match self {$(
                     Self::$name { $($($field),*)? } => {
                         let words = Words {

@@ -1,4 +1,6 @@
-//! Talks and requests.
+//! The errors of direct messages (*talks*) and of the requests that begin them, with their remedies.
+//!
+//! The parent module explains the form of a row.
 
 use kukuri_domain::TopicName;
 

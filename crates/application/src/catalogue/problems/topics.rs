@@ -1,4 +1,6 @@
-//! Topics and their names.
+//! The errors of naming, finding and joining topics, with their remedies.
+//!
+//! The parent module explains the form of a row.
 
 use kukuri_domain::{TopicName, TopicRef, limits::TOPIC_NAME_CHARS_MAX};
 

@@ -1,4 +1,6 @@
-//! Files that a user names: for a ticket, an owner key, a backup or an export.
+//! The errors of a file that the user names for an invite, an owner key, a backup or an export, with their remedies.
+//!
+//! The parent module explains the form of a row.
 
 use super::MisplacedSecret;
 

@@ -1,4 +1,4 @@
-//! The automatic backups of a [`FakeProfile`], on a disk in memory.
+//! A fake of the disk to which a [`FakeProfile`] writes its automatic backups. A test can fill or unmount it.
 
 use std::{
     collections::{BTreeMap, BTreeSet, HashMap},
