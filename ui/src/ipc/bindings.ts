@@ -777,7 +777,7 @@ export type EditedView = {
   at: string;
 };
 
-/** Entries of a topic, by key. */
+/** A page of a topic's entries, in the order of their keys. */
 export type Entries = {
   /** The entries. */
   entries: Array<EntryView>;
@@ -787,26 +787,26 @@ export type Entries = {
 
 /** A write to an entry in JSON, as it goes over the control socket and comes from the window. */
 export type EntryForm = {
-  /** To which key. */
+  /** The key to write. */
   key: EntryKey;
-  /** A text; with neither this nor the next the key is deleted. */
+  /** The value as a text. Without this and `value_base64`, the key is deleted. */
   value?: string;
   /** Any bytes, in base64. */
   value_base64?: string;
-  /** For how long it is to count, in milliseconds. */
+  /** The time after which the value expires, in milliseconds. */
   ttl_ms?: number;
-  /** Only if this is so here. */
+  /** A condition for the write, which is checked against this device's store only. */
   only_if?: Condition;
 };
 
 /** A key: 1 to 256 bytes of UTF-8, any characters, compared by bytes. */
 export type EntryKey = string;
 
-/** Which entries are wanted. */
+/** A request for a page of entries. */
 export type EntryQuery = {
   /** In which topic. */
   topic: TopicRef;
-  /** Only those whose keys begin so. */
+  /** Only the keys with this prefix. */
   prefix: string;
   /** Only those after this key. */
   after: EntryKey | null;

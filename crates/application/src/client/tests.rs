@@ -1,4 +1,6 @@
-//! Conversations between whole nodes on fakes: delivery, replies, alerts, titles and contacts.
+//! Tests of conversations between whole nodes on fake ports: delivery, replies, alerts, titles and contacts.
+//!
+//! The submodules use the helpers in this file, which start people and pair their devices.
 
 mod arrivals;
 mod bots;

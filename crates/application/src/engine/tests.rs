@@ -1,4 +1,7 @@
-//! The engine against fakes, with tokio's time paused: what happens in which order, and when.
+//! Tests of the engine on fake ports: meeting members, posting, fetching history and shutting down.
+//!
+//! Tokio's time is paused, so a test can check in which order things happen, and when. The submodules use the helpers
+//! in this file.
 
 mod circles;
 mod clocks;
@@ -603,7 +606,7 @@ async fn members_are_answered_from_the_store() {
     );
 }
 
-/// Whose a neighbour is, as soon as it has proved that.
+/// Picks the event that a neighbour has proved which author it belongs to, and returns both.
 fn proved(event: &TopicEvent) -> Option<(PeerId, AuthorView)> {
     match event {
         TopicEvent::PeerAuthor { peer, author } => Some((*peer, author.clone())),
@@ -643,7 +646,7 @@ async fn neighbours_say_whose_they_are() {
     assert_eq!(peers[0].name.as_deref(), Some("mika"));
 }
 
-/// A neighbour that answers the question whose it is with this.
+/// A neighbour that gives this answer when it is asked for its author.
 async fn told_by_a_liar(answer: Vec<kukuri_domain::SignedEvent>) -> Option<AuthorView> {
     let hub = Hub::new();
     let liar = hub.network(peer(9));

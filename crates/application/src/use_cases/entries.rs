@@ -1,6 +1,8 @@
-//! The requests for entries and their responses, for local and remote clients.
+//! The requests for a topic's key-value store, whose items are called *entries*: write, get, list and show the history.
 //!
-//! Owns the requests as plain data and their limits. Must never decide which write wins.
+//! The `kv` commands, the page and Rust programs call them. This module has their parameters and limits, and checks
+//! what a caller may write. The engine signs a write (`engine::entries`), and the store decides which write of a key
+//! wins. That must never be decided here.
 
 use data_encoding::BASE64;
 use kukuri_domain::{Attachment, EntryKey, EntryValue, TopicRef, timer::TIMER_KEY};
@@ -29,16 +31,16 @@ pub const WRITES_MAX: usize = 256;
 /// Approximate size limit of one page. The caller continues after its last key.
 const PAGE_BYTES_MAX: usize = 8 * 1024 * 1024;
 
-/// Entries that are read beyond a page, in case kukuri's own are among them.
+/// Extra entries that are read for a page, because kukuri's own entries, such as pins, are left out of it.
 const OWN_ENTRIES_AT_ONCE: u32 = 32;
 
 /// A write to an entry in JSON, as it goes over the control socket and comes from the window.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct EntryForm {
-    /// To which key.
+    /// The key to write.
     pub key: EntryKey,
-    /// A text; with neither this nor the next the key is deleted.
+    /// The value as a text. Without this and `value_base64`, the key is deleted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub value: Option<String>,
@@ -46,11 +48,11 @@ pub struct EntryForm {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub value_base64: Option<String>,
-    /// For how long it is to count, in milliseconds.
+    /// The time after which the value expires, in milliseconds.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub ttl_ms: Option<u64>,
-    /// Only if this is so here.
+    /// A condition for the write, which is checked against this device's store only.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub only_if: Option<Condition>,
@@ -103,13 +105,13 @@ impl TryFrom<EntryForm> for EntryWrite {
     }
 }
 
-/// Which entries are wanted.
+/// A request for a page of entries.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct EntryQuery {
     /// In which topic.
     pub topic: TopicRef,
-    /// Only those whose keys begin so.
+    /// Only the keys with this prefix.
     #[serde(default)]
     pub prefix: String,
     /// Only those after this key.
@@ -119,7 +121,7 @@ pub struct EntryQuery {
     pub limit: u32,
 }
 
-/// Entries of a topic, by key.
+/// A page of a topic's entries, in the order of their keys.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct Entries {
@@ -147,7 +149,8 @@ impl Running {
         let writes: Vec<EntryWrite> = writes.collect::<Result<_, _>>()?;
         check_count(writes.len())?;
         let handle = self.resolve_writable(topic).await?;
-        // Other entries there make devices join, leave and share keys. Released windows write preferences.
+        // In the topic that the user's devices share, a caller may write only preferences, as the windows of released
+        // versions do. The other entries there make the devices join and leave topics, and share keys.
         let is_preference =
             |write: &EntryWrite| preferences::changed_by(write.key.as_str()).is_some();
         if handle.keys().is_of_devices() && !writes.iter().all(is_preference) {
@@ -156,7 +159,8 @@ impl Running {
         let sets_timer =
             |write: &EntryWrite| write.key.as_str() == TIMER_KEY && write.value.is_some();
         if writes.iter().any(sets_timer) {
-            // The first messages of a talk travel through another topic, where they would outlast their end.
+            // A direct message gets a timer only once both people have joined. Until then its messages travel through
+            // another topic, where they would not disappear.
             let talk = Box::pin(self.build_topic_view(&handle)).await?.talk;
             let me = self.stored.profile.author;
             if talk.is_some_and(|talk| talk.with.pubkey != me && talk.has_come != Some(true)) {

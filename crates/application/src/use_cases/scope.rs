@@ -1,7 +1,15 @@
-//! Which topics of the store answer for a topic: one of two where it has a founder, and after a move the earlier ones too.
+//! Decides from which stored topics a request reads, when one topic of the user's is several in the store.
 //!
-//! Views and events always carry the plain topic's id. Must never change an answer about a topic without a
-//! founder or a move, and must never hide a post of the plain topic in the plain scope, which scripts use.
+//! That happens in two cases:
+//!
+//! - A moderated public topic is stored twice. The *plain topic* has everybody's posts, and the *circle topic* only
+//!   those of the *circle*: the founder, the moderators and the people whom they have approved. The client's [`Scope`]
+//!   chooses between them.
+//! - A private topic can replace *earlier* ones, as after a theft. Their posts are shown with its own.
+//!
+//! The use cases that read posts first resolve their topic to a [`Source`], which lists those stored topics. Views and
+//! events always carry the plain topic's id. The answers about any other topic must never change here, and the plain
+//! scope, which scripts use, must never hide a post.
 
 pub(crate) mod communities;
 
@@ -30,25 +38,25 @@ use crate::{
     views::{PostView, TopicView},
 };
 
-/// What the name of a topic with a founder means to a [`Client`](crate::Client).
+/// Whose posts a [`Client`](crate::Client) shows in a moderated public topic.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Scope {
     /// Everybody's posts, as scripts see them.
     #[default]
     Plain,
-    /// The posts of the circle and the reader's own, as people see them.
+    /// Only the posts of approved people and the reader's own, as screens show them.
     Circle,
 }
 
-/// A topic as one request reads it.
+/// The stored topics from which one request reads a topic, and the roles if it is moderated.
 #[derive(Clone)]
 pub(crate) struct Source {
     /// The plain or private topic.
     pub(crate) topic: TopicId,
     pub(crate) circle: Option<Arc<Circle>>,
     pub(crate) scope: Scope,
-    /// The private topics from which the user has moved to it, or the earlier talks with the same person.
+    /// The private topics that this one has replaced, or the earlier direct messages with the same person.
     pub(crate) earlier: Vec<TopicId>,
 }
 
@@ -63,7 +71,7 @@ impl Source {
         }
     }
 
-    /// The circle, if it decides what is shown.
+    /// The roles, if the topic is moderated and the scope shows only approved people.
     pub(crate) fn shown_circle(&self) -> Option<&Circle> {
         self.circle
             .as_deref()
@@ -75,7 +83,7 @@ impl Source {
         self.shown_circle().map_or(self.topic, Circle::id)
     }
 
-    /// The topic of the store that is not [`shown`](Self::shown), if there are two.
+    /// In a moderated topic, the one of the plain and the circle topic that is not [`shown`](Self::shown).
     pub(crate) fn other(&self) -> Option<TopicId> {
         let circle = self.circle.as_ref()?;
         Some(match self.scope {
@@ -84,13 +92,13 @@ impl Source {
         })
     }
 
-    /// Whether a host has hidden this post from the reader.
+    /// Whether the founder or a moderator has hidden this post, and the scope leaves it out.
     pub(crate) fn hides(&self, post: EventId) -> bool {
         self.shown_circle()
             .is_some_and(|circle| circle.hidden_by(Subject::Post(post)).is_some())
     }
 
-    /// Whether this author's posts are missing from the shown topic.
+    /// Whether this author's posts are missing from the shown topic, because the author is not approved.
     pub(crate) fn lacks(&self, author: AuthorId) -> bool {
         self.shown_circle()
             .is_some_and(|circle| !circle.is_in(author))
@@ -108,7 +116,7 @@ impl Source {
         [&[self.shown()], &self.earlier[..]].concat()
     }
 
-    /// The view of a post that the store has under `holder`.
+    /// The view of a post that is stored in the topic `holder`. It says so if that is an earlier topic.
     pub(crate) fn view_of(&self, holder: TopicId, post: StoredPost) -> PostView {
         PostView {
             earlier_topic_id: self.earlier.contains(&holder).then_some(holder),
@@ -116,7 +124,7 @@ impl Source {
         }
     }
 
-    /// The same for several.
+    /// Like `view_of`, for several posts.
     pub(crate) fn views_of(&self, holder: TopicId, posts: Vec<StoredPost>) -> Vec<PostView> {
         posts
             .into_iter()
@@ -124,7 +132,7 @@ impl Source {
             .collect()
     }
 
-    /// The id of the circle topic selects that one in any scope.
+    /// Switches to the circle's scope if the request has named the circle topic by its id.
     pub(crate) fn select(&mut self, topic: &TopicRef) {
         if self
             .circle
@@ -136,7 +144,7 @@ impl Source {
     }
 }
 
-/// The host who hid a post, or else its author.
+/// The founder or moderator who has hidden this post or its author, if any has.
 pub(crate) fn hider(circle: &Circle, post: &PostView) -> Option<AuthorId> {
     circle
         .hidden_by(Subject::Post(post.event.id()))
@@ -270,7 +278,7 @@ impl Stored {
         Ok(None)
     }
 
-    /// The position of an event of either topic.
+    /// The position of an event in whichever of the source's topics has it.
     pub(crate) async fn find_order(
         &self,
         source: &Source,
@@ -280,7 +288,8 @@ impl Stored {
         Ok(found.ok_or_else(|| Failure::no_event(id))?.1)
     }
 
-    /// The topic of the store from which to read a post of `topic`. A flood may have pushed it out of the plain one.
+    /// The stored topic that has a post of `topic`. If a flood has pushed the post out of the plain topic, the circle
+    /// topic may still have it.
     pub(crate) async fn find_holder(
         &self,
         topic: &JoinedTopic,
@@ -328,7 +337,8 @@ impl Stored {
         Ok(posts)
     }
 
-    /// The reader's posts of one page that wait or are hidden, and so are only in the plain topic.
+    /// A page of the user's own posts while the user is not approved. They are only in the plain topic, but are shown
+    /// to their author all the same.
     pub(crate) async fn list_own_outside(
         &self,
         source: &Source,
@@ -346,7 +356,7 @@ impl Stored {
         Ok(posts.into_iter().map(PostView::from).collect())
     }
 
-    /// Adds to posts what the circle says about them and their authors.
+    /// In a moderated topic, adds to each post its author's role and who has hidden it, and blanks hidden quotes.
     pub(crate) async fn add_roles(
         &self,
         source: &Source,
@@ -355,7 +365,7 @@ impl Stored {
         let Some(circle) = &source.circle else {
             return Ok(());
         };
-        // A bookmark is kept in one of the two topics.
+        // A bookmark is stored under only one of the two topics, so look for it under the other one too.
         let mut bookmarks = self.store.bookmark_records().await?;
         bookmarks.retain(|it| it.is_kept && Some(it.topic) == source.other());
         for post in posts {

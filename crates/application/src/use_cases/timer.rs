@@ -1,4 +1,9 @@
-//! Disappearing messages (ADR 0101). This file announces the end of each post, and keeps the notices of each topic.
+//! Disappearing messages (ADR 0101).
+//!
+//! Any member can set a private topic's *timer* (`requests`). A device that writes a post reads the timer (`views`),
+//! and signs the post with the time at which it expires, its *end*. When that time comes, the task in this file tells
+//! the subscribers, and `erasing` removes the post from the disk. This file also stores the *notices* of each topic:
+//! that the timer has changed, and that own posts expired `unconfirmed`.
 //!
 //! Must never derive an end from a topic's timer: only the tag that the writer has signed counts.
 
@@ -19,10 +24,11 @@ use crate::{
     views::TopicEvent,
 };
 
-/// Expendable: it is only shown.
+/// The notices of all topics. A damaged record counts as empty, because it only decides what is shown.
 const NOTICES: RecordKey<BTreeMap<TopicId, Notices>> = record_key("timer/notices").expendable();
 
-/// The longest time between two searches for ends. A post may arrive just before its end, and the clock may jump.
+/// The longest time between two searches for posts that expire. A post may arrive just before that, and the clock may
+/// jump.
 const LOOK_AHEAD_MS: u64 = 60_000;
 
 /// The state of a topic's notices on this device.
@@ -36,7 +42,7 @@ struct Notices {
     counted_until: UnixMs,
 }
 
-/// Tells the subscribers of each post that expires, until the future is dropped.
+/// Tells the subscribers of a topic whenever one of its posts expires. Runs until the future is dropped.
 pub(crate) async fn announce_ends(engine: Engine, ports: Ports) {
     let mut announced_until = ports.clock.now().unix;
     loop {

@@ -1,3 +1,5 @@
+//! Tests that errors become failures with the right text and exit code, and that their JSON suits other versions.
+
 use std::io;
 
 use kukuri_domain::{

@@ -1,4 +1,4 @@
-//! Checks every row of every table.
+//! Checks every row of every table of problems and remedies, for example that both languages name the same fields.
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,4 @@
-//! Pairing on fake ports.
+//! Tests of pairing a new device with an existing one, between whole nodes on fake ports.
 
 use kukuri_domain::{SignedEvent, UnixMs, roster::PairingTicket, wire::PairingReply};
 use rstest::rstest;

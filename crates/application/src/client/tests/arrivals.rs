@@ -1,4 +1,4 @@
-//! A follower that goes on from its cursor.
+//! Tests that a script which continues from its cursor misses no post, even after a change of founder or a restore.
 
 use std::sync::Arc;
 
@@ -10,7 +10,7 @@ use crate::{
     testing::clock::TokioClock,
 };
 
-/// The texts of the lobby behind the cursor, which moves past them.
+/// The texts of the lobby's posts after the cursor, which moves past them.
 async fn follow(client: &Client, cursor: &mut Option<Cursor>) -> Vec<String> {
     settle().await;
     let mut texts = Vec::new();

@@ -1,4 +1,4 @@
-//! What a Rust bot shares with the commands.
+//! Tests of the client's methods for bots and scripts: watching values, following posts and waiting for receipts.
 
 use std::time::Duration;
 

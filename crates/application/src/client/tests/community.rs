@@ -1,4 +1,6 @@
-//! A community between whole nodes on fakes, as people and as scripts see it.
+//! Tests of a moderated public topic between whole nodes on fake ports.
+//!
+//! Screens show only the approved people, the *circle*, and scripts see everybody. The tests check both.
 
 mod hidden;
 

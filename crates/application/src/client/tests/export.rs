@@ -1,4 +1,4 @@
-//! Exports of whole nodes on fakes.
+//! Tests what an export of topics holds and leaves out, with whole nodes on fake ports.
 
 use kukuri_domain::{EntryValue, UnixMs, event::Draft};
 use serde_json::json;

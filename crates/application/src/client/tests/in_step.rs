@@ -1,4 +1,4 @@
-//! Whom a node counts as holding what it holds.
+//! Tests which members a node counts as being in sync with it, that is, as having the same events.
 
 use super::*;
 use crate::testing::store::StoreFault;

@@ -1,4 +1,4 @@
-//! Posts that arrive after a newer one was read.
+//! Tests of late posts, which arrive after a newer one was read: they stay unread until they are seen.
 
 use super::*;
 

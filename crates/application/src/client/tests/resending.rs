@@ -1,4 +1,4 @@
-//! One sitting with the clock a year ahead.
+//! Tests that posts which were written while the clock was a year ahead are reported, and can be sent again.
 
 use std::sync::Arc;
 

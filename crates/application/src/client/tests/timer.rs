@@ -1,4 +1,4 @@
-//! The timer of a private topic.
+//! Tests of disappearing messages: setting a private topic's timer, and what happens when a post expires.
 
 use std::sync::Arc;
 

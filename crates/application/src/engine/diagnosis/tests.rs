@@ -1,4 +1,4 @@
-//! The cause of each state in which a topic can be.
+//! Tests which cause the diagnosis names for each state that a topic can be in.
 
 use kukuri_domain::{
     TopicKeys, UnixMs,

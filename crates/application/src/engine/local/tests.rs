@@ -1,4 +1,4 @@
-//! The local entries on a store in memory.
+//! Tests of the local entries, the profile's own small key-value store, on a store in memory.
 
 use kukuri_protocol::json::record_key;
 

@@ -1,4 +1,4 @@
-//! What people are shown of logs that only a partition or a changed program writes.
+//! Tests the views of members and of the log, on unusual logs that only a partition or a modified program writes.
 
 use kukuri_domain::{
     VerifiedEvent,

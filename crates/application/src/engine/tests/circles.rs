@@ -1,5 +1,8 @@
-//! A public topic with a founder: six members who follow the founder, and two who, as released ones, know
-//! neither a circle nor a limit. The limits are small, so that few events reach them.
+//! Tests of a moderated public topic under floods and rogue moderators.
+//!
+//! Six members follow the founder, and so also run the *circle topic*, which has only the events of approved people.
+//! Two more behave as released versions do, without moderation or limits. The limits are small, so that few events
+//! reach them.
 
 use kukuri_domain::{
     AuthorId, EventId, SwarmId, TopicId,
@@ -264,7 +267,7 @@ async fn a_flood_of_new_keys_costs_the_circle_nothing() {
     let limits = view.limits.expect("the plain topic has reached them");
     assert!(limits.is_flooded && limits.is_full);
 
-    // Also what released members write passes the plain topic, which stores none of it.
+    // The posts of released members reach the circle topic through the plain one, even while that stores nothing.
     community.talk(1..=8).await;
     let renamed = community.member(7).engine.set_profile(profile("Rin"));
     renamed.await.expect("told");
@@ -296,7 +299,7 @@ async fn a_member_floods_and_is_hidden(#[case] pause: Duration) {
         pause.is_zero()
     );
 
-    // The label passes also while the circle topic pauses.
+    // A moderator's label is accepted even while the flooded circle topic accepts nothing else.
     moderator.label(Word::Hide, &[PEST]).await;
     community.assert_timelines().await;
     community.talk(1..=6).await;
@@ -309,7 +312,7 @@ async fn a_member_floods_and_is_hidden(#[case] pause: Duration) {
 #[tokio::test(start_paused = true)]
 async fn a_thief_with_a_moderators_key_hides_everybody_and_floods() {
     let mut community = Community::welcomed().await;
-    // More than a horizon spares.
+    // More posts than a topic keeps from before its horizon when it drops history.
     community.talk(3..=8).await;
     for who in 3..=8 {
         let subject = Subject::Key(key(who));
@@ -330,7 +333,8 @@ async fn a_thief_with_a_moderators_key_hides_everybody_and_floods() {
     assert!(shown.is_subset(&community.promised));
     assert_eq!(shown.len(), community.promised.len() - 1);
     community.promised = shown;
-    // The moderator's node has spared the flood as its user's, and gets the rest back after a restart.
+    // The moderator's node has kept the flood, because its own user signed it. It fetches the rest again after a
+    // restart.
     sleep(11 * MINUTE).await;
     community.restart().await;
     community.assert_complete_and_idle().await;

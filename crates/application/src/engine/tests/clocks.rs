@@ -1,4 +1,4 @@
-//! Clocks that are hours ahead, and the posts and entries that this leaves.
+//! Tests that a clock which is hours ahead does no lasting harm to a topic's posts, names and values.
 
 use kukuri_domain::{EntryKey, EntryValue, Hlc, VerifiedEvent, limits::EVENT_FUTURE_MS_MAX};
 

@@ -1,4 +1,4 @@
-//! A disk that fills up or stalls while history is fetched.
+//! Tests of a disk that fills up or stalls while a topic fetches its history.
 
 use super::*;
 use crate::{

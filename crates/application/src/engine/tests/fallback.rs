@@ -1,4 +1,4 @@
-//! Which sources the engine asks, and in which order.
+//! Tests in which order the engine asks the sources of members, and when it falls back on bootstrap nodes.
 
 use mockall::Sequence;
 

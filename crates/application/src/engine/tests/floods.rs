@@ -1,5 +1,7 @@
-//! Floods of a public topic without a founder, with six members who have limits and two who have none, as
-//! released ones. The limits are small and the flood's events large, so that few of them reach a limit.
+//! Tests that a flood of a public topic without moderation stays within the limits, and costs no earlier post.
+//!
+//! Six members have limits, and two have none, as released versions. The limits are small and the flood's events large,
+//! so that few of them reach a limit.
 
 use kukuri_domain::{EntryKey, EntryValue, EventId, Hlc};
 use rstest::rstest;

@@ -1,4 +1,4 @@
-//! What a node in many topics does once and not for each of them.
+//! Tests that a node in many topics does shared work once, and not again for each topic.
 
 use super::*;
 use crate::ports::JoinedTopic;

@@ -1,4 +1,4 @@
-//! Private topics between engines: who is let in, who is locked out, and what a restart finds.
+//! Tests of private topics between several engines: who is let in, who is locked out, and what a restart finds.
 
 mod entries;
 mod life_cycle;

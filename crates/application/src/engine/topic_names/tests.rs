@@ -1,3 +1,5 @@
+//! Tests of naming private topics on a profile, and of finding the topic that a name means.
+
 use kukuri_domain::{Epoch, UnixMs};
 
 use super::*;

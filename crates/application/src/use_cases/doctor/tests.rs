@@ -1,4 +1,4 @@
-//! The checks on a fake machine, with a failure and a hang at each step.
+//! Tests of the checks of `doctor` on a fake machine, with a failure and a hang at each step.
 
 use std::future::pending;
 

@@ -1,4 +1,7 @@
-//! Finds the public topics that have a founder, each with its circle.
+//! Looks up moderated public topics, *communities*, together with their roles.
+//!
+//! A topic is a community for this user once they follow a founder in it. The requests for moderation use this to
+//! resolve their topic, and to refuse one that is private or has no founder.
 
 use std::sync::Arc;
 
@@ -14,7 +17,7 @@ use crate::{
     },
 };
 
-/// A topic that has a founder.
+/// A moderated public topic, with the role of each person in it.
 pub(crate) struct Community {
     pub(crate) topic: JoinedTopic,
     pub(crate) circle: Arc<Circle>,
@@ -35,7 +38,10 @@ impl Community {
         Self::of(topic, source).ok_or_else(|| problem.into())
     }
 
-    /// After a flood, the posts of somebody who has lost their welcome may lie only aside.
+    /// The stored topics in which to look for the posts of people who are not approved.
+    ///
+    /// They are normally in the plain topic. But when a person loses their approval, their posts are moved from the
+    /// circle topic to a third one, *aside*, and a flood may have pushed the copies out of the plain topic.
     pub(crate) fn topics_of_newcomers(&self) -> [TopicId; 2] {
         [self.topic.id, self.circle.id().aside()]
     }

@@ -1,4 +1,6 @@
-//! Sets the timer, and dismisses its notices.
+//! The requests that set a private topic's timer for disappearing messages, and dismiss the notices about it.
+//!
+//! The timer is an entry in the topic's key-value store, so setting it is a write that reaches all members.
 
 use kukuri_domain::{
     EventId, TopicRef,

@@ -1,6 +1,7 @@
-//! Counts the own posts that expired before every member had confirmed them.
+//! Counts the user's disappearing messages that expired before every member had confirmed them.
 //!
-//! Erasing a post takes its receipts along, so the eraser counts first. Must never count a post twice.
+//! The topic's view shows the count, so that the user knows that somebody may have missed them. Erasing a post also
+//! erases its receipts, so `erasing` calls this first. No post may be counted twice.
 
 use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
@@ -37,7 +38,7 @@ impl UnconfirmedCounter {
                 continue;
             };
             if count > 0 && self.ports.book.joined_topic(topic).await?.is_some() {
-                // After the deadline, the receipts that are here decide.
+                // The mailbox may hold further receipts. If it cannot be read in time, count with those that are here.
                 let _ = timeout_at(deadline, self.read_mailbox(topic)).await;
                 count = self.count_among(topic, &posts).await?.unwrap_or(0);
             }
@@ -91,7 +92,7 @@ impl UnconfirmedCounter {
         Ok(Some(unconfirmed.count() as u64))
     }
 
-    /// Waits until the topic has started, and has read its relays.
+    /// Waits until the topic runs and its mailbox has been read.
     async fn read_mailbox(&self, topic: TopicId) {
         let Some(mailboxes) = &self.mailboxes else {
             return;

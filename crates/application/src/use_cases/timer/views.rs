@@ -1,4 +1,6 @@
-//! Reads the timer of a private topic, and adds it to the topic's view.
+//! Reads a private topic's timer for disappearing messages, for a new post and for the topic's view.
+//!
+//! The timer is an entry in the topic's key-value store.
 
 use kukuri_domain::{
     EntryKey, SignedEvent, TopicId,
@@ -25,7 +27,8 @@ impl Stored {
         Ok(write.as_ref().and_then(timer_of))
     }
 
-    /// The same, but fails if the user was shown another one. `shown_ms` is 0 if they saw none.
+    /// Like `find_timer`, but fails if the timer is not the one that the user was shown. `shown_ms` is 0 if they saw
+    /// none.
     pub(crate) async fn find_shown_timer(
         &self,
         topic: &TopicHandle,

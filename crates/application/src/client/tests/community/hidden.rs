@@ -1,4 +1,7 @@
-//! A hidden person puts a marked word into all that he can write. A member must find it nowhere.
+//! Tests that nothing by a person whom a moderator has hidden reaches a member's screen.
+//!
+//! The hidden person puts a marked word into everything that he can write. The test then makes every request that it
+//! can, and looks for that word in all answers, events and notifications.
 
 use serde_json::{Value, json};
 
@@ -16,7 +19,7 @@ const EXEMPT: [&str; 5] = [
     "find_author",
 ];
 
-/// The methods that would take away what is looked at, or copy a post at her command.
+/// The methods that are not called, because they would remove what the test looks at, or copy a post on purpose.
 const SKIPPED: [&str; 13] = [
     "file.forget_author",
     "delete",

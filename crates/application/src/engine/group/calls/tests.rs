@@ -1,4 +1,6 @@
-//! The pace of reading and writing, on a paused clock.
+//! Tests how often a private topic writes and reads *calls*, by which members find a restored device.
+//!
+//! They run on a paused clock, with a source that records the time of each request.
 
 use async_trait::async_trait;
 use futures_util::stream;

@@ -1,4 +1,6 @@
-//! Rendezvous points over a directory in memory.
+//! Tests that members list themselves for an open invite, and that a newcomer finds them there.
+//!
+//! A directory in memory stands in for the DHT and the LAN.
 
 use std::{
     future::pending,

@@ -1,4 +1,4 @@
-//! Entries in a private topic: bursts, and values that expire.
+//! Tests of the key-value store in a private topic: bursts of writes, and values that expire.
 
 use kukuri_domain::{EntryKey, EntryValue, Hlc};
 
@@ -101,7 +101,7 @@ async fn a_clock_that_runs_ahead_deletes_nothing_alone_or_beside_a_member() {
     put(&alone, "s3cret", Some(1_000)).await;
     let ((a, at_a), (_b, _at_b)) = two(&hub).await;
     put(&at_a, "s3cret", Some(HOUR_MS / 4)).await;
-    // Less than members refuse, so the two stay in step.
+    // The clocks differ by less than members tolerate, so the two stay in sync.
     let ahead_ms: i64 = 8 * 60_000;
     a.clock.set_ahead_ms(ahead_ms);
     hub.set_clock_skew_ms(a.id, ahead_ms);

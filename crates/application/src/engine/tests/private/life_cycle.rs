@@ -1,4 +1,4 @@
-//! Leaving, coming back and erasing, across restarts and failed writes.
+//! Tests of leaving, coming back to and erasing a private topic, across restarts and failed writes.
 
 use futures_util::FutureExt as _;
 use kukuri_domain::{DeviceId, roster::MemberSecret};
@@ -29,7 +29,7 @@ async fn member_keys(topic: &TopicHandle) -> Vec<MemberSecret> {
     }
 }
 
-/// Another device of person 2, which `topic` gives a place.
+/// Another device of person 2, which `topic` adds as a member device.
 async fn add_phone(hub: &Hub, topic: &TopicHandle) -> Engine {
     let ports = Ports {
         identity: Arc::new(FakeIdentity::from_seed(2)),

@@ -1,4 +1,7 @@
-//! A backup from before anybody had joined: how soon the log comes, and the posts after it.
+//! Tests how soon a restored device gets a private topic's membership log, and then its posts.
+//!
+//! Its backup is from before anybody else had joined, so it knows no member. It publishes a *call* in the DHT, which
+//! the member has to find.
 
 use kukuri_domain::{DeviceId, EventId, peer::PeerSpec, roster::Call};
 use kukuri_protocol::membership::{Me, Membership};

@@ -1,4 +1,4 @@
-//! Leaving, erasing and returning through the API, with and without a node.
+//! Tests of leaving and erasing a topic and of returning to it, through the client, with and without a node.
 
 use kukuri_domain::{TopicName, TopicRef};
 

@@ -1,4 +1,4 @@
-//! `topic.sync` on fake ports: it ends as soon as it can, and says only what is true.
+//! Tests that the request `topic.sync` ends as soon as it can, and calls a topic complete only if it is.
 
 use std::time::Duration;
 
