@@ -405,7 +405,8 @@ requests! {
     ///
     /// # Errors
     /// [`Code::NotFound`] if they share none; [`Code::Refused`] for a member, a talk, who may not
-    /// invite, and if a thief may read each of those topics; [`Code::NotPrivate`], [`Code::NotJoined`], [`Code::NoNode`].
+    /// invite, and if a thief may read each of those topics; [`Code::NotPrivate`], [`Code::NotJoined`],
+    /// [`Code::NoNode`].
     "topic.invite_person" [Window, Browser] TopicInvitePerson { topic: TopicRef, person: AuthorId } -> InvitedView,
     pub fn invite_person = local.node()?.invite_person(&topic, person);
 

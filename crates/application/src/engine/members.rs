@@ -192,8 +192,8 @@ pub fn members(roster: &Roster) -> MembersView {
     }
 }
 
-/// Those in `left` who never chose to leave. They have no device because their devices removed each other at the same
-/// time, as an owner and a thief may do.
+/// The people without a device who never chose to leave. Their devices have removed each other at the same time, as
+/// happens when one is with a thief.
 fn list_locked_out(roster: &Roster, left: &[AuthorView]) -> Vec<AuthorView> {
     let Some(log) = roster.log.as_ref().filter(|_| !left.is_empty()) else {
         return Vec::new();

@@ -296,7 +296,8 @@ async fn answered(
         }
         SyncRequest::Summary(theirs) => {
             let now = ports.clock.now().unix;
-            // An honest cut is near the present, or at most as far ahead as events are accepted. Refuse any other.
+            // The cut is the time up to which the two sets are compared. Members choose one near the present, or a
+            // little ahead of it, so one that is far off comes from a wrong clock.
             if theirs.cut.0.abs_diff(now.0) > 4 * EVENT_FUTURE_MS_MAX {
                 return Err("its clock is too far from ours".to_owned());
             }

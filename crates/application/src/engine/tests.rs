@@ -646,7 +646,7 @@ async fn neighbours_say_whose_they_are() {
     assert_eq!(peers[0].name.as_deref(), Some("mika"));
 }
 
-/// A neighbour that gives this answer when it is asked for its author.
+/// Lets a neighbour give this answer when it is asked for its author. Returns the author that the node then believes.
 async fn told_by_a_liar(answer: Vec<kukuri_domain::SignedEvent>) -> Option<AuthorView> {
     let hub = Hub::new();
     let liar = hub.network(peer(9));

@@ -75,7 +75,8 @@ impl Running {
 }
 
 impl Stored {
-    /// What the members said about this machine's clock at the last sync, if that failed and the clock was not set since.
+    /// What the members said about this machine's clock at the last sync, if that failed and the clock was not set
+    /// since.
     pub(super) async fn load_clock_dispute(&self) -> Result<Option<ClockView>, Failure> {
         let dispute = self.book.record(DISPUTE).await?;
         let dispute = dispute.filter(|it| it.holds_at(self.now()));
