@@ -189,10 +189,22 @@ pub const LAYERS: &[Layer] = &[
         must_not_use: ADAPTED,
     },
     Layer {
+        package: "kukuri-command-line",
+        may_know: &[
+            "kukuri-domain",
+            "kukuri-application",
+            "kukuri-node",
+            "kukuri-terminal",
+            "kukuri-wiring",
+        ],
+        must_not_use: ADAPTED,
+    },
+    Layer {
         package: "kukuri-cli",
         may_know: &[
             "kukuri-domain",
             "kukuri-application",
+            "kukuri-command-line",
             "kukuri-infra-iroh",
             "kukuri-infra-db",
             "kukuri-infra-keyring",

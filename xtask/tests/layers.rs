@@ -60,6 +60,7 @@ fn an_edge_outside_the_table_is_a_breach_in_every_section() {
         ("kukuri-infra-db", "kukuri-infra-keyring"),
         ("kukuri-node", "kukuri-infra-iroh"),
         ("kukuri-terminal", "kukuri-wiring"),
+        ("kukuri-command-line", "kukuri-infra-keyring"),
         ("kukuri-tests", "kukuri-cli"),
         ("kukuri-cli", "kukuri-harness"),
         ("xtask", "kukuri-domain"),

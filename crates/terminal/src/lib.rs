@@ -2,8 +2,8 @@
 //!
 //! Owns the choice of language, the lines that views become, the chat with its screen, the editor with
 //! its completion, and the end by Ctrl-C. It asks a node through [`kukuri_node::Client`] alone.
-//! Must never know an adapter, a command line or how a profile is opened: those belong to the
-//! program.
+//! Must never know an adapter, a command line or how a profile is opened: those belong to
+//! `kukuri-command-line`.
 
 pub mod asking;
 pub mod chat;

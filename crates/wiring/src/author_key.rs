@@ -11,6 +11,7 @@ use kukuri_application::{
 };
 use kukuri_domain::AuthorId;
 use kukuri_infra_keyring::public_key_of;
+pub use kukuri_infra_keyring::{KeyTextError, SealedKey, WrittenKey, ncryptsec, nsec};
 use kukuri_node::Failure;
 
 use crate::{

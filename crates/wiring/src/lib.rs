@@ -34,6 +34,7 @@ pub use kukuri_domain::{
     EntryKey, TopicName, TopicRef,
     language::{Language, Words},
 };
+pub use kukuri_infra_keyring::{Ask, PassphraseSource};
 pub use kukuri_web::write_site;
 pub use open::open;
 pub use place::{Nobody, Person, Place, Reason};

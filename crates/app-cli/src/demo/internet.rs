@@ -9,6 +9,7 @@ use kukuri_application::{
     doctor::report::Trial,
     views::{CheckName, CheckResult, CheckView},
 };
+use kukuri_command_line::unless_interrupted;
 use kukuri_domain::{EventId, TopicName, mailbox::RelayUrl, words};
 use kukuri_node::{
     Client, Code, Failure, Home, Settings,
@@ -26,7 +27,6 @@ use kukuri_wiring::{Place, Running, checks, report::system, start::start};
 use tokio::time::{Instant, sleep};
 
 use super::{WAIT_MAX, plan, random_topic, stop_all, temporary_folder};
-use crate::{access::place_of, args::ProfileArgs, commands::unless_interrupted};
 
 /// The pause between two looks at the nodes.
 const LOOK_EVERY: Duration = Duration::from_millis(20);
@@ -38,8 +38,7 @@ const PROGRESS_EVERY: Duration = Duration::from_secs(10);
 ///
 /// # Errors
 /// [`Code::Network`] after the report if the nodes did not meet or a post was lost; [`Code::Usage`] or [`Code::Refused`] without consent.
-pub async fn run(args: &ProfileArgs, is_agreed: bool) -> Result<(), Failure> {
-    let own = place_of(args)?;
+pub async fn run(own: Place, is_agreed: bool) -> Result<(), Failure> {
     let settings = settings(&own.settings);
     aside(&announcement(&settings));
     confirm(is_agreed).await?;

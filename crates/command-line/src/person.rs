@@ -6,14 +6,13 @@
 use std::path::Path;
 
 use async_trait::async_trait;
-use kukuri_infra_keyring::{Ask, PassphraseSource};
 use kukuri_node::{Failure, home::in_home_folder};
 use kukuri_terminal::{
     asking::{ask, has_terminal, is_yes, read_hidden},
     console::aside,
     language::say,
 };
-use kukuri_wiring::{Person, Reason};
+use kukuri_wiring::{Ask, PassphraseSource, Person, Reason};
 
 /// The terminal of this process, if it has one.
 #[derive(Debug)]

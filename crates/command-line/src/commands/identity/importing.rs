@@ -10,12 +10,11 @@ use kukuri_application::{
     ports::{SecretBytes, VaultError},
 };
 use kukuri_domain::{AuthorId, encoding::text_of, words};
-use kukuri_infra_keyring::{KeyTextError, PassphraseSource, SealedKey, WrittenKey};
 use kukuri_node::{Code, Failure};
 use kukuri_terminal::{asking, console::Console, failure::nothing_changed, input, language::say};
 use kukuri_wiring::{
-    Reason,
-    author_key::{self, Import},
+    PassphraseSource, Reason,
+    author_key::{self, Import, KeyTextError, SealedKey, WrittenKey},
     keys,
 };
 use serde_json::json;

@@ -28,7 +28,7 @@ fn options_are_taken_before_and_after_the_command() {
 fn reference() -> String {
     let mut page = String::from(
         "# The command line\n\n\
-         This page is made from the program: `KUKURI_TEST_WRITE=1 cargo test -p kukuri-cli reference`.\n\
+         This page is made from the program: `KUKURI_TEST_WRITE=1 cargo test -p kukuri-command-line reference`.\n\
          What is fixed for scripts (`--json`, exit codes) is in [json.md](json.md) and [errors.md](errors.md).\n",
     );
     let mut root = grouped_command().term_width(100);
@@ -96,7 +96,7 @@ fn the_page_of_the_reference_is_what_the_program_says() {
         let said = page.next();
         assert_eq!(
             kept, said,
-            "docs/reference/cli.md is not up to date: KUKURI_TEST_WRITE=1 cargo test -p kukuri-cli reference"
+            "docs/reference/cli.md is not up to date: KUKURI_TEST_WRITE=1 cargo test -p kukuri-command-line reference"
         );
         if kept.is_none() {
             break;

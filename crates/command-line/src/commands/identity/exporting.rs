@@ -3,10 +3,13 @@
 //! Must never print the key in the clear unless somebody has confirmed it.
 
 use kukuri_domain::words;
-use kukuri_infra_keyring::{KeyTextError, ncryptsec, nsec};
 use kukuri_node::{Code, Failure};
 use kukuri_terminal::{asking, console::Console, failure::nothing_changed, language::say};
-use kukuri_wiring::{Reason, author_key, keys};
+use kukuri_wiring::{
+    Reason,
+    author_key::{self, KeyTextError, ncryptsec, nsec},
+    keys,
+};
 use serde_json::json;
 use zeroize::Zeroizing;
 

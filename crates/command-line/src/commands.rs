@@ -1,4 +1,4 @@
-//! The one-shot commands: each asks a client, prints the answer and ends.
+//! The commands: each asks a client, prints the answer and ends.
 //!
 //! Owns what the commands have in common: a client that fits, and an orderly end by Ctrl-C. What
 //! the answers look like is in `render`.
@@ -17,7 +17,9 @@ pub mod export;
 pub mod files;
 mod following;
 pub mod forwarding;
+pub mod identity;
 pub mod inbox;
+pub mod join;
 pub mod man;
 pub mod members;
 pub mod notes;
@@ -89,9 +91,9 @@ where
     done.and(closed)
 }
 
-/// The future of a command. It is boxed: unoptimised, `run` has room on its stack for the futures of
+/// The future of a command. It is boxed: unoptimised, `dispatch` has room on its stack for the futures of
 /// all commands.
-type Pending<'a> = Pin<Box<dyn Future<Output = Result<(), Failure>> + 'a>>;
+pub type Pending<'a> = Pin<Box<dyn Future<Output = Result<(), Failure>> + 'a>>;
 
 /// The closure of a command without its type, so that the code around it is compiled once.
 trait Work {
