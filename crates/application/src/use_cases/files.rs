@@ -1,26 +1,28 @@
-//! The files of posts and entries: what is fetched, from whom, who is served, and what stays (ADR 0065).
+//! Files that are attached to posts or stored as key-value entries: fetching, serving and evicting them (ADR 0065).
 //!
-//! **A file is served only if the asker is in the topic, an event of that topic names the file, and the file came here
-//! for that topic.** Without the last rule, a removed member could post the hash of a private file in a public topic
-//! and have everybody hand it out.
+//! **A file is served only if the asker is a member of the topic, an event of that topic refers to the file, and this
+//! device obtained the file through that topic.** Without the last rule, a removed member could post the hash of a
+//! private file in a public topic, and everybody who has the file would serve it there.
 //!
-//! An event carries only a file's hash and size. The bytes travel separately, in checked pieces. The `Library` is what
-//! this device has, with or without a node, and `Files` adds the network.
+//! An event carries only a file's hash and size. The bytes travel separately, in pieces that are checked against the
+//! hash. `Library` manages the files on this device and needs no running node, and `Files` adds the network.
 //!
 //! 1. The user's file is prepared and stored before an event names it (`attaching`, `forwarding`, `library`).
-//! 2. The author asks other members to fetch it, so that it outlasts the author going offline (`replication`).
-//! 3. A member's node wants a file because its user asks, or because the `policy` allows it (`wanting`). The file then
-//!    waits in the `queue`.
-//! 4. `fetching` runs each attempt. `download` decides which piece to ask of which of the `members`, and `links`
-//!    carries the requests.
+//! 2. The author asks other members to fetch it, so that it stays available when the author is offline (`replication`).
+//! 3. A member's node marks a file for download, or as *wanted*, because its user asks or because the `policy` allows
+//!    it (`wanting`). The file then waits in the `queue`.
+//! 4. `fetching` runs each download attempt. `download` decides which piece to request from which of the `members`, and
+//!    `links` sends the requests.
 //! 5. The other side answers (`serving`), within its limits (`slots`).
-//! 6. Members tell each other which files they have (`holders`), and those `claims` age unless they are confirmed.
-//! 7. When the quota for files (the *ceiling*) is reached, `room` evicts in the order that `inventory` gives. Private
-//!    files first go into the automatic backup (`backed_up`).
+//! 6. Members tell each other which files they have (`holders`). Such a claim counts as unconfirmed unless the member
+//!    renews it (`claims`).
+//! 7. When the quota for files (the *ceiling*) is reached, `room` evicts files in the order that `inventory` gives.
+//!    Files of private topics are first saved to the automatic backup (`backed_up`).
 //!
-//! Besides, `photos` has the photos of people and topics, and `small_copies` the previews that travel through a
-//! mailbox. `requests` and `views` answer the front ends. This file starts the tasks, and removes the files that no
-//! event names any more.
+//! `photos` handles profile photos and the photos of topics. `small_copies` makes scaled-down pictures that fit into an
+//! event, so that they reach offline members through Nostr relays. `requests` and `views` answer the front ends. This
+//! file starts the tasks, reports the state of files to the front ends, and runs the *sweep*, which removes the files
+//! that no event refers to any more.
 
 mod attaching;
 mod authors;
@@ -89,13 +91,15 @@ const RETRY_DELAY: Duration = Duration::from_secs(20);
 /// The shortest pause between two sweeps for files that no event names.
 const SWEEP_PAUSE: Duration = Duration::from_secs(1);
 
-/// A sweep reads every record, so the pause after it is also at least this many times as long as it took.
+/// A sweep reads every file record. To bound that load, the pause after it is at least its duration times this factor.
 const SWEEP_PAUSE_FACTOR: u32 = 50;
 
 /// The longest pause between two sweeps. They must run even when nothing changes, because events expire.
 const SWEEP_PERIOD: Duration = Duration::from_secs(60 * 60);
 
-/// How long an own file outlives the last event that names it, since an entry may be withdrawn and written again.
+/// How long a file that the user posted stays after the last event that refers to it has gone.
+///
+/// The user may delete a key-value entry and write it again a moment later.
 const OWN_GRACE: Duration = Duration::from_secs(10);
 
 /// The adapters and settings that a profile needs to hold files.
@@ -112,6 +116,7 @@ pub struct FileServices {
 }
 
 impl FileServices {
+    /// Returns the check that keeps the configured amount of disk space free.
     pub(crate) fn reserve(&self) -> DiskReserve {
         DiskReserve::new(self.store.clone(), self.settings.disk_free_min)
     }
@@ -124,16 +129,20 @@ pub(crate) struct Files {
     ports: Ports,
     network: Arc<dyn FileNetwork>,
     metering: Option<Arc<dyn Metering>>,
+    /// The outgoing streams to other members.
     links: Links,
+    /// Lists the members who can be asked for a file.
     directory: Directory,
     queue: Queue,
     replication: Replication,
     holders: Holders,
+    /// The user's posts whose pictures still need a scaled-down copy.
     small_copies: Backlog,
+    /// How far the stored events have been searched for files to download.
     arrivals: tokio::sync::Mutex<Arrivals>,
-    /// Notified when the photos may have changed.
+    /// Notified when a profile photo or a topic's photo may have changed.
     photos_changed: Arc<Notify>,
-    /// Held while own photos are published.
+    /// Held while this device publishes a profile photo or a topic's photo, so that it publishes one at a time.
     publishing_photos: tokio::sync::Mutex<()>,
 }
 
@@ -167,7 +176,7 @@ impl Files {
         &self.library
     }
 
-    /// Fetches, serves and tidies until the future is dropped.
+    /// Fetches, serves and cleans up files until the future is dropped.
     pub(crate) async fn run(self: Arc<Self>) {
         let streams = self.network.accept_files();
         // On the heap, since the caller's stack may be small.
@@ -210,7 +219,7 @@ impl Files {
         Ok(all)
     }
 
-    /// Tells the listeners what this device has of each file now.
+    /// Sends the current state of each file to the front ends. Nothing is sent to peers.
     pub(crate) async fn announce(&self, keys: &[FileKey]) {
         let all = match self.availability(keys).await {
             Ok(all) => all,
@@ -230,9 +239,10 @@ impl Files {
         }
     }
 
-    /// The topic under which screens show the posts of `topic`.
+    /// Returns the topic under which screens show the posts of `topic`.
     ///
-    /// That is `topic` itself, unless it was replaced after a theft and the user has moved to the new one.
+    /// That is normally `topic` itself. But a private topic is replaced by a new one when its owner's key is stolen,
+    /// and once the user has moved there, the new topic also shows the posts of the old one.
     async fn showing_topic(&self, topic: TopicId) -> TopicId {
         if self.engine.topic(&topic).is_some() {
             return topic;
@@ -250,7 +260,7 @@ impl Files {
                 .moves()
                 .await
         };
-        // If the moves cannot be read, a screen only learns of the file later.
+        // Ignore a failure to read the moves. A screen then misses this update, and sees the state at its next read.
         let moves = moves.await.unwrap_or_default();
         let mut running = moves
             .0
@@ -261,7 +271,7 @@ impl Files {
             .map_or(topic, |new| *new)
     }
 
-    /// Ends the transfers of files whose records were stopped or removed, and tells the listeners.
+    /// Cancels the downloads of files that were stopped or removed, and sends their new state to the front ends.
     pub(crate) async fn cancel(&self, keys: &[FileKey]) {
         keys.iter().for_each(|key| self.queue.cancel(key));
         self.photos_changed.notify_one();
@@ -276,7 +286,7 @@ impl Files {
         Ok(())
     }
 
-    /// Repairs what a crash has left, and queues again the files that were wanted before the restart.
+    /// Repairs what a crash has left, and queues again the downloads that were pending before the restart.
     async fn resume(&self) -> Result<(), Failure> {
         self.library.recover().await?;
         let mut records = self.ports.store.all_file_records(None).await?;
@@ -288,7 +298,7 @@ impl Files {
         self.library.tidy_claims(&records).await
     }
 
-    /// Asks each new neighbour for everything that is wanted.
+    /// Retries a topic's pending downloads whenever a neighbour connects, since it may have the files.
     async fn follow_neighbours(&self) {
         let joined = self.woken_by(|_, event| matches!(event, TopicEvent::PeerJoined { .. }));
         loop {
@@ -307,7 +317,7 @@ impl Files {
         }
     }
 
-    /// Tells the members about each file that is removed here, and the listeners about each eviction.
+    /// Reports each file that is removed from this device to the other members, and each eviction to the front ends.
     async fn follow_drops(&self) {
         loop {
             let dropped = self.library.room.dropped().await;
@@ -321,14 +331,16 @@ impl Files {
 
     /// Removes the files that no event names any more.
     async fn sweep(&self) {
+        // Wake up at the events that can leave a file unused, such as the deletion of an entry or a post.
         let changed = self.woken_by(|_, event| match event {
             TopicEvent::Entry { entry } => entry.value.is_none() && entry.value_base64.is_none(),
             TopicEvent::PostChanged { .. } | TopicEvent::Resync => true,
-            // Own files are removed only in a topic to which this device has access, so sweep when that changes.
+            // The user's own files are removed only while this device has access to the topic (see below), so sweep
+            // when its access changes.
             event => matches!(event, TopicEvent::TopicJoined | TopicEvent::Standing { .. }),
         });
-        // Keep the own files of a topic to which this device has no access. Its events there may only have been set
-        // aside, and come back when it regains access.
+        // Keep the user's own files in a topic to which this device has no access. The user's events there may be
+        // missing only for the time being, and come back when the device regains access.
         let grace_ms = |key: FileKey| {
             let is_in = |topic: TopicHandle| {
                 topic
@@ -361,12 +373,14 @@ impl Files {
         }
     }
 
+    /// Returns a `Notify` that is woken by each topic event that passes `filter`.
     fn woken_by(&self, filter: EventFilter) -> Arc<Notify> {
         let wake = Arc::default();
         self.engine.notify_on(filter, &wake);
         wake
     }
 
+    /// Sends an event to the front ends that follow a topic. Does nothing if the topic is not running.
     fn emit(&self, topic: TopicId, event: TopicEvent) {
         if let Some(topic) = self.engine.topic(&topic) {
             topic.announce(event);

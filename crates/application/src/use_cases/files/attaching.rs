@@ -1,8 +1,8 @@
 //! Prepares the user's files for a post or an entry, and stores them before the event is published (ADR 0066).
 //!
 //! Pictures are encoded anew, which drops their metadata, and other files are cleaned of it where their format allows.
-//! Must never let an event name a file before that file is on the disk. Must never send a file that tells where it was
-//! taken, unless the user has agreed.
+//! Must never let an event refer to a file before that file is on the disk. Must never send a file that contains the
+//! location where it was taken, unless the user has agreed.
 
 use std::path::{Path, PathBuf};
 
@@ -32,10 +32,10 @@ use crate::{
     views::InspectedFile,
 };
 
-/// Endings that make a user expect a picture.
+/// The file name extensions that make a user expect a picture.
 const PICTURE_ENDINGS: [&str; 6] = ["gif", "jpeg", "jpg", "png", "svg", "webp"];
 
-/// Digits of its hash that replace the time in the name of a picture.
+/// The number of hash digits that replace a timestamp in the file name of a picture.
 const NAME_HASH_DIGITS: usize = 6;
 
 /// A file of the user that is to go with a post.
@@ -115,6 +115,7 @@ pub(super) struct Prepared {
 }
 
 impl Prepared {
+    /// Prepares a file that is sent byte for byte.
     fn unchanged(file: Opened) -> Self {
         Self {
             source: FileSource::Path(file.path.clone()),
@@ -126,6 +127,7 @@ impl Prepared {
         }
     }
 
+    /// Prepares a file whose metadata is removed while it is stored.
     fn cleaned(file: Opened) -> Self {
         Self {
             source: FileSource::Cleaned(file.path.clone()),
@@ -143,6 +145,7 @@ impl Prepared {
         Self::picture(Opened { name, ..file }, picture)
     }
 
+    /// Prepares a picture from bytes in memory. Its name gets the extension of their format.
     fn picture(file: Opened, picture: Picture) -> Self {
         let media = MediaType::sniff(&picture.bytes);
         let name = with_ending(&file.name, media.ending);
@@ -172,6 +175,8 @@ impl Library {
     ) -> Result<InspectedFile, Failure> {
         let file = self.open(path).await?;
         let found = self.examine(&file).await?;
+        // Try to decode an image. If that fails, or a file is only named like a picture, `no_picture` says why it will
+        // be sent as an ordinary file.
         let mut preview = None;
         let mut no_picture = None;
         if let Some(bytes) = self.image_bytes(&file).await? {
@@ -245,7 +250,7 @@ impl Library {
                 ..file
             });
         }
-        // Posters come last, as far as the post has room for them.
+        // The poster frames of videos come last, and are dropped if the post has no room for them.
         let mut posters = Vec::new();
         for (index, video) in prepared.iter().enumerate() {
             posters.extend(self.prepare_poster(index, video).await);
@@ -257,7 +262,7 @@ impl Library {
 
     /// Prepares the poster frame of a video, or returns `None` if it has none that decodes.
     ///
-    /// The poster is attached as an ordinary picture, so that earlier releases show it too.
+    /// The poster is attached as an ordinary picture, so that peers that run an older version show it too.
     async fn prepare_poster(&self, index: usize, video: &Prepared) -> Option<Prepared> {
         let is_video = video.file.media.kind() == MediaKind::Video;
         let poster = video.playback.poster.as_ref().filter(|_| is_video)?;
@@ -269,12 +274,12 @@ impl Library {
         })
     }
 
-    /// Prepares the value of an entry.
+    /// Prepares a file as the value of a key-value entry, which is stored unchanged.
     pub(super) async fn prepare_value(&self, path: &str) -> Result<Prepared, Failure> {
         self.open(path).await.map(Prepared::unchanged)
     }
 
-    /// Prepares the photo of a person or a topic. The original file name is not published.
+    /// Prepares a profile photo or a topic's photo. The original file name is not published.
     pub(super) async fn prepare_photo(&self, path: &str, crop: Crop) -> Result<Prepared, Failure> {
         let file = self.open(path).await?;
         let bytes = whole(
@@ -291,6 +296,10 @@ impl Library {
         ))
     }
 
+    /// Prepares one file of a post.
+    ///
+    /// Unless the user asks for the original, a picture is encoded anew, and another file is cleaned if its format
+    /// allows. A file that is sent unchanged is refused if it contains a location, unless the user has agreed.
     async fn prepare(&self, form: &FileForm) -> Result<Prepared, Failure> {
         let file = self.open(&form.path).await?;
         let treatment = if form.original {
@@ -321,11 +330,13 @@ impl Library {
         })
     }
 
+    /// Finds out whether a file contains a location, and what can be cleaned from it.
     async fn examine(&self, file: &Opened) -> Result<Examined, Failure> {
         let found = self.store.examine(&file.path).await;
         found.map_err(|error| unreadable(&file.path, error))
     }
 
+    /// Reads the size and type of a file. Fails if it is empty or too large.
     async fn open(&self, path: &str) -> Result<Opened, Failure> {
         let peeked = self.store.peek(Path::new(path), 0).await;
         let peeked = peeked.map_err(|error| unreadable(Path::new(path), error))?;
@@ -400,12 +411,14 @@ impl Library {
     }
 }
 
+/// Returns the bytes that `image_bytes` has read, or an error if the file is so large that they are only its start.
 fn whole(file: &Opened, bytes: Bytes) -> Result<Bytes, NoPicture> {
     (file.size <= PICTURE_BYTES_MAX)
         .then_some(bytes)
         .ok_or(NoPicture::TooLarge)
 }
 
+/// Converts an error from reading the user's file into a failure that names the file.
 fn unreadable(path: &Path, error: FileError) -> Failure {
     match error {
         FileError::Unreadable(cause) => UserFileProblem::FileUnreadable {
@@ -433,7 +446,7 @@ impl Files {
             .await
     }
 
-    /// Like [`attach`](Self::attach), for one file that stays byte for byte.
+    /// Like [`attach`](Self::attach), but for the value of a key-value entry: one file that is stored unchanged.
     pub(crate) async fn attach_value<T, F: Future<Output = Result<T, Failure>>>(
         &self,
         topic: TopicId,
@@ -483,6 +496,7 @@ impl Files {
     pub(super) async fn after_publishing(&self, topic: TopicId, keys: &[FileKey], is_stored: bool) {
         if is_stored {
             keys.iter().for_each(|key| self.hand_out(*key));
+            // The files are complete here, so end any download of them and update the screens.
             self.cancel(keys).await;
         } else if !keys.is_empty() {
             self.release(topic).await;

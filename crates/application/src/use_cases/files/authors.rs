@@ -18,20 +18,21 @@ use crate::{
     ports::{StoredGroup, TopicBook},
 };
 
-/// The people who had access to each topic when its log was last read.
+/// A cache of the people who were members of each private topic when its membership log was last read.
 #[derive(Default)]
 pub(super) struct Authors(Mutex<BTreeMap<TopicId, Known>>);
 
 struct Known {
-    /// The length of the log then.
+    /// The number of statements that the membership log had when `people` was computed.
     statements: usize,
     people: BTreeSet<AuthorId>,
 }
 
 impl Authors {
-    /// Lists the people whom this device can still reach in a private topic. Returns `None` if there is no log.
+    /// Lists the people whom this device can still ask for files in a private topic; `None` without a membership log.
     ///
-    /// The list is empty if the topic has stopped here for another reason than the user leaving it.
+    /// The list is empty if this device has lost its access, or the user has moved to a topic that replaces this one. A
+    /// topic that the user has merely left keeps its list.
     pub(super) async fn list_within_reach(
         &self,
         book: &dyn TopicBook,

@@ -1,7 +1,7 @@
-//! Saves private files to the automatic backup before they are evicted, and restores them when they are wanted again.
+//! Saves private files to the automatic backup before they are evicted, and restores them when they are needed again.
 //!
-//! Must never restore a file for a topic that merely names its hash. Anybody can post a hash, and the restored file
-//! would then be served to that topic's members.
+//! Must never restore a file for a topic only because a post there contains its hash. Anybody can post a hash, and the
+//! restored file would then be served to that topic's members.
 
 use std::mem;
 
@@ -21,6 +21,7 @@ impl Library {
     /// the user about that disk.
     pub(super) async fn back_up(&self, files: Vec<FileId>) {
         let backup = self.backup.as_ref();
+        // The safeguard is always on, except in simulations.
         let Some(backup) = backup.filter(|_| Safeguard::BackUpBeforeEviction.is_on()) else {
             return;
         };
@@ -35,7 +36,7 @@ impl Library {
         }
     }
 
-    /// Takes a wanted file out of the backup. Returns whether it is here then.
+    /// Restores a file from the backup instead of downloading it. Returns whether that has succeeded.
     pub(super) async fn restore_file(&self, record: &FileRecord) -> Result<bool, Failure> {
         let key = record.key;
         let Some(backup) = &self.backup else {
@@ -54,6 +55,7 @@ impl Library {
         self.check_room(record).await?;
         let need = Need::of(key, key.file.size(), record.is_own);
         let _reservation = self.reserve(need).await?;
+        // The backup yields chunks of any length. Cut them into pieces, and check the hash of the whole at the end.
         let mut hasher = FileHasher::default();
         let mut piece = Vec::new();
         for index in 0..key.file.pieces() {
@@ -81,10 +83,10 @@ impl Library {
         }
     }
 
-    /// Whether the backup's copy may be used for the record's topic, because the file must have come from there.
+    /// Whether the backup's copy may be restored for the record's topic, without leaking another topic's file.
     ///
-    /// That is so if it was evicted from this topic, if the user posted it there, or if the topic is private and no
-    /// other topic has a record of the file.
+    /// That is so if the file was evicted from this topic, if the user posted it there, or if the topic is private and
+    /// no other topic has a record of the file.
     async fn may_restore(&self, record: &FileRecord) -> Result<bool, Failure> {
         let key = record.key;
         let records = self.index.all_file_records(Some(key.file.hash())).await?;

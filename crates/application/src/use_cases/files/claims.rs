@@ -1,8 +1,8 @@
 //! Records when each member last confirmed that it still has the files that it has claimed to have.
 //!
-//! Screens show who holds a file, and mark that as unconfirmed after ten minutes without news. A file's record names
-//! its holders, but the time is stored here, once for each topic and member. So a confirmation is one small write,
-//! however many files there are. Must never let an old claim pass for a fresh one.
+//! Screens show who holds a file, and mark a holder as unconfirmed after ten minutes without a confirmation. A file's
+//! record lists its holders, but the time is stored here, once for each topic and member. So a confirmation is one
+//! small write, however many files there are. Must never let an old claim pass for a fresh one.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -27,7 +27,7 @@ const CONFIRMED_FOR_MS: u64 = 10 * 60 * 1_000;
 pub(crate) struct Claims(BTreeMap<TopicId, BTreeMap<PeerId, UnixMs>>);
 
 impl Claims {
-    /// Since when a holder has not confirmed a file; `None` while its confirmation is valid.
+    /// Returns the time of a holder's last confirmation if that has expired, or `None` while it is valid.
     pub(crate) fn unconfirmed_since(
         &self,
         record: &FileRecord,
@@ -36,7 +36,7 @@ impl Claims {
     ) -> Option<UnixMs> {
         match self.0.get(&record.key.topic).and_then(|of| of.get(&holder)) {
             Some(at) => is_old(*at, now).then_some(*at),
-            // Earlier releases stored no time.
+            // Older versions of kukuri stored no time, so fall back to the time when the file was last used.
             None => Some(record.used_at),
         }
     }
@@ -57,7 +57,10 @@ impl Claims {
     }
 }
 
-/// A time in the future is as doubtful as an old one: the clock was set back.
+/// Whether a confirmation has expired.
+///
+/// A time far in the future counts as expired too, since the system clock must have been set back. The safeguard is
+/// always on, except in simulations.
 fn is_old(at: UnixMs, now: UnixMs) -> bool {
     now.0.abs_diff(at.0) > CONFIRMED_FOR_MS && Safeguard::AgeClaims.is_on()
 }
@@ -82,7 +85,7 @@ impl Library {
         Ok(updated.await?)
     }
 
-    /// Records the present as the time of members who claim a file of a topic for the first time.
+    /// Stores the current time for each of these members that has no time of confirmation in the topic yet.
     pub(super) async fn open_claims(
         &self,
         topic: TopicId,
@@ -97,7 +100,7 @@ impl Library {
         Ok(updated.await?)
     }
 
-    /// Removes the time of a member whom no record names any more.
+    /// Removes the time of a member that no file record lists as a holder any more.
     pub(super) async fn close_claims(&self, topic: TopicId, peer: PeerId) -> Result<(), Failure> {
         let updated = self.book.update_record(RECORD, |Claims(all)| {
             all.entry(topic).or_default().remove(&peer);
@@ -105,7 +108,9 @@ impl Library {
         Ok(updated.await?)
     }
 
-    /// Keeps a time for exactly those members that the file records name as holders.
+    /// Rebuilds the stored times, so that exactly the members whom `records` list as holders have one.
+    ///
+    /// A holder without a time gets the oldest time of last use among its files.
     pub(super) async fn tidy_claims(&self, records: &[FileRecord]) -> Result<(), Failure> {
         let updated = self.book.update_record(RECORD, |Claims(all)| {
             let before = std::mem::take(all);

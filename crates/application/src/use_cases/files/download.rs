@@ -1,4 +1,4 @@
-//! The state machine of one attempt to fetch one file: which members to ask, and which piece of which member.
+//! The state machine of one attempt to fetch one file. It decides which piece to request from which member.
 //!
 //! It asks members which pieces they have, fetches the *outline* (the hashes by which each piece is checked), and then
 //! requests the pieces, the rarest first. A member that has pieces to give is a *provider*.
@@ -16,7 +16,7 @@ use kukuri_domain::{FileId, PeerId, file::PieceSet};
 /// The most providers that are used at once. A download uses one for each missing MiB, up to this limit.
 const PROVIDERS_MAX: usize = 16;
 
-/// Pieces under way from all providers together (8 MiB).
+/// The most pieces that are requested but not yet received, from all providers together (8 MiB).
 const UNDER_WAY_MAX: usize = 32;
 
 /// A provider's window, the number of pieces requested from it at once, starts here and grows to `WINDOW_MAX`.
@@ -40,7 +40,7 @@ const ASKS_MAX: usize = 4;
 /// If a member has not answered within this time, it may be offline, so the next one is asked.
 const ASK_PATIENCE_MS: u64 = 500;
 
-/// How often a member who is busy, or fetches the file too, is asked again.
+/// The interval at which a member who is busy, or is still downloading the file itself, is asked again.
 const ASK_AGAIN_MS: u64 = 500;
 
 /// How long the attempt waits for such members while no new piece arrives.
@@ -62,21 +62,21 @@ pub(super) enum Request {
 pub(super) enum Input {
     /// Time has passed.
     Tick,
-    /// A member has become a neighbour. Earlier requests to it will not be answered.
+    /// A member has connected as a neighbour, perhaps after a restart. Earlier requests to it will not be answered.
     Met(PeerId),
-    /// A member has these pieces, and knows others who have all.
+    /// A member has these `pieces`, and names other members who may have the file (`holders`).
     State {
         peer: PeerId,
         pieces: PieceSet,
         holders: Vec<PeerId>,
     },
-    /// The outline has come, and is right.
+    /// The outline has arrived, and matches the file's hash.
     Outline(PeerId),
-    /// A piece has come, is right, and is written.
+    /// A piece has arrived, has passed its check, and is written.
     Piece { peer: PeerId, index: u32 },
     /// A member cannot serve this request now.
     Busy { peer: PeerId, request: Request },
-    /// A member cannot be reached, refuses, or has lied.
+    /// A member cannot be reached, refuses, or has sent wrong data.
     Failed(PeerId),
 }
 
@@ -88,12 +88,15 @@ pub(super) struct Download {
     has_outline: bool,
     /// The missing pieces, the rarest first.
     order: VecDeque<u32>,
-    /// Where the order begins among equally rare pieces, so that those who fetch at once get different ones.
+    /// The piece at which the order begins among equally rare ones, so that members who download at the same time get
+    /// different pieces and can exchange them.
     start: u32,
     providers_max: usize,
     /// Members that were not asked yet, the most promising first.
     candidates: VecDeque<PeerId>,
+    /// The members that have been asked.
     peers: BTreeMap<PeerId, Peer>,
+    /// When the last new piece arrived, or else when the attempt began.
     progressed_ms: u64,
 }
 
@@ -101,15 +104,18 @@ pub(super) struct Download {
 struct Peer {
     /// The pieces that it has; `None` until it has answered, and while it is busy.
     pieces: Option<PieceSet>,
-    /// When it was last asked what it has, or answered.
+    /// When it was last asked which pieces it has, or last answered that question.
     asked_ms: u64,
+    /// Whether that question is outstanding.
     is_asked: bool,
+    /// Whether it has ever answered that question.
     has_answered: bool,
     has_failed: bool,
-    /// The requests for the outline and for pieces, each with its time.
+    /// The outstanding requests for the outline and for pieces, each with the time at which it was sent.
     under_way: Vec<(Request, u64)>,
+    /// The most pieces that may be requested from it at once.
     window: usize,
-    /// Since when its next answer is waited for.
+    /// When the wait for its next answer began. A long wait marks it as stalled.
     waiting_ms: u64,
 }
 
@@ -135,7 +141,7 @@ impl Peer {
         !self.under_way.is_empty() && !self.is_stalled(now_ms)
     }
 
-    /// Whether it has something, and may be asked for it.
+    /// Whether it has at least one piece and is not stalled.
     fn is_provider(&self, now_ms: u64) -> bool {
         !self.is_stalled(now_ms)
             && self
@@ -154,7 +160,7 @@ impl Peer {
         self.pieces.as_ref().is_some_and(PieceSet::is_full)
     }
 
-    /// Whether it is busy or fetches the file too, and so may have something to give later.
+    /// Whether it may have pieces to give later: it has some already, is busy, or has not answered yet.
     fn is_promising(&self) -> bool {
         !self.has_failed && self.pieces.as_ref().is_none_or(|pieces| !pieces.is_empty())
     }
@@ -234,7 +240,7 @@ impl Download {
         self.candidates.is_empty() && !self.peers.values().any(is_awaited)
     }
 
-    /// From how many members pieces come.
+    /// Returns the number of members that have outstanding requests and are not stalled.
     pub(super) fn providers(&self, now_ms: u64) -> usize {
         self.peers
             .values()
@@ -242,7 +248,7 @@ impl Download {
             .count()
     }
 
-    /// The members who have said that they have all of it.
+    /// Returns the members who have said that they have the whole file.
     pub(super) fn holders(&self) -> impl Iterator<Item = PeerId> {
         self.peers
             .iter()
@@ -324,6 +330,7 @@ impl Download {
         }
     }
 
+    /// Orders the missing pieces by how many members have them. Members with the whole file do not affect the order.
     fn sort_by_rarity(&mut self) {
         let pieces = self.file.pieces();
         let start = self.start;
@@ -335,6 +342,7 @@ impl Download {
         });
     }
 
+    /// Requests the outline from an idle provider, unless an earlier request for it is not overdue yet.
     fn request_outline(&mut self, requests: &mut Vec<(PeerId, Request)>, now_ms: u64) {
         let is_due =
             |peer: &Peer| !peer.under_way.is_empty() && now_ms - peer.waiting_ms < OVERDUE_MS;
@@ -348,6 +356,7 @@ impl Download {
         }
     }
 
+    /// Fills each provider's window with the rarest missing pieces that it has and that nobody else is sending.
     fn request_pieces(&mut self, requests: &mut Vec<(PeerId, Request)>, now_ms: u64) {
         while self
             .order
@@ -356,7 +365,8 @@ impl Download {
         {
             self.order.pop_front();
         }
-        // When each piece was last asked of a provider that still answers.
+        // The outstanding pieces, each with the time of its latest request. Requests to stalled providers are left out,
+        // so that their pieces are requested from others.
         let mut claims = BTreeMap::new();
         for peer in self.peers.values().filter(|peer| peer.is_active(now_ms)) {
             for (request, sent_ms) in &peer.under_way {
@@ -374,6 +384,7 @@ impl Download {
             .values()
             .filter(|peer| peer.is_provider(now_ms))
             .count();
+        // Divide the limit on outstanding pieces evenly among the providers.
         let share = UNDER_WAY_MAX / providers.clamp(1, self.providers_max);
         let mut active = self.providers(now_ms);
         for (id, peer) in self
@@ -402,6 +413,7 @@ impl Download {
                 peer.send(Request::Piece(index), now_ms);
                 requests.push((*id, Request::Piece(index)));
             }
+            // All missing pieces are requested and this provider is idle, so let it take over an overdue one.
             if peer.under_way.is_empty() && claims.len() >= missing {
                 let mut overdue = claims
                     .iter_mut()
@@ -416,7 +428,9 @@ impl Download {
         }
     }
 
+    /// Asks members which pieces they have: known ones again, and new candidates while there are too few sources.
     fn request_states(&mut self, requests: &mut Vec<(PeerId, Request)>, now_ms: u64) {
+        // `sources` counts the providers with the whole file, and `asks` the new members who may still answer in time.
         let mut sources = 0;
         let mut asks = 0;
         for (id, peer) in self.peers.iter_mut().filter(|(_, peer)| !peer.has_failed) {

@@ -1,8 +1,8 @@
 //! Fetches the files in the `queue` from other members, one task for each attempt.
 //!
-//! A [`Download`] decides what to ask of whom. This file sends those requests, checks each piece that arrives against
-//! the file's hash, and stores it. Must never write a byte that was not checked, nor record a piece as stored before it
-//! is on the disk.
+//! A [`Download`] decides which request goes to which member. This file sends those requests, checks each piece that
+//! arrives against the *outline* (the hashes of the file's pieces, which are checked against the file's own hash), and
+//! stores it. Must never write a byte that was not checked, nor record a piece as stored before it is on the disk.
 
 use std::{collections::HashMap, sync::Arc, time::Duration};
 
@@ -49,20 +49,22 @@ const RELAY_LIMIT_LEAST: u64 = 1 << 20;
 
 /// A member's answer to one request.
 enum Reply {
+    /// The pieces that the member has, and other members who may have the file.
     State(PieceSet, Vec<PeerId>),
     Outline(Outline),
     Piece(u32, Vec<u8>),
     Busy,
-    /// It has the file, but is reachable only over a relay, and the file exceeds its limit for that or ours.
+    /// The member has the file but is reachable only over a relay, and the file exceeds its size limit for relays or
+    /// ours.
     Relayed,
-    /// It refuses, or was not reached.
+    /// The member has refused, or could not be reached.
     Nothing,
-    /// It has broken the protocol, or sent a wrong outline.
+    /// The member has broken the protocol, or sent an outline that does not match the file's hash.
     Lie,
 }
 
 impl Files {
-    /// Runs attempts as their turns come.
+    /// Spawns a task for each download attempt that the queue lets start.
     pub(super) async fn run_queue(self: &Arc<Self>) {
         let mut attempts = JoinSet::new();
         loop {
@@ -85,7 +87,7 @@ impl Files {
                     }
                     Err(_) => Outcome::Later(FileState::NotStored),
                 };
-                // Log and announce only if the file's state has changed, so that a failure that repeats is logged once.
+                // Log and update the screens only if the state has changed, so that a repeated failure is logged once.
                 if files.queue.finish(turn.key, outcome) {
                     if let Err(failure) = ended {
                         tracing::warn!(why = %failure.in_one_line(), "failed to store a file");
@@ -97,6 +99,7 @@ impl Files {
         }
     }
 
+    /// Makes one attempt to download a file, unless it is no longer needed or has to wait.
     async fn attempt(&self, turn: &Turn) -> Result<Outcome, Failure> {
         let key = turn.key;
         let index = &self.ports.store;
@@ -105,6 +108,8 @@ impl Files {
             return Ok(Outcome::Over);
         };
         let mut uses = index.file_uses(FileUseQuery::Of(key)).await?;
+        // Unless the user has asked for the file, drop it if it is only the overwritten value of a key-value entry, and
+        // ignore the posts of muted authors.
         if turn.priority != Priority::Asked {
             if !record.is_kept && !uses.is_empty() && uses.iter().all(|it| it.is_overwritten) {
                 let _removing = self.library.gate.write().await;
@@ -113,6 +118,7 @@ impl Files {
             }
             self.remove_muted(&mut uses).await?;
         }
+        // If no event is left that refers to the file, there is nothing to download it for.
         let Some(named) = uses.first() else {
             return Ok(Outcome::Over);
         };
@@ -122,7 +128,7 @@ impl Files {
             return Ok(Outcome::Over);
         }
         let Some(topic) = self.engine.topic(&key.topic) else {
-            // A topic that is joined but does not run may only not have started yet, so try again later.
+            // If the topic is joined but not running, it may still be starting, so try again later.
             return Ok(if self.is_left(key.topic).await? {
                 Outcome::Over
             } else {
@@ -130,7 +136,8 @@ impl Files {
             });
         };
         self.holders.watch(key.topic);
-        // The connection may have become metered since this large file was wanted, for example by leaving the Wi-Fi.
+        // Postpone a large automatic download if the connection has become metered since it was queued, for example
+        // because the device has left the Wi-Fi.
         if turn.priority != Priority::Asked
             && key.file.size() > LARGE_BYTES
             && !record.is_kept
@@ -152,6 +159,7 @@ impl Files {
             key,
             is_own: record.is_own,
             download: Download::new(key.file, record.pieces.clone(), candidates, seed, 0),
+            // A file of one piece needs no list of hashes, so its outline is known already. Otherwise this is `None`.
             outline: Outline::verify(key.file, Vec::new()),
             requests: FuturesUnordered::new(),
             generations: HashMap::new(),
@@ -172,6 +180,7 @@ impl Files {
                 {
                     return Ok(Outcome::Later(FileState::Absent));
                 }
+                // Tell the author's devices and the other holders that this device has a copy now.
                 let mut interested = Vec::from_iter(members.of(named.author).chain(holders));
                 interested.sort();
                 interested.dedup();
@@ -207,7 +216,8 @@ impl Files {
         let send = async |frame| match self.links.request(topic, peer, frame).await {
             Some(answer) if answer.is_busy() => Err(Reply::Busy),
             // The member has said that it has this piece, so a refusal over a relay means that its size limit for
-            // relays is lower than ours. If it has dropped the file instead, its next state says so.
+            // relays is lower than ours. If it has deleted the file instead, that shows when it is next asked which
+            // pieces it has.
             Some(Answer {
                 frame: FileFrame::Refuse(FileRefusal::NotHere),
                 route: Route::OwnRelay | Route::PublicRelay,
@@ -221,6 +231,7 @@ impl Files {
             }) => Err(Reply::Nothing),
             Some(answer) => Ok(answer),
         };
+        // `Err` only ends this block early. Both variants hold the reply.
         let reply = async {
             Ok(match request {
                 Request::State => {
@@ -239,6 +250,7 @@ impl Files {
                     _ => Reply::Lie,
                 },
                 Request::Outline => {
+                    // The hashes of the pieces, which the protocol calls values, may take several frames.
                     let mut values = Vec::new();
                     for first in (0..file.pieces()).step_by(VALUES_PER_FRAME_MAX as usize) {
                         let count = VALUES_PER_FRAME_MAX.min(file.pieces() - first);
@@ -255,6 +267,7 @@ impl Files {
     }
 }
 
+/// Interprets a member's answer to the question which pieces of `file` it has.
 fn state_of(file: FileId, answer: Answer, settings: &FileSettings) -> Reply {
     let FileFrame::State(mut states) = answer.frame else {
         return Reply::Lie;
@@ -271,6 +284,7 @@ fn state_of(file: FileId, answer: Answer, settings: &FileSettings) -> Reply {
     Reply::State(pieces, state.holders)
 }
 
+/// The state of one running download attempt.
 struct Attempt<'a> {
     files: &'a Files,
     topic: &'a TopicHandle,
@@ -287,9 +301,9 @@ struct Attempt<'a> {
     /// It is a task because a plain future would not be polled while the attempt reads the database, and could then
     /// hold the very connection that the attempt waits for.
     checkpoint: JoinSet<Result<u64, Failure>>,
-    /// The bytes of the last checkpoint, and when it ended.
+    /// The number of bytes that the last checkpoint covered, and when it ended.
     saved: (u64, Instant),
-    /// The room for the file. It is reserved with the first piece, so that a file that nobody has evicts nothing.
+    /// The file's share of the quota. It is reserved at the first piece, so that a file that nobody has evicts nothing.
     reservation: Option<Reservation<'a>>,
     began: Instant,
     /// Whether a size limit for relays has held the file back since the last piece.
@@ -297,10 +311,11 @@ struct Attempt<'a> {
 }
 
 impl Attempt<'_> {
-    /// Runs until the download is complete, exhausted or cancelled.
+    /// Runs until the download is complete or cancelled, or no member is left to ask.
     async fn run(&mut self, turn: &Turn) -> Result<(), Failure> {
         let mut ticks = interval_at(Instant::now() + TICK, TICK);
         ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
+        // The number of pieces that was last reported to the front ends.
         let mut told = self.download.have().len();
         self.handle(Input::Tick);
         while !self.download.is_complete() && !self.download.is_exhausted(self.now_ms()) {
@@ -334,6 +349,7 @@ impl Attempt<'_> {
         Ok(())
     }
 
+    /// Passes an input to the state machine, and sends the requests that it returns.
     fn handle(&mut self, input: Input) {
         let files = self.files;
         let topic = self.topic;
@@ -351,6 +367,7 @@ impl Attempt<'_> {
         }
     }
 
+    /// Handles a member's reply: checks and stores a piece, and passes the result to the state machine.
     async fn take(&mut self, peer: PeerId, request: Request, reply: Reply) -> Result<(), Failure> {
         let input = match (reply, self.outline.clone()) {
             (Reply::State(pieces, holders), _) => Input::State {
@@ -435,6 +452,7 @@ impl Attempt<'_> {
         {
             return Err(failure);
         }
+        // Without a reservation, this attempt has written no piece.
         match self.reservation {
             Some(_) => {
                 self.files

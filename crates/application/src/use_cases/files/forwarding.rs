@@ -1,8 +1,8 @@
 //! Attaches files that this device already has to a post in another topic, as when a message is forwarded.
 //!
 //! The disk keeps one copy, which gets a record for the second topic. Must never leave that record behind unless the
-//! new event is stored, because the file would be served there. Must never send a file that tells where it was taken,
-//! unless the user has agreed.
+//! new event is stored, because the file would be served there. Must never send a file that contains the location where
+//! it was taken, unless the user has agreed.
 
 use kukuri_domain::{Attachment, TopicId};
 
@@ -35,6 +35,7 @@ impl Files {
         }
         let published = async {
             let mut pins = Vec::new();
+            // Pin each file, so that it is not removed as unused before the new event is stored.
             for key in &keys {
                 pins.push(library.room.pin(*key));
                 let source = FileKey {

@@ -1,12 +1,15 @@
 //! Learns which members hold which files, and keeps that knowledge current.
 //!
-//! Screens show it, and `replication` uses it to see whether an own file has enough copies. A member's word that it has
-//! a file is a *claim*, which counts as unconfirmed after a while (`claims`).
+//! Screens show who holds a file, and `replication` checks whether the user's own files have enough copies. A member's
+//! statement that it has a file is a *claim*, which counts as unconfirmed after a while (`claims`).
 //!
-//! One task follows each member who can be reached. On meeting the member, it asks about every file that the member
-//! claims or should get. From then on, each side reports the files that it drops, and each such exchange renews the
-//! claims. An earlier release reports nothing, so it is asked again from time to time, and after it has fetched a file,
-//! for which it may have evicted others. Must never confirm a claim merely because a member is connected.
+//! One task tracks each member who can be reached. When the member connects, the task asks it about every file that it
+//! claims, and about the user's files that it should get. From then on, each side reports the files that it *drops*
+//! (deletes or evicts), and each such exchange renews the claims.
+//!
+//! A member that runs an older version sends no such reports. So it is asked again from time to time, and also after it
+//! has fetched a file, since it may have evicted others for it. Must never confirm a claim merely because a member is
+//! connected.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -48,10 +51,10 @@ const TICK: Duration = Duration::from_secs(60);
 /// The interval at which the claims of a member who reports its dropped files are renewed: half their lifetime.
 const RENEWAL: Duration = Duration::from_secs(5 * 60);
 
-/// The interval at which such a member is still asked about all files.
+/// The interval at which a member who reports its dropped files is nevertheless asked about all files.
 const FULL_CHECK: Duration = Duration::from_secs(24 * 60 * 60);
 
-/// A member who does not report dropped files is asked about all files again after this time for each file.
+/// For a member who does not report dropped files, the pause between two full checks is this time per file checked.
 ///
 /// The pause is at least a [`TICK`]. This limits the traffic to about 30 MB a day.
 const PAUSE_PER_FILE: Duration = Duration::from_millis(500);
@@ -65,7 +68,7 @@ const RETRY_MAX: Duration = Duration::from_secs(60 * 60);
 /// The number of recent posts that screens are told to refresh when claims become old, or fresh again.
 const ANNOUNCED_POSTS: u32 = 100;
 
-/// The members who are followed.
+/// The members whose files are being tracked, and the topics in which that is done.
 #[derive(Default)]
 pub(super) struct Holders {
     /// The topics that have or had files here.
@@ -75,16 +78,19 @@ pub(super) struct Holders {
     changed: Arc<Notify>,
 }
 
+/// The signals for the task that tracks one member.
 #[derive(Default)]
 struct Member {
-    /// The files that this device has dropped, and of which the member has not heard.
+    /// The files that this device has dropped and not yet reported to the member.
     untold: Mutex<BTreeSet<FileId>>,
+    /// Notified when `untold` has a new file.
     has_untold: Notify,
+    /// Notified when the member says that it has fetched a file.
     has_fetched: Notify,
 }
 
 impl Holders {
-    /// Follows the members of a topic from now on.
+    /// Starts tracking which files the members of a topic hold.
     pub(super) fn watch(&self, topic: TopicId) {
         if lock(&self.topics).insert(topic) {
             self.changed.notify_one();
@@ -105,7 +111,7 @@ impl Holders {
         }
     }
 
-    /// A member says that it has fetched a file.
+    /// Wakes the task of a member who has fetched a file, and so may have evicted others.
     pub(super) fn has_fetched(&self, topic: TopicId, peer: PeerId) {
         if let Some(member) = lock(&self.members).get(&(topic, peer)) {
             member.has_fetched.notify_one();
@@ -114,7 +120,7 @@ impl Holders {
 }
 
 impl Files {
-    /// Runs a task for each member who can be reached, and a new one each time it comes back.
+    /// Runs a tracking task for each member who can be reached, and restarts it whenever the member reconnects.
     pub(super) async fn follow_holders(self: &Arc<Self>) {
         self.engine.notify_on(
             |_, event| {
@@ -127,8 +133,10 @@ impl Files {
             },
             &self.holders.changed,
         );
+        // The task of each member, with the time at which the member connected if it is a neighbour.
         let mut followed = BTreeMap::<(TopicId, PeerId), (Option<UnixMs>, AbortHandle)>::new();
         let mut tasks = JoinSet::new();
+        // The members whose claims had expired at the previous pass.
         let mut old = None;
         loop {
             let topics = self.holders.topics();
@@ -139,6 +147,7 @@ impl Files {
                     present.insert((topic.keys().id, peer), (topic.clone(), since));
                 }
             }
+            // End the task of each member who has gone, or has reconnected since its task began.
             followed.retain(|key, (since, task)| {
                 let stays = present.get(key).is_some_and(|(_, now)| now == since);
                 if !stays {
@@ -215,8 +224,12 @@ impl Files {
             // Rely on a member's reports only if it is a neighbour. A restart loses the reports that it had yet to
             // send, and this node notices only the restarts of neighbours.
             let tells = self.tell_dropped(topic, peer, member).await && is_neighbour;
+            // If the member reports its dropped files (`tells`), its last full answer stays valid for a day. Otherwise
+            // that answer expires after the pause that was stored with it.
             let holds = |pause| if tells { FULL_CHECK } else { pause };
             checked.take_if(|(at, pause)| at.elapsed() >= holds(*pause));
+            // Ask about all files if no valid answer is left. The claims are renewed by a new answer, or by a valid one
+            // from a member who would have reported a dropped file.
             let confirming = async {
                 if checked.is_none() {
                     let asked = self.ask_about_all(topic, peer, is_first).await?;
@@ -245,6 +258,7 @@ impl Files {
             tokio::select! {
                 biased;
                 () = member.has_untold.notified() => {}
+                // The member may have evicted files without reporting it, so ask about all files again soon.
                 () = member.has_fetched.notified(), if !tells || checked.is_none() => {
                     sleep(checked.take().map_or(SECOND, |(_, pause)| pause / HASTE)).await;
                 }
@@ -255,7 +269,8 @@ impl Files {
 
     /// Reports the files that this device has dropped to a member, even if there are none.
     ///
-    /// Returns whether the member has acknowledged that, which an earlier release does not.
+    /// Returns whether the member has acknowledged the report. A member that runs an older version does not, so this
+    /// also shows whether the member sends such reports itself.
     async fn tell_dropped(&self, topic: &TopicHandle, peer: PeerId, member: &Member) -> bool {
         let untold = Vec::from_iter(mem::take(&mut *lock(&member.untold)));
         let mut frames = Vec::from_iter(untold.chunks(FILES_PER_ASK_MAX).map(<[_]>::to_vec));
@@ -268,9 +283,10 @@ impl Files {
         is_told
     }
 
-    /// Asks a member about each file that it claims or should get. Returns their number, or `None` without an answer.
+    /// Asks a member about each file that it claims, and about each of the user's files that it should get.
     ///
-    /// With `hands_out`, the newest own files that the member lacks are passed to `replication`.
+    /// Returns the number of those files, or `None` if the member did not answer. With `hands_out`, the newest of the
+    /// user's files that the member lacks are also passed to `replication`, which asks members to fetch them.
     pub(super) async fn ask_about_all(
         &self,
         topic: &TopicHandle,
@@ -314,7 +330,7 @@ impl Files {
         join_all(asked).await.into_iter().collect()
     }
 
-    /// Learns which of these files a member has. Returns whether it has answered about all.
+    /// Asks a member which of these files it has, and records that. Returns whether it has answered for all of them.
     pub(super) async fn ask_about(
         &self,
         topic: &TopicHandle,
@@ -339,7 +355,7 @@ impl Files {
         Ok(true)
     }
 
-    /// Records whether a member has each of these files of one topic, as far as they have records.
+    /// Records whether a member has each of these files of one topic. Files without a record here are ignored.
     pub(super) async fn record_holder(
         &self,
         peer: PeerId,
@@ -354,6 +370,7 @@ impl Files {
                 FileChange::Dropped(peer)
             }
         };
+        // Skip the records that would stay the same, to avoid needless writes and screen updates.
         records.retain(|record| {
             FileRecord::changed(Some(record.clone()), record.key, &change(record)).as_ref()
                 != Some(record)
@@ -381,6 +398,7 @@ impl Files {
                 .and_then(TopicHandle::group)
                 .map(|it| it.endpoints())
             {
+                // This device is a member of a private topic, so the topic's list of member devices decides.
                 Some(places) if places.contains(&local) => !places.contains(peer),
                 // A removed device cannot be shut out of a public topic. Keep its claims while it can be reached.
                 _ => {
@@ -399,7 +417,9 @@ impl Files {
         Ok(())
     }
 
-    /// Makes screens refresh the newest own files of each topic in which claims have become old, or fresh again.
+    /// Makes screens refresh the user's newest files in each topic in which claims have expired or been renewed.
+    ///
+    /// `before` holds the members whose claims had expired at the previous call, and is updated.
     async fn announce_old_claims(
         &self,
         before: &mut Option<BTreeSet<(TopicId, PeerId)>>,
@@ -421,7 +441,8 @@ impl Files {
         Ok(())
     }
 
-    /// Tells the listeners that the holders of these own files have changed, and with them the posts that name them.
+    /// Tells the front ends to refresh these files of the user, whose holders have changed, and the user's posts of
+    /// them.
     async fn announce_holders(&self, keys: &[FileKey]) -> Result<(), Failure> {
         self.announce(keys).await;
         for key in keys {

@@ -1,8 +1,10 @@
 //! Adds up the disk space that files take, and ranks the files for eviction when their quota (the *ceiling*) is full.
 //!
-//! `room` does the evicting. Must never offer a file that the user has chosen to keep, nor an own file, unless that is
-//! the overwritten value of an entry. A *last copy* is a private file whose author can no longer send it again. Last
-//! copies must not be offered while they take no more than half of the ceiling.
+//! `room` does the evicting. Must never offer for eviction a file that the user has chosen to keep, nor one that the
+//! user has posted, unless that is the overwritten value of a key-value entry.
+//!
+//! A *last copy* is a file of a private topic whose author can no longer send it again, so it may be lost once it is
+//! evicted. Last copies must not be offered while they take no more than half of the ceiling.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -27,11 +29,11 @@ const LAST_COPIES_DIVISOR: u64 = 2;
 pub(super) struct Inventory {
     pub(super) records: Vec<FileRecord>,
     private: BTreeSet<TopicId>,
-    /// The files that only overwritten values name.
+    /// The files that only overwritten key-value entries refer to.
     overwritten: BTreeSet<FileKey>,
     /// The private files whose authors can no longer send them again.
     last_copies: BTreeSet<FileKey>,
-    /// The files that belong in a backup, because an event without a timer names them.
+    /// The files that belong in a backup, because at least one event that refers to them is not a disappearing message.
     pub(super) lasting: BTreeSet<FileId>,
     pub(super) preview_bytes: u64,
 }
@@ -39,7 +41,7 @@ pub(super) struct Inventory {
 /// How much it matters that a file stays. The lowest rank is evicted first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Rank {
-    /// A file of a public topic that was never looked at, or is an overwritten value.
+    /// A file of a public topic that was fetched automatically and never shown, or is an overwritten value.
     Unseen,
     Public,
     /// An overwritten value of a private topic.
@@ -47,7 +49,9 @@ pub(super) enum Rank {
     Private,
     /// A file of a private topic in which its author has no device left. Other members may evict their copies too.
     LastCopy,
+    /// A file that the user has chosen to keep. It is never evicted.
     Kept,
+    /// A file that the user has posted. It is never evicted.
     Own,
 }
 
@@ -98,6 +102,7 @@ async fn find_last_copies(
     private: &BTreeSet<TopicId>,
     uses: &[FileUse],
 ) -> Result<BTreeSet<FileKey>, Failure> {
+    // The people who can still be asked in each private topic. The safeguard is always on, except in simulations.
     let mut present = BTreeMap::new();
     let topics = BTreeSet::from_iter(uses.iter().map(|named| named.key.topic));
     for topic in topics
@@ -112,6 +117,7 @@ async fn find_last_copies(
         people.is_some_and(|people| !people.contains(&named.author))
     };
     let mut files = BTreeSet::from_iter(uses.iter().filter(is_gone).map(|named| named.key));
+    // A file is no last copy if somebody who is still a member has posted it too.
     for named in uses.iter().filter(|named| !is_gone(named)) {
         files.remove(&named.key);
     }
@@ -149,7 +155,7 @@ impl Inventory {
         self.private.contains(&topic)
     }
 
-    /// Adds up the records.
+    /// Adds up the disk space by kind of file, and decides whether the user must be warned that it is running out.
     pub(super) fn usage(&self, ceiling_bytes: Option<u64>) -> FileUsage {
         let mut usage = FileUsage {
             bytes: self.preview_bytes,
@@ -177,6 +183,8 @@ impl Inventory {
             let is_lone = item.records.iter().all(|record| record.holders.is_empty());
             usage.only_here += u64::from(item.rank == Rank::Own && is_lone);
         }
+        // Warn if the user's own, kept and private files nearly fill the ceiling, or leave no room for the largest file
+        // that is waiting for download or was evicted from a private topic.
         let is_lacked = |record: &&FileRecord| match record.status {
             FileStatus::Wanted => true,
             FileStatus::Evicted => self.rank(record) == Rank::Private,
@@ -210,10 +218,12 @@ impl Inventory {
                 || record.status == FileStatus::Wanted && now.0 < record.used_at.0 + DAY_MS
         };
         let mut items = self.items();
+        // The safeguard is always on, except in simulations.
         let may_go = |item: &Item<'_>| item.rank < Rank::Kept || !Safeguard::KeepOwnFiles.is_on();
         items.retain(|item| may_go(item) && !item.records.iter().any(is_in_use));
         items
             .sort_by_cached_key(|item| (item.rank, item.records.iter().map(|it| it.used_at).max()));
+        // Go through the list backwards, so that the most recently used last copies are the ones that are spared.
         let mut share = ceiling / LAST_COPIES_DIVISOR;
         items.reverse();
         items.retain(|item| {
@@ -227,6 +237,7 @@ impl Inventory {
         items
     }
 
+    /// Groups the records into units of eviction. A file in several topics gets the highest rank that it has in any.
     fn items(&self) -> Vec<Item<'_>> {
         let mut items = BTreeMap::<(FileId, Option<TopicId>), Item<'_>>::new();
         for record in self.records.iter().filter(|it| !it.pieces.is_empty()) {

@@ -12,7 +12,7 @@ use crate::{
 };
 
 impl Library {
-    /// Marks files as wanted and kept, and returns them. It skips those that the user has removed for good.
+    /// Marks files for download and as kept, and returns their keys. It skips those that the user has removed for good.
     pub(crate) async fn keep_all(&self, mut keys: Vec<FileKey>) -> Result<Vec<FileKey>, Failure> {
         let _adding = self.gate.read().await;
         let forgotten = self.forgotten_among(&keys).await?;
@@ -45,9 +45,10 @@ impl Library {
 }
 
 impl Files {
-    /// Brings the queue in line with the changed `records` of `keys`, and tells the listeners.
+    /// Updates the download queue and the front ends after the records of `keys` have changed.
     ///
-    /// Wanted files are fetched in the background, and the transfers of keys that have no record any more are ended.
+    /// `records` are those that remain. Files marked for download are fetched in the background, and the downloads of
+    /// keys that have no record any more are cancelled.
     pub(crate) async fn follow_records(&self, keys: &[FileKey], records: &[FileRecord]) {
         let recorded = BTreeSet::from_iter(records.iter().map(|record| record.key));
         let removed = keys.iter().filter(|key| !recorded.contains(key));

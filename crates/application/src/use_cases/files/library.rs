@@ -1,8 +1,8 @@
 //! The files that this device has: their records in the database (`index`), and their bytes on the disk (`store`).
 //!
-//! It works with or without a running node. A file has one record for each topic for which it came, but its bytes are
-//! stored once. A *part* is an unfinished download. A *forgotten* file is one that the user has removed for good, and
-//! is not fetched again.
+//! It works with or without a running node. A file has one record for each topic through which it was obtained, but its
+//! bytes are stored once. A *part* is an unfinished download. An *own* file is one that the user has posted. A
+//! *forgotten* file is one that the user has removed for good, and is not fetched again.
 //!
 //! Bytes are added before their record and removed after it, so a crash leaves at most bytes without a record. Must
 //! never remove bytes that a record of any topic still needs.
@@ -46,7 +46,7 @@ use crate::{
 /// The precision of a file's time of last use. A finer one would cost a database write for each view.
 const USE_RESOLUTION_MS: u64 = 60 * 60 * 1_000;
 
-/// Pictures that are read and decoded at once.
+/// The most pictures that are read and decoded at the same time.
 const DECODES_MAX: usize = 2;
 
 pub(crate) struct Library {
@@ -56,24 +56,31 @@ pub(crate) struct Library {
     pub(crate) pictures: Arc<dyn Pictures>,
     pub(super) clock: Arc<dyn Clock>,
     pub(super) settings: FileSettings,
+    /// Keeps track of the disk space that files take, within their quota.
     pub(super) room: Room,
+    /// Caches who is still a member of each private topic, which affects the order of eviction.
     authors: Authors,
     /// The automatic backups of a running node.
     pub(super) backup: Option<BackedUpFiles>,
-    /// The evicted files that the user has asked for since the start. Their records no longer show the eviction, which
-    /// `backed_up` needs to know.
+    /// The evicted files that the user has asked for again since the node started.
+    ///
+    /// Asking overwrites the status `Evicted` in the record. But `backed_up` must know that the file was once here for
+    /// that topic before it restores the file from the backup.
     pub(super) wanted_again: std::sync::Mutex<BTreeSet<FileKey>>,
     pub(super) disk_reserve: DiskReserve,
-    /// Held for reading while bytes and their record are added, and for writing while they are removed.
+    /// Keeps the removal of files from interleaving with their addition.
+    ///
+    /// It is held for reading while bytes and their record are added, and for writing while they are removed.
     pub(super) gate: RwLock<()>,
     decoding: Semaphore,
+    /// Set once `recover` has succeeded.
     recovered: OnceCell<()>,
 }
 
 /// The result of a search for files that no event names.
 pub(super) struct Sweep {
     pub(super) removed: Vec<FileKey>,
-    /// Whether the grace period of an own file is running.
+    /// Whether one of the user's own files is unused but still in its grace period, so that another sweep is needed.
     pub(super) is_waiting: bool,
 }
 
@@ -162,7 +169,7 @@ impl Library {
         inventory::private_topics(self.book.as_ref()).await
     }
 
-    /// Records that the user wants a file, and whether it is to be kept.
+    /// Marks a file for download because the user asks for it. With `is_kept`, the file is also exempt from eviction.
     pub(crate) async fn want(&self, key: FileKey, is_kept: bool) -> Result<(), Failure> {
         let _adding = self.gate.read().await;
         if !self.forgotten_among(&[key]).await?.is_empty() {
@@ -186,7 +193,9 @@ impl Library {
         .await
     }
 
-    /// Removes files for good. Returns the records that they had.
+    /// Removes files, each given with its name, and blocks them from being fetched again.
+    ///
+    /// Returns the keys of the records that were removed.
     pub(crate) async fn forget(
         &self,
         files: Vec<(FileId, String)>,
@@ -221,7 +230,8 @@ impl Library {
 
     /// Removes the files that no event names.
     ///
-    /// An own file first stays for the grace period that `grace_ms` returns for it, and for good if that is `None`.
+    /// Other people's files are removed at once. One of the user's own files first stays for the grace period that
+    /// `grace_ms` returns for it, and for good if that is `None`.
     pub(super) async fn remove_unused(
         &self,
         grace_ms: impl Fn(FileKey) -> Option<u64>,
@@ -238,21 +248,25 @@ impl Library {
         } in self.index.unused_file_records().await?
         {
             match (grace_ms(key), unused_since) {
+                // No event refers to the local copy of the user's profile photo, nor to a file that is just being
+                // posted, but both are needed.
                 _ if key.topic == NO_TOPIC || self.room.is_pinned(&key) => {}
                 (grace, _) if !is_own || grace == Some(0) => due.push(key),
                 (None, _) => {}
                 (Some(grace), Some(since)) if now.0.abs_diff(since.0) >= grace => due.push(key),
                 (Some(_), Some(_)) => is_waiting = true,
+                // This sweep is the first to find the file unused, so its grace period starts now.
                 (Some(_), None) => noticed.push((key, FileChange::Unused(Some(now)))),
             }
         }
         is_waiting |= !noticed.is_empty();
         self.change(noticed).await?;
         let mut removed = Vec::new();
+        // The safeguard is always on, except in simulations that test what happens without it.
         if !due.is_empty() && Safeguard::RemoveUnusedFiles.is_on() {
             let _removing = self.gate.write().await;
             for key in due {
-                // It may have been posted meanwhile.
+                // Check again under the lock, because the user may have posted the file meanwhile.
                 if !self.room.is_pinned(&key)
                     && self
                         .index
@@ -271,18 +285,18 @@ impl Library {
         })
     }
 
-    /// Checks a file that is here for this topic, and returns where it lies.
+    /// Verifies a file that this device has for the key's topic, and returns its path.
     pub(crate) async fn locate(&self, key: FileKey) -> Result<PathBuf, Failure> {
         self.touch(key).await?;
         self.verify(key.file).await
     }
 
-    /// The type of a file that is here, by its bytes.
+    /// Detects the type of a stored file from its first bytes.
     pub(crate) async fn media_type(&self, file: FileId) -> Result<MediaType, Failure> {
         Ok(MediaType::sniff(&self.store.read_piece(file, 0).await?))
     }
 
-    /// A copy that another program may open, if the file's bytes are of a harmless kind.
+    /// Makes a copy of a file for another program to open, and returns its path. Refuses types that may be harmful.
     pub(crate) async fn copy_for_opening(
         &self,
         key: FileKey,
@@ -303,7 +317,9 @@ impl Library {
             .await?)
     }
 
-    /// Returns the path of a picture's preview. It is encoded here, so that no screen decodes a stranger's bytes.
+    /// Returns the path of a picture's preview, and makes it if needed.
+    ///
+    /// The node encodes the preview itself, so that no screen decodes a stranger's bytes.
     pub(crate) async fn preview(
         &self,
         key: FileKey,
@@ -313,7 +329,7 @@ impl Library {
         if let Some(path) = self.store.preview(key.file, size).await {
             return Ok(path);
         }
-        // Take a turn before reading, so that only the pictures that are being decoded are in memory.
+        // Take a permit before reading, so that only the pictures that are being decoded are in memory.
         let _turn = self.decoding.acquire().await;
         let bytes = self.read_picture(key.file).await?;
         let picture = self.pictures.preview(bytes, size).await?;
@@ -326,6 +342,7 @@ impl Library {
             self.store.clear_previews().await?;
         }
         let _adding = self.gate.read().await;
+        // Fail if the file was removed during the decoding, so that no preview of it stays behind.
         self.whole_record(key).await?;
         Ok(self
             .store
@@ -333,7 +350,7 @@ impl Library {
             .await?)
     }
 
-    /// Makes the small JPEG of a picture that travels through a mailbox in place of the file.
+    /// Scales a picture down to a JPEG that fits into an event, and so can reach offline members through Nostr relays.
     pub(super) async fn scale_down(&self, file: FileId) -> Result<Bytes, Failure> {
         let _turn = self.decoding.acquire().await;
         let bytes = self.read_picture(file).await?;
@@ -364,6 +381,7 @@ impl Library {
         Ok(self.index.file_records(vec![key]).await?.pop())
     }
 
+    /// Returns the hashes of those of these files that the user has removed for good.
     pub(super) async fn forgotten_among(
         &self,
         keys: &[FileKey],
@@ -380,6 +398,7 @@ impl Library {
     pub(super) async fn recover(&self) -> Result<(), Failure> {
         let recover = async || {
             let _removing = self.gate.write().await;
+            // First correct the records whose bytes are missing, and then remove the bytes that no record needs.
             let stored = self.store.clean_up().await?;
             let whole = BTreeSet::from_iter(stored.whole);
             let parts = BTreeSet::from_iter(stored.parts);
@@ -409,7 +428,7 @@ impl Library {
         self.recovered.get_or_try_init(recover).await.copied()
     }
 
-    /// Stores an own file for a topic. If the user had forgotten that file, posting it undoes that.
+    /// Stores a file that the user posts in a topic. If the user had removed it for good, posting it lifts that block.
     pub(super) async fn add_own(
         &self,
         key: FileKey,
@@ -430,7 +449,9 @@ impl Library {
         .await
     }
 
-    /// Gives a file that is here a record in another topic, in which the user posts it. Returns whether it is here.
+    /// Makes a stored file available in the topic `to` as well, because the user posts it there.
+    ///
+    /// Returns `false`, and changes nothing, if this device does not have the whole file.
     pub(crate) async fn share(&self, from: FileKey, to: TopicId) -> Result<bool, Failure> {
         let _adding = self.gate.read().await;
         let is_here = self
@@ -448,7 +469,9 @@ impl Library {
         Ok(is_here)
     }
 
-    /// Syncs an unfinished download to the disk, and records its pieces. One that is no longer wanted is removed.
+    /// Syncs an unfinished download to the disk, and records its pieces.
+    ///
+    /// If the download was removed or evicted meanwhile, it deletes the pieces instead.
     pub(super) async fn checkpoint(&self, key: FileKey, pieces: PieceSet) -> Result<(), Failure> {
         if !self.is_unfinished(key).await? {
             return Ok(self.store.remove_part(key).await?);
@@ -501,7 +524,9 @@ impl Library {
         Ok(true)
     }
 
-    /// Checks a whole file. One that is damaged is removed, so that it can be fetched again.
+    /// Checks a complete file against its hash, and returns its path.
+    ///
+    /// A damaged file is removed, so that it can be fetched again.
     pub(super) async fn verify(&self, file: FileId) -> Result<PathBuf, Failure> {
         let verified = self.store.verify(file).await;
         if matches!(verified, Err(FileError::Missing)) {
@@ -520,9 +545,10 @@ impl Library {
         Ok(verified?)
     }
 
-    /// Applies a change that ends the records' need for bytes, and removes the bytes that no other topic needs.
+    /// Applies `change` (a removal, an eviction or a loss) to the records, and deletes the bytes that no other topic
+    /// needs.
     ///
-    /// The caller holds `gate` for writing.
+    /// The caller must hold the write lock of `Library::gate`.
     pub(super) async fn discard(
         &self,
         keys: &[FileKey],
@@ -548,7 +574,7 @@ impl Library {
         self.clock.now().unix
     }
 
-    /// Records that somebody looks at a file, which must be here.
+    /// Updates a file's time of last use, which decides the order of eviction. Fails if the file is not complete.
     async fn touch(&self, key: FileKey) -> Result<(), Failure> {
         let record = self.whole_record(key).await?;
         let now = self.now();

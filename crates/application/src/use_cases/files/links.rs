@@ -32,7 +32,9 @@ use crate::{
 };
 use batch::Waiters;
 
-/// The most requests that may wait for a stream to open, and again for their turn on it. Enough for all transfers.
+/// The capacity of each of a stream's two request queues: its channel, and the requests that wait to be sent.
+///
+/// It is enough for all transfers that can run at once.
 const CALLS_CAPACITY: usize = 128;
 
 /// How long a stream stays open without a request.
@@ -41,16 +43,17 @@ const IDLE_TIMEOUT: Duration = Duration::from_secs(2);
 /// How long one frame may take. At 5 kB/s a piece still comes in time.
 pub(super) const FRAME_TIMEOUT: Duration = Duration::from_secs(60);
 
-/// How long requests fail at once after a member was not reached.
+/// After a member could not be reached, requests to it fail immediately for this long.
 const UNREACHABLE_PAUSE: Duration = Duration::from_secs(5);
 
-/// A member who has lied about this many files is not asked at all for [`DISTRUST_PERIOD`].
+/// A member who has sent wrong data for this many files is not asked at all for [`DISTRUST_PERIOD`].
 const LIES_MAX: usize = 3;
 const DISTRUST_PERIOD: Duration = Duration::from_secs(60 * 60);
 
 /// The answer of a member.
 pub(super) struct Answer {
     pub(super) frame: FileFrame,
+    /// Whether the answer came directly or over a relay.
     pub(super) route: Route,
 }
 
@@ -67,9 +70,10 @@ pub(super) struct Links {
 
 #[derive(Default)]
 struct State {
+    /// The channel to the task of each open stream.
     open: HashMap<(TopicId, PeerId), (mpsc::Sender<PendingRequest>, AbortHandle)>,
     tasks: JoinSet<()>,
-    /// The files about which each member has lied, and when it last did.
+    /// The files for which each member has sent wrong data, and when it last did.
     lies: HashMap<PeerId, (HashSet<FileId>, Instant)>,
 }
 
@@ -81,7 +85,7 @@ impl Links {
         }
     }
 
-    /// Sends a request, and waits for its answer. `None` if there is none.
+    /// Sends a request, and waits for its answer. Returns `None` if the member cannot be reached or does not answer.
     pub(super) async fn request(
         &self,
         topic: &TopicHandle,
@@ -90,14 +94,14 @@ impl Links {
     ) -> Option<Answer> {
         let (reply, answer) = oneshot::channel();
         let pending = PendingRequest { request, reply };
-        // The stream may close as idle while this waits for its turn. Then try once more on a new one.
+        // The stream may close as idle while this waits for capacity in its channel. Then try once more on a new one.
         if let Err(closed) = self.link(topic, peer)?.send(pending).await {
             self.link(topic, peer)?.send(closed.0).await.ok()?;
         }
         answer.await.ok()
     }
 
-    /// Sends a request whose answer does not matter, unless too many wait already.
+    /// Sends a request without waiting for its answer. The request is dropped if the stream's channel is full.
     pub(super) fn notify(&self, topic: &TopicHandle, peer: PeerId, request: FileFrame) {
         if let Some(link) = self.link(topic, peer) {
             // A lost notification is harmless, because the member can ask later.
@@ -110,7 +114,8 @@ impl Links {
 
     /// Sends requests on a stream of their own. Returns whether the member has answered each with `Done`.
     ///
-    /// An earlier release closes the stream at a request that it does not know, which must not end any transfer.
+    /// A peer that runs an older version closes the stream at a request that it does not know. On the shared stream,
+    /// that would break the running transfers.
     pub(super) async fn send_apart(
         &self,
         topic: &TopicHandle,
@@ -133,12 +138,12 @@ impl Links {
         timeout(FRAME_TIMEOUT, sending).await == Ok(Some(()))
     }
 
-    /// Sends later requests over a new stream: the member may have restarted.
+    /// Makes later requests open a new stream. Called when a member reconnects, since it may have restarted.
     pub(super) fn reset(&self, topic: TopicId, peer: PeerId) {
         lock(&self.state).open.remove(&(topic, peer));
     }
 
-    /// Ends the stream of a member who has sent wrong bytes of a file.
+    /// Records that a member has sent wrong bytes of a file, and ends its stream.
     pub(super) fn distrust(&self, topic: TopicId, peer: PeerId, file: FileId) {
         let mut state = lock(&self.state);
         let now = Instant::now();
@@ -158,9 +163,9 @@ impl Links {
         })
     }
 
-    /// Returns the stream to a member, and opens it if needed.
+    /// Returns the channel to the task of a member's stream, and starts that task if needed.
     ///
-    /// Returns `None` for a peer who is not in the topic, because even a request reveals a file's hash.
+    /// Returns `None` for a peer who is not a member of the topic, because even a request reveals a file's hash.
     fn link(&self, topic: &TopicHandle, peer: PeerId) -> Option<mpsc::Sender<PendingRequest>> {
         let swarm = topic.swarm().filter(|_| topic.admits(peer))?;
         let key = (topic.keys().id, peer);
@@ -179,6 +184,7 @@ impl Links {
     }
 }
 
+/// The task of one stream: it opens the stream, and then sends the requests from `calls`.
 async fn run(
     network: Arc<dyn FileNetwork>,
     swarm: SwarmId,
@@ -190,12 +196,15 @@ async fn run(
         Ok(Err(error)) => tracing::debug!(%error, "failed to open a stream for files"),
         Err(_) => tracing::debug!("opening a stream for files took too long"),
     }
+    // Drop the requests that come during the pause, so that their callers fail at once instead of dialling again.
     let end = Instant::now() + UNREACHABLE_PAUSE;
     while let Ok(Some(_unanswered)) = timeout_at(end, calls.recv()).await {}
 }
 
 /// Sends requests and hands out their answers, until the stream is idle or fails.
 async fn exchange(mut stream: FileStream, mut calls: mpsc::Receiver<PendingRequest>) {
+    // `waiting` has the requests that are not sent yet. `replies` has the callers of those that are, in the order in
+    // which the answers will come. `since` is when the wait for the next answer, or the idle time, began.
     let mut waiting = VecDeque::new();
     let mut replies = VecDeque::<Waiters>::new();
     let mut since = Instant::now();
@@ -212,6 +221,7 @@ async fn exchange(mut stream: FileStream, mut calls: mpsc::Receiver<PendingReque
                 Some(pending) => waiting.push_back(pending),
                 None => is_open = false,
             },
+            // This branch comes after the one above, so that all requests in the channel can join one batch.
             () = ready(()), if !waiting.is_empty() && replies.len() < FILE_REQUESTS_MAX => {
                 let Some((request, waiters)) = batch::take(&mut waiting) else {
                     continue;
@@ -232,7 +242,7 @@ async fn exchange(mut stream: FileStream, mut calls: mpsc::Receiver<PendingReque
                 waiters.answer(Answer { frame, route: stream.outgoing.route() });
             }
             () = sleep_until(since + limit) => if replies.is_empty() {
-                // Requests that have just come are still served.
+                // The stream is idle. Closing the channel still delivers the requests that are already in it.
                 calls.close()
             } else {
                 return;

@@ -21,18 +21,19 @@ use crate::{
 /// How long a list of members is cached, so that thousands of small files can share one.
 const FRESH_FOR: Duration = Duration::from_secs(1);
 
-/// Members of a public topic that were met earlier, and are asked after the neighbours.
+/// The most peers from earlier connections in a public topic that are asked, after the current neighbours.
 const KNOWN_MAX: u32 = 16;
 
 /// The members of a topic at one moment.
 #[derive(Debug, Default)]
 pub(super) struct Members {
-    /// Each neighbour, and since when it is one.
+    /// Each neighbour, with the time at which it connected.
     pub(super) neighbours: BTreeMap<PeerId, UnixMs>,
-    /// The endpoints of each person: of all in a private topic, of the neighbours in a public one.
+    /// The devices of each person. In a private topic these are all member devices, and in a public one the neighbours.
     pub(super) endpoints: BTreeMap<AuthorId, BTreeSet<PeerId>>,
     /// Whether there are neighbours, and all are reached over a public relay.
     pub(super) is_relayed: bool,
+    /// Whom to ask last: all member devices of a private topic, or the peers met earlier in a public one.
     others: Vec<PeerId>,
 }
 
@@ -44,6 +45,8 @@ impl Members {
 
     /// Lists whom to ask for a file of this author, the most promising first. A member may appear twice.
     pub(super) fn candidates(&self, author: AuthorId, holders: &[PeerId]) -> Vec<PeerId> {
+        // The author's devices and the known holders probably have the file, but neighbours need no new connection, so
+        // all neighbours come first.
         let likely = || self.of(author).chain(holders.iter().copied());
         let near = likely().filter(|peer| self.neighbours.contains_key(peer));
         let neighbours = self.neighbours.keys().copied();
@@ -73,7 +76,7 @@ impl Directory {
         }
     }
 
-    /// The members of a topic, at most a second ago.
+    /// Returns the members of a topic, from a cache that is at most a second old.
     pub(super) async fn members(&self, topic: &TopicHandle) -> Arc<Members> {
         let recent = lock(&self.recent).get(&topic.keys().id).cloned();
         match recent {
@@ -133,6 +136,7 @@ impl Directory {
                 .unwrap_or_default()
             {
                 members.others.push(known.peer);
+                // Give the network the stored addresses, so that it can dial this peer.
                 if !members.neighbours.contains_key(&known.peer) {
                     self.ports.network.remember(known.peer, known.addresses);
                 }

@@ -1,8 +1,11 @@
 //! The profile photos of people, and the photos of private topics.
 //!
-//! A photo is published as an event in each private topic, and the latest one counts. The user's own photo is the
-//! latest that any of their devices has set, and each device publishes it in the topics that lack it. Must never
-//! publish a photo in a public topic.
+//! A photo is published as an event in a private topic, and the latest one counts. The user's profile photo is the
+//! latest that any of their devices has set, and each device publishes it in the private topics that lack it. Must
+//! never publish a photo in a public topic.
+//!
+//! A device whose system clock is ahead dates its photos in the future. Other members refuse such a photo for now, and
+//! it would outrank later ones, so several functions here handle that case.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -26,20 +29,20 @@ use crate::{
     views::{Changed, NodeEvent, PersonPhoto, PhotosView, Role, Standing, TopicEvent, TopicPhoto},
 };
 
-/// The placeholder topic under which the photo that was set on this device is stored.
+/// The placeholder topic under which a profile photo that was set on this device is stored.
 ///
 /// The user may set a photo before they have any private topic.
 pub(super) const NO_TOPIC: TopicId = TopicId([0; 32]);
 
-/// The profile's record of that photo: its time, and its attachment tag unless it was removed.
+/// The local record of that photo: when it was set, and its attachment tag, or `None` if the user removed it.
 ///
 /// A damaged record may be dropped, because the topics still have the photo.
 const RECORD: RecordKey<(UnixMs, Option<Vec<String>>)> = record_key("photo").expendable();
 
-/// The least time between two looks at the photos.
+/// The shortest pause between two checks for changed photos.
 const PAUSE: Duration = Duration::from_millis(250);
 
-/// A photo that was set or removed.
+/// The setting of a photo, or its removal if `file` is `None`.
 #[derive(Debug, Clone)]
 struct Photo {
     at: UnixMs,
@@ -63,7 +66,7 @@ impl Photo {
         })
     }
 
-    /// Orders photos so that all devices find the same one latest.
+    /// Returns the sort key by which all devices agree on the latest photo. The file's id breaks ties.
     fn rank(&self) -> (UnixMs, Option<kukuri_domain::FileId>) {
         (self.at, self.file.as_ref().map(|file| file.id))
     }
@@ -86,6 +89,7 @@ impl Files {
         {
             let photos = match (event.photo_of(), self.engine.topic(id)) {
                 (Some(PhotoOf::Person), _) => people.entry(event.author()).or_default(),
+                // A topic's photo counts only if its author is the owner or an admin.
                 (_, Some(topic)) if admins(&topic).await.contains(&event.author()) => {
                     topics.entry(*id).or_default()
                 }
@@ -111,7 +115,7 @@ impl Files {
         Ok(view)
     }
 
-    /// Sets or removes the user's photo, in every private topic and in those to come.
+    /// Sets or removes the user's profile photo in every private topic, including those that they join later.
     pub(crate) async fn set_own_photo(&self, picture: Option<(&str, Crop)>) -> Result<(), Failure> {
         let _one_at_a_time = self.publishing_photos.lock().await;
         let earlier = self.own_photos(&self.photo_events().await?).await?;
@@ -155,7 +159,9 @@ impl Files {
         self.publish_with(id, prepared, publish).await
     }
 
-    /// Copies a photo of the topic `from` to the topic that replaces it, unless that has ever had a photo.
+    /// Copies the photo of the topic `from` to the topic that replaces it after a theft.
+    ///
+    /// Does nothing if the new topic has ever had a photo, or if this device lacks the file.
     pub(crate) async fn copy_topic_photo(
         &self,
         from: TopicId,
@@ -187,7 +193,7 @@ impl Files {
         Ok(())
     }
 
-    /// Repeats the own photo in new topics, and tells the listeners when any photo has changed.
+    /// Publishes the user's profile photo in new topics, and tells the front ends when any photo has changed.
     pub(super) async fn follow_photos(&self) {
         let filter = |_: &_, event: &TopicEvent| {
             use TopicEvent::{Member, PostChanged, Resync, Standing, TopicJoined, TopicLeft};
@@ -227,7 +233,7 @@ impl Files {
         }
     }
 
-    /// Publishes the user's latest photo in each private topic that lacks it.
+    /// Publishes the user's latest profile photo in each private topic that lacks it.
     async fn spread_own_photo(&self) -> Result<(), Failure> {
         let mut events = self.photo_events().await?;
         let photos = self.own_photos(&events).await?;
@@ -235,14 +241,15 @@ impl Files {
             return Ok(());
         };
         let source = self.latest_here(&photos).await?;
+        // If another device has set a newer photo, delete the file of the one that was set here.
         let outdated = photos
             .iter()
             .filter(|photo| photo.topic == NO_TOPIC && photo.key().is_some());
         for local in outdated.filter(|photo| photo.rank() < latest.rank()) {
             self.set_local_photo(local.at, None).await?;
         }
-        // A photo that a wrong clock has dated in the future would be refused. A topic without any photo gets it with
-        // the present time instead, and the others keep theirs.
+        // Other members would refuse a photo that is dated in the future. In that case, a topic without a photo of the
+        // user gets it with the current time instead, and the other topics keep the photo that they have.
         let now = self.library.now();
         let is_early = latest.at.is_ahead_of(now);
         let at = if is_early { now } else { latest.at };
@@ -253,6 +260,7 @@ impl Files {
                 Some(there) => !is_early && there.rank() < latest.rank(),
                 None => latest.file.is_some(),
             };
+            // Skip public topics, and private ones of which this device is not currently a member.
             if !is_due
                 || topic
                     .group()
@@ -265,6 +273,7 @@ impl Files {
                 ..source
             });
             let _pin = key.map(|key| self.library.room.pin(key));
+            // Publishing a photo needs its file, which may not have arrived yet. Publishing a removal needs none.
             let is_here = match source {
                 Some(source) => self.library.share(source, id).await?,
                 None => latest.file.is_none(),
@@ -278,7 +287,7 @@ impl Files {
         Ok(())
     }
 
-    /// Publishes again, with the present time, each own photo that a wrong clock has dated in the future.
+    /// Publishes again, with the current time, each of the user's photo events that is dated in the future.
     ///
     /// Other members do not accept the original until its time has come.
     async fn repeat_early_photos(&self) -> Result<(), Failure> {
@@ -303,7 +312,7 @@ impl Files {
         Ok(())
     }
 
-    /// Deletes the user's photos that are dated in the future, because they would outrank the new one.
+    /// Deletes the user's profile photos that are dated in the future, because they would outrank a new one.
     async fn delete_own_photos_ahead(&self) -> Result<(), Failure> {
         let me = self.ports.identity.author();
         for (id, event) in self.photo_events().await? {
@@ -333,6 +342,7 @@ impl Files {
         let id = topic.keys().id;
         let me = self.ports.identity.author();
         topic.set_photo(of, file, at).await?;
+        // Exempt the file from eviction.
         let kept = file.map(|file| {
             (
                 FileKey {
@@ -368,6 +378,7 @@ impl Files {
         Ok(events)
     }
 
+    /// Returns the user's profile photos among `events`, and the one that was set on this device.
     async fn own_photos(&self, events: &[(TopicId, SignedEvent)]) -> Result<Vec<Photo>, Failure> {
         let me = self.ports.identity.author();
         let own = events
@@ -401,7 +412,9 @@ impl Files {
         }))
     }
 
-    /// Finds the latest of these photos, in a topic for which this device has its file.
+    /// Returns the key of the latest of these photos, in a topic for which this device has the complete file.
+    ///
+    /// Returns `None` if the latest is a removal, or its file has not arrived.
     async fn latest_here(&self, photos: &[Photo]) -> Result<Option<FileKey>, Failure> {
         let latest = photos.iter().map(Photo::rank).max();
         let keys = Vec::from_iter(

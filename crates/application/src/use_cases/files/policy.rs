@@ -1,8 +1,9 @@
 //! Decides which files are fetched without the user asking for them. `wanting` applies these rules.
 //!
-//! The answer depends on who posted the file, why it is considered, its size and the connection. Unless the user has
-//! made the device an *archive* (`Fetch::All` or `Fetch::Private`), it must never put a stranger's file on the disk,
-//! nor use a metered connection for more than a small file in view. This module does no I/O.
+//! The answer depends on who posted the file, why it is considered, its size and the connection. The rules must never
+//! put a stranger's file on the disk, nor use a metered connection for more than a small file that is on the screen.
+//! The exception is a device that the user has made an *archive*, which fetches all files (`Fetch::All`) or all files
+//! of private topics (`Fetch::Private`). This module does no I/O.
 
 use std::collections::BTreeMap;
 
@@ -17,19 +18,20 @@ const MIB: u64 = 1 << 20;
 
 pub(super) const DAY_MS: u64 = 24 * 60 * 60 * 1_000;
 
-/// The largest file that an author asks other members to *carry*: to fetch, so that it has more copies.
+/// The largest file that an author asks other members to fetch, or *carry*, so that more copies of it exist.
 pub(super) const CARRIED_BYTES_MAX: u64 = 5 * MIB;
 
-/// The bytes that are fetched unasked in one day in public topics: from one author, and below from all together.
+/// The most bytes that are fetched automatically in one day from one author in public topics.
 const AUTHOR_BYTES_MAX: u64 = 50 * MIB;
+/// The same limit for all authors together.
 const PUBLIC_BYTES_MAX: u64 = 500 * MIB;
 
 /// Why a file is considered.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Trigger {
-    /// Its event was stored.
+    /// The event that refers to it was stored.
     Arrival,
-    /// Its post came into view.
+    /// Its post has appeared on the screen.
     View,
     /// Its author asks this device to fetch a copy.
     Keep,
@@ -42,18 +44,19 @@ pub(super) enum Origin {
     Own,
     /// A member of the private topic in which it is posted.
     Member,
-    /// In a public topic, somebody with whom the user shares a private topic or a direct message. If the user follows a
-    /// founder there, somebody whom the moderators have approved.
+    /// In a public topic, somebody with whom the user shares a private topic or a direct message.
+    ///
+    /// In a moderated public topic, it is instead somebody whom the moderators have approved.
     Contact,
     /// In a public topic, somebody else whose pictures the user always wants to see.
     Shown,
     /// Anybody else.
     Stranger,
-    /// In a public topic with a founder, anybody who is not approved. Not even an archive fetches their files.
+    /// In a moderated public topic, anybody who is not approved. Not even an archive fetches their files.
     Outsider,
 }
 
-/// What the rule needs to know of a topic.
+/// The facts about a topic that `size_max` depends on.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct Conditions {
     pub(super) is_private: bool,
@@ -61,12 +64,12 @@ pub(super) struct Conditions {
     pub(super) is_costly: bool,
 }
 
-/// Whether the user has asked for all files of such a topic.
+/// Whether the user has set this device to fetch all files of private topics, or of public ones if not `is_private`.
 pub(super) fn is_archived(settings: &FileSettings, is_private: bool) -> bool {
     settings.fetch == Fetch::All || settings.fetch == Fetch::Private && is_private
 }
 
-/// The largest file that is fetched unasked; 0 for none.
+/// Returns the size of the largest file that is fetched automatically in this case, or 0 if none is.
 pub(super) fn size_max(
     settings: &FileSettings,
     trigger: Trigger,
@@ -75,6 +78,7 @@ pub(super) fn size_max(
 ) -> u64 {
     use {Origin::*, Trigger::*};
 
+    // The first arm that matches decides. The safeguard is always on, except in simulations.
     match (trigger, origin) {
         (_, Outsider) => 0,
         _ if settings.fetch == Fetch::Asked => 0,
@@ -89,7 +93,7 @@ pub(super) fn size_max(
     }
 }
 
-/// What was fetched unasked in public topics during the present day.
+/// The bytes that were fetched automatically in public topics today, by author.
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub(super) struct DailyBudget {
     day: u64,
@@ -97,13 +101,13 @@ pub(super) struct DailyBudget {
 }
 
 impl DailyBudget {
-    /// Charges a file, if it fits.
+    /// Counts a file against today's limits. Returns `false`, and counts nothing, if it would exceed one.
     pub(super) fn charge(&mut self, author: AuthorId, bytes: u64, now: UnixMs) -> bool {
         let day = now.0 / DAY_MS;
         if day != self.day {
             (self.day, self.by_author) = (day, BTreeMap::new());
         }
-        // Each file costs a record and a block, however small it is.
+        // Count at least 16 KiB, because even a tiny file takes a database record and a disk block.
         let bytes = bytes.max(16 * KIB);
         let of_author = self.by_author.get(&author).unwrap_or(&0) + bytes;
         let fits = of_author <= AUTHOR_BYTES_MAX

@@ -1,9 +1,9 @@
-//! Schedules the downloads of wanted files: which run now, which wait for a turn, and which wait for a retry.
+//! Schedules file downloads: which run now, which wait for their turn, and which wait for a retry.
 //!
-//! It mirrors the file records that are marked as wanted, and adds the state that need not survive a restart. `wanting`
-//! adds files, and `fetching` takes them. A download runs in one of a few *slots*. Small files can also run beyond
-//! these, in a *window* of bytes that adapts to the connection. Must never let large files or a long history keep a
-//! picture on the screen waiting.
+//! It mirrors the file records that are marked for download (*wanted*), and adds the state that need not survive a
+//! restart. `wanting` adds files, and `fetching` takes them. A download runs in one of a few *slots*. When those are
+//! taken, further small files can run within a *window*, a budget of bytes that adapts to the connection. Must never
+//! let large files, or the many files of a topic's history, delay a picture that is on the screen.
 
 use std::{
     cmp::Reverse,
@@ -29,11 +29,12 @@ use crate::{
     views::{Availability, FileState},
 };
 
-/// The slots for downloads of any size. A background download starts only while fewer than `BACKGROUND_MAX` are taken.
+/// The number of slots, which take downloads of any size.
 const RUNNING_MAX: usize = 8;
+/// A background download gets a slot only while fewer than this many are taken, which leaves some for urgent ones.
 const BACKGROUND_MAX: usize = 6;
 
-/// How many of them may be larger than [`LARGE_BYTES`].
+/// The most running downloads that may be larger than [`LARGE_BYTES`].
 const LARGE_MAX: usize = 3;
 pub(super) const LARGE_BYTES: u64 = 10 << 20;
 
@@ -49,13 +50,15 @@ const WINDOW_BYTES_MAX: u64 = 8 << 20;
 /// On a saturated connection, a picture on the screen therefore takes about this long.
 const QUICK: Duration = Duration::from_millis(1_500);
 
-/// Files that run in the window at most.
+/// The window takes no further download once this many are running in all.
 const WINDOW_FILES_MAX: usize = 64;
 
 /// The seconds before the next attempt, after each attempt that failed. The last value repeats.
 const BACKOFF_SECONDS: [u64; 5] = [2, 10, 30, 120, 600];
 
-/// The least time between two attempts of files that found no room: thousands may wait at a full ceiling.
+/// The time that each queued file adds to the retry delay of a file that could not be stored.
+///
+/// Thousands of files may wait while the quota is full, and this limits the rate of their retries.
 const RETRY_PACE: Duration = Duration::from_millis(200);
 
 /// Why a file is wanted, the most urgent first: the user asked, it is on the screen, or neither.
@@ -71,21 +74,23 @@ pub(super) enum Priority {
 pub(super) enum Outcome {
     /// The file is here, or no longer wanted.
     Over,
-    /// It is tried again later. Until then it has this state.
+    /// The download is tried again later. Until then, screens show this state.
     Later(FileState),
 }
 
 /// The live progress of a download, which may be ahead of its stored record.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Transfer {
-    /// The pieces that are written, once the outline is known.
+    /// The hashes of the file's pieces (its outline) and the pieces written so far; `None` until a piece has arrived.
     pub(super) pieces: Option<(Outline, PieceSet)>,
+    /// The number of members from whom pieces are being fetched.
     pub(super) providers: usize,
-    /// Why no pieces come, until the next one does.
+    /// The reason why the download is stuck, if it is. The next piece clears it.
     pub(super) trouble: Option<FileState>,
 }
 
 impl Transfer {
+    /// Updates the state that was read from a file's record with this live progress.
     pub(super) fn add_to(&self, availability: &mut Availability) {
         if !availability.is_wanted {
             return;
@@ -102,7 +107,7 @@ impl Transfer {
     }
 }
 
-/// An attempt that may begin.
+/// The permission to start one download attempt, which `Queue::next` gives out.
 pub(super) struct Turn {
     pub(super) key: FileKey,
     pub(super) priority: Priority,
@@ -117,20 +122,24 @@ pub(super) struct Queue {
 
 #[derive(Default)]
 struct State {
+    /// All queued files. Each of them is also in one of `ready`, `waiting` and `running`.
     jobs: BTreeMap<FileKey, Job>,
-    /// Of equally urgent jobs the latest comes first.
+    /// The jobs that can start, the most urgent first. Among equally urgent ones, the last one queued comes first.
     ready: BTreeSet<(Priority, Reverse<u64>, FileKey)>,
+    /// The jobs that wait for a retry, ordered by its time.
     waiting: BTreeSet<(Instant, FileKey)>,
     running: BTreeMap<FileKey, Running>,
+    /// Counts the calls of `push`, which gives the jobs their order.
     added: u64,
-    /// `None` until a file has ended, and again when nothing runs.
+    /// The current size of the window. `None` stands for `WINDOW_FIRST_BYTES`.
     window_bytes: Option<u64>,
 }
 
 struct Job {
     priority: Priority,
+    /// The value of `State::added` when the file was last queued.
     added: u64,
-    /// When it is tried again, while it waits.
+    /// The time of the retry, if the job waits for one.
     due: Option<Instant>,
     failures: usize,
     transfer: Transfer,
@@ -138,9 +147,9 @@ struct Job {
 
 struct Running {
     cancel: CancellationToken,
-    /// Neighbours that have come since the attempt last looked.
+    /// The neighbours that have connected since the attempt last called `take_met`.
     met: Vec<PeerId>,
-    /// Whether it was wanted anew during the attempt.
+    /// Whether the file was requested again during this attempt, so that it must stay queued when the attempt ends.
     is_renewed: bool,
     /// Whether it runs in the window, and so takes none of the slots.
     is_in_window: bool,
@@ -148,7 +157,7 @@ struct Running {
 }
 
 impl Queue {
-    /// Queues a file, or moves it ahead. Only the user's request cuts a wait short.
+    /// Queues a file, or moves it ahead. Only `Priority::Asked` also ends its wait for a retry.
     pub(super) fn push(&self, key: FileKey, priority: Priority) {
         let mut state = lock(&self.state);
         state.added += 1;
@@ -170,7 +179,7 @@ impl Queue {
         self.changed.notify_one();
     }
 
-    /// Queues a file that an earlier process wanted.
+    /// Queues a file in the background if its record is marked for download, as after a restart.
     pub(super) fn resume(&self, record: &FileRecord) {
         if record.status == FileStatus::Wanted {
             self.push(record.key, Priority::Background);
@@ -186,7 +195,7 @@ impl Queue {
         }
     }
 
-    /// Lets every file of a topic ask a new neighbour.
+    /// Handles a new neighbour in a topic: running downloads will ask it, and waiting ones are retried at once.
     pub(super) fn met(&self, topic: TopicId, peer: PeerId) {
         let mut state = lock(&self.state);
         for (_, running) in state
@@ -200,7 +209,7 @@ impl Queue {
         self.retry(topic);
     }
 
-    /// Ends the wait of every file of a topic.
+    /// Retries all waiting downloads of a topic at once.
     pub(super) fn retry(&self, topic: TopicId) {
         let mut state = lock(&self.state);
         let waiting = state.waiting.iter().map(|(_, key)| *key);
@@ -210,7 +219,7 @@ impl Queue {
         self.changed.notify_one();
     }
 
-    /// The neighbours that have come during an attempt, each once.
+    /// Takes the neighbours that have connected during a file's attempt since the last call.
     pub(super) fn take_met(&self, key: &FileKey) -> Vec<PeerId> {
         let mut state = lock(&self.state);
         state
@@ -237,7 +246,7 @@ impl Queue {
         }
     }
 
-    /// Records how an attempt ended. Returns whether that changes what is shown.
+    /// Records how an attempt ended, and schedules a retry if needed. Returns whether screens need an update.
     pub(super) fn finish(&self, key: FileKey, outcome: Outcome) -> bool {
         let mut state = lock(&self.state);
         self.changed.notify_one();
@@ -248,9 +257,11 @@ impl Queue {
         let has_come = outcome == Outcome::Over && before.pieces.is_some();
         state.adjust_window(key, has_come && running.began.elapsed() < QUICK);
         match outcome {
+            // In the first two cases the file was requested again during the attempt, so it is ready again at once.
             _ if running.is_renewed && running.cancel.is_cancelled() => {}
             Outcome::Over if running.is_renewed => {}
             Outcome::Over => return true,
+            // A neighbour has connected whom the attempt has not asked yet, so retry without a delay.
             Outcome::Later(_) if !running.met.is_empty() => job.transfer.trouble = before.trouble,
             Outcome::Later(trouble) => {
                 let backoff = BACKOFF_SECONDS[job.failures.min(BACKOFF_SECONDS.len() - 1)];
@@ -269,7 +280,7 @@ impl Queue {
         has_changed
     }
 
-    /// Records how far an attempt has come. A new piece ends its trouble.
+    /// Records the progress of an attempt after a new piece, and resets its failures.
     pub(super) fn progress(&self, key: &FileKey, pieces: (Outline, PieceSet), providers: usize) {
         if let Some(job) = lock(&self.state).jobs.get_mut(key) {
             job.failures = 0;
@@ -288,7 +299,7 @@ impl Queue {
         job.is_some_and(|job| mem::replace(&mut job.transfer.providers, providers) != providers)
     }
 
-    /// Records why no pieces come while an attempt goes on. Returns whether that has changed.
+    /// Records why a running attempt gets no pieces. Returns whether the reason has changed.
     pub(super) fn set_trouble(&self, key: &FileKey, trouble: FileState) -> bool {
         let mut state = lock(&self.state);
         let job = state.jobs.get_mut(key);
@@ -309,13 +320,14 @@ impl Queue {
         jobs.any(|(key, job)| key.topic == topic && job.due.is_none())
     }
 
-    /// The topics in which something is wanted.
+    /// Returns the topics that have queued files.
     pub(super) fn topics(&self) -> BTreeSet<TopicId> {
         lock(&self.state).jobs.keys().map(|key| key.topic).collect()
     }
 }
 
 impl State {
+    /// Removes a job from `jobs`, and from `ready` or `waiting`.
     fn take(&mut self, key: &FileKey) -> Option<Job> {
         let job = self.jobs.remove(key)?;
         match job.due {
@@ -325,6 +337,7 @@ impl State {
         Some(job)
     }
 
+    /// Inserts a job, and lists it in `ready` or `waiting` unless it is running.
     fn put(&mut self, key: FileKey, job: Job) {
         if !self.running.contains_key(&key) {
             match job.due {
@@ -360,6 +373,7 @@ impl State {
             && bytes <= self.window_bytes.unwrap_or(WINDOW_FIRST_BYTES)
     }
 
+    /// Starts the most urgent job that is ready, if a slot or the window has room for it.
     fn start(&mut self, now: Instant) -> Option<Turn> {
         while let Some((_, key)) = self.waiting.first().copied().filter(|(due, _)| *due <= now) {
             self.make_ready(key);

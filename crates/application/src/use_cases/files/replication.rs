@@ -24,22 +24,22 @@ use crate::{
     ports::{FileKey, FileRecord},
 };
 
-/// How many others should have a file.
+/// The number of other devices that should have each of the user's files.
 pub(super) const COPIES: usize = 3;
 
-/// The most files of a topic that are handed out at once: the newest.
+/// The most files of a topic that are handed out at once. Beyond that, the oldest are dropped from the rounds.
 pub(super) const HANDED_OUT_MAX: usize = 256;
 
 /// The time that a post gets to reach the neighbours before the first round. It doubles with each round.
 const FIRST_DELAY: Duration = Duration::from_millis(250);
 
-/// The rounds after a post or a new member: about four minutes.
+/// The number of rounds after a post, or after a member connects. They take about four minutes.
 const ROUNDS_MAX: u32 = 10;
 
 /// How long a round waits for a member's answer.
 pub(super) const ANSWER_TIMEOUT: Duration = Duration::from_secs(2);
 
-/// The own files that are being handed out.
+/// The user's files that are being handed out, by topic.
 #[derive(Default)]
 pub(super) struct Replication {
     topics: Mutex<BTreeMap<TopicId, Topic>>,
@@ -47,7 +47,7 @@ pub(super) struct Replication {
 }
 
 struct Topic {
-    /// The oldest first, each with the members who have agreed to carry it.
+    /// The files, the oldest first, each with the members who have agreed to fetch it.
     files: VecDeque<(FileId, BTreeSet<PeerId>)>,
     /// When the next round is due, and its number.
     due: Instant,
@@ -73,7 +73,7 @@ impl Replication {
         self.changed.notify_one();
     }
 
-    /// Waits for rounds that are due, and returns each with its number.
+    /// Waits until a round is due, and returns each topic for which one is, with the number of that round.
     async fn due(&self) -> Vec<(TopicId, u32)> {
         loop {
             let next = {
@@ -98,6 +98,7 @@ impl Replication {
         }
     }
 
+    /// Runs `change` on the list of a topic's files. Returns the default value if the topic has no list.
     fn with<T: Default>(
         &self,
         topic: TopicId,
@@ -117,6 +118,7 @@ impl Files {
         self.replication.add(key);
     }
 
+    /// Runs the rounds as they become due, until the future is dropped.
     pub(super) async fn replicate(&self) {
         loop {
             let due = self.replication.due().await.into_iter();
@@ -128,6 +130,8 @@ impl Files {
         }
     }
 
+    /// Runs one round: learns which reachable members have the files, and asks others to fetch those with too few
+    /// copies.
     async fn round(&self, topic: &TopicHandle, number: u32) -> Result<(), Failure> {
         let id = topic.keys().id;
         let mut peers = Vec::from_iter(self.reachable(topic).await?.into_keys());
@@ -139,16 +143,19 @@ impl Files {
         let ask = |peer: PeerId| async move {
             let lacked = records.iter().filter(|it| !it.holders.contains(&peer));
             let keys = Vec::from_iter(lacked.map(|record| record.key));
-            // The next round asks again.
+            // A timeout is no failure, because the next round asks again.
             let asked = timeout(ANSWER_TIMEOUT, self.ask_about(topic, peer, &keys)).await;
             Ok::<_, Failure>(asked.unwrap_or(Ok(false))?.then_some(peer))
         };
         let answers = join_all(peers.iter().copied().map(ask)).await;
         let answered: Result<Vec<_>, _> = answers.into_iter().collect();
 
+        // Read the records again, since the answers have updated their holders.
         let records = self.still_lacking(topic, &peers).await?;
+        // The number of members who have agreed in this round to fetch each file.
         let mut agreed = BTreeMap::<FileId, usize>::new();
         for peer in answered?.into_iter().flatten() {
+            // Ask this member for a small file that has too few copies, unless it has the file or has agreed before.
             let is_due = |record: &&FileRecord| {
                 let file = record.key.file;
                 file.size() <= CARRIED_BYTES_MAX
@@ -198,7 +205,7 @@ impl Files {
         Ok(records)
     }
 
-    /// Returns whether the member has all of these files, or will fetch them.
+    /// Asks a member to fetch these files. Returns whether it has all of them, or will fetch them.
     pub(super) async fn ask_to_carry(
         &self,
         topic: &TopicHandle,
@@ -212,7 +219,7 @@ impl Files {
     }
 }
 
-/// Whether this is an own file that a member should have, but is not known to have.
+/// Whether this is one of the user's files that a member should have, but is not known to have.
 ///
 /// In a public topic, `COPIES` holders are enough. In a private topic, the author wants to see that everybody has it.
 pub(super) fn should_get(topic: &TopicHandle, record: &FileRecord, peer: PeerId) -> bool {

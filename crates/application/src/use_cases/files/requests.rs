@@ -1,8 +1,11 @@
-//! The requests with which front ends list, fetch, keep, open and remove files, and set photos.
+//! The requests with which front ends list, fetch, keep, open and remove files, and set profile and topic photos.
 //!
-//! A *kept* file is never evicted. A *forgotten* one is removed for good, and is not fetched again. A *use* is an event
-//! that names a file. Requests that only change records work without a running node, and the next node to start acts on
-//! them.
+//! A *kept* file is never evicted. A *forgotten* one is removed for good, and is not fetched again. A *use* is an
+//! event's reference to a file. Requests that only change records work without a running node, and the next node to
+//! start acts on them.
+//!
+//! A private topic whose owner key was stolen is replaced by a new one, which also shows the posts of the old one. So
+//! files are looked up in those *earlier* topics too.
 
 mod keep_topic;
 mod small_copies;
@@ -34,7 +37,7 @@ use crate::{
     },
 };
 
-/// Most files that one `file.look` considers.
+/// The most files that one `file.look` request considers.
 const LOOKED_AT_MAX: usize = 256;
 
 impl Local {
@@ -53,6 +56,7 @@ impl Local {
             None => None,
         };
         let mut events = Vec::new();
+        // A screen may combine the posts of several stored topics, so take a page from each and merge them.
         for topic in source.all_shown() {
             events.extend(
                 stored
@@ -68,6 +72,7 @@ impl Local {
         self.complete_posts(&source, posts).await
     }
 
+    /// Describes a file, and lists the people who hold it. A running node first asks them whether they still do.
     pub(crate) async fn show_file(
         &self,
         topic: &TopicRef,
@@ -85,6 +90,8 @@ impl Local {
         let endpoints = record.map(|record| record.holders).unwrap_or_default();
         let mut holders = Vec::new();
         if !endpoints.is_empty() {
+            // Map the holding devices to people. In a private topic the membership log says whose they are, and in a
+            // public one only the peers who have proved their author are known.
             let people = match self.load_roster(key.topic).await? {
                 Some(roster) => {
                     let people = members::endpoints(&roster).into_iter();
@@ -110,6 +117,8 @@ impl Local {
         Ok(FileDetails { file, holders })
     }
 
+    /// Handles files that have appeared on the screen: queues those that are fetched automatically, and returns the
+    /// state of each.
     pub(crate) async fn look_at_files(
         &self,
         topic: &TopicRef,
@@ -126,7 +135,7 @@ impl Local {
         if let Some(files) = self.files()
             && let Err(failure) = Box::pin(files.look_at(&keys)).await
         {
-            // What is here can be shown all the same.
+            // Go on, because the files that this device already has can still be shown.
             tracing::debug!(why = %failure.in_one_line(), "failed to want the files in view");
         }
         let all = keys
@@ -209,7 +218,8 @@ impl Local {
         // Spare the files that other people have posted too. Otherwise a spammer could repost them to get them removed.
         let muted = stored.store.muted().await?;
         let shared = others.iter().filter(|named| !muted.contains(&named.author));
-        // Kept files are spared too, except this author's photos: the node keeps those without the user having asked.
+        // Spare the user's own files and kept files too. This author's profile and topic photos are the exception,
+        // because the node marks those as kept without the user having asked.
         let photos = uses.iter().filter(|named| named.by == UsedBy::Photo);
         let photos = BTreeSet::from_iter(photos.map(|named| named.key));
         let records = stored.store.all_file_records(None).await?.into_iter();
@@ -238,6 +248,7 @@ impl Local {
 
     pub(crate) async fn unforget_file(&self, file: FileId) -> Result<bool, Failure> {
         let was_forgotten = self.stored().store.unforget_file(file.hash()).await?;
+        // Refresh the file on the screens of each running topic that refers to it.
         if let Some(node) = self.running().filter(|_| was_forgotten) {
             let mut keys = Vec::new();
             for key in node.engine.topics().iter().map(|topic| FileKey {
@@ -269,6 +280,7 @@ impl Local {
             .await
     }
 
+    /// Returns the path and type of a file that a screen may play. Files of public topics are refused.
     pub(crate) async fn locate_playable_file(
         &self,
         topic: &TopicRef,
@@ -301,6 +313,9 @@ impl Local {
         .await
     }
 
+    /// Returns the path of a picture's preview.
+    ///
+    /// Refuses a hidden picture: one that was fetched automatically in a public topic and is not cleared for display.
     pub(crate) async fn locate_preview(
         &self,
         topic: TopicId,
@@ -347,6 +362,9 @@ impl Local {
         Ok(found?.into_os_string().into_string().map_err(not_text)?)
     }
 
+    /// Removes `files` for good, each given with its name, and cancels their downloads.
+    ///
+    /// `keys` names the topics whose screens need an update even if the file has no record there.
     async fn forget_file_keys(
         &self,
         files: Vec<(FileId, String)>,
@@ -388,6 +406,9 @@ impl Running {
         Box::pin(self.files()?.photos()).await
     }
 
+    /// Sets the photo of a private topic, or the user's profile photo if `topic` is `None`.
+    ///
+    /// `picture` is the path of an image and how to crop it. `None` removes the photo.
     pub(crate) async fn set_photo(
         &self,
         topic: Option<&TopicRef>,
@@ -402,6 +423,7 @@ impl Running {
         if topic.group().is_none() {
             return Err(Failure::not_private(&topic.name()));
         }
+        // A direct message has no photo of its own.
         if self.build_topic_view(&topic).await?.talk.is_some() {
             return Err(AttachmentProblem::PhotoOfTalk.into());
         }
@@ -433,7 +455,7 @@ impl Stored {
             .collect())
     }
 
-    /// A file of a topic, as the first event that names it describes it.
+    /// Finds a file of a topic, and describes it as the first event that refers to it does.
     async fn find_file(
         &self,
         topic: &TopicRef,
@@ -471,7 +493,9 @@ impl Stored {
         Ok(None)
     }
 
-    /// Lists the shown posts with files in one stored topic, newest first: at least `limit`, if it has that many.
+    /// Lists the visible posts with files in one stored topic, newest first.
+    ///
+    /// It returns at least `limit` posts if the topic has that many, and may return more.
     async fn list_events_with_files(
         &self,
         source: &Source,
@@ -501,6 +525,7 @@ impl Stored {
         Ok(events)
     }
 
+    /// Describes a file as the event of `named` does. Returns `None` if that event is no longer stored.
     async fn build_file_view(&self, named: &FileUse) -> Result<Option<FileView>, Failure> {
         let topic = named.key.topic;
         let id = named.event.id;

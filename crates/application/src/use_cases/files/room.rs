@@ -1,7 +1,8 @@
 //! Keeps files within their quota, the *ceiling*: it reserves room for new bytes, and evicts other files to make it.
 //!
-//! `inventory` says in which order files may be evicted. Must never evict a file of a private topic for a public one,
-//! nor for a file that would not fit afterwards. Must never refuse an own file because of the ceiling.
+//! `inventory` says in which order files may be evicted. Must never evict a file of a private topic to make room for a
+//! public one, nor to make room for a file that would still not fit. Must never refuse one of the user's own files
+//! because of the ceiling.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -24,10 +25,10 @@ use crate::{
     ports::{FileChange, FileKey, FileRecord},
 };
 
-/// Eviction frees the ceiling divided by this beyond what is needed, so that not every new file reads all records.
+/// Eviction frees this fraction of the ceiling (1/50) more than it must, so that the next files fit without a recount.
 const SLACK_DIVISOR: u64 = 50;
 
-/// After an attempt to make room has failed, files that need more are refused for this long without another attempt.
+/// How long a failure to make room is remembered. Meanwhile, files that are known not to fit are refused at once.
 const FULL_PERIOD: Duration = Duration::from_secs(10);
 
 #[derive(Default)]
@@ -35,6 +36,7 @@ pub(super) struct Room {
     state: Mutex<State>,
     /// Held while room is made.
     making: tokio::sync::Mutex<()>,
+    /// Notified when `State::dropped` has a new item.
     has_dropped: Notify,
 }
 
@@ -42,10 +44,11 @@ pub(super) struct Room {
 struct State {
     /// An upper bound of the bytes that are stored or reserved; `None` until they were counted.
     used: Option<u64>,
-    /// For each topic for which room could not be made: the most bytes that could have been freed, and when that was.
+    /// For each topic for which making room has failed: the size of the largest file that would have fitted, and when.
     obtainable: BTreeMap<TopicId, (u64, Instant)>,
+    /// The bytes that are being written, each with its file if that is known.
     reservations: Vec<(Option<FileKey>, u64)>,
-    /// Own files whose events are about to be stored.
+    /// The files that the user is posting, and that no stored event refers to yet.
     pins: Vec<FileKey>,
     /// What was removed since the last [`Room::dropped`], and whether it was evicted.
     dropped: Vec<(FileKey, bool)>,
@@ -61,7 +64,7 @@ pub(super) struct Need {
 }
 
 impl Need {
-    /// For a file that is fetched, including its part, or for a preview of it.
+    /// The need of a file that is being downloaded, or of a preview of it.
     pub(super) fn of(key: FileKey, bytes: u64, is_own: bool) -> Self {
         Self {
             topic: key.topic,
@@ -71,7 +74,7 @@ impl Need {
         }
     }
 
-    /// For an own file whose hash is not known yet.
+    /// The need of a file that the user is posting, whose hash is not known yet.
     pub(super) fn of_new_file(topic: TopicId, bytes: u64) -> Self {
         Self {
             topic,
@@ -82,10 +85,10 @@ impl Need {
     }
 }
 
-/// Room for bytes that are being written. Their file is not evicted meanwhile.
+/// A guard that holds room for bytes while they are written. Their file is not evicted meanwhile.
 pub(super) struct Reservation<'a>(&'a Room, (Option<FileKey>, u64));
 
-/// Keeps a file that no event names yet from being removed.
+/// A guard that protects a file from removal while no event refers to it yet.
 pub(super) struct Pin<'a>(&'a Room, FileKey);
 
 impl Room {
@@ -104,7 +107,7 @@ impl Room {
         mem::take(&mut lock(&self.state).dropped)
     }
 
-    /// A file was removed.
+    /// Records that a file was removed. Making room may succeed again now, so earlier failures are cleared.
     pub(super) fn freed(&self, key: FileKey, is_evicted: bool) {
         let mut state = lock(&self.state);
         state.obtainable.clear();
@@ -160,8 +163,10 @@ impl Library {
             state.used = state.used.map(|used| used + need.bytes);
             (Reservation(&self.room, reserved), state.used)
         };
+        // Only count and evict if the running estimate exceeds the ceiling, or there is no estimate yet.
         let is_passed = |ceiling: &u64| used.is_none_or(|used| used > *ceiling);
         if let Some(ceiling) = self.settings.bytes_max.filter(is_passed) {
+            // The user's own file is stored in any case, so skip an eviction that has just failed.
             let is_known_full = need.is_own && self.room.is_full(need.topic, need.bytes);
             if !is_known_full && !self.make_room(ceiling, need).await? && !need.is_own {
                 return Err(ceiling_reached(ceiling));
@@ -170,8 +175,9 @@ impl Library {
         Ok(reservation)
     }
 
-    /// Counts what is stored and reserved, and evicts what is above the ceiling. `need` is the latest reservation.
-    /// Returns whether it fits.
+    /// Counts the stored and reserved bytes, and evicts files to get below the ceiling. Returns whether `need` fits.
+    ///
+    /// `need` is already among the reservations. Previews are dropped first, and then files in the order of their rank.
     async fn make_room(&self, ceiling: u64, need: Need) -> Result<bool, Failure> {
         let _removing = self.gate.write().await;
         let (reserved, busy) = {
@@ -191,11 +197,13 @@ impl Library {
             )
         };
         let mut inventory = self.inventory().await?;
+        // A running download is counted by its reservation, so do not count its pieces too.
         inventory
             .records
             .retain(|record| record.is_whole() || !busy.contains(&record.key));
         let mut used = inventory.usage(None).bytes + reserved;
         let mut victims = inventory.victims(&busy, ceiling, self.now());
+        // A file of a public topic may only displace files of public topics.
         if !inventory.is_private(need.topic) {
             victims.retain(|item| item.rank <= Rank::Public);
         }
@@ -208,12 +216,13 @@ impl Library {
             let mut evicted = Vec::new();
             let mut private = Vec::new();
             for item in victims {
-                // A file whose author can no longer send it is evicted only to get below the ceiling, not for the extra
-                // slack.
+                // A file whose author can no longer send it may be the last copy. Evict it only to get below the
+                // ceiling, not to gain the extra slack.
                 let goal = match item.rank {
                     Rank::LastCopy => ceiling,
                     _ => ceiling - ceiling / SLACK_DIVISOR,
                 };
+                // Stop at the goal. If the new file will not fit anyway, also stop before the private files.
                 if used <= goal || !fits && item.rank >= Rank::Private {
                     break;
                 }
@@ -223,6 +232,7 @@ impl Library {
                 used -= item.bytes();
                 evicted.extend(item.records.iter().map(|record| record.key));
             }
+            // Save the private files to the backup first, except those of disappearing messages.
             private.retain(|file| inventory.lasting.contains(file));
             self.back_up(private).await;
             self.discard(&evicted, FileChange::Evict).await?;

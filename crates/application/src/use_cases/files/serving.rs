@@ -1,8 +1,8 @@
 //! Serves files to other members: it answers the requests on the streams that they open.
 //!
-//! A file is served only to a member of the topic, only if an event of that topic names it, and only if it came here
-//! for that topic. A refusal must look the same whether the file is not allowed or not here, so that it reveals
-//! nothing. Strangers in public topics must never be able to take all the capacity.
+//! A file is served only to a member of the topic, only if an event of that topic refers to it, and only if this device
+//! obtained it through that topic. A refusal must look the same whether the file is not allowed or not here, so that it
+//! reveals nothing. Strangers in public topics must never be able to take all the capacity.
 
 use std::{collections::VecDeque, sync::Arc, time::Duration};
 
@@ -32,25 +32,27 @@ use crate::{
     ports::{AcceptedFileStream, FileError, FileKey, FrameSender},
 };
 
-/// The limits on open streams. `UPLOADS` limits those of them on which pieces are sent.
+/// The limits on open streams.
 const STREAMS: Limits = Limits {
     per_peer: 16,
     public: 96,
     total: 128,
 };
+/// The limits on those streams that are sending pieces.
 const UPLOADS: Limits = Limits {
     per_peer: 4,
     public: 12,
     total: 16,
 };
 
-/// How long a stream stays open without a request: longer than its opener keeps it.
+/// How long a stream stays open without a request. The other side closes idle streams sooner, so it normally goes
+/// first.
 const IDLE_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// How long a stream caches that a file may be served, and keeps its upload slot after the last piece.
 const GRANT_PERIOD: Duration = Duration::from_secs(1);
 
-/// Permissions that one stream remembers: those of the files under way, and of the next `Ask`.
+/// The most permissions that one stream caches: enough for the files being sent and for those of the next `Ask`.
 const GRANTS_MAX: usize = 2 * FILES_PER_ASK_MAX;
 
 /// The time that is charged for looking up one file for a public topic, which allows 10,000 lookups a second.
@@ -68,7 +70,7 @@ struct Server {
     uploads: Slots,
     /// Paces the pieces, so that the upload stays within the setting `upload_max`.
     pieces: Pacer,
-    /// Keeps the streams of public topics from occupying the database.
+    /// Paces the file lookups for public topics, so that strangers cannot keep the database busy.
     lookups: Pacer,
 }
 
@@ -76,19 +78,20 @@ struct Server {
 #[derive(Clone)]
 enum Grant {
     Whole,
+    /// The hashes of all pieces, and the pieces that have arrived.
     Part(Outline, PieceSet),
 }
 
-/// A stream that is served.
+/// The state of one incoming stream, on which one peer asks for files of one topic.
 struct Session<'a> {
     files: &'a Files,
     server: &'a Server,
     topic: TopicHandle,
     peer: PeerId,
     outgoing: Box<dyn FrameSender>,
-    /// The files that were lately found whole and allowed, and when.
+    /// A cache of the complete files that this peer was recently allowed to get, each with the time of the check.
     granted: VecDeque<(FileId, Instant)>,
-    /// The slot, and when it was last used.
+    /// The upload slot that this stream holds, and when it last sent a piece.
     upload: Option<(Slot<'a>, Instant)>,
 }
 
@@ -143,6 +146,7 @@ impl Files {
 impl<'a> Session<'a> {
     async fn run(mut self, mut requests: BoxStream<'static, FileFrame>) {
         while let Ok(Some(request)) = timeout(IDLE_TIMEOUT, requests.next()).await {
+            // Free an upload slot that has not been used lately.
             self.upload
                 .take_if(|(_, used)| used.elapsed() >= GRANT_PERIOD);
             if self.answer(request).await.is_err() {
@@ -178,6 +182,7 @@ impl<'a> Session<'a> {
                 self.values(file, first as usize, count as usize).await
             }
             FileFrame::Keep(files) => self.carry(&files).await,
+            // `Got` and `Dropped` report that the peer now has these files, or no longer has them.
             FileFrame::Got(files) => {
                 self.files
                     .holders
@@ -199,6 +204,9 @@ impl<'a> Session<'a> {
         sent.map_err(|_| Ended)?.map_err(|_| Ended)
     }
 
+    /// Answers an `Ask`: for each file, which pieces this device has, and which other members may have it.
+    ///
+    /// A file that no event of the topic refers to gets an empty answer.
     async fn states(&mut self, files: &[FileId]) -> Result<FileFrame, Failure> {
         let keys = self.keys(files);
         let uses = self.files.unmuted_uses(&keys).await?;
@@ -242,6 +250,7 @@ impl<'a> Session<'a> {
         Ok(FileFrame::State(states))
     }
 
+    /// Answers a request for a part of a file's outline: `count` piece hashes, starting at `first`.
     async fn values(
         &mut self,
         file: FileId,
@@ -260,6 +269,7 @@ impl<'a> Session<'a> {
         Ok(values.map_or(NOT_HERE, |values| FileFrame::Values(values.to_vec())))
     }
 
+    /// Answers a request for one piece, within the limits on relays, upload slots and upload rate.
     async fn piece(&mut self, file: FileId, index: u32) -> Result<FileFrame, Failure> {
         let settings = self.files.library.settings;
         let is_allowed = settings.allows(self.outgoing.route(), file.size());
@@ -310,12 +320,16 @@ impl<'a> Session<'a> {
         })
     }
 
+    /// Records that the peer has these files, or no longer has them.
     async fn record_holder(&self, files: &[FileId], has_them: bool) -> Result<FileFrame, Failure> {
         let has = files.iter().map(|file| (self.key(*file), has_them));
         self.files.record_holder(self.peer, has.collect()).await?;
         Ok(FileFrame::Done)
     }
 
+    /// Checks whether a file may be served in this topic, and returns how much of it can be.
+    ///
+    /// The file needs a record in this topic, and an event there that refers to it and whose author is not muted.
     async fn authorise(&mut self, file: FileId) -> Result<Option<Grant>, Failure> {
         let mut granted = self.granted.iter();
         if granted.any(|(granted, at)| *granted == file && at.elapsed() < GRANT_PERIOD) {
@@ -340,6 +354,7 @@ impl<'a> Session<'a> {
         self.granted.push_front((file, Instant::now()));
     }
 
+    /// Returns how much of a file can be served. The caller has checked that serving it is allowed.
     fn grant(&self, key: FileKey, is_whole: bool) -> Option<Grant> {
         if is_whole {
             return Some(Grant::Whole);
@@ -348,18 +363,18 @@ impl<'a> Session<'a> {
         Some(Grant::Part(outline, pieces))
     }
 
-    /// Passes on the result of reading a complete file. If the file is missing, it is no longer offered, and is queued
-    /// again if it is still wanted.
+    /// Passes on the result of reading a complete file. If the file is missing from the disk, it is no longer offered,
+    /// and it is downloaded again if it is the user's own or marked to be kept.
     async fn checked<T>(&self, file: FileId, read: Result<T, FileError>) -> Result<T, Failure> {
         if matches!(read, Err(FileError::Missing)) {
-            // `verify` updates the records of the missing file. Its result is already known.
+            // Call `verify` only because it updates the records of the missing file. Its error is already known.
             let _ = self.files.library.verify(file).await;
             self.files.requeue(file).await?;
         }
         Ok(read?)
     }
 
-    /// Waits for the turn to look up so many files.
+    /// In a public topic, waits until the rate limit allows this many file lookups.
     async fn pace_lookups(&self, files: usize) {
         if self.is_public() {
             let cost = LOOKUP_COST * files as u32;
@@ -367,6 +382,7 @@ impl<'a> Session<'a> {
         }
     }
 
+    /// Whether the limits for public topics apply. They also do to a non-member who asks about a private topic.
     fn is_public(&self) -> bool {
         self.topic.group().is_none() || !self.topic.admits(self.peer)
     }
@@ -383,6 +399,7 @@ impl<'a> Session<'a> {
     }
 }
 
+/// Logs a local failure, and returns the same refusal as for a file that is not here.
 fn failed(failure: Failure) -> FileFrame {
     tracing::debug!(why = %failure.in_one_line(), "failed to serve a file");
     NOT_HERE

@@ -5,19 +5,19 @@ use crate::ports::Route;
 /// The settings for files, which the node takes from its configuration.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct FileSettings {
-    /// What is fetched without being asked.
+    /// Which files are downloaded without the user asking.
     pub fetch: Fetch,
     /// Whether traffic costs money; `None` asks the system.
     pub is_metered: Option<bool>,
     /// Whether small files are fetched when their author asks for more copies of them.
     pub carry: bool,
-    /// The bytes of files that are sent in a second; `None` for no limit.
+    /// The most bytes of files that are uploaded in a second; `None` for no limit.
     pub upload_max: Option<u64>,
     /// The largest file that goes over a configured relay; `None` for no limit.
     pub relay_bytes_max: Option<u64>,
     /// The same for a public relay.
     pub public_relay_bytes_max: Option<u64>,
-    /// The room that files and previews may take; `None` for no ceiling.
+    /// The quota for files and their previews, in bytes; `None` for no limit.
     pub bytes_max: Option<u64>,
     /// The disk space that must stay free, so that files leave room for the database.
     pub disk_free_min: u64,
@@ -35,16 +35,16 @@ impl FileSettings {
     }
 }
 
-/// What is fetched without being asked.
+/// Which files are downloaded without the user asking.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Fetch {
-    /// What the topic, the author, the size and the connection allow.
+    /// Decide for each file by its topic, its author, its size and the connection.
     Auto,
-    /// The same, and everything of private topics, also of muted authors.
+    /// Like `Auto`, but download all files of private topics, even those of muted authors.
     Private,
     /// Everything but the files of muted authors.
     All,
-    /// Nothing.
+    /// Nothing: a file is downloaded only when the user asks for it.
     Asked,
 }
 

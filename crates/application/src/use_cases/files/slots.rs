@@ -10,7 +10,7 @@ use tokio::time::{Instant, sleep_until};
 
 use super::lock;
 
-/// Lets its users take turns, so that together they keep a rate.
+/// A rate limiter. Each caller waits for a turn, and the turns follow one another.
 #[derive(Default)]
 pub(super) struct Pacer {
     /// When the next turn begins.
@@ -18,7 +18,7 @@ pub(super) struct Pacer {
 }
 
 impl Pacer {
-    /// Waits for a turn that lasts for `cost`. It begins early by up to `burst`.
+    /// Waits for the caller's turn, and delays the next turn by `cost`. A turn within `burst` from now starts at once.
     pub(super) async fn wait(&self, cost: Duration, burst: Duration) {
         let now = Instant::now();
         let turn = {
@@ -45,6 +45,7 @@ pub(super) struct Limits {
 /// Counts the slots that each peer holds, in public and in private topics.
 pub(super) struct Slots {
     limits: Limits,
+    /// The number of slots taken, by peer and by whether they are for a public topic.
     taken: Mutex<HashMap<(PeerId, bool), usize>>,
 }
 
@@ -59,6 +60,7 @@ impl Slots {
         }
     }
 
+    /// Takes a slot, or returns `None` if that would exceed a limit.
     pub(super) fn take(&self, peer: PeerId, is_public: bool) -> Option<Slot<'_>> {
         let mut taken = lock(&self.taken);
         let count = |counts: &dyn Fn(&(PeerId, bool)) -> bool| -> usize {

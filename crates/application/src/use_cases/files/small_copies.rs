@@ -16,19 +16,20 @@ use crate::{
     views::{FileView, PostView},
 };
 
-/// Posts that may wait for their copies. A mailbox holds far fewer, and keeps the newest.
+/// The most posts that wait for their copies. Beyond that the oldest is dropped, as a mailbox keeps only the newest.
 const BACKLOG_POSTS_MAX: usize = 256;
 
-/// The own posts whose copies are not written yet. The first is being worked on.
+/// The user's posts whose copies are not written yet. The first one is being worked on.
 #[derive(Default)]
 pub(super) struct Backlog(watch::Sender<VecDeque<(TopicId, SignedEvent)>>);
 
 impl Files {
-    /// Queues a new own post for its small copies, if it has pictures. Never waits.
+    /// Queues a new post of the user for its small copies, if it has pictures. Never waits.
     pub(crate) fn request_small_copies(&self, topic: TopicId, post: &PostView) {
         if post.files.iter().any(is_picture) {
             self.small_copies.0.send_modify(|posts| {
                 if posts.len() == BACKLOG_POSTS_MAX {
+                    // Drop the oldest post that is waiting. The one at index 0 is being worked on.
                     posts.remove(1);
                 }
                 posts.push_back((topic, post.event.clone()));

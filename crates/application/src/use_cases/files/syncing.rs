@@ -1,7 +1,7 @@
 //! The part of `kukuri sync` that waits for a topic's files to be transferred, and counts those that were not.
 //!
-//! It waits for the files that this device is fetching, and for own files that no other device has yet. Must never wait
-//! for a file that nobody is going to fetch, nor leave one out of the count of what is missing.
+//! It waits for the files that this device is fetching, and for the user's own files that no other device has yet. Must
+//! never wait for a file that nobody is going to fetch, nor leave one out of the count of what is missing.
 
 use std::{collections::BTreeSet, time::Duration};
 
@@ -17,12 +17,13 @@ use crate::{
     views::MissingFiles,
 };
 
-/// The pause between two looks at the transfers.
+/// The interval at which the transfers are polled.
 const PAUSE: Duration = Duration::from_millis(250);
 
 impl Files {
-    /// Waits until this device fetches nothing more in a topic, and no member is about to fetch an own file that only
-    /// this device has. The caller limits the time.
+    /// Waits until a topic's downloads have ended, and no member is about to fetch a file that only this device has.
+    ///
+    /// The caller must apply a timeout.
     pub(crate) async fn exchange(&self, topic: &TopicHandle) -> Result<(), Failure> {
         let id = topic.keys().id;
         self.consider_arrivals().await?;
@@ -32,9 +33,11 @@ impl Files {
             .iter()
             .map(|peer| self.ask_about_all(topic, *peer, false));
         try_join_all(asked).await?;
+        // The user's files that no other device has.
         let mut lone = self.missing(id).await?.1;
-        // Stop only after two quiet passes. An earlier release agrees to fetch a large file only once it has processed
-        // the event that names it, which may be after the first request.
+        // Stop only after two passes in a row in which nothing was being fetched. A member that runs an older version
+        // agrees to fetch a large file only once it has processed the file's event, which may be after the first
+        // request.
         let mut was_quiet = false;
         loop {
             let mut records = self.ports.store.file_records(lone).await?;
@@ -50,7 +53,7 @@ impl Files {
         }
     }
 
-    /// Counts the files of a topic that are not here yet, and the own files that are only here.
+    /// Counts the files of a topic that are not here yet, and the user's files that no other device has.
     pub(crate) async fn count_missing(&self, topic: TopicId) -> Result<MissingFiles, Failure> {
         let (not_here, only_here) = self.missing(topic).await?;
         Ok(MissingFiles {
@@ -59,7 +62,7 @@ impl Files {
         })
     }
 
-    /// The files that this device has yet to fetch, and the own ones that no other device has.
+    /// Returns the files that this device has yet to fetch, and the user's files that no other device has.
     async fn missing(&self, topic: TopicId) -> Result<(BTreeSet<FileId>, Vec<FileKey>), Failure> {
         let mut not_here = self.postponed(topic).await;
         let records = self.records_of(topic).await?;

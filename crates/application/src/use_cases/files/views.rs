@@ -1,7 +1,7 @@
 //! Adds the state of their files to the views of posts and entries.
 //!
-//! That is how much of each file this device has. For a picture that has not arrived, it is also the *small copy*, a
-//! scaled-down version inside an event, that a screen can show meanwhile.
+//! The state says how much of each file this device has. For a picture that has not arrived, the view also gets the id
+//! of its *small copy*, a scaled-down version inside an event, which a screen can show meanwhile.
 
 use kukuri_domain::{TopicId, file::MediaKind, mailbox::SmallCopy};
 
@@ -13,7 +13,7 @@ use crate::{
 };
 
 impl Stored {
-    /// Fills in what this device has of files of one topic.
+    /// Fills in how much this device has of each of these files, which all belong to one topic.
     pub(crate) async fn add_availability(
         &self,
         node: Option<&Running>,
@@ -31,7 +31,7 @@ impl Stored {
         Ok(())
     }
 
-    /// The same for the files of entries.
+    /// Does the same as `add_availability` for the files of key-value entries.
     pub(crate) async fn add_entry_files(
         &self,
         node: Option<&Running>,
@@ -46,6 +46,7 @@ impl Stored {
         self.add_availability(node, topic, files).await
     }
 
+    /// Reads the state of files: with the live progress if a node is running, and otherwise from the records alone.
     pub(super) async fn load_availability(
         &self,
         node: Option<&Running>,
@@ -58,13 +59,15 @@ impl Stored {
         }
     }
 
-    /// Names the small copy of each picture of a post that is not here. Call `add_availability` first.
+    /// Sets `small_copy` on each picture of a post that this device lacks. Call `add_availability` first.
+    ///
+    /// Copies are shown only in private topics, and not for muted authors.
     pub(crate) async fn add_small_copies(
         &self,
         topic: TopicId,
         post: &mut PostView,
     ) -> Result<(), Failure> {
-        // Check the post too: a deletion by an earlier release names only the post, and leaves its small copies live.
+        // Check whether the post is deleted. An older version deletes only the post, and not its small copies.
         if post.deleted_at.is_some() || !post.files.iter().any(is_missing_picture) {
             return Ok(());
         }

@@ -1,11 +1,13 @@
-//! Decides which files to fetch, and puts them into the `queue`: because the user asks, or because `policy` allows it.
+//! Decides which files to download, and puts them into the `queue`: because the user asks, or `policy` allows it.
 //!
-//! A file is considered when its event is stored, when its post comes into view, and when its author asks for more
-//! copies. A *use* is one event naming one file. Somebody else's file that is fetched unasked in a public topic stays
-//! *hidden* until its post is in view and its author is no stranger.
+//! A file is considered when its event is stored, when its post appears on the screen, and when its author asks for
+//! more copies. A *use* (`FileUse`) is one event's reference to one file, and a *wanted* file is one that is marked for
+//! download. Somebody else's file that is fetched automatically in a public topic stays *hidden*, so that no preview
+//! shows it, until its post is on the screen and its author is no stranger.
 //!
-//! Must never want a file that the user has forgotten (removed for good). Unless the user asks, it must not want an
-//! overwritten value, a file whose download the user has stopped, or somebody else's file that was evicted.
+//! Must never download a file that the user has forgotten (removed for good). Unless the user asks, it must not
+//! download the overwritten value of a key-value entry, a file whose download the user has stopped, or somebody else's
+//! file that was evicted.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -36,23 +38,23 @@ use crate::{
     views::TopicEvent,
 };
 
-/// New uses that are considered together.
+/// The number of uses that are read and considered in one batch.
 const PAGE_USES: u32 = 256;
 
 /// The interval at which a metered or relayed connection is checked again, while files wait for a better one.
 const COSTLY_RECHECK: Duration = Duration::from_secs(10);
 
-/// The record of what was fetched unasked today. If it is damaged and dropped, the day's budget only starts again.
+/// The record of what was fetched automatically today. If it is damaged, it is dropped and the count starts again.
 const BUDGET: RecordKey<DailyBudget> = record_key("files/budget").expendable();
 
 /// How far the stored events have been considered.
 #[derive(Default)]
 pub(super) struct Arrivals {
-    /// The sequence number of the last use.
+    /// The sequence number of the last use that was considered.
     sequence: u64,
     /// The uses that wait for a connection that is neither metered nor over a public relay.
     postponed: BTreeMap<TopicId, Vec<FileUse>>,
-    /// The topics whose uses were passed over because they were left.
+    /// The topics whose files were skipped because the user had left them.
     left: BTreeSet<TopicId>,
 }
 
@@ -60,18 +62,18 @@ pub(super) struct Arrivals {
 #[derive(Default)]
 struct Origins {
     people: OnceCell<BTreeMap<AuthorId, Origin>>,
-    /// Who is approved in each public topic in which the user follows a founder.
+    /// The approved people of each moderated public topic, that is, each one in which the user follows a founder.
     circles: OnceCell<BTreeMap<TopicId, Arc<Circle>>>,
 }
 
 impl Files {
-    /// Fetches a file that the user asks for. Its record must be wanted.
+    /// Queues a file that the user asks for, with the highest priority. The caller has marked it with `Library::want`.
     pub(crate) async fn fetch(&self, key: FileKey) {
         self.queue.push(key, Priority::Asked);
         self.announce(&[key]).await;
     }
 
-    /// Fetches and shows those of the files in view that the policy allows.
+    /// Handles files that have appeared on the screen: queues those that the policy allows, and unhides them if it may.
     pub(crate) async fn look_at(&self, keys: &[FileKey]) -> Result<(), Failure> {
         let uses = self.unmuted_uses(keys).await?;
         self.consider(uses.clone(), Trigger::View).await?;
@@ -98,7 +100,7 @@ impl Files {
         Ok(())
     }
 
-    /// Queues a file again whose bytes were lost, where its records say so.
+    /// Queues a file whose bytes were lost, in each topic whose record is marked for download again.
     pub(crate) async fn requeue(&self, file: FileId) -> Result<(), Failure> {
         let records = self.ports.store.all_file_records(Some(file.hash())).await?;
         records.iter().for_each(|record| self.queue.resume(record));
@@ -130,6 +132,7 @@ impl Files {
     /// still wait.
     pub(super) async fn consider_arrivals(&self) -> Result<bool, Failure> {
         let mut arrivals = self.arrivals.lock().await;
+        // The user has rejoined a topic whose files were skipped, so go through all uses again from the start.
         if arrivals
             .left
             .iter()
@@ -168,16 +171,17 @@ impl Files {
         }
     }
 
-    /// Whether the topic was left. If so, its files are considered again when it is joined.
+    /// Returns whether the user has left the topic. If so, it notes that, so that its files are considered again after
+    /// a rejoin.
     pub(super) async fn is_left(&self, topic: TopicId) -> Result<bool, Failure> {
-        // Held across the read, so that a join in between is not missed.
+        // Hold the lock during the read, so that a join in between is not missed.
         let mut arrivals = self.arrivals.lock().await;
         let is_left = self.ports.book.joined_topic(topic).await?.is_none();
         arrivals.left.extend(is_left.then_some(topic));
         Ok(is_left)
     }
 
-    /// The files of a topic that wait for a cheap connection.
+    /// Returns the files of a topic that wait for a connection that is neither metered nor over a public relay.
     pub(super) async fn postponed(&self, topic: TopicId) -> BTreeSet<FileId> {
         let arrivals = self.arrivals.lock().await;
         let uses = arrivals.postponed.get(&topic).into_iter().flatten();
@@ -208,13 +212,14 @@ impl Files {
         Ok(())
     }
 
-    /// Wants the files that the policy allows.
+    /// Applies the policy to these uses, and marks and queues the files that it allows.
     pub(super) async fn consider(
         &self,
         uses: Vec<FileUse>,
         trigger: Trigger,
     ) -> Result<Considered, Failure> {
-        // Hold the gate, so that no file is forgotten between the check below and the writing of its record.
+        // Hold the library's lock, so that the user cannot remove a file for good between the check below and the
+        // writing of its record.
         let _adding = self.library.gate.read().await;
         let keys = Vec::from_iter(uses.iter().map(|named| named.key));
         let records = self.ports.store.file_records(keys.clone()).await?;
@@ -230,11 +235,13 @@ impl Files {
             let key = named.key;
             let record = records.get(&named.key);
             let is_own = named.author == me;
+            // Whether the policy has yet to decide on this file.
             let is_new = match record.map(|record| record.status) {
                 None => !forgotten.contains(&key.file.hash()),
-                // An own file is fetched again: only earlier releases evicted those.
+                // Fetch the user's own file again. Only older versions of kukuri evicted those.
                 Some(FileStatus::Evicted) => is_own,
                 Some(FileStatus::Stopped) => false,
+                // The file is here or already marked. Queue a marked one again, which may raise its priority.
                 Some(status) => {
                     if considered.heeded.insert(key) && status == FileStatus::Wanted {
                         queued.push(key);
@@ -262,6 +269,8 @@ impl Files {
                     Admission::Never => {}
                 }
             }
+            // Mark a file that the user has posted, perhaps on another device, as their own. That protects it from
+            // eviction.
             let has_record = record.is_some() || considered.heeded.contains(&key);
             if is_own && has_record && !record.is_some_and(|record| record.is_own) {
                 changes.push((key, FileChange::Own));
@@ -278,7 +287,7 @@ impl Files {
         Ok(considered)
     }
 
-    /// The changes to a file's record that mark it as wanted without the user having asked.
+    /// Returns the changes that mark a file's record for an automatic download.
     fn wants(
         &self,
         named: &FileUse,
@@ -296,14 +305,17 @@ impl Files {
         } else {
             FileChange::WantHidden(at)
         };
-        // Keep profile and topic photos, because the user has no way to ask for an evicted one again.
+        // Exempt profile and topic photos from eviction, because the user has no way to ask for one again.
         let keep = (named.by == UsedBy::Photo).then_some(FileChange::Keep(true));
         let key = named.key;
         let changes = [want].into_iter().chain(keep);
         changes.map(move |change| (key, change))
     }
 
-    /// Applies the policy to a file, and charges it to the budget of public topics.
+    /// Decides whether a file is fetched now, later or not at all.
+    ///
+    /// If it is fetched now from somebody else in a public topic, it counts against the daily budget, except on a
+    /// device that fetches everything.
     async fn admit(
         &self,
         named: &FileUse,
@@ -313,7 +325,8 @@ impl Files {
     ) -> Result<Admission, Failure> {
         let settings = &self.library.settings;
         let size = named.key.file.size();
-        // A profile or topic photo can appear on any screen, so it always counts as in view.
+        // A profile or topic photo can appear on any screen, so it always counts as being on the screen. Such photos
+        // belong in private topics only.
         let trigger = match named.by {
             UsedBy::Photo if topic.is_private => Trigger::View,
             UsedBy::Photo => return Ok(Admission::Never),
@@ -327,8 +340,8 @@ impl Files {
         };
         let is_charged = matches!(origin, Origin::Contact | Origin::Shown)
             && !policy::is_archived(settings, topic.is_private);
-        // A file that exceeds the limit for public relays will not be fetched over one, so wanting it costs nothing.
-        // Queue it anyway, so that its state tells the user why it waits.
+        // Also allow a file that only the public relay holds back, if it exceeds the size limit for such relays. It
+        // will not be fetched over one, so queueing it costs nothing, and its state tells the user why it waits.
         let is_allowed = fits(topic)
             || fits(cheap)
                 && !settings.allows(Route::PublicRelay, size)
@@ -340,13 +353,14 @@ impl Files {
         })
     }
 
-    /// Charges a file to the daily budget, if it fits.
+    /// Counts a file against the daily budget. Returns `false` if it does not fit.
     async fn charge(&self, author: AuthorId, bytes: u64) -> Result<bool, Failure> {
         let now = self.library.now();
         let charge = |budget: &mut DailyBudget| budget.charge(author, bytes, now);
         Ok(self.library.book.update_record(BUDGET, charge).await?)
     }
 
+    /// Classifies the author of a file by their relation to the user.
     async fn origin(
         &self,
         named: &FileUse,
@@ -383,6 +397,7 @@ impl Files {
         Ok(origins.get(&author).copied().unwrap_or(Origin::Stranger))
     }
 
+    /// Reads who is approved in each moderated public topic: from the running topic, or else from the database.
     async fn circles(&self) -> Result<BTreeMap<TopicId, Arc<Circle>>, Failure> {
         let store = self.ports.store.as_ref();
         let book = self.ports.book.as_ref();
@@ -411,6 +426,7 @@ impl Files {
         }))
     }
 
+    /// Whether the connection is metered, or all neighbours in the topic are reached over a public relay.
     async fn is_costly(&self, topic: TopicId) -> bool {
         match self.engine.topic(&topic) {
             _ if self.is_metered().await => true,
@@ -419,6 +435,7 @@ impl Files {
         }
     }
 
+    /// Whether traffic costs money. The user's setting decides, and without one the system is asked.
     pub(super) async fn is_metered(&self) -> bool {
         match (self.library.settings.is_metered, &self.metering) {
             (None, Some(metering)) => metering.is_metered().await,
@@ -427,20 +444,21 @@ impl Files {
     }
 }
 
-/// What came of the uses that were considered.
+/// The result of `Files::consider`.
 #[derive(Default)]
 pub(super) struct Considered {
-    /// The files that are here or wanted now.
+    /// The files that this device has or is going to download.
     pub(super) heeded: BTreeSet<FileKey>,
-    /// The uses that only the cost of the connection keeps back.
+    /// The uses that the policy will allow once the connection is neither metered nor over a public relay.
     postponed: Vec<FileUse>,
-    /// The topics that were left, and want no file.
+    /// The topics whose files were skipped because the user has left them.
     left: BTreeSet<TopicId>,
 }
 
 /// When the policy allows a file.
 enum Admission {
     Now,
+    /// Once the connection is neither metered nor over a public relay.
     WhenCheap,
     Never,
 }

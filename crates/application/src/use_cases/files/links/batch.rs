@@ -13,7 +13,7 @@ use super::{Answer, PendingRequest};
 /// The callers who wait for the answer to one frame, each with the number of files that it has named.
 pub(super) struct Waiters(Vec<(oneshot::Sender<Answer>, usize)>);
 
-/// Takes the first request. An `Ask` or a `Got` takes the others of its kind along, as far as they fit.
+/// Takes the first waiting request. If it is an `Ask` or a `Got`, the others of its kind are merged in while they fit.
 pub(super) fn take(waiting: &mut VecDeque<PendingRequest>) -> Option<(FileFrame, Waiters)> {
     let PendingRequest { mut request, reply } = waiting.pop_front()?;
     let named = match &request {
@@ -37,14 +37,14 @@ pub(super) fn take(waiting: &mut VecDeque<PendingRequest>) -> Option<(FileFrame,
 }
 
 impl Waiters {
-    /// Gives each caller its part of a `State`, and any other answer whole.
+    /// Splits a `State`, which has one item for each file, among the callers. Any other answer goes to each unchanged.
     pub(super) fn answer(self, mut answer: Answer) {
         let Self(mut waiters) = self;
         let named: usize = waiters.iter().map(|(_, files)| files).sum();
         if let FileFrame::State(states) = &mut answer.frame
             && states.len() != named
         {
-            // Each caller then sees that the answer is wrong.
+            // The member has sent the wrong number of items. Give each caller none, so that each sees the error.
             states.clear();
         }
         while let Some((reply, files)) = waiters.pop() {

@@ -32,6 +32,7 @@ impl Local {
         let keys = if is_kept {
             let me = stored.profile.author;
             let muted = stored.store.muted().await?;
+            // In a moderated topic, `lacks` is true for an author whose posts this view leaves out.
             let is_shown =
                 |author| author == me || !source.lacks(author) && !muted.contains(&author);
             let shown = keys_of(&|named| match named.by {
@@ -41,8 +42,8 @@ impl Local {
             });
             Box::pin(library.keep_all(Vec::from_iter(shown))).await?
         } else {
-            // Go by the file records, not by the posts that are shown. A file stays kept after a moderator has hidden
-            // its post, and must be released too.
+            // Go by the file records, not by the posts that are shown. A file stays marked after a moderator has hidden
+            // its post, and must lose the mark too.
             let photos = keys_of(&|named| named.by == UsedBy::Photo);
             let records = stored.store.all_file_records(None).await?.into_iter();
             let keys = records.map(|record| record.key);
