@@ -149,7 +149,7 @@ export function itemsOf(
       ? []
       : [of("link", t.copyLink, <Link {...ICON} />, copy(linkTo(linked, id)))]),
     of("details", t.messages.details.title, <Info {...ICON} />, () => {
-      useView.getState().setOverlay({ kind: "post-details", post });
+      useView.getState().setOverlay({ kind: "post-details", topic, post });
     }),
     ...(isOwn && post.hidden_by === undefined ? [] : hostItems(topic, post, t)),
     isOwn

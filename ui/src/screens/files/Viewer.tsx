@@ -89,7 +89,7 @@ export function Viewer({ topic, first, walks, onClose }: ViewerProps) {
   const gallery = useGallery((store) => (walks === "gallery" ? store.posts : null));
   const hasMore = useGallery((store) => walks === "gallery" && store.hasMore);
   const { post, file } = current;
-  const isEnded = useEnded([post])(post);
+  const isEnded = useEnded(topic, [post])(post);
   useEffect(() => {
     if (isEnded) onClose();
   }, [isEnded, onClose]);

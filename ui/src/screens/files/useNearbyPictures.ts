@@ -18,7 +18,7 @@ export function useNearbyPictures(topic: string, post: PostView, isOn: boolean):
     const isHeld = window?.posts.some((one) => one.event.id === id) === true;
     return isHeld ? window : { posts: [post], hasOlder: true, hasNewer: true };
   });
-  const isEnded = useEnded(held.posts);
+  const isEnded = useEnded(topic, held.posts);
   const pictures = useMemo(
     () => postFilesOf(held.posts).filter((one) => isPicture(one.file) && !isEnded(one.post)),
     [held.posts, isEnded],

@@ -47,7 +47,7 @@ import { useRequests } from "../private/requests";
 import { useRoom } from "../files/room";
 import { useRoster } from "../private/roster";
 import { showWaitingInvite } from "../private/secrets";
-import { collectStale, hasOtherHolders } from "../posts/stale";
+import { collectShownElsewhere, collectStale, hasOtherHolders } from "../posts/stale";
 import { useThread } from "../posts/thread";
 import { useTimeline } from "../posts/timeline";
 import { useToasts, whileIn } from "./toasts";
@@ -361,6 +361,9 @@ async function resync(): Promise<void> {
           .getState()
           .show({ kind: "trying", text: (t) => t.manyAtOnce, key: "many", lasts: whileIn(topic) });
       }
+    }
+    for (const { id } of useTopics.getState().topics) {
+      if (asked.has(null) || asked.has(id)) collectShownElsewhere(id);
     }
     refreshFiles();
     refreshCommunities();

@@ -97,7 +97,7 @@ export type Overlay =
   | { kind: "quote"; topic: TopicId; post: PostView; unsent?: UnsentQuote }
   /** With `file`, only that one is forwarded. */
   | { kind: "forward"; topic: TopicId; post: PostView; file: FileView | null }
-  | { kind: "post-details"; post: PostView }
+  | { kind: "post-details"; topic: TopicId; post: PostView }
   /** The large view, and what its arrows go through. */
   | { kind: "picture"; topic: TopicId; first: PostFile; walks: "post" | "gallery" }
   | { kind: "forget-file"; topic: TopicId; file: FileView }

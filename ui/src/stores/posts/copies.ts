@@ -1,5 +1,6 @@
 // Newer copies of posts, for every place that shows them. Owns nothing.
 import type { PostView } from "../../ipc/bindings";
+import { recordDeleted } from "./deleted";
 import { useHome } from "./home";
 import { useThread } from "./thread";
 import { useTimeline } from "./timeline";
@@ -8,6 +9,7 @@ export function showCopies(topic: string, posts: readonly PostView[]): void {
   useTimeline.getState().copies(topic, posts);
   useThread.getState().copies(topic, posts);
   useHome.getState().copies(topic, posts);
+  recordDeleted(posts);
 }
 
 /** Takes posts off the screen that the node no longer has, such as those that were sent again. */

@@ -1,5 +1,5 @@
-// Takes posts off every screen when they end. It goes by the page's own clock, because the node, which announces
-// an end too, may be out of reach.
+// Takes posts off every screen when they expire or are deleted. An expiry goes by the page's own clock, because
+// the node, which announces it too, may be out of reach.
 import { paced } from "../../domain/pace";
 import { remainingPosts, remainingTopic, withoutTraces, type IsGone } from "../../domain/timer";
 import type { PostView } from "../../ipc/bindings";
@@ -9,6 +9,7 @@ import { useTopics } from "../topics/topics";
 import { destinationOf, useDrafts } from "../writing/drafts";
 import { useBookmarks } from "./bookmarks";
 import { dropPosts, showCopies } from "./copies";
+import { useDeleted } from "./deleted";
 import { useHome } from "./home";
 import { useInbox } from "./inbox";
 import { usePins } from "./pins";
@@ -51,6 +52,7 @@ export function watchEnds(): () => void {
     useSearch,
     useInbox,
     useBookmarks,
+    useDeleted,
   ];
   const stops = stores.map((store) => store.subscribe(() => sweepSoon()));
   return () => {
@@ -70,37 +72,43 @@ function update<T>(
   if (list.some((item, at) => item !== rest[at])) set(rest);
 }
 
-function dropGone(isGone: IsGone): void {
+function dropGone(isExpired: IsGone): void {
   const { topics } = useTopics.getState();
+  // These lists are read again after a deletion, and may keep a placeholder for the post.
   // A topic that was left can be open too.
   for (const topic of new Set([...topics.map(({ id }) => id), ...useTimeline.getState().opened])) {
     const held = heldIn(topic);
-    const outdated = held.filter((post) => withoutTraces(post, isGone) !== post);
-    if (outdated.length > 0) showCopies(topic, remainingPosts(outdated, isGone));
-    const gone = new Set(held.filter(isGone).map(({ event }) => event.id));
+    const outdated = held.filter((post) => withoutTraces(post, isExpired) !== post);
+    if (outdated.length > 0) showCopies(topic, remainingPosts(outdated, isExpired));
+    const gone = new Set(held.filter(isExpired).map(({ event }) => event.id));
     if (gone.size > 0) dropPosts(topic, gone);
   }
-  const ofPosts = <T extends PostView>(posts: readonly T[]) => remainingPosts(posts, isGone);
   const ofItems = <T extends { post: PostView | null }>(items: readonly T[]) =>
     items
-      .filter(({ post }) => !isGone(post))
+      .filter(({ post }) => !isExpired(post))
       .map((item) => {
-        const post = item.post && withoutTraces(item.post, isGone);
+        const post = item.post && withoutTraces(item.post, isExpired);
         return post === item.post ? item : { ...item, post };
       });
   update(
     topics,
-    (all) => all.map((topic) => remainingTopic(topic, isGone)),
+    (all) => all.map((topic) => remainingTopic(topic, isExpired)),
     useTopics.getState().set,
   );
-  update(usePins.getState().posts, ofPosts, (posts) => usePins.setState({ posts }));
-  update(useGallery.getState().posts, ofPosts, (posts) => useGallery.setState({ posts }));
-  update(useSearch.getState().found, ofPosts, (found) => useSearch.setState({ found }));
   update(useInbox.getState().items, ofItems, (items) => useInbox.setState({ items }));
   update(useBookmarks.getState().items, ofItems, (items) => useBookmarks.setState({ items }));
+
+  // Everywhere else a deleted post goes like an expired one.
+  const deleted = useDeleted.getState().ids;
+  const isGone = (post: PostView) => isExpired(post) || deleted.has(post.event.id);
+  const ofPosts = <T extends PostView>(posts: readonly T[]) =>
+    posts.filter((post) => !isGone(post)).map((post) => withoutTraces(post, isExpired));
+  update(usePins.getState().posts, ofPosts, (posts) => usePins.setState({ posts }));
+  update(useGallery.getState().posts, ofPosts, (posts) => useGallery.setState({ posts }));
+  update(useSearch.getState().found, ofPosts, useSearch.getState().keepOnly);
   const { targets, setTarget } = useDrafts.getState();
   for (const [key, post] of Object.entries(targets))
     if (isGone(post)) setTarget(destinationOf(key), null);
   const { overlay, setOverlay } = useView.getState();
-  if (overlay?.kind === "post-details" && isGone(overlay.post)) setOverlay(null);
+  if (overlay !== null && "post" in overlay && isGone(overlay.post)) setOverlay(null);
 }

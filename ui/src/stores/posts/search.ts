@@ -29,6 +29,8 @@ type SearchStore = {
   setTopic: (topic: string | null) => void;
   choose: (id: string | null) => void;
   more: () => Promise<void>;
+  /** Replaces the results with those that remain of them. */
+  keepOnly: (rest: readonly FoundView[]) => void;
 };
 
 let timer: ReturnType<typeof setTimeout> | null = null;
@@ -116,6 +118,11 @@ export const useSearch = create<SearchStore>((set, get) => {
     },
     choose: (chosen) => {
       set({ chosen });
+    },
+    keepOnly: (rest) => {
+      const { found, total } = get();
+      const removed = found.length - rest.length;
+      set({ found: rest, total: total && { ...total, count: total.count - removed } });
     },
     more: async () => {
       const own = turn;

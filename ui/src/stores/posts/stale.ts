@@ -8,6 +8,9 @@ import type { PostView } from "../../ipc/bindings";
 import { dropPosts, showCopies } from "./copies";
 import { useHome } from "./home";
 import type { TopicNews } from "../app/news-parts";
+import { useView } from "../app/view";
+import { destinationOf, useDrafts } from "../writing/drafts";
+import { useSearch } from "./search";
 import { useThread } from "./thread";
 import { useTimeline } from "./timeline";
 
@@ -23,6 +26,28 @@ export function heldIn(topic: string): PostView[] {
     ...(useTimeline.getState().timelines[topic]?.window.posts ?? []),
     ...(useHome.getState().byTopic[topic]?.posts ?? []),
     ...(thread.topic === topic ? thread.posts : []),
+  ];
+}
+
+/** The posts that components hold in their own state. */
+const watched = new Set<{ topic: string; posts: readonly PostView[] }>();
+
+/** Has these posts read again when they change, until the returned function is called. */
+export function watchPosts(topic: string, posts: readonly PostView[]): () => void {
+  const held = { topic, posts };
+  watched.add(held);
+  return () => void watched.delete(held);
+}
+
+/** The posts that are shown outside of a timeline. They are read again only to learn of their deletion. */
+function shownElsewhere(topic: string): PostView[] {
+  const { overlay } = useView.getState();
+  const targets = Object.entries(useDrafts.getState().targets);
+  return [
+    ...useSearch.getState().found.filter((post) => post.topic_id === topic),
+    ...targets.flatMap(([key, post]) => (destinationOf(key).topic === topic ? [post] : [])),
+    ...(overlay !== null && "post" in overlay && overlay.topic === topic ? [overlay.post] : []),
+    ...[...watched].flatMap((held) => (held.topic === topic ? held.posts : [])),
   ];
 }
 
@@ -53,6 +78,15 @@ export function collectStale(topic: string, news: TopicNews): void {
   const stale = heldIn(topic).filter(
     (post) => isStale(post) || mayHaveCopies(post) || hasOtherHolders(post, news),
   );
+  collect(topic, [...stale, ...shownElsewhere(topic).filter(({ event }) => changed.has(event.id))]);
+}
+
+/** Call it when events of a topic were missed, since any of them may have been a deletion. */
+export function collectShownElsewhere(topic: string): void {
+  collect(topic, shownElsewhere(topic));
+}
+
+function collect(topic: string, stale: readonly PostView[]): void {
   if (stale.length === 0) return;
   const waiting = useStale.getState();
   if (Object.keys(waiting).length === 0) setTimeout(readCollected, COLLECT_MS);
