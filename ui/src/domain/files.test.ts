@@ -1,11 +1,11 @@
 import { describe, expect, it } from "vitest";
 import { filesEn } from "../i18n/files.en";
 import { fileOf, pictureOf, withFiles } from "../ipc/mock/files";
-import { AYA } from "../ipc/mock/people";
+import { AYA, MINATO } from "../ipc/mock/people";
 import { made } from "../ipc/mock/posts";
 import { pixelsOf, placeholderOf, SIDE } from "./blurhash";
 import { inPosts, boxOf, nameParts, rowsOf, sizeOf, sizesOf } from "./files";
-import { firstTextOf, oneLineOf, textOf } from "./post";
+import { firstTextOf, oneLineOf, partsOfMessage, textOf } from "./post";
 
 describe("the text of a post with files", () => {
   const files = [pictureOf("lake", { alt: "A lake" }), fileOf("map.pdf")];
@@ -45,6 +45,29 @@ it.each([
 ])("a picture of %s by %s has a box of %s by %s", (width, height, boxWidth, boxHeight) => {
   const box = boxOf([pictureOf("lake", { width, height })]);
   expect(box).toEqual({ width: boxWidth, height: boxHeight });
+});
+
+describe("a message with more files than a post holds", () => {
+  const post = (at: number, count: number, text = "", author = AYA) => {
+    const pictures = Array.from({ length: count }, () => pictureOf("lake"));
+    return withFiles(made(author, at, text), pictures);
+  };
+
+  it("is found from each of its posts", () => {
+    const parts = [post(2000, 10, "look"), post(3000, 10), post(4000, 3)];
+    const all = [post(1000, 10), ...parts, post(5000, 1)];
+    for (const part of parts) expect(partsOfMessage(part, all)).toEqual(parts);
+  });
+
+  it.each([
+    ["the post above has room", [post(1000, 9), post(2000, 3)]],
+    ["the next post has words", [post(1000, 10), post(2000, 3, "more")]],
+    ["the next post is somebody else's", [post(1000, 10), post(2000, 3, "", MINATO)]],
+    ["the next post is much later", [post(1000, 10), post(301_000, 3)]],
+    ["another post stands between", [post(1000, 10), post(2000, 0, "oh", MINATO), post(3000, 3)]],
+  ])("is not assumed if %s", (_, posts) => {
+    for (const one of posts) expect(partsOfMessage(one, posts)).toEqual([one]);
+  });
 });
 
 it("pictures share rows", () => {

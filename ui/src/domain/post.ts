@@ -5,6 +5,7 @@ import {
   boxOf,
   countOf,
   filesOf,
+  inPosts,
   isPicture,
   summaryOf,
   urlsOf,
@@ -46,6 +47,29 @@ export function continues(post: PostView, above: PostView | undefined): boolean 
   if (above === undefined || above.event.pubkey !== post.event.pubkey) return false;
   if (above.deleted_at !== null || above.is_doubtful !== post.is_doubtful) return false;
   return writtenAt(post) - writtenAt(above) < GROUP_MS;
+}
+
+/** Whether a post has nothing but files, for which the post directly above it had no room. */
+function isOverflow(post: PostView | undefined, above: PostView | undefined): boolean {
+  if (post === undefined || above === undefined || !continues(post, above)) return false;
+  if (textOf(post) !== "" || post.quote !== null) return false;
+  if (post.reply !== null && post.reply.parent !== above.reply?.parent) return false;
+  const [first] = filesOf(post);
+  return first !== undefined && inPosts([...filesOf(above), first]).length > 1;
+}
+
+/**
+ * The posts that look like one message together with `post`. A message with too many files is sent as several posts.
+ * No tag ties them together, so this goes by what a timeline of `posts` shows.
+ */
+export function partsOfMessage(post: PostView, posts: readonly PostView[]): PostView[] {
+  const byId = new Map([...posts, post].map((one) => [one.event.id, one]));
+  const sorted = [...byId.values()].sort(compared);
+  let first = sorted.indexOf(post);
+  let last = first;
+  while (isOverflow(sorted[first], sorted[first - 1])) first -= 1;
+  while (isOverflow(sorted[last + 1], sorted[last])) last += 1;
+  return sorted.slice(first, last + 1);
 }
 
 const DAY_MS = 86_400_000;

@@ -1,18 +1,21 @@
 // The own posts whose deletion is still to come: five seconds to think again. Rust carries them
 // out if the program ends first. They stay in the storage until the outbox takes them, in case of a crash.
 import { create } from "zustand";
+import { partsOfMessage } from "../../domain/post";
 import * as ipc from "../../ipc";
 import type { PostView } from "../../ipc/bindings";
 import { addChange } from "./changes";
 import { keep, kept } from "../app/storage";
 import { useToasts } from "../app/toasts";
 import { useView } from "../app/view";
+import { heldIn } from "../posts/stale";
 
 const UNDO_MS = 5000;
 
 /** The author is kept, because the window's storage is one for all profiles. */
 type Deletion = { topic: string; id: string; author: string };
-type Waiting = { deletion: Deletion; timer: ReturnType<typeof setTimeout>; toast: number };
+/** The posts of one message, which are deleted or spared together. */
+type Waiting = { parts: readonly Deletion[]; timer: ReturnType<typeof setTimeout>; toast: number };
 
 type DeletionStore = {
   /** Posts that are deleted soon. */
@@ -51,9 +54,9 @@ function deleteAtClose({ topic, id }: Deletion, isPending: boolean): void {
 }
 
 /** Ends the time in which it could be undone; false if that was over already. */
-function stopWaiting(id: string): boolean {
+function stopWaiting(parts: readonly Deletion[]): boolean {
   const { waiting } = useDeletions.getState();
-  const found = waiting.find((one) => one.deletion.id === id);
+  const found = waiting.find((one) => one.parts === parts);
   if (found === undefined) return false;
   clearTimeout(found.timer);
   useToasts.getState().close(found.toast);
@@ -61,14 +64,21 @@ function stopWaiting(id: string): boolean {
   return true;
 }
 
-/** Deletes an own post after five seconds, unless it is undone. */
+/** Deletes an own message after five seconds, unless it is undone. */
 export function deleteSoon(topic: string, post: PostView): void {
-  const { id, pubkey } = post.event;
-  if (useDeletions.getState().pending.has(id)) return;
-  const deletion = { topic, id, author: pubkey };
-  setPending(deletion, true);
-  deleteAtClose(deletion, true);
-  const timer = setTimeout(() => send(deletion), UNDO_MS);
+  const { pending } = useDeletions.getState();
+  const parts = partsOfMessage(post, heldIn(topic))
+    .map(({ event }) => ({ topic, id: event.id, author: event.pubkey }))
+    .filter(({ id }) => !pending.has(id));
+  if (parts.length === 0) return;
+  const schedule = (isPending: boolean) => {
+    for (const part of parts) {
+      setPending(part, isPending);
+      deleteAtClose(part, isPending);
+    }
+  };
+  schedule(true);
+  const timer = setTimeout(() => send(parts), UNDO_MS);
   const toast = useToasts.getState().show({
     kind: "deleting",
     text: (t) => t.deletingIn,
@@ -76,18 +86,16 @@ export function deleteSoon(topic: string, post: PostView): void {
     action: {
       label: (t) => t.undo,
       run: () => {
-        if (!stopWaiting(id)) return;
-        setPending(deletion, false);
-        deleteAtClose(deletion, false);
+        if (stopWaiting(parts)) schedule(false);
       },
     },
   });
   const { waiting } = useDeletions.getState();
-  useDeletions.setState({ waiting: [...waiting, { deletion, timer, toast }] });
+  useDeletions.setState({ waiting: [...waiting, { parts, timer, toast }] });
 }
 
-function send(deletion: Deletion): void {
-  if (stopWaiting(deletion.id)) deleteNow(deletion, false);
+function send(parts: readonly Deletion[]): void {
+  if (stopWaiting(parts)) for (const part of parts) deleteNow(part, false);
 }
 
 function deleteNow(deletion: Deletion, mayBeDone: boolean): void {
@@ -98,7 +106,7 @@ function deleteNow(deletion: Deletion, mayBeDone: boolean): void {
 
 /** Sends at once what could still be undone. */
 export function flushDeletions(): void {
-  for (const { deletion } of useDeletions.getState().waiting) send(deletion);
+  for (const { parts } of useDeletions.getState().waiting) send(parts);
 }
 
 /** Carries out what the last window of this author had no time for. Its Rust may have done it. */
