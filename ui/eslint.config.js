@@ -8,6 +8,16 @@ const NO_MARKUP = {
     message: "What others wrote is text, never markup.",
 };
 
+// Chromium writes what is typed into a field to its session file, where a deleted message would stay.
+const NO_AUTOCOMPLETE = {
+    selector: [
+        "JSXOpeningElement[name.name=/^(input|textarea)$/]",
+        ":not(:has(> JSXAttribute[name.name='type'][value.value=/^(checkbox|radio|range|file)$/]))",
+        ":not(:has(> JSXAttribute[name.name='autoComplete'][value.value='off']))",
+    ].join(""),
+    message: 'Give every field for text autoComplete="off", so that the browser does not store it.',
+};
+
 // The rule `no-restricted-imports` would miss `import()` and `import.meta.glob`.
 const SCREENS = String.raw`/\bscreens\b/`;
 const NO_SCREEN = {
@@ -50,12 +60,12 @@ export default tseslint.config(
                     ],
                 },
             ],
-            "no-restricted-syntax": ["error", NO_MARKUP],
+            "no-restricted-syntax": ["error", NO_MARKUP, NO_AUTOCOMPLETE],
         },
     },
     { files: ["src/ipc/**"], rules: { "no-restricted-imports": "off" } },
     {
         files: ["src/components/**"],
-        rules: { "no-restricted-syntax": ["error", NO_MARKUP, NO_SCREEN] },
+        rules: { "no-restricted-syntax": ["error", NO_MARKUP, NO_AUTOCOMPLETE, NO_SCREEN] },
     },
 );

@@ -395,6 +395,7 @@ export function Composer(props: ComposerProps) {
             }}
             onKeyDown={onKeyDown}
             onPaste={onPaste}
+            autoComplete="off"
           />
         </div>
         <div className="composer-tools" data-arrows={destination.root === null ? 5 : 8}>

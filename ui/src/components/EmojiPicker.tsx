@@ -146,6 +146,7 @@ export function EmojiPicker({ anchor, align, label, onEnd }: PickerProps) {
             setWords(event.target.value);
             setChosen(0);
           }}
+          autoComplete="off"
         />
         <IconButton
           label={t.tone(tone, HANDS.length - 1)}

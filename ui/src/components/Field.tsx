@@ -2,7 +2,7 @@
 import { useId, useState, type ComponentProps, type ReactNode } from "react";
 import { useText } from "../i18n";
 
-type FieldProps = Omit<ComponentProps<"input">, "onChange"> & {
+type FieldProps = Omit<ComponentProps<"input">, "onChange" | "autoComplete"> & {
   label: string;
   value: string;
   onText: (text: string) => void;
@@ -43,6 +43,7 @@ export function Field({ label, onText, help, isWrong, isLabelHidden, tool, ...in
           onChange={(event) => {
             onText(event.target.value);
           }}
+          autoComplete="off"
         />
         {tool}
       </div>

@@ -25,7 +25,6 @@ export function SecretField({ onChange, ...field }: SecretFieldProps) {
     <Field
       {...field}
       type={isShown ? "text" : "password"}
-      autoComplete="off"
       onText={onChange}
       tool={
         <IconButton

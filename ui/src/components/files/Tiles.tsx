@@ -220,6 +220,7 @@ function Details({ draft, file, isOpen, rank, onDone }: DetailsProps) {
               event.stopPropagation();
               onDone();
             }}
+            autoComplete="off"
           />
         </>
       ) : null}

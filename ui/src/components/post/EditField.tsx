@@ -53,6 +53,7 @@ export function EditField({ edit }: { edit: Edit }) {
             write(event.target.value);
           }}
           onKeyDown={onKeyDown}
+          autoComplete="off"
         />
       </div>
       {edit.secret === null ? null : (

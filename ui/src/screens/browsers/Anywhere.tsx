@@ -154,7 +154,6 @@ function PasteCode() {
           <Field
             label={t.field}
             value={typed}
-            autoComplete="off"
             isWrong={typed !== ""}
             help={typed === "" ? null : t.noCode}
             onText={take}

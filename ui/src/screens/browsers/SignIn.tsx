@@ -74,7 +74,6 @@ export function CodeForm() {
           placeholder="ABCD-EFGH"
           required
           autoCapitalize="characters"
-          autoComplete="off"
           autoCorrect="off"
           enterKeyHint="go"
           isWrong={error !== null}

@@ -186,6 +186,7 @@ function AboutField({ text, onText }: { text: string; onText: (text: string) => 
         onChange={(event) => {
           onText(event.target.value);
         }}
+        autoComplete="off"
       />
     </div>
   );

@@ -98,6 +98,7 @@ export function EntriesView({ topic, own }: { topic: TopicView; own: AuthorView 
               event.preventDefault();
               event.stopPropagation();
             }}
+            autoComplete="off"
           />
           {filter === "" ? null : (
             <IconButton

@@ -171,6 +171,7 @@ export function EntryDialog({ topic, entryKey, base, onClose }: EntryDialogProps
             setText(event.target.value);
             touched();
           }}
+          autoComplete="off"
         />
         <p
           id="entry-text-help"

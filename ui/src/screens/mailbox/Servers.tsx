@@ -137,7 +137,6 @@ export function OwnServer({ onAdd, onCancel }: OwnServerProps) {
         required
         autoFocus
         autoCapitalize="none"
-        autoComplete="off"
         inputMode="url"
         label={p.label}
         placeholder="wss://"

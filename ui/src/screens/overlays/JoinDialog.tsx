@@ -145,6 +145,7 @@ export function JoinDialog({ opened, onClose }: JoinProps) {
             {t.joinLabel}
           </label>
           <input
+            autoComplete="off"
             id="join-name"
             className="input input-large"
             data-first-focus

@@ -124,6 +124,7 @@ export function Palette({ onClose }: { onClose: () => void }) {
               setText(event.target.value);
               setChosen(0);
             }}
+            autoComplete="off"
           />
         </div>
         <ul id="palette-list" role="listbox" aria-label={t.paletteLabel}>

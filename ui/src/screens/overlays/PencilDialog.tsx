@@ -75,6 +75,7 @@ export function PencilDialog({ onClose }: { onClose: () => void }) {
           event.preventDefault();
           void openFirst();
         }}
+        autoComplete="off"
       />
       <Rows rows={found} />
       <p className="help" role="status">

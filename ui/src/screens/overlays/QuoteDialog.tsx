@@ -87,6 +87,7 @@ export function QuoteDialog({ topic, post, unsent, onClose }: QuoteDialogProps) 
           onChange={(event) => {
             setWords(event.target.value);
           }}
+          autoComplete="off"
         />
         <p id="quote-words-help" className="help">
           {t.quote.wordsHelp}

@@ -82,7 +82,6 @@ export function ConfirmKeyDialog({ request: { topic_id: topic, person }, onClose
         data-first-focus
         label={p.label}
         help={p.help}
-        autoComplete="off"
         autoCapitalize="none"
         value={words}
         onText={(text) => {

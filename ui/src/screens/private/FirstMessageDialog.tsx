@@ -55,6 +55,7 @@ export function FirstMessageDialog({
           event.preventDefault();
           send();
         }}
+        autoComplete="off"
       />
       <p id="first-message-help" className="help">
         {t.start.firstMessage(name)}

@@ -85,6 +85,7 @@ function OneMessage({ message, onChange }: OneMessageProps) {
           aria-label={t.editPost}
           value={edited}
           onChange={(event) => setEdited(event.target.value)}
+          autoComplete="off"
         />
         <p>
           <Button size="small" look="quiet" onClick={() => setEdited(null)}>

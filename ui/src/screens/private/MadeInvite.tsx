@@ -123,6 +123,7 @@ function BareInvite({ ticket }: { ticket: string }) {
         onFocus={(event) => {
           event.target.select();
         }}
+        autoComplete="off"
       />
       <Button icon={<Download {...ICON} />} onClick={() => void saveInvite(ticket)}>
         {p.save}

@@ -78,6 +78,7 @@ export function SearchView() {
               event.preventDefault();
               event.stopPropagation();
             }}
+            autoComplete="off"
           />
           {search.text === "" ? null : (
             <IconButton

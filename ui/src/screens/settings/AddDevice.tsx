@@ -125,6 +125,7 @@ function Offer({ offer, kind, onCancel }: OfferProps) {
             onFocus={(event) => {
               event.target.select();
             }}
+            autoComplete="off"
           />
           <Button
             ref={copy}

@@ -81,6 +81,7 @@ export function You({ own }: { own: AuthorView }) {
             onChange={(event) => {
               setAbout(event.target.value);
             }}
+            autoComplete="off"
           />
           <p id="own-about-help" className={left < 0 ? "help help-error" : "help"} role="status">
             {left < 0

@@ -144,6 +144,7 @@ export function Lines({ label, help, lines, configKey, onSave }: LinesProps) {
         onChange={(event) => {
           setDraft(event.target.value);
         }}
+        autoComplete="off"
       />
       <p id={`${id}-help`} className="help">
         {isFixed ? t.fixedByEnvironment : help}

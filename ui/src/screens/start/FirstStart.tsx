@@ -251,6 +251,7 @@ export function FirstStart({ author, keyStore, suggested }: FirstStartProps) {
                       event.preventDefault();
                       void add();
                     }}
+                    autoComplete="off"
                   />
                   <kbd>Enter</kbd>
                 </li>
