@@ -31,7 +31,7 @@ use crate::{
     error::{file_error, sqlite_error},
     files, groups, migrations,
     sealing::Sealer,
-    writer::erasing::erase,
+    writer::{drafts, erasing::erase},
 };
 
 /// How often it is looked how far a copy is.
@@ -61,8 +61,8 @@ pub struct DatabaseCopy {
 
 impl DatabaseCopy {
     /// Copies the database at `path` as it is at this moment, also while a node writes to it, and takes
-    /// out of the copy the secrets of private topics, the messages with an end and the queued events.
-    /// `key` is the profile's database key. `go_on` is
+    /// out of the copy the secrets of private topics, the messages with an end, the queued events, and the drafts of
+    /// topics with a timer. `key` is the profile's database key. `go_on` is
     /// told every now and then how many bytes are copied, and of how many; `false` ends it. Blocks.
     ///
     /// # Errors
@@ -192,10 +192,7 @@ impl DatabaseCopy {
         unjournalled.map_err(sqlite_error)?;
         // If it can, the copy stays one that the earlier release restores.
         if schema == 0
-            || schema < SCHEMA_WITH_QUEUE
-                && list_ending_messages(&conn)
-                    .map_err(sqlite_error)?
-                    .is_empty()
+            || schema < SCHEMA_WITH_QUEUE && !has_ending(&conn, schema).map_err(sqlite_error)?
         {
             return Ok(());
         }
@@ -243,8 +240,18 @@ impl Drop for DatabaseCopy {
     }
 }
 
+/// Whether a database without a queue holds anything that a backup leaves out.
+fn has_ending(conn: &Connection, schema: i64) -> rusqlite::Result<bool> {
+    // Only a private topic can have a timer.
+    let has_drafts = schema >= SCHEMA_WITH_SECRETS && !drafts::list_timed(conn)?.is_empty();
+    Ok(has_drafts || !list_ending_messages(conn)?.is_empty())
+}
+
 /// Erases what a backup leaves out, with the records of its files. Returns `false` if `go_on` has ended that.
 fn erase_batches(conn: &mut Connection, go_on: impl Fn() -> bool) -> rusqlite::Result<bool> {
+    let transaction = conn.transaction()?;
+    drafts::remove(&transaction, drafts::list_timed(&transaction)?)?;
+    transaction.commit()?;
     let mut named = BTreeSet::new();
     loop {
         let transaction = conn.transaction()?;

@@ -11,6 +11,7 @@ mod aside;
 mod bookmarks;
 pub(crate) mod conversation;
 mod delivery;
+pub(crate) mod drafts;
 pub(crate) mod entries;
 pub(crate) mod erasing;
 mod erasure;

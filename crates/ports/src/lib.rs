@@ -85,6 +85,7 @@ pub use store::{
     FileChange, FileIndex, FileKey, FileRecord, FileStatus, FileUse, FileUseQuery, ForgottenFile,
     HOLDERS_MAX, UsedBy,
 };
+pub use store::{LOCAL_TOPIC, draft_keys};
 pub use tunnel::{ByteStream, Tunnel, TunnelAddress, TunnelConnection, TunnelListener};
 #[cfg(any(test, feature = "testing"))]
 pub use vault::MockSecretVault;

@@ -3,6 +3,7 @@
 //! One adapter implements all six, because a commit to the log updates the timeline and the entries
 //! in the same transaction. Code that needs one concern takes only that trait.
 
+pub mod draft_keys;
 mod entries;
 mod erasing;
 mod files;
@@ -18,7 +19,7 @@ use thiserror::Error;
 
 use super::Source;
 
-pub use entries::{EntryPage, EntryStore, StoredEntry};
+pub use entries::{EntryPage, EntryStore, LOCAL_TOPIC, StoredEntry};
 pub use erasing::{
     ERASED_AFTER_MS, Erased, Erasing, QUEUED_MS_LEAST, erasable_until, is_long_expired,
 };

@@ -4134,7 +4134,7 @@ export type Requests = {
   "device.rename": { args: { peer_id: PeerId | null; name: string }; result: null };
   /** The draft of a topic or of one of its threads: empty if it was cleared, `None` if there never was one. */
   "draft.get": { args: { topic: TopicRef; thread: EventId | null }; result: string | null };
-  /** Saves a draft for all devices of this person. An empty text clears it. */
+  /** Saves a draft on this node. An empty text clears it, and erases it from the disk. */
   "draft.set": { args: { topic: TopicRef; thread: EventId | null; text: string }; result: null };
   /** Gives an own post of the topic another text. */
   "edit": { args: { topic: TopicRef; id: EventId; text: string }; result: SentView };

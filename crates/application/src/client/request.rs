@@ -930,11 +930,10 @@ requests! {
     } -> Option<String>,
     pub fn draft = local.stored().get_draft(&topic, thread);
 
-    /// Saves a draft for all devices of this person. An empty text clears it.
+    /// Saves a draft on this node. An empty text clears it, and erases it from the disk.
     ///
     /// # Errors
-    /// [`Code::TooLong`], [`Code::NotJoined`], [`Code::NoNode`], [`Code::DiskFull`] and its kin;
-    /// [`Code::Refused`] for a text in a topic with a timer.
+    /// [`Code::TooLong`], [`Code::NotJoined`], [`Code::NoNode`], [`Code::DiskFull`] and its kin.
     "draft.set" [Window, Browser] DraftSet {
         topic: TopicRef,
         #[serde(default)] thread: Option<EventId>,

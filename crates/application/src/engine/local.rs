@@ -21,11 +21,8 @@ use kukuri_domain::{
 use tokio::sync::Mutex;
 
 use crate::ports::{
-    Clock, EntryPage, EntryStore, EventStore, Identity, Origin, RecordKey, StoreError,
+    Clock, EntryPage, EntryStore, EventStore, Identity, LOCAL_TOPIC, Origin, RecordKey, StoreError,
 };
-
-/// The topic of the entries. No name and no secret leads to this id.
-const LOCAL_TOPIC: TopicId = TopicId(*b"kukuri: notes of this profile...");
 
 /// Entries that are read at once.
 const PAGE: u32 = 500;

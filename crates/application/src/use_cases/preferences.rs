@@ -1,4 +1,4 @@
-//! The user's own settings and marks, which no other person sees and which follow them to all their devices.
+//! The user's own settings and marks, which no other person sees and most of which follow them to all their devices.
 //!
 //! They are drafts, muted topics, nicknames, whose pictures are shown, the labels of invites, moves to new topics, and
 //! the read marks of the inbox. Front ends change them through `requests`, and other use cases read them with a
@@ -6,8 +6,8 @@
 //!
 //! A *shared* preference is an entry in the *devices' topic*, the private topic through which a person's devices sync,
 //! in the form that released versions read. While this device cannot write there, a change is *pending*: it waits among
-//! the *local* entries, and overrides the shared one. What concerns only this device stays local. Must never write a
-//! shared entry under a key that a caller chose, because that topic also holds the devices' keys.
+//! the *local* entries, and overrides the shared one. Drafts, and all else that concerns only this device, stay local.
+//! Must never write a shared entry under a key that a caller chose, because that topic also holds the devices' keys.
 
 mod drafts;
 mod founders;
@@ -29,7 +29,7 @@ use tokio::sync::Mutex;
 use crate::{
     Failure,
     engine::{Engine, Ports, TopicHandle, local::LocalReader},
-    ports::{EntryPage, EventStore, RecordKey, TopicBook},
+    ports::{EntryPage, EventStore, RecordKey, TopicBook, draft_keys},
     use_cases::device_record::preferences_topic,
     views::{Changed, NodeEvent},
 };
@@ -41,13 +41,13 @@ pub(crate) use moves::{Move, MoveList, TopicNames};
 pub(crate) use names::{Named, Nickname};
 pub(crate) use writes::{json, write};
 
-/// The prefix of a local entry that waits to become the shared entry with the rest of its key. Not expendable:
-/// it may be the only copy of a draft.
+/// The prefix of a local entry that waits to become the shared entry with the rest of its key. A draft has this
+/// prefix too, but stays local. Not expendable: it is the only copy.
 const PENDING: RecordKey<String> = text_key("pending/");
 
 /// The prefixes of the shared entries that are carried over when a devices' topic is closed after the loss of a device.
 const COPIED: [&str; 7] = [
-    "topic-draft/",
+    draft_keys::SHARED_BY_ID,
     topics::MUTED,
     "invite-label/",
     names::PREFIX,
@@ -197,7 +197,10 @@ impl Writer {
         let _one_at_a_time = self.writing.lock().await;
         let reader = self.reader().await?;
         for (key, text) in reader.local().list(PENDING).await? {
-            self.share(&reader, shared, &key, &text).await?;
+            // The text of a draft stays on this node. An empty one is the deletion of a shared draft.
+            if !drafts::is_draft(&key) || text.is_empty() {
+                self.share(&reader, shared, &key, &text).await?;
+            }
         }
         self.share_inbox(&reader, shared).await
     }
@@ -275,9 +278,7 @@ impl Writer {
         text: &str,
     ) -> Result<(), Failure> {
         let value = (!text.is_empty()).then(|| text.to_owned());
-        let mut writes = vec![write(key, value)?];
-        writes.extend(reader.copy_by_name(key, text).await?);
-        shared.write_entries(writes).await?;
+        shared.write_entries(vec![write(key, value)?]).await?;
         if reader.pending(key).await?.is_some() {
             self.set_pending(key, None).await?;
         }

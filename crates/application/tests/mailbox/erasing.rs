@@ -1,10 +1,10 @@
 //! Erasing on whole nodes: with wrong clocks, several devices, backups and parcels.
 
 use kukuri_application::{
-    client::{FileForm, ReadQuery},
+    client::{EntryWrite, FileForm, ReadQuery},
     views::Loss,
 };
-use kukuri_domain::{EventId, FileId, TopicName};
+use kukuri_domain::{EntryValue, EventId, FileId, TopicName};
 use tokio::time::sleep;
 
 use crate::support::*;
@@ -20,6 +20,11 @@ impl Person {
     fn stores(&self, text: &str) -> bool {
         let events = self.profile.store().all_events();
         events.iter().any(|event| event.to_json().contains(text))
+    }
+
+    async fn set_draft(&self, text: &str) {
+        let saved = self.client().set_draft(home(), None, text).await;
+        saved.expect("saved");
     }
 
     fn has(&self, file: FileId) -> bool {
@@ -87,21 +92,36 @@ async fn a_restored_device_erases_what_was_deleted_since_its_backup() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_replaced_draft_goes_at_once_or_when_it_has_left_the_sync_set() {
+async fn a_draft_stays_on_its_node_and_is_erased_when_it_is_cleared() {
+    let world = World::default();
+    let [mika] = world.family().await;
+    mika.set_draft("before pairing").await;
+    let phone = world.pair(&mika).await;
+    settle().await;
+    assert!(mika.stores("before pairing") && !phone.stores("before pairing"));
+    mika.set_draft("after pairing").await;
+    settle().await;
+    assert!(mika.stores("after pairing") && !phone.stores("after pairing"));
+    assert_eq!(phone.client().draft(home(), None).await, Ok(None));
+    mika.set_draft("").await;
+    assert!(!mika.stores("before pairing") && !mika.stores("after pairing"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_draft_that_an_earlier_release_shared_goes_when_it_has_left_the_sync_set() {
     let world = World::default();
     let [mut mika] = world.family().await;
-    let write = async |device: &Person, text: &str| {
-        device
-            .client()
-            .set_draft(home(), None, text)
-            .await
-            .expect("saved");
-    };
-    write(&mika, "never shared").await;
-    write(&mika, "was shared").await;
-    assert!(!mika.stores("never shared"));
     let mut phone = world.pair(&mika).await;
-    write(&mika, "still wanted").await;
+    let id = mika.client().topic(home()).await.expect("joined").id;
+    let key = format!("topic-draft/{id}").parse().expect("a key");
+    let value = EntryValue::new("was shared".into()).expect("a value");
+    let writes = vec![EntryWrite::new(key, Some(value))];
+    let written = mika
+        .client()
+        .write_entries(TopicName::of_devices(), writes)
+        .await;
+    written.expect("written");
+    mika.set_draft("still wanted").await;
     settle().await;
     for (days, is_stored) in [(29, true), (2, false)] {
         mika.stop().await;
@@ -112,9 +132,9 @@ async fn a_replaced_draft_goes_at_once_or_when_it_has_left_the_sync_set() {
         pass_minutes(2).await;
         for device in [&mika, &phone] {
             assert_eq!(device.stores("was shared"), is_stored);
-            let draft = device.client().draft(home(), None).await.expect("read");
-            assert_eq!(draft.as_deref(), Some("still wanted"));
         }
+        let draft = mika.client().draft(home(), None).await.expect("read");
+        assert_eq!(draft.as_deref(), Some("still wanted"));
     }
 }
 

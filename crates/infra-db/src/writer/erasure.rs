@@ -6,7 +6,7 @@
 use kukuri_domain::TopicId;
 use rusqlite::{Connection, params};
 
-use super::{full_disk::Room, removal};
+use super::{drafts, full_disk::Room, removal};
 use crate::{connection::set_overwriting, convert::signed_event, sql};
 
 /// Events that are removed at a time.
@@ -74,6 +74,7 @@ pub(super) fn erase(conn: &Connection, topic: TopicId, room: Room) -> rusqlite::
             conn.execute(&delete, [topic.0])?;
         }
     }
+    drafts::remove(conn, drafts::list_local(conn, topic)?)?;
     conn.execute("DELETE FROM topics WHERE id = ?1", [topic.0])?;
     if room == Room::Enough {
         // FTS5 keeps deleted terms until it merges their segments.

@@ -88,7 +88,7 @@ pub(crate) fn count_in_files(home: &Path, text: &str) -> usize {
 }
 
 /// A home with the copy that a backup would seal.
-fn copy_of(source: &Path) -> tempfile::TempDir {
+pub(crate) fn copy_of(source: &Path) -> tempfile::TempDir {
     let made = DatabaseCopy::make(
         &source.join("kukuri.db"),
         &SecretBytes::new(KEY),

@@ -2,6 +2,7 @@
 
 mod copying;
 mod crash;
+mod drafts;
 mod erasing;
 mod expiry;
 mod faults;

@@ -5,6 +5,9 @@ use kukuri_domain::{AuthorId, EntryKey, Hlc, SignedEvent, TopicId, UnixMs};
 
 use super::{PostState, StoreError};
 
+/// The topic of the entries that only this profile has. It is on no network, and no name or secret leads to its id.
+pub const LOCAL_TOPIC: TopicId = TopicId(*b"kukuri: notes of this profile...");
+
 /// The entries of each topic. A write is an event: [`EventLog::commit`](super::EventLog::commit)
 /// stores it and updates the entry in one transaction.
 #[async_trait]

@@ -30,15 +30,6 @@ const MENU_OF_LOBBY: &str = r#"
     document.querySelector("nav bdi[title=lobby]").dispatchEvent(click);
 "#;
 
-/// A window looks for drafts when it comes to the front. This screen has no window manager, so each
-/// call brings it there or away.
-const HAS_DRAFT: &str = r#"
-    const isInFront = !document.hasFocus();
-    document.hasFocus = () => isInFront;
-    dispatchEvent(new Event(isInFront ? "focus" : "blur"));
-    return document.querySelector(".timeline textarea").value === "half a thought";
-"#;
-
 pub(super) async fn says(profile: &AppProfile, args: &[&str], typed: &str) -> anyhow::Result<()> {
     let mut command = profile.kukuri(args)?;
     command.stdin(Stdio::piped()).stdout(Stdio::piped());
@@ -134,10 +125,8 @@ async fn desktop_a_second_device_is_the_same_person() -> anyhow::Result<()> {
         .await?;
     at_thief.quit().await?;
 
-    // A muted topic and a draft follow to the phone.
+    // A muted topic follows to the phone.
     open_topic(&at_laptop, "lobby").await?;
-    let composer = at_laptop.find(".timeline textarea").await?;
-    composer.send_keys("half a thought").await?;
     at_laptop.run(MENU_OF_LOBBY, vec![]).await?;
     at_laptop
         .find("[role=menu] .lucide-bell-off")
@@ -145,8 +134,6 @@ async fn desktop_a_second_device_is_the_same_person() -> anyhow::Result<()> {
         .click()
         .await?;
     at_phone.find("nav .lucide-bell-off").await?;
-    open_topic(&at_phone, "lobby").await?;
-    at_phone.wait_for(HAS_DRAFT).await?;
 
     // She removes the phone, and gets the checklist.
     at_laptop.click("Settings").await?;

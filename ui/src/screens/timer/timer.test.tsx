@@ -131,16 +131,17 @@ it("each notice dismisses only what it shows", async () => {
   ]);
 });
 
-it("a draft stays in memory, and the one from before the timer goes", async () => {
+it("a draft is saved on the node, and leaves the page's storage", async () => {
   const { mock, user } = await openFamily();
   await user.type(composer(), "door");
   await act(saveDrafts);
   changeTopic(mock, FAMILY, { timer: timer(7) });
   await user.type(composer(), "key");
+  // After a crash, the page must not take the missing text for a cleared one.
+  expect(localStorage.getItem("kukuri.unsaved-drafts")).toBe("[]");
   await act(saveDrafts);
-  expect(argsOf(mock, "draft.set").slice(-2)).toMatchObject([{ text: "door" }, { text: "" }]);
+  expect(argsOf(mock, "draft.set").at(-1)).toMatchObject({ text: "doorkey" });
   expect(JSON.stringify({ ...localStorage })).not.toContain("door");
-  expect(composer()).toHaveValue("doorkey");
 });
 
 it("a post with an end has a mark, and cannot be copied or held back", async () => {

@@ -329,12 +329,12 @@ describe("a draft", () => {
     expect(readOutbox()).toEqual([]);
   });
 
-  it("follows from one device to the other", async () => {
+  it("follows from one screen of the node to another", async () => {
     useTopics.getState().set([...mock.world.topics.values()]);
     const { write, look } = useDrafts.getState();
     write(place, "from the laptop");
     await vi.advanceTimersByTimeAsync(2000);
-    // The other device has nothing yet.
+    // The other screen has nothing yet.
     useDrafts.setState({ texts: {} });
     await look(topicId("mesh-lab"));
     expect(useDrafts.getState().texts[topicId("mesh-lab")]).toBe("from the laptop");

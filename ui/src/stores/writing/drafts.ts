@@ -1,5 +1,5 @@
-// Drafts by topic and thread: their text, and what they answer. The node keeps the text for all devices. The
-// page's storage has each key press until then. In a topic with a timer, the text stays in memory.
+// Drafts by topic and thread: their text, and what they answer. The node keeps the text, for all its screens. The
+// page's storage has a copy, so that a draft outlasts a reload while the node is out of reach.
 import { create } from "zustand";
 import * as ipc from "../../ipc";
 import type { PostView, FoundSecret, TopicId } from "../../ipc/bindings";
@@ -14,7 +14,7 @@ export type Question = { secret: FoundSecret; text: string; heldAt: "paste" | "s
 type ByDraft<T> = Readonly<Record<string, T>>;
 
 const DRAFTS_MAX = 100;
-/** The pause in typing after which a draft is saved: the node keeps each write for a while. */
+/** The pause in typing after which a draft is saved. Each save makes the node erase the one before. */
 const SAVE_AFTER_MS = 2000;
 
 type DraftStore = {
@@ -29,7 +29,7 @@ type DraftStore = {
   /** The secret that the user agreed to have in the next post. */
   allowed: ByDraft<string>;
   write: (destination: Destination, text: string) => void;
-  /** Loads the node's draft, which another device may have changed. */
+  /** Loads the node's draft, which another screen may have changed. */
   look: (key: string) => Promise<void>;
   /** Takes a pasted secret out of the draft again, and asks about it. */
   checkPasted: (destination: Destination, text: string) => Promise<void>;
@@ -130,13 +130,15 @@ export const useDrafts = create<DraftStore>((set, get) => ({
     set({ answers: { ...get().answers, [key]: id }, targets: without(get().targets, key) });
     // After a failure it is still a reply, without the quote.
     const [post] = await ipc.readSome(destination.topic, [id]).catch(() => []);
-    if (post !== undefined && get().answers[key] === id) get().setTarget(destination, post);
+    if (post === undefined || get().answers[key] !== id) return;
+    get().setTarget(destination, post.deleted_at === null ? post : null);
   },
   clear: (destination) => {
     const key = draftKey(destination);
     set({ questions: without(get().questions, key), allowed: without(get().allowed, key) });
     get().setTarget(destination, null);
     get().write(destination, "");
+    void saveDrafts();
   },
   forget: (topic) => {
     const isOther = (key: string) => destinationOf(key).topic !== topic;
@@ -176,12 +178,10 @@ async function save(): Promise<void> {
     const { topic, root } = destinationOf(key);
     const isJoined = useTopics.getState().topics.some(({ id }) => id === topic);
     const current = () => useDrafts.getState().texts[key] ?? "";
-    const isTimed = hasTimer(key);
-    // With a timer, the node only loses what it has from before.
-    const text = isTimed ? "" : current();
+    const text = current();
     if (!isJoined) continue;
     try {
-      if (!isTimed || (await ipc.draft(topic, root))) await ipc.setDraft(topic, root, text);
+      await ipc.setDraft(topic, root, text);
       if (current() === text) useDrafts.setState({ unsaved: unsavedExcept(key) });
     } catch {
       // It stays in the window, and the next save tries again.
@@ -189,10 +189,27 @@ async function save(): Promise<void> {
   }
 }
 
+/**
+ * Copies the texts into the page's storage. A browser does not erase what it has once written to the disk. So in a topic
+ * with a timer, a text is copied only if the page is hidden, and may be closed, before the node has it.
+ */
+function storeTexts(): void {
+  const { texts, unsaved } = useDrafts.getState();
+  const mayStore = (key: string) => !hasTimer(key) || (document.hidden && unsaved.includes(key));
+  keep("drafts", Object.fromEntries(Object.entries(texts).filter(([key]) => mayStore(key))));
+  // An unsaved key without its text would clear the node's draft after a crash.
+  keep(
+    "unsaved-drafts",
+    unsaved.filter((key) => mayStore(key) || !(key in texts)),
+  );
+}
+
 useDrafts.subscribe(({ texts, answers, unsaved }, before) => {
-  if (unsaved !== before.unsaved) keep("unsaved-drafts", unsaved);
-  if (texts !== before.texts) {
-    keep("drafts", Object.fromEntries(Object.entries(texts).filter(([key]) => !hasTimer(key))));
-  }
+  if (texts !== before.texts || unsaved !== before.unsaved) storeTexts();
   if (answers !== before.answers) keep("draft-answers", answers);
+});
+
+document.addEventListener("visibilitychange", () => {
+  // A tab in which nothing was typed must not overwrite what another tab has stored.
+  if (useDrafts.getState().unsaved.length > 0) storeTexts();
 });

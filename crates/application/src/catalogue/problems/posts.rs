@@ -91,9 +91,6 @@ problems! {
         CopyOfExpiringPost => Refused,
             "a disappearing message cannot be quoted, reposted or forwarded",
             "消えるメッセージは、引用、リポスト、転送ができません";
-        DraftWithTimer => Refused,
-            "drafts are not saved in a topic with a timer",
-            "タイマーのあるトピックでは、下書きを保存しません";
 
         EmptyQuery => Query,
             "there is no word in it to search for",

@@ -184,11 +184,6 @@ async fn nothing_makes_a_lasting_copy() {
     for copy in copies(lasting) {
         assert_eq!(lifetime(&copy.await.expect("copied")), Some(DAY));
     }
-    assert_eq!(
-        client.set_draft(topic, None, "47").await.err(),
-        refusal(PostProblem::DraftWithTimer)
-    );
-    client.set_draft(topic, None, "").await.expect("cleared");
 }
 
 #[tokio::test(start_paused = true)]

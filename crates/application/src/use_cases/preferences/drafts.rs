@@ -1,35 +1,37 @@
 //! The draft of each topic and thread.
 //!
-//! A draft is shared under its topic's id. Earlier releases share it under the topic's name, so they get a
-//! copy there. The copy expires and their own writes do not, which tells the two apart. Must never read a
-//! copy back: its name may belong to another topic by then.
+//! A draft belongs to the node on which it was typed. It is a local entry, and each write erases the one before.
+//! Must never share its text: the devices' topic keeps a replaced entry for 30 days, long after the message may
+//! have been deleted.
+//!
+//! Releases up to 0.4.0 share their drafts. A node opens such a draft if it has none of its own. When the user changes
+//! or clears it here, the node deletes the shared one, which would otherwise come back after sending.
 
-use kukuri_domain::{EntryKey, EntryValue, EventId, SignedEvent, TopicId, UnixMs};
+use kukuri_domain::{EntryKey, EventId, SignedEvent, TopicId, UnixMs};
 
-use super::{PENDING, Reader, Writer, text_of};
+use super::{PENDING, Reader, Writer, text_of, write};
 use crate::{
     Failure,
     engine::{EntryWrite, TopicHandle},
+    ports::draft_keys::{LOCAL, SHARED_BY_ID, SHARED_BY_NAME},
     use_cases::device_record::Record,
+    views::Changed,
 };
 
-const BY_ID: &str = "topic-draft/";
-const BY_NAME: &str = "draft/";
-const COPY_TTL_MS: u64 = 30 * 24 * 60 * 60 * 1_000;
-
 pub(super) fn is_draft(key: &str) -> bool {
-    key.starts_with(BY_ID) || key.starts_with(BY_NAME)
+    key.starts_with(SHARED_BY_ID) || key.starts_with(SHARED_BY_NAME)
 }
 
+/// The key of a draft in the devices' topic, and after [`PENDING`] among the local entries.
 fn key_of(topic: TopicId, thread: Option<EventId>) -> String {
     match thread {
-        Some(root) => format!("{BY_ID}{topic}\n{root}"),
-        None => format!("{BY_ID}{topic}"),
+        Some(root) => format!("{SHARED_BY_ID}{topic}\n{root}"),
+        None => format!("{SHARED_BY_ID}{topic}"),
     }
 }
 
 impl Reader<'_> {
-    /// The latest text on any device: empty if the draft was cleared, `None` if there never was one.
+    /// The text of a draft: empty if it was cleared, `None` if there never was one.
     pub(crate) async fn draft(
         &self,
         topic: TopicId,
@@ -39,52 +41,51 @@ impl Reader<'_> {
         if let Some(text) = self.pending(&key).await? {
             return Ok(Some(text));
         }
-        let by_id = self.last_write(self.shared, &key).await?;
-        let by_name = match self.key_by_name(&key).await? {
-            Some(key) => self.last_write(self.shared, key.as_str()).await?,
-            None => None,
-        };
-        let by_name = by_name.as_ref().and_then(SignedEvent::entry);
-        let by_name = by_name.filter(|entry| entry.expires_at.is_none());
-        let writes = by_id.as_ref().and_then(SignedEvent::entry).into_iter();
-        if let Some(latest) = writes.chain(by_name).max_by_key(|entry| entry.rank) {
-            return Ok(Some(text_of(&latest).unwrap_or_default()));
+        if let Some(text) = self.shared_draft(topic, thread).await? {
+            return Ok(Some(text));
         }
         let is_cleared = self.local().was_written(PENDING.join(&key)).await?;
         Ok(is_cleared.then(String::new))
     }
 
-    /// The copy for earlier releases, if `key` is that of a draft.
-    pub(super) async fn copy_by_name(
+    /// The draft that an earlier release has shared last, by the id or by the name of its topic.
+    async fn shared_draft(
         &self,
-        key: &str,
-        text: &str,
-    ) -> Result<Option<EntryWrite>, Failure> {
-        let Some(key) = self.key_by_name(key).await? else {
+        topic: TopicId,
+        thread: Option<EventId>,
+    ) -> Result<Option<String>, Failure> {
+        if self.shared.is_none() {
             return Ok(None);
+        }
+        let by_id = self.last_write(self.shared, &key_of(topic, thread)).await?;
+        let by_name = match self.key_by_name(topic, thread).await? {
+            Some(key) => self.last_write(self.shared, key.as_str()).await?,
+            None => None,
         };
-        Ok(Some(EntryWrite {
-            ttl_ms: Some(COPY_TTL_MS),
-            ..EntryWrite::new(key, Some(EntryValue::new(text.into())?))
-        }))
+        // A write that expires is only a copy of a draft by id, and its name may belong to another topic by now.
+        let by_name = by_name.as_ref().and_then(SignedEvent::entry);
+        let by_name = by_name.filter(|entry| entry.expires_at.is_none());
+        let writes = by_id.as_ref().and_then(SignedEvent::entry).into_iter();
+        let latest = writes.chain(by_name).max_by_key(|entry| entry.rank);
+        Ok(latest.map(|entry| text_of(&entry).unwrap_or_default()))
     }
 
-    /// The key of this draft in earlier releases. `None` if two topics share the name, or it is too long.
-    async fn key_by_name(&self, key: &str) -> Result<Option<EntryKey>, Failure> {
-        let Some(draft) = key.strip_prefix(BY_ID) else {
-            return Ok(None);
-        };
-        let (id, thread) = draft.split_at(draft.find('\n').unwrap_or(draft.len()));
-        let id = id.parse::<TopicId>().ok();
+    /// The key of a draft by the name of its topic. `None` if two topics share the name, or it is too long.
+    async fn key_by_name(
+        &self,
+        topic: TopicId,
+        thread: Option<EventId>,
+    ) -> Result<Option<EntryKey>, Failure> {
         let joined = self.book.list_joined().await?;
-        let topic = joined.iter().find(|topic| Some(topic.id) == id);
-        let name = topic.map(|topic| &topic.name);
+        let name = joined.iter().find(|it| it.id == topic).map(|it| &it.name);
         let name = name.filter(|name| joined.iter().filter(|any| any.name == **name).count() == 1);
-        Ok(name.and_then(|name| EntryKey::new(format!("{BY_NAME}{name}{thread}")).ok()))
+        let thread = thread.map(|root| format!("\n{root}")).unwrap_or_default();
+        Ok(name.and_then(|name| EntryKey::new(format!("{SHARED_BY_NAME}{name}{thread}")).ok()))
     }
 }
 
 impl Writer {
+    /// Stores a draft on this node. An empty text clears it.
     pub(crate) async fn set_draft(
         &self,
         shared: Option<&TopicHandle>,
@@ -92,17 +93,36 @@ impl Writer {
         thread: Option<EventId>,
         text: &str,
     ) -> Result<(), Failure> {
-        self.set(shared, &key_of(topic, thread), text).await
+        let _one_at_a_time = self.writing.lock().await;
+        let reader = self.reader().await?;
+        let key = key_of(topic, thread);
+        let own_text = reader.pending(&key).await?.unwrap_or_default();
+        let shared_text = reader.shared_draft(topic, thread).await?;
+        let has_shared = shared_text.is_some_and(|text| !text.is_empty());
+        // If this device cannot delete the shared draft now, an empty text hides it until it can.
+        let is_stored = !text.is_empty() || (has_shared && shared.is_none());
+        self.set_pending(&key, is_stored.then_some(text)).await?;
+        // Behind a draft of this node, the user has not seen the shared one. It stays with the device that wrote it.
+        if has_shared
+            && own_text.is_empty()
+            && let Some(shared) = shared
+        {
+            let mut deletions = vec![write(&key, None)?];
+            let by_name = reader.key_by_name(topic, thread).await?;
+            deletions.extend(by_name.map(|key| EntryWrite::new(key, None)));
+            shared.write_entries(deletions).await?;
+        }
+        self.notify(Changed::Drafts);
+        Ok(())
     }
 
-    /// Erases the replaced drafts that were never shared, and those that left the sync set by `until`.
+    /// Erases the replaced drafts that a crash has left, and the shared ones that left the sync set by `until`.
     pub(crate) async fn erase_replaced_drafts(&self, until: Option<UnixMs>) -> Result<(), Failure> {
-        let local = self.engine.local();
-        local.erase_replaced(PENDING.join(BY_ID).name()).await?;
+        self.engine.local().erase_replaced(LOCAL).await?;
         let Some(until) = until else { return Ok(()) };
         let record = Record::load(self.ports.book.as_ref()).await?;
         for topic in record.topics.into_keys() {
-            for prefix in [BY_ID, BY_NAME] {
+            for prefix in [SHARED_BY_ID, SHARED_BY_NAME] {
                 self.ports
                     .store
                     .erase_replaced(topic, prefix, until)

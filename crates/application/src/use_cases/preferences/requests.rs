@@ -5,7 +5,6 @@ use kukuri_domain::{AuthorId, EventId, TopicName, TopicRef};
 use super::{InviteLabel, Named, Nickname, write};
 use crate::{
     Failure,
-    catalogue::problems::PostProblem,
     engine::{
         TopicHandle,
         topic_names::{SPELLING_KEY, spelling_of},
@@ -45,12 +44,6 @@ impl Running {
         text: &str,
     ) -> Result<(), Failure> {
         let topic = self.stored.find_topic(topic).await?.id;
-        if !text.is_empty()
-            && let Some(handle) = self.engine.topic(&topic)
-            && self.stored.find_timer(&handle).await?.is_some()
-        {
-            return Err(PostProblem::DraftWithTimer.into());
-        }
         let shared = self.find_devices_topic().await?;
         let writer = &self.devices.preferences;
         writer.set_draft(shared.as_ref(), topic, thread, text).await

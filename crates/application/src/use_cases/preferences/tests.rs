@@ -246,25 +246,56 @@ async fn a_single_device_keeps_everything_over_a_restart() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_later_device_gets_drafts_and_mutes_and_its_changes_come_back() {
+async fn a_later_device_gets_mutes_and_its_changes_come_back() {
     let hub = Hub::new();
     let first = Device::new(&hub, 1, 1).await;
-    first.set_draft("before pairing").await;
     first.choose(Some(true), Some(NotifyLevel::All)).await;
     let second = first.pair(&hub).await;
-    let has_both = async || second.draft().await.is_some() && !second.chosen().await.is_empty();
-    until("both arrive", has_both).await;
-    assert_eq!(second.draft().await.as_deref(), Some("before pairing"));
+    until("it arrives", async || !second.chosen().await.is_empty()).await;
     assert_eq!(second.chosen().await, [(true, NotifyLevel::Mine)]);
 
     let mut events = first.client.subscribe_all().await.expect("a node");
     second.choose(Some(false), None).await;
     changed(&mut events, Changed::Preferences).await;
     assert_eq!(first.chosen().await, [(false, NotifyLevel::All)]);
-    second.set_draft("").await;
-    changed(&mut events, Changed::Drafts).await;
-    let is_cleared = async || first.draft().await.as_deref() == Some("");
-    until("the draft is cleared", is_cleared).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_draft_that_an_earlier_release_shared_opens_until_it_is_changed_here() {
+    let hub = Hub::new();
+    let first = Device::new(&hub, 1, 1).await;
+    let second = first.pair(&hub).await;
+    let id = first.client.topic(lobby()).await.expect("joined").id;
+    for key in [format!("topic-draft/{id}"), "draft/lobby".to_owned()] {
+        first.write_raw(&key, "begun there").await;
+        let opens = async || second.draft().await.as_deref() == Some("begun there");
+        until("the second device opens it", opens).await;
+        assert_eq!(first.draft().await.as_deref(), Some("begun there"));
+
+        second.set_draft("went on here").await;
+        let has_moved = async || first.draft().await.as_deref() == Some("");
+        until("the shared draft is deleted", has_moved).await;
+        assert_eq!(first.raw(&key).await, Value::Null);
+        assert_eq!(second.draft().await.as_deref(), Some("went on here"));
+        second.set_draft("").await;
+        assert_eq!(second.draft().await.as_deref(), Some(""));
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_draft_and_that_of_a_device_on_an_earlier_release_do_not_replace_each_other() {
+    let hub = Hub::new();
+    let ann = Device::new(&hub, 1, 1).await;
+    let _second = ann.pair(&hub).await;
+    let id = ann.client.topic(lobby()).await.expect("joined").id;
+    let key = format!("topic-draft/{id}");
+    ann.set_draft("typed here").await;
+    ann.write_raw(&key, "typed there").await;
+    assert_eq!(ann.draft().await.as_deref(), Some("typed here"));
+    for text in ["typed here, and more", ""] {
+        ann.set_draft(text).await;
+        assert_eq!(ann.raw(&key).await, "typed there");
+    }
 }
 
 #[tokio::test(start_paused = true)]
@@ -274,20 +305,8 @@ async fn the_entries_have_the_forms_of_released_windows() {
     let (bob, posts) = posts_of_bob(&hub, &ann, &["@Ann hello"]).await;
     let _second = ann.pair(&hub).await;
     let id = ann.client.topic(lobby()).await.expect("joined").id;
-    let root = EventId([7; 32]);
-    let saved = ann.client.set_draft(lobby(), Some(root), "a reply").await;
-    saved.expect("saved");
-    assert_eq!(
-        ann.raw(&format!("topic-draft/{id}\n{root}")).await,
-        "a reply"
-    );
-    assert_eq!(ann.raw(&format!("draft/lobby\n{root}")).await, "a reply");
     ann.choose(Some(true), None).await;
     assert_eq!(ann.raw(&format!("muted-topic/{id}")).await, "true");
-
-    ann.set_draft("begun here").await;
-    ann.write_raw("draft/lobby", "went on there").await;
-    assert_eq!(ann.draft().await.as_deref(), Some("went on there"));
 
     let mention = ann.inbox().await.remove(0);
     assert_eq!(mention.id, posts[0].to_string()[48..]);
@@ -324,6 +343,14 @@ async fn a_draft_does_not_pass_to_the_next_topic_of_its_name() {
         .expect("founded");
     let saved = client.set_draft(&family, None, "door code").await;
     saved.expect("saved");
+    // 0.4.0 has also written an expiring copy under the name.
+    let value = EntryValue::new("door code".into()).expect("a value");
+    let copy = EntryWrite {
+        ttl_ms: Some(60_000),
+        ..EntryWrite::new("draft/family".parse().expect("a key"), Some(value))
+    };
+    let written = client.write_entries(TopicName::of_devices(), vec![copy]);
+    written.await.expect("written");
     client.rename(&family, home.clone()).await.expect("renamed");
     client.join_public(&family).await.expect("joined");
     assert_eq!(client.draft(&family, None).await, Ok(None));
@@ -336,9 +363,9 @@ async fn what_two_devices_read_while_apart_is_read_on_both() {
     let hub = Hub::new();
     let first = Device::new(&hub, 1, 1).await;
     let _bob = posts_of_bob(&hub, &first, &["@Ann one", "@Ann two", "@Ann three"]).await;
-    first.set_draft("paired").await;
+    first.choose(Some(true), None).await;
     let second = first.pair(&hub).await;
-    let is_ready = async || second.inbox().await.len() == 3 && second.draft().await.is_some();
+    let is_ready = async || second.inbox().await.len() == 3 && !second.chosen().await.is_empty();
     until("the second device has everything", is_ready).await;
     let peers = (first.client.peer_id(), second.client.peer_id());
     hub.set_connected(peers.0, peers.1, false);

@@ -148,11 +148,23 @@ async fn removing_a_full_device_closes_the_sync_until_the_others_pair_again(
     let laptop = Device::first().await;
     let phone = laptop.paired(DeviceKind::Full).await;
     let server = laptop.paired(DeviceKind::Limited).await;
-    let saved = phone
+    // The phone shares a draft, as releases up to 0.4.0 do.
+    let family = phone.client.topic(name("family")).await.expect("joined").id;
+    let key = format!("topic-draft/{family}").parse().expect("a key");
+    let value = kukuri_domain::EntryValue::new("a draft".into()).expect("a value");
+    let writes = vec![crate::engine::EntryWrite::new(key, Some(value))];
+    let devices = kukuri_domain::TopicName::of_devices();
+    let written = phone.client.write_entries(devices, writes).await;
+    written.expect("written");
+    let muted = phone
         .client
-        .set_draft(name("family"), None, "a draft")
-        .await;
-    saved.expect("saved");
+        .set_topic_preferences(name("family"), Some(true), None);
+    muted.await.expect("muted");
+    let is_muted = async |device: &Device| {
+        let all = device.client.topic_preferences().await.expect("read");
+        all.iter().any(|it| it.is_muted).then_some(())
+    };
+    eventually("the mute has arrived", async || is_muted(&laptop).await).await;
     let draft = async |device: &Device| {
         device
             .client
@@ -202,11 +214,12 @@ async fn removing_a_full_device_closes_the_sync_until_the_others_pair_again(
     assert!(!server.list().await.is_closed);
     assert_eq!(phone.standing("work").await, None);
     let tablet = laptop.paired(DeviceKind::Limited).await;
-    let text = eventually("the draft is in the new topic", async || {
-        draft(&tablet).await
+    eventually("the new topic has the mute", async || {
+        is_muted(&tablet).await
     })
     .await;
-    assert_eq!(text, "a draft");
+    assert_eq!(draft(&tablet).await, None);
+    assert_eq!(draft(&laptop).await.as_deref(), Some("a draft"));
 }
 
 #[tokio::test(start_paused = true)]
