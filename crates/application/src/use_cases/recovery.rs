@@ -1,20 +1,28 @@
-//! What happens after a device is lost or stolen (ADR 0060, ADR 0076).
+//! Shuts a lost or stolen device out of its person's private topics (ADR 0060, ADR 0076).
 //!
-//! **What a thief can write may stop a node. It never makes one go on, and never puts anything into the new topic.**
-//! He chooses the author and the time of what he writes, so neither counts.
+//! A thief has the person's account key, so he can sign in their name. He may also have their *member keys*, each of
+//! which gives devices access to one private topic, and the *owner keys* of the topics that they founded. A member key
+//! can be replaced. An owner key cannot, so its topic must be *recreated*: the owner founds a new one in its place.
 //!
-//! 1. The user removes the device. `devices` records what this one has (`devices::report`), and puts the lost one
-//!    out of every topic.
-//! 2. The `checklist` says what each topic needs, and who has heard. Other people's nodes notice where the device is
-//!    `still_in`, and where its removal has crossed another (`disputes`).
+//! **What a thief can write may stop a node. It never makes one go on, and never puts anything into the new topic.** He
+//! chooses the author and the time of what he writes, so neither proves anything.
+//!
+//! 1. The user removes the device. `devices` takes a snapshot of the user's own topics (`devices::report`), and removes
+//!    the lost device from every private topic.
+//! 2. The `checklist` says what each topic still needs, and which members know of the removal. Other people's nodes
+//!    warn of topics that the device is `still_in`, and of two devices that have removed each other (`disputes`).
 //! 3. The device on which the user reported the theft replaces the stolen member keys (`new_keys`).
-//! 4. If the thief has a topic's owner key, the owner *recreates* the topic (`recreating`), with what she had at the
-//!    report (`copying`).
-//! 5. The old topic gets a notice, and the new one an offer (`notices`). Each device keeps the notice (`record`).
-//! 6. Each member *moves* to the new topic and brings their own values, or stays (`moving`).
+//! 4. If the thief has a topic's owner key, the owner recreates the topic (`recreating`), with the key-value entries of
+//!    the snapshot (`copying`).
+//! 5. The old topic gets a *notice*, an entry that says that it was recreated. The new one gets an *offer*, an entry
+//!    that names the old one (`notices`). Each device saves the notice (`record`).
+//! 6. Each member *moves* to the new topic and copies their own entries there, or stays in the old one (`moving`).
 //!
-//! Meanwhile the other use cases ask where a thief can read (`thefts`): the `gate` for what is sealed to an identity,
-//! and the `mailbox_holds` for posts. His `deletions` erase nothing.
+//! Meanwhile the other use cases ask where a thief can read (`thefts`). The `gate` keeps invites and requests for a
+//! direct message out of those topics, `mailbox_holds` keeps their posts off the relays, and `deletions` keeps the
+//! thief from erasing messages.
+//!
+//! Some checks in these modules depend on a `Safeguard`. Those are always on, except in simulations.
 
 mod all_clear;
 mod checklist;
@@ -84,7 +92,7 @@ impl Recovery {
         }
     }
 
-    /// Runs the sync between the devices, and catches up after each pass, until the future is dropped.
+    /// Runs the sync between the user's devices, and `catch_up` after each of its passes, until the future is dropped.
     pub(crate) async fn run_device_sync(self) {
         self.devices.run(|| self.catch_up()).await;
     }
@@ -95,6 +103,7 @@ impl Recovery {
         peer_id: PeerId,
         loss: Loss,
     ) -> Result<DeviceRemovedView, Failure> {
+        // Unless the user says that nobody can get into the device, assume a theft, and take the snapshots first.
         if !loss.is_wiped {
             self.reports()
                 .record_theft(&self.devices.find_at(peer_id).await?)

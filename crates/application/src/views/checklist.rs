@@ -1,8 +1,8 @@
 //! The checklist that tells the user what is left to do after one of their devices was lost or stolen.
 //!
 //! It has a *line* for each private topic that the removed device may know. A line names the next step, its *cure*, and
-//! the members who have *heard* of the removal. Only those members refuse the device. `use_cases::recovery` builds the
-//! list, and explains the steps.
+//! the members who have *heard* of the removal. Only those members refuse the device. A line is *open* while a step is
+//! left. `use_cases::recovery` builds the list, and explains the steps.
 
 use kukuri_domain::{AuthorId, PeerId, TopicId, TopicName};
 use serde::{Deserialize, Serialize};
@@ -13,37 +13,40 @@ use super::{AuthorView, Replacement};
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct ChecklistView {
-    /// The removed devices. Without any, the list is empty.
+    /// The user's removed devices. Without any, this device has no lines of its own.
     pub removed: Vec<RemovedDeviceView>,
-    /// Devices that act as this person and are not paired. Pair each again or remove it.
+    /// The devices that have access in the user's name, but do not sync with this one. The user should pair each again
+    /// or remove it.
     pub unpaired: Vec<PeerId>,
     /// One line for each private topic that a removed device may know.
     pub lines: Vec<ChecklistLine>,
-    /// The senders of open requests that a removed device could still accept.
+    /// The senders of unanswered requests, such as for a direct message, that a stolen device could still accept.
     pub open_requests: Vec<AuthorId>,
     /// The open lines of paired devices, for topics that have no line here.
     #[serde(default)]
     pub elsewhere: Vec<PairedLinesView>,
-    /// Other people's devices that their owner has removed in one topic, but that are still in another.
+    /// The devices that another person has removed from one topic, but that still have access to another.
     #[serde(default)]
     pub still_in: Vec<StillInView>,
-    /// The people whose devices disagree about who is in a topic.
+    /// The warnings that two devices of one person have removed each other from a topic.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<Vec<DisputeView>>", optional))]
     pub disputes: Vec<DisputeView>,
-    /// Whether this device is out of a topic because it and another device removed each other. It then needs a new
-    /// invite.
+    /// Whether this device has lost access to a topic because it and another device removed each other. It then needs a
+    /// new invite.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub is_locked_out: bool,
-    /// The last line: whether a backup of this device has its keys. Absent if the user wants none, or there is no key.
+    /// Whether a backup has this device's present keys, which is the checklist's last step. Absent if the user wants no
+    /// backups, or there is no key to back up.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub is_backed_up: Option<bool>,
 }
 
 impl ChecklistView {
-    /// Whether something is left to do until the devices are shut out. A backup has a warning of its own.
+    /// Whether something is left to do until the devices are shut out. A missing backup does not count, because it has
+    /// a warning of its own.
     pub fn is_open(&self) -> bool {
         !self.unpaired.is_empty() || self.all_lines().any(ChecklistLine::is_open)
     }
@@ -65,30 +68,31 @@ impl ChecklistView {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct PairedLinesView {
-    /// Its endpoint.
+    /// The paired device's endpoint id.
     pub peer_id: PeerId,
     /// Its lines, as it last wrote them.
     pub lines: Vec<ChecklistLine>,
 }
 
-/// A device that its owner has removed in one topic, and that can still read another.
+/// A device that its person has removed from one topic, and that can still read another.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct StillInView {
-    /// The topic that it is still in.
+    /// The topic that the device can still read.
     pub topic: TopicName,
     /// Its id.
     pub topic_id: TopicId,
     /// Whose device it is.
     pub person: AuthorView,
-    /// Its endpoint.
+    /// The device's endpoint id.
     pub peer_id: PeerId,
     /// A topic in which it was removed.
     pub removed_in: TopicName,
 }
 
-/// A warning that two devices of one person have removed each other, so one of them may be a thief's. It lists who came
-/// in without the other device knowing.
+/// A warning that two devices of one person have removed each other, so one of them may be a thief's.
+///
+/// It lists the devices and people who joined, and of whom only one of the two devices knew.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct DisputeView {
@@ -100,9 +104,9 @@ pub struct DisputeView {
     pub person: AuthorView,
     /// Whether that is the user.
     pub is_own: bool,
-    /// The devices that came in.
+    /// The devices that were added without the knowledge of one of the two.
     pub devices: Vec<PeerId>,
-    /// The other people who came in.
+    /// The other people who joined without the knowledge of one of the two.
     pub people: Vec<AuthorView>,
     /// The code with which `topic.all_clear` dismisses this warning. It changes with the warning.
     pub code: String,
@@ -118,7 +122,7 @@ pub struct RemovedDeviceView {
     pub name: Option<String>,
     /// Whether the user said that nobody can get into it.
     pub is_wiped: bool,
-    /// Whether it is a limited device that has always said that it holds no owner key.
+    /// Whether it is a limited device that has always reported that it holds no topic's owner key.
     #[serde(default)]
     pub has_no_owner_keys: bool,
 }
@@ -133,21 +137,21 @@ pub struct ChecklistLine {
     pub topic_id: TopicId,
     /// The most urgent step for any removed device.
     pub cure: Cure,
-    /// The other people who are in and have compared logs after the removal.
+    /// The other members whose devices have confirmed that they know of the removal.
     #[serde(default)]
     pub heard: Vec<AuthorView>,
-    /// The people who have not heard of the removal, and may still serve the device. Empty from 30 days after it.
+    /// The members who have not confirmed the removal, and may still serve the device. Empty once it is 30 days old.
     #[serde(default)]
     pub unheard: Vec<AuthorView>,
-    /// Whether nobody has answered for 30 days. The line stays open, but warns no more.
+    /// Whether nobody has answered for 30 days. The line stays open, but no longer causes a warning.
     #[serde(default)]
     pub is_quiet: bool,
     /// How this device replaces the stolen key by itself. If it is absent, the user has to follow the cure.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub replacement: Option<Replacement>,
-    /// The open invites that the thief may have read, if nothing else is left to do. The cure is then `keep_running`,
-    /// because earlier clients know no cure for this.
+    /// The usable invites that the thief may have read, if nothing else is left to do. The cure is then `keep_running`,
+    /// because older front ends know no cure for this.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub open_invites: Option<OpenInvites>,
@@ -161,13 +165,13 @@ pub struct ChecklistLine {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "typescript", ts(optional))]
     pub all_clear: Option<String>,
-    /// Whether the line is open and the topic has a mailbox. A thief can then read without meeting a member.
+    /// Whether the line is open and the topic has a mailbox, where a thief can fetch posts without meeting a member.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     #[cfg_attr(feature = "typescript", ts(as = "Option<bool>", optional))]
     pub has_mailbox: bool,
 }
 
-/// The open invites of a topic that were made before a theft.
+/// The invites of a topic that were made before a theft, and can still be used.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "typescript", derive(ts_rs::TS))]
 pub struct OpenInvites {
@@ -175,12 +179,12 @@ pub struct OpenInvites {
     pub count: usize,
     /// Whether this device can revoke them.
     pub can_revoke: bool,
-    /// The other people who can. If there is none, it takes a full device of this person.
+    /// The other people who can revoke them. If nobody can, the user must do it on one of their full devices.
     pub admins: Vec<AuthorView>,
 }
 
 impl ChecklistLine {
-    /// A line that names nobody.
+    /// Makes a line with this step, and without any people or further details.
     pub fn new(topic: TopicName, topic_id: TopicId, cure: Cure) -> Self {
         Self {
             topic,
@@ -197,7 +201,7 @@ impl ChecklistLine {
         }
     }
 
-    /// How far the line is.
+    /// Returns how the line's box is ticked.
     pub fn state(&self) -> LineState {
         match self.cure {
             Cure::ShutOut if self.unheard.is_empty() && self.newcomers.is_empty() => {
@@ -214,7 +218,7 @@ impl ChecklistLine {
     }
 }
 
-/// How far a line is.
+/// How a line's box is ticked.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum LineState {
     /// `[ ]`: a step is left, or nobody has heard.
@@ -235,18 +239,20 @@ pub enum Cure {
         /// The other person.
         with: AuthorId,
     },
-    /// It had the owner key. Found a new topic, send its tickets by another way, and leave this one.
+    /// The lost device had the owner key, which cannot be revoked. Found a new topic, send its invites outside kukuri,
+    /// and leave this one.
     FoundAnew,
-    /// It had a member key that is in, and the owner key is here. Return with the owner key.
+    /// The lost device had a member key that is still valid. Use the owner key on this device to join with a new one.
     ReturnAsOwner,
-    /// It had an admin's member key that is in. Ask the owner for a removal, then for a ticket.
+    /// The lost device had an admin's member key that is still valid. Ask the owner to remove you and invite you again.
     AskOwner,
-    /// It had a member key that is in. Ask an admin for a removal, then for a ticket.
+    /// The lost device had a member key that is still valid. Ask an admin to remove you and invite you again.
     AskAdmin,
-    /// No key on this device can remove it. Remove it on a full device, ask an admin to, or begin a new direct message.
+    /// No key on this device can remove the lost one. Remove it on a full device, ask an admin to, or begin a new
+    /// direct message.
     UseFullDevice,
-    /// It is removed here, but no other member has answered since. Keep the node running.
+    /// The lost device is removed here, but no other member has confirmed that yet. Keep the node running.
     KeepRunning,
-    /// It can neither read nor return through the members who have heard.
+    /// The lost device can neither read nor return through the members who have heard of its removal.
     ShutOut,
 }

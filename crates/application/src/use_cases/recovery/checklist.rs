@@ -1,12 +1,14 @@
 //! The checklist that the user sees after removing a lost device: what each private topic needs to be safe again.
 //!
-//! Each topic that the device may know has a *line*. Its *cure* is the next step, such as asking an admin for a new
-//! key. The line stays *open* until the device is shut out and another person's device, a *witness*, has confirmed that
-//! it knows of the removal.
+//! Each topic that the device may know has a *line* on the checklist. The line's *cure* is the next step, such as
+//! asking an admin for a new member key. The line stays *open* until the device is shut out and another person's
+//! device, a *witness*, has confirmed that it knows of the removal.
 //!
-//! `cure` chooses the step by the membership log, `evidence` says who has confirmed, `exposed_invites` finds invites by
-//! which a thief could come back, and `shared` exchanges open lines with the paired devices. Reading takes no lock, so
-//! it answers even while a sync waits for the network.
+//! `cure` chooses the step by the membership log, `evidence` says who has confirmed, and `exposed_invites` finds
+//! invites by which a thief could come back. The module `shared` exchanges open lines with the user's other devices; a
+//! variable of that name is the private topic through which those devices sync.
+//!
+//! Building the checklist takes no lock, so it answers even while a sync waits for the network.
 
 mod cure;
 mod evidence;
@@ -82,7 +84,7 @@ impl Recovery {
             .await
     }
 
-    /// Lists the `Join`s of the people who came into a topic by an invite that a thief may have read.
+    /// Lists the `Join` statements of the people who joined a topic by an invite that a thief may have read.
     pub(super) async fn list_newcomers_joins(
         &self,
         topic: TopicId,
@@ -134,7 +136,7 @@ impl Recovery {
         })
     }
 
-    /// One line for each private topic that a removed device may know.
+    /// Builds one line for each private topic that a removed device may know.
     async fn lines(
         &self,
         record: &Record,
@@ -169,12 +171,14 @@ impl Recovery {
                 self.ports.identity.author(),
                 &dismissed,
             );
-            // This device has no access to the topic, so it can neither remove the lost one nor get a confirmation. But
-            // its person may have been removed before the loss, and have joined again on the lost device. So replace
-            // the steps that wait for this device by one that gets the person back in.
+            // Without access to the topic, this device can neither remove the lost one nor get a confirmation. The lost
+            // device may still have access: the user may have been removed from the topic earlier, and have joined
+            // again on that device. So replace a step that waits for this device by one that gets the user back into
+            // the topic.
             if !topic.is_in() {
                 let can_return = facts.has_owner_key && talk.is_none();
                 let cure = match line.cure {
+                    // No device was stolen, so there is no thief to shut out.
                     Cure::KeepRunning if record.removed.values().all(Removal::is_wiped) => continue,
                     Cure::KeepRunning | Cure::UseFullDevice if can_return => {
                         Some(Cure::ReturnAsOwner)
@@ -189,6 +193,8 @@ impl Recovery {
                     line = ChecklistLine::new(line.topic, line.topic_id, cure);
                 }
             }
+            // Tell the user if the topic has a mailbox (relays that store posts for offline devices), because a thief
+            // can read there without meeting a member.
             if line.is_open() {
                 let now = self.ports.clock.now().unix;
                 let proposal = find_proposal(self.ports.store.as_ref(), topic.id(), now).await?;

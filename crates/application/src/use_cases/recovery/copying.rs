@@ -1,8 +1,8 @@
-//! Copies key-value entries and the photo from a topic whose owner key was stolen into the topic that replaces it.
+//! Copies key-value entries and the topic's photo from a topic whose owner key was stolen into its replacement.
 //!
-//! Each device copies the values that were written on it. The owner's device also copies what it had when she reported
-//! the theft, which her [`Report`] lists. Must never go by which write wins in the old topic now, because the thief can
-//! decide that. Must never overwrite a newer value in the new topic.
+//! Each device copies the values that were written on it. The owner's device also copies the values that it had when
+//! she reported the theft, which a snapshot from that moment, the [`Report`], lists. Must never go by which write wins
+//! in the old topic now, because the thief can decide that. Must never overwrite a newer value in the new topic.
 
 use std::collections::BTreeMap;
 
@@ -20,7 +20,7 @@ use crate::{
     use_cases::devices::Report,
 };
 
-/// Keys that are read and written at once.
+/// The number of keys that are read and written at once.
 const KEYS_PER_BATCH: usize = 256;
 
 impl Recovery {
@@ -38,6 +38,7 @@ impl Recovery {
             self.copy_writes(old, new, writes.map(|it| it.event).collect())
                 .await?;
         }
+        // Only a simulation switches this safeguard off, to show that the thief's values would then be copied.
         if !Safeguard::CopyOnlyWhatWasHere.is_on() {
             let winners = store.entries_of(old, store.entry_keys(old).await?).await?;
             self.copy_writes(old, new, winners.into_iter().map(|it| it.event).collect())
@@ -48,7 +49,8 @@ impl Recovery {
         };
         let mut photos = store.photo_events().await?;
         photos.retain(|(of, event)| *of == old && event.photo_of() == Some(PhotoOf::Topic));
-        // Only an event that was written here has receipts.
+        // Take the newest photo that the report lists or that was set on this device. The store answers `receipts` only
+        // for events that were written on this device, so that query identifies them.
         let own = store
             .receipts(old, photos.iter().map(|(_, it)| it.id()).collect(), 1)
             .await?;
@@ -122,9 +124,10 @@ impl Recovery {
         Ok(new.copy_entries(&writes).await?)
     }
 
-    /// Keeps the writes for whose key the new topic has no write with an equal or later clock.
+    /// Returns those of the writes for whose key the new topic has no write with an equal or later logical timestamp.
     ///
-    /// It drops the entries that describe the old topic itself: its notice, its offer and its proposal of relays.
+    /// It drops the entries that describe the old topic itself: that it was recreated (the notice), which topic it had
+    /// replaced (the offer), and which relays it proposes for its mailbox.
     async fn find_lacking(
         &self,
         new: TopicId,

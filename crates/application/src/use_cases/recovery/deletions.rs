@@ -10,20 +10,23 @@ use kukuri_domain::{AuthorId, TopicId, topic::Visibility};
 use super::{Recovery, still_in::still_in};
 use crate::Failure;
 
-/// People, each in a topic.
+/// A set of pairs: a topic, and a person who writes in it.
 type People = BTreeSet<(TopicId, AuthorId)>;
 
 impl Recovery {
     /// Returns those of `people` who may have been robbed of a device that can write in their topic.
     ///
-    /// That is so if the topic warns of a lost device of theirs, or if they have recreated it. Returns `None` if a
-    /// joined private topic does not run, because its log might show a theft.
+    /// That is so if the topic warns of a lost device of theirs, or if they have recreated it because its owner key was
+    /// stolen. Returns `None` if a joined private topic does not run, because its membership log might show a theft.
     pub(crate) async fn find_robbed(&self, mut people: People) -> Result<Option<People>, Failure> {
         if people.is_empty() {
             return Ok(Some(people));
         }
         let me = self.ports.identity.author();
         let topics = self.devices.private_topics().await;
+        // Collect every sign of a theft: the user's own stolen devices, devices that other people have removed from
+        // only some topics, devices that have removed each other, and lost devices that still have access to a direct
+        // message.
         let own = Box::pin(self.find_thefts()).await?.readable;
         let mut robbed = People::from_iter(own.into_iter().map(|topic| (topic, me)));
         for warning in still_in(&topics, me) {
@@ -37,11 +40,12 @@ impl Recovery {
         }
         let offers = self.notices().list_offers().await?;
         let dismissed = self.devices.preferences.reader().await?.dismissed().await?;
-        // The events of somebody who is shut out of a topic are moved to a separate one (`aside`). Each of the two ids
-        // is the other's `aside`, so check both.
+        // The events of somebody who is shut out of a topic are stored under a separate topic id, `aside()`. Each of
+        // the two ids is the other's `aside()`, so check both.
         let named = people.iter().flat_map(|(topic, _)| [*topic, topic.aside()]);
         let named = BTreeSet::from_iter(named);
         for topic in named {
+            // An owner who says that the topic was recreated has been robbed, unless the user dismissed that claim.
             let mut claims = self.notices().claims_on(topic, &offers).await?;
             claims.retain(|claim| !dismissed.contains(&claim.event));
             robbed.extend(claims.iter().map(|claim| (topic, claim.by)));
@@ -50,7 +54,7 @@ impl Recovery {
             robbed.contains(&(topic, person)) || robbed.contains(&(topic.aside(), person))
         });
 
-        // Check last that every private topic runs, so that this also notices a node that has begun to stop.
+        // Check last that every private topic runs, so that this also detects a node that has begun to stop.
         let book = &self.ports.book;
         for joined in book.list_joined().await? {
             let was_seen = topics.iter().any(|topic| topic.id() == joined.id)

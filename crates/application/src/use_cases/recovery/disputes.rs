@@ -1,11 +1,11 @@
 //! Detects when two devices of one person have removed each other from a private topic, and one may be a thief's.
 //!
 //! Two removals *cross* if neither was written with knowledge of the other. The thief may have paired a further device,
-//! or admitted another identity, before he removed his victim's device. So if anything joined on only one side of a
-//! crossing, the member key is *disputed*, and members are warned.
+//! or admitted another identity, before he removed his victim's device. So if a device or a person joined that only one
+//! of the two removers knew of, the member key that signed both removals is *disputed*, and members are warned.
 //!
-//! An honest restore from a backup that is older than the last removal leaves the same log, so the user can dismiss the
-//! warning with an *all-clear*. This module does no I/O.
+//! An honest restore from a backup that is older than the last removal leaves the same membership log, so the user can
+//! dismiss the warning with an *all-clear*. This module does no I/O.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -22,8 +22,9 @@ use crate::{
 
 /// A person's disputed member key in one topic.
 ///
-/// A key is disputed if two of its `RemoveDevice`s name different devices, neither knows the other, and one knows a
-/// `Device` or `Join` that the other does not. It stays so until it is removed.
+/// A key is disputed if it signed two `RemoveDevice` statements for different devices, neither is an ancestor of the
+/// other in the membership log, and only one of them has a certain `Device` or `Join` among its ancestors. The key
+/// stays disputed until it is removed.
 #[derive(Debug)]
 pub(crate) struct Dispute {
     pub(crate) topic: TopicId,
@@ -31,17 +32,17 @@ pub(crate) struct Dispute {
     name: TopicName,
     /// The crossing removals, and the statements by which something joined. An all-clear dismisses all of them.
     pub(super) statements: BTreeSet<EventId>,
-    /// The devices that came in, except those with which `people` did.
+    /// The devices that these statements added. The device with which one of `people` joined is not listed.
     devices: BTreeSet<PeerId>,
-    /// The other people who came in.
+    /// The other people who joined by these statements.
     people: BTreeSet<AuthorId>,
 }
 
-/// Two `RemoveDevice`s of one key that name different devices, and of which neither knows the other.
+/// Two `RemoveDevice` statements of one key that name different devices, where neither is an ancestor of the other.
 struct Crossing {
     removals: [EventId; 2],
     devices: [DeviceId; 2],
-    /// The `Device`s and `Join`s that only one of them knows.
+    /// The `Device` and `Join` statements that are ancestors of only one of the two removals.
     arrivals: BTreeSet<EventId>,
 }
 
@@ -67,7 +68,7 @@ impl Dispute {
         }
     }
 
-    /// The warning, without the names of people.
+    /// Builds the warning. The caller fills in the names of the people.
     pub(super) fn view(&self, me: AuthorId) -> DisputeView {
         DisputeView {
             topic: self.name.clone(),
@@ -122,11 +123,13 @@ pub(super) fn is_locked_out(topic: &PrivateTopic, device: DeviceId) -> bool {
     keys.any(|key| {
         list_crossings(log, key.id).iter().any(|crossing| {
             crossing.devices.contains(&device)
+                // Either the key has no device left, or those that it has may be the thief's.
                 && (key.places.is_empty() || !crossing.arrivals.is_empty())
         })
     })
 }
 
+/// Lists each pair of crossing removals that `key` has signed.
 fn list_crossings(log: &Log, key: MemberKey) -> Vec<Crossing> {
     let removals = Vec::from_iter(log.statements().filter_map(|one| match one.act() {
         Act::RemoveDevice(device) if one.by().0 == key.0 => Some((one.id(), *device)),
@@ -141,7 +144,7 @@ fn list_crossings(log: &Log, key: MemberKey) -> Vec<Crossing> {
             .is_some_and(|one| matches!(one.act(), Act::Join(_) | Act::Device { .. }))
     };
     let histories = Vec::from_iter(removals.iter().map(|(id, _)| log.history(*id)));
-    // The log lists parents first, so only the later of two statements can know the other.
+    // The log lists parents first, so only the later of two statements can have the other as an ancestor.
     for (at, (later, later_device)) in removals.iter().enumerate() {
         for ((earlier, earlier_device), history) in removals[..at].iter().zip(&histories) {
             if earlier_device != later_device && !histories[at].contains(earlier) {

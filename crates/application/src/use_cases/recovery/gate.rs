@@ -1,8 +1,9 @@
 //! Decides through which topics an invite, a request for a direct message, or its first messages may be sent.
 //!
-//! These travel in a topic that the two people share, sealed for their identities. A stolen device has its person's
-//! identity, so it can open all that either of the two seals for the other. Nothing may therefore go through a topic
-//! that a thief of either can read. The thief of a third person does not matter, because he cannot open it.
+//! These travel in a topic that the two people share, encrypted for their account keys. A stolen device has its
+//! person's account key, so it can decrypt all that either of the two sends to the other. Nothing may therefore go
+//! through a topic that a thief of either can read. The thief of a third person does not matter, because he cannot
+//! decrypt it.
 
 use std::collections::BTreeSet;
 
@@ -19,7 +20,7 @@ pub(crate) struct Gate {
     /// Private topics, each with a person whose thief may read it. If that person is the user, the topic may carry
     /// nothing for anybody.
     exposed: BTreeSet<(TopicId, AuthorId)>,
-    /// The people of whom a theft is known. Their thieves read every public topic.
+    /// The people from whom a device is known to have been stolen. Their thieves can read every public topic.
     robbed: BTreeSet<AuthorId>,
     /// The topics that were founded to replace others after a theft.
     new_topics: BTreeSet<TopicId>,
@@ -48,6 +49,7 @@ impl Gate {
 }
 
 impl Recovery {
+    /// Collects every sign of a theft that this device knows into a `Gate`.
     pub(crate) async fn read_gate(&self) -> Result<Gate, Failure> {
         let me = self.ports.identity.author();
         let mut gate = Gate {
@@ -56,10 +58,13 @@ impl Recovery {
             robbed: BTreeSet::new(),
             new_topics: BTreeSet::new(),
         };
+        // Only a simulation switches this safeguard off.
         if !Safeguard::GateSealedEvents.is_on() {
             return Ok(gate);
         }
         let checklist = Box::pin(self.checklist()).await?;
+        // After a theft from the user, a topic is unsafe until its line on the checklist needs no more steps, and while
+        // it has a member who joined by an invite that the thief may have read.
         if checklist.removed.iter().any(|device| !device.is_wiped) {
             gate.robbed.insert(me);
             let open = checklist
@@ -67,6 +72,8 @@ impl Recovery {
                 .filter(|line| line.is_open() || !line.newcomers.is_empty());
             gate.exposed.extend(open.map(|line| (line.topic_id, me)));
         }
+        // A topic is unsafe for a person whose removed device still has access to it, or whose devices have removed
+        // each other there.
         gate.exposed.extend(
             checklist
                 .still_in
@@ -86,13 +93,16 @@ impl Recovery {
         let offers = notices.list_offers().await?;
         for PrivateTopic { topic, roster, .. } in self.devices.private_topics().await {
             let id = topic.keys().id;
-            // A topic that its owner has recreated counts even if the user chose to stay: the thief is still in it.
+            // A topic that its owner has recreated after a theft is unsafe even if the user chose to stay: the thief is
+            // still in it. So is one in which this device waits for a new member key, or for a first answer after a
+            // restore.
             let claims = notices.claims_on(id, &offers).await?;
             gate.robbed.extend(claims.iter().map(|claim| claim.by));
             if !claims.is_empty() || roster.is_unanswered || roster.key_request.is_some() {
                 gate.exposed.insert((id, me));
             }
-            // These people have asked for a new key or returned after a loss, and have not been accepted yet.
+            // The topic is also unsafe for people who are recovering from a loss: their request for a new member key is
+            // not confirmed yet, or their restored device does not know this one yet.
             let requests = key_requests::list_received(self.ports.store.as_ref(), id, None).await?;
             let askers = requests
                 .iter()
@@ -102,6 +112,8 @@ impl Recovery {
                 .chain(roster.unknown_to.iter().copied());
             gate.exposed.extend(back.map(|person| (id, person)));
         }
+        // Record the topics that replace others. The old topic no longer runs once the user has moved to the new one,
+        // so its owner is looked up through the recorded moves.
         gate.new_topics
             .extend(offers.iter().map(|offer| offer.new.id));
         for (new, moved) in &self.list_moves().await?.0 {

@@ -1,8 +1,11 @@
 //! Finds the topics that a lost device may still read, whose posts must therefore be kept out of the mailbox.
 //!
-//! A mailbox stores posts at relays, sealed for each device of the topic. Without one, a thief has to be online at the
-//! same time as a member. With one, he could collect for weeks what members seal for the stolen device. So `mailbox`
-//! asks here before it sends. A cached answer must never be used after any membership log has changed.
+//! A mailbox stores posts at relays, encrypted for each device of the topic. Without one, a thief has to be online at
+//! the same time as a member. With one, he could collect for weeks what members leave for the stolen device. So
+//! `mailbox` asks here before it sends. A cached answer must never be used after any membership log has changed.
+//!
+//! This file also picks the events that go into the mailbox nevertheless, because they help to shut the thief out: a
+//! request for a new member key, and the *notice*, the entry by which an owner says that she has recreated the topic.
 
 use std::{collections::BTreeSet, sync::Arc, time::Duration};
 
@@ -23,16 +26,19 @@ use crate::{Failure, engine::reserved_keys::NOTICE_KEY, views::TopicEvent};
 /// How long an answer is cached while no log changes, because all topics ask at once after a start.
 const REUSE: Duration = Duration::from_secs(1);
 
-/// The most notices of a recreated topic that go into its mailbox, besides this device's own: the latest to arrive.
+/// The most notices of a recreated topic that go into its mailbox, besides this device's own. The latest are chosen.
 const NOTICES_MAX: usize = 4;
 
+/// Tells the mailbox which topics' posts to hold back.
 pub(crate) struct MailboxHolds {
     recovery: Recovery,
+    /// Notified when a membership log changes or a topic is joined, which makes `last` invalid.
     changed: Arc<Notify>,
+    /// The last answer of `find`, with the time at which it was computed.
     last: Mutex<Option<(Instant, BTreeSet<TopicId>)>>,
 }
 
-/// Whether an own event goes into the mailbox in spite of a lost device.
+/// Whether one of the user's events goes into the mailbox in spite of a lost device.
 ///
 /// Only a request for a new member key does, because it helps to shut that device out.
 pub(crate) fn is_warning(event: &SignedEvent) -> bool {
@@ -59,8 +65,9 @@ impl MailboxHolds {
         }
     }
 
-    /// The running topics that a lost device of this person or of another may still read.
+    /// Returns the running topics that a lost device of the user or of another member may still read.
     pub(crate) async fn find(&self) -> Result<BTreeSet<TopicId>, Failure> {
+        // Only a simulation switches this safeguard off.
         if !Safeguard::HoldAfterLoss.is_on() {
             return Ok(BTreeSet::new());
         }
@@ -71,6 +78,8 @@ impl MailboxHolds {
             return Ok(lost.clone());
         }
         let at = Instant::now();
+        // Collect the topics of the user's own stolen devices, of devices that others have removed from only some
+        // topics, and of devices that have removed each other, and the direct messages with somebody who lost a device.
         let mut lost = Box::pin(self.recovery.find_thefts()).await?.readable;
         lost.extend(
             self.recovery

@@ -1,10 +1,12 @@
 //! Moves a person, on all their devices, to the topic that an owner has founded in place of a stolen one (ADR 0076).
 //!
-//! The new topic gets the old one's name, nickname and settings, and this device's key-value entries. The old one is
-//! renamed and stopped. The move is stored among the preferences, so the person's other devices follow it.
+//! When a thief has a private topic's owner key, the owner founds a new topic, and writes an *offer* into it: an entry
+//! that names the old one. If the user accepts, the new topic gets the old one's name, nickname and settings, and this
+//! device's key-value entries. The old one is renamed and stopped. The move is stored among the synced preferences, so
+//! the person's other devices follow it.
 //!
-//! A thief can offer a move too. So it must never move anybody but the owner without asking, and never leave the old
-//! topic: a move has to be undone without a new invite.
+//! A thief can offer a move too. So this module must never move anybody but the owner without asking. It must never
+//! leave the old topic either, so that the user can undo a move without a new invite.
 
 use std::{collections::BTreeMap, sync::Arc, time::Duration};
 
@@ -29,10 +31,10 @@ use crate::{
 /// What the name of the old topic ends with after a move.
 const OLD_SUFFIX: &str = "-old";
 
-/// The shortest pause between two passes, since every write to an entry of any topic triggers one.
+/// The shortest pause between two passes of `follow_moves`, since every write to an entry of any topic triggers one.
 const PAUSE: Duration = Duration::from_millis(500);
 
-/// The pause between two passes while values wait for the new topic to sync. No event announces that sync.
+/// The pause between two passes while entries wait for the new topic to sync. No event signals that sync.
 const RETRY: Duration = Duration::from_secs(5);
 
 impl Recovery {
@@ -93,7 +95,7 @@ impl Recovery {
         Ok(old)
     }
 
-    /// Dismisses the notice in a topic and the offers to replace it, so that the user can write there again.
+    /// Dismisses the warning that a topic was recreated and the offers to replace it, so that the user can write there.
     pub(crate) async fn stay(&self, topic: TopicId) -> Result<(), Failure> {
         let notices = self.notices();
         let offers = notices.list_offers().await?;
@@ -111,7 +113,8 @@ impl Recovery {
 
     /// Records a move for all of this person's devices, and gives the new topic the old one's settings.
     ///
-    /// Unless `keeps_names` is set, it gets the name too. The caller holds `moving`.
+    /// Unless `keeps_names` is set, the new topic gets the old one's name too. The caller must hold the mutex
+    /// `Recovery::moving`.
     pub(super) async fn begin_move(
         &self,
         old: TopicId,
@@ -151,15 +154,18 @@ impl Recovery {
 
     /// Carries out the moves that the user chose on another device, and finishes interrupted ones.
     ///
-    /// Returns whether values still wait to be copied until the new topic has synced.
+    /// Returns whether entries are still waiting to be copied, because a new topic has not synced yet.
     async fn carry_out_moves(&self) -> Result<bool, Failure> {
         let _one_at_a_time = self.moving.lock().await;
         let moves = self.list_moves().await?;
         let mut has_values_due = false;
         for (new, moved) in &moves.0 {
+            // Right after a start, this waits until the stored topics run.
             self.engine.all_topics().await;
             let old = moved.old;
             if moved.is_undone {
+                // The user has undone the move on another device. Start the old topic again, unless they have moved
+                // from it once more.
                 let is_stopped = self.engine.stopped(old).await? == Some(Stopped::Moved);
                 if is_stopped && moves.moved_to(old).is_none() {
                     self.restart_old(*new, moved).await?;
@@ -167,6 +173,7 @@ impl Recovery {
                 continue;
             }
             if self.engine.topic(&old).is_some() {
+                // The device that recreated the topic keeps the old one running until every member has joined the new.
                 if let Some(recreated) = self.find_recreated(old).await? {
                     Box::pin(self.stop_if_complete(&recreated)).await?;
                     continue;
@@ -181,7 +188,8 @@ impl Recovery {
         Ok(has_values_due)
     }
 
-    /// Stops the old topic, after recording that its values are still to be copied and since when posts may be missing.
+    /// Stops the old topic, after recording that its entries are still to be copied and since when posts may be
+    /// missing.
     async fn stop_old_topic(&self, old: TopicId) -> Result<(), Failure> {
         if let Some((topic, joined)) = self
             .engine
@@ -194,10 +202,10 @@ impl Recovery {
         Ok(self.engine.stop(old).await?)
     }
 
-    /// Copies this device's values into the new topic, once that has been in sync with a member.
+    /// Copies this device's key-value entries into the new topic, once that has been in sync with a member.
     ///
-    /// Copied earlier, a value that is outdated there would win for a moment, and a bot would act on it. Returns
-    /// whether the values are still waiting for that sync.
+    /// If they were copied earlier, a value that is outdated there would win for a moment, and a bot would act on it.
+    /// Returns whether the entries are still waiting for that sync.
     async fn bring_values(&self, old: TopicId, new: TopicId) -> Result<bool, Failure> {
         let book = self.ports.book.as_ref();
         let mut record = TopicRecord::load(book, old).await?;
@@ -239,6 +247,7 @@ impl Recovery {
         Ok(old)
     }
 
+    /// Gives both topics the names that they have after the move.
     async fn give_names(&self, new: TopicId, moved: &Move) -> Result<(), Failure> {
         self.pass_name((moved.old, &moved.after.old), (new, &moved.after.new))
             .await
@@ -273,7 +282,7 @@ impl Recovery {
         }
     }
 
-    /// Tells the other devices the names of both topics, also those that run an earlier release.
+    /// Syncs the names of both topics as ordinary renames, which also devices that run an older version apply.
     async fn share_names(&self, old: TopicId, new: TopicId) -> Result<(), Failure> {
         for topic in [old, new].iter().filter_map(|id| self.engine.topic(id)) {
             self.devices.rename(&topic, topic.name()).await?;
@@ -281,7 +290,7 @@ impl Recovery {
         Ok(())
     }
 
-    /// Moves the nickname, and copies whether and when the topic notifies.
+    /// Moves the nickname from one topic to the other, and copies whether it is muted and its notification level.
     async fn hand_over_settings(&self, from: TopicId, to: TopicId) -> Result<(), Failure> {
         let preferences = &self.devices.preferences;
         let reader = preferences.reader().await?;
@@ -315,9 +324,10 @@ impl Recovery {
         Ok(())
     }
 
-    /// Copies the old topic's mailbox relays to the new one. They are not synced, so each device copies its own.
+    /// Copies the relays of the old topic's mailbox to the new topic. They are not synced, so each device copies its
+    /// own.
     ///
-    /// The mailbox notices the change when the topics are renamed.
+    /// The mailbox need not be told, because it reads its relays again when the topics are renamed.
     async fn copy_mailbox(&self, old: TopicId, new: TopicId) -> Result<(), Failure> {
         let book = &self.ports.book;
         if book.record(CHOICES).await?.is_some()
@@ -329,6 +339,7 @@ impl Recovery {
         Ok(())
     }
 
+    /// Returns the private topic through which the user's devices sync their preferences, if there is one.
     async fn shared(&self) -> Result<Option<TopicHandle>, Failure> {
         Ok(self.devices.shared().await?.map(|shared| shared.topic))
     }

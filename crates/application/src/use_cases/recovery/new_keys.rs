@@ -1,11 +1,12 @@
 //! Replaces the member keys that a thief has, on the device where the user reported the theft (ADR 0076).
 //!
-//! With the topic's owner key, this device *returns*: it joins with a new member key and removes the old one. Otherwise
-//! it publishes a *request* for a new key, which an admin confirms after hearing its safety words. If the thief has the
-//! owner key, only `recreating` helps.
+//! A member key gives a person's devices access to one private topic. If this device has the topic's *owner key*, which
+//! names the admins, it *returns*: it joins with a new member key and removes the old one. Otherwise it publishes a
+//! *request* for a new key. An admin confirms that after the user has read out its five safety words by voice. If the
+//! thief has the owner key, only `recreating` helps.
 //!
-//! It decides from the logs each time, so a restart loses nothing. Must never act on a removal that it only read in a
-//! log: two devices would then both replace the key, and remove each other's new one.
+//! It decides from the membership logs each time, so a restart loses nothing. Must never act on a removal that it only
+//! read in a log: two devices would then both replace the key, and remove each other's new one.
 
 use kukuri_domain::{AuthorId, DeviceId, SignedEvent, UnixMs, roster::KeyRequest, topic::GroupId};
 use kukuri_protocol::membership::Command;
@@ -79,8 +80,8 @@ impl Recovery {
         let Some(since) = last_theft(&record, self.devices.me()) else {
             return Ok(true);
         };
-        // The clock is behind the time of the theft. A key that is made now would be dated before it and count as
-        // stolen too, so try again later.
+        // If the system clock is behind the time of the theft, a key that is made now would be dated before the theft
+        // and count as stolen too. So try again later.
         if self.ports.clock.now().unix.secs() < since.secs() {
             return Ok(false);
         }
@@ -100,7 +101,9 @@ impl Recovery {
         outcome.map(|()| true)
     }
 
-    /// Lists the running topics with a stolen key for which there is a better way than being removed and invited again.
+    /// Lists the running topics with a stolen key to which one of the `Case`s applies.
+    ///
+    /// In any other topic with a stolen key, an admin has to remove the user and invite them again.
     pub(crate) async fn exposed_topics(&self) -> Result<Vec<Exposed>, Failure> {
         let record = self.devices.record().await?;
         if record.removed.values().all(|removal| removal.is_wiped()) {
@@ -119,7 +122,8 @@ impl Recovery {
 
     /// Publishes the request for a new key, unless the topic still holds it.
     ///
-    /// An earlier copy may have expired, or the thief may have deleted it.
+    /// An earlier copy may have expired, or the thief may have deleted it. A request that is older than `since` is
+    /// replaced by one with a new key.
     async fn send_request(
         &self,
         record: &Record,
@@ -164,7 +168,9 @@ impl Recovery {
     }
 }
 
-/// The time from which the keys that `me` makes are safe from all thieves. `None` if no theft was reported here.
+/// The time from which the keys that the device `me` makes are safe from all thieves.
+///
+/// Returns `None` if no theft was reported on this device.
 fn last_theft(record: &Record, me: DeviceId) -> Option<UnixMs> {
     let stolen = || {
         let removed = record.removed.iter();
@@ -214,6 +220,7 @@ fn case(record: &Record, topic: &PrivateTopic, is_talk: bool, me: AuthorId) -> O
     if own.is_owner() {
         return Some(Case::FetchOwnerKey);
     }
+    // Only the owner can confirm an admin's new key. Roles sort from the highest, so `<=` means "at least this role".
     let least = if keys().any(|key| key.is_admin) {
         Role::Owner
     } else {
@@ -225,7 +232,7 @@ fn case(record: &Record, topic: &PrivateTopic, is_talk: bool, me: AuthorId) -> O
     (roster.is_in && !people.is_empty()).then_some(Case::Request(people))
 }
 
-/// The request in an event, unless it was confirmed or has ended.
+/// Reads the request for a new key from an event. Returns `None` if it is invalid, or no longer waits for an admin.
 pub(super) fn open_request(event: &SignedEvent, roster: &Roster) -> Option<KeyRequest> {
     let log = roster.log.as_ref()?;
     let group = GroupId(log.statements().next()?.id().0);

@@ -1,7 +1,8 @@
 //! Reads the two entries by which members learn that a private topic was recreated after a theft (ADR 0076).
 //!
-//! The old topic gets a *notice*, which stops members from writing there. The new topic gets an *offer*, which names
-//! the old one. Both count if their author is an owner, which is anybody who has entered by the owner key.
+//! When a thief has a topic's owner key, the owner founds a new topic in its place. The old topic gets a *notice*,
+//! which stops members from writing there. The new topic gets an *offer*, which names the old one. Both count if their
+//! author is an owner, which is anybody who has joined the topic by means of its owner key.
 //!
 //! A thief with that key can write both too. So neither moves anybody: only the safety words, compared by voice, prove
 //! that a new topic is the real owner's. Only the user may dismiss a notice. Overwriting or deleting its entry must
@@ -22,7 +23,7 @@ use crate::{
     ports::{EntryStore, JoinedTopic, StoreError, StoredEntry, TopicBook},
 };
 
-/// The value of the notice. Only earlier releases show it, among the entries.
+/// The text in the notice's entry. Only older versions show it to users, in the list of entries.
 const NOTICE_VALUE: &str = "this topic was recreated";
 
 /// Separates `NOTICE_VALUE` from the time at which the owner reported the theft, in seconds.
@@ -31,14 +32,14 @@ const REPORTED: &str = "; reported at ";
 /// The most writes of one author to the notice's or the offer's key that are read: those that arrived last.
 const WRITES_MAX: u32 = 16;
 
-/// The notices that a device keeps of one topic: those that arrived last.
+/// The most notices that a device keeps of one topic. It keeps those that arrived last.
 const NOTICES_MAX: usize = 64;
 
-/// An offer or a notice.
+/// An offer or a notice, each of which claims that a topic was recreated.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Claim {
     pub(crate) event: EventId,
-    /// An owner of the old topic.
+    /// Its author, who is an owner of the old topic.
     pub(crate) by: AuthorId,
     /// When it was stored here.
     pub(super) received_at: UnixMs,
@@ -61,13 +62,13 @@ pub(crate) struct Notices<'a> {
     pub(crate) book: &'a dyn TopicBook,
 }
 
-/// The value of a notice.
+/// Builds the value of a notice's entry.
 pub(super) fn notice_value(reported_at: UnixMs) -> String {
     format!("{NOTICE_VALUE}{REPORTED}{}", reported_at.secs())
 }
 
 impl Notices<'_> {
-    /// The offers among the joined topics.
+    /// Lists the offers whose old and new topic are both joined, and whose author is an owner of both.
     pub(crate) async fn list_offers(&self) -> Result<Vec<Offer>, StoreError> {
         let mut joined = self.book.list_joined().await?;
         joined.retain(can_be_recreated);
@@ -109,7 +110,7 @@ impl Notices<'_> {
         Ok(notices.split_off(notices.len().saturating_sub(NOTICES_MAX)))
     }
 
-    /// Those of the `offers` that name a topic, and its notices.
+    /// Lists all claims that `topic` was recreated: those of `offers` that name it as the old topic, and its notices.
     pub(crate) async fn claims_on(
         &self,
         topic: TopicId,
@@ -150,6 +151,7 @@ impl Notices<'_> {
         Ok(winners.iter().all(|winner| winner.event != *notice))
     }
 
+    /// Reads the latest writes to the entry `name`, including those that were overwritten.
     async fn writes(&self, topic: TopicId, name: &str) -> Result<Vec<StoredEntry>, StoreError> {
         self.store
             .last_arrived_writes(topic, key(name), WRITES_MAX)
@@ -201,6 +203,7 @@ fn text_of(write: &SignedEvent) -> Option<String> {
     String::from_utf8(write.entry()?.value?.as_bytes().to_vec()).ok()
 }
 
+/// The old topic that an offer names.
 fn named_topic(offer: &SignedEvent) -> Option<TopicId> {
     text_of(offer)?.parse().ok()
 }

@@ -3,7 +3,7 @@
 //! The first is its *notices*, the entries that say that the topic was recreated. A thief can overwrite one, and an
 //! overwritten write leaves the store after a while, so this record keeps them. The second is when this device was last
 //! in sync with a member, which a node otherwise forgets at each start. When the user moves to the new topic, that
-//! tells since when posts of the old one may be missing.
+//! tells since when posts of the old one may be missing, and the record then also tracks what the move has left to do.
 
 use std::{sync::Arc, time::Duration};
 
@@ -30,7 +30,8 @@ const KEY: RecordKey<TopicRecord> = record_key("recovery/topic");
 /// The shortest pause between two passes over the topics. It delays no warning, because readers also check the store.
 const PAUSE: Duration = Duration::from_secs(30);
 
-/// The longest pause between two passes. An own notice must be repeated when it grows old, which no event announces.
+/// The longest pause between two passes. This device must repeat its notice when that grows old, which no event
+/// signals.
 const PAUSE_MAX: Duration = Duration::from_secs(60 * 60);
 
 /// The precision of the recorded time of a sync, in milliseconds. Screens show its date.
@@ -43,7 +44,9 @@ pub(super) struct TopicRecord {
     pub(super) notices: Vec<Claim>,
     /// A time at which this device was in sync with a member. It is updated about once a day, so it may be behind.
     in_sync_at: Option<UnixMs>,
-    /// From when on this device may lack posts, if it has moved without a sync after the notice.
+    /// The time since which this device may lack posts of this topic.
+    ///
+    /// It is set if the user moved to the new topic before this device had synced with a member after the notice.
     pub(super) missing_since: Option<UnixMs>,
     /// Whether this device has moved to the new topic, and has yet to copy its key-value entries there.
     pub(super) has_values_due: bool,
@@ -56,7 +59,7 @@ impl TopicRecord {
             .unwrap_or_default())
     }
 
-    /// Stores the record. The caller holds `moving`.
+    /// Stores the record. The caller must hold the mutex `Recovery::moving`.
     pub(super) async fn store(
         &self,
         book: &dyn TopicBook,
@@ -69,12 +72,14 @@ impl TopicRecord {
         book.change_group(change).await.map(drop)
     }
 
-    /// Whether this device has a notice, and was in sync with nobody since.
+    /// Whether this device has received a notice, and has not been in sync with any member since.
     fn awaits_sync(&self) -> bool {
         self.in_sync_at < self.notices.last().map(|notice| notice.received_at)
     }
 
-    /// Records a move. Without a sync after the notice, the device may lack posts since its last one.
+    /// Records that the user has moved to the new topic.
+    ///
+    /// Unless this device has synced after the notice, it may lack the posts since its last sync, or since `joined_at`.
     pub(super) fn record_move(&mut self, joined_at: UnixMs) {
         let is_complete = !self.notices.is_empty() && !self.awaits_sync();
         self.missing_since = (!is_complete).then(|| self.in_sync_at.unwrap_or(joined_at));
@@ -94,7 +99,7 @@ impl Recovery {
                 true
             });
             if !awaits_sync {
-                // Either outcome is a reason for a pass.
+                // Make the next pass after a change or after the timeout, whichever comes first.
                 let _ = timeout(PAUSE_MAX, changed.notified()).await;
             }
         }
@@ -120,7 +125,9 @@ impl Recovery {
         Ok(awaits_sync)
     }
 
-    /// Brings the record of a running topic up to date, and applies `change`. The caller holds `moving`.
+    /// Brings the record of a running topic up to date, and applies `change`.
+    ///
+    /// The caller must hold the mutex `Recovery::moving`.
     pub(super) async fn update_record(
         &self,
         topic: &TopicHandle,
@@ -134,6 +141,7 @@ impl Recovery {
             ..before.clone()
         };
         if let Some(at) = topic.last_in_sync().await {
+            // Write the time only about once a day, but at once for the first sync after a notice.
             let is_near = record
                 .in_sync_at
                 .is_some_and(|known| known.is_within(IN_SYNC_STEP_MS, at));
@@ -146,7 +154,8 @@ impl Recovery {
             record.store(book, topic.keys().group).await?;
         }
         if record.notices != before.notices {
-            // Tell the screens. The engine announces only a write that wins its key, and a notice counts without that.
+            // Make the front ends reload. The engine tells them only of a write that wins its key, but a notice counts
+            // even if it has been overwritten.
             self.engine.broadcast(NodeEvent::changed(Changed::Names));
         }
         Ok(record)

@@ -1,10 +1,11 @@
 //! The owner's side of recreating a private topic, which is the only remedy once a thief has its owner key.
 //!
-//! The owner founds a new topic, copies the old one's values, writes a *notice* into the old topic and an *offer* into
-//! the new one (see `notices`), and invites each member again. Members who have moved no longer run the old topic. So
-//! the owner's node keeps running it until nobody is missing, to bring the notice to the others.
+//! The owner key names a topic's admins and cannot be revoked. So the owner founds a new topic, copies the old one's
+//! key-value entries, and invites each member again. She writes a *notice* into the old topic, which warns its members,
+//! and an *offer* into the new one, which names the old one (see `notices`). Members who have moved no longer run the
+//! old topic. So the owner's node keeps running it until nobody is missing, to bring the notice to the others.
 //!
-//! Must never send the new invites through a topic: the thief has the owner's identity, and could open them.
+//! Must never send the new invites through a topic: the thief has the owner's account key, and could decrypt them.
 
 use std::collections::BTreeSet;
 
@@ -37,7 +38,7 @@ pub(crate) struct Recreated {
     pub(crate) old_id: TopicId,
     pub(crate) old_name: TopicName,
     pub(crate) new: TopicHandle,
-    /// The members of the old topic who have not come, and were not skipped.
+    /// The members of the old topic who have not joined the new one, except those whom the owner no longer waits for.
     pub(crate) missing: Vec<AuthorId>,
     /// Whether nobody is missing, as far as this device can know. It is `false` on a device that was restored from a
     /// backup and has not yet learned who the members are.
@@ -47,7 +48,7 @@ pub(crate) struct Recreated {
 }
 
 impl Recovery {
-    /// Founds the topic that takes the place of `old_id`, unless one runs.
+    /// Founds the topic that takes the place of `old_id`. If such a topic already runs, it returns that one.
     pub(crate) async fn found_again(
         &self,
         old_id: TopicId,
@@ -97,7 +98,7 @@ impl Recovery {
         skipped.await.map(drop)
     }
 
-    /// The topics that were recreated here, and whose new ones run.
+    /// Lists the topics that were recreated on this device, and whose replacements still run.
     pub(crate) async fn list_recreated(&self) -> Result<Vec<Recreated>, Failure> {
         let mut all = Vec::new();
         for old_id in self.devices.record().await?.recreations.into_keys() {
@@ -106,7 +107,9 @@ impl Recovery {
         Ok(all)
     }
 
-    /// `None` if the topic was not recreated, or the new one was left.
+    /// Finds the topic that replaces `old_id`, and works out who has yet to join it.
+    ///
+    /// Returns `None` if the topic was not recreated on this device, or if the user has left the new one.
     pub(crate) async fn find_recreated(
         &self,
         old_id: TopicId,
@@ -120,11 +123,12 @@ impl Recovery {
         };
         let roster = self.engine.running_roster(recreation.new).await;
         let came = roster.map(|it| it.state.authors).unwrap_or_default();
-        // Await the members of both then and now. The log may have been stale when the topic was recreated, and the
-        // thief may have removed people since.
+        // Wait both for those who were members when the topic was recreated, and for those who are now. The membership
+        // log may have been stale then, and the thief may have removed people since.
         let old = self.engine.roster(old_id).await?.unwrap_or_default();
         let mut people = old.others(self.ports.identity.author());
         people.extend(recreation.people);
+        // A device that was restored from a backup and has met nobody since cannot tell whether the topic had members.
         let knows_members = !people.is_empty() || came.len() > 1 || !old.is_unanswered;
         people.retain(|person| !came.contains(person) && !recreation.skipped.contains(person));
         let mut names = self.ports.book.private_names().await?.into_iter();
@@ -139,9 +143,10 @@ impl Recovery {
         }))
     }
 
-    /// Fills the new topic, tells the members in the old one, and moves the user.
+    /// Copies the entries into the new topic, warns the members in the old one, and moves the user to the new one.
     ///
-    /// It does nothing unless this person is an owner of the old topic. A repeated call skips the steps that are done.
+    /// It does nothing unless the user is an owner of the old topic. A repeated call skips the steps that are done.
+    /// With `keeps_names`, the new topic does not take over the old one's name.
     pub(crate) async fn announce(
         &self,
         recreated: &Recreated,
@@ -214,12 +219,14 @@ impl Recovery {
         }
         let now = self.ports.clock.now().unix;
         let own = notices.find_own(id).await?;
+        // Nothing is due while this device's notice is recent, or is still the value of its key.
         if let Some(own) = &own
             && (own.order().at().is_within(NOTICE_REPEAT_MS, now)
                 || !notices.has_lost(id, own).await?)
         {
             return Ok(());
         }
+        // Repeat the earlier value, so that it keeps the time at which the theft was reported.
         if self.list_moves().await?.moved_to(id).is_some() {
             let earlier = own
                 .as_ref()
@@ -259,13 +266,15 @@ impl Recovery {
     }
 }
 
+/// Whether this device has access to the private topic.
 pub(super) fn is_in(topic: &TopicHandle) -> bool {
     topic
         .group()
         .is_some_and(|group| group.standing() == Standing::In)
 }
 
-/// The text of the post that accompanies the notice. Unlike the entry, it notifies, and earlier releases show it.
+/// The text of the post that accompanies the notice. Unlike the entry, a post causes a notification, and older versions
+/// show it in the timeline.
 ///
 /// After a move it is shown among the new topic's earlier posts, so its words must be true there too.
 pub(super) fn notice_text() -> Words {

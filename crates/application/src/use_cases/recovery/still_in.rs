@@ -17,9 +17,10 @@ use crate::{
     views::StillInView,
 };
 
-/// One warning for each such device and topic.
+/// Returns one warning for each device that its person has removed elsewhere, and each topic that it can still read.
 pub(super) fn still_in(topics: &[PrivateTopic], me: AuthorId) -> Vec<StillInView> {
     let mut views = Vec::new();
+    // Only a simulation switches this safeguard off.
     if !Safeguard::WarnInOtherTopics.is_on() {
         return views;
     }
@@ -27,6 +28,7 @@ pub(super) fn still_in(topics: &[PrivateTopic], me: AuthorId) -> Vec<StillInView
     for topic in topics.iter().filter(|topic| topic.is_in()) {
         let state = &topic.roster.state;
         let mut warned = BTreeSet::new();
+        // A place is one device's access to the topic. Look for another topic in which its own person has removed it.
         for place in &state.places {
             let Some(candidates) = named.get(&place.device) else {
                 continue;
@@ -65,7 +67,7 @@ fn named_in_removals(topics: &[PrivateTopic]) -> BTreeMap<DeviceId, Vec<&Private
     named
 }
 
-/// Whether a key of `person` that has not left removed the device.
+/// Whether `person` has removed the device from this topic, other than by leaving the topic.
 fn has_removed(topic: &PrivateTopic, person: AuthorId, device: DeviceId) -> bool {
     let keys = OwnKeys::of(&topic.roster, person);
     let mut removals = keys.removals();

@@ -27,23 +27,25 @@ use crate::{
 /// The running private topics that a thief of one of this person's devices can read.
 #[derive(Debug, Default)]
 pub(crate) struct Thefts {
-    /// Those of which he has a member key or the owner key.
+    /// The topics of which he has a valid member key or the owner key. With either, he can add a device of his own.
     pub(crate) with_keys: BTreeSet<TopicId>,
-    /// Those to which the stolen device itself still has access.
+    /// The topics to which the stolen device itself still has access.
     pub(crate) with_place: BTreeSet<TopicId>,
     /// The union of the two sets above.
     pub(crate) readable: BTreeSet<TopicId>,
     /// Whether the user reported a theft on this device.
     pub(crate) is_reported_here: bool,
-    /// Whether the clock is behind a theft, so that a new key would count as stolen too.
+    /// Whether the system clock is behind the time of a theft, so that a key made now would count as stolen too.
     pub(crate) is_clock_behind: bool,
 }
 
 impl Recovery {
-    /// Finds where thieves can read, also by the thefts that only a paired device has reported.
+    /// Finds the topics that thieves of the user's devices can read, including thefts that only a paired device
+    /// reported.
     pub(crate) async fn find_thefts(&self) -> Result<Thefts, Failure> {
         let mut record = self.devices.list_old_keys().await?;
         let shared = self.devices.shared().await?;
+        // No theft can be known without a removed or a paired device. Only a simulation switches the safeguard off.
         if record.removed.is_empty() && shared.is_none() || !Safeguard::AvoidStolenTopics.is_on() {
             return Ok(Thefts::default());
         }
@@ -83,7 +85,8 @@ impl Recovery {
 
     /// Lists the direct messages to which a lost device of the other person still has access.
     ///
-    /// These are devices whose removal was seen in a topic that is no longer here. The direct message remembers them.
+    /// The removal of these devices was seen in a topic that is no longer on this device, so the direct message's own
+    /// record (`Talk::lost`) remembers them.
     pub(super) async fn list_talks_with_lost_device(&self) -> Result<Vec<Talk>, Failure> {
         let mut talks = all_talks(self.ports.store.as_ref()).await?;
         talks.retain(|talk| {

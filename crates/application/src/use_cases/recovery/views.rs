@@ -1,7 +1,9 @@
 //! Shows in the views of topics and posts that a private topic was recreated after a theft.
 //!
-//! The old topic gets a warning, and posts there that the thief may have written are marked. The new topic names the
-//! one that it replaces. Once the user has moved, the posts of that *earlier* topic are shown among the new one's.
+//! The owner has founded a new topic in place of the old one. Two kinds of entries *claim* that: a *notice* in the old
+//! topic, and an *offer* in the new one. The view of the old topic gets a warning, and posts there that the thief may
+//! have written are marked. The view of the new topic names the one that it replaces. Once the user has *moved* to the
+//! new topic, the posts of that *earlier* topic are shown among the new one's.
 
 use std::collections::BTreeSet;
 
@@ -86,6 +88,7 @@ impl Stored {
         else {
             return Ok(None);
         };
+        // Name the new topic: the one to which the user has moved, or else the one that made this offer.
         let moved_to = preferences.moves().await?.moved_to(topic);
         let new = match moved_to {
             Some(new) => self.book.joined_topic(new).await?,
@@ -128,15 +131,19 @@ impl Stored {
 
     /// Marks the posts that a thief may have written or edited in the name of an owner who has recreated the topic.
     ///
-    /// A quote of such a post loses the quoted text.
+    /// The thief has the owner's account key, so his posts carry her name. A quote of such a post loses the quoted
+    /// text.
     pub(crate) async fn mark_doubtful(
         &self,
         topic: TopicId,
         posts: &mut [&mut PostView],
     ) -> Result<(), Failure> {
+        // A post is stored in `topic` itself, or in an earlier topic that it has replaced. Check each by its own
+        // notices.
         let holder = |post: &PostView| post.earlier_topic_id.unwrap_or(topic);
         for old in BTreeSet::from_iter(posts.iter().map(|post| holder(post))) {
             let mut notices = self.notices().list(old).await?;
+            // A user who chose to stay in this topic has dismissed its notices, so those mark no posts.
             if !notices.is_empty() && old == topic {
                 let dismissed = self.preferences().await?.dismissed().await?;
                 notices.retain(|notice| !dismissed.contains(&notice.event));
@@ -149,9 +156,12 @@ impl Stored {
                 .iter()
                 .map(|post| post.event.id())
                 .chain(quoted.map(|quote| quote.id));
-            // Only an event that was written here has receipts.
+            // The store answers `receipts` only for events that were written on this device, so this identifies them.
             let own = self.store.receipts(old, ids.collect(), 1).await?;
             let Words { en, ja } = notice_text();
+            // A post is doubtful if its author wrote a notice, and it arrived, is dated or was edited after the theft
+            // was reported. Only an edit counts against a post of this device, or against the post that accompanies the
+            // notice.
             let is_doubtful = |post: &PostView| {
                 let is_harmless = own.contains_key(&post.event.id())
                     || [&*en, &*ja].contains(&post.event.content());
@@ -172,6 +182,7 @@ impl Stored {
         Ok(())
     }
 
+    /// Finds the topic that `new` replaces, and whether the user has moved from it, has declined, or has yet to decide.
     async fn find_old_topic(
         &self,
         new: TopicId,

@@ -1,8 +1,9 @@
 //! Chooses the *cure* for one private topic: the step that the user must take to shut a removed device out of it.
 //!
-//! The step depends on which keys a thief has. For a member key, an admin or the owner can replace it. For the owner
-//! key, the topic has to be recreated. Must never answer `ShutOut` while a removed device still has access, or a thief
-//! has a member key that is still valid. This module does no I/O.
+//! The step depends on which keys a thief has. A stolen *member key*, which gives a person's devices access to the
+//! topic, can be replaced by an admin or the owner. A stolen *owner key*, which names the admins, cannot, so the topic
+//! has to be recreated. Must never answer `ShutOut` while a removed device still has access, or a thief has a member
+//! key that is still valid. This module does no I/O.
 
 use kukuri_domain::{AuthorId, DeviceId};
 
@@ -19,13 +20,15 @@ use crate::{
 
 /// What this device knows of one private topic.
 pub(super) struct TopicFacts<'a> {
+    /// The user's member keys in the topic, with the devices of each.
     pub(super) own: &'a OwnKeys,
     /// The other person, if the topic is a direct message.
     pub(super) talk_with: Option<AuthorId>,
+    /// Whether the topic's owner key is on this device.
     pub(super) has_owner_key: bool,
 }
 
-/// The most urgent step for any removed device, judged by this device's log alone.
+/// Returns the most urgent step for any removed device, judged only by this device's copy of the membership log.
 ///
 /// `evidence` then checks whether other members know of the removal too.
 pub(super) fn cure(record: &Record, topic: &TopicFacts<'_>) -> Cure {
@@ -34,7 +37,9 @@ pub(super) fn cure(record: &Record, topic: &TopicFacts<'_>) -> Cure {
     cures.min().unwrap_or(Cure::ShutOut)
 }
 
+/// Chooses the step for one removed device.
 fn cure_for(record: &Record, device: DeviceId, removal: &Removal, topic: &TopicFacts<'_>) -> Cure {
+    // Unless the device was wiped, a thief may have its keys, and those that are still valid must be replaced.
     if !removal.is_wiped() {
         let keys = topic.own.keys.values();
         let keys = keys.filter(|key| key.is_in && had_key(record, device, removal, key));
@@ -50,6 +55,7 @@ fn cure_for(record: &Record, device: DeviceId, removal: &Removal, topic: &TopicF
             };
         }
     }
+    // No valid key was stolen. If the device still has access, this one lacks the member key that could remove it.
     if topic.own.has_place(device) {
         Cure::UseFullDevice
     } else {

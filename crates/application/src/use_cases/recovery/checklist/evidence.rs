@@ -1,9 +1,9 @@
 //! Decides whether a topic on the checklist for a lost device is done, by who else has *heard* of the removal.
 //!
 //! A member has heard once their device has compared its membership log with this one after the removal. Such a member
-//! is a *witness*. A topic's line on the checklist must never be closed by this device's log alone, which after a
-//! restore may be older than every other member's. Nor may it be closed while an invite is open that a thief may have
-//! read.
+//! is a *witness*. A topic's line on the checklist must never be marked as done by this device's log alone, which after
+//! a restore may be older than every other member's. Nor may it be done while an invite that a thief may have read can
+//! still be used.
 
 use std::collections::BTreeSet;
 
@@ -48,12 +48,13 @@ pub(super) async fn await_witnesses(
 /// It needs none if no removed device can have known it, or if it cannot have another member.
 pub(super) fn has_line(record: &Record, topic: &PrivateTopic, me: DeviceId) -> bool {
     let mut statements = topic.roster.log.iter().flat_map(Log::statements);
-    // If this device founded the topic, nobody has an older part of its log. Without an invite in it, there is no other
-    // member, unless the lost device could invite.
+    // If this device founded the topic, it cannot lack an older part of the membership log. If that log has no invite,
+    // there is no other member, unless the lost device was able to invite one.
     let is_alone = topic.own.is_founded_by(|key| key.made_by == me)
         && topic.own.keys.len() == 1
         && !statements.any(|one| matches!(one.act(), Act::Invite { .. }));
     let matters = |(device, removal): (&DeviceId, &Removal)| {
+        // The removed device cannot know a topic that the user founded after the removal, unless it was added there.
         let is_newer = topic
             .own
             .is_founded_by(|key| !is_from_before(record, key, *device, removal));
@@ -67,14 +68,15 @@ pub(super) fn has_line(record: &Record, topic: &PrivateTopic, me: DeviceId) -> b
 
 /// Whether the device was unable to invite anybody to a topic that another device founded.
 ///
-/// That is so for a limited device without an owner key.
+/// That is so for a limited device, which is not sent the member keys of other devices, unless it had an owner key.
 fn is_powerless(record: &Record, device: DeviceId, removal: &Removal) -> bool {
     record.is_limited(device) && !removal.loss.is_some_and(|loss| loss.had_owner_keys)
 }
 
-/// Adds the people who joined by an exposed invite to a line, and, if no step is left, who has heard of the removal.
+/// Adds to a line the people who joined by an invite that a thief may have read. If no step is left, it also adds who
+/// has heard of the removal.
 ///
-/// The line stays open while nobody has heard, or while an invite from before the theft is open.
+/// The cure becomes `KeepRunning` while nobody has heard, or while an invite from before the theft can still be used.
 pub(super) fn add_evidence(
     line: &mut ChecklistLine,
     record: &Record,
@@ -88,11 +90,14 @@ pub(super) fn add_evidence(
     line.newcomers = newcomers.iter().copied().map(AuthorView::from).collect();
     line.all_clear = (!newcomers.is_empty()).then(|| code_of(&exposed.list_joins()));
     let removed_at = last_removal(record.removed.values());
+    // Witnesses matter only once no step is left. The safeguard is always on, except in simulations.
     if line.cure != Cure::ShutOut || !Safeguard::TickOnEvidence.is_on() {
         return;
     }
     let witnessed = &roster.witnessed;
+    // Somebody who joined by such an invite may be the thief, so they cannot be a witness.
     let others = &roster.others(me) - &newcomers;
+    // The topic's witnesses count only if the topic was asking them about every removed device.
     let mut heard: BTreeSet<AuthorId> = BTreeSet::new();
     if record
         .removed
@@ -130,6 +135,7 @@ pub(super) fn add_evidence(
     line.heard = heard.into_iter().map(AuthorView::from).collect();
 }
 
+/// Says how many exposed invites can still be used, and who can revoke them.
 fn open_invites(roster: &Roster, count: usize, me: AuthorId) -> OpenInvites {
     let members = members::members(roster).members.into_iter();
     let admins = members.filter(|member| member.role != Role::Member);
@@ -146,14 +152,15 @@ pub(super) fn last_removal<'a>(removals: impl Iterator<Item = &'a Removal>) -> U
     removals.map(|removal| removal.at).max().unwrap_or_default()
 }
 
-/// Whether an event at the time `at` is so old that the node no longer waits for members to hear of it.
+/// Whether the time `at` is so long ago that the node no longer waits for members to hear of what happened then.
 pub(super) fn is_long_ago(at: UnixMs, now: UnixMs) -> bool {
     at.0.saturating_add(UNHEARD_MS) <= now.0
 }
 
 /// Lists the people who have removed `me` from the topic since that time.
 ///
-/// A device that has lost its access cannot compare logs with them, but their statement shows that they know.
+/// A device that has lost its access cannot compare logs with them, but their removal of the user shows that they know
+/// of the loss.
 fn removers(roster: &Roster, me: AuthorId, since: UnixMs) -> impl Iterator<Item = AuthorId> {
     let log = members::log(roster).log.into_iter();
     let removals = log.filter(move |entry| {

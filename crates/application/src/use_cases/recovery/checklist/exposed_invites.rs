@@ -1,8 +1,9 @@
 //! Finds the invites by which a thief could get back into a private topic, and the people who have joined by them.
 //!
 //! An invite may appear in a post or a note that the stolen device has read. The thief can use it with a new identity,
-//! so anybody who joined by one (a *newcomer*) may be him. The checklist shows both. Must never count an invite as
-//! revoked while no other member has heard of that, since they would still accept it. This module does no I/O.
+//! so anybody who joined by one (a *newcomer*) may be him. The checklist shows these invites and newcomers. Must never
+//! count an invite as revoked while no other member knows of the revocation, since they would still accept the invite.
+//! This module does no I/O.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
@@ -23,9 +24,9 @@ use crate::{
 /// The ways in which a thief could return to one topic.
 #[derive(Debug, Default)]
 pub(super) struct ExposedInvites {
-    /// The open invites from before a theft.
+    /// The invites from before a theft that can still be used.
     pub(super) invites: BTreeSet<EventId>,
-    /// Whether this device has revoked such an invite, and nobody has heard of that.
+    /// Whether this device has revoked such an invite, and no other person's device has confirmed the revocation yet.
     pub(super) has_unheard_revocation: bool,
     /// The members who joined by such an invite and were not known when the device was removed, each with their `Join`.
     /// Any of them may be the thief, whatever time the `Join` states.
@@ -36,6 +37,7 @@ pub(super) struct ExposedInvites {
 struct Theft<'a> {
     roster: &'a Roster,
     log: &'a Log,
+    /// When the stolen device was removed.
     at: UnixMs,
     /// The statements that removed the stolen device. There are none if it never had access to this topic.
     removals: Vec<EventId>,
@@ -76,6 +78,8 @@ impl ExposedInvites {
         self.newcomers.values().copied().collect()
     }
 
+    /// Adds the usable invites that this thief may have read, and checks whether the revocation of another is
+    /// unconfirmed.
     fn add_invites(&mut self, theft: &Theft<'_>) {
         let Theft { roster, log, .. } = *theft;
         let used = members::invites(roster).into_iter();
@@ -104,6 +108,8 @@ impl ExposedInvites {
 
 impl Theft<'_> {
     /// Whether the thief may have read this invite: its author did not know of the removal yet.
+    ///
+    /// If the topic's log has no such removal, the time of the invite decides.
     fn may_have_read(&self, invite: EventId) -> bool {
         if self.removals.is_empty() {
             return self.written_at(invite).secs() < self.at.secs();
@@ -115,8 +121,9 @@ impl Theft<'_> {
     /// Lists the members who joined by an invite that the thief may have read or made, and who were not known when the
     /// device was removed.
     ///
-    /// "Known" means that their `Join` is in the history of the removal, or of this person's first `Join`. The thief
-    /// can state any time in a `Join`, so a time can only add somebody to the list, and never clear them.
+    /// "Known" means that their `Join` statement is an ancestor, in the membership log, of the removal or of the user's
+    /// own first `Join`. The thief can state any time in a `Join`, so a time can only add somebody to the list, and
+    /// never clear them.
     fn list_newcomers(&self, me: AuthorId) -> BTreeMap<AuthorId, EventId> {
         let mut invites = HashMap::new();
         let mut first_joins = BTreeMap::new();
@@ -154,6 +161,7 @@ impl Theft<'_> {
     }
 }
 
+/// Lists the statements by which the user's member keys have removed `device`.
 fn removals_of(own: &OwnKeys, device: DeviceId) -> Vec<EventId> {
     let removals = own.keys.values().flat_map(|key| &key.device_removals);
     removals

@@ -1,10 +1,11 @@
 //! Exchanges the checklist for a lost device between a person's paired devices.
 //!
-//! Each publishes which devices it has removed, and the *lines* (topics) of its checklist that still need a step. So a
-//! laptop that was restored from an old backup also shows a topic that only the user's server knows.
+//! Each device publishes which devices it has removed, and the *lines* (topics) of its checklist that still need a
+//! step. So a laptop that was restored from an old backup also shows a topic that only the user's server knows. They
+//! publish this as entries of the private topic through which they sync, which is called `shared` here.
 //!
 //! These entries can only make this device warn, or hold back what a thief could read. Must never remove a device or
-//! close a line because of one, since even a limited device can write any entry.
+//! mark a line as done because of one, since any paired device can write any entry, even a rented server.
 
 use std::collections::BTreeSet;
 
@@ -25,7 +26,7 @@ use crate::{
 /// The most lines that one device publishes, so that they fit into one entry.
 const SHARED_LINES_MAX: usize = 64;
 
-/// The open ones of these lines, as a device writes them into its description.
+/// Converts the unfinished lines into the JSON that this device publishes, without the fields that are only local.
 pub(super) fn to_share(lines: Vec<ChecklistLine>) -> Result<Vec<Value>, Failure> {
     let open = lines.into_iter().filter(ChecklistLine::is_open);
     let shared = open.take(SHARED_LINES_MAX).map(|line| {
@@ -64,7 +65,8 @@ impl Recovery {
         known
     }
 
-    /// The open lines of the paired devices, for topics of which this device has no log.
+    /// Lists the unfinished lines of the paired devices, for topics in which this device knows no membership of the
+    /// user.
     pub(super) fn lines_elsewhere(
         &self,
         record: &Record,

@@ -42,8 +42,10 @@ impl Running {
         Box::pin(self.add_replacements(&mut view.checklist)).await?;
         let list = &mut view.checklist;
         if let Some(schedule) = self.backups.as_ref().filter(|_| !list.removed.is_empty()) {
+            // After a loss, the last step of the checklist is a backup that has the present keys.
             list.is_backed_up = schedule.backups.has_all_keys().await?;
         }
+        // The rest fills in the display name of every person whom the checklist mentions.
         let lines = list.lines.iter_mut();
         let hearers = lines.flat_map(|line| {
             let admins = line

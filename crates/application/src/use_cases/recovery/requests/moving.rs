@@ -1,8 +1,9 @@
 //! A member's requests about a private topic that its owner has recreated after a theft: move, undo the move, or stay.
 //!
-//! The *offer* is the new topic's claim to replace the old one. This file also has `resolve_writable`, through which
-//! requests that write to a topic pass. It must never let anything be written into a topic that was recreated, where a
-//! thief may read, until the user has chosen to stay.
+//! To *move* is to use the new topic in place of the old one. The *offer* is the entry by which the new topic claims to
+//! replace the old one. This file also has `resolve_writable`, through which every request that writes to a topic
+//! passes. It must never let anything be written into a topic that was recreated, where a thief may read, until the
+//! user has chosen to stay.
 
 use kukuri_domain::{EventId, TopicId, TopicRef};
 use kukuri_protocol::safeguard::Safeguard;
@@ -26,6 +27,10 @@ use crate::{
 };
 
 impl Running {
+    /// Returns what the user needs to decide on a move.
+    ///
+    /// That is who offers it, the safety words to compare with that person by voice, and the user's messages in the old
+    /// topic that a member may lack.
     pub(crate) async fn show_move_offer(&self, topic: &TopicRef) -> Result<MoveOfferView, Failure> {
         let Offer { old, new, claim } = self.stored.find_offer(topic).await?;
         let me = self.stored.profile.author;
@@ -59,17 +64,21 @@ impl Running {
         })
     }
 
+    /// Moves the user to the new topic. `topic` may name the old or the new one, and repeating the request is harmless.
     pub(crate) async fn move_topic(&self, topic: &TopicRef) -> Result<TopicView, Failure> {
         let found = self.stored.find_topic(topic).await?.id;
         let moves = self.recovery.list_moves().await?;
         let new = match self.stored.find_offer(topic).await {
+            // The user has moved already.
             Ok(offer) if moves.move_into(offer.new.id).is_some() => offer.new.id,
             Ok(offer) => {
                 let recovery = self.recovery.clone();
+                // Right after a start, this waits until the stored topics run.
                 self.engine.all_topics().await;
                 apart(async move { recovery.accept_move(&offer).await.map(|()| offer.new.id) })
                     .await?
             }
+            // The user has moved already, and the offer is no longer listed because the old topic was stopped.
             Err(_) if moves.move_into(found).is_some() => found,
             Err(failure) => return Err(failure),
         };
@@ -88,6 +97,7 @@ impl Running {
         self.build_topic_view(&old).await
     }
 
+    /// Dismisses the warning, so that the user can write in the old topic again. `topic` may name either topic.
     pub(crate) async fn stay_in_topic(&self, topic: &TopicRef) -> Result<TopicView, Failure> {
         let found = self.stored.find_topic(topic).await?.id;
         let offers = self.stored.notices().list_offers().await?;
@@ -97,17 +107,20 @@ impl Running {
         self.load_topic_view(&by_id(old)).await
     }
 
-    /// Resolves a topic for a request that writes there, and refuses if the topic was recreated or is the user's notes
-    /// and a thief can read them.
+    /// Resolves a topic for a request that writes there.
+    ///
+    /// It refuses if a thief may read what is written: the topic was recreated, or it holds the user's notes to self
+    /// and a stolen device still has access or a key.
     pub(crate) async fn resolve_writable(&self, topic: &TopicRef) -> Result<TopicHandle, Failure> {
         let handle = self.resolve_handle(topic).await?;
         let topic = handle.name();
-        // The notes may still be readable after a theft was reported: a limited device can report one, but cannot shut
-        // the thief out of them.
+        // The notes may still be readable after a theft was reported. A limited device can report one, but lacks the
+        // member key with which it could shut the thief out of the notes.
         if topic == notes_name(self.stored.profile.author) {
             let thefts = Box::pin(self.recovery.find_thefts()).await?;
             let id = handle.keys().id;
             if thefts.readable.contains(&id) {
+                // New notes with new keys would be safe, but cannot be made while the system clock is behind the theft.
                 let problem = if thefts.is_clock_behind && !thefts.with_place.contains(&id) {
                     TalkProblem::NotesWaitForClock
                 } else {
@@ -116,6 +129,7 @@ impl Running {
                 return Err(problem.into());
             }
         }
+        // Only ordinary private topics are recreated. The safeguard is always on, except in simulations.
         let can_be_recreated =
             handle.group().is_some() && !is_talk_name(&topic) && !topic.is_of_devices();
         if !can_be_recreated || !Safeguard::WarnInRecreatedTopics.is_on() {
@@ -126,6 +140,7 @@ impl Running {
         let Some(warning) = warning else {
             return Ok(handle);
         };
+        // The advice depends on whether the user has joined the new topic, waits to be admitted, or has no invite yet.
         let problem = match (warning.new_topic, warning.waits_for) {
             (Some(new), _) => MoveProblem::NotMoved { topic, new },
             (None, Some(new)) => MoveProblem::WaitsForNewTopic { topic, new },
@@ -148,7 +163,9 @@ impl Running {
 }
 
 impl Stored {
-    /// Refuses to reply to or change a post that is shown from an earlier topic. Nobody runs that topic any more.
+    /// Refuses to reply to or change a post that `topic` shows from a topic which it has replaced.
+    ///
+    /// Nobody runs the replaced topic any more, so the change would reach nobody.
     pub(crate) async fn refuse_earlier(
         &self,
         topic: &TopicHandle,
@@ -175,6 +192,7 @@ impl Stored {
         } = self.find_topic(topic).await?;
         let mut offers = self.notices().list_offers().await?;
         offers.retain(|offer| offer.old.id == id || offer.new.id == id);
+        // A topic that was recreated twice is the new topic of one offer and the old one of the next. Take the next.
         if offers.len() > 1 && offers.iter().any(|offer| offer.old.id == id) {
             offers.retain(|offer| offer.old.id == id);
         }

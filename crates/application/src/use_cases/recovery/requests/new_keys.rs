@@ -1,7 +1,8 @@
-//! The requests with which an admin lists and confirms members' requests for a new key after a theft.
+//! The requests with which an admin lists and confirms members' requests for a new member key after a theft.
 //!
-//! The thief can send such a request too. So the member reads five *safety words* to the admin by voice, and the admin
-//! types them. This file also adds to the member's own checklist how each key is being replaced, with those words.
+//! A member key gives a person's devices access to a private topic, so a stolen one must be replaced. The thief can
+//! send such a request too. So the member reads five *safety words* to the admin by voice, and the admin types them.
+//! This file also adds to the member's own checklist how each key is being replaced, with those words.
 //!
 //! Must never show an admin the words of a request, not even in an error: they prove something only if the member says
 //! them.
@@ -26,6 +27,7 @@ use crate::{
 };
 
 impl Local {
+    /// Lists the waiting requests for a new key that the user is allowed to confirm, in all private topics.
     pub(crate) async fn list_key_requests(&self) -> Result<Vec<KeyRequestView>, Failure> {
         let stored = self.stored();
         let mut views = Vec::new();
@@ -59,6 +61,7 @@ impl Local {
 }
 
 impl Running {
+    /// Confirms the request of `person` that has these safety words, which replaces their member key.
     pub(crate) async fn confirm_key(
         &self,
         topic: &TopicRef,
@@ -78,6 +81,7 @@ impl Running {
         let typed = TypedWords::new(words);
         for request in open {
             let cache = &self.stored.safety_words;
+            // Only a simulation switches this safeguard off.
             if !Safeguard::ConfirmByWords.is_on()
                 || typed.are(&cache.get(group.id(), request.claim().invite).await?)
             {
@@ -87,6 +91,7 @@ impl Running {
                 return Ok(());
             }
         }
+        // No request has these words. Say whether that looks like a typing mistake.
         Err(Failure::from(match typed.first_unknown() {
             Some(position) => MemberProblem::UnknownSafetyWord { position },
             None if !typed.is_complete() => MemberProblem::NotFiveWords,
@@ -116,9 +121,11 @@ impl Running {
                 ..ChecklistLine::new(recreated.old_name, recreated.old_id, Cure::FoundAnew)
             };
             match at {
+                // The topic's line asks the user to recreate it, so add how far that has come.
                 Some(at) if offers_recreating(&list.lines[at]) => {
                     list.lines[at].replacement = line.replacement;
                 }
+                // Otherwise show a line for the recreated topic only while a member has yet to join the new one.
                 _ if recreated.missing.is_empty() => {}
                 Some(at) => list.lines[at] = line,
                 None => list.lines.push(line),
@@ -127,6 +134,7 @@ impl Running {
         Ok(())
     }
 
+    /// Describes how a stolen key is being replaced. Returns `None` if the node has not begun that yet.
     async fn find_replacement(&self, exposed: &Exposed) -> Result<Option<Replacement>, Failure> {
         Ok(match (&exposed.case, exposed.request()) {
             (Case::Recreate, _) => Some(Replacement::Remake { remade: None }),
@@ -159,6 +167,7 @@ fn confirmable(roster: &Roster, me: AuthorId) -> Vec<AuthorId> {
         return Vec::new();
     };
     let others = members.iter().filter(|member| member.author.pubkey != me);
+    // Roles sort from the highest, so `own < member.role` means that the user outranks that member.
     let others = others.filter(|member| roster.has_owner_key || own < member.role);
     others.map(|member| member.author.pubkey).collect()
 }

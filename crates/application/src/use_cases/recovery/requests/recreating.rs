@@ -1,7 +1,8 @@
 //! The requests of an owner whose owner key was stolen: recreate the private topic, and stop waiting for a member.
 //!
-//! Recreating founds a new topic in place of the old one. The answer says which members have yet to join it, and which
-//! key-value entries were not copied because the thief may have written them.
+//! The owner key names a topic's admins and cannot be revoked, so recreating founds a new topic in place of the old
+//! one. The answer says which members have yet to join it, and which key-value entries were not copied because the
+//! thief may have written them.
 
 use kukuri_domain::{AuthorId, TopicName, TopicRef, topic::Visibility};
 
@@ -29,6 +30,10 @@ use crate::{
 const DOUBTFUL_ENTRIES_MAX: usize = 100;
 
 impl Running {
+    /// Recreates a private topic, or returns the progress of an earlier recreation.
+    ///
+    /// Without `name`, the new topic takes over the old one's name. `language` is that of the post that warns the
+    /// members.
     pub(crate) async fn recreate_topic(
         &self,
         topic: &TopicRef,
@@ -57,7 +62,8 @@ impl Running {
         .await?;
         let new = recreated.new.keys().id;
         let mut doubtful_entries = Vec::new();
-        // Entries were copied only if the user is an owner of the old topic, and then the new one has an offer.
+        // Entries were copied only if the user is an owner of the old topic. In that case the new topic has an offer,
+        // the entry that names the old one.
         if self.recovery.notices().has_offer(new).await? {
             let changed =
                 self.recovery
@@ -71,6 +77,7 @@ impl Running {
         })
     }
 
+    /// Stops waiting for `person` to join the new topic. If nobody else is missing, the old topic stops.
     pub(crate) async fn skip_member(
         &self,
         topic: &TopicRef,
@@ -123,6 +130,8 @@ impl Running {
             it.topic.topic.keys().id == found.id
                 && matches!(it.case, Case::Recreate | Case::FetchOwnerKey)
         });
+        // If the request repeats an earlier one, return the old topic. Otherwise the new one is to be recreated in
+        // turn.
         let is_further = is_stolen || name.is_some_and(|name| *name != found.name);
         if is_further || self.recovery.find_recreated(moved.old).await?.is_none() {
             return Ok(found);
@@ -134,6 +143,7 @@ impl Running {
         })
     }
 
+    /// Lists the other members of the new topic, each with the safety words to compare with them by voice.
     async fn list_joined_members(&self, new: &TopicHandle) -> Result<Vec<JoinedView>, Failure> {
         let roster = self.engine.roster(new.keys().id).await?.unwrap_or_default();
         let others = roster.others(self.stored.profile.author);
