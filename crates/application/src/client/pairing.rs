@@ -1,11 +1,12 @@
 //! Pairing, which adds a new device to the user's account: the parts that need a running node.
 //!
 //! The *provider* is the device that already has the account, and the *guest* is the new one. `provider` makes a
-//! ticket, waits for the guest and lets it in. [`wait_for_topics`] then waits until the guest has the user's topics.
-//! The guest's side is in `use_cases::pairing`.
+//! ticket, waits for the guest and admits it. [`wait_for_topics`] then waits until the guest has the user's topics. The
+//! guest's side is in `use_cases::pairing`.
 //!
-//! The account's key travels over the pairing link and in no other way. It must never be sent before the guest is in
-//! the private topics, and the guest never gets a member key before it has confirmed.
+//! The account's key travels over the pairing link and in no other way. It must never be sent before the guest has been
+//! added to the user's private topics. The guest never gets a member key, with which it could add further devices,
+//! before it has confirmed the pairing.
 
 mod provider;
 #[cfg(test)]
@@ -29,10 +30,11 @@ pub use provider::Provider;
 /// How long a new device is given to get its topics. The rest follows whenever both nodes run.
 const TOPICS_WITHIN: Duration = Duration::from_secs(60);
 
-/// How often its topics are counted.
+/// How often the new device's topics are counted meanwhile.
 const POLL_EVERY: Duration = Duration::from_millis(200);
 
 impl Local {
+    /// Makes a pairing ticket, and starts the background operation that waits for a guest to use it.
     pub(super) async fn start_pairing(&self, kind: DeviceKind) -> Result<PairingOffer, Failure> {
         let node = self.node()?;
         let services = &node.services;
@@ -73,6 +75,7 @@ pub async fn wait_for_topics(
     let polling = async {
         loop {
             let own = client.own_devices().await?;
+            // The number of the user's topics that the device has yet to join, or `None` while that is unknown.
             let lacks = match own.devices.iter().find(|device| device.peer_id == peer) {
                 // Until its first sync, this device does not know what it lacks.
                 Some(device) if device.is_this && !has_synced(client).await? => None,
@@ -92,8 +95,9 @@ pub async fn wait_for_topics(
     }
 }
 
-/// Whether this device has synced the devices' topic with another one.
+/// Whether the private topic through which the user's devices sync is up to date with at least one other device.
 async fn has_synced(client: &Client) -> Result<bool, Failure> {
     let shared = client.topic(TopicName::of_devices()).await?;
+    // `complete_with` counts the members that hold the same events. `None` compares as less than any count.
     Ok(shared.complete_with > Some(0))
 }

@@ -2,7 +2,8 @@
 //!
 //! `devices` and `recovery` keep their state in this one record of the profile. Backups carry it, and no other device
 //! can write it. The *devices' topic* is the private topic through which the devices sync. A *full* device has its
-//! member key, and a *limited* one does not.
+//! member key, which unlocks the person's member keys of all other topics. A *limited* one does not. When a full device
+//! is lost, that topic is *closed*, and the next pairing founds a new one.
 //!
 //! Must never forget a removed device, nor that a device was full.
 
@@ -29,13 +30,15 @@ const KEY: RecordKey<Record> = record_key("devices/record");
 pub(crate) struct Record {
     /// The devices' topic in use.
     pub(crate) current: Option<TopicId>,
-    /// That topic, and the earlier ones.
+    /// The state of the devices' topic in use, and of the earlier ones.
     pub(crate) topics: BTreeMap<TopicId, TopicRecord>,
     pub(crate) removed: BTreeMap<DeviceId, Removal>,
-    /// The member keys that existed at the removal of each device. Their times alone mislead after a wrong clock.
+    /// The member keys that existed when each device was removed.
+    ///
+    /// They are listed by id, because their timestamps alone would mislead if the system clock was ever wrong.
     pub(crate) old_keys: BTreeMap<DeviceId, OldKeys>,
     pub(crate) names: BTreeMap<DeviceId, String>,
-    /// Whether each device has ever said that it holds an owner key. Once `true`, it stays so.
+    /// Whether each device has ever said that it holds the owner key of a topic. Once `true`, it stays so.
     pub(crate) owner_keys: BTreeMap<DeviceId, bool>,
     /// When this device last took part in a pairing.
     pub(crate) paired_at: Option<UnixMs>,
@@ -48,7 +51,7 @@ pub(crate) struct Record {
     pub(crate) recreations: BTreeMap<TopicId, Recreation>,
 }
 
-/// A request for a new member key.
+/// A request to replace a stolen member key: the new key, and the event that carried the request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct SentRequest {
     pub(crate) key: MemberKey,
@@ -64,7 +67,7 @@ pub(crate) struct Recreation {
     pub(crate) people: BTreeSet<AuthorId>,
     /// The members whose move to the new topic the user has chosen not to wait for.
     pub(crate) skipped: BTreeSet<AuthorId>,
-    /// Those who had joined the old topic when the user reported the theft, as far as this device knew.
+    /// The people who had joined the old topic when the user reported the theft, as far as this device knew.
     #[serde(default)]
     pub(crate) known: BTreeSet<AuthorId>,
 }
@@ -78,10 +81,12 @@ pub(crate) struct TopicRecord {
     pub(crate) kinds: BTreeMap<DeviceId, DeviceKind>,
     /// The devices that had access to the topic when it was last in use.
     pub(crate) paired: BTreeSet<DeviceId>,
-    /// The topics and muted authors whose change by another device is being applied here. They stay until the sync has
-    /// written its `last/` entry, so that an interrupted sync can be repaired.
+    /// The shortened ids of the topics and muted authors whose change by another device is being applied here.
+    ///
+    /// They stay until the sync has recorded its result. After an interruption, they keep the next sync from taking
+    /// these changes for the user's own.
     pub(crate) applying: BTreeSet<String>,
-    /// Whether the preferences were copied out of the closed topic.
+    /// Whether the preferences that this topic held were copied to local storage after it was closed.
     pub(crate) has_copied_preferences: bool,
 }
 
@@ -89,6 +94,7 @@ pub(crate) struct TopicRecord {
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Status {
+    /// No full device is known to be lost, so the sync runs.
     #[default]
     Open,
     /// A full device may be lost. The sync pauses until the node knows.
@@ -102,14 +108,17 @@ pub(crate) enum Status {
 pub(crate) struct Removal {
     pub(crate) endpoint: PeerId,
     pub(crate) at: UnixMs,
-    /// What the user said about the loss; `None` if the node learned of the removal from a log.
+    /// The user's answers about the loss, such as whether the device was wiped.
+    ///
+    /// `None` if the user did not remove it here, and the node learned of the removal from a membership log.
     pub(crate) loss: Option<Loss>,
 }
 
-/// The member keys from before a removal, as one device has listed them afterwards.
+/// The member keys that existed when a device was removed, and that it may therefore have had.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct OldKeys {
     pub(crate) keys: BTreeSet<MemberKey>,
+    /// The device that made this list. It differs from this device if the record came from a backup.
     pub(crate) listed_by: DeviceId,
     /// The time of the removal, or that of the listing if the removal was dated in the future. A key that `listed_by`
     /// made from then on is newer than the removal, unless it is listed.
@@ -144,6 +153,7 @@ impl Record {
             .unwrap_or_default()
     }
 
+    /// Whether the device is full or limited in the devices' topic `id`. `None` if that is not known.
     pub(crate) fn kind(&self, id: TopicId, device: DeviceId) -> Option<DeviceKind> {
         self.topics.get(&id)?.kinds.get(&device).copied()
     }
@@ -196,7 +206,7 @@ impl Record {
         old.is_some_and(|old| old.keys.contains(&key))
     }
 
-    /// Records a removal. If the device was removed before, the first time and the user's latest answers are kept.
+    /// Records a removal. If the device was removed before, it keeps the earlier time, and the user's latest answers.
     pub(crate) fn remove(&mut self, device: DeviceId, removal: Removal) {
         let known = self.removed.entry(device).or_insert(removal);
         known.loss = removal.loss.or(known.loss);
@@ -208,7 +218,7 @@ impl TopicRecord {
         self.status
     }
 
-    /// Changes the status, unless the topic is closed.
+    /// Changes the status, unless the topic is closed. Only a simulation switches the safeguard off.
     pub(crate) fn set_status(&mut self, status: Status) {
         if Safeguard::CloseDevicesTopic.is_on() && self.status != Status::Closed {
             self.status = status;
@@ -225,11 +235,12 @@ impl TopicRecord {
 }
 
 impl Removal {
-    /// The removal as other devices learn of it.
+    /// Returns the removal without the user's answers about the loss, as it is shared with other devices.
     pub(crate) fn without_answers(self) -> Self {
         Self { loss: None, ..self }
     }
 
+    /// Whether the user said that nobody can get into the device. Otherwise it counts as stolen.
     pub(crate) fn is_wiped(&self) -> bool {
         self.loss.is_some_and(|loss| loss.is_wiped)
     }
@@ -240,8 +251,9 @@ pub(crate) async fn current_topic(book: &dyn TopicBook) -> Result<Option<TopicId
     current_of(&Record::load(book).await?, book).await
 }
 
-/// The devices' topic whose entries count as preferences. Those of a closed one count only until the node
-/// has copied them.
+/// Returns the devices' topic from which the synced preferences are read.
+///
+/// A closed one is read only until the node has copied the preferences out of it, because a thief can write there.
 pub(crate) async fn preferences_topic(book: &dyn TopicBook) -> Result<Option<TopicId>, Failure> {
     let record = Record::load(book).await?;
     let is_copied = |id: &TopicId| {
@@ -251,6 +263,7 @@ pub(crate) async fn preferences_topic(book: &dyn TopicBook) -> Result<Option<Top
     Ok(current_of(&record, book).await?.filter(|id| !is_copied(id)))
 }
 
+/// Returns the recorded devices' topic if it is joined, or else the one that was joined last.
 async fn current_of(record: &Record, book: &dyn TopicBook) -> Result<Option<TopicId>, Failure> {
     let joined = devices_topics(book).await?.into_iter();
     let rank = |topic: &JoinedTopic| (record.current == Some(topic.id), topic.joined_at);

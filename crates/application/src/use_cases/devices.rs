@@ -2,10 +2,11 @@
 //!
 //! **A node gives another device access or a key only after it has checked that no full device is lost.**
 //!
-//! The devices share a hidden private topic, the *devices' topic*. The synced state is a set of key-value entries in it
-//! (`entries`), so it is replicated and stored like any other entries. A *full* device has the member key of that
-//! topic, and can open all the person's other member keys with it. A *limited* device only reads and writes. A device's
-//! access to a private topic is called its *place* there.
+//! The devices share a hidden private topic, the *devices' topic*, which variables call `shared`. The synced state is a
+//! set of key-value entries in it (`entries`), so it is replicated and stored like any other entries. A device's access
+//! to a private topic is called its *place* there, and the person's *member key* of that topic gives and takes places.
+//! A *full* device has the member key of the devices' topic, and can decrypt all the person's other member keys with
+//! it. A *limited* device is sent no member keys, so it only reads and writes.
 //!
 //! 1. A pairing adds a device to the devices' topic (`admission`; the new device's side is `use_cases::pairing`).
 //! 2. Each sync first looks for removed devices in the membership logs (`own_keys`, `closing`). If a full device is
@@ -16,10 +17,12 @@
 //! 5. It merges the joined topics and muted authors (`merge`, `topics`), the names of topics (`names`), what was read
 //!    (`reading`), and the bookmarks and declined requests (`records`).
 //! 6. When the user removes a device (`removal`), the node records which keys it may have had (`old_keys`,
-//!    `lost_keys`), and after a theft what the user's own topics held (`report`). `recovery` goes on from there.
+//!    `lost_keys`). After a theft it also takes a snapshot of the user's own topics (`report`). `recovery` goes on from
+//!    there.
 //!
-//! This file has the loop that runs the sync. `requests` and `overview` answer the front ends, and `stored` works
-//! without a running node. Nothing here may ever share anything with another person's device.
+//! This file has the loop that runs the sync, and step 5. `requests` and `overview` answer the front ends, and `stored`
+//! works without a running node. Nothing here may ever share anything with another person's device. Some checks in
+//! these modules depend on a `Safeguard`. Those are always on, except in simulations.
 
 mod admission;
 mod bookmarks;
@@ -97,6 +100,7 @@ pub(crate) struct Devices {
     /// Held from the check for lost devices until the paired devices have been given access and keys, so that no
     /// removal falls in between. Never held while waiting for the network.
     placing: Arc<Mutex<()>>,
+    /// This device's name until the user chooses another.
     host_name: Option<String>,
 }
 
@@ -113,10 +117,12 @@ impl PrivateTopic {
         self.topic.keys().id
     }
 
+    /// Whether this is a devices' topic: the one in use, or an earlier one that was closed.
     pub(crate) fn is_of_devices(&self) -> bool {
         self.topic.keys().is_of_devices()
     }
 
+    /// Whether this device has access to the topic.
     pub(crate) fn is_in(&self) -> bool {
         self.roster.standing == Standing::In
     }
@@ -185,7 +191,7 @@ impl Devices {
         }
     }
 
-    /// The devices' topic, if it is open and this device is a member of it.
+    /// Returns the devices' topic, if this device is a member of it and no lost device has suspended or closed it.
     pub(crate) async fn shared(&self) -> Result<Option<PrivateTopic>, Failure> {
         let mut topics = self
             .load(self.engine.topics_with(TopicKeys::is_of_devices))
@@ -204,10 +210,12 @@ impl Devices {
         DeviceId(self.ports.device.author().0)
     }
 
+    /// Loads what this device remembers about the person's other devices.
     pub(crate) async fn record(&self) -> Result<Record, Failure> {
         Record::load(self.ports.book.as_ref()).await
     }
 
+    /// Applies `change` to that record and stores it. Returns the new record, and the result of `change`.
     pub(crate) async fn update<T>(
         &self,
         change: impl FnOnce(&mut Record) -> T,
@@ -215,7 +223,7 @@ impl Devices {
         Record::update(self.ports.book.as_ref(), change).await
     }
 
-    /// The joined private topics, by name.
+    /// Returns the running private topics, sorted by name. They include the devices' topics.
     pub(crate) async fn private_topics(&self) -> Vec<PrivateTopic> {
         self.load(self.engine.all_topics().await).await
     }
@@ -242,7 +250,7 @@ impl Devices {
 
     /// The index in `topics` of the devices' topic that is in use.
     ///
-    /// A profile of an earlier release has not recorded which one that is. Then it is the first one of which this
+    /// A profile that an older version wrote has not recorded which one that is. Then it is the first one of which this
     /// device is a member.
     fn position_of_current(&self, record: &Record, topics: &[PrivateTopic]) -> Option<usize> {
         let person = self.ports.identity.author();
@@ -267,10 +275,13 @@ impl Devices {
             return Ok(true);
         }
         let mut reviewed = self.update_places(&BTreeSet::new()).await?;
+        // A doubt is a statement that may remove a device, or may only be a part of leaving a topic. Ask other members
+        // for the rest of the membership log, and decide again.
         if !reviewed.doubts.is_empty() {
             let compared = self.resolve(&reviewed.doubts, &reviewed.others).await?;
             reviewed = self.update_places(&compared).await?;
         }
+        // A thief can write to a closed devices' topic, so copy the preferences out of it once, and stop reading it.
         for (id, topic) in &reviewed.record.topics {
             if topic.status() == Status::Closed && !topic.has_copied_preferences {
                 self.preferences.keep_locally(*id).await?;
@@ -284,7 +295,10 @@ impl Devices {
         }
     }
 
-    /// Applies the changes of other devices and publishes the local ones.
+    /// Applies the changes of other devices and publishes the local ones. Returns `false` if something needs a retry.
+    ///
+    /// An *item* is a joined topic or a muted author. Each device publishes the items that it had after its last sync,
+    /// in its `last/` entry. That is the base of a three-way merge between its present items and the synced ones.
     async fn sync_entries(
         &self,
         record: &Record,
@@ -311,6 +325,8 @@ impl Devices {
             .filter(|(_, step)| *step == Step::Apply)
             .map(|(item, _)| item.short())
             .collect();
+        // Record which items are about to be applied. If this sync is interrupted, the next one then does not take them
+        // for changes that the user made here.
         let begun = to_apply.clone();
         self.update(|record| record.topic_mut(id).applying.extend(begun))
             .await?;
@@ -339,7 +355,8 @@ impl Devices {
                         writes.push(write(&format!("{NAME}{id}"), None)?);
                     }
                 }
-                // An earlier step may have waited for the network while the user removed a device.
+                // An earlier step may have waited for the network while the user removed a device. If that has closed
+                // the devices' topic, its entries can no longer be trusted.
                 Step::Apply if !self.is_open(id).await? => return Ok(true),
                 Step::Apply => match self.apply(item, value, shared).await {
                     Ok(()) => {
@@ -358,6 +375,7 @@ impl Devices {
         if !self.is_open(id).await? {
             return Ok(true);
         }
+        // The remaining state is not made of items. Each kind has a merge rule of its own.
         self.apply_names(names).await?;
         Box::pin(self.preferences.merge_founders(&shared.topic)).await?;
         writes.extend(self.merge_readings(&entries, shared).await?);
@@ -367,6 +385,7 @@ impl Devices {
             self.merge_declined_requests(&entries.declined_requests)
                 .await?,
         );
+        // Publish the base for this device's next merge.
         let now: BTreeSet<String> = local.keys().map(Item::short).collect();
         if before != Some(&now) {
             writes.push(write(&format!("{LAST}{me}"), Some(json(&now)?))?);
@@ -379,6 +398,7 @@ impl Devices {
         Ok(self.return_to_topics(&out, &entries, shared).await? && is_applied)
     }
 
+    /// Whether the devices' topic `id` is still trusted: no lost device has suspended or closed it.
     async fn is_open(&self, id: TopicId) -> Result<bool, Failure> {
         Ok(self.record().await?.status(id) == Status::Open)
     }
@@ -386,7 +406,8 @@ impl Devices {
     /// Adds to `local` the private topics that this device stopped or erased without leaving them.
     ///
     /// That happens where the device had lost its access. If these topics were missing from `local`, the merge would
-    /// make the other devices leave them. Returns them, and the running topics to which this device has no access.
+    /// make the other devices leave them. Returns their ids, together with those of the running topics to which this
+    /// device has no access.
     async fn keep_stopped_topics(
         &self,
         local: &mut Items,
@@ -455,7 +476,7 @@ impl Devices {
         Ok((items, unsettled))
     }
 
-    /// Applies a change of another device. No value means that it removed the item.
+    /// Applies a change of another device. `None` as the value means that it left the topic or unmuted the author.
     async fn apply(
         &self,
         item: Item,

@@ -1,8 +1,9 @@
-//! Pairing on the new device: it gets the identity of the *provider*, the device that made the ticket.
+//! Pairing on the new device, the *guest*: it gets the account key from the *provider*, the device that made the
+//! ticket.
 //!
-//! The command line and the desktop app call this while the profile's node is stopped. The new device connects,
-//! receives the identity and the log of the *devices' topic* (the private topic through which a person's devices sync),
-//! stores both, and confirms. Once its node runs, `devices` brings everything else.
+//! The command line and the desktop app call this while the profile's node is stopped. The guest connects, and receives
+//! the account key (the *identity*) and the membership log of the *devices' topic*, the private topic through which a
+//! person's devices sync. It stores both, and confirms. Once its node runs, `devices` brings everything else.
 //!
 //! Must never replace a profile that was used. The provider's side needs a node, and is in `client::pairing`.
 
@@ -33,7 +34,7 @@ use crate::{
     views::Step,
 };
 
-/// Refuses a profile that no ticket can pair: one that was used, but has not recorded whose it is.
+/// Refuses a profile that no ticket can pair: one that was used, but has not recorded its account.
 pub async fn check_pairable(profile: &dyn ProfileFiles, replace: Replace) -> Result<(), Failure> {
     if profile.state()?.author.is_some() || is_new(profile, replace).await? {
         Ok(())
@@ -42,7 +43,7 @@ pub async fn check_pairable(profile: &dyn ProfileFiles, replace: Replace) -> Res
     }
 }
 
-/// Refuses a ticket of another person for a used profile. The profile's node may run.
+/// Refuses the ticket if the profile was used and belongs to another account. It can be called while the node runs.
 ///
 /// # Errors
 /// [`Code::ProfileExists`](crate::Code::ProfileExists).
@@ -88,15 +89,17 @@ pub fn parse_ticket(
     }
 }
 
-/// Makes a new profile the person who made the ticket. A used profile of that person keeps all its data,
-/// and changes to the provider's devices' topic. The caller holds the profile's lock.
+/// Pairs the profile with the device that made the ticket.
+///
+/// A new profile gets that device's account. A used profile of the same account keeps all its data, and changes to the
+/// provider's devices' topic. The caller holds the profile's lock.
 ///
 /// Cancelling `progress` has an effect only until the provider replies. From then on, at [`Step::Adding`],
 /// do not drop this future: the provider counts on this device.
 ///
 /// # Errors
-/// [`Failure`]; then the profile has the identity and the database that it had. Only if the disk fails
-/// after the confirmation does the identity stay; a pairing with a new ticket then completes the profile.
+/// [`Failure`]. The profile then has the identity and the database that it had before, with one exception: if the disk
+/// fails after the confirmation, the new identity stays. A pairing with a new ticket then completes the profile.
 pub async fn accept(
     profile: &dyn ProfileFiles,
     replace: Replace,
@@ -129,6 +132,7 @@ struct Guest<'a> {
 }
 
 impl Guest<'_> {
+    /// Pairs a profile that was never used. It gets the provider's account and a new database.
     async fn pair_new(&self) -> Result<(), Failure> {
         let opening = async {
             let vault = self.profile.choose_vault().await?;
@@ -147,7 +151,8 @@ impl Guest<'_> {
                 self.profile.record_keys(&keys).map(drop)
             }
             Err(failure) => {
-                // The provider may have removed these keys, and would refuse them for ever.
+                // The provider may have added this device and removed it again, and would then refuse its keys for
+                // ever. So make new ones for the next attempt.
                 if let Err(error) = renew_device_keys(vault.as_ref()).await {
                     tracing::warn!(%error, "failed to renew the device keys");
                 }
@@ -157,6 +162,8 @@ impl Guest<'_> {
     }
 
     /// Stores the identity, prepares a database that holds the devices' topic, and confirms to the provider.
+    ///
+    /// The caller must still publish the returned database, which makes it the profile's.
     async fn become_person(
         &self,
         vault: &dyn SecretVault,
@@ -234,6 +241,7 @@ impl Guest<'_> {
         topic.join(book, &reply, now).await
     }
 
+    /// Connects to the provider, and returns its reply with the handle that confirms or aborts the pairing.
     async fn connect(
         &self,
         endpoint_key: &SecretBytes,
@@ -260,7 +268,7 @@ struct ProviderTopic {
 }
 
 impl ProviderTopic {
-    /// Verifies the log, which has to admit `device`.
+    /// Verifies the membership log in the reply, which must give `device` access.
     fn read(reply: &PairingReply, device: DeviceId, now: UnixMs) -> Result<Self, Failure> {
         let statements = reply.statements.iter().cloned().map(WireEvent::into_signed);
         let statements: Result<Vec<SignedEvent>, _> = statements.collect();
@@ -272,7 +280,7 @@ impl ProviderTopic {
             ..StoredGroup::new(group)
         };
         let roster = Roster::stored(stored, now).ok_or_else(invalid)?;
-        // A provider of an earlier release replies also to a device that it has removed.
+        // A provider that runs an older version also replies to a device that it has removed.
         if !roster.state.places.iter().any(|one| one.device == device) {
             return Err(PairingProblem::HostRefused.into());
         }

@@ -1,8 +1,9 @@
 //! Adds a new device during a pairing. This is the side of the *provider*, the device that made the ticket.
 //!
-//! The new device is first added as a limited one (`admit`), and gets the key of a full device only after it has
-//! confirmed the pairing (`confirm`). So a device that breaks off has no key, and removing it again does not end the
-//! sync between the others. Must never add a device that the user has removed.
+//! The new device joins the *devices' topic*, the private topic through which a person's devices sync. It is first
+//! added as a *limited* device, which holds no member keys (`admit`). It gets the key that makes it a *full* device
+//! only after it has confirmed the pairing (`confirm`). So a device that breaks off has no key, and removing it again
+//! does not end the sync between the others. Must never add a device that the user has removed.
 
 use std::collections::BTreeSet;
 
@@ -19,8 +20,9 @@ use crate::{
 };
 
 impl Devices {
-    /// Admits a device to every private topic of this person. Founds a devices' topic if none is open.
-    /// Returns that topic's membership log.
+    /// Admits a device to every private topic of this person, and returns the membership log of the devices' topic.
+    ///
+    /// It founds a new devices' topic if there is none, or if the present one is not trusted because of a lost device.
     pub(crate) async fn admit(
         &self,
         device: DeviceId,
@@ -35,10 +37,12 @@ impl Devices {
             reviewed = self.found_topic(&reviewed).await?;
         }
         let (shared, _) = reviewed.open.as_ref().ok_or_else(Failure::closed)?;
+        // Only a full device can add another.
         if !shared.roster.has_member_key {
             return Err(Refused::NotTheFirstDevice.into());
         }
         let id = shared.id();
+        // Describe the device as limited before adding it. The removal of a device of unknown kind would stop the sync.
         if shared.own.added(device).is_none() {
             let limited = Description {
                 name: reviewed.record.names.get(&device).cloned(),
@@ -51,6 +55,7 @@ impl Devices {
             .group
             .command(Command::AddDevice { device, endpoint })
             .await?;
+        // The sync takes this lock too. It gives the new device access to the other private topics.
         drop(placing);
         self.sync_once().await?;
         let group = self.ports.book.group(id).await?;
@@ -68,7 +73,9 @@ impl Devices {
         record.removed.contains_key(&device) || is_reported
     }
 
-    /// Completes the pairing of an admitted device. A device that is full stays full.
+    /// Completes the pairing of an admitted device, and sends it the key of a full device if `kind` asks for that.
+    ///
+    /// A device that is already full stays full.
     pub(crate) async fn confirm(&self, peer_id: PeerId, kind: DeviceKind) -> Result<(), Failure> {
         let _one_at_a_time = self.placing.lock().await;
         let Reviewed { record, open, .. } = self.review(&BTreeSet::new()).await?;

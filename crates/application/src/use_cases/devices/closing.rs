@@ -2,7 +2,8 @@
 //!
 //! The devices sync through a private topic, the *devices' topic*. A *full* device has that topic's member key, which
 //! cannot be revoked, so its thief could add devices there for ever. The topic is therefore *closed* when a full device
-//! is removed, and must never stay open while one may be lost.
+//! is removed: the sync ignores it until the user pairs the devices again. It must never stay open while a full device
+//! may be lost. A *limited* device lacks that key, so its removal closes nothing.
 //!
 //! Leaving a topic also writes `RemoveDevice` statements. While only a part of a leave has arrived, it looks like a
 //! removal. Such a statement is a *doubt*: it only suspends the sync, until this device has compared its log with a
@@ -21,6 +22,7 @@ use crate::{
 /// The input of [`review`]: what this device, a member of the devices' topic, knows from its logs and entries.
 pub(super) struct Evidence<'a> {
     pub(super) me: DeviceId,
+    /// The id of the devices' topic.
     pub(super) id: TopicId,
     /// This person's keys and devices according to the log of the devices' topic.
     pub(super) shared: &'a OwnKeys,
@@ -40,7 +42,7 @@ pub(super) struct Evidence<'a> {
 /// The `RemoveDevice` statements, by topic, that may belong to a leave of which only a part has arrived.
 pub(super) type Doubts = BTreeMap<TopicId, BTreeSet<EventId>>;
 
-/// Records the removals that the logs show, and sets the status of the devices' topic.
+/// Records the removals that the logs show, and sets the status of the devices' topic. Returns the doubts.
 pub(super) fn review(record: &mut Record, evidence: &Evidence<'_>) -> Doubts {
     let Evidence { me, id, shared, .. } = *evidence;
     // A thief can write to a closed devices' topic, so nothing in it can be trusted.
@@ -48,6 +50,7 @@ pub(super) fn review(record: &mut Record, evidence: &Evidence<'_>) -> Doubts {
         return Doubts::new();
     }
     record_kinds(record, evidence);
+    // Record the devices that were removed from the devices' topic itself.
     for (key, put_out) in shared
         .removals()
         .filter(|(_, put_out)| put_out.device != me)
@@ -67,13 +70,17 @@ pub(super) fn review(record: &mut Record, evidence: &Evidence<'_>) -> Doubts {
     } else {
         Status::Suspended
     };
+    // Check each removed device that was ever paired in this topic.
     for (device, removal) in &record.removed {
         if shared.added(*device).is_none() {
             continue;
         }
+        // `loss` is set if the user removed the device here, and unset if this node only read of it in a log.
         let is_by_user = removal.loss.is_some();
+        // Without the member key, this device cannot take away the removed one's access to the devices' topic.
         let stays = shared.has_place(*device) && !evidence.is_full;
         status = match record.kind(id, *device) {
+            // A limited device is harmless, unless the user has removed it here and it would keep its access.
             Some(DeviceKind::Limited) if !(is_by_user && stays) => continue,
             // The device's kind is not known yet. Its removal may have arrived before the entry that calls it limited,
             // so wait instead of closing.
@@ -93,8 +100,9 @@ fn record_kinds(record: &mut Record, evidence: &Evidence<'_>) {
     let Evidence { me, id, shared, .. } = *evidence;
     let founders = BTreeSet::from_iter(shared.owners().map(|key| key.made_by));
     if !record.topics.contains_key(&id) {
-        // This is the first review of the topic. An earlier release stated no kinds, and gave the member key to no
-        // device that it paired. So the devices that were removed so far were limited, except the founder.
+        // This is the first review of the topic, which an older version may have used. That version recorded no kinds,
+        // and gave the member key to no device that it paired. So the devices that were removed so far were limited,
+        // except the one that founded the topic.
         let earlier = shared.removals().map(|(_, put_out)| put_out.device);
         let earlier = earlier.filter(|device| !founders.contains(device));
         let earlier = earlier.filter(|device| !record.removed.contains_key(device));
@@ -140,6 +148,7 @@ fn review_other_topics(record: &mut Record, evidence: &Evidence<'_>) -> Doubts {
                 && !put_out.at.is_ahead_of(evidence.now)
                 && !keys.has_place(device);
             let is_paired_later = paired.at > put_out.at;
+            // A removal from before the pairing reports no loss, since the user has paired the device afterwards.
             if is_paired_later && !is_order_unknown {
                 continue;
             }
@@ -149,6 +158,7 @@ fn review_other_topics(record: &mut Record, evidence: &Evidence<'_>) -> Doubts {
             {
                 continue;
             }
+            // Until this device has compared logs with a member, the statement may be only a part of a leave.
             if !evidence.compared.contains(&put_out.id) {
                 doubts.entry(*topic).or_default().insert(put_out.id);
             } else if is_paired_later || is_exposed(&before, key) {

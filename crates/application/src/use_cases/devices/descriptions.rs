@@ -1,7 +1,8 @@
 //! What each of a person's devices tells the others about itself, as an entry of the topic that they share.
 //!
-//! That is its name, whether it is full or limited, the devices that it knows to be removed, and the open lines of its
-//! checklist after a loss (see `recovery`). Must never show a name that another device wrote without checking it.
+//! That is its name, whether it is *full* (has all the person's member keys) or *limited*, the devices that it knows to
+//! be removed, and the unfinished lines of its checklist after a loss (see `recovery`). Must never show a name that
+//! another device wrote without checking it.
 
 use std::collections::BTreeMap;
 
@@ -20,19 +21,20 @@ use crate::{
 /// Key prefix of a device's description. The device's key follows.
 pub(super) const DEVICE: &str = "device/";
 
+/// The value of a device's entry.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub(crate) struct Description {
     pub(super) name: Option<String>,
     pub(super) kind: Option<DeviceKind>,
-    /// Whether the device ever had the owner key of a topic other than a direct message. `None` if an earlier release
+    /// Whether the device ever had the owner key of a topic other than a direct message. `None` if an older version
     /// wrote the entry.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) had_owner_keys: Option<bool>,
     /// The devices that it knows to be removed.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub(crate) removed: BTreeMap<DeviceId, Removal>,
-    /// The open lines of its checklist. They stay JSON here and are parsed one by one, so that a line of a later
+    /// The unfinished lines of its checklist. They stay JSON here and are parsed one by one, so that a line of a later
     /// version does not make the others unreadable.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(crate) open: Vec<serde_json::Value>,
@@ -51,7 +53,7 @@ pub(super) fn checked_name(text: &str) -> Result<String, Failure> {
 }
 
 impl Devices {
-    /// Names this device, or the one at `peer_id`. Without an open devices' topic, the name is only stored locally.
+    /// Names this device, or the one at `peer_id`. If the devices do not sync at present, the name is only stored here.
     pub(crate) async fn rename_device(
         &self,
         peer_id: Option<PeerId>,
@@ -90,7 +92,7 @@ impl Devices {
         record.names.get(&device).cloned().or_else(default)
     }
 
-    /// Publishes the open lines of this device's checklist, so that the paired devices can show them too.
+    /// Publishes the unfinished lines of this device's checklist, so that the paired devices can show them too.
     pub(crate) async fn share_open_lines(
         &self,
         open: Vec<serde_json::Value>,
@@ -109,7 +111,7 @@ impl Devices {
             .await
     }
 
-    /// Writes this device's description, if the entry differs. The caller holds `placing`.
+    /// Writes this device's description, if the entry differs. The caller must hold the mutex `Devices::placing`.
     pub(super) async fn describe_self(
         &self,
         record: &Record,
@@ -122,7 +124,8 @@ impl Devices {
         let kind = if shared.roster.has_member_key {
             DeviceKind::Full
         } else {
-            // Keep the stated kind: the device that paired this one marks it as full before it has opened the key.
+            // Keep the stated kind: the device that paired this one marks it as full before this one has decrypted the
+            // key.
             written.kind.unwrap_or(DeviceKind::Limited)
         };
         let talks = all_talks(self.ports.store.as_ref()).await?;

@@ -1,7 +1,7 @@
 //! Reads the state that a person's devices sync, which is stored as key-value entries of the devices' topic.
 //!
-//! The prefix of an entry's key says what it holds. Must never fail on an unknown entry: another device may run a later
-//! version.
+//! The devices' topic is a hidden private topic that only this person's devices join. The prefix of an entry's key says
+//! what it holds. Must never fail on an unknown entry: another device may run a later version.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -31,7 +31,7 @@ use crate::{
 /// Key prefix of the list of topics and muted authors that a device had at its last sync. The device's id follows.
 pub(super) const LAST: &str = "last/";
 
-/// Key prefix of a read mark. The topic's id follows.
+/// Key prefix of a read mark, the position of the last post that was read. The topic's id follows.
 pub(super) const READ: &str = "read/";
 
 /// Key prefix of what one device has read. The ids of the topic and the device follow.
@@ -51,6 +51,7 @@ const ENTRIES_PER_PAGE: u32 = 500;
 /// The parsed entries of the devices' topic.
 #[derive(Default)]
 pub(crate) struct Entries {
+    /// The joined topics and the muted authors.
     pub(super) items: Items,
     /// The names that the user gave private topics by renaming them.
     pub(super) names: BTreeMap<TopicId, TopicName>,
@@ -60,15 +61,15 @@ pub(crate) struct Entries {
     pub(super) readings: BTreeMap<ReadingKey, Reading>,
     /// Bookmarks, including removed ones.
     pub(super) bookmarks: BTreeMap<(TopicId, EventId), BookmarkRecord>,
-    /// The topics and muted authors that each device had at its last sync, in their short form.
+    /// The topics and muted authors that each device had at its last sync, as shortened ids (`Item::short`).
     pub(super) last: BTreeMap<DeviceId, BTreeSet<String>>,
     /// The requests for a direct message that were declined, and when.
     pub(super) declined: BTreeMap<EventId, UnixMs>,
-    /// Copies of the same requests. They last for as long as a refusal hides further requests of that person.
+    /// Copies of the declined requests. Each is kept for as long as declining hides further requests of its sender.
     pub(super) declined_requests: BTreeMap<EventId, ReceivedRequest>,
-    /// The member keys of other topics, sealed for the full devices.
+    /// The person's member keys of other topics, encrypted so that only full devices can read them.
     pub(super) member_keys: BTreeMap<MemberKey, SealedKey>,
-    /// This topic's member key, sealed for each device that was paired as full.
+    /// This topic's own member key, encrypted for each device that was paired as full. It decrypts `member_keys`.
     pub(super) common_keys: BTreeMap<DeviceId, SealedKey>,
     descriptions: BTreeMap<DeviceId, Description>,
 }
@@ -109,6 +110,7 @@ impl Entries {
 }
 
 impl Devices {
+    /// Reads and parses all entries of the devices' topic, `shared`.
     pub(crate) async fn entries(&self, shared: &PrivateTopic) -> Result<Entries, Failure> {
         let mut all = Entries::default();
         let mut after = None;

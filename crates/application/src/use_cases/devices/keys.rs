@@ -1,8 +1,9 @@
 //! Sends a person's member keys to their full devices, through the private topic that their devices share.
 //!
-//! A device is *full* if it has the member key of that topic, here called the *common key*. Every device seals its
-//! other member keys for the common key, so all full devices can open them. Must never let a limited device read a key,
-//! and never send an owner key.
+//! A member key lets a person add and remove their devices in one private topic. A device is *full* if it has the
+//! member key of the shared topic, here called the *common key*, and otherwise *limited*. Every device seals (encrypts)
+//! its other member keys for the common key, so all full devices can open them. Must never let a limited device read a
+//! key. Must never send an owner key, because that is what replaces a stolen member key.
 
 use kukuri_domain::{
     AuthorId, DeviceId, TopicId,
@@ -26,7 +27,7 @@ pub(super) struct SealedKey {
     /// The key of the device that sealed it.
     by: AuthorId,
     sealed: String,
-    /// The topic of the key. Earlier releases omit it.
+    /// The topic of the key. Older versions omit it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) topic: Option<TopicId>,
 }
@@ -40,6 +41,7 @@ impl Devices {
         topics: &[&PrivateTopic],
     ) -> Result<(), Failure> {
         let me = self.me();
+        // Sealing needs only the public half of the common key, which a limited device also knows from the log.
         let mut keys = shared.own.keys.iter();
         let Some((&common, _)) = keys.find(|(_, key)| key.places.contains(&me)) else {
             return Ok(());
@@ -49,6 +51,8 @@ impl Devices {
             writes.extend(self.seal_new_keys(topic, entries, common).await?);
         }
         shared.write_entries(writes).await?;
+        // A full device imports the other member keys. A device that was just paired as full first imports the common
+        // key.
         if shared.roster.has_member_key {
             self.take_member_keys(shared, entries, topics).await
         } else if let Some(key) = entries.common_keys.get(&me) {
@@ -71,6 +75,7 @@ impl Devices {
         write(&format!("{KEY}{device}"), Some(sealed.await?))
     }
 
+    /// Builds the entries for this device's valid member keys of `topic` that no device has published yet.
     async fn seal_new_keys(
         &self,
         topic: &PrivateTopic,
@@ -97,6 +102,7 @@ impl Devices {
         Ok(writes)
     }
 
+    /// Encrypts a member key of `topic` for the key `reader`, and returns the value of its entry.
     async fn seal(
         &self,
         topic: &PrivateTopic,
@@ -111,6 +117,7 @@ impl Devices {
         })
     }
 
+    /// Imports the valid member keys that other devices have published, and that this device lacks.
     async fn take_member_keys(
         &self,
         shared: &PrivateTopic,
@@ -152,7 +159,7 @@ impl Devices {
     }
 }
 
-/// The member key of the devices' topic.
+/// Returns the secret of the common key. Fails on a limited device.
 async fn common_key(shared: &PrivateTopic) -> Result<MemberSecret, Failure> {
     match shared.group.command(Command::CopyMemberKey).await? {
         Done::MemberKey(key) => Ok(key),

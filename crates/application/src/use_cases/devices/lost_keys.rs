@@ -1,6 +1,7 @@
 //! Works out which member keys and owner keys a removed device had, and so which of them a thief may have.
 //!
-//! The sync and `recovery` ask this to decide which keys can no longer be trusted. Where the evidence is unclear, the
+//! A member key gives a person's devices access to one private topic, and the owner key names that topic's admins. The
+//! sync and `recovery` ask here to decide which keys can no longer be trusted. Where the evidence is unclear, the
 //! device is assumed to have had the key: replacing a safe key costs less than trusting a stolen one. This module does
 //! no I/O.
 
@@ -22,8 +23,8 @@ pub(crate) fn is_exposed(record: &Record, key: &OwnKey) -> bool {
 
 /// Whether a removed device had a member key.
 ///
-/// A limited device had only the keys that it made itself. A full one was also sent all keys from before its removal,
-/// and later ones by any device that had not yet heard of the removal and still added it.
+/// A limited device had only the keys that it made itself. A full one was also sent all keys from before its removal.
+/// It may even have a later key, if a device that did not know of the removal yet has added it with that key.
 pub(crate) fn had_key(record: &Record, device: DeviceId, removal: &Removal, key: &OwnKey) -> bool {
     key.made_by == device
         || (!record.is_limited(device) && is_from_before(record, key, device, removal))
@@ -36,14 +37,14 @@ pub(crate) fn is_from_before(
     device: DeviceId,
     removal: &Removal,
 ) -> bool {
-    // `new_keys_since` relies on the list of old keys, which lacks the topics that had been left when it was made. For
-    // a key that has left, only the time of the removal can decide.
+    // `new_keys_since` relies on the list of keys that `old_keys` made at the removal, which omits the topics that the
+    // user had left. So for a key whose person has left, only the time of the removal can decide.
     let since = if key.has_left {
         removal.at
     } else {
         record.new_keys_since(key.made_by, device, removal)
     };
-    // Statements count in whole seconds.
+    // Compare whole seconds, because the times of membership statements are no more precise.
     key.made_at.secs() < since.secs()
         || key.added.contains_key(&device)
         || record.is_old_key(device, key.id)
@@ -51,7 +52,8 @@ pub(crate) fn is_from_before(
 
 /// Whether a removed device had a topic's owner key. `is_here` says whether this device has that key.
 ///
-/// The user's answer at the removal counts. Without one, only a device that entered by the owner key had it.
+/// When the user removes a device, they are asked whether it had owner keys, and that answer counts. Without an answer,
+/// a device had the key only if it founded the topic or joined by means of that key.
 pub(crate) fn had_owner_key(
     record: &Record,
     device: DeviceId,

@@ -1,7 +1,7 @@
 //! Three-way merge of the joined topics and muted authors of a person's devices.
 //!
-//! Pure. The base is the set of items that a device had at its last sync, which separates its own changes
-//! from those of other devices. Must never undo a change of another device.
+//! The base is the set of items that a device had at its last sync. It tells whether a difference comes from a change
+//! on this device or on another. Must never undo a change of another device. This module does no I/O.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -21,11 +21,11 @@ pub(super) enum Item {
     Muted(AuthorId),
 }
 
-/// Hex digits of an id in an item's short form.
+/// The number of hex digits of an id in an item's short form.
 const SHORT_DIGITS: usize = 16;
 
 impl Item {
-    /// The short form, in which all items of a device's last sync fit into one entry.
+    /// Returns a shortened id of the item, so that all items of a device's last sync fit into one entry.
     pub(super) fn short(&self) -> String {
         let (kind, digits) = match self {
             Self::Topic(id) => ('t', id.to_string()),
@@ -65,7 +65,7 @@ impl Item {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct TopicEntry {
     pub(super) name: TopicName,
-    /// The founding statement, if the topic is private.
+    /// The id of the statement that founded the topic, if the topic is private.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) found: Option<EventId>,
     /// The other person, if the topic is a direct message.
@@ -99,6 +99,7 @@ pub(super) fn steps(local: &Items, shared: &Items, last: &BTreeSet<String>) -> V
         .into_iter()
         .filter(|item| local.contains_key(item) != shared.contains_key(item));
     let step = |item: &Item| {
+        // If the item is here as it was at the last sync, the difference comes from another device.
         if local.contains_key(item) == last.contains(&item.short()) {
             Step::Apply
         } else {

@@ -1,7 +1,8 @@
 //! Records which of this person's member keys existed when one of their devices was removed.
 //!
-//! `lost_keys` treats the keys from before a removal as possibly stolen. Times alone would mislead it after a wrong
-//! clock: a stolen key could look new, and its replacement old. So the keys are also listed by id.
+//! `lost_keys` treats the keys from before a removal as possibly stolen. Timestamps alone would mislead it if the
+//! system clock was ever wrong: a stolen key could look new, and its replacement old. So the keys are also listed by
+//! id.
 //!
 //! Must never take a key off a list, and never change the time of a removal, since today's clock may be the wrong one.
 
@@ -16,7 +17,9 @@ use crate::{
 };
 
 impl Devices {
-    /// Lists the old keys for each removal that has no list yet, or that is dated in the future. Returns the record.
+    /// Records the old keys for each removal that has no list yet, or that is dated in the future.
+    ///
+    /// Returns the updated device record.
     pub(crate) async fn list_old_keys(&self) -> Result<Record, Failure> {
         let me = self.me();
         let now = self.ports.clock.now().unix;
@@ -55,7 +58,7 @@ fn times_of_keys(topics: &[PrivateTopic], now: UnixMs) -> BTreeMap<MemberKey, Un
     times
 }
 
-/// Adds the keys that may be older than the removal of `device` to its list.
+/// Adds the keys that may be older than the removal of `device` to the list that `record` has for that device.
 fn list(
     record: &mut Record,
     me: DeviceId,

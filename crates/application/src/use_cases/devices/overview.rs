@@ -1,6 +1,9 @@
 //! Builds the list of a person's devices that front ends show, and says which of them are paired.
 //!
-//! It only reads, and takes no lock, so it answers even while a sync waits for the network.
+//! Devices are *paired* if they are members of the same *devices' topic*, the private topic through which they sync.
+//! That topic is *open* until the loss of a device suspends or closes it.
+//!
+//! This module only reads, and takes no lock, so it answers even while a sync waits for the network.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -29,7 +32,10 @@ impl Devices {
         };
         let (missing, shared_topics) = missing_topics(&entries);
         let me = self.me();
+        // Only a full device, which has the member key of the devices' topic, can pair another. Without an open
+        // devices' topic any device can, because it founds a new one.
         let can_add = open.is_none_or(|shared| shared.roster.has_member_key);
+        // This device knows its own kind by whether it has that key. For the others it relies on the record.
         let kind_of = |device: DeviceId| match current {
             Some(topic) if device == me && !topic.roster.has_member_key => {
                 Some(DeviceKind::Limited)
@@ -37,6 +43,8 @@ impl Devices {
             _ if device == me => Some(DeviceKind::Full),
             _ => record.kind(current?.id(), device),
         };
+        // Merge what each topic knows of a device: when it was first added, when it was last seen, and where it has
+        // access.
         let mut devices: BTreeMap<PeerId, OwnDeviceView> = BTreeMap::new();
         for topic in &topics {
             for (device, peer_id) in places(&record, topic) {
@@ -64,8 +72,8 @@ impl Devices {
         }
         let mut devices: Vec<OwnDeviceView> = devices.into_values().collect();
         devices.sort_by_key(|device| (!device.is_this, device.since, device.peer_id));
-        // Ignore closed devices' topics: a thief can remove this device there, which says nothing about its user's
-        // wish.
+        // Find out whether the user has removed this device, on another one. Ignore closed devices' topics: a thief can
+        // remove this device there, which says nothing about the user's wish.
         let mut trusted = topics
             .iter()
             .filter(|topic| record.status(topic.id()) != Status::Closed);
@@ -95,7 +103,9 @@ impl Devices {
         Some(&topics[current]).filter(|topic| is_open(record, topic))
     }
 
-    /// The other devices in the devices' topic.
+    /// Lists the other devices in the devices' topic, `shared`, except removed ones.
+    ///
+    /// The safeguard is always on, except in simulations.
     pub(crate) fn paired_with(&self, record: &Record, shared: &PrivateTopic) -> Vec<DeviceId> {
         let mut paired: Vec<DeviceId> = shared.own.places().into_keys().collect();
         paired.retain(|device| {
@@ -106,7 +116,7 @@ impl Devices {
         paired
     }
 
-    /// The other devices that act as this person, and are neither paired nor removed.
+    /// Lists the other devices that have access to a topic in this person's name, and are neither paired nor removed.
     pub(crate) fn unpaired(&self, record: &Record, topics: &[PrivateTopic]) -> Vec<PeerId> {
         let open = self.find_shared(record, topics);
         let all = topics.iter().flat_map(|topic| places(record, topic));

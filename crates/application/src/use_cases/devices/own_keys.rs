@@ -13,38 +13,44 @@ use kukuri_domain::{
 
 use crate::engine::Roster;
 
+/// One person's member keys in one private topic. A person has several if they have joined more than once.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct OwnKeys {
     pub(crate) keys: BTreeMap<MemberKey, OwnKey>,
-    /// Whether another person has entered by the owner key.
+    /// Whether another person has founded the topic, or has joined by means of its owner key.
     has_other_owner: bool,
 }
 
+/// One member key, and what the membership log says about it.
 #[derive(Debug, Clone)]
 pub(crate) struct OwnKey {
     pub(crate) id: MemberKey,
     /// The device that joined with it.
     pub(crate) made_by: DeviceId,
     pub(crate) made_at: UnixMs,
-    /// Whether it has entered by the owner key: it founded the topic, or came by the owner's file.
+    /// Whether the topic's owner key admitted it: it founded the topic, or joined by means of an exported owner key.
     pub(crate) is_owner: bool,
-    /// Whether it is a member. A key that has left still is, until an admin removes it.
+    /// Whether the key is a valid member. It remains one after its person has left, until an admin removes it.
     pub(crate) is_in: bool,
     pub(crate) is_admin: bool,
+    /// Whether the person has left the topic with this key, which is recorded as the removal of all its devices.
     pub(crate) has_left: bool,
     /// Every device that it ever added, and the one that made it.
     pub(crate) added: BTreeMap<DeviceId, Added>,
     /// The devices that have access through this key now.
     pub(crate) places: BTreeSet<DeviceId>,
+    /// The `RemoveDevice` statements that it has signed.
     pub(crate) device_removals: Vec<DeviceRemoval>,
 }
 
+/// When a member key first added a device, and at which endpoint.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Added {
     pub(crate) endpoint: PeerId,
     pub(crate) at: UnixMs,
 }
 
+/// A `RemoveDevice` statement.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct DeviceRemoval {
     pub(crate) id: EventId,
@@ -53,6 +59,7 @@ pub(crate) struct DeviceRemoval {
 }
 
 impl OwnKeys {
+    /// Collects the member keys of `person` from a topic's membership log.
     pub(crate) fn of(roster: &Roster, person: AuthorId) -> Self {
         let mut keys: BTreeMap<MemberKey, OwnKey> = BTreeMap::new();
         let Some(log) = &roster.log else {
@@ -80,6 +87,7 @@ impl OwnKeys {
             }
         }
         let owners = BTreeSet::from_iter(roster.owner_entries().into_iter().map(|(_, key)| key));
+        // Only a key that has removed a device can have left, so skip the search if there is none.
         let departures = if keys.values().any(|key| !key.device_removals.is_empty()) {
             log.departures()
         } else {
@@ -104,12 +112,13 @@ impl OwnKeys {
         }
     }
 
-    /// When a key first added the device.
+    /// When any of these keys first added the device. `None` if none ever did.
     pub(crate) fn added(&self, device: DeviceId) -> Option<Added> {
         let all = self.keys.values().filter_map(|key| key.added.get(&device));
         all.min_by_key(|added| added.at).copied()
     }
 
+    /// Whether the device has access to the topic through any of these keys.
     pub(crate) fn has_place(&self, device: DeviceId) -> bool {
         self.keys.values().any(|key| key.places.contains(&device))
     }
@@ -137,19 +146,20 @@ impl OwnKeys {
         })
     }
 
-    /// This person's keys that have entered by the owner key. Any of them may have founded the topic.
+    /// This person's keys that the owner key admitted. Any of them may have founded the topic.
     pub(crate) fn owners(&self) -> impl Iterator<Item = &OwnKey> {
         self.keys.values().filter(|key| key.is_owner)
     }
 
-    /// Whether this person has entered by the owner key.
+    /// Whether this person has founded the topic, or has joined by means of its owner key.
     pub(crate) fn is_owner(&self) -> bool {
         self.owners().next().is_some()
     }
 
     /// Whether this person has certainly founded the topic, with a key that satisfies `is_of_kind`.
     ///
-    /// Any key that entered by the owner key may be the founder's, so all of them must be this person's and satisfy it.
+    /// Any key that the owner key admitted may be the founder's. So all of those must be this person's, and satisfy
+    /// `is_of_kind`.
     pub(crate) fn is_founded_by(&self, is_of_kind: impl Fn(&OwnKey) -> bool) -> bool {
         self.is_owner() && !self.has_other_owner && self.owners().all(is_of_kind)
     }

@@ -1,8 +1,11 @@
 //! Gives a person's paired devices access to their private topics, and takes it from removed devices.
 //!
-//! A device's access to a topic is called its *place*. Each update first *reviews* the membership logs for a lost
-//! device, by the rules in `closing`. Must never give access or a key unless the devices' topic, through which the
-//! devices sync, is still open after that review.
+//! A device's access to a topic is called its *place*, and to *put out* a device is to take that away. Each update
+//! first *reviews* the membership logs for a lost device, by the rules in `closing`. The devices sync through a private
+//! topic of their own, the *devices' topic*, which is *closed* if a lost device has its member key. Must never give
+//! access or a key unless that topic is still open after the review.
+//!
+//! The `Safeguard`s here are always on, except in simulations.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -28,6 +31,7 @@ pub(super) struct Reviewed {
     pub(super) open: Option<(PrivateTopic, Entries)>,
     /// All other private topics, closed devices' topics included.
     pub(super) others: Vec<PrivateTopic>,
+    /// The statements of which it is not yet known whether they remove a device, or are only a part of leaving a topic.
     pub(super) doubts: Doubts,
 }
 
@@ -39,7 +43,7 @@ impl Devices {
 
     /// Reviews the logs, takes the removed devices out, and gives the paired ones access and keys.
     ///
-    /// For `compared`, see [`Evidence`].
+    /// `compared` lists the earlier doubts for which this device has since compared its membership log with a member's.
     pub(super) async fn update_places(
         &self,
         compared: &BTreeSet<EventId>,
@@ -63,11 +67,15 @@ impl Devices {
         Ok(reviewed)
     }
 
-    /// Checks the logs for lost devices, and stores whether the devices' topic stays open. The caller holds `placing`.
+    /// Checks the membership logs for lost devices, and stores whether the devices' topic stays open.
+    ///
+    /// The caller must hold the mutex `Devices::placing`.
     pub(super) async fn review(&self, compared: &BTreeSet<EventId>) -> Result<Reviewed, Failure> {
         let mut others = self.private_topics().await;
         let record = self.record().await?;
         let current = self.position_of_current(&record, &others);
+        // There is nothing to decide without a devices' topic of which this device is a member, or if it is already
+        // closed.
         let Some(at) = current
             .filter(|at| others[*at].is_in() && record.status(others[*at].id()) != Status::Closed)
         else {
@@ -86,9 +94,10 @@ impl Devices {
         for topic in others.iter().filter(|topic| !topic.is_of_devices()) {
             let mut own = topic.own.clone();
             if !topic.is_in() {
-                // This device has no access here. That happens when the person's member key is replaced after a theft,
-                // which shuts out all devices of the old key. It can then no longer compare logs, and need not: the
-                // `Remove` of the old key came with every statement of that key that its author knew.
+                // This device has no access to this topic. That happens when the person's member key is replaced after
+                // a theft, which shuts out all devices of the old key. This device can then no longer compare logs with
+                // a member. It need not, because the removal of the old key arrived with every statement of that key
+                // that the remover had. So look only at removed keys, and treat their statements as compared.
                 own.keys.retain(|_, key| !key.is_in);
                 compared.extend(own.removals().map(|(_, put_out)| put_out.id));
             }
@@ -107,6 +116,7 @@ impl Devices {
         let names = entries.names_of_devices();
         let names = names.filter(|(device, _)| shared.own.added(*device).is_some());
         let names: Vec<(DeviceId, String)> = names.collect();
+        // Store what the paired devices say about themselves, and the decision, in one update.
         let updated = self.update(|record| {
             record.current = Some(id);
             record.names.extend(names);
@@ -150,10 +160,10 @@ impl Devices {
         self.report_losses(reviewed).await
     }
 
-    /// Tells this person's unpaired devices about each full device that the user has removed.
+    /// Tells this person's unpaired devices about each device that the user has removed, unless it was a limited one.
     ///
-    /// They may still sync with the lost device, and are not in this device's devices' topic. So the loss is written
-    /// into the log of each private topic to which one of them has access.
+    /// The unpaired devices may still sync with the lost one, and are not members of this device's devices' topic. So
+    /// the loss is written into the membership log of each private topic to which one of them has access.
     async fn report_losses(&self, reviewed: &Reviewed) -> Result<(), Failure> {
         let record = &reviewed.record;
         let shared = reviewed.open.as_ref().map(|(shared, _)| &shared.own);
@@ -180,6 +190,7 @@ impl Devices {
         Ok(())
     }
 
+    /// Takes away the access of `devices` wherever a member key on this device gave it.
     pub(super) async fn put_out(
         &self,
         reviewed: &Reviewed,
@@ -231,7 +242,8 @@ impl Reviewed {
     }
 }
 
-/// Runs a membership command, and ignores a refusal: a quota may be full, or the topic was left meanwhile.
+/// Runs a membership command, and ignores a refusal: the key may have used up its quota of statements, or the topic may
+/// have been left meanwhile.
 pub(crate) async fn try_command(topic: &PrivateTopic, command: Command) -> Result<(), Failure> {
     match topic.group.command(command).await {
         Ok(_) | Err(GroupError::Closed(_)) => Ok(()),

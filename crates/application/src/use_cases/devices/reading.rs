@@ -1,7 +1,8 @@
 //! Syncs which posts the person has read, so that a post that was read on one device is not unread on another.
 //!
-//! Each device publishes its own [`Reading`] of each topic. Earlier releases know only a *read mark*, the position of
-//! the last read post. So that mark is published too, and is merged if such a device wrote it.
+//! Each device publishes its own [`Reading`] of each topic, which lists the posts that it has read. Older versions know
+//! only a *read mark*, the position of the last read post. So that mark is published too, and is merged if a device
+//! with an older version wrote it.
 
 use std::{collections::BTreeMap, str::FromStr};
 
@@ -25,8 +26,8 @@ use crate::{
 pub(super) struct SharedMark {
     #[serde(flatten)]
     mark: EventOrder,
-    /// Whether the writer also publishes readings, which say more exactly which posts were read. `false` if an earlier
-    /// release wrote the mark.
+    /// Whether the writer also publishes readings, which say more exactly which posts were read. `false` if an older
+    /// version wrote the mark.
     #[serde(default)]
     has_readings: bool,
 }
@@ -51,7 +52,7 @@ impl FromStr for ReadingKey {
 }
 
 impl Devices {
-    /// Takes over what the other devices have read. Returns the writes for what they do not know yet.
+    /// Marks as read what the other devices have read. Returns the entries to write for what they do not know yet.
     pub(super) async fn merge_readings(
         &self,
         theirs: &Entries,
@@ -69,6 +70,8 @@ impl Devices {
             if is_alone {
                 continue;
             }
+            // A moderated community is stored under two topic ids, each with its own readings. In `readings`, `None`
+            // stands for this device.
             for id in topic.stored_ids() {
                 let device = self.me();
                 let published = theirs.readings.get(&ReadingKey { topic: id, device });
@@ -91,7 +94,7 @@ impl Devices {
 
     /// Stores the other devices' readings of a topic that differ from the `known` ones.
     ///
-    /// A read mark from an earlier release is stored as a reading too, if it is later than this device's `mark`.
+    /// A read mark that an older version wrote is stored as a reading too, if it is later than this device's `mark`.
     async fn apply_readings(
         &self,
         topic: &TopicHandle,

@@ -51,7 +51,7 @@ impl Devices {
         unpublished.map(bookmarks::write).collect()
     }
 
-    /// Declines the requests that another device declined. Returns the writes for those declined here.
+    /// Declines the requests that another device has declined. Returns the entries to write for those declined here.
     pub(super) async fn merge_declined(
         &self,
         theirs: &BTreeMap<EventId, UnixMs>,
@@ -62,6 +62,7 @@ impl Devices {
         for request in all_received(self.ports.store.as_ref()).await? {
             match (request.answer, theirs.get(&request.id)) {
                 (None, Some(at)) => local.answer(&request, Answer::Declined(*at)).await?,
+                // The request was declined here, and the others do not know yet. The entry expires with the request.
                 (Some(Answer::Declined(at)), None) if request.until > now => {
                     let declined = write(&format!("{DECLINED}{}", request.id), Some(json(&at)?))?;
                     writes.push(EntryWrite {
@@ -77,8 +78,9 @@ impl Devices {
 
     /// Like [`merge_declined`](Self::merge_declined), but also for requests that never arrived here or have expired.
     ///
-    /// A refusal hides further requests of that person for a time, so every device needs it. Earlier releases know only
-    /// the entries of `merge_declined`. Returns the writes for the requests that were declined here.
+    /// Declining hides further requests of that person for a time, so every device needs to know of it. Older versions
+    /// know only the entries of `merge_declined`. Returns the entries to write for the requests that were declined
+    /// here.
     pub(super) async fn merge_declined_requests(
         &self,
         theirs: &BTreeMap<EventId, ReceivedRequest>,
@@ -105,6 +107,7 @@ impl Devices {
                     .await?;
             }
         }
+        // Publish the requests that were declined here. Each entry expires when it no longer hides further requests.
         let mut writes = Vec::new();
         for request in &ours {
             let mut known = theirs.values();

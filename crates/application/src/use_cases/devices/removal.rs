@@ -16,7 +16,7 @@ use crate::{
 };
 
 impl Devices {
-    /// The devices that [`remove`](Self::remove) would remove.
+    /// Returns the devices at this endpoint, which [`remove`](Self::remove) would remove.
     pub(crate) async fn find_at(&self, peer_id: PeerId) -> Result<BTreeSet<DeviceId>, Failure> {
         let _one_at_a_time = self.placing.lock().await;
         let reviewed = self.review(&BTreeSet::new()).await?;
@@ -55,11 +55,14 @@ impl Devices {
         });
         recorded.await?;
         self.list_old_keys().await?;
-        // The sync retries what fails here, and wakes the devices that hold other keys.
+        // Trigger a sync. It retries what fails below, and prompts the paired devices, which may hold further member
+        // keys, to remove the device too.
         self.changed();
         let reviewed = self.review(&BTreeSet::new()).await?;
         self.put_out(&reviewed, &devices).await?;
 
+        // The rest builds the answer: which topics the device has lost, where no key here could remove it, and where it
+        // had a member key with which a thief could come back.
         let record = &reviewed.record;
         let mut view = DeviceRemovedView {
             peer_id,
@@ -111,10 +114,11 @@ fn devices_at(reviewed: &Reviewed, peer_id: PeerId) -> Vec<DeviceId> {
     devices.into_iter().collect()
 }
 
-/// Whether a device of unknown kind first appeared after the devices' topic was founded.
+/// Whether a device that is not known as full or limited first appeared after the devices' topic was founded.
 ///
-/// It may have been restored from the backup of a full device. Then it has that topic's member key without having shown
-/// itself there yet, so its removal must close the topic.
+/// The devices' topic, `shared`, is the private topic through which the user's devices sync. Such a device may have
+/// been restored from the backup of a full device. It then has that topic's member key without having appeared there
+/// yet. A thief could add devices with that key, so the removal must close the topic, which ends the sync.
 fn may_be_a_copy(reviewed: &Reviewed, shared: &PrivateTopic, device: DeviceId) -> bool {
     let record = &reviewed.record;
     let added = reviewed

@@ -1,9 +1,9 @@
 //! A snapshot, called a *report*, of each topic that this person owns, taken when the user reports a stolen device.
 //!
-//! If the thief has the owner key, `recovery` recreates the topic and copies its contents. The thief can sign as the
-//! owner, admit profiles of his own, and date his writes as he likes, but he cannot change what had arrived before the
-//! report. So the new topic gets only what the report lists, and must never get more because of an author or a time
-//! (ADR 0099).
+//! If the thief has the topic's owner key, which cannot be revoked, `recovery` founds a new topic and copies the old
+//! one's key-value entries and photo. The thief can sign as the owner, admit further accounts of his own, and date his
+//! writes as he likes. But he cannot change what had arrived before the report. So the new topic gets only what the
+//! report lists, and must never get more because of a write's author or time (ADR 0099).
 
 use std::collections::BTreeSet;
 
@@ -20,23 +20,25 @@ use crate::{
     views::Role,
 };
 
-/// Keys that are read at once.
+/// The number of keys that are read at once.
 const KEYS_PER_BATCH: usize = 256;
 
 /// The prefix of a report's record; the topic's id follows. A damaged record may be dropped: without it, the owner
 /// copies only what this device wrote.
 const KEY: RecordKey<Report> = record_key("recovery/report/").expendable();
 
-/// The contents of one topic at the first report of a theft whose keys have not been replaced yet.
+/// What one topic held when a theft was reported.
+///
+/// If a second theft is reported before the keys of the first are replaced, the first snapshot is kept.
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub(crate) struct Report {
     /// The stolen devices for which the report is valid. Empty if the user recreated the topic without reporting any.
     devices: BTreeSet<DeviceId>,
-    /// When it was made. Only screens use that.
+    /// When the snapshot was taken. This only affects what screens show, and never what is copied.
     pub(crate) at: Option<UnixMs>,
-    /// The winning write of each key, deletions too.
+    /// The winning write of each key of the key-value store, including deletions.
     pub(crate) writes: Vec<EventId>,
-    /// The photos that admins had set.
+    /// The events by which admins had set the topic's photo.
     pub(crate) photos: BTreeSet<EventId>,
     /// Everybody who had joined.
     pub(crate) people: BTreeSet<AuthorId>,
@@ -65,7 +67,7 @@ impl Reports<'_> {
             else {
                 continue;
             };
-            // If an earlier theft is still open, keep its report: that thief may have written since it was taken.
+            // If an earlier thief still has a valid key, keep the report of that theft: he may have written since.
             let mut report = match self.find_for_open_thefts(topic.id, &roster).await? {
                 Some(earlier) => earlier,
                 None => self.make(topic.id, &roster).await?,
@@ -118,7 +120,7 @@ impl Reports<'_> {
         ))
     }
 
-    /// The membership of a topic, if this person owns it, which means that they have entered by the owner key.
+    /// Returns the membership of a topic if this person owns it: they founded it, or joined by means of its owner key.
     async fn find_own_topic(&self, topic: TopicId) -> Result<Option<Roster>, Failure> {
         let roster = self
             .book
@@ -128,6 +130,7 @@ impl Reports<'_> {
         Ok(roster.filter(|roster| members::owners(roster).contains(&self.me)))
     }
 
+    /// Takes a snapshot of the topic as it is now.
     async fn make(&self, topic: TopicId, roster: &Roster) -> Result<Report, Failure> {
         let mut writes = Vec::new();
         for keys in self.store.entry_keys(topic).await?.chunks(KEYS_PER_BATCH) {

@@ -1,6 +1,6 @@
 //! The requests that add one of this person's devices during a pairing, confirm it, or rename it.
 //!
-//! A change runs in a task of its own, apart from the caller's stack.
+//! Each change runs in a task of its own (`apart`), because it can need more stack than the caller has left.
 
 use kukuri_domain::{DeviceId, PeerAddress, PeerId, SignedEvent};
 use serde::{Deserialize, Serialize};
@@ -12,10 +12,10 @@ use crate::{
     views::DeviceKind,
 };
 
-/// What a new device of this person needs beside the identity.
+/// What a new device of this person needs besides the account key.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct DeviceAdmission {
-    /// The statements of the private topic that the devices share, its `Found` first.
+    /// The membership log of the private topic through which the devices sync, its founding statement first.
     pub statements: Vec<SignedEvent>,
     /// This node's addresses.
     pub addresses: Vec<PeerAddress>,

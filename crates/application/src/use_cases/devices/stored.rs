@@ -1,7 +1,11 @@
 //! Reads and changes what a profile knows about its person's devices, without a running node.
 //!
-//! A restore, a pairing, a backup and a rescue call this. Must never change the device record beside a running node,
-//! which orders its own updates.
+//! A restore, a pairing, a backup and a rescue call this. The *devices' topic* is the private topic through which the
+//! devices sync. A *full* device has its member key, so that topic is *closed*, and no longer trusted, when one is
+//! lost.
+//!
+//! Must never change the device record while a node runs, because the node relies on its own locks to order the
+//! updates.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -92,6 +96,7 @@ pub(crate) async fn change_devices_topic(
     let id = id_of(roster)?;
     let joined = devices_topics(book).await?;
     let changed = Record::update(book, |record| {
+        // Give every joined devices' topic a record, so that `switch_to` closes it.
         for topic in joined {
             record.topic_mut(topic.id);
         }
@@ -133,6 +138,7 @@ pub(crate) async fn missing_keys(
             continue;
         };
         let own = OwnKeys::of(&roster, person);
+        // One usable member key is enough to add devices, so a member key is missing only if the profile holds none.
         let usable = own.keys.iter().filter(|(_, key)| key.is_usable());
         let usable: BTreeSet<_> = usable.map(|(id, _)| GroupSecretName::Member(*id)).collect();
         let lacks_member = !usable.is_empty() && usable.is_disjoint(&held);
@@ -154,6 +160,7 @@ fn statements(roster: &Roster) -> impl Iterator<Item = &Statement> {
     roster.log.iter().flat_map(|log| log.statements())
 }
 
+/// Derives the topic's id from the first statement of its membership log.
 fn id_of(roster: &Roster) -> Result<TopicId, Failure> {
     let found = statements(roster).next();
     let found = found.ok_or_else(|| Failure::unexpected("the devices' topic has no log"))?;

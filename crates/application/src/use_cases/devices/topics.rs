@@ -1,7 +1,8 @@
 //! Joins the topics that another device of this person has joined, so that all devices are in the same ones.
 //!
 //! To enter a private topic, this device fetches its membership log from a paired device. The same exchange lets the
-//! sync compare logs with a member when it is unsure whether a device was removed (see `closing`).
+//! sync compare logs with a member when it is unsure whether a device was removed (see `closing`). In this file,
+//! `shared` is the private topic through which the person's devices sync.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -28,7 +29,7 @@ use crate::{
     views::Standing,
 };
 
-/// Exchanges that one comparison of logs may take.
+/// The most round trips that one comparison of membership logs may take.
 const EXCHANGES_MAX: usize = 8;
 
 /// The most members that one sync asks about a `RemoveDevice` that is in doubt. Each offline one costs a timeout.
@@ -41,6 +42,7 @@ impl Devices {
         topic: TopicEntry,
         shared: &PrivateTopic,
     ) -> Result<(), Failure> {
+        // Only a private topic has a founding statement. A public one is joined by its name alone.
         let Some(found) = topic.found else {
             let keys = TopicKeys::public(topic.name);
             let joined = JoinedTopic {
@@ -55,11 +57,13 @@ impl Devices {
             return Ok(());
         };
         let group = GroupId(found.0);
+        // Do not join a topic that was recreated after a theft, if the user has already moved to its replacement.
         let moves = self.preferences.reader().await?.moves().await?;
         if moves.moved_to(group.local_id()).is_some() {
             return Ok(());
         }
-        // Reserve the name, so that nobody joins a public topic by it while this device waits for the log.
+        // Reserve the name, so that the user cannot join a public topic of that name while this device waits for the
+        // log.
         let reserved = self
             .ports
             .book
@@ -106,6 +110,7 @@ impl Devices {
             else {
                 continue;
             };
+            // Look at the member keys that the other devices have published for this topic.
             let sent = entries.member_keys.iter();
             let sent = sent.filter(|(_, sealed)| sealed.topic == Some(*id));
             let sent: Vec<MemberKey> = sent.map(|(key, _)| *key).collect();
@@ -115,6 +120,8 @@ impl Devices {
             let roster = self.engine.roster(*id).await?;
             let own = roster.map(|roster| OwnKeys::of(&roster, self.ports.identity.author()));
             let own = own.unwrap_or_default();
+            // A key cannot bring this device back if it is no longer valid, or has already added it once. Any other
+            // key, also one that the log here does not have yet, is a reason to try.
             let is_spent = |key: &OwnKey| !key.is_usable() || key.added.contains_key(&me);
             if sent
                 .iter()
@@ -128,9 +135,10 @@ impl Devices {
         Ok(is_done)
     }
 
-    /// Compares logs with a member of each topic in which a `RemoveDevice` may be only a part of a leave.
+    /// Compares membership logs with a member of each topic that has a `RemoveDevice` statement of unclear meaning.
     ///
-    /// Returns the statements for which a member answered. Those are no longer in doubt.
+    /// Leaving a topic writes one such statement for each device, so a leave that has only partly arrived looks like
+    /// the removal of a device. Returns the statements for which a member answered. Those are no longer in doubt.
     pub(super) async fn resolve(
         &self,
         doubts: &Doubts,
@@ -147,6 +155,9 @@ impl Devices {
         Ok(compared)
     }
 
+    /// Fetches the statements that this device lacks from one member's device, trying the most recently seen first.
+    ///
+    /// Returns whether one answered, and this device still has access afterwards.
     async fn compare_logs(&self, topic: &PrivateTopic) -> Result<bool, Failure> {
         let Some(stored) = self.ports.book.group(topic.id()).await? else {
             return Ok(false);
@@ -190,7 +201,8 @@ impl Devices {
         Err(DeviceProblem::DevicesSilent.into())
     }
 
-    /// All statements that a peer has beyond `known`; `None` if it refuses or breaks off.
+    /// Asks a peer for all statements of a membership log that are not in `known`. Returns `None` if it refuses or
+    /// fails.
     async fn ask_log(
         &self,
         group: GroupId,
